@@ -57,8 +57,7 @@ class RegistersSubject final : public Subject
 {
 public:
     RegistersSubject(const History& history, const Places& places, Meter& meter)
-        : m_history(history)
-        , m_meter(meter)
+        : m_meter(meter)
     {
         for (const auto place : places) {
             const auto& operation = history.operations()[place];
@@ -158,7 +157,6 @@ private:
         return found;
     }
 
-    const History& m_history;
     Meter& m_meter;
     std::map<std::string, std::uint32_t> m_registers; ///< numbers by name
     std::map<std::pair<std::uint32_t, Datum>, std::uint32_t> m_facts;

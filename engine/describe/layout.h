@@ -22,30 +22,20 @@ namespace lightcone::describe {
 
 struct Layout;
 
-/// Is shown the parts of a value, one after the other.
+/// Receives the parts of a value, one after the other.
 class PartReader
 {
 public:
+    virtual ~PartReader() = default;
     virtual void read(const Layout& layout, const void* part) = 0;
-
-protected:
-    PartReader() = default;
-    PartReader(const PartReader&) = default;
-    PartReader& operator=(const PartReader&) = default;
-    ~PartReader() = default;
 };
 
 /// Fills new parts of a container. False where a part got no value: then it is not added.
 class PartWriter
 {
 public:
+    virtual ~PartWriter() = default;
     virtual bool write(const Layout& layout, void* part) = 0;
-
-protected:
-    PartWriter() = default;
-    PartWriter(const PartWriter&) = default;
-    PartWriter& operator=(const PartWriter&) = default;
-    ~PartWriter() = default;
 };
 
 /// A C++ type as a table: of which parts it consists, where they are, and how it is filled. Shapes,

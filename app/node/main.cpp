@@ -83,6 +83,7 @@ options::options_description nodeOptions()
         "where a member's peer port is, and its control port; once for each");
     add("peer", text("HOST:PORT"), "where to listen for peers and clients");
     add("control", text("HOST:PORT"), "where to listen for explorers");
+    add("metrics", text("HOST:PORT"), "where to listen for Prometheus; off by default");
     add("data", text("DIR"), "where its data is");
     add("authority", text("FILE"), "TLS: the authority's certificate, PEM");
     add("certificate", text("FILE"), "TLS: the node's certificate, PEM");
@@ -155,8 +156,9 @@ Result<void> takeFlags(const options::variables_map& given, WantedSettings& want
          {std::pair("protocol", &wanted.protocol), std::pair("cluster", &wanted.cluster),
           std::pair("cluster-id", &wanted.clusterId), std::pair("id", &wanted.id),
           std::pair("peer", &wanted.peer), std::pair("control", &wanted.control),
-          std::pair("data", &wanted.data), std::pair("token-file", &wanted.tokenFile),
-          std::pair("log-level", &wanted.logLevel), std::pair("log-format", &wanted.logFormat)}) {
+          std::pair("metrics", &wanted.metrics), std::pair("data", &wanted.data),
+          std::pair("token-file", &wanted.tokenFile), std::pair("log-level", &wanted.logLevel),
+          std::pair("log-format", &wanted.logFormat)}) {
         if (given.count(name) != 0) {
             *into = Given{given[name].as<std::string>()};
         }
@@ -199,6 +201,7 @@ Result<live::DaemonPlan> planOf(const Settings& settings)
     plan.directory = settings.directory;
     plan.peer = settings.peer;
     plan.control = settings.control;
+    plan.metrics = settings.metrics;
     plan.token = settings.token;
     plan.allowFaults = settings.allowFaults;
     plan.software = software;
@@ -235,10 +238,10 @@ Result<live::DaemonPlan> planOf(const Settings& settings)
 }
 
 /// Waits a short time until all connections have sent their last frames.
-class Farewell
+class Shutdown
 {
 public:
-    Farewell(boost::asio::io_context& io, const live::Daemon& daemon)
+    Shutdown(boost::asio::io_context& io, const live::Daemon& daemon)
         : m_io(io)
         , m_daemon(daemon)
         , m_timer(io)
@@ -335,11 +338,11 @@ int serve(const Settings& settings)
     }
     int status = fine;
     boost::asio::signal_set signals(io, SIGTERM, SIGINT);
-    Farewell farewell(io, **daemon);
+    Shutdown shutdown(io, **daemon);
     const auto leave = [&] {
         boost::system::error_code ignored;
         signals.cancel(ignored);
-        farewell.wait();
+        shutdown.wait();
     };
     (*daemon)->onCrash = [] { ::kill(::getpid(), SIGKILL); };
     (*daemon)->onFailed = [&](const Error& error) {

@@ -43,7 +43,8 @@ Result<void> readListen(TomlTable& root, const std::string& file, WantedSettings
         return listen.error();
     }
     for (const auto& [key, into] :
-         {std::pair("peer", &wanted.peer), std::pair("control", &wanted.control)}) {
+         {std::pair("peer", &wanted.peer), std::pair("control", &wanted.control),
+          std::pair("metrics", &wanted.metrics)}) {
         if (auto done = read(*listen, key, file, *into); !done) {
             return done;
         }
@@ -188,6 +189,13 @@ Result<void> understandPlace(const WantedSettings& wanted, Settings& settings)
             return control.error();
         }
         settings.control = *control;
+    }
+    if (wanted.metrics) {
+        auto metrics = addressOf(*wanted.metrics);
+        if (!metrics) {
+            return metrics.error();
+        }
+        settings.metrics = *metrics;
     }
     return {};
 }

@@ -34,6 +34,7 @@ struct WantedSettings
     std::optional<Given> data{};
     std::optional<Given> peer{};
     std::optional<Given> control{};
+    std::optional<Given> metrics{};
     std::optional<Given> tokenFile{};
     std::optional<Given> logLevel{};
     std::optional<Given> logFormat{};
@@ -61,6 +62,7 @@ struct Settings
     std::string directory{};
     live::Address peer{};
     std::optional<live::Address> control{};
+    std::optional<live::Address> metrics{};
     std::string token{};
     live::TlsFiles tls{};
     bool allowFaults = false;

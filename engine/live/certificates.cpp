@@ -83,6 +83,23 @@ Result<Credentials> toPem(X509* certificate, EVP_PKEY* key)
     return Credentials{contents(first.get()), contents(second.get())};
 }
 
+BioPtr readerOf(const std::string& text)
+{
+    return BioPtr(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
+}
+
+CertificatePtr certificateOf(const Credentials& credentials)
+{
+    return CertificatePtr(
+        PEM_read_bio_X509(readerOf(credentials.certificate).get(), nullptr, nullptr, nullptr));
+}
+
+KeyPtr privateKeyOf(const Credentials& credentials)
+{
+    return KeyPtr(
+        PEM_read_bio_PrivateKey(readerOf(credentials.key).get(), nullptr, nullptr, nullptr));
+}
+
 /// "DNS:localhost,IP:127.0.0.1"
 std::string alternativeNames(const std::vector<std::string>& hosts)
 {
@@ -122,13 +139,8 @@ Result<Credentials> makeAuthority(const std::string& cluster, const Validity& va
 Result<Credentials> certify(const Credentials& authority, const Subject& subject,
                             const Validity& validity)
 {
-    const BioPtr certificateText(BIO_new_mem_buf(authority.certificate.data(),
-                                                 static_cast<int>(authority.certificate.size())));
-    const BioPtr keyText(
-        BIO_new_mem_buf(authority.key.data(), static_cast<int>(authority.key.size())));
-    const CertificatePtr issuer(
-        PEM_read_bio_X509(certificateText.get(), nullptr, nullptr, nullptr));
-    const KeyPtr issuerKey(PEM_read_bio_PrivateKey(keyText.get(), nullptr, nullptr, nullptr));
+    const auto issuer = certificateOf(authority);
+    const auto issuerKey = privateKeyOf(authority);
     const KeyPtr key(EVP_EC_gen("P-256"));
     if (!issuer || !issuerKey || !key) {
         return failure("a certificate for " + subject.name);
@@ -151,6 +163,31 @@ Result<Credentials> certify(const Credentials& authority, const Subject& subject
         return failure("a certificate for " + subject.name);
     }
     return toPem(certificate.get(), key.get());
+}
+
+Result<Credentials> renew(const Credentials& authority, const Credentials& old,
+                          const Validity& validity)
+{
+    const auto issuerKey = privateKeyOf(authority);
+    const auto certificate = certificateOf(old);
+    if (!issuerKey || !certificate) {
+        return fail(
+            (issuerKey ? "expected a certificate in PEM: " : "cannot read the authority's key: ")
+            + lastError());
+    }
+    if (X509_verify(certificate.get(), issuerKey.get()) != 1) {
+        ERR_clear_error();
+        return fail("another authority has issued this certificate");
+    }
+    const BioPtr text(BIO_new(BIO_s_mem()));
+    // Issued certificates may name the serial number of their authority, so that one stays.
+    if (!text || (X509_check_ca(certificate.get()) == 0 && !number(certificate.get()))
+        || X509_gmtime_adj(X509_getm_notAfter(certificate.get()), validity.until.count()) == nullptr
+        || X509_sign(certificate.get(), issuerKey.get(), EVP_sha256()) == 0
+        || PEM_write_bio_X509(text.get(), certificate.get()) != 1) {
+        return failure("the new certificate");
+    }
+    return Credentials{contents(text.get()), old.key};
 }
 
 } // namespace lightcone::live

@@ -39,4 +39,9 @@ struct Subject
 };
 Result<Credentials> certify(const Credentials& authority, const Subject&, const Validity& = {});
 
+/// Signs a certificate again with a new validity. Its key, subject and extensions stay, so that
+/// the old and the new certificate work side by side. Fails if another authority has issued it.
+Result<Credentials> renew(const Credentials& authority, const Credentials& old,
+                          const Validity& = {});
+
 } // namespace lightcone::live

@@ -3,6 +3,7 @@
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
 #include "engine/live/clocks.h"
+#include "engine/live/first_contact.h"
 #include "engine/live/random_seed.h"
 
 #include <boost/asio/post.hpp>
@@ -29,7 +30,18 @@ public:
     {
         check(!m_onOpen && !m_protocol, "a cluster is opened once");
         m_onOpen = std::move(onOpen);
-        dialAddress(0, {});
+        std::vector<Dial::Plan> plans;
+        for (const auto& address : m_plan.addresses) {
+            plans.push_back(dialPlan(address));
+        }
+        const auto contact = std::make_shared<FirstContact>(
+            m_executor, plans,
+            [this](const ConnectionPtr& connection, const Welcome& welcome) {
+                return onWelcome(connection, welcome);
+            },
+            [this](const Error& error) { opened(error); });
+        m_opening = contact;
+        contact->start(m_plan.settings.patience);
     }
 
     void close()
@@ -42,7 +54,7 @@ public:
             server.dial.reset();
             server.redialing.reset();
             if (const auto connection = std::exchange(server.connection, nullptr)) {
-                connection->close("the client has what it wanted");
+                connection->close("the client has finished");
             }
         }
         m_waiting.clear();
@@ -100,10 +112,10 @@ private:
         std::uint32_t tries = 0;
     };
 
-    class Ear final : public Receiver
+    class ReplyReceiver final : public Receiver
     {
     public:
-        Ear(std::weak_ptr<Inside> inside, NodeId server)
+        ReplyReceiver(std::weak_ptr<Inside> inside, NodeId server)
             : m_inside(std::move(inside))
             , m_server(server)
         {
@@ -148,31 +160,6 @@ private:
 
     // Finding the cluster
 
-    void dialAddress(std::size_t index, std::string whyNot)
-    {
-        if (index == m_plan.addresses.size()) {
-            opened(fail("no node accepts the connection: "
-                        + (whyNot.empty() ? "no address was given" : whyNot)));
-            return;
-        }
-        const auto& address = m_plan.addresses[index];
-        const auto next = [self = weak_from_this(), index, whyNot, text = address.text()](
-                              const std::string& why, const std::optional<Rejection>&) {
-            if (const auto inside = self.lock(); inside && !inside->m_over) {
-                const auto separator = whyNot.empty() ? "" : "; ";
-                inside->dialAddress(index + 1, whyNot + separator + text + ": " + why);
-            }
-        };
-        m_opening = Dial::start(
-            m_executor, dialPlan(address),
-            [self = weak_from_this()](const ConnectionPtr& connection,
-                                      const Welcome& welcome) -> ReceiverPtr {
-                const auto inside = self.lock();
-                return inside && !inside->m_over ? inside->onWelcome(connection, welcome) : nullptr;
-            },
-            next);
-    }
-
     ReceiverPtr onWelcome(const ConnectionPtr& connection, const Welcome& welcome)
     {
         m_welcome = welcome;
@@ -192,7 +179,7 @@ private:
                 inside->opened({});
             }
         });
-        return std::make_shared<Ear>(weak_from_this(), welcome.node);
+        return std::make_shared<ReplyReceiver>(weak_from_this(), welcome.node);
     }
 
     /// Reads the members and the protocol from the Welcome.
@@ -204,7 +191,8 @@ private:
             return fail("the cluster runs '" + m_welcome.protocol
                         + "', a protocol that this build does not know");
         }
-        if (m_welcome.shapes != exchangedShapes(protocol->card())) {
+        if (m_welcome.shapes != exchangedShapes(protocol->card())
+            && m_welcome.belongs.exchanged != messageShapes(protocol->card())) {
             return fail("the cluster runs an incompatible build of " + m_welcome.protocol + " ("
                         + m_welcome.software + "), which has other requests");
         }
@@ -214,8 +202,8 @@ private:
             }
             const auto address = parseAddress(member.peer);
             if (!address) {
-                return fail("the cluster names an address of " + member.name
-                            + " that is none: " + address.error().message);
+                return fail("the cluster gives an invalid address for " + member.name + ": "
+                            + address.error().message);
             }
             auto& server = m_servers[member.id];
             server.member = member;
@@ -282,6 +270,7 @@ private:
         }
         plan.hello.protocol = m_welcome.protocol;
         plan.hello.shapes = m_welcome.shapes;
+        plan.hello.belongs.exchanged = messageShapes(m_protocol->card());
         plan.hello.to = id;
         plan.name = m_plan.tls ? server.member.name : "";
         server.dial = Dial::start(
@@ -298,7 +287,7 @@ private:
                         still->connected(id);
                     }
                 });
-                return std::make_shared<Ear>(self, id);
+                return std::make_shared<ReplyReceiver>(self, id);
             },
             [self = weak_from_this(), id](const std::string&,
                                           const std::optional<Rejection>& rejected) {
@@ -363,7 +352,7 @@ private:
         const auto& header = reply->header;
         const auto place = m_places.find(header.request.client);
         if (place == m_places.end()) {
-            return fail("a reply to somebody who is not here");
+            return fail("the reply is for an unknown client");
         }
         if (!isCurrent(header.request)) {
             return {}; // a reply to an earlier attempt
@@ -372,11 +361,32 @@ private:
         if (!body) {
             return body.error();
         }
+        if (const auto* redirect = node::payloadIf<node::Redirect>(body->get())) {
+            meet(redirect->to, header.address);
+        }
         node::Client::Effects effects;
         m_clients[place->second].onReply(steadyNow(), from, header.request, header.answer, *body,
                                          effects);
         perform(place->second, effects);
         return {};
+    }
+
+    /// A redirect may name a member that has joined since this client connected.
+    void meet(NodeId id, const std::string& text)
+    {
+        if (!id || m_servers.contains(id)
+            || std::ranges::count(m_welcome.members, id, &MemberAddress::id) != 0) {
+            return;
+        }
+        if (const auto address = parseAddress(text)) {
+            auto& server = m_servers[id];
+            server.address = *address;
+            server.redial = Redial(m_plan.redial);
+            m_order.push_back(id);
+            for (auto& client : m_clients) {
+                client.addServer(id);
+            }
+        }
     }
 
     [[nodiscard]] Result<node::PayloadPtr> bodyOf(node::Answer answer, BytesView bytes) const
@@ -391,7 +401,7 @@ private:
         case node::Answer::Unknown:
             break;
         }
-        return fail("a reply that says that nothing is known");
+        return fail("expected done, refused or redirected in a reply, found unknown");
     }
 
     template <class T>
@@ -437,8 +447,12 @@ private:
         }
         const auto told = std::move(waiting->second);
         m_waiting.erase(waiting);
+        const auto* refusal = node::payloadIf<node::Refusal>(what.body.get());
+        const bool mayBeExecuted =
+            told.tries > 1 && refusal != nullptr && refusal->reason.starts_with(diskFullRefusal);
         if (told.onAnswered) {
-            told.onAnswered({what.request, what.answer, what.by, what.body, told.tries});
+            told.onAnswered({what.request, mayBeExecuted ? node::Answer::Unknown : what.answer,
+                             what.by, what.body, told.tries});
         }
     }
 
@@ -490,7 +504,7 @@ private:
     boost::asio::steady_timer m_timer;
     std::optional<Instant> m_timerAt;
     OnOpen m_onOpen;
-    std::unique_ptr<Dial> m_opening;
+    std::shared_ptr<FirstContact> m_opening;
     Welcome m_welcome;
     const node::Protocol* m_protocol = nullptr;
     std::map<NodeId, Server> m_servers;

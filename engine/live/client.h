@@ -69,8 +69,9 @@ public:
     ClusterClient& operator=(const ClusterClient&) = delete;
     ~ClusterClient(); ///< no callback follows
 
-    /// Tries the addresses in turn until a node accepts the connection. The error gives the reason
-    /// for each address.
+    /// Dials the addresses with a short head start for each, and takes the first node that accepts
+    /// (RFC 8305). Tries again until the client's patience ends or all nodes have rejected it. The
+    /// error gives the reason for each address.
     void open(OnOpen onOpen);
 
     // Valid once open() has succeeded.

@@ -48,6 +48,7 @@ public:
         , m_onSynced(std::move(onSynced))
         , m_onFailed(std::move(onFailed))
         , m_disk(m_storage->takeDisk())
+        , m_durable(m_storage->durable())
     {
     }
 
@@ -141,6 +142,8 @@ public:
     [[nodiscard]] std::uint64_t written() const { return m_written; }
     [[nodiscard]] std::uint64_t synced() const { return m_synced; }
     [[nodiscard]] std::uint64_t forced() const { return m_forcedNumber; }
+    [[nodiscard]] std::uint64_t durable() const { return m_durable; }
+    [[nodiscard]] std::uint64_t reserve() const { return m_storage->reserve(); }
 
 private:
     using Batch = std::vector<node::PayloadPtr>;
@@ -150,6 +153,7 @@ private:
     {
         Batch records;
         std::optional<CheckpointPlan> checkpoint; ///< of the disk after these records
+        std::uint64_t durable = 0; ///< the number of the last one in the log
     };
 
     struct Checkpoint
@@ -269,7 +273,7 @@ private:
         if (const auto done = m_storage->commit(batch); !done) {
             return done.error();
         }
-        dawdle(SteadyClock::now() - begin);
+        slowDown(SteadyClock::now() - begin);
         bool wasMarked = false;
         {
             const std::lock_guard guard(m_mutex);
@@ -291,11 +295,11 @@ private:
         if (m_storage->wantsSegment()) {
             m_needed.notify_one();
         }
-        return Done{std::move(batch), checkpoint};
+        return Done{std::move(batch), checkpoint, m_storage->durable()};
     }
 
     /// Sleeps for as long as the injected disk fault requires.
-    void dawdle(Duration took)
+    void slowDown(Duration took)
     {
         std::unique_lock lock(m_mutex);
         const auto more = m_fault.latency
@@ -359,6 +363,7 @@ private:
         }
         for (auto& each : done) {
             m_synced += each.records.size();
+            m_durable = each.durable;
             m_unfolded.push_back(std::move(each.records));
             if (each.checkpoint) {
                 fold();
@@ -419,7 +424,9 @@ private:
             const auto done = checkpoint
                 ? m_storage->writeCheckpoint(checkpoint->plan, *checkpoint->disk)
                 : m_storage->prepareSegment([this] { return pauseBetweenPortions(); });
-            tellRoom(done ? std::string() : done.error().text());
+            if (!done || !m_storage->wantsSegment()) {
+                tellRoom(done ? std::string() : done.error().text());
+            }
             if (!done && !waitForRoom(std::move(checkpoint))) {
                 return;
             }
@@ -439,7 +446,8 @@ private:
 
     void tellRoom(const std::string& whyNone)
     {
-        if (std::exchange(m_whyNoRoom, whyNone) != whyNone) {
+        // The reason names a new file at each attempt, so only the first one is reported.
+        if (std::exchange(m_whyNoRoom, whyNone).empty() != whyNone.empty()) {
             boost::asio::post(m_executor, [self = shared_from_this(), whyNone] {
                 if (!self->m_over && self->m_onRoom) {
                     self->m_onRoom(whyNone);
@@ -465,6 +473,7 @@ private:
 
     // Used by the executor only.
     std::unique_ptr<node::Disk> m_disk;
+    std::uint64_t m_durable;
     std::uint64_t m_written = 0;
     std::uint64_t m_synced = 0;
     std::uint64_t m_forcedNumber = 0;
@@ -542,6 +551,16 @@ void Committer::watchRoom(std::function<void(const std::string& whyNone)> onRoom
 void Committer::setFault(const DiskFault& fault)
 {
     m_work->setFault(fault);
+}
+
+std::uint64_t Committer::durable() const
+{
+    return m_work->durable();
+}
+
+std::uint64_t Committer::reserve() const
+{
+    return m_work->reserve();
 }
 
 } // namespace lightcone::live

@@ -63,6 +63,12 @@ public:
     /// The newest forced write. Messages that depend on it may leave once synced() has reached it.
     [[nodiscard]] std::uint64_t forced() const;
 
+    /// Storage::durable() after the writes that OnSynced has reported.
+    [[nodiscard]] std::uint64_t durable() const;
+
+    /// Storage::reserve().
+    [[nodiscard]] std::uint64_t reserve() const;
+
     void setFault(const DiskFault& fault);
 
     /// Called when a file for later writes cannot be made, with the reason, and with an empty text

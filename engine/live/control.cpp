@@ -19,7 +19,7 @@ struct InjectFault
 };
 BOOST_DESCRIBE_STRUCT(InjectFault, (), (id, fault, line))
 
-using ExplorerMessage = std::variant<Watch, Inspect, Submit, InjectFault>;
+using ExplorerMessage = std::variant<Watch, Inspect, Submit, InjectFault, ChangeRoster>;
 
 } // namespace wire
 

@@ -68,7 +68,15 @@ struct InjectFault
     std::string line{}; ///< the scenario line; the node records it
 };
 
-using ExplorerMessage = std::variant<Watch, Inspect, Submit, InjectFault>;
+/// Tells a node of added or removed members. Only for operators, from wire 2 on.
+struct ChangeRoster
+{
+    std::uint64_t id = 0;
+    Roster roster{};
+};
+BOOST_DESCRIBE_STRUCT(ChangeRoster, (), (id, roster))
+
+using ExplorerMessage = std::variant<Watch, Inspect, Submit, InjectFault, ChangeRoster>;
 
 // Messages of a node
 
@@ -133,7 +141,7 @@ struct RequestReply
 };
 BOOST_DESCRIBE_STRUCT(RequestReply, (), (id, answer, body))
 
-/// The fault of an InjectFault message was injected.
+/// The node has carried out an InjectFault or a ChangeRoster.
 struct CommandAccepted
 {
     std::uint64_t id = 0;

@@ -39,11 +39,11 @@ public:
             return fail(fmt::format("expected a Control frame on the control port, not kind {}",
                                     static_cast<unsigned>(kind)));
         }
-        auto wish = readExplorerMessage(body);
-        if (!wish) {
-            return wish.error();
+        auto message = readExplorerMessage(body);
+        if (!message) {
+            return message.error();
         }
-        return std::visit([this](auto& said) { return hear(said); }, *wish);
+        return std::visit([this](auto& said) { return handle(said); }, *message);
     }
 
     void onDrained() override { sayPieces(); }
@@ -51,6 +51,7 @@ public:
     void onClosed(const std::string& /*why*/) override { m_connection.reset(); }
 
     [[nodiscard]] bool open() const { return m_connection != nullptr; }
+    [[nodiscard]] bool watches() const { return m_watching; }
 
     void flush(Now now)
     {
@@ -74,9 +75,10 @@ public:
         }
         if (tellNews()) {
             m_watermarkAt = now;
-        } else if (open() && (now - m_watermarkAt >= m_limits.watermarkInterval || !m_beaten)) {
+        } else if (open()
+                   && (now - m_watermarkAt >= m_limits.watermarkInterval || !m_sentWatermark)) {
             m_watermarkAt = now;
-            m_beaten = true;
+            m_sentWatermark = true;
             watermark();
         }
     }
@@ -108,7 +110,7 @@ private:
         say(terms);
     }
 
-    Result<void> hear(const Watch& watch)
+    Result<void> handle(const Watch& watch)
     {
         if (m_watching) {
             return fail("only one subscription is allowed per connection: open another connection");
@@ -153,7 +155,7 @@ private:
         say(missing);
     }
 
-    Result<void> hear(const Inspect& inspect)
+    Result<void> handle(const Inspect& inspect)
     {
         if (inspect.topic == Topic::State && m_checkpoints.size() >= mostInspected) {
             say(CommandRejected{inspect.id,
@@ -166,7 +168,7 @@ private:
         return {};
     }
 
-    Result<void> hear(Submit& submit)
+    Result<void> handle(Submit& submit)
     {
         if (const auto why = whyNoRequests(); !why.empty()) {
             say(CommandRejected{submit.id, why});
@@ -188,7 +190,7 @@ private:
         return {};
     }
 
-    Result<void> hear(const InjectFault& command)
+    Result<void> handle(const InjectFault& command)
     {
         if (const auto why = whyNoFaults(); !why.empty()) {
             say(CommandRejected{command.id, why});
@@ -196,6 +198,20 @@ private:
         }
         const auto by = m_connection->visitor().name;
         if (auto done = m_watched->injectFault(command.fault, by, command.line); !done) {
+            say(CommandRejected{command.id, done.error().message});
+        } else {
+            say(CommandAccepted{command.id});
+        }
+        return {};
+    }
+
+    Result<void> handle(const ChangeRoster& command)
+    {
+        if (m_connection->visitor().role != Role::Operator) {
+            say(CommandRejected{
+                command.id,
+                "observers cannot change members: this needs an operator's certificate"});
+        } else if (auto done = m_watched->changeRoster(command.roster); !done) {
             say(CommandRejected{command.id, done.error().message});
         } else {
             say(CommandAccepted{command.id});
@@ -269,9 +285,9 @@ private:
         }
     }
 
-    void say(const NodeMessage& word)
+    void say(const NodeMessage& message)
     {
-        if (open() && !m_connection->send(FrameKind::Control, toBody(word))) {
+        if (open() && !m_connection->send(FrameKind::Control, toBody(message))) {
             end(fmt::format("too slow: {} bytes are waiting to be read, which is the limit",
                             m_connection->queued()));
         }
@@ -294,7 +310,7 @@ private:
     std::size_t m_waiting = 0; ///< queued bytes at the last flush
     Now m_movedAt{};
     Now m_watermarkAt{};
-    bool m_beaten = false;
+    bool m_sentWatermark = false;
 };
 
 ControlPort::ControlPort(ObservedNode& watched, ControlLimits limits)
@@ -359,6 +375,15 @@ std::size_t ControlPort::explorers() const
         const auto conversation = each.lock();
         return conversation && conversation->open();
     }));
+}
+
+void ControlPort::endSubscriptions(const std::string& why)
+{
+    for (const auto& each : m_conversations) {
+        if (const auto conversation = each.lock(); conversation && conversation->watches()) {
+            conversation->end(why);
+        }
+    }
 }
 
 } // namespace lightcone::live

@@ -46,6 +46,12 @@ public:
     virtual Result<void> injectFault(const Fault&, const std::string& by,
                                      const std::string& line) = 0;
 
+    /// Merges the roster into the node's own, durably.
+    virtual Result<void> changeRoster(const Roster&)
+    {
+        return fail("this node cannot change its members");
+    }
+
     using Answered = std::function<void(node::Answer, Bytes body)>;
 
     /// Sends a request to the node, as a client would. `done` is called at most once, on the same
@@ -93,6 +99,9 @@ public:
 
     /// Sends the last entries and closes all connections, before a clean stop.
     void close(const std::string& why);
+
+    /// Closes the connections of explorers that repeat the node's steps.
+    void endSubscriptions(const std::string& why);
 
     [[nodiscard]] std::size_t explorers() const;
 

@@ -3,16 +3,19 @@
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
 #include "engine/describe/json.h"
+#include "engine/describe/text.h"
 #include "engine/live/clocks.h"
 #include "engine/live/gatekeepers.h"
+#include "engine/live/metrics_port.h"
 #include "engine/live/peer_records.h"
 #include "engine/live/random_seed.h"
+#include "engine/live/roster.h"
 
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/json.hpp>
 
-#include <set>
+#include <algorithm>
 #include <utility>
 
 namespace lightcone::live {
@@ -21,6 +24,55 @@ namespace {
 
 // The interval at which explorers get new entries. Their window draws at most 60 frames a second.
 constexpr auto betweenFlushes = std::chrono::milliseconds(5);
+
+constexpr auto betweenReports = std::chrono::milliseconds(250);
+
+/// Fills in what the facets of the protocol's state tell.
+void describeProtocol(const node::Card& card, const node::Setup& setup, const node::Node& node,
+                      NodeStatus& status)
+{
+    using describe::Facet;
+    const auto number = [](const describe::Value& value) {
+        // A ballot begins with its round.
+        const auto& first =
+            value.exists() && !value.children().empty() ? value.children().front() : value;
+        return first.exists() && first.isNumber() ? static_cast<std::int64_t>(first.asReal()) : -1;
+    };
+    if (const auto role = fieldWith(card, node, Facet::Role); role.exists()) {
+        status.role = describe::toText(role);
+    }
+    status.committed = number(fieldWith(card, node, Facet::Committed));
+    status.applied = number(fieldWith(card, node, Facet::Applied));
+    if (const auto term = fieldWith(card, node, Facet::Epoch);
+        term.exists() && status.committed >= 0) {
+        status.term = describe::brief(term);
+        status.termNumber = number(term);
+    }
+    const auto configurations = node.field("configurations");
+    if (!changesMembers(card) || !configurations.exists() || configurations.children().empty()) {
+        return;
+    }
+    if (const auto* voters = configurations.children().back().findPath("configuration.voters")) {
+        for (const auto& voter : voters->children()) {
+            const auto* member = setup.member(voter.asNode());
+            status.voters.push_back(member != nullptr ? member->name : describe::toText(voter));
+        }
+    }
+}
+
+void describeDisk(Filesystem& files, const std::string& directory, NodeStatus& status)
+{
+    if (const auto free = files.available(directory)) {
+        status.freeBytes = static_cast<std::int64_t>(*free);
+    }
+    if (const auto names = files.list(directory)) {
+        status.dataBytes = 0;
+        for (const auto& name : *names) {
+            const auto size = files.size(fmt::format("{}/{}", directory, name));
+            status.dataBytes += size ? static_cast<std::int64_t>(*size) : 0;
+        }
+    }
+}
 
 } // namespace
 
@@ -33,6 +85,7 @@ public:
         , m_plan(std::move(plan))
         , m_log(std::move(log))
         , m_flushing(m_executor)
+        , m_reporting(m_executor)
         , m_control(*this)
         , m_controlGatekeeper(m_control, m_log)
     {
@@ -40,7 +93,7 @@ public:
 
     Result<void> open()
     {
-        auto& files = m_plan.files == nullptr ? posixFilesystem() : *m_plan.files;
+        auto& files = filesystem();
         auto storage =
             Storage::open(m_plan.directory, *m_plan.protocol,
                           {m_plan.cluster, m_plan.self, clusterIds()}, m_plan.storage, files);
@@ -55,11 +108,18 @@ public:
             return records.error();
         }
         m_records = std::move(*records);
+        auto roster = loadRoster(files, m_plan.directory);
+        if (!roster) {
+            return roster.error();
+        }
+        m_stored = std::move(*roster);
         m_incarnation = (*storage)->incarnation();
         m_belongs.clusterId = m_plan.clusterId;
         m_belongs.folder = (*storage)->folder().folder;
         m_belongs.replaced = (*storage)->folder().replaced;
         m_belongs.boot = randomSeed();
+        m_belongs.durable = (*storage)->durable();
+        m_belongs.exchanged = messageShapes(m_plan.protocol->card());
         m_outlet = std::make_unique<Gate>();
         m_host = std::make_shared<Host>(
             m_executor,
@@ -78,22 +138,19 @@ public:
             }
             return why ? *why : std::string();
         };
+        m_peerGatekeeper->onReport = [this](NodeId peer, const PeerReport& report) {
+            m_records->advance(peer, report.durable);
+            m_host->setPeerReport(peer, report);
+        };
+        m_peerGatekeeper->onRoster = [this](const Roster& heard) { adopt(heard); };
         return listen();
     }
 
     void begin(std::vector<MemberAddress> members)
     {
         check(!m_peers, "a node begins once");
-        NodeIdentity identity;
-        identity.software = m_plan.software;
-        identity.cluster = m_plan.cluster;
-        identity.clusterId = m_plan.clusterId;
-        identity.protocol = m_plan.protocol->card().id;
-        identity.shapes = exchangedShapes(m_plan.protocol->card());
-        identity.self = m_plan.self;
-        identity.incarnation = m_incarnation;
-        identity.members = std::move(members);
-        m_members = identity.members;
+        m_membership = {m_plan.setup, std::move(members), {}};
+        const auto identity = ownIdentity();
 
         Peers::Plan plan;
         plan.hello.purpose = Purpose::Peer;
@@ -104,8 +161,11 @@ public:
         plan.hello.from = m_plan.self;
         plan.hello.incarnation = m_incarnation;
         plan.hello.belongs = m_belongs;
-        plan.durable = [this] { return m_host->durable(); };
-        plan.onDataRefused = [this](NodeId peer, const std::string& why) { refusedBy(peer, why); };
+        plan.report = [this] { return m_host->report(); };
+        plan.onExcluded = [this](const MemberAddress& peer, Rejection code,
+                                 const std::string& why) {
+            exclude(code, peer.name + " does not accept this node: " + why);
+        };
         plan.members = identity.members;
         plan.tls = m_plan.tls;
         plan.transport = m_plan.transport;
@@ -114,19 +174,19 @@ public:
         m_peers = std::make_unique<Peers>(
             m_executor, std::move(plan),
             [this](NodeId peer, bool up, const std::string& why) {
-                m_refusedBy.erase(peer);
                 m_host->contact(peer, up, why);
             },
             m_log);
         m_outlet->peers = m_peers.get();
         m_host->onResumed = [this] { m_peerGatekeeper->wake(); };
-        m_host->start();
-        m_peerGatekeeper->open(identity);
-        identity.shapes = watchedShapes(m_plan.protocol->card());
-        m_controlGatekeeper.open(identity);
+        m_host->onAlarm = [this] { m_peers->reportToAll(); };
         m_controlGatekeeper.onExplorer = [this] { flushSoon(); };
         m_peers->start();
+        adopt(Roster(m_stored));
+        m_host->start();
+        openGates();
         flushSoon();
+        reportRegularly();
     }
 
     void stop(const std::string& why)
@@ -143,6 +203,9 @@ public:
             m_peers->stop(why);
         }
         m_flushing.cancel();
+        m_reporting.cancel();
+        m_metrics.reset();
+        static_cast<void>(m_records->flush());
     }
 
     std::function<void(const Error&)> onDisowned;
@@ -169,6 +232,9 @@ public:
         return m_host->askAnytime(request, body, std::move(done));
     }
 
+    Result<void> changeRoster(const Roster&) override;
+
+    [[nodiscard]] NodeStatus status() const;
     [[nodiscard]] Host& host() { return *m_host; }
     [[nodiscard]] const Listener& peerListener() const { return *m_peerListener; }
     [[nodiscard]] const Listener* controlListener() const { return m_controlListener.get(); }
@@ -203,19 +269,73 @@ private:
         return ids;
     }
 
-    /// A single peer may be the one whose data is wrong, so the node stops only when most of them
-    /// refuse it.
-    void refusedBy(NodeId peer, const std::string& why)
+    [[nodiscard]] Filesystem& filesystem() const
     {
-        m_refusedBy.insert(peer);
-        if (m_stopped || m_refusedBy.size() * 2 <= m_members.size() - 1) {
-            return;
+        return m_plan.files == nullptr ? posixFilesystem() : *m_plan.files;
+    }
+
+    [[nodiscard]] NodeIdentity ownIdentity() const
+    {
+        NodeIdentity identity;
+        identity.software = m_plan.software;
+        identity.cluster = m_plan.cluster;
+        identity.clusterId = m_plan.clusterId;
+        identity.protocol = m_plan.protocol->card().id;
+        identity.shapes = exchangedShapes(m_plan.protocol->card());
+        identity.self = m_plan.self;
+        identity.incarnation = m_incarnation;
+        identity.members = m_membership.members;
+        identity.removed = m_membership.roster.removed;
+        identity.exchanged = m_belongs.exchanged;
+        return identity;
+    }
+
+    void openGates()
+    {
+        auto identity = ownIdentity();
+        m_peerGatekeeper->open(identity);
+        identity.shapes = watchedShapes(m_plan.protocol->card());
+        m_controlGatekeeper.open(identity);
+    }
+
+    void adopt(const Roster& roster)
+    {
+        if (const auto changed = changeRoster(roster); !changed) {
+            m_log(LogLevel::Error, "cannot change the members", {{"why", changed.error().text()}});
         }
+    }
+
+    /// One peer's refusal is enough: it may be the only one that this node confirmed a write to.
+    void exclude(Rejection code, const std::string& why)
+    {
         // Posted, because the caller is a connection that this ends.
-        boost::asio::post(m_executor, [weak = weak_from_this(), why] {
+        boost::asio::post(m_executor, [weak = weak_from_this(), code, why] {
             const auto self = weak.lock();
-            if (self && !self->m_stopped && self->onDisowned) {
-                self->onDisowned(fail("the other nodes do not accept this node's data: " + why));
+            if (!self || self->m_stopped) {
+                return;
+            }
+            if (code == Rejection::Data) {
+                // If this fails, the peer refuses the next start too.
+                static_cast<void>(markOutdated(self->filesystem(), self->m_plan.directory, why));
+            }
+            self->onDisowned(fail(why));
+        });
+    }
+
+    void reportRegularly()
+    {
+        m_peers->reportToAll();
+        static_cast<void>(m_records->flush()); // the next round tries again
+        // The text counts days, so it is logged once a day.
+        if (auto warning = m_plan.tls ? expiryWarning(*m_plan.tls) : "";
+            warning != m_expiryWarning) {
+            m_log(LogLevel::Warning, "renew the certificate", {{"why", warning}});
+            m_expiryWarning = std::move(warning);
+        }
+        m_reporting.expires_after(betweenReports);
+        m_reporting.async_wait([weak = weak_from_this()](const boost::system::error_code& error) {
+            if (const auto self = weak.lock(); self && !error && !self->m_stopped) {
+                self->reportRegularly();
             }
         });
     }
@@ -232,6 +352,15 @@ private:
             return peer.error();
         }
         m_peerListener = std::move(*peer);
+        if (m_plan.metrics) {
+            auto metrics = MetricsPort::open(m_executor, *m_plan.metrics, [this] {
+                return m_peers ? metricsText(status(), m_plan.software) : std::string();
+            });
+            if (!metrics) {
+                return metrics.error();
+            }
+            m_metrics = std::move(*metrics);
+        }
         if (!m_plan.control) {
             return {};
         }
@@ -275,12 +404,16 @@ private:
     std::uint64_t m_incarnation = 0;
     Belonging m_belongs;
     std::unique_ptr<PeerRecords> m_records;
-    std::set<NodeId> m_refusedBy; ///< the peers that refuse this node because of its data
-    std::vector<MemberAddress> m_members;
+    Membership m_membership;
+    Roster m_stored; ///< the roster in the data directory
     std::unique_ptr<Gate> m_outlet;
     std::shared_ptr<Host> m_host;
     std::unique_ptr<Peers> m_peers;
     boost::asio::steady_timer m_flushing;
+    boost::asio::steady_timer m_reporting;
+    Instant m_begun = steadyNow();
+    std::string m_expiryWarning; ///< the last one in the log
+    std::unique_ptr<MetricsPort> m_metrics;
     ControlPort m_control;
     ControlGatekeeper m_controlGatekeeper;
     std::unique_ptr<PeerGatekeeper> m_peerGatekeeper;
@@ -289,6 +422,80 @@ private:
     bool m_flushPending = false;
     bool m_stopped = false;
 };
+
+Result<void> Daemon::Inside::changeRoster(const Roster& roster)
+{
+    auto next = merged(*m_plan.protocol, m_membership, roster);
+    if (!next) {
+        return next.error();
+    }
+    if (next->roster == m_membership.roster || m_stopped) {
+        return {};
+    }
+    if (next->roster != m_stored) {
+        if (auto kept = storeRoster(filesystem(), m_plan.directory, next->roster); !kept) {
+            return kept;
+        }
+        m_stored = next->roster;
+        m_log(LogLevel::Info, "members changed",
+              {{"added", std::to_string(m_stored.added.size())},
+               {"removed", std::to_string(m_stored.removed.size())}});
+    }
+    if (next->setup != m_plan.setup) {
+        if (auto grown = m_host->grow(next->setup); !grown) {
+            return grown;
+        }
+        m_plan.setup = next->setup;
+        m_control.endSubscriptions("the cluster has a new member: connect again");
+    }
+    m_membership = std::move(*next);
+    m_peers->setRoster(m_stored);
+    openGates();
+    if (std::ranges::count(m_stored.removed, m_plan.self) != 0) {
+        exclude(Rejection::Removed, "an operator has removed this member");
+    }
+    return {};
+}
+
+NodeStatus Daemon::Inside::status() const
+{
+    const auto secondsSince = [](Instant then) {
+        return std::chrono::duration_cast<std::chrono::seconds>(steadyNow() - then).count();
+    };
+    NodeStatus status;
+    describeProtocol(m_plan.protocol->card(), *m_plan.setup, m_host->node(), status);
+    describeDisk(filesystem(), m_plan.directory, status);
+    status.leads = m_host->roles().leads(m_host->node());
+    status.roleSeconds = secondsSince(m_host->roles().since());
+    status.leaderChanges = m_host->roles().leaderChanges();
+    status.upSeconds = secondsSince(m_begun);
+    for (const auto& member : m_membership.members) {
+        if (std::ranges::count(m_membership.roster.removed, member.id) != 0) {
+            status.removed.push_back(member.name);
+        } else if (member.id != m_plan.self && !m_peers->isUp(member.id)) {
+            status.unreached.push_back(member.name);
+        }
+    }
+    status.diskFull = !m_host->alarm().empty();
+    if (status.diskFull) {
+        status.alarms.push_back("the cluster refuses writes, because " + m_host->alarm());
+    }
+    if (m_host->paused()) {
+        status.alarms.emplace_back("an operator has paused the node");
+    }
+    if (m_plan.tls) {
+        status.certificateExpires = m_plan.tls->expires;
+    }
+    if (!m_expiryWarning.empty()) {
+        status.alarms.push_back(m_expiryWarning);
+    }
+    const auto& counters = m_host->counters();
+    status.requests = counters.requests;
+    status.refused = counters.refused;
+    status.messages = counters.messages;
+    status.commits = counters.commits;
+    return status;
+}
 
 std::string Daemon::Inside::configuration() const
 {
@@ -300,11 +507,11 @@ std::string Daemon::Inside::configuration() const
     out["incarnation"] = m_incarnation;
     out["parameters"] = describe::toJson(m_plan.setup->parameters);
     out["directory"] = m_plan.directory;
-    out["alarm"] = m_host->alarm();
+    out["status"] = statusJson(status());
     out["tls"] = m_plan.tls != nullptr;
     out["allowFaults"] = m_plan.allowFaults;
     boost::json::array members;
-    for (const auto& member : m_members) {
+    for (const auto& member : m_membership.members) {
         members.push_back({{"id", member.id.value},
                            {"name", member.name},
                            {"peer", member.peer},
@@ -383,6 +590,11 @@ Host& Daemon::host()
 std::size_t Daemon::connections() const
 {
     return m_inside->connections();
+}
+
+NodeStatus Daemon::status() const
+{
+    return m_inside->status();
 }
 
 } // namespace lightcone::live

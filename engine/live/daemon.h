@@ -6,6 +6,7 @@
 #include "engine/live/host.h"
 #include "engine/live/log.h"
 #include "engine/live/peers.h"
+#include "engine/live/status.h"
 #include "engine/live/storage.h"
 #include "engine/live/transport.h"
 
@@ -30,6 +31,7 @@ struct DaemonPlan
     std::string directory{}; ///< the data directory
     Address peer{}; ///< listens here for peers and clients
     std::optional<Address> control{}; ///< listens here for explorers
+    std::optional<Address> metrics{}; ///< listens here for Prometheus
     TlsPtr tls{}; ///< nullptr: loopback only
     std::string token{}; ///< without TLS: the token that explorers must send
     bool allowFaults = false;
@@ -67,14 +69,15 @@ public:
     /// Called at most once, after the node has stopped because of an error.
     std::function<void(const Error&)> onFailed;
 
-    /// Called at most once, after the node has stopped because its peers know of data that it has
-    /// lost. An operator must decide what happens.
+    /// Called at most once, after the node has stopped because it has lost data, runs twice or
+    /// was removed. An operator must decide what happens.
     std::function<void(const Error&)> onDisowned;
 
     /// Called when an operator crashes the node.
     std::function<void()> onCrash;
 
     [[nodiscard]] Host& host();
+    [[nodiscard]] NodeStatus status() const; ///< after begin()
 
     /// Connections that still send their last frames. A clean stop waits for them.
     [[nodiscard]] std::size_t connections() const;

@@ -13,6 +13,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace lightcone::live {
@@ -59,6 +60,8 @@ public:
     {
         return m_mute.empty() && m_deaf.empty() && m_links.empty() && m_rules.empty();
     }
+
+    void setMembers(std::vector<NodeId> members) { m_members = std::move(members); }
 
 private:
     struct ActiveRule

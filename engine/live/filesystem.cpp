@@ -140,6 +140,15 @@ public:
         std::signal(SIGXFSZ, SIG_IGN);
     }
 
+    std::optional<std::uint64_t> available(const std::string& directory) override
+    {
+        std::error_code error;
+        const auto space = std::filesystem::space(directory, error);
+        // Some file systems report no size at all.
+        return error || space.capacity == 0 ? std::nullopt
+                                            : std::optional<std::uint64_t>(space.available);
+    }
+
     Result<void> makeDirectory(const std::string& path) override
     {
         std::error_code problem;
@@ -300,6 +309,35 @@ Filesystem& posixFilesystem()
 {
     static PosixFilesystem files;
     return files;
+}
+
+Result<void> replaceFile(Filesystem& files, const std::string& directory, const std::string& name,
+                         BytesView content)
+{
+    const auto path = directory + "/" + name;
+    const auto file = files.create(path + ".new");
+    if (!file) {
+        return file.error();
+    }
+    if (const auto written = (*file)->writeAt(0, content); !written) {
+        return written.error();
+    }
+    if (const auto synced = (*file)->sync(); !synced) {
+        return synced.error();
+    }
+    if (const auto renamed = files.rename(path + ".new", path); !renamed) {
+        return renamed.error();
+    }
+    return files.syncDirectory(directory);
+}
+
+Result<bool> hasFile(Filesystem& files, const std::string& directory, const std::string& name)
+{
+    const auto names = files.list(directory);
+    if (!names) {
+        return names.error();
+    }
+    return std::ranges::find(*names, name) != names->end();
 }
 
 } // namespace lightcone::live

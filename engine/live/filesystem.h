@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -64,11 +65,24 @@ public:
     virtual Result<void> rename(const std::string& from, const std::string& to) = 0;
     virtual Result<void> remove(const std::string& path) = 0;
 
+    /// The bytes that can still be written there; nothing if that is not known.
+    virtual std::optional<std::uint64_t> available(const std::string& /*directory*/)
+    {
+        return std::nullopt;
+    }
+
     /// Makes created, renamed and removed names durable.
     virtual Result<void> syncDirectory(const std::string& directory) = 0;
 };
 
 /// The operating system's own.
 Filesystem& posixFilesystem();
+
+/// Replaces a small file durably. After a crash it has its old or its new content.
+Result<void> replaceFile(Filesystem&, const std::string& directory, const std::string& name,
+                         BytesView content);
+
+/// Whether the directory has an entry of that name.
+Result<bool> hasFile(Filesystem&, const std::string& directory, const std::string& name);
 
 } // namespace lightcone::live

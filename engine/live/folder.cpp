@@ -13,15 +13,6 @@ namespace {
 
 constexpr const char* identityName = "identity";
 
-Result<bool> holds(Filesystem& files, const std::string& directory, const std::string& name)
-{
-    const auto names = files.list(directory);
-    if (!names) {
-        return names.error();
-    }
-    return std::ranges::find(*names, name) != names->end();
-}
-
 Result<FolderIdentity> readIdentity(Filesystem& files, const std::string& directory)
 {
     const auto bytes = files.read(directory + "/" + identityName);
@@ -53,7 +44,7 @@ std::string drawId()
 Result<FolderIdentity> identityOf(Filesystem& files, const std::string& directory,
                                   const std::vector<std::string>& clusters)
 {
-    const auto exists = holds(files, directory, identityName);
+    const auto exists = hasFile(files, directory, identityName);
     if (!exists) {
         return exists.error();
     }
@@ -61,6 +52,9 @@ Result<FolderIdentity> identityOf(Filesystem& files, const std::string& director
         return FolderIdentity{clusters, drawId(), 0};
     }
     auto found = readIdentity(files, directory);
+    if (found && !found->outdated.empty()) {
+        return fail(fmt::format("{} cannot be used: {}", directory, found->outdated));
+    }
     if (!found || clusters.empty()) {
         return found;
     }
@@ -76,7 +70,7 @@ Result<FolderIdentity> identityOf(Filesystem& files, const std::string& director
 Result<void> keepIdentity(Filesystem& files, const std::string& directory,
                           const FolderIdentity& identity)
 {
-    const auto exists = holds(files, directory, identityName);
+    const auto exists = hasFile(files, directory, identityName);
     if (!exists) {
         return exists.error();
     }
@@ -89,21 +83,17 @@ Result<void> keepIdentity(Filesystem& files, const std::string& directory,
             return {};
         }
     }
-    const auto path = directory + "/" + identityName;
-    const auto file = files.create(path + ".new");
-    if (!file) {
-        return file.error();
+    return replaceFile(files, directory, identityName, encodeIdentity(identity));
+}
+
+Result<void> markOutdated(Filesystem& files, const std::string& directory, const std::string& why)
+{
+    auto identity = readIdentity(files, directory);
+    if (!identity) {
+        return identity.error();
     }
-    if (const auto written = (*file)->writeAt(0, encodeIdentity(identity)); !written) {
-        return written.error();
-    }
-    if (const auto synced = (*file)->sync(); !synced) {
-        return synced.error();
-    }
-    if (const auto renamed = files.rename(path + ".new", path); !renamed) {
-        return renamed.error();
-    }
-    return files.syncDirectory(directory);
+    identity->outdated = why;
+    return keepIdentity(files, directory, *identity);
 }
 
 Result<void> beginReplacement(Filesystem& files, const std::string& directory, std::int64_t now)
@@ -120,7 +110,7 @@ Result<void> beginReplacement(Filesystem& files, const std::string& directory, s
         return names.error();
     }
     for (const auto& name : *names) {
-        if (name != "lock" && name != identityName) {
+        if (name != "lock" && name != "lost+found" && name != identityName) {
             return fail(fmt::format("expected an empty data directory, found {}/{}: move the "
                                     "directory away, and keep it until the member works again",
                                     directory, name));

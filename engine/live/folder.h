@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-/// Whose a data directory is. A file of its own says so, because earlier builds compare the owner
+/// The identity of a data directory. It has its own file, because earlier builds compare the owner
 /// in their checkpoints as a whole.
 namespace lightcone::live {
 
@@ -21,9 +21,10 @@ struct FolderIdentity
     std::string folder{}; ///< drawn at random when the directory was new
     std::int64_t replaced = 0; ///< when an operator let it replace a lost one, in nanoseconds since
                                ///< the Unix epoch; 0: never
+    std::string outdated{}; ///< why a peer has refused this data; empty: none has
     friend bool operator==(const FolderIdentity&, const FolderIdentity&) = default;
 };
-BOOST_DESCRIBE_STRUCT(FolderIdentity, (), (clusters, folder, replaced))
+BOOST_DESCRIBE_STRUCT(FolderIdentity, (), (clusters, folder, replaced, outdated))
 
 /// A random id of 128 bits, in hexadecimal digits.
 std::string drawId();
@@ -35,6 +36,10 @@ Result<FolderIdentity> identityOf(Filesystem&, const std::string& directory,
 
 /// Makes the identity durable, unless it is there already.
 Result<void> keepIdentity(Filesystem&, const std::string& directory, const FolderIdentity&);
+
+/// Prevents further boots on this directory. Each boot adds records, so an old copy would otherwise
+/// look new enough after some attempts.
+Result<void> markOutdated(Filesystem&, const std::string& directory, const std::string& why);
 
 /// Prepares an empty directory whose node replaces a member that has lost its data. `now` is
 /// FolderIdentity::replaced.

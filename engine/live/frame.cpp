@@ -46,6 +46,8 @@ bool isFrameKind(std::uint8_t number)
     case FrameKind::Message:
     case FrameKind::Request:
     case FrameKind::Reply:
+    case FrameKind::Report:
+    case FrameKind::Roster:
     case FrameKind::Control:
         return true;
     }

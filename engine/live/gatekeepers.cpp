@@ -1,25 +1,24 @@
 #include "engine/live/gatekeepers.h"
 
 #include "engine/describe/described.h"
+#include "engine/live/clocks.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace lightcone::live {
 
-namespace {
-
-/// Receives the messages of a peer.
-class PeerReceiver final : public Receiver
+/// Receives the messages of a peer. The gatekeeper lives as long as the host.
+class PeerGatekeeper::PeerReceiver final : public Receiver
 {
 public:
-    PeerReceiver(std::weak_ptr<Host> host, Log log, const MemberAddress& peer,
-                 std::uint64_t incarnation)
-        : m_host(std::move(host))
-        , m_log(std::move(log))
-        , m_peer(peer.id)
-        , m_name(peer.name)
-        , m_incarnation(incarnation)
+    PeerReceiver(PeerGatekeeper& port, const Hello& hello, const ConnectionPtr& connection)
+        : m_port(&port)
+        , m_host(port.m_host)
+        , m_peer(*port.m_identity->member(hello.from))
+        , m_incarnation(hello.incarnation)
+        , m_boot(hello.belongs.boot)
+        , m_connection(connection)
     {
     }
 
@@ -29,6 +28,17 @@ public:
         if (!host) {
             return fail("the node is about to stop");
         }
+        if (kind == FrameKind::Report) {
+            return onReport(body);
+        }
+        if (kind == FrameKind::Roster) {
+            const auto roster = readRoster(body);
+            if (!roster) {
+                return roster.error();
+            }
+            m_port->onRoster(*roster);
+            return {};
+        }
         if (kind != FrameKind::Message) {
             return fail("expected messages only on a peer's connection");
         }
@@ -36,12 +46,17 @@ public:
         if (!message) {
             return message.error();
         }
-        return host->deliver(m_peer, m_incarnation, message->header, message->rest);
+        return host->deliver(m_peer.id, m_incarnation, message->header, message->rest);
     }
 
     void onClosed(const std::string& why) override
     {
-        m_log(LogLevel::Info, "peer disconnected", {{"peer", m_name}, {"why", why}});
+        const bool wasCurrent = !std::exchange(m_connection, {}).expired();
+        if (wasCurrent && !m_host.expired()) {
+            m_port->m_log(LogLevel::Info, "peer disconnected",
+                          {{"peer", m_peer.name}, {"why", why}});
+            m_port->onReport(m_peer.id, {});
+        }
     }
 
     [[nodiscard]] bool takes() const override
@@ -50,13 +65,61 @@ public:
         return !host || !host->paused();
     }
 
+    void supersede()
+    {
+        if (const auto connection = std::exchange(m_connection, {}).lock()) {
+            connection->close("it has reconnected");
+        }
+    }
+
+    /// Another process claims to be this member. Either the member has restarted, and this
+    /// connection will end, or the member runs twice. Reports that keep coming prove the latter.
+    std::optional<Rejected> contest(const Hello& hello)
+    {
+        const auto connection = m_connection.lock();
+        const auto boot = hello.belongs.boot;
+        if (!connection || m_boot == 0 || boot == 0 || boot == m_boot) {
+            return std::nullopt;
+        }
+        if (std::exchange(m_rival, boot) != boot) {
+            m_firstReport.reset();
+        }
+        if (m_firstReport && m_lastReport - *m_firstReport >= std::chrono::seconds(1)) {
+            return Rejected{Rejection::Duplicate,
+                            m_peer.name + " runs twice: an older process is connected from "
+                                + connection->visitor().address};
+        }
+        return Rejected{Rejection::Busy,
+                        "an earlier connection of " + m_peer.name + " is still open: try again"};
+    }
+
 private:
+    Result<void> onReport(BytesView body)
+    {
+        const auto report = readReport(body);
+        if (!report) {
+            return report.error();
+        }
+        if (m_rival != 0) {
+            m_lastReport = steadyNow();
+            m_firstReport = m_firstReport.value_or(m_lastReport);
+        }
+        m_port->onReport(m_peer.id, *report);
+        return {};
+    }
+
+    PeerGatekeeper* m_port;
     std::weak_ptr<Host> m_host;
-    Log m_log;
-    NodeId m_peer;
-    std::string m_name;
+    MemberAddress m_peer;
     std::uint64_t m_incarnation;
+    std::uint64_t m_boot;
+    std::weak_ptr<Connection> m_connection; ///< empty once it has ended
+    std::uint64_t m_rival = 0; ///< the boot of another process that claims to be this member
+    std::optional<Instant> m_firstReport; ///< since the rival came
+    Instant m_lastReport{};
 };
+
+namespace {
 
 /// Receives the requests of a client.
 class ClientReceiver final : public Receiver,
@@ -158,6 +221,7 @@ Welcome NodeIdentity::welcome() const
     out.incarnation = incarnation;
     out.members = members;
     out.belongs.clusterId = clusterId;
+    out.belongs.exchanged = exchanged;
     return out;
 }
 
@@ -184,7 +248,8 @@ std::optional<Rejected> NodeIdentity::mismatch(const Hello& hello) const
         return Rejected{Rejection::Protocol,
                         "this cluster runs " + protocol + ", not '" + hello.protocol + "'"};
     }
-    if ((peer || hello.shapes != 0) && hello.shapes != shapes) {
+    const bool sameMessages = exchanged != 0 && hello.belongs.exchanged == exchanged;
+    if ((peer || hello.shapes != 0) && hello.shapes != shapes && !sameMessages) {
         return Rejected{Rejection::Build,
                         "its build (" + hello.software + ") describes " + protocol
                             + " differently from this node's (" + software
@@ -220,6 +285,9 @@ std::optional<Rejected> PeerGatekeeper::whyNoPeer(const Hello& hello,
                         "it claims to be " + member->name + ", but its certificate is for '"
                             + visitor.name + "'"};
     }
+    if (std::ranges::count(m_identity->removed, hello.from) != 0) {
+        return Rejected{Rejection::Removed, "an operator has removed " + member->name};
+    }
     return std::nullopt;
 }
 
@@ -230,23 +298,18 @@ PeerGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
     if (!m_identity) {
         return stillClosed();
     }
-    const auto refused = [&](Rejected rejected) {
-        m_log(LogLevel::Warning, "visitor refused",
-              {{"port", "peer port"}, {"from", visitor.address}, {"why", rejected.reason}});
-        return rejected;
-    };
     if (hello.purpose == Purpose::Control) {
-        return refused({Rejection::Purpose, "explorers must use the control port"});
+        return Rejected{Rejection::Purpose, "explorers must use the control port"};
     }
     if (auto mismatch = m_identity->mismatch(hello)) {
-        return refused(std::move(*mismatch));
+        return std::move(*mismatch);
     }
     std::erase_if(m_connections, [](const auto& each) { return each.expired(); });
     if (hello.purpose == Purpose::Client) {
         if (visitor.proved && visitor.role != Role::Client && visitor.role != Role::Operator) {
-            return refused({Rejection::Role,
+            return Rejected{Rejection::Role,
                             "requests are for clients and operators: the certificate of '"
-                                + visitor.name + "' is for " + describe::nameOf(visitor.role)});
+                                + visitor.name + "' is for " + describe::nameOf(visitor.role)};
         }
         m_connections.push_back(connection);
         auto members = std::make_shared<const std::vector<MemberAddress>>(m_identity->members);
@@ -255,23 +318,26 @@ PeerGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
             std::make_shared<ClientReceiver>(m_host, std::move(members), m_log, connection)};
     }
     if (auto rejected = whyNoPeer(hello, visitor)) {
-        return refused(std::move(*rejected));
+        return std::move(*rejected);
+    }
+    const auto older = m_peers[hello.from].lock();
+    if (auto rejected = older ? older->contest(hello) : std::nullopt) {
+        return std::move(*rejected);
     }
     if (whyOtherData) {
         if (auto why = whyOtherData(*m_identity->member(hello.from), hello); !why.empty()) {
-            return refused({Rejection::Data, std::move(why)});
+            return Rejected{Rejection::Data, std::move(why)};
         }
     }
-    auto& newest = m_peers[hello.from];
-    if (const auto older = newest.lock()) {
-        older->close("it has reconnected");
+    if (older) {
+        older->supersede();
     }
-    newest = connection;
+    auto receiver = std::make_shared<PeerReceiver>(*this, hello, connection);
+    m_peers[hello.from] = receiver;
     m_connections.push_back(connection);
+    onReport(hello.from, {});
     m_onPeer(hello.from);
-    return Entrance{m_identity->welcome(),
-                    std::make_shared<PeerReceiver>(m_host, m_log, *m_identity->member(hello.from),
-                                                   hello.incarnation)};
+    return Entrance{m_identity->welcome(), std::move(receiver)};
 }
 
 void PeerGatekeeper::wake()
@@ -305,20 +371,15 @@ ControlGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
     if (!m_identity) {
         return stillClosed();
     }
-    const auto refused = [&](Rejected rejected) {
-        m_log(LogLevel::Warning, "visitor refused",
-              {{"port", "control port"}, {"from", visitor.address}, {"why", rejected.reason}});
-        return rejected;
-    };
     if (hello.purpose != Purpose::Control) {
-        return refused({Rejection::Purpose,
-                        "this is the control port: peers and clients must use the peer port"});
+        return Rejected{Rejection::Purpose,
+                        "this is the control port: peers and clients must use the peer port"};
     }
     if (auto mismatch = m_identity->mismatch(hello)) {
-        return refused(std::move(*mismatch));
+        return std::move(*mismatch);
     }
     if (auto why = ControlPort::whyNot(visitor.role); !why.empty()) {
-        return refused({Rejection::Role, std::move(why)});
+        return Rejected{Rejection::Role, std::move(why)};
     }
     m_log(LogLevel::Info, "explorer connected",
           {{"name", visitor.name},

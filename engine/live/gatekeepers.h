@@ -23,9 +23,11 @@ struct NodeIdentity
     std::string clusterId{}; ///< empty: it has none
     std::string protocol{};
     std::uint64_t shapes = 0;
+    std::uint64_t exchanged = 0; ///< messageShapes(); 0: only `shapes` counts
     NodeId self{};
     std::uint64_t incarnation = 0;
     std::vector<MemberAddress> members{};
+    std::vector<NodeId> removed{};
 
     [[nodiscard]] Welcome welcome() const;
     [[nodiscard]] const MemberAddress* member(NodeId) const;
@@ -52,6 +54,10 @@ public:
     /// Why a peer must not take part, because of its data; empty if it may. Asked last.
     std::function<std::string(const MemberAddress&, const Hello&)> whyOtherData;
 
+    /// A peer has sent a report. When its connection ends, it counts as an empty one.
+    std::function<void(NodeId, const PeerReport&)> onReport;
+    std::function<void(const Roster&)> onRoster;
+
     /// Accepts connections from now on.
     void open(NodeIdentity identity) { m_identity = std::move(identity); }
 
@@ -65,6 +71,8 @@ public:
     [[nodiscard]] std::size_t connections() const;
 
 private:
+    class PeerReceiver;
+
     [[nodiscard]] std::optional<Rejected> whyNoPeer(const Hello&, const RemoteIdentity&) const;
 
     std::weak_ptr<Host> m_host;
@@ -72,7 +80,7 @@ private:
     OnPeer m_onPeer;
     std::optional<NodeIdentity> m_identity;
     std::vector<std::weak_ptr<Connection>> m_connections;
-    std::map<NodeId, std::weak_ptr<Connection>> m_peers; ///< the newest connection of each peer
+    std::map<NodeId, std::weak_ptr<PeerReceiver>> m_peers; ///< the newest connection of each peer
 };
 
 /// The control port, for explorers.

@@ -1,5 +1,6 @@
 #include "engine/live/host.h"
 
+#include "engine/describe/naming.h"
 #include "engine/live/clocks.h"
 
 #include <boost/asio/post.hpp>
@@ -26,6 +27,9 @@ constexpr std::uint64_t faultsPurpose = 1;
 constexpr std::size_t mostParked = 1024;
 constexpr std::size_t mostAnswered = 4096;
 
+// The end of the log is kept for elections.
+constexpr std::uint64_t electionReserve = std::uint64_t{128} << 10;
+
 } // namespace
 
 Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
@@ -36,7 +40,7 @@ Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
     , m_log(std::move(log))
     , m_dice(m_plan.seed)
     , m_faults(m_plan.self, membersOf(*m_plan.setup), m_dice.fork(faultsPurpose).next())
-    , m_durableAtBoot(storage->durable())
+    , m_roles(m_plan.protocol->card(), m_log)
     , m_feed(
           storage->incarnation(), [this] { return standing(); }, m_plan.feed)
     , m_timer(executor)
@@ -50,17 +54,66 @@ Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
         if (whyNone.empty()) {
             m_log(LogLevel::Info, "the disk has room again");
         } else {
-            m_log(LogLevel::Error, "the disk has no room for the log's next file: make room soon",
+            m_log(LogLevel::Error,
+                  "the disk is full: the cluster refuses writes until there is room",
                   {{"why", whyNone}});
+        }
+        if (onAlarm) {
+            onAlarm();
         }
     });
 }
 
 Host::~Host() = default;
 
-std::uint64_t Host::durable() const
+PeerReport Host::report() const
 {
-    return m_durableAtBoot + m_committer->synced();
+    const bool full = !m_alarm.empty();
+    return {m_committer->durable(), full, full && m_committer->reserve() < electionReserve};
+}
+
+void Host::setPeerReport(NodeId peer, const PeerReport& report)
+{
+    if (report.diskFull) {
+        m_fullPeers[peer] = report;
+    } else {
+        m_fullPeers.erase(peer);
+    }
+}
+
+std::string Host::whyRefused(const node::Payload& request) const
+{
+    if (m_alarm.empty() && m_fullPeers.empty()) {
+        return {};
+    }
+    const auto& cards = m_plan.protocol->card().requests;
+    const auto card = std::ranges::find(cards, describe::enumeratorName(request.name()),
+                                        &node::RequestCard::name);
+    const bool writes = card == cards.end() || !card->readOnly;
+    auto reports = m_fullPeers;
+    reports[m_plan.self] = report();
+    for (const auto& [id, each] : reports) {
+        if (each.logFull || (each.diskFull && writes)) {
+            return fmt::format("{}the cluster takes no {} until {} has room again", diskFullRefusal,
+                               each.logFull ? "requests" : "writes",
+                               m_plan.setup->member(id)->name);
+        }
+    }
+    return {};
+}
+
+Result<void> Host::grow(node::SetupPtr setup)
+{
+    if (m_node) {
+        auto grown = m_plan.protocol->restoreNode(m_plan.self, setup, m_node->describe());
+        if (!grown) {
+            return grown.error();
+        }
+        m_node = std::move(*grown);
+    }
+    m_faults.setMembers(membersOf(*setup));
+    m_plan.setup = std::move(setup);
+    return {};
 }
 
 NodeSnapshot Host::standing() const
@@ -94,9 +147,11 @@ template <class Handler>
 void Host::step(Input what, HybridTime time, Handler handler)
 {
     const auto now = m_local.local(steadyNow());
+    const auto cause = RoleWatch::causeOf(what);
     const auto entry = m_feed.append(std::move(what), time, now);
     m_effects.clear();
     handler(*m_node, node::Moment{now, m_dice}, m_effects);
+    m_roles.afterStep(*m_node, *m_plan.setup, cause, m_effects);
     perform(entry);
 }
 
@@ -111,6 +166,7 @@ void Host::start()
     m_node = std::move(fresh);
     m_effects.clear();
     m_node->onStart(node::Moment{now, m_dice}, *disk, m_effects);
+    m_roles.begin(*m_node);
     perform(entry);
 }
 
@@ -134,6 +190,7 @@ Result<void> Host::deliver(NodeId from, std::uint64_t incarnation, const Message
         return fail("expected a message of " + m_plan.protocol->card().id + ": "
                     + message.error().message);
     }
+    ++m_counters.messages;
     const auto time = m_clock.merge(wallNow(), header.time);
     const MessageName name{from, incarnation, header.step, header.index};
     if (m_faults.isDeaf(from)) {
@@ -154,6 +211,13 @@ Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Reque
         return fail("expected a request of " + m_plan.protocol->card().id + ": "
                     + payload.error().message);
     }
+    ++m_counters.requests;
+    if (auto why = whyRefused(**payload); !why.empty()) {
+        ++m_counters.refused;
+        asker->onAnswer(id, node::Answer::Refused,
+                        node::makePayload(node::Refusal{std::move(why)}));
+        return {};
+    }
     m_askers[id.client] = asker;
     forgetAskers();
     request(id, *payload);
@@ -167,6 +231,11 @@ Result<void> Host::askAnytime(RequestId id, BytesView body,
     if (!payload) {
         return fail("expected a request of " + m_plan.protocol->card().id + ": "
                     + payload.error().message);
+    }
+    ++m_counters.requests;
+    if (auto why = whyRefused(**payload); !why.empty()) {
+        ++m_counters.refused;
+        return fail(std::move(why));
     }
     if (m_parked.size() >= mostParked) {
         return fail("the node is paused, and " + std::to_string(mostParked)
@@ -231,6 +300,7 @@ void Host::onSynced(std::uint64_t upTo)
     const auto before = m_committer->written() - m_unsynced.size();
     const auto count = std::min<std::uint64_t>(upTo - before, m_unsynced.size());
     m_unsynced.erase(m_unsynced.begin(), m_unsynced.begin() + static_cast<std::ptrdiff_t>(count));
+    ++m_counters.commits;
     append(WritesSynced{upTo}, tick());
     flushOutbox();
 }

@@ -9,6 +9,7 @@
 #include "engine/live/input_log.h"
 #include "engine/live/log.h"
 #include "engine/live/messages.h"
+#include "engine/live/role_watch.h"
 #include "engine/node/node.h"
 #include "engine/node/protocol.h"
 
@@ -83,6 +84,9 @@ public:
     /// Called when messages and requests are accepted again after a pause.
     std::function<void()> onResumed;
 
+    /// Called when alarm() has changed.
+    std::function<void()> onAlarm;
+
     /// Boots the node from its disk.
     void start();
 
@@ -113,8 +117,25 @@ public:
     [[nodiscard]] std::uint64_t incarnation() const { return m_feed.incarnation(); }
     HybridTime tick();
 
-    /// The number of a record in the data directory up to which all are durable.
-    [[nodiscard]] std::uint64_t durable() const;
+    /// What the peers must know about this node's disk.
+    [[nodiscard]] PeerReport report() const;
+
+    /// Requests are refused while any member's disk is full, because that member would have to
+    /// store them too.
+    void setPeerReport(NodeId peer, const PeerReport&);
+
+    /// Continues with the same state in a cluster that has more members.
+    Result<void> grow(node::SetupPtr);
+
+    struct Counters
+    {
+        std::int64_t requests = 0;
+        std::int64_t refused = 0; ///< because of a full disk
+        std::int64_t messages = 0; ///< received
+        std::int64_t commits = 0;
+    };
+    [[nodiscard]] const Counters& counters() const { return m_counters; }
+    [[nodiscard]] const RoleWatch& roles() const { return m_roles; }
 
     /// Why the disk needs an operator; empty if it does not.
     [[nodiscard]] const std::string& alarm() const { return m_alarm; }
@@ -166,6 +187,7 @@ private:
     void onDiskFailed(const Error&);
     void flushOutbox();
     void request(RequestId, const node::PayloadPtr&);
+    [[nodiscard]] std::string whyRefused(const node::Payload& request) const;
     void wakeAt();
     void onWake();
     void resume();
@@ -201,7 +223,9 @@ private:
     Dice m_dice;
     Faults m_faults;
     std::unique_ptr<node::Node> m_node;
-    std::uint64_t m_durableAtBoot;
+    RoleWatch m_roles;
+    Counters m_counters;
+    std::map<NodeId, PeerReport> m_fullPeers;
     std::string m_alarm;
     std::unique_ptr<Committer> m_committer;
     InputLog m_feed;

@@ -167,7 +167,7 @@ void Link::broke(std::string why)
 {
     if (m_phase == Phase::Parting) {
         // An earlier reason explains more than the broken socket does.
-        end(std::exchange(m_ended, std::nullopt)->why);
+        end(m_ended->why, m_ended->rejected);
     } else if (m_phase != Phase::Ended) {
         end(std::move(why));
     }
@@ -214,7 +214,7 @@ bool Link::written(Instant now, std::size_t count)
         return false;
     }
     if (m_phase == Phase::Parting) {
-        end(std::exchange(m_ended, std::nullopt)->why);
+        end(m_ended->why, m_ended->rejected);
     }
     return true;
 }
@@ -247,7 +247,7 @@ void Link::reject(Instant now, const Rejected& rejected)
     push(FrameKind::Rejected, toBody(told));
     m_phase = Phase::Parting;
     m_phaseSince = now;
-    m_ended = LinkEnded{"refused: " + told.reason, {}};
+    m_ended = LinkEnded{"refused: " + told.reason, told.code};
 }
 
 void Link::close(Instant now, const std::string& why)
@@ -288,7 +288,7 @@ void Link::tick(Instant now)
     if (m_phase == Phase::Greeting || m_phase == Phase::HelloReceived) {
         end("no greeting within " + toText(m_settings.greeting));
     } else if (m_phase == Phase::Parting) {
-        end(std::exchange(m_ended, std::nullopt)->why);
+        end(m_ended->why, m_ended->rejected);
     } else if (m_pinged) {
         end("silent for " + toText(m_settings.silence));
     } else {

@@ -52,7 +52,7 @@ struct FrameReceived
 struct LinkEnded
 {
     std::string why{}; ///< one sentence
-    std::optional<Rejection> rejected{}; ///< set when the other side rejected us
+    std::optional<Rejection> rejected{}; ///< set when one side rejected the other
 };
 
 using LinkEvent = std::variant<HelloReceived, WelcomeReceived, FrameReceived, LinkEnded>;

@@ -61,7 +61,7 @@ struct LoadResult
     std::uint64_t unknown = 0; ///< operations without an answer
     std::uint64_t silences = 0; ///< attempts that a node did not answer
     Duration took{}; ///< the measured time
-    Duration longestGap{}; ///< between two successful answers, over all clients
+    Duration longestGap{}; ///< the longest time without a successful answer
     std::string firstRefusal{};
 
     [[nodiscard]] double perSecond() const;

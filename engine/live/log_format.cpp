@@ -20,6 +20,8 @@ constexpr BytesView checkpointMagic{"LCKPT\r\n\x1A", 8};
 constexpr BytesView witnessMagic{"LCWIT\r\n\x1A", 8};
 constexpr BytesView identityMagic{"LCIDN\r\n\x1A", 8};
 constexpr BytesView peerMagic{"LCPER\r\n\x1A", 8};
+constexpr BytesView rosterMagic{"LCMEM\r\n\x1A", 8};
+constexpr BytesView snapshotMagic{"LCSNP\r\n\x1A", 8};
 constexpr std::uint32_t formatVersion = 1;
 constexpr std::size_t frameHeadBytes = 8 + 4 + 8; ///< magic, version, size of the body
 constexpr std::size_t checksumBytes = 4;
@@ -280,6 +282,26 @@ std::optional<std::uint64_t> numberInName(std::string_view name, std::string_vie
         std::from_chars(digits.data(), digits.data() + digits.size(), number);
     const bool whole = problem == std::errc{} && end == digits.data() + digits.size();
     return whole && numbered(kind, number) == name ? std::optional(number) : std::nullopt;
+}
+
+Bytes encodeRoster(const Roster& roster)
+{
+    return framed(rosterMagic, describe::toBytes(roster));
+}
+
+Result<Roster> decodeRoster(BytesView file)
+{
+    return decodeFramed<Roster>(rosterMagic, file);
+}
+
+Bytes encodeSnapshot(const StoreSnapshot& snapshot)
+{
+    return framed(snapshotMagic, describe::toBytes(snapshot));
+}
+
+Result<StoreSnapshot> decodeSnapshot(BytesView file)
+{
+    return decodeFramed<StoreSnapshot>(snapshotMagic, file);
 }
 
 } // namespace lightcone::live

@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -122,6 +123,23 @@ Result<FolderIdentity> decodeIdentity(BytesView file);
 struct PeerRecord;
 Bytes encodePeerRecord(const PeerRecord&);
 Result<PeerRecord> decodePeerRecord(BytesView file);
+
+struct Roster;
+Bytes encodeRoster(const Roster&);
+Result<Roster> decodeRoster(BytesView file);
+
+/// A backup of a cluster's keys and values.
+struct StoreSnapshot
+{
+    std::string cluster{};
+    std::string protocol{};
+    std::int64_t taken = 0; ///< nanoseconds since the Unix epoch
+    std::map<std::string, std::string> entries{};
+};
+BOOST_DESCRIBE_STRUCT(StoreSnapshot, (), (cluster, protocol, taken, entries))
+
+Bytes encodeSnapshot(const StoreSnapshot&);
+Result<StoreSnapshot> decodeSnapshot(BytesView file);
 
 /// "log-0000000012", "checkpoint-0000000012".
 std::string segmentName(std::uint64_t number);

@@ -96,14 +96,20 @@ void appendTo(const T& value, Bytes& out)
 
 } // namespace
 
-std::uint64_t exchangedShapes(const node::Card& card)
+std::uint64_t messageShapes(const node::Card& card)
 {
     Hasher hasher;
     hasher.add(card.id);
     for (const auto& shape : {card.message, card.request, card.reply}) {
         hasher.add(describe::fingerprint(*shape));
     }
-    const auto* released = std::ranges::find(releasedShapes, hasher.value(), &Released::exchanged);
+    return hasher.value();
+}
+
+std::uint64_t exchangedShapes(const node::Card& card)
+{
+    const auto* released =
+        std::ranges::find(releasedShapes, messageShapes(card), &Released::exchanged);
     return released == std::end(releasedShapes) ? watchedShapes(card) : released->announced;
 }
 
@@ -155,6 +161,16 @@ Result<Welcome> readWelcome(BytesView body)
 Result<Rejected> readRejected(BytesView body)
 {
     return readOpenEnded<Rejected>(body, "a Rejected");
+}
+
+Result<PeerReport> readReport(BytesView body)
+{
+    return readOpenEnded<PeerReport>(body, "a report");
+}
+
+Result<Roster> readRoster(BytesView body)
+{
+    return readOpenEnded<Roster>(body, "a roster");
 }
 
 Result<Headed<MessageHeader>> readMessage(BytesView body)

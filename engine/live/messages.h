@@ -21,7 +21,10 @@ namespace lightcone::live {
 /// The wire versions that this build speaks. A Hello offers a range; the newest common version is
 /// used.
 constexpr std::uint32_t oldestWire = 1;
-constexpr std::uint32_t newestWire = 1;
+constexpr std::uint32_t newestWire = 2;
+
+/// The first version that has PeerReport, Roster and ChangeRoster.
+constexpr std::uint32_t reportingWire = 2;
 
 /// The content of a frame. The numbers never change. An unknown kind closes the connection.
 enum class FrameKind : std::uint8_t {
@@ -34,6 +37,8 @@ enum class FrameKind : std::uint8_t {
     Message = 16, ///< a MessageHeader, then node::Payload::encode() of the protocol's Message
     Request = 17, ///< a RequestHeader, then the protocol's Request
     Reply = 18, ///< a ReplyHeader, then the body that its answer needs
+    Report = 19, ///< a PeerReport; from wire 2 on
+    Roster = 20, ///< a Roster; from wire 2 on
     Control = 32, ///< a message of control.h, on the control port only
 };
 
@@ -45,8 +50,8 @@ enum class Purpose : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Purpose, Peer, Client, Control)
 
-/// Whose the sender and its data are. Release 0.1.0 neither sends nor reads this: it follows the
-/// other members of a Hello or a Welcome, and is left out where it says nothing.
+/// Identifies the sender's cluster and data. Release 0.1.0 neither sends nor reads this: it follows
+/// the other members of a Hello or a Welcome, and is left out where it says nothing.
 struct Belonging
 {
     std::string clusterId{}; ///< drawn by `init`; empty: not known
@@ -54,10 +59,11 @@ struct Belonging
     std::string folder{}; ///< FolderIdentity::folder
     std::int64_t replaced = 0; ///< FolderIdentity::replaced
     std::uint64_t boot = 0; ///< a random number for each boot
-    std::uint64_t durable = 0; ///< the number of its newest durable record
+    std::uint64_t durable = 0; ///< the number of its newest durable record when it booted
+    std::uint64_t exchanged = 0; ///< messageShapes() of the protocol; 0: not known
     friend bool operator==(const Belonging&, const Belonging&) = default;
 };
-BOOST_DESCRIBE_STRUCT(Belonging, (), (clusterId, folder, replaced, boot, durable))
+BOOST_DESCRIBE_STRUCT(Belonging, (), (clusterId, folder, replaced, boot, durable, exchanged))
 
 /// The first frame of a connection. A newer build may append members, which an older one ignores.
 struct Hello
@@ -103,7 +109,7 @@ struct Welcome
     NodeId node{};
     std::uint64_t incarnation = 0;
     std::vector<MemberAddress> members{};
-    Belonging belongs{}; ///< the cluster's id only
+    Belonging belongs{}; ///< `clusterId` and `exchanged` only
 };
 BOOST_DESCRIBE_STRUCT(Welcome, (),
                       (version, software, cluster, protocol, shapes, node, incarnation, members))
@@ -121,9 +127,11 @@ enum class Rejection : std::uint8_t {
     Purpose, ///< not allowed on this port
     Stopping, ///< the node is about to stop
     Data, ///< the peer has lost data that it had before
+    Duplicate, ///< another process runs as this member
+    Removed, ///< an operator has removed this member
 };
 BOOST_DESCRIBE_ENUM(Rejection, Malformed, Version, Cluster, Protocol, Build, Node, Role, Token,
-                    Busy, Purpose, Stopping, Data)
+                    Busy, Purpose, Stopping, Data, Duplicate, Removed)
 
 /// Rejects a Hello.
 struct Rejected
@@ -132,6 +140,31 @@ struct Rejected
     std::string reason{}; ///< one sentence
 };
 BOOST_DESCRIBE_STRUCT(Rejected, (), (code, reason))
+
+/// What a node tells its peers about its disk: before each message that follows a commit, and
+/// several times a second.
+struct PeerReport
+{
+    std::uint64_t durable = 0; ///< the number of its newest durable record
+    bool diskFull = false; ///< the cluster must refuse writes
+    bool logFull = false; ///< the cluster must refuse reads too, because some protocols log them
+    friend bool operator==(const PeerReport&, const PeerReport&) = default;
+};
+BOOST_DESCRIBE_STRUCT(PeerReport, (), (durable, diskFull, logFull))
+
+/// The members that operators have added and removed. Both lists only grow, so two rosters merge
+/// in any order.
+struct Roster
+{
+    std::vector<MemberAddress> added{}; ///< by id
+    std::vector<NodeId> removed{}; ///< by id
+    friend bool operator==(const Roster&, const Roster&) = default;
+};
+BOOST_DESCRIBE_STRUCT(Roster, (), (added, removed))
+
+/// How a refusal begins that the node gives without asking its protocol. It says nothing about
+/// earlier attempts of the same request.
+constexpr std::string_view diskFullRefusal = "no disk space: ";
 
 /// Precedes a message. The connection's Hello gives the sender and its incarnation.
 struct MessageHeader
@@ -159,8 +192,11 @@ struct ReplyHeader
 };
 BOOST_DESCRIBE_STRUCT(ReplyHeader, (), (request, answer, address))
 
-/// What peers and clients compare. Builds that agree in it understand each other's messages,
-/// requests and replies; their private state may differ.
+/// The fingerprint of messages, requests and replies alone.
+std::uint64_t messageShapes(const node::Card&);
+
+/// What peers and clients of release 0.1.0 compare. Builds that agree in it understand each other's
+/// messages, requests and replies; their private state may differ.
 std::uint64_t exchangedShapes(const node::Card&);
 
 /// What an explorer compares. Builds that agree in it also have the same state and writes, and take
@@ -174,6 +210,8 @@ Bytes toBody(const Rejected&);
 Result<Hello> readHello(BytesView body);
 Result<Welcome> readWelcome(BytesView body);
 Result<Rejected> readRejected(BytesView body);
+Result<PeerReport> readReport(BytesView body);
+Result<Roster> readRoster(BytesView body);
 
 /// A header and the remaining bytes of the decoded body.
 template <class Header>

@@ -67,7 +67,7 @@ std::string PeerRecords::whyNot(const std::string& name, const Hello& hello) con
                            "directory has been started {} times already",
                            name, incarnation);
     }
-    if (now.durable < before.durable) {
+    if (now.boot != before.boot && now.durable < before.durable) {
         return fmt::format("{} has lost writes that it confirmed: it had {}, and it has {}. Give "
                            "it back its data, or replace the member",
                            name, before.durable, now.durable);
@@ -84,20 +84,48 @@ Result<std::string> PeerRecords::meet(const std::string& name, const Hello& hell
     if (hello.belongs.folder.empty()) {
         return text({});
     }
+    if (hello.belongs.folder.size() > recordBytes / 2) {
+        return text("the id of its data directory is too long");
+    }
     if (auto why = whyNot(name, hello); !why.empty()) {
         return text(std::move(why));
     }
-    const PeerRecord record{hello.from, hello.incarnation, hello.belongs};
-    m_records[hello.from] = record;
-    auto bytes = encodePeerRecord(record);
-    bytes.resize(std::max(bytes.size(), recordBytes), '\0');
-    if (const auto written = m_file->writeAt(hello.from.value * recordBytes, bytes); !written) {
+    auto& record = m_records[hello.from];
+    if (record.data.boot == hello.belongs.boot && record.data.folder == hello.belongs.folder) {
+        return text({});
+    }
+    record = {hello.from, hello.incarnation, hello.belongs};
+    record.data.clusterId.clear(); // it has no limit, and a record must fit its sector
+    m_changed.insert(hello.from);
+    if (const auto written = flush(); !written) {
         return written.error();
     }
     if (const auto synced = m_file->sync(); !synced) {
         return synced.error();
     }
     return text({});
+}
+
+void PeerRecords::advance(NodeId peer, std::uint64_t durable)
+{
+    const auto found = m_records.find(peer);
+    if (found != m_records.end() && durable > found->second.data.durable) {
+        found->second.data.durable = durable;
+        m_changed.insert(peer);
+    }
+}
+
+Result<void> PeerRecords::flush()
+{
+    for (const auto peer : m_changed) {
+        auto bytes = encodePeerRecord(m_records.at(peer));
+        bytes.resize(recordBytes, '\0');
+        if (const auto written = m_file->writeAt(peer.value * recordBytes, bytes); !written) {
+            return written.error();
+        }
+    }
+    m_changed.clear();
+    return {};
 }
 
 } // namespace lightcone::live

@@ -11,6 +11,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -39,6 +40,13 @@ public:
     /// be written.
     Result<std::string> meet(const std::string& name, const Hello&);
 
+    /// The peer has made its records durable up to this one. flush() stores that.
+    void advance(NodeId peer, std::uint64_t durable);
+
+    /// Writes what advance() has changed. There is no sync: after a power failure an older number
+    /// is true as well.
+    Result<void> flush();
+
 private:
     explicit PeerRecords(std::unique_ptr<File> file)
         : m_file(std::move(file))
@@ -49,6 +57,7 @@ private:
 
     std::unique_ptr<File> m_file;
     std::map<NodeId, PeerRecord> m_records;
+    std::set<NodeId> m_changed;
 };
 
 } // namespace lightcone::live

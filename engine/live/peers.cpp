@@ -1,14 +1,16 @@
 #include "engine/live/peers.h"
 
+#include "engine/describe/described.h"
+
 #include <utility>
 
 namespace lightcone::live {
 
 /// The connection to one peer.
-struct Peers::Road
+struct Peers::Outbound
 {
-    Road(const boost::asio::any_io_executor& executor, MemberAddress to,
-         const Redial::Settings& settings)
+    Outbound(const boost::asio::any_io_executor& executor, MemberAddress to,
+             const Redial::Settings& settings)
         : peer(std::move(to))
         , redial(settings)
         , timer(executor)
@@ -21,13 +23,33 @@ struct Peers::Road
     std::unique_ptr<Dial> dialing;
     ConnectionPtr connection;
     std::string lastWhy; ///< the reason of the last failure, to log it only once
+    bool takesReports = false; ///< the connection has wire 2 or later
+    PeerReport reported; ///< the last one on this connection
+    bool removed = false;
+
+    void report(const PeerReport& now)
+    {
+        if (connection && takesReports
+            && connection->send(FrameKind::Report, describe::toBytes(now))) {
+            reported = now;
+        }
+    }
+
+    void close(const std::string& why)
+    {
+        timer.cancel();
+        dialing.reset();
+        if (const auto open = std::exchange(connection, nullptr)) {
+            open->close(why);
+        }
+    }
 };
 
 /// Peers do not answer on this connection.
-class Peers::Ear final : public Receiver
+class Peers::CloseReceiver final : public Receiver
 {
 public:
-    Ear(std::weak_ptr<Peers*> peers, NodeId peer)
+    CloseReceiver(std::weak_ptr<Peers*> peers, NodeId peer)
         : m_peers(std::move(peers))
         , m_peer(peer)
     {
@@ -41,7 +63,7 @@ public:
     void onClosed(const std::string& why) override
     {
         if (const auto peers = m_peers.lock()) {
-            (*peers)->closed(*(*peers)->m_roads.at(m_peer), why);
+            (*peers)->closed(*(*peers)->m_outbound.at(m_peer), why);
         }
     }
 
@@ -60,7 +82,8 @@ Peers::Peers(const boost::asio::any_io_executor& executor, Plan plan, OnContact 
 {
     for (const auto& member : m_plan.members) {
         if (member.id != m_plan.hello.from) {
-            m_roads.emplace(member.id, std::make_unique<Road>(executor, member, m_plan.redial));
+            m_outbound.emplace(member.id,
+                               std::make_unique<Outbound>(executor, member, m_plan.redial));
         }
     }
 }
@@ -69,47 +92,83 @@ Peers::~Peers() = default;
 
 void Peers::start()
 {
-    for (auto& [id, road] : m_roads) {
-        dial(*road);
+    for (auto& [id, outbound] : m_outbound) {
+        dial(*outbound);
     }
 }
 
 void Peers::stop(const std::string& why)
 {
     m_stopped = true;
-    for (auto& [id, road] : m_roads) {
-        road->timer.cancel();
-        road->dialing.reset();
-        if (const auto connection = std::exchange(road->connection, nullptr)) {
-            connection->close(why);
+    for (auto& [id, outbound] : m_outbound) {
+        outbound->close(why);
+    }
+}
+
+void Peers::reportToAll()
+{
+    const auto now = m_plan.report();
+    for (auto& [id, outbound] : m_outbound) {
+        outbound->report(now);
+    }
+}
+
+void Peers::setRoster(const Roster& roster)
+{
+    m_roster = roster;
+    for (const auto& member : roster.added) {
+        if (member.id != m_plan.hello.from && !m_outbound.contains(member.id)) {
+            auto& added = m_outbound[member.id];
+            added = std::make_unique<Outbound>(m_executor, member, m_plan.redial);
+            dial(*added);
         }
+    }
+    for (auto& [id, outbound] : m_outbound) {
+        sendRoster(*outbound);
+    }
+    for (const auto id : roster.removed) {
+        if (const auto found = m_outbound.find(id); found != m_outbound.end()) {
+            found->second->removed = true;
+            found->second->close("an operator has removed this member");
+        }
+    }
+}
+
+void Peers::sendRoster(Outbound& outbound) const
+{
+    if (outbound.connection && outbound.takesReports && m_roster != Roster{}) {
+        outbound.connection->send(FrameKind::Roster, describe::toBytes(m_roster));
     }
 }
 
 void Peers::hint(NodeId peer)
 {
-    const auto found = m_roads.find(peer);
-    if (found == m_roads.end() || m_stopped) {
+    const auto found = m_outbound.find(peer);
+    if (found == m_outbound.end() || m_stopped) {
         return;
     }
-    auto& road = *found->second;
-    if (!road.connection && !road.dialing && road.timer.cancel() > 0) {
-        road.redial.succeeded();
-        dial(road);
+    auto& outbound = *found->second;
+    if (!outbound.connection && !outbound.dialing && outbound.timer.cancel() > 0) {
+        outbound.redial.succeeded();
+        dial(outbound);
     }
 }
 
 bool Peers::isUp(NodeId peer) const
 {
-    const auto found = m_roads.find(peer);
-    return found != m_roads.end() && found->second->connection;
+    const auto found = m_outbound.find(peer);
+    return found != m_outbound.end() && found->second->connection;
 }
 
 bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr& message)
 {
-    const auto found = m_roads.find(to);
-    if (found == m_roads.end() || !found->second->connection) {
+    const auto found = m_outbound.find(to);
+    if (found == m_outbound.end() || !found->second->connection) {
         return false;
+    }
+    // The message may confirm a write, so the peer learns first how many there are.
+    if (const auto now = m_plan.report(); now != found->second->reported) {
+        found->second->report(now);
     }
     if (m_encoded != message) {
         m_body.clear();
@@ -122,89 +181,91 @@ bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr&
     return found->second->connection->send(FrameKind::Message, m_header, m_body);
 }
 
-void Peers::dial(Road& road)
+void Peers::dial(Outbound& outbound)
 {
-    const auto address = parseAddress(road.peer.peer);
+    const auto address = parseAddress(outbound.peer.peer);
     if (!address) {
         m_log(LogLevel::Error, "cannot dial a peer",
-              {{"peer", road.peer.name}, {"why", address.error().message}});
+              {{"peer", outbound.peer.name}, {"why", address.error().message}});
         return;
     }
     Dial::Plan plan;
     plan.address = *address;
     plan.tls = m_plan.tls;
-    plan.name = road.peer.name;
+    plan.name = outbound.peer.name;
     plan.hello = m_plan.hello;
-    plan.hello.to = road.peer.id;
-    if (m_plan.durable) {
-        plan.hello.belongs.durable = m_plan.durable();
-    }
+    plan.hello.to = outbound.peer.id;
     plan.settings = m_plan.transport;
-    const auto id = road.peer.id;
+    const auto id = outbound.peer.id;
     const std::weak_ptr weak(m_self);
-    road.dialing = Dial::start(
+    outbound.dialing = Dial::start(
         m_executor, std::move(plan),
-        [weak, id](const ConnectionPtr& connection, const Welcome&) -> ReceiverPtr {
+        [weak, id](const ConnectionPtr& connection, const Welcome& welcome) -> ReceiverPtr {
             const auto self = weak.lock();
             if (!self || (*self)->m_stopped) {
                 return nullptr;
             }
-            (*self)->opened(*(*self)->m_roads.at(id), connection);
-            return std::make_shared<Ear>(weak, id);
+            (*self)->opened(*(*self)->m_outbound.at(id), connection, welcome.version);
+            return std::make_shared<CloseReceiver>(weak, id);
         },
         [weak, id](const std::string& why, std::optional<Rejection> rejected) {
             const auto self = weak.lock();
             if (!self) {
                 return;
             }
-            auto& there = *(*self)->m_roads.at(id);
+            auto& there = *(*self)->m_outbound.at(id);
             if (why != there.lastWhy) {
                 there.lastWhy = why;
                 (*self)->m_log(rejected ? LogLevel::Warning : LogLevel::Info, "cannot reach a peer",
                                {{"peer", there.peer.name}, {"at", there.peer.peer}, {"why", why}});
             }
-            (*self)->later(there, rejected.has_value());
-            if (rejected == Rejection::Data && (*self)->m_plan.onDataRefused) {
-                (*self)->m_plan.onDataRefused(id, why);
+            (*self)->later(there, rejected && rejected != Rejection::Busy);
+            if (rejected == Rejection::Data || rejected == Rejection::Duplicate
+                || rejected == Rejection::Removed) {
+                (*self)->m_plan.onExcluded(there.peer, *rejected, why);
             }
         });
 }
 
-void Peers::opened(Road& road, const ConnectionPtr& connection)
+void Peers::opened(Outbound& outbound, const ConnectionPtr& connection, std::uint32_t wire)
 {
-    road.connection = connection;
-    road.redial.succeeded();
-    road.lastWhy.clear();
-    m_log(LogLevel::Info, "peer reached", {{"peer", road.peer.name}, {"at", road.peer.peer}});
-    m_onContact(road.peer.id, true, {});
+    outbound.connection = connection;
+    outbound.takesReports = wire >= reportingWire;
+    outbound.report(m_plan.report());
+    sendRoster(outbound);
+    outbound.redial.succeeded();
+    outbound.lastWhy.clear();
+    m_log(LogLevel::Info, "peer reached",
+          {{"peer", outbound.peer.name}, {"at", outbound.peer.peer}});
+    m_onContact(outbound.peer.id, true, {});
 }
 
-void Peers::closed(Road& road, const std::string& why)
+void Peers::closed(Outbound& outbound, const std::string& why)
 {
-    if (m_stopped) {
+    if (m_stopped || outbound.removed) {
         return;
     }
-    road.connection.reset();
-    m_log(LogLevel::Info, "peer lost", {{"peer", road.peer.name}, {"why", why}});
-    m_onContact(road.peer.id, false, why);
-    later(road, false);
+    outbound.connection.reset();
+    m_log(LogLevel::Info, "peer lost", {{"peer", outbound.peer.name}, {"why", why}});
+    m_onContact(outbound.peer.id, false, why);
+    later(outbound, false);
 }
 
-void Peers::later(Road& road, bool wasRejected)
+void Peers::later(Outbound& outbound, bool wasRejected)
 {
-    if (m_stopped) {
+    if (m_stopped || outbound.removed) {
         return;
     }
-    road.timer.expires_after(road.redial.failed(m_dice, wasRejected));
-    road.timer.async_wait([weak = std::weak_ptr(m_self),
-                           id = road.peer.id](const boost::system::error_code& cancelled) {
+    outbound.timer.expires_after(outbound.redial.failed(m_dice, wasRejected));
+    outbound.timer.async_wait([weak = std::weak_ptr(m_self),
+                               id = outbound.peer.id](const boost::system::error_code& cancelled) {
         const auto self = weak.lock();
         if (!cancelled && self && !(*self)->m_stopped) {
-            (*self)->dial(*(*self)->m_roads.at(id));
+            (*self)->dial(*(*self)->m_outbound.at(id));
         }
     });
     // The failed attempt may be the caller, so it is destroyed later.
-    road.dialing.reset();
+    outbound.dialing.reset();
 }
 
 } // namespace lightcone::live

@@ -31,11 +31,11 @@ public:
         Redial::Settings redial{};
         std::uint64_t seed = 0; ///< of the jitter
 
-        /// The number of the newest durable record, for each Hello.
-        std::function<std::uint64_t()> durable{};
+        std::function<PeerReport()> report{};
 
-        /// A peer refuses this node because of its data.
-        std::function<void(NodeId peer, const std::string& why)> onDataRefused{};
+        /// A peer says that this node must not take part: Data, Duplicate or Removed.
+        std::function<void(const MemberAddress& peer, Rejection, const std::string& why)>
+            onExcluded{};
     };
 
     using OnContact = std::function<void(NodeId peer, bool up, const std::string& why)>;
@@ -56,23 +56,31 @@ public:
 
     bool send(NodeId to, const MessageHeader&, const node::PayloadPtr&) override;
 
+    /// Sends the current PeerReport to all peers.
+    void reportToAll();
+
+    /// Connects to added members, disconnects removed ones, and passes the roster on.
+    void setRoster(const Roster&);
+
     [[nodiscard]] bool isUp(NodeId peer) const;
 
 private:
-    struct Road;
-    class Ear;
+    struct Outbound;
+    class CloseReceiver;
 
-    void dial(Road&);
-    void later(Road&, bool wasRejected);
-    void opened(Road&, const ConnectionPtr&);
-    void closed(Road&, const std::string& why);
+    void dial(Outbound&);
+    void later(Outbound&, bool wasRejected);
+    void opened(Outbound&, const ConnectionPtr&, std::uint32_t wire);
+    void sendRoster(Outbound&) const;
+    void closed(Outbound&, const std::string& why);
 
     boost::asio::any_io_executor m_executor;
     Plan m_plan;
     OnContact m_onContact;
     Log m_log;
     Dice m_dice;
-    std::map<NodeId, std::unique_ptr<Road>> m_roads;
+    Roster m_roster;
+    std::map<NodeId, std::unique_ptr<Outbound>> m_outbound;
     Bytes m_header; ///< kept to reuse its memory
     Bytes m_body;
     node::PayloadPtr m_encoded; ///< the message that m_body contains: a broadcast is encoded once

@@ -4,7 +4,9 @@
 #include "engine/live/recovery.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <fmt/format.h>
+#include <system_error>
 
 namespace lightcone::live {
 
@@ -184,17 +186,30 @@ Result<void> Storage::commit(std::span<const node::PayloadPtr> records)
     if (m_broken) {
         return *m_broken;
     }
-    if (m_position >= m_capacity) {
+    const auto encode = [&] {
+        m_buffer.clear();
+        auto number = m_nextRecord;
+        for (const auto& record : records) {
+            const auto begin = beginRecord(m_buffer);
+            record->encode(m_buffer);
+            endRecord(m_buffer, begin, m_segmentNumber, {RecordKind::Write, number++, m_durable});
+        }
+    };
+    encode();
+    // A file cannot grow on a full disk. So the records, and the mark and the close that may
+    // follow, go to the next segment unless they fit completely.
+    const auto needed = m_buffer.size() + 2 * recordHeadBytes;
+    if (m_position >= m_capacity
+        || (m_position + needed > m_capacity && needed <= m_limits.segmentBytes)) {
+        const auto before = m_segmentNumber;
         if (const auto rotated = rotate(); !rotated) {
             return refuse(rotated.error());
         }
+        if (m_segmentNumber != before) {
+            encode();
+        }
     }
-    m_buffer.clear();
-    for (const auto& record : records) {
-        const auto begin = beginRecord(m_buffer);
-        record->encode(m_buffer);
-        endRecord(m_buffer, begin, m_segmentNumber, {RecordKind::Write, m_nextRecord++, m_durable});
-    }
+    m_nextRecord += records.size();
     if (const auto written = m_segment->writeAt(m_position, m_buffer); !written) {
         return refuse(written.error());
     }
@@ -204,6 +219,7 @@ Result<void> Storage::commit(std::span<const node::PayloadPtr> records)
     m_durable = m_nextRecord - 1;
     m_position += m_buffer.size();
     m_sinceCheckpoint += m_buffer.size();
+    m_reserve = m_capacity - std::min(m_position, m_capacity);
     if (const auto renewed = renewWitness(); !renewed) {
         return refuse(renewed.error());
     }
@@ -251,8 +267,9 @@ Result<void> Storage::close()
 bool Storage::wantsCheckpoint() const
 {
     const std::lock_guard guard(m_shared);
-    return !m_checkpointing && !m_spares.empty()
-        && m_sinceCheckpoint >= std::max(m_limits.checkpointBytes, 2 * m_checkpointBytes);
+    const auto due = m_tight ? std::max(smallSegmentBytes(), m_checkpointBytes) / 2
+                             : std::max(m_limits.checkpointBytes, 2 * m_checkpointBytes);
+    return !m_checkpointing && !m_spares.empty() && m_sinceCheckpoint >= due;
 }
 
 Result<CheckpointPlan> Storage::beginCheckpoint()
@@ -291,6 +308,9 @@ Result<std::uint64_t> Storage::fillCheckpoint(const CheckpointPlan& plan, const 
     image.shapes = shapes.encode();
     disk.encode(image.disk);
     const auto bytes = encodeCheckpoint(image);
+    if (const auto free = m_files->available(m_directory); free && *free < bytes.size()) {
+        return noSpace(bytes.size());
+    }
 
     const auto name = checkpointName(plan.segment);
     const auto unfinished = path(name + ".new");
@@ -349,7 +369,7 @@ Result<void> Storage::recycle(const std::vector<std::string>& names)
         std::string spare;
         {
             const std::lock_guard guard(m_shared);
-            room = m_spares.size() < mostSpares;
+            room = !m_tight && m_spares.size() < mostSpares;
             if (isSpare) {
                 m_spareNumber = std::max(m_spareNumber, *numberInName(name, "spare"));
                 spare = name;
@@ -377,12 +397,47 @@ Result<void> Storage::recycle(const std::vector<std::string>& names)
 bool Storage::wantsSegment() const
 {
     const std::lock_guard guard(m_shared);
-    return m_spares.empty();
+    // On a nearly full disk the checkpoint comes first, because it frees the old segments.
+    return m_spares.empty() && !(m_tight && m_checkpointing);
+}
+
+std::uint64_t Storage::smallSegmentBytes() const
+{
+    return std::max(m_limits.segmentBytes / 4,
+                    std::min(m_limits.firstSegmentBytes, m_limits.segmentBytes));
+}
+
+Error Storage::noSpace(std::uint64_t needed) const
+{
+    return fail(fmt::format("{} needs {} MiB of free space: {}", m_directory, (needed >> 20U) + 1,
+                            std::generic_category().message(ENOSPC)));
+}
+
+/// Leaves space for a checkpoint and a boot. A checkpoint is at most as large as the last one and
+/// the log since then.
+Result<std::uint64_t> Storage::nextSegmentBytes()
+{
+    const auto free = m_files->available(m_directory);
+    const std::lock_guard guard(m_shared);
+    const auto kept =
+        m_checkpointBytes + m_sinceCheckpoint + m_reserve + 2 * m_limits.firstSegmentBytes;
+    m_tight = free && *free < kept + 3 * m_limits.segmentBytes;
+    if (!m_tight) {
+        return m_limits.segmentBytes;
+    }
+    if (*free < kept + smallSegmentBytes()) {
+        return noSpace(kept + smallSegmentBytes());
+    }
+    return smallSegmentBytes();
 }
 
 Result<void> Storage::prepareSegment(const GoOn& goOn)
 {
-    auto spare = makeSpare(m_limits.segmentBytes, goOn);
+    const auto bytes = nextSegmentBytes();
+    if (!bytes) {
+        return bytes.error();
+    }
+    auto spare = makeSpare(*bytes, goOn);
     if (!spare) {
         return spare.error();
     }
@@ -460,6 +515,7 @@ Result<void> Storage::goOnIn(const Spare& spare)
     m_segmentNumber = head.segment;
     m_position = segmentHeadBytes;
     m_capacity = spare.bytes;
+    m_reserve = m_capacity - std::min(m_position, m_capacity);
     return {};
 }
 

@@ -8,6 +8,7 @@
 #include "engine/node/node.h"
 #include "engine/node/protocol.h"
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -50,7 +51,7 @@ struct CheckpointPlan
 };
 
 /// A node's data directory: a log of its protocol's writes with a checksum for each record, and a
-/// checkpoint that replaces the beginning of the log. engine/live/README.md describes the format.
+/// checkpoint that replaces the beginning of the log. storage.md describes the format.
 /// One thread commits; another may prepare segments and write checkpoints meanwhile. Committer does
 /// both.
 class Storage
@@ -78,6 +79,9 @@ public:
 
     /// The number of the newest durable record. It never decreases, from boot to boot.
     [[nodiscard]] std::uint64_t durable() const { return m_durable; }
+
+    /// How many prepared bytes the current segment has left. For any thread.
+    [[nodiscard]] std::uint64_t reserve() const { return m_reserve; }
 
     /// What was dropped when the directory was opened, in one sentence.
     [[nodiscard]] const std::optional<std::string>& notice() const { return m_notice; }
@@ -112,7 +116,8 @@ public:
     /// the task.
     using GoOn = std::function<bool()>;
 
-    /// Called on the other thread. Prepares a segment.
+    /// Called on the other thread. Prepares a segment: a smaller one if the disk is nearly full.
+    /// Fails if the next checkpoint would not fit afterwards.
     Result<void> prepareSegment(const GoOn& goOn = [] { return true; });
 
 private:
@@ -138,6 +143,9 @@ private:
     Result<void> refuse(const Error& error);
     Result<std::uint64_t> fillCheckpoint(const CheckpointPlan& plan, const node::Disk& disk);
     Result<void> finishCheckpoint(const CheckpointPlan& plan, std::uint64_t bytes);
+    Result<std::uint64_t> nextSegmentBytes();
+    [[nodiscard]] std::uint64_t smallSegmentBytes() const;
+    [[nodiscard]] Error noSpace(std::uint64_t needed) const;
     [[nodiscard]] std::optional<Spare> takeSpare();
     void keepSpare(Spare spare);
     [[nodiscard]] std::string path(const std::string& name) const;
@@ -162,7 +170,8 @@ private:
     std::uint64_t m_capacity = 0; ///< the segment is prepared up to here
     std::uint64_t m_nextRecord = 1;
     std::uint64_t m_durable = 0; ///< the number of the newest durable record
-    std::uint64_t m_sinceCheckpoint = 0; ///< bytes
+    std::atomic<std::uint64_t> m_sinceCheckpoint = 0; ///< bytes
+    std::atomic<std::uint64_t> m_reserve = 0;
     Bytes m_buffer;
 
     mutable std::mutex m_shared; ///< guards what both threads use
@@ -171,6 +180,7 @@ private:
     std::uint64_t m_checkpoint = 0; ///< the number of the newest durable checkpoint
     std::uint64_t m_checkpointBytes = 0; ///< its size
     bool m_checkpointing = false;
+    bool m_tight = false; ///< the disk is nearly full: small segments, early checkpoints
 };
 
 } // namespace lightcone::live

@@ -1,14 +1,19 @@
 #include "engine/live/tls.h"
 
 #include "engine/describe/described.h"
+#include "engine/live/clocks.h"
 #include "engine/live/openssl.h"
 
 #include <boost/asio/error.hpp>
 #include <boost/asio/ssl/error.hpp>
 
+#include <algorithm>
 #include <array>
+#include <ctime>
 #include <filesystem>
+#include <fmt/format.h>
 #include <fstream>
+#include <limits>
 #include <openssl/err.h>
 #include <openssl/pem.h>
 #include <openssl/sslerr.h>
@@ -102,11 +107,21 @@ Result<void> load(Tls& tls, const TlsFiles& files)
         ERR_clear_error();
         return inFile("expected a certificate in PEM: " + error.message(), files.certificate);
     }
+    if (files.passphrase) {
+        tls.context.set_password_callback(
+            [text = *files.passphrase](std::size_t, ssl::context::password_purpose) {
+                return text;
+            });
+    }
     tls.context.use_private_key_file(files.key, ssl::context::pem, error);
     if (error) {
         ERR_clear_error();
         const bool mismatch =
             ERR_GET_REASON(static_cast<unsigned long>(error.value())) == X509_R_KEY_VALUES_MISMATCH;
+        if (!mismatch && isLocked(files.key)) {
+            return inFile("the key is encrypted, and its passphrase was wrong or not given",
+                          files.key);
+        }
         return inFile(mismatch ? "the key does not belong to the certificate"
                                : "expected a private key in PEM: " + error.message(),
                       files.key);
@@ -139,23 +154,37 @@ std::vector<std::string> authoritiesIn(const std::string& file)
     return out;
 }
 
-/// Checks our own certificate as the other side would, to report problems early.
-Result<void> verifyOwn(SSL_CTX* context, X509* certificate, const std::string& file)
+/// Checks our own certificate as the other side would, to report problems early. Returns when it
+/// expires.
+Result<std::int64_t> verifyOwn(SSL_CTX* context, X509* certificate, const std::string& file)
 {
+    STACK_OF(X509)* intermediates = nullptr;
+    SSL_CTX_get0_chain_certs(context, &intermediates);
     const std::unique_ptr<X509_STORE_CTX, Freer<X509_STORE_CTX_free>> check(X509_STORE_CTX_new());
     if (!check
-        || X509_STORE_CTX_init(check.get(), SSL_CTX_get_cert_store(context), certificate, nullptr)
+        || X509_STORE_CTX_init(check.get(), SSL_CTX_get_cert_store(context), certificate,
+                               intermediates)
             != 1) {
         return inFile("cannot check the certificate: " + lastError(), file);
     }
     if (X509_verify_cert(check.get()) != 1) {
         const auto code = X509_STORE_CTX_get_error(check.get());
         ERR_clear_error();
-        return inFile(std::string("the certificate is not valid: ")
-                          + X509_verify_cert_error_string(code),
-                      file);
+        return inFile(
+            std::string("the certificate is not valid: ") + X509_verify_cert_error_string(code)
+                + (code == X509_V_ERR_CERT_HAS_EXPIRED ? "; 'lightcone-cli certify' renews it"
+                                                       : ""),
+            file);
     }
-    return {};
+    auto expires = std::numeric_limits<std::int64_t>::max();
+    const auto* chain = X509_STORE_CTX_get0_chain(check.get());
+    for (int i = 0; i < sk_X509_num(chain); ++i) {
+        std::tm end{};
+        if (ASN1_TIME_to_tm(X509_get0_notAfter(sk_X509_value(chain, i)), &end) == 1) {
+            expires = std::min<std::int64_t>(expires, ::timegm(&end));
+        }
+    }
+    return expires;
 }
 
 std::string whyNotVerified(long code)
@@ -228,9 +257,13 @@ Result<TlsPtr> openTls(const TlsFiles& files)
         return loaded.error();
     }
     auto* certificate = SSL_CTX_get0_certificate(context);
-    if (auto good = verifyOwn(context, certificate, files.certificate); !good) {
-        return good.error();
+    // The cluster's authority may itself be an intermediate one.
+    X509_STORE_set_flags(SSL_CTX_get_cert_store(context), X509_V_FLAG_PARTIAL_CHAIN);
+    const auto expires = verifyOwn(context, certificate, files.certificate);
+    if (!expires) {
+        return expires.error();
     }
+    tls->expires = *expires;
     auto own = certified(certificate);
     if (!own) {
         return inFile(own.error().message, files.certificate);
@@ -245,6 +278,40 @@ Result<TlsPtr> openTls(const TlsFiles& files)
     SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
     SSL_CTX_set_num_tickets(context, 0);
     return tls;
+}
+
+bool isLocked(const std::string& keyFile, const std::string& passphrase)
+{
+    struct Question
+    {
+        const std::string* answer;
+        bool asked;
+    } question{&passphrase, false};
+    const auto answer = [](char* into, int size, int, void* data) {
+        auto& open = *static_cast<Question*>(data);
+        open.asked = true;
+        return static_cast<int>(open.answer->copy(into, static_cast<std::size_t>(size)));
+    };
+    const BioPtr bio(BIO_new_file(keyFile.c_str(), "r"));
+    const KeyPtr key(bio ? PEM_read_bio_PrivateKey(bio.get(), nullptr, answer, &question)
+                         : nullptr);
+    ERR_clear_error();
+    return question.asked && !key;
+}
+
+std::string expiryWarning(const Tls& tls)
+{
+    using namespace std::chrono;
+    const auto left =
+        ceil<days>(seconds(tls.expires) - floor<seconds>(Duration(wallNow()))).count();
+    if (left > 30) {
+        return {};
+    }
+    const auto when = left > 1 ? fmt::format("expires in {} days", left)
+        : left == 1            ? "expires within a day"
+                               : "has expired";
+    return fmt::format("the certificate of {} {}; 'lightcone-cli certify' renews it", tls.name,
+                       when);
 }
 
 Result<Certified> certifiedBy(SSL* ssl)

@@ -7,7 +7,9 @@
 #include <boost/asio/ssl/stream_base.hpp>
 #include <boost/system/error_code.hpp>
 
+#include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -22,6 +24,8 @@ struct TlsFiles
     std::string authority; ///< the certificate of the cluster's authority
     std::string certificate; ///< the own certificate
     std::string key; ///< its key
+    /// For an encrypted key. Without one, OpenSSL asks on the terminal.
+    std::optional<std::string> passphrase{};
 
     [[nodiscard]] bool given() const { return !authority.empty(); }
 };
@@ -35,12 +39,19 @@ struct Tls
     std::string cluster; ///< of the own certificate
     std::string clusterId{}; ///< of the own certificate; empty: it names none
     std::vector<std::string> authorities{}; ///< fingerprints of the authorities' keys
+    std::int64_t expires = 0; ///< the earliest end in its chain, in seconds since the Unix epoch
 };
 using TlsPtr = std::shared_ptr<Tls>;
 
 /// Reads the files and checks them: the key must fit the certificate, the authority must have
 /// signed it, it must not have expired, and it must name a role.
 Result<TlsPtr> openTls(const TlsFiles&);
+
+/// Whether the key file is encrypted and this passphrase does not open it.
+bool isLocked(const std::string& keyFile, const std::string& passphrase = {});
+
+/// A sentence from 30 days before the certificate expires; empty until then.
+std::string expiryWarning(const Tls&);
 
 /// The identity in the other side's certificate. Call certifiedBy() after the handshake.
 struct Certified

@@ -108,7 +108,7 @@ public:
                     self->rest(error);
                     return;
                 }
-                self->letKnock(std::move(socket));
+                self->admit(std::move(socket));
                 self->accept();
             });
     }
@@ -159,14 +159,15 @@ public:
     void onUnborn(const LinkEnded& ended, const std::string& address) override
     {
         // A connection that closes at once (a port scan, a health check) is not logged as a
-        // problem.
-        const bool knock = ended.why == "it closed the connection";
-        m_log(knock ? LogLevel::Debug : LogLevel::Warning, "visitor refused",
+        // problem. Nor is one that only has to try again.
+        const bool harmless =
+            ended.why == "it closed the connection" || ended.rejected == Rejection::Busy;
+        m_log(harmless ? LogLevel::Debug : LogLevel::Warning, "visitor refused",
               {{"port", m_plan.name}, {"from", address}, {"why", ended.why}});
     }
 
 private:
-    void letKnock(tcp::socket socket)
+    void admit(tcp::socket socket)
     {
         error_code error;
         const auto remote = socket.remote_endpoint(error);
@@ -252,7 +253,16 @@ Result<std::unique_ptr<Listener>> Listener::open(asio::any_io_executor executor,
     if (!ends) {
         return ends.error();
     }
-    const auto end = ends->front();
+    auto end = ends->front();
+    // Debian maps a machine's own name to 127.0.1.1, which no other machine can reach.
+    if (plan.tls && end.address().is_loopback() && !isLoopback(plan.address)) {
+        log(LogLevel::Info, "listening on all addresses",
+            {{"port", plan.name},
+             {"why",
+              "'" + plan.address.host + "' means " + end.address().to_string()
+                  + " here, which other machines cannot reach"}});
+        end = tcp::endpoint(end.protocol(), end.port());
+    }
     if (!plan.tls && !end.address().is_loopback()) {
         return fail("the " + plan.name + " would listen on " + plan.address.text()
                     + " without TLS, where anybody could connect: configure certificates, or a "

@@ -99,6 +99,9 @@ public:
 
     [[nodiscard]] NodeId self() const { return m_self; }
 
+    /// A server that has joined the cluster.
+    void addServer(NodeId server) { m_servers.push_back(server); }
+
     /// Queues an operation; it begins at once if no other is under way.
     RequestId submit(Instant now, PayloadPtr body, NodeId only, EventId origin, Effects&);
 

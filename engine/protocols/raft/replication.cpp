@@ -141,6 +141,12 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Appended& message,
     if (message.success) {
         onAccepted(moment, from, message.index, out);
     } else {
+        const bool isEmpty = message.conflictTerm == 0 && message.conflictIndex == 1;
+        if (newRound && isEmpty && m_matchIndex[from] != 0) {
+            // An operator has replaced the follower's disk. Forgetting a match is always safe.
+            m_matchIndex[from] = 0;
+            becomeProbed(from);
+        }
         onRejected(from, message, out);
     }
     if (newRound && isLeader()) {

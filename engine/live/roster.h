@@ -1,0 +1,31 @@
+#pragma once
+
+#include "engine/live/filesystem.h"
+#include "engine/live/messages.h"
+#include "engine/node/protocol.h"
+
+#include <string>
+#include <vector>
+
+namespace lightcone::live {
+
+/// Whether members can join and leave a running cluster. The protocol needs the requests
+/// `addServer` and `removeServer`, and the parameter `spares`.
+bool changesMembers(const node::Card&);
+
+/// The members that a node knows: those of its configuration, changed by a roster.
+struct Membership
+{
+    node::SetupPtr setup{};
+    std::vector<MemberAddress> members{}; ///< removed ones stay, but take no requests
+    Roster roster{};
+};
+
+/// Merges a roster into a membership. To the protocol, an added member is one more spare.
+Result<Membership> merged(const node::Protocol&, Membership, const Roster&);
+
+/// The roster in a data directory; an empty one if there is none.
+Result<Roster> loadRoster(Filesystem&, const std::string& directory);
+Result<void> storeRoster(Filesystem&, const std::string& directory, const Roster&);
+
+} // namespace lightcone::live

@@ -75,6 +75,7 @@ lightcone_test(NAME test_cli FOLDER tests/app/cli PROGRAM lightcone-cli
 lightcone_test(NAME test_node_program FOLDER tests/app/node PROGRAM lightcone-node
                DEFINE LIGHTCONE_NODE_PATH
                LIBRARIES lightcone_catalog lightcone_test_support lightcone_session)
+add_dependencies(test_node_program lightcone-cli)
 
 if(LIGHTCONE_WINDOW)
     foreach(view theme run topology timeline inspector events charts library connect export

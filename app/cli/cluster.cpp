@@ -1,8 +1,11 @@
 #include "app/cli/cluster.h"
 
+#include "engine/describe/words.h"
 #include "engine/live/cluster_file.h"
+#include "engine/live/explorer.h"
 #include "engine/live/tls.h"
 #include "engine/node/catalog.h"
+#include "engine/scenario/binding.h"
 
 #include <boost/program_options/value_semantic.hpp>
 
@@ -11,28 +14,6 @@
 #include <string_view>
 
 namespace lightcone::cli {
-
-describe::NodeNames namesOf(const live::Welcome& welcome)
-{
-    describe::NodeNames names;
-    names.name = [&welcome](NodeId id) {
-        for (const auto& member : welcome.members) {
-            if (member.id == id) {
-                return member.name;
-            }
-        }
-        return describe::plainNames().name(id);
-    };
-    names.find = [&welcome](std::string_view name) -> std::optional<NodeId> {
-        for (const auto& member : welcome.members) {
-            if (member.name == name) {
-                return member.id;
-            }
-        }
-        return std::nullopt;
-    };
-    return names;
-}
 
 void addClusterOptions(Options& given)
 {
@@ -140,19 +121,68 @@ Result<live::ClientPlan> clusterOf(const Options& given, const std::string& wher
     return plan;
 }
 
-Result<std::unique_ptr<live::ClusterClient>> openCluster(boost::asio::io_context& context,
-                                                         const live::ClientPlan& plan)
+Result<live::AdminPlan> adminOf(const Options& given, const std::string& where,
+                                const live::ClientPlan& client)
 {
-    auto cluster = std::make_unique<live::ClusterClient>(context.get_executor(), plan);
-    std::optional<Result<void>> opened;
-    cluster->open([&](const Result<void>& result) { opened = result; });
-    while (!opened) {
-        context.run_one();
+    live::AdminPlan plan;
+    plan.tls = client.tls;
+    plan.patience = 4 * client.settings.timeout; // connection, TLS, greeting and question
+    plan.hello = live::explorersHello(client.software, client.cluster, {});
+    plan.hello.protocol = client.protocol;
+    plan.hello.belongs.clusterId = client.clusterId;
+    if (isFile(where)) {
+        const auto file = live::readClusterFile(where);
+        if (!file) {
+            return file.error();
+        }
+        plan.hello.token = file->token;
+        for (const auto& member : file->members) {
+            plan.addresses.push_back(member.control);
+        }
+    } else {
+        for (const auto& address : client.addresses) {
+            plan.addresses.push_back(address.text());
+        }
     }
-    if (!*opened) {
-        return opened->error();
+    if (given.has("token-file")) {
+        const auto token = live::readTokenFile(given.get<std::string>("token-file"));
+        if (!token) {
+            return token.error();
+        }
+        plan.hello.token = *token;
     }
-    return cluster;
+    return plan;
+}
+
+Result<live::Answered> execute(boost::asio::io_context& context, live::ClusterClient& cluster,
+                               const std::string& words)
+{
+    scenario::SourceText source;
+    source.text = words;
+    const auto request =
+        scenario::requestOf(source, cluster.protocol(), namesOf(cluster.welcome()));
+    if (!request) {
+        return fail(request.error().message);
+    }
+    auto answered = askAndWait(context, cluster, *request);
+    if (answered.answer != node::Answer::Done) {
+        return fail("'" + words + "' failed: " + whyNotDone(answered));
+    }
+    return answered;
+}
+
+std::string whyNotDone(const live::Answered& answered)
+{
+    const auto* refusal = node::payloadIf<node::Refusal>(answered.body.get());
+    return refusal != nullptr ? live::printable(refusal->reason) : "no node answered in time";
+}
+
+Result<node::PayloadPtr> putRequest(const node::Protocol& protocol, const std::string& key,
+                                    const std::string& value)
+{
+    scenario::SourceText source;
+    source.text = "put key=" + describe::quoted(key) + " value=" + describe::quoted(value);
+    return scenario::requestOf(source, protocol, describe::plainNames());
 }
 
 } // namespace lightcone::cli

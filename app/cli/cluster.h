@@ -3,7 +3,9 @@
 #include "app/cli/arguments.h"
 #include "engine/core/error.h"
 #include "engine/describe/text.h"
+#include "engine/live/admin.h"
 #include "engine/live/client.h"
+#include "engine/live/waiting_client.h"
 
 #include <boost/asio/io_context.hpp>
 
@@ -15,14 +17,18 @@ namespace lightcone::cli {
 
 void addClusterOptions(Options&);
 
-/// The cluster's names of its members. Refers to the Welcome.
-describe::NodeNames namesOf(const live::Welcome&);
-
 /// The cluster's addresses: HOST:PORT[,HOST:PORT…], or a cluster file from `lightcone-node init`.
 Result<live::ClientPlan> clusterOf(const Options&, const std::string& where);
 
-/// Runs the context until a node has accepted the connection.
-Result<std::unique_ptr<live::ClusterClient>> openCluster(boost::asio::io_context&,
-                                                         const live::ClientPlan&);
+/// The same cluster's control ports. Here, addresses in `where` are control ports.
+Result<live::AdminPlan> adminOf(const Options&, const std::string& where, const live::ClientPlan&);
+
+/// Sends a request such as "get x" and waits. Fails unless it is executed.
+Result<live::Answered> execute(boost::asio::io_context&, live::ClusterClient&,
+                               const std::string& words);
+std::string whyNotDone(const live::Answered&);
+
+Result<node::PayloadPtr> putRequest(const node::Protocol&, const std::string& key,
+                                    const std::string& value);
 
 } // namespace lightcone::cli

@@ -5,6 +5,8 @@
 #include "engine/check/trace_history.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/naming.h"
+#include "engine/describe/words.h"
+#include "engine/live/clocks.h"
 #include "engine/live/load.h"
 #include "engine/scenario/load.h"
 #include "engine/scenario/workload.h"
@@ -13,6 +15,7 @@
 #include <boost/asio/signal_set.hpp>
 #include <boost/program_options/value_semantic.hpp>
 
+#include <algorithm>
 #include <array>
 #include <csignal>
 #include <fmt/format.h>
@@ -75,6 +78,12 @@ Result<LoadPlan> planOf(const Options& given, const live::ClusterClient& cluster
     if (!given.has("duration") && operations == 0) {
         settings.push_back({"duration", "10s"});
     }
+    // A history of writes alone is always linearizable.
+    const auto& requests = cluster.protocol().card().requests;
+    const auto read = std::ranges::find(requests, true, &node::RequestCard::readOnly);
+    if (!given.has("mix") && read != requests.end() && read != requests.begin()) {
+        settings.push_back({"mix", requests.front().name + " " + read->name});
+    }
     settings.push_back({"seed", seed});
     auto prefix = std::string("k");
     if (given.has("key-prefix")) {
@@ -100,7 +109,7 @@ Result<LoadPlan> planOf(const Options& given, const live::ClusterClient& cluster
 }
 
 /// The settings as the user gave them, for the report.
-struct Said
+struct LoadSettings
 {
     std::uint32_t clients = 0;
     node::Loop loop = node::Loop::Closed;
@@ -108,7 +117,8 @@ struct Said
     std::uint64_t seed = 0;
 };
 
-boost::json::object toJson(const Said& said, const LoadResult& result, const live::Welcome& cluster)
+boost::json::object toJson(const LoadSettings& settings, const LoadResult& result,
+                           const live::Welcome& cluster)
 {
     boost::json::object kinds;
     for (const auto& kind : result.kinds) {
@@ -119,10 +129,10 @@ boost::json::object toJson(const Said& said, const LoadResult& result, const liv
     return {{"protocol", cluster.protocol},
             {"cluster", cluster.cluster},
             {"nodes", cluster.members.size()},
-            {"clients", said.clients},
-            {"loop", said.loop == node::Loop::Closed ? "closed" : "open"},
-            {"rate", said.rate},
-            {"seed", said.seed},
+            {"clients", settings.clients},
+            {"loop", settings.loop == node::Loop::Closed ? "closed" : "open"},
+            {"rate", settings.rate},
+            {"seed", settings.seed},
             {"nanoseconds", result.took.count()},
             {"done", result.done},
             {"perSecond", result.perSecond()},
@@ -135,12 +145,13 @@ boost::json::object toJson(const Said& said, const LoadResult& result, const liv
             {"buckets", bucketsOf(result.latency)}};
 }
 
-void print(const Said& said, const LoadResult& result, const live::Welcome& cluster)
+void print(const LoadSettings& settings, const LoadResult& result, const live::Welcome& cluster)
 {
-    const auto loop = said.loop == node::Loop::Closed ? "a closed loop" : "an open loop";
-    const auto rate = said.rate > 0 ? fmt::format(" of {:g} a second", said.rate) : std::string();
+    const auto loop = settings.loop == node::Loop::Closed ? "a closed loop" : "an open loop";
+    const auto rate =
+        settings.rate > 0 ? fmt::format(" of {:g} a second", settings.rate) : std::string();
     std::cout << fmt::format("{} on {} nodes, cluster {}: {} clients in {}{}\n", cluster.protocol,
-                             cluster.members.size(), cluster.cluster, said.clients, loop, rate);
+                             cluster.members.size(), cluster.cluster, settings.clients, loop, rate);
     std::cout << fmt::format(
         "  {} done in {}: {:.0f} a second; {} refused, {} unknown, {} silences\n", result.done,
         shortText(result.took), result.perSecond(), result.refused, result.unknown,
@@ -157,6 +168,24 @@ void print(const Said& said, const LoadResult& result, const live::Welcome& clus
         }
     }
     std::cout << latencyRow("all", result.latency);
+}
+
+/// Keys that the user has named may have values already. The history begins with a write of each.
+Result<void> recordInitialValues(boost::asio::io_context& context, const live::ClientPlan& where,
+                                 const node::Workload& workload, session::LoadHistory& history)
+{
+    const auto cluster = openCluster(context, where);
+    if (!cluster) {
+        return cluster.error();
+    }
+    for (const auto& key : workload.keys()) {
+        const auto read = execute(context, **cluster, "get key=" + describe::quoted(key));
+        if (!read) {
+            return read.error();
+        }
+        history.initial(key, read->body->describe(), live::steadyNow());
+    }
+    return {};
 }
 
 /// Runs the load. An interrupt ends it early, and the results so far are reported.
@@ -202,11 +231,12 @@ void addLoadOptions(Options& given)
                           "how many operations at most; without --duration, all of them")(
         "warm-up", text()->default_value("0s"), "the time before the measurement starts")(
         "mix", text(),
-        "the protocol's requests and their shares: \"put:1 get:3\", \"{cas x 1 2}:1\" (its first)")(
-        "keys", text(), "how many keys (5)")("key-prefix", text(),
-                                             "what keys begin with (k; with --history one of its "
-                                             "own)")(
-        "distribution", text(), "how keys are chosen: uniform, \"zipf 0.99\", \"hot 10% 90%\"")(
+        "the protocol's requests and their shares: \"put:1 get:3\", \"{cas x 1 2}:1\" (its first "
+        "request and its first read, half each)")("keys", text(), "how many keys (5)")(
+        "key-prefix", text(),
+        "what keys begin with (k; with --history one of its "
+        "own)")("distribution", text(),
+                "how keys are chosen: uniform, \"zipf 0.99\", \"hot 10% 90%\"")(
         "length", text(), "values have at least so many characters")(
         "seed", text(), "the seed for requests, keys and pauses; random by default")(
         "history", text(), "writes what the clients saw as a Jepsen history, which `check` judges")(
@@ -251,6 +281,12 @@ int loadCluster(const Words& arguments)
         file = std::move(*opened);
     }
     session::LoadHistory history;
+    if (file && given.has("key-prefix")) {
+        if (const auto read = recordInitialValues(context, *where, *plan->workload, history);
+            !read) {
+            return complain("load", read.error());
+        }
+    }
     const auto result = perform(context, **cluster, *plan, file ? &history : nullptr);
     if (!result) {
         return complain("load", result.error());
@@ -261,12 +297,12 @@ int loadCluster(const Words& arguments)
             return complain("load", written.error());
         }
     }
-    const Said said{plan->clients, plan->loop, rateOf(given), std::stoull(seed)};
+    const LoadSettings settings{plan->clients, plan->loop, rateOf(given), std::stoull(seed)};
     const auto& welcome = (*cluster)->welcome();
     if (given.has("json")) {
-        std::cout << readable(toJson(said, *result, welcome));
+        std::cout << readable(toJson(settings, *result, welcome));
     } else {
-        print(said, *result, welcome);
+        print(settings, *result, welcome);
     }
     return result->done != 0 ? fine : failed;
 }

@@ -37,30 +37,13 @@ std::string joined(const std::vector<std::string>& words)
     return text;
 }
 
-struct Asked
+struct TimedAnswer
 {
     live::Answered answered;
     Duration took{};
 };
 
-Result<Asked> ask(boost::asio::io_context& context, live::ClusterClient& cluster,
-                  const node::PayloadPtr& body, NodeId only)
-{
-    std::optional<Asked> asked;
-    const auto begin = live::steadyNow();
-    cluster.submit(
-        cluster.addClient(), body,
-        [&](const live::Answered& answered) {
-            asked = Asked{answered, live::steadyNow() - begin};
-        },
-        only);
-    while (!asked) {
-        context.run_one();
-    }
-    return *asked;
-}
-
-int print(const Asked& asked, const describe::NodeNames& names, bool asJson)
+int print(const TimedAnswer& asked, const describe::NodeNames& names, bool asJson)
 {
     const auto& answered = asked.answered;
     const auto by = answered.by ? names.name(answered.by) : std::string();
@@ -129,8 +112,9 @@ int request(const Words& arguments)
         }
         only = *found;
     }
-    const auto asked = ask(context, **cluster, *body, only);
-    return print(*asked, names, given.has("json"));
+    const auto begin = live::steadyNow();
+    const auto answered = askAndWait(context, **cluster, *body, only);
+    return print({answered, live::steadyNow() - begin}, names, given.has("json"));
 }
 
 } // namespace lightcone::cli

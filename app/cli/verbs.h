@@ -43,6 +43,12 @@ int compare(const Words& arguments);
 int checkHistory(const Words& arguments);
 int request(const Words& arguments);
 int loadCluster(const Words& arguments);
+int clusterStatus(const Words& arguments);
+int listMembers(const Words& arguments);
+int changeMember(const Words& arguments);
+int certifyCluster(const Words& arguments);
+int snapshotCluster(const Words& arguments);
+int restoreCluster(const Words& arguments);
 int hostNodes(const Words& arguments);
 
 } // namespace lightcone::cli

@@ -51,7 +51,6 @@ public:
     void onClosed(const std::string& /*why*/) override { m_connection.reset(); }
 
     [[nodiscard]] bool open() const { return m_connection != nullptr; }
-    [[nodiscard]] bool watches() const { return m_watching; }
 
     void flush(Now now)
     {
@@ -375,15 +374,6 @@ std::size_t ControlPort::explorers() const
         const auto conversation = each.lock();
         return conversation && conversation->open();
     }));
-}
-
-void ControlPort::endSubscriptions(const std::string& why)
-{
-    for (const auto& each : m_conversations) {
-        if (const auto conversation = each.lock(); conversation && conversation->watches()) {
-            conversation->end(why);
-        }
-    }
 }
 
 } // namespace lightcone::live

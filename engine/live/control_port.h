@@ -100,9 +100,6 @@ public:
     /// Sends the last entries and closes all connections, before a clean stop.
     void close(const std::string& why);
 
-    /// Closes the connections of explorers that repeat the node's steps.
-    void endSubscriptions(const std::string& why);
-
     [[nodiscard]] std::size_t explorers() const;
 
 private:

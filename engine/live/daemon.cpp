@@ -446,7 +446,13 @@ Result<void> Daemon::Inside::changeRoster(const Roster& roster)
             return grown;
         }
         m_plan.setup = next->setup;
-        m_control.endSubscriptions("the cluster has a new member: connect again");
+        // Explorers learn the members from the greeting. Posted, so that the operator gets an
+        // answer.
+        boost::asio::post(m_executor, [weak = weak_from_this()] {
+            if (const auto self = weak.lock()) {
+                self->m_control.close("the cluster has a new member: connect again");
+            }
+        });
     }
     m_membership = std::move(*next);
     m_peers->setRoster(m_stored);

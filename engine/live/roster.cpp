@@ -13,15 +13,6 @@ namespace {
 
 constexpr const char* rosterName = "members";
 
-Result<node::SetupPtr> withOneMoreSpare(const node::Protocol& protocol, const node::Setup& setup)
-{
-    const auto& shape = setup.parameters.shape();
-    auto values = setup.parameters.children();
-    auto& spares = values.at(*shape->fieldIndex("spares"));
-    spares = describe::Value::unsignedInteger(spares.shape(), spares.asUInt() + 1);
-    return protocol.setup(describe::Value::list(shape, std::move(values)));
-}
-
 Result<void> addMember(const node::Protocol& protocol, Membership& all, const MemberAddress& member)
 {
     const auto known = std::ranges::find(all.roster.added, member.id, &MemberAddress::id);
@@ -37,7 +28,7 @@ Result<void> addMember(const node::Protocol& protocol, Membership& all, const Me
     }
     // If the configuration names the member too, its addresses win.
     if (all.setup->member(member.id) == nullptr) {
-        auto setup = withOneMoreSpare(protocol, *all.setup);
+        auto setup = withOneMoreSpare(protocol, all.setup->parameters);
         if (!setup) {
             return setup.error();
         }
@@ -54,6 +45,16 @@ Result<void> addMember(const node::Protocol& protocol, Membership& all, const Me
 }
 
 } // namespace
+
+Result<node::SetupPtr> withOneMoreSpare(const node::Protocol& protocol,
+                                        const describe::Value& parameters)
+{
+    const auto& shape = parameters.shape();
+    auto values = parameters.children();
+    auto& spares = values.at(*shape->fieldIndex("spares"));
+    spares = describe::Value::unsignedInteger(spares.shape(), spares.asUInt() + 1);
+    return protocol.setup(describe::Value::list(shape, std::move(values)));
+}
 
 bool changesMembers(const node::Card& card)
 {

@@ -13,6 +13,9 @@ namespace lightcone::live {
 /// `addServer` and `removeServer`, and the parameter `spares`.
 bool changesMembers(const node::Card&);
 
+/// For a protocol that changesMembers().
+Result<node::SetupPtr> withOneMoreSpare(const node::Protocol&, const describe::Value& parameters);
+
 /// The members that a node knows: those of its configuration, changed by a roster.
 struct Membership
 {

@@ -234,4 +234,13 @@ std::uint64_t Workload::keyOf(Dice& dice) const
     return dice.below(m_plan.keys) + 1;
 }
 
+std::vector<std::string> Workload::keys() const
+{
+    std::vector<std::string> all;
+    for (std::uint64_t number = 1; number <= m_plan.keys; ++number) {
+        all.push_back(m_plan.keyPrefix + std::to_string(number));
+    }
+    return all;
+}
+
 } // namespace lightcone::node

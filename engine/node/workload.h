@@ -67,6 +67,9 @@ public:
 
     [[nodiscard]] const std::vector<RequestShare>& mix() const { return m_plan.mix; }
 
+    /// All keys that its requests can name.
+    [[nodiscard]] std::vector<std::string> keys() const;
+
 private:
     class Filling;
 

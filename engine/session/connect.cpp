@@ -3,6 +3,7 @@
 #include "engine/describe/described.h"
 #include "engine/live/clocks.h"
 #include "engine/live/cluster_file.h"
+#include "engine/live/cluster_folders.h"
 #include "engine/live/explorer.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/suggestion.h"
@@ -19,6 +20,8 @@ namespace lightcone::session {
 namespace {
 
 using std::chrono::milliseconds;
+
+constexpr const char* otherBuild = "its nodes run an incompatible build of ";
 
 /// What one node says about its cluster.
 struct Found
@@ -126,15 +129,8 @@ scenario::Scenario scenarioOf(const node::Card& card, const describe::Value& par
 {
     scenario::Scenario scenario;
     scenario.cluster.protocol = card.id;
-    for (const auto& parameter : card.parameters) {
-        const auto* value = parameters.find(parameter.name);
-        if (value == nullptr || *value == parameter.byDefault) {
-            continue;
-        }
-        scenario.cluster.settings.push_back({parameter.name,
-                                             value->kind() == describe::ShapeKind::Text
-                                                 ? value->asText()
-                                                 : describe::toText(*value)});
+    for (const auto& [name, text] : live::changedParameters(card, parameters)) {
+        scenario.cluster.settings.push_back({name, text});
     }
     return scenario;
 }
@@ -148,8 +144,8 @@ Result<scenario::PlanPtr> planOf(const Found& found)
     }
     const auto& card = protocol->card();
     if (found.welcome.shapes != live::watchedShapes(card)) {
-        return fail("its nodes run an incompatible build of " + card.id + " ("
-                    + found.welcome.software + "), whose steps this build cannot repeat");
+        return fail(otherBuild + card.id + " (" + found.welcome.software
+                    + "), whose steps this build cannot repeat");
     }
     describe::Value::List values;
     auto shape = std::make_shared<describe::Shape>();
@@ -210,7 +206,7 @@ Result<std::unique_ptr<Session>> connect(const ConnectPlan& plan, const Progress
 {
     WatchedCluster cluster;
     if (!plan.authority.empty()) {
-        auto tls = live::openTls({plan.authority, plan.certificate, plan.key});
+        auto tls = live::openTls({plan.authority, plan.certificate, plan.key, plan.passphrase});
         if (!tls) {
             return tls.error();
         }
@@ -238,6 +234,16 @@ Result<std::unique_ptr<Session>> connect(const ConnectPlan& plan, const Progress
     cluster.keeper = plan.keeper;
     cluster.software = plan.software;
     return std::unique_ptr<Session>(std::make_unique<LiveSession>(std::move(cluster)));
+}
+
+bool needsPassphrase(const ConnectPlan& plan)
+{
+    return !plan.key.empty() && live::isLocked(plan.key, plan.passphrase);
+}
+
+bool isOtherBuild(const Error& error)
+{
+    return error.message.starts_with(otherBuild);
 }
 
 } // namespace lightcone::session

@@ -50,6 +50,7 @@ struct ConnectPlan
     Duration patience = std::chrono::seconds(10); ///< time for the first node to answer
     std::string software = "lightcone";
     std::string clusterId{}; ///< of the expected cluster; empty: any
+    std::string passphrase{}; ///< of an encrypted key
 };
 
 /// Reads a cluster.toml, as `lightcone-node init` writes it for observers and operators. The error
@@ -62,5 +63,12 @@ std::string wrongAddress(std::string_view address);
 /// Waits for the first node to answer, then watches its whole cluster. The error gives the reason
 /// for each address in one sentence.
 Result<std::unique_ptr<Session>> connect(const ConnectPlan&, const Progress&);
+
+/// Whether the plan's key is encrypted, and its passphrase does not open it.
+bool needsPassphrase(const ConnectPlan&);
+
+/// Whether connect() failed only because the nodes run a build whose steps this one cannot repeat.
+/// A ClusterMonitor still works then.
+bool isOtherBuild(const Error&);
 
 } // namespace lightcone::session

@@ -2,6 +2,8 @@
 
 #include "engine/check/edn.h"
 #include "engine/check/trace_history.h"
+#include "engine/describe/described.h"
+#include "engine/kv/operation.h"
 
 #include <fmt/format.h>
 #include <utility>
@@ -50,6 +52,19 @@ void LoadHistory::ended(const live::LoadOperation& load)
     }
     if (m_history.operations()[place].ending != Ending::Unknown) {
         m_idle.push_back(process);
+    }
+}
+
+void LoadHistory::initial(const std::string& key, const describe::Value& reply, Instant at)
+{
+    const auto* value = reply.find("value");
+    if (value == nullptr || value->held().kind() != describe::ShapeKind::Text) {
+        return;
+    }
+    if (auto write =
+            checking::operationOf(describe::toValue(kv::Put{key, value->held().asText()}))) {
+        write->at = at;
+        m_history.end(m_history.invoke(std::move(*write)), Ending::Ok, at);
     }
 }
 

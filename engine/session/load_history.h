@@ -22,6 +22,9 @@ public:
     void begun(const live::LoadOperation&);
     void ended(const live::LoadOperation&);
 
+    /// Before the load: records the answer to a read as the write that gave the key its value.
+    void initial(const std::string& key, const describe::Value& reply, Instant);
+
     /// Records a fault that was injected meanwhile.
     void mark(Instant, const std::string& text);
 

@@ -79,7 +79,8 @@ Result<void> LiveSession::NodeConnection::onNodeMessage(live::NodeMessage& word)
         Bytes ours;
         describe::encode(m_session->m_plan->setup->parameters, ours);
         if (terms->parameters != ours) {
-            return fail("its parameters differ from those of the other nodes");
+            return fail("its parameters differ from those of this run; if a member was added, "
+                        "connect again");
         }
         m_status.whyNoFaults = terms->whyNoFaults;
         m_status.whyNoRequests = terms->whyNoRequests;

@@ -102,13 +102,16 @@ bool FileCommands::replaceRun(const Source& source)
         return false;
     }
     if (!result) {
-        QMessageBox::warning(&m_window, source.problem, q(result.error().text()));
+        if (!source.recover || !source.recover(result.error())) {
+            QMessageBox::warning(&m_window, source.problem, q(result.error().text()));
+        }
         return false;
     }
     emit replacing();
     m_shared.run.open(std::move(*result));
     m_savedLines = currentLines();
     m_keeps = false;
+    m_savedEvents = 0;
     setPath(source.path);
     return true;
 }
@@ -171,7 +174,7 @@ void FileCommands::refresh()
 {
     const auto& run = m_shared.run;
     const bool open = run.isOpen() && run.trace();
-    const bool live = open && run.snapshot().source == session::Source::Live;
+    const bool live = isLive();
     m_actions["reload"]->setEnabled(open && !live);
     m_actions["saveScenario"]->setEnabled(run.takesActs() && !live);
     m_actions["saveRun"]->setEnabled(open);
@@ -201,34 +204,45 @@ bool FileCommands::saveScenario()
     return true;
 }
 
-void FileCommands::saveRun()
+bool FileCommands::saveRun()
 {
     const auto path = askWhere(&m_window, tr("Save the recorded run"), m_path,
                                QStringLiteral("lightcone"), tr("Recorded runs (*.lightcone)"));
     if (path.isEmpty()) {
-        return;
+        return false;
     }
+    const auto events = m_shared.run.events();
     Result<void> done;
     ProgressTask work(&m_window, tr("Saving %1…").arg(QFileInfo(path).fileName()));
     work.run([&](const Progress& progress) {
         done = m_shared.run.session().save(path.toStdString(), progress);
     });
     if (work.cancelled()) {
-        return;
+        return false;
     }
     if (!done) {
         QMessageBox::warning(&m_window, tr("Save the recorded run"), q(done.error().text()));
-        return;
+        return false;
     }
     m_savedLines = currentLines();
+    m_savedEvents = events;
     keep();
     m_shared.settings.opened(path);
     emit recentChanged();
     emit told(tr("Saved as %1.").arg(path));
+    return true;
+}
+
+bool FileCommands::isLive() const
+{
+    return m_shared.run.isOpen() && m_shared.run.snapshot().source == session::Source::Live;
 }
 
 bool FileCommands::hasUnsavedWork() const
 {
+    if (isLive()) {
+        return m_shared.run.events() != m_savedEvents;
+    }
     if (!m_shared.run.isOpen() || !m_shared.run.session().canUndo()) {
         return false;
     }
@@ -248,14 +262,17 @@ bool FileCommands::mayLeave()
         return true;
     }
     QMessageBox box(QMessageBox::Question, tr("Unsaved changes"),
-                    tr("Your actions in this run are not saved. Save them as a scenario?"),
+                    isLive()
+                        ? tr("A run of real nodes cannot be repeated. Save its recording?")
+                        : tr("Your actions in this run are not saved. Save them as a scenario?"),
                     QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_window);
-    box.button(QMessageBox::Save)->setText(tr("Save as scenario…"));
+    box.button(QMessageBox::Save)
+        ->setText(isLive() ? tr("Save the recording…") : tr("Save as scenario…"));
     box.button(QMessageBox::Discard)->setText(tr("Discard"));
     box.button(QMessageBox::Cancel)->setText(tr("Cancel"));
     switch (box.exec()) {
     case QMessageBox::Save:
-        return saveScenario();
+        return isLive() ? saveRun() : saveScenario();
     case QMessageBox::Discard:
         return true;
     default:

@@ -59,6 +59,8 @@ public:
         QString progress; ///< shown while the run is being opened
         QString problem; ///< the title of the message if it cannot be opened
         std::function<Result<std::unique_ptr<session::Session>>(const Progress&)> open;
+        /// Returns true if it has dealt with the error, so that no message is needed.
+        std::function<bool(const Error&)> recover{};
     };
 
     /// Replaces the open run; `open` is called on another thread. Returns false if the old run
@@ -82,7 +84,8 @@ private:
     void askOpen();
     bool saveScenario();
     [[nodiscard]] QString currentLines() const;
-    void saveRun();
+    bool saveRun();
+    [[nodiscard]] bool isLive() const;
     void setOpening(bool opening);
 
     WindowContext m_shared;
@@ -91,6 +94,7 @@ private:
     QString m_path;
     QString m_savedLines; ///< currentLines() when the run was last opened or saved
     bool m_keeps = false; ///< the user wants to keep what happens in this run
+    std::uint64_t m_savedEvents = 0; ///< of a live run
     bool m_opening = false;
 };
 

@@ -1,12 +1,15 @@
 #include "views/window/live_commands.h"
 
 #include "views/connect/connect_dialog.h"
+#include "views/connect/health_dialog.h"
 #include "views/connect/processes.h"
 #include "views/connect/start_dialog.h"
 #include "views/theme/text.h"
 #include "views/window/progress_task.h"
 
+#include <QInputDialog>
 #include <QMessageBox>
+#include <QTextDocument>
 
 namespace lightcone::window {
 
@@ -23,6 +26,8 @@ LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCo
                 [this] { askConnect(); });
     actions.add("startCluster", tr("Start a real cluster &here…"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_R}, [this] { askStartCluster(); });
+    actions.add("health", tr("Cluster health…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Y},
+                [this] { showHealth(*m_shared.settings.lastCluster, {}); });
     actions.begin(tr("Timeline"));
     actions.add("continueAsSimulation", tr("Continue as &simulation"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_M}, [this] { continueAsSimulation(); });
@@ -31,6 +36,7 @@ LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCo
 void LiveCommands::refresh()
 {
     const auto& run = m_shared.run;
+    m_actions["health"]->setEnabled(m_shared.settings.lastCluster.has_value());
     m_actions["continueAsSimulation"]->setEnabled(run.showsRealNodes() && run.events() > 0);
 }
 
@@ -49,15 +55,55 @@ void LiveCommands::askConnect()
 void LiveCommands::connectTo(session::ConnectPlan plan, const QString& title)
 {
     plan.software = "lightcone " + m_shared.services.version.toStdString();
+    if (!unlock(plan)) {
+        return;
+    }
+    const auto remember = [this, &plan] {
+        m_shared.settings.lastCluster = plan;
+        m_shared.settings.lastCluster->keeper = nullptr; // the processes end with the run
+        refresh();
+    };
+    const auto offerHealth = [&](const Error& error) {
+        if (!session::isOtherBuild(error)) {
+            return false;
+        }
+        remember();
+        showHealth(plan,
+                   tr("These nodes run another version of the protocol, so this window cannot "
+                      "show their steps. You can see their status and send requests."));
+        return true;
+    };
     const auto connectNow = [this, &plan](const Progress& progress) {
         return m_shared.services.connect(plan, progress);
     };
     if (m_files.replaceRun({{},
                             tr("Connecting to %1…").arg(title),
                             tr("Cannot connect to %1").arg(title),
-                            connectNow})) {
+                            connectNow,
+                            offerHealth})) {
+        remember();
         emit connected(title);
     }
+}
+
+/// Asks until the passphrase opens the key. Returns false if the user cancels.
+bool LiveCommands::unlock(session::ConnectPlan& plan)
+{
+    auto question = tr("The key %1 is encrypted. Its passphrase:").arg(q(plan.key));
+    bool accepted = true;
+    while (accepted && session::needsPassphrase(plan)) {
+        plan.passphrase =
+            QInputDialog::getText(&m_window, tr("Passphrase"), Qt::convertFromPlainText(question),
+                                  QLineEdit::Password, {}, &accepted)
+                .toStdString();
+        question = tr("That passphrase is wrong. Try again:");
+    }
+    return accepted;
+}
+
+void LiveCommands::showHealth(const session::ConnectPlan& plan, const QString& notice)
+{
+    (new connecting::HealthDialog(m_shared.theme, plan, notice, &m_window))->show();
 }
 
 void LiveCommands::askStartCluster()

@@ -31,6 +31,8 @@ signals:
 private:
     void askConnect();
     void connectTo(session::ConnectPlan plan, const QString& title);
+    [[nodiscard]] bool unlock(session::ConnectPlan& plan);
+    void showHealth(const session::ConnectPlan& plan, const QString& notice);
     void askStartCluster();
     void startCluster(const connecting::StartPlan& plan);
     void continueAsSimulation();

@@ -165,7 +165,7 @@ void MainWindow::buildMenus()
 {
     auto* file = addMenu(tr("&File"), {"startPage", "newRun", "", "open"});
     m_recent = file->addMenu(tr("Open &recent"));
-    for (const auto* id : {"connect", "startCluster"}) {
+    for (const auto* id : {"connect", "startCluster", "health"}) {
         file->addAction(m_actions[QString::fromLatin1(id)]);
     }
     connect(m_recent, &QMenu::aboutToShow, this, [this] { m_files->fillRecent(*m_recent); });

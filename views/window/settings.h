@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/session/connect.h"
 #include "views/connect/connect_dialog.h"
 #include "views/connect/start_dialog.h"
 #include "views/theme/theme.h"
@@ -8,6 +9,8 @@
 #include <QSettings>
 #include <QString>
 #include <QStringList>
+
+#include <optional>
 
 namespace lightcone::window {
 
@@ -73,6 +76,9 @@ public:
     /// Whether the person has followed a lesson to its end.
     [[nodiscard]] bool hasFinished(const QString& lesson) const;
     void finished(const QString& lesson);
+
+    /// The cluster that was connected last. Never stored, because it has secrets.
+    std::optional<session::ConnectPlan> lastCluster;
 
 private:
     void push(const QString& key, const QString& entry, int most);

@@ -245,6 +245,10 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Missing& mi
     auto& follower = found->second;
     follower.heardAt = moment.now;
     follower.echo = std::max(follower.echo, missing.at);
+    if (missing.from == 1) {
+        // An operator may have replaced its disk. Forgetting a match is always safe.
+        follower.match = 0;
+    }
     auto index = std::min(missing.from, last() + 1);
     while (index > 1 && epochAt(index - 1) > missing.before) {
         // This node has no entry of that view: continue where the view of its own entry begins.

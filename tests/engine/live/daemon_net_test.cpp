@@ -202,35 +202,6 @@ TEST_F(Faulty, MessagesOfOneTypeAreDroppedInOneDirection)
     EXPECT_TRUE(cluster.runUntil([&] { return cluster.isLevelWithLeader(deaf); }));
 }
 
-/// The others remember what the node had confirmed, so it stops until an operator replaces it.
-TEST(Daemon, ANodeWithoutItsDataTakesPartOnlyAsAReplacement)
-{
-    boost::asio::io_context io;
-    Loopback cluster(io, {"raft", {{"nodes", "3"}}});
-    const NodeId lost(3);
-    auto& journal = cluster.journals[lost];
-    ASSERT_TRUE(cluster.runUntil([&] {
-        return cluster.leaders().size() == 1 && journal.has("peer reached peer='n1'")
-            && journal.has("peer reached peer='n2'");
-    }));
-    const auto directory = (cluster.directory.path / "3").string();
-    const auto loseData = [&] {
-        cluster.stop(lost);
-        std::filesystem::remove_all(directory);
-    };
-    loseData();
-    cluster.start(lost);
-    std::string why;
-    cluster.daemons.at(lost)->onDisowned = [&](const Error& error) { why = error.text(); };
-    ASSERT_TRUE(cluster.runUntil([&] { return !why.empty(); })) << journal.text();
-    EXPECT_THAT(why, HasSubstr("n3 comes with another data directory than before"));
-    loseData();
-    ASSERT_TRUE(beginReplacement(posixFilesystem(), directory, 1));
-    cluster.start(lost);
-    EXPECT_TRUE(cluster.runUntil([&] { return cluster.isLevelWithLeader(lost); }))
-        << journal.text();
-}
-
 TEST(Daemon, RejectsUnknownPeersWithTheReason)
 {
     boost::asio::io_context io;
@@ -277,6 +248,11 @@ TEST(Daemon, RejectsUnknownPeersWithTheReason)
             [](Hello& hello) { hello.protocol = "paxos"; });
     refused(Rejection::Build, "another build) describes raft differently",
             [](Hello& hello) { ++hello.shapes; });
+    const auto otherPrivateState = [&](Hello& hello) {
+        ++hello.shapes;
+        hello.belongs.exchanged = messageShapes(card);
+    };
+    EXPECT_EQ(knock(otherPrivateState).second, "welcome");
     refused(Rejection::Node, "this is n1, not n3", [](Hello& hello) { hello.to = NodeId(3); });
     refused(Rejection::Node, "node 9 is not one of this node's peers",
             [](Hello& hello) { hello.from = NodeId(9); });

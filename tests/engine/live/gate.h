@@ -2,10 +2,13 @@
 
 #include "engine/live/filesystem.h"
 
+#include <atomic>
 #include <condition_variable>
 #include <cstdint>
+#include <filesystem>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -17,6 +20,23 @@ namespace lightcone::test {
 class Gate final : public live::Filesystem
 {
 public:
+    /// The size of the disk that available() reports; 0: not known.
+    std::atomic<std::uint64_t> capacity = 0;
+
+    std::optional<std::uint64_t> available(const std::string& directory) override
+    {
+        std::uint64_t left = capacity;
+        if (left == 0) {
+            return std::nullopt;
+        }
+        for (const auto& file : std::filesystem::directory_iterator(directory)) {
+            std::error_code gone;
+            const std::uint64_t bytes = file.file_size(gone);
+            left -= gone ? 0 : std::min(left, bytes);
+        }
+        return left;
+    }
+
     void shut()
     {
         set([this] { m_shut = true; });

@@ -1,0 +1,176 @@
+#include "app/cli/operator_link.h"
+#include "engine/core/output_file.h"
+#include "engine/describe/described.h"
+#include "engine/live/clocks.h"
+#include "engine/live/filesystem.h"
+#include "engine/live/log_format.h"
+#include "engine/node/catalog.h"
+
+#include <fmt/format.h>
+#include <functional>
+#include <iostream>
+
+namespace lightcone::cli {
+
+namespace {
+
+Result<describe::Value> stateOfMember(OperatorLink& link, const node::Card& card, NodeId id)
+{
+    const auto& members = link.admin().known().welcome.members;
+    const auto member = std::ranges::find(members, id, &live::MemberAddress::id);
+    if (member == members.end()) {
+        return fail("the cluster's members have just changed: try again");
+    }
+    const auto answers = link.admin().ask({member->control}, live::Inspect{1, live::Topic::State},
+                                          std::chrono::minutes(5));
+    const auto& answer = answers.front();
+    if (!answer.whyNot.empty()) {
+        return fail(member->name + " does not send its state: " + answer.whyNot);
+    }
+    if (answer.welcome.shapes != live::watchedShapes(card)) {
+        return fail(member->name + " runs another build of " + card.id
+                    + ", whose state this one cannot read");
+    }
+    const auto checkpoint = describe::fromBytes<live::Checkpoint>(answer.body);
+    return checkpoint ? describe::decodeValue(card.state, checkpoint->state) : checkpoint.error();
+}
+
+/// The node that answers a read has applied every write that was acknowledged before. Its store is
+/// copied between two steps.
+Result<live::StoreSnapshot> readStore(OperatorLink& link)
+{
+    const auto& health = link.health();
+    const auto* protocol = node::findProtocol(health.protocol);
+    const auto unsuited = fail("in this cluster of " + health.protocol
+                               + " no leader has all keys: "
+                                 "stop all nodes and copy their data directories instead");
+    if (protocol == nullptr || !protocol->card().state->fieldIndex("leader")) {
+        return unsuited;
+    }
+    const auto read = link.request("get snapshot");
+    const auto state = read ? stateOfMember(link, protocol->card(), read->by) : read.error();
+    if (!state) {
+        return state.error();
+    }
+    const auto* entries = state->findPath("store.entries");
+    if (entries == nullptr) {
+        return unsuited;
+    }
+    live::StoreSnapshot snapshot{health.cluster, health.protocol, live::wallNow(), {}};
+    const auto& pairs = entries->children();
+    for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
+        snapshot.entries.emplace_hint(snapshot.entries.end(), pairs[i].asText(),
+                                      pairs[i + 1].asText());
+    }
+    return snapshot;
+}
+
+/// Many clients at once, so that they share commits.
+Result<void> putAll(OperatorLink& link, const std::map<std::string, std::string>& entries)
+{
+    const auto cluster = link.client();
+    if (!cluster) {
+        return cluster.error();
+    }
+    Result<void> result;
+    auto next = entries.begin();
+    int open = 0;
+    const std::function<void(std::size_t)> putNext = [&](std::size_t client) {
+        if (next == entries.end() || !result) {
+            return;
+        }
+        const auto request = putRequest((*cluster)->protocol(), next->first, next->second);
+        if (!request) {
+            result = request.error();
+            return;
+        }
+        ++next;
+        ++open;
+        (*cluster)->submit(client, *request, [&, client](const live::Answered& answered) {
+            --open;
+            if (answered.answer != node::Answer::Done) {
+                result = fail("some keys are missing (" + whyNotDone(answered)
+                              + "): repeat this command to go on");
+            }
+            putNext(client);
+        });
+    };
+    constexpr int clients = 64;
+    for (int i = 0; i < clients; ++i) {
+        putNext((*cluster)->addClient());
+    }
+    while (open > 0) {
+        link.context().run_one();
+    }
+    return result;
+}
+
+Result<void> saveSnapshot(const Options& given, const std::string& where, const std::string& file)
+{
+    if (isSameFile(where, file)) {
+        return Error{"is the cluster file: expected another file for the snapshot", file};
+    }
+    const auto link = OperatorLink::open(given, where);
+    const auto snapshot = link ? readStore(**link) : link.error();
+    auto written = snapshot ? writeFile(file, live::encodeSnapshot(*snapshot)) : snapshot.error();
+    if (written) {
+        std::cout << fmt::format("saved {} keys of cluster {} in {}\n", snapshot->entries.size(),
+                                 snapshot->cluster, file);
+    }
+    return written;
+}
+
+Result<void> loadSnapshot(const Options& given, const std::string& where, const std::string& file)
+{
+    const auto bytes = live::posixFilesystem().read(file);
+    if (!bytes) {
+        return bytes.error();
+    }
+    const auto snapshot = live::decodeSnapshot(*bytes);
+    if (!snapshot) {
+        return Error{"expected a snapshot, but " + snapshot.error().message, file};
+    }
+    const auto link = OperatorLink::open(given, where);
+    const auto present = link ? readStore(**link) : link.error();
+    if (!present) {
+        return present.error();
+    }
+    // An interrupted restore leaves a part of the snapshot, and nothing else.
+    if (!std::ranges::includes(snapshot->entries, present->entries)) {
+        return fail("cluster " + present->cluster + " has data of its own: expected a new cluster");
+    }
+    auto done = putAll(**link, snapshot->entries);
+    if (done) {
+        std::cout << fmt::format("restored {} keys into cluster {}\n", snapshot->entries.size(),
+                                 present->cluster);
+    }
+    return done;
+}
+
+int withClusterAndFile(std::string_view verb, const Words& arguments, decltype(saveSnapshot)& work)
+{
+    Options given(verb);
+    addOperatorOptions(given);
+    if (const auto status = given.parse(arguments)) {
+        return *status;
+    }
+    const auto rest = given.list("words");
+    const auto done = rest.size() == 2
+        ? work(given, rest[0], rest[1])
+        : fail("expected an operator's cluster.toml and the snapshot's file");
+    return done ? fine : complain(verb, done.error());
+}
+
+} // namespace
+
+int snapshotCluster(const Words& arguments)
+{
+    return withClusterAndFile("snapshot", arguments, saveSnapshot);
+}
+
+int restoreCluster(const Words& arguments)
+{
+    return withClusterAndFile("restore", arguments, loadSnapshot);
+}
+
+} // namespace lightcone::cli

@@ -1,0 +1,70 @@
+#include "engine/live/health.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <tuple>
+
+namespace lightcone::live {
+
+const MemberHealth* ClusterHealth::member(const std::string& name) const
+{
+    const auto found = std::ranges::find(members, name, &MemberHealth::name);
+    return found == members.end() ? nullptr : &*found;
+}
+
+void conclude(ClusterHealth& health)
+{
+    if (health.members.empty()) {
+        return;
+    }
+    // A deposed leader may not know it yet, so the newest term decides.
+    const auto& best = *std::ranges::max_element(health.members, {}, [](const MemberHealth& each) {
+        return std::tuple(each.status.leads, each.status.termNumber, each.status.committed);
+    });
+    health.leader = best.status.leads ? best.name : "";
+    std::int64_t committed = -1;
+    bool allReport = true;
+    for (auto& member : health.members) {
+        committed = std::max(committed, member.status.committed);
+        allReport = allReport && (!member.whyDown.empty() || member.status.upSeconds >= 0);
+        member.removed = std::ranges::any_of(health.members, [&](const MemberHealth& other) {
+            return std::ranges::count(other.status.removed, member.name) != 0;
+        });
+        member.votes = !member.removed
+            && (best.status.voters.empty()
+                || std::ranges::count(best.status.voters, member.name) != 0);
+    }
+    // Leaderless strategies commit no log.
+    if (health.leader.empty() && allReport && (committed > 0 || !best.status.voters.empty())) {
+        health.problems.emplace_back("no member leads");
+    }
+    for (auto& member : health.members) {
+        const auto& status = member.status;
+        member.lag =
+            status.committed > 0 || !status.voters.empty() ? committed - status.committed : -1;
+        if (member.votes && !member.whyDown.empty()) {
+            health.problems.push_back(member.name + " is not reached: " + member.whyDown);
+        }
+        for (const auto& alarm : status.alarms) {
+            health.problems.push_back(member.name + ": " + alarm);
+        }
+        for (const auto& name : status.unreached) {
+            if (const auto* other = health.member(name);
+                other != nullptr && other->whyDown.empty()) {
+                health.problems.push_back(member.name + " has no connection to " + name);
+            }
+        }
+    }
+}
+
+std::string ageText(std::int64_t seconds)
+{
+    for (const auto& [size, unit] : {std::pair(86400, "d"), {3600, "h"}, {60, "min"}}) {
+        if (seconds / size >= 2) {
+            return fmt::format("{} {}", seconds / size, unit);
+        }
+    }
+    return seconds < 0 ? "-" : fmt::format("{} s", seconds);
+}
+
+} // namespace lightcone::live

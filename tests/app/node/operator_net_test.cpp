@@ -1,0 +1,242 @@
+#include "engine/live/cluster_folders.h"
+#include "tests/app/node/node_program.h"
+#include "tests/app/node/real_cluster.h"
+
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/json.hpp>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace lightcone::node_program {
+
+namespace {
+
+using live::testing::eventually;
+using ::testing::HasSubstr;
+
+/// Three processes of Raft with TLS, and an operator at the command line.
+class Operator : public NodeProgramTest
+{
+protected:
+    std::unique_ptr<test::Process> launch(const std::vector<std::string>& words)
+    {
+        return std::make_unique<test::Process>(words, at("process" + std::to_string(++m_count)));
+    }
+
+    Outcome cli(std::vector<std::string> words)
+    {
+        words.insert(words.begin(), program);
+        const auto process = launch(words);
+        const auto status = process->wait(std::chrono::seconds(90));
+        return {status && WIFEXITED(*status) ? WEXITSTATUS(*status) : -1, process->output()};
+    }
+
+    std::string succeed(const std::vector<std::string>& words)
+    {
+        const auto outcome = cli(words);
+        EXPECT_EQ(outcome.status, 0) << outcome.output << cluster.said();
+        return outcome.output;
+    }
+
+    std::string ask(const std::string& where, const std::string& words)
+    {
+        return succeed({"request", where, words, "--timeout", "30s"});
+    }
+
+    boost::json::value untilHealthy()
+    {
+        Outcome last;
+        EXPECT_TRUE(eventually([&] {
+            last = cli({"status", file, "--json"});
+            return last.status == 0;
+        })) << last.output;
+        return boost::json::parse(last.output);
+    }
+
+    /// Runs `member`, and starts the new node when the command asks for it.
+    std::unique_ptr<test::Process> join(std::vector<std::string> words, const std::string& name)
+    {
+        words.insert(words.begin(), {program, "member"});
+        words.insert(words.end(), {"--timeout", "30s"});
+        const auto command = launch(words);
+        EXPECT_TRUE(eventually([&] {
+            return command->output().find("Waiting for " + name) != std::string::npos;
+        })) << command->output();
+        auto node = launch(
+            {LIGHTCONE_NODE_PATH, "--config", cluster.path("cluster/" + name + "/node.toml")});
+        EXPECT_EQ(command->wait(std::chrono::seconds(60)), 0)
+            << command->output() << node->output();
+        return node;
+    }
+
+    /// A port in the cluster's range that no node has.
+    [[nodiscard]] std::string freeAddress(int number) const
+    {
+        return fmt::format("127.0.0.1:{}", cluster.addresses.back().port + number);
+    }
+
+    static std::string httpGet(const std::string& address, const std::string& path)
+    {
+        boost::asio::ip::tcp::iostream stream("127.0.0.1", address.substr(address.find(':') + 1));
+        stream.expires_after(std::chrono::seconds(10));
+        stream << "GET " << path << " HTTP/1.0\r\n\r\n" << std::flush;
+        return {std::istreambuf_iterator<char>(stream), {}};
+    }
+
+    const std::string program =
+        std::filesystem::path(LIGHTCONE_NODE_PATH).replace_filename("lightcone-cli");
+    test::RealCluster cluster{3, ""};
+    const std::string file = cluster.path("cluster/operator/cluster.toml");
+
+private:
+    int m_count = 0;
+};
+
+TEST_F(Operator, SeesWhoLeadsAndWhyThatChanged)
+{
+    cluster.startAll();
+    const std::string leader(untilHealthy().at("leader").as_string());
+    ASSERT_FALSE(leader.empty());
+    cluster.kill(static_cast<std::uint32_t>(std::stoi(leader.substr(1))));
+    ask(file, "put x 1");
+    const auto status = cli({"status", file});
+    EXPECT_EQ(status.status, 1);
+    EXPECT_THAT(status.output, HasSubstr("alarm: " + leader + " is not reached"));
+    EXPECT_THAT(cluster.said(), HasSubstr("leader changed role=leader"));
+    EXPECT_THAT(cluster.said(), HasSubstr("the election timer fired"));
+}
+
+TEST_F(Operator, AClientWaitsForNodesAndPassesOneThatHangs)
+{
+    cluster.start(1);
+    ASSERT_TRUE(eventually([&] { return cluster.serves(1); }));
+    cluster.node(1).send(SIGSTOP);
+    const auto early = launch({program, "request", file, "put x 1", "--timeout", "30s"});
+    EXPECT_FALSE(early->wait(std::chrono::milliseconds(300))) << early->output();
+    cluster.start(2);
+    cluster.start(3);
+    EXPECT_EQ(early->wait(), 0) << early->output();
+    // Less than the time that a node has for its greeting.
+    succeed({"request", file, "get x", "--timeout", "4500ms"});
+}
+
+TEST_F(Operator, AddsRemovesAndReplacesMembersWithoutSpares)
+{
+    cluster.startAll();
+    ask(file, "put x 1");
+    cluster.kill(3); // it must learn of n4 from its peers
+    const auto fourth = join({"add", file, freeAddress(1)}, "n4");
+    cluster.start(3);
+    untilHealthy();
+    succeed({"member", "remove", file, "n1", "--timeout", "30s"});
+    EXPECT_TRUE(cluster.node(1).wait());
+    cluster.kill(2);
+    EXPECT_THAT(cli({"member", "remove", file, "n3"}).output, HasSubstr("expected a majority"));
+    const auto fifth = join({"replace", file, "n2"}, "n5");
+    cluster.kill(3);
+    EXPECT_THAT(ask(cluster.path("cluster/client/cluster.toml"), "get x"), HasSubstr("value 1"));
+    cluster.start(3);
+    untilHealthy();
+    const auto members = succeed({"members", file});
+    EXPECT_THAT(members, ::testing::ContainsRegex("n2 +removed"));
+    EXPECT_THAT(members, ::testing::ContainsRegex("n5 +member"));
+}
+
+TEST_F(Operator, OtherProtocolsSayWhatTheyCannotDo)
+{
+    test::RealCluster other(0, "--no-tls --protocol two_phase_commit");
+    other.startAll();
+    const auto where = other.path("cluster/operator/cluster.toml");
+    EXPECT_TRUE(eventually([&] { return cli({"status", where}).status == 0; }));
+    EXPECT_THAT(cli({"member", "add", where, freeAddress(1)}).output,
+                HasSubstr("cannot add or remove members"));
+    EXPECT_THAT(cli({"snapshot", where, at("backup")}).output, HasSubstr("no leader has all keys"));
+}
+
+TEST_F(Operator, RestoresASnapshotIntoANewCluster)
+{
+    cluster.startAll();
+    ask(file, "put x 1");
+    ask(file, R"(put "a \"key\"" "two\nlines \xff")");
+    EXPECT_THAT(succeed({"snapshot", file, at("backup")}), HasSubstr("saved 2 keys"));
+    ask(file, "put x 2");
+    EXPECT_THAT(cli({"restore", file, at("backup")}).output, HasSubstr("has data of its own"));
+    test::RealCluster fresh(1);
+    fresh.startAll();
+    const auto where = fresh.path("cluster/operator/cluster.toml");
+    auto damaged = testing::contentsOf(at("backup"));
+    damaged[damaged.size() / 2] ^= 1;
+    put("damaged", damaged);
+    EXPECT_THAT(cli({"restore", where, at("damaged")}).output, HasSubstr("checksum"));
+    succeed({"restore", where, at("backup"), "--timeout", "30s"});
+    EXPECT_THAT(ask(where, "get x"), HasSubstr("value 1"));
+    EXPECT_THAT(ask(where, R"(get "a \"key\"")"), HasSubstr(R"(two\nlines \x)"));
+}
+
+TEST_F(Operator, RenewsCertificatesBeforeAndAfterTheyExpire)
+{
+    const auto root = cluster.path("cluster");
+    ASSERT_TRUE(live::renewCertificates(root, {{}, -std::chrono::minutes(1)}));
+    expectComplaint({"--config", root + "/n1/node.toml"}, "'lightcone-cli certify' renews it");
+    succeed({"certify", root, "--days", "10"});
+    cluster.startAll();
+    ask(file, "put x 0");
+    EXPECT_THAT(cli({"status", file}).output, HasSubstr("expires in 10 days"));
+    succeed({"certify", root});
+    for (std::uint32_t node = 1; node <= 3; ++node) {
+        cluster.kill(node);
+        cluster.start(node);
+        ask(file, "put x 1");
+    }
+    untilHealthy();
+}
+
+TEST_F(Operator, LoadReadsAndNamesInitialValuesAndALastOutage)
+{
+    cluster.startAll();
+    for (int key = 0; key <= 5; ++key) {
+        ask(file, fmt::format("put k{} old", key));
+    }
+    succeed({"load", file, "--operations", "100", "--mix", "get", "--key-prefix", "k", "--history",
+             at("history")});
+    succeed({"check", at("history")});
+    EXPECT_THAT(succeed({"load", file, "--operations", "100", "--json"}), HasSubstr("\"get\""));
+    cluster.kill(1);
+    cluster.kill(2);
+    const auto outage = cli({"load", file, "--duration", "500ms", "--timeout", "2s", "--json"});
+    EXPECT_GE(boost::json::parse(outage.output).at("longestGap").as_int64(), 490'000'000);
+}
+
+TEST_F(Operator, PrometheusReadsTheMetrics)
+{
+    const auto metrics = freeAddress(1);
+    const auto first = launch({LIGHTCONE_NODE_PATH, "--config",
+                               cluster.path("cluster/n1/node.toml"), "--metrics", metrics});
+    cluster.start(2);
+    ask(file, "put x 1");
+    EXPECT_THAT(httpGet(metrics, "/metrics"),
+                ::testing::ContainsRegex("\nlightcone_leader_changes_total [1-9]"));
+    EXPECT_THAT(httpGet(metrics, "/other"), HasSubstr("404"));
+    if (!std::filesystem::exists("/usr/bin/prometheus")) {
+        GTEST_SKIP() << "prometheus is not installed";
+    }
+    put("prometheus.yml",
+        "global: {scrape_interval: 1s}\nscrape_configs:\n"
+        "- {job_name: node, static_configs: [{targets: ['"
+            + metrics + "']}]}\n");
+    const auto server =
+        launch({"/usr/bin/prometheus", "--config.file", at("prometheus.yml"), "--storage.tsdb.path",
+                at("series"), "--web.listen-address", freeAddress(2)});
+    EXPECT_TRUE(eventually(
+        [&] {
+            const auto found =
+                httpGet(freeAddress(2), "/api/v1/query?query=lightcone_committed_index%3E1");
+            return found.find("\"value\"") != std::string::npos;
+        },
+        std::chrono::seconds(60)))
+        << server->output();
+}
+
+} // namespace
+
+} // namespace lightcone::node_program

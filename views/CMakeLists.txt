@@ -20,7 +20,7 @@ lightcone_room(NAME lightcone_views_theme FOLDER views/theme SIDE views LIBRARIE
 lightcone_room(NAME lightcone_views_run FOLDER views/run SIDE views
                LIBRARIES lightcone_views_theme)
 set(all lightcone_views_run)
-foreach(view topology timeline inspector events library connect export lesson start)
+foreach(view topology timeline inspector events operations library connect export lesson start)
     lightcone_room(NAME lightcone_views_${view} FOLDER views/${view} SIDE views
                    LIBRARIES lightcone_views_run)
     list(APPEND all lightcone_views_${view})

@@ -10,11 +10,9 @@
 #include <boost/program_options/value_semantic.hpp>
 
 #include <algorithm>
-#include <cmath>
 #include <fmt/format.h>
 #include <iostream>
 #include <optional>
-#include <set>
 
 namespace lightcone::cli {
 
@@ -28,11 +26,6 @@ std::string outcomeOf(const OperationRow& row)
 {
     return row.asked.isOpen() ? "under way"
                               : describe::enumeratorName(describe::nameOf(row.asked.outcome));
-}
-
-std::string nameOf(const OperationRow& row, const trace::About& about)
-{
-    return fmt::format("{}#{}", about.nameOf(row.asked.id.client), row.asked.id.sequence);
 }
 
 /// What --sort accepts, largest first. "begin" keeps the order in which they began.
@@ -59,39 +52,6 @@ Result<std::vector<OperationRow>> sorted(std::vector<OperationRow> rows, const s
         names += ", " + std::string(part.name);
     }
     return fail("--sort: expected one of " + names + "; found '" + by + "'");
-}
-
-/// Keeps operations for which an event was made that fits.
-void keepFitting(std::vector<OperationRow>& rows, const trace::Trace& trace,
-                 const trace::RequestIndex& index, const Where& fits)
-{
-    std::set<RequestId> fitting;
-    trace::forEach(trace, EventId(1), index.size(), [&](EventId id, const trace::Event& event) {
-        if (fits(id, event)) {
-            const auto requests = index.of(id);
-            fitting.insert(requests.begin(), requests.end());
-        }
-    });
-    std::erase_if(rows, [&](const OperationRow& row) { return !fitting.contains(row.asked.id); });
-}
-
-/// Keeps what lies at or above that percentile of the answered operations' latencies.
-void keepSlowest(std::vector<OperationRow>& rows, double percentile)
-{
-    std::vector<Duration> latencies;
-    for (const auto& row : rows) {
-        if (row.asked.isAnswered()) {
-            latencies.push_back(row.latency);
-        }
-    }
-    if (latencies.empty()) {
-        return;
-    }
-    const auto count = static_cast<double>(latencies.size());
-    const auto rank = std::ceil(count * percentile / wholeShare);
-    const auto place = latencies.begin() + static_cast<std::ptrdiff_t>(std::max(rank, 1.0)) - 1;
-    std::ranges::nth_element(latencies, place);
-    std::erase_if(rows, [&](const OperationRow& row) { return row.latency < *place; });
 }
 
 void print(const std::vector<OperationRow>& rows, const trace::Trace& trace)

@@ -1,5 +1,9 @@
 #include "engine/measure/spent.h"
 
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+#include <set>
 #include <utility>
 
 namespace lightcone::measure {
@@ -123,6 +127,43 @@ std::vector<OperationRow> operationRows(const trace::Trace& trace, const trace::
         rows.push_back(std::move(row));
     }
     return rows;
+}
+
+std::string nameOf(const OperationRow& row, const trace::About& about)
+{
+    return fmt::format("{}#{}", about.nameOf(row.asked.id.client), row.asked.id.sequence);
+}
+
+void keepFitting(std::vector<OperationRow>& rows, const trace::Trace& trace,
+                 const trace::RequestIndex& index,
+                 const std::function<bool(EventId, const trace::Event&)>& fits)
+{
+    std::set<RequestId> fitting;
+    trace::forEach(trace, EventId(1), index.size(), [&](EventId id, const trace::Event& event) {
+        if (fits(id, event)) {
+            const auto requests = index.of(id);
+            fitting.insert(requests.begin(), requests.end());
+        }
+    });
+    std::erase_if(rows, [&](const OperationRow& row) { return !fitting.contains(row.asked.id); });
+}
+
+void keepSlowest(std::vector<OperationRow>& rows, double percentile)
+{
+    std::vector<Duration> latencies;
+    for (const auto& row : rows) {
+        if (row.asked.isAnswered()) {
+            latencies.push_back(row.latency);
+        }
+    }
+    if (latencies.empty() || percentile <= 0) {
+        return;
+    }
+    const auto count = static_cast<double>(latencies.size());
+    const auto rank = std::ceil(count * percentile / 100);
+    const auto place = latencies.begin() + static_cast<std::ptrdiff_t>(std::max(rank, 1.0)) - 1;
+    std::ranges::nth_element(latencies, place);
+    std::erase_if(rows, [&](const OperationRow& row) { return row.latency < *place; });
 }
 
 } // namespace lightcone::measure

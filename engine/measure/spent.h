@@ -6,6 +6,8 @@
 #include "engine/trace/trace.h"
 
 #include <array>
+#include <functional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -48,5 +50,15 @@ struct OperationRow
 /// The rows in the order in which the operations began. The index must have read the events that
 /// are asked about; the newest of them is now.
 std::vector<OperationRow> operationRows(const trace::Trace&, const trace::RequestIndex&);
+
+/// "c4#3"
+std::string nameOf(const OperationRow&, const trace::About&);
+
+/// Keeps the operations for which a matching event was made. `fits` sees all events in order.
+void keepFitting(std::vector<OperationRow>&, const trace::Trace&, const trace::RequestIndex&,
+                 const std::function<bool(EventId, const trace::Event&)>& fits);
+
+/// Keeps the operations at or above that percentile (0 to 100) of the answered ones' latencies.
+void keepSlowest(std::vector<OperationRow>&, double percentile);
 
 } // namespace lightcone::measure

@@ -1,4 +1,5 @@
 #include "engine/session/checks.h"
+#include "engine/session/memory_limit.h"
 #include "engine/session/simulated_session.h"
 
 #include <algorithm>
@@ -18,6 +19,16 @@ constexpr auto momentTime = milliseconds(250);
 
 /// The run stops at this number of events, because its trace fills the memory.
 constexpr std::uint64_t mostEvents = 40'000'000;
+
+/// Whether the run must stop so that enough memory stays to look at it and to save it. Asks the
+/// system only every few thousand events.
+bool fillsTheMemory(EventId before, EventId now)
+{
+    constexpr std::uint64_t between = 1 << 15;
+    const auto kept = (std::uint64_t{256} << 20) + 32 * now.value; // indexes of the views grow too
+    return now.value >= mostEvents
+        || (before.value / between != now.value / between && memoryLeft().value_or(kept) < kept);
+}
 
 /// Larger runs are not copied while they play; the copies only serve to disable buttons.
 constexpr std::size_t largeRun = std::size_t{16} << 20;
@@ -137,8 +148,9 @@ bool SimulatedSession::goOn(Instant limit)
         noticeEnd();
         return true;
     }
-    if (course.run().last().value >= mostEvents) {
-        stop(fmt::format("Stopped: a run of {} events fills the memory", mostEvents));
+    if (fillsTheMemory(before, course.run().last())) {
+        stop(
+            fmt::format("Stopped: a run of {} events fills the memory", course.run().last().value));
     } else if (m_going.mode == Mode::Telling && reachedText(before)) {
         stop(question() ? "Waiting for an answer" : "Waiting for you");
     } else if (question()) {

@@ -199,10 +199,6 @@
         <source>Written to %1.</source>
         <translation>已写入 %1。</translation>
     </message>
-    <message>
-        <source>%1 cannot be written: %2.</source>
-        <translation>无法写入 %1：%2。</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::charts::MeasureWords</name>
@@ -364,10 +360,6 @@
     <message>
         <source>Written to %1.</source>
         <translation>已写入 %1。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written: %2.</source>
-        <translation>无法写入 %1：%2。</translation>
     </message>
 </context>
 <context>
@@ -2446,6 +2438,10 @@
         <source>What differs</source>
         <translation>差异</translation>
     </message>
+    <message>
+        <source>Measuring…</source>
+        <translation>正在测量…</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::Dock</name>
@@ -2834,10 +2830,6 @@
         <translation>场景 (*.scenario)</translation>
     </message>
     <message>
-        <source>%1 cannot be written: %2.</source>
-        <translation>无法写入 %1:%2。</translation>
-    </message>
-    <message>
         <source>Saved as %1. It replays exactly this run.</source>
         <translation>已保存为 %1。它会原样重放这次运行。</translation>
     </message>
@@ -2905,6 +2897,14 @@
         <source>Forget them</source>
         <translation>清除记录</translation>
     </message>
+    <message>
+        <source>A run of real nodes cannot be repeated. Save its recording?</source>
+        <translation>真实节点的运行无法重现。要保存它的记录吗？</translation>
+    </message>
+    <message>
+        <source>Save the recording…</source>
+        <translation>保存记录…</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::LiveCommands</name>
@@ -2959,6 +2959,26 @@
     <message>
         <source>what if from event %1</source>
         <translation>从事件 %1 开始的假设</translation>
+    </message>
+    <message>
+        <source>Cluster health…</source>
+        <translation>集群健康状况…</translation>
+    </message>
+    <message>
+        <source>These nodes run another version of the protocol, so this window cannot show their steps. You can see their status and send requests.</source>
+        <translation>这些节点运行的是协议的另一个版本，本窗口无法显示它们的步骤。你仍可查看状态并发送请求。</translation>
+    </message>
+    <message>
+        <source>The key %1 is encrypted. Its passphrase:</source>
+        <translation>密钥 %1 已加密。请输入口令：</translation>
+    </message>
+    <message>
+        <source>Passphrase</source>
+        <translation>口令</translation>
+    </message>
+    <message>
+        <source>That passphrase is wrong. Try again:</source>
+        <translation>口令不正确，请重试：</translation>
     </message>
 </context>
 <context>
@@ -3319,6 +3339,14 @@
         <source>&amp;Present</source>
         <translation>演示(&amp;P)</translation>
     </message>
+    <message>
+        <source>Operations</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>The clients&apos; operations</source>
+        <translation>客户端的操作</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::Notice</name>
@@ -3500,6 +3528,42 @@
     <message>
         <source>Run</source>
         <translation>运行</translation>
+    </message>
+    <message>
+        <source>When was it true?</source>
+        <translation>它何时成立？</translation>
+    </message>
+    <message>
+        <source>&amp;First</source>
+        <translation>第一次(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Previous</source>
+        <translation>上一次(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>下一次(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Searching the recorded run…</source>
+        <translation>正在搜索已记录的运行…</translation>
+    </message>
+    <message>
+        <source>Never, in the recorded run.</source>
+        <translation>在已记录的运行中从未成立。</translation>
+    </message>
+    <message>
+        <source>There is no later moment.</source>
+        <translation>之后没有这样的时刻。</translation>
+    </message>
+    <message>
+        <source>There is no earlier moment.</source>
+        <translation>之前没有这样的时刻。</translation>
+    </message>
+    <message>
+        <source>Event %1, at %2</source>
+        <translation>事件 %1，时间 %2</translation>
     </message>
 </context>
 <context>
@@ -3722,6 +3786,215 @@
     <message>
         <source>The run cannot start</source>
         <translation>运行无法启动</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::connecting::HealthDialog</name>
+    <message>
+        <source>Asking the nodes…</source>
+        <translation>正在询问节点…</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>发送</translation>
+    </message>
+    <message>
+        <source>Cluster health</source>
+        <translation>集群健康状况</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>落后</translation>
+    </message>
+    <message>
+        <source>Data</source>
+        <translation>数据</translation>
+    </message>
+    <message>
+        <source>Free</source>
+        <translation>可用空间</translation>
+    </message>
+    <message>
+        <source>Up for</source>
+        <translation>运行时长</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>A request, such as: get x</source>
+        <translation>输入请求，例如：get x</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Waiting for the answer…</source>
+        <translation>正在等待应答…</translation>
+    </message>
+    <message>
+        <source>Cluster %1 is healthy.</source>
+        <translation>集群 %1 运行正常。</translation>
+    </message>
+    <message>
+        <source>Cluster %1 needs attention.</source>
+        <translation>集群 %1 需要处理。</translation>
+    </message>
+    <message>
+        <source>%1 has led for %2.</source>
+        <translation>%1 已担任领导者 %2。</translation>
+    </message>
+    <message>
+        <source>not reached</source>
+        <translation>无法到达</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::operations::OperationModel</name>
+    <message>
+        <source>under way</source>
+        <translation>进行中</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>redirected</source>
+        <translation>被重定向</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>无应答</translation>
+    </message>
+    <message>
+        <source>Operation</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Tries</source>
+        <translation>尝试次数</translation>
+    </message>
+    <message>
+        <source>Began</source>
+        <translation>开始于</translation>
+    </message>
+    <message>
+        <source>Queue</source>
+        <translation>排队</translation>
+    </message>
+    <message>
+        <source>Lost tries</source>
+        <translation>失败的尝试</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>磁盘</translation>
+    </message>
+    <message>
+        <source>Other nodes</source>
+        <translation>其他节点</translation>
+    </message>
+    <message>
+        <source>Waiting for a free client, or for its turn at the node</source>
+        <translation>等待空闲的客户端，或在节点上排队</translation>
+    </message>
+    <message>
+        <source>Tries without an answer, and the pauses after them</source>
+        <translation>没有得到应答的尝试，以及随后的等待</translation>
+    </message>
+    <message>
+        <source>Between the client and the cluster</source>
+        <translation>客户端与集群之间的传输</translation>
+    </message>
+    <message>
+        <source>Waiting for the node&apos;s own disk</source>
+        <translation>等待节点自己的磁盘</translation>
+    </message>
+    <message>
+        <source>Waiting for a quorum, a backup or a backend</source>
+        <translation>等待法定人数、备份节点或后端</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::operations::Operations</name>
+    <message>
+        <source>Which operations</source>
+        <translation>显示哪些操作</translation>
+    </message>
+    <message>
+        <source>All operations</source>
+        <translation>全部操作</translation>
+    </message>
+    <message>
+        <source>p%1 and slower</source>
+        <translation>p%1 及更慢</translation>
+    </message>
+    <message>
+        <source>Never answered</source>
+        <translation>从未得到应答</translation>
+    </message>
+    <message>
+        <source>Filter of the operations</source>
+        <translation>操作筛选条件</translation>
+    </message>
+    <message>
+        <source>Operations</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>No requests yet</source>
+        <translation>还没有请求</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
     </message>
 </context>
 </TS>

@@ -212,6 +212,7 @@ void Charts::showTopics(const std::vector<Topic>& topics)
         auto* panel = new Panel(m_theme, topic, m_ground);
         panel->setMinimumHeight(panelHeight);
         panel->setLog(m_log);
+        connect(panel, &Panel::percentileChosen, this, &Charts::percentileChosen);
         connect(panel, &Panel::brushed, &m_cursor, &theme::Cursor::show);
         connect(panel, &Panel::picked, this, [this](Instant moment) {
             if (m_run.trace()) {

@@ -55,6 +55,8 @@ public:
 signals:
     /// The user has chosen other charts.
     void chosenChanged();
+    /// The user wants the operations behind this percentile of the latency.
+    void percentileChosen(double percentile);
     void told(const QString& sentence);
     void failed(const QString& sentence);
 

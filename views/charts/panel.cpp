@@ -46,6 +46,8 @@ Panel::Panel(const theme::Theme& theme, Topic topic, QWidget* parent)
     m_unit->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     m_legend->setTextFormat(Qt::RichText);
     m_legend->setWordWrap(true);
+    connect(m_legend, &QLabel::linkActivated, this,
+            [this](const QString& link) { emit percentileChosen(link.toDouble()); });
     m_more->setText(QStringLiteral("⋯"));
     m_more->setProperty("quiet", true);
     m_more->setToolTip(tr("Save, copy or close this chart"));

@@ -44,6 +44,8 @@ public:
 signals:
     void brushed(Instant first, Instant last);
     void picked(Instant moment);
+    /// The user has clicked a percentile in the legend of the latency.
+    void percentileChosen(double percentile);
     void closed();
 
     /// The result of a command, in one sentence.

@@ -4,6 +4,7 @@
 #include <QGraphicsLayout>
 #include <QKeyEvent>
 #include <QMouseEvent>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <array>
@@ -331,8 +332,15 @@ QString PlotView::legend() const
     QStringList words;
     for (const auto& stroke : m_strokes) {
         if (!stroke.dashed && !stroke.parts.empty()) {
+            static const QRegularExpression percentile(QStringLiteral("^p[0-9.]+$"));
+            auto name = stroke.name.toHtmlEscaped();
+            if (!m_right && m_topic.kind == Topic::Kind::Plot
+                && m_topic.chart == measure::Chart::Latency && name.contains(percentile)) {
+                name = QStringLiteral(R"(<a href="%1" style="color:%2">p%1</a>)")
+                           .arg(name.mid(1), m_theme.colour(Ink::Text).name());
+            }
             words << QStringLiteral("<span style=\"color:%1\">●</span>&nbsp;%2")
-                         .arg(m_theme.colour(stroke.ink).name(), stroke.name.toHtmlEscaped());
+                         .arg(m_theme.colour(stroke.ink).name(), name);
         }
     }
     return words.join(QStringLiteral("&nbsp;&nbsp; "));

@@ -1,6 +1,7 @@
 #include "views/events/events.h"
 
 #include "views/run/examples.h"
+#include "views/run/word_completer.h"
 #include "views/run/wording.h"
 
 #include <QApplication>
@@ -35,9 +36,7 @@ Events::Events(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
     m_filter->setFont(theme.font(picture::Typeface::Data, theme::Type::small));
     m_filter->setClearButtonEnabled(true);
     m_filter->setAccessibleName(tr("Filter of the events"));
-    auto* completer = new QCompleter(&m_words, this);
-    completer->setCaseSensitivity(Qt::CaseInsensitive);
-    m_filter->setCompleter(completer);
+    new run::WordCompleter(*m_filter, run, query::Scope::Events);
     row->addWidget(m_filter, 1);
     m_count->setProperty("kind", "muted");
     row->addWidget(m_count);
@@ -68,26 +67,17 @@ Events::Events(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
     connect(&cursor, &theme::Cursor::changed, this, &Events::follow);
     connect(&m_model, &EventModel::progressed, this, &Events::showProgress);
     connect(&m_model, &QAbstractItemModel::rowsInserted, this, &Events::showProgress);
-    connect(&run, &run::RunView::opened, this, &Events::learnWords);
+    connect(&run, &run::RunView::opened, this, &Events::suggestFilter);
     connect(&theme, &theme::Theme::changed, this, [this, &theme] {
         m_filter->setFont(theme.font(picture::Typeface::Data, theme::Type::small));
     });
-    learnWords();
+    suggestFilter();
     showProgress();
 }
 
-void Events::learnWords()
+void Events::suggestFilter()
 {
-    QStringList words;
-    run::Examples examples;
-    if (m_run.trace()) {
-        examples = run::Examples(m_run.trace()->about());
-        const auto context = query::Context::of(m_run.trace()->about(), query::Scope::Events);
-        for (const auto& word : query::vocabulary(context)) {
-            words << QString::fromStdString(word);
-        }
-    }
-    m_words.setStringList(words);
+    const auto examples = m_run.trace() ? run::Examples(m_run.trace()->about()) : run::Examples();
     m_filter->setPlaceholderText(tr("Filter, such as %1").arg(examples.event));
 }
 

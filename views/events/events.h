@@ -10,7 +10,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QProgressBar>
-#include <QStringListModel>
 #include <QWidget>
 
 namespace lightcone::events {
@@ -37,7 +36,7 @@ signals:
 private:
     void apply();
     void follow();
-    void learnWords();
+    void suggestFilter();
     void showProgress();
     void showMenu(const QModelIndex& index, const QPoint& at);
 
@@ -49,7 +48,6 @@ private:
     QLabel* m_count;
     QProgressBar* m_progress;
     EventList* m_list;
-    QStringListModel m_words;
 };
 
 } // namespace lightcone::events

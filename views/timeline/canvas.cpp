@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace lightcone::timeline {
 
@@ -51,6 +52,7 @@ Canvas::Canvas(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
         order();
     });
     connect(&cursor, &theme::Cursor::changed, this, [this] {
+        revealSelection();
         follow();
         order();
         update();
@@ -155,6 +157,36 @@ void Canvas::receive(const RenderedTimelinePtr& picture)
 bool Canvas::settled() const
 {
     return m_prepared && m_prepared->serial == m_serial && m_preparer.idle();
+}
+
+void Canvas::scrollLanes(int pixels)
+{
+    m_scroll = pixels;
+    order();
+}
+
+/// Scrolls to the lane of a node or an event that has just been selected.
+void Canvas::revealSelection()
+{
+    const auto event = m_cursor.event();
+    auto lane =
+        std::exchange(m_lastNode, m_cursor.node()) != m_cursor.node() ? m_cursor.node() : NodeId{};
+    // While time passes, the cursor stands between events, and the lanes keep still.
+    if (!lane && event && event != m_lastCursor && event.value <= m_run.events()
+        && !m_cursor.followsEnd() && m_drag != Drag::Scrub
+        && (*m_run.trace())[event].at == m_cursor.instant()) {
+        lane = (*m_run.trace())[event].node;
+    }
+    if (!lane || !m_prepared) {
+        return;
+    }
+    const auto& lanes = m_prepared->lanes;
+    const auto place = static_cast<std::size_t>(std::ranges::find(lanes, lane) - lanes.begin());
+    const auto places = picture::placeLanes(lanes.size(), height());
+    const auto y = places.y(place, m_scroll);
+    if (place < lanes.size() && (y < rulerHeight || y > height() - places.spacing / 2)) {
+        m_scroll = std::clamp(m_scroll + y - height() / 2.0, 0.0, places.mostScroll);
+    }
 }
 
 void Canvas::follow()

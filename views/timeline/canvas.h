@@ -53,6 +53,10 @@ public:
     [[nodiscard]] QSize sizeHint() const override { return {900, 320}; }
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 120}; }
 
+    /// How far the lanes are scrolled, in pixels.
+    [[nodiscard]] int laneScroll() const { return static_cast<int>(m_scroll); }
+    void scrollLanes(int pixels);
+
 signals:
     /// The picture or the displayed range has changed.
     void shownChanged();
@@ -76,6 +80,7 @@ private:
     void repaintAll();
     void order();
     void follow();
+    void revealSelection();
     void putCursorAt(double share);
     void takeSize();
     void receive(const RenderedTimelinePtr& picture);
@@ -101,6 +106,7 @@ private:
     std::shared_ptr<const picture::TextMeasure> m_measure;
     picture::Scale m_scale{};
     double m_scroll = 0;
+    NodeId m_lastNode{};
     picture::Clients m_clients = picture::Clients::Together;
     bool m_fitted = false; ///< whether the initial view was chosen
     std::optional<query::Query> m_question;

@@ -1,9 +1,11 @@
 #include "views/timeline/timeline.h"
 
 #include "views/run/examples.h"
+#include "views/run/word_completer.h"
 #include "views/run/wording.h"
 
 #include <QHBoxLayout>
+#include <QScrollBar>
 #include <QStyle>
 #include <QVBoxLayout>
 
@@ -26,7 +28,11 @@ Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
                                theme::Space::small);
     column->setSpacing(theme::Space::small);
     column->addWidget(m_head);
-    column->addWidget(m_canvas, 1);
+    auto* lanes = new QHBoxLayout;
+    lanes->setSpacing(0);
+    lanes->addWidget(m_canvas, 1);
+    lanes->addWidget(makeScrollBar());
+    column->addLayout(lanes, 1);
     column->addWidget(new Minimap(*m_canvas, this));
     column->addWidget(new Branches(theme, cursor, run, this));
     setFocusProxy(m_canvas);
@@ -52,6 +58,24 @@ Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
     showCounts();
 }
 
+/// Shown only while some lanes do not fit.
+QWidget* Timeline::makeScrollBar()
+{
+    auto* bar = new QScrollBar(Qt::Vertical, this);
+    bar->hide();
+    bar->setSingleStep(theme::Space::section);
+    connect(bar, &QScrollBar::valueChanged, m_canvas, &Canvas::scrollLanes);
+    connect(m_canvas, &Canvas::shownChanged, bar, [this, bar] {
+        const QSignalBlocker quiet(bar);
+        const auto& shown = m_canvas->prepared();
+        bar->setRange(0, shown ? static_cast<int>(shown->mostScroll) : 0);
+        bar->setPageStep(m_canvas->height());
+        bar->setValue(m_canvas->laneScroll());
+        bar->setVisible(bar->maximum() > 0);
+    });
+    return bar;
+}
+
 void Timeline::makeHead()
 {
     auto* row = new QHBoxLayout(m_head);
@@ -64,6 +88,7 @@ void Timeline::makeHead()
     m_filter->setAccessibleName(tr("Filter of the timeline"));
     m_filter->setToolTip(tr("Highlights matching events and dims the rest"));
     m_filter->setClearButtonEnabled(true);
+    new run::WordCompleter(*m_filter, m_run, query::Scope::Events);
     m_filter->setMinimumWidth(190);
     m_cone->setText(tr("Causal cone"));
     m_cone->setCheckable(true);

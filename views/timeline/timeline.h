@@ -36,6 +36,7 @@ signals:
     void filtered(const QString& question);
 
 private:
+    QWidget* makeScrollBar();
     void makeHead();
     void apply();
     void showCounts();

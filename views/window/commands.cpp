@@ -24,9 +24,8 @@ void MainWindow::refreshActions()
     for (const auto* id : {"nextOfNode", "previousOfNode"}) {
         m_actions[QString::fromLatin1(id)]->setEnabled(open && m_shared.cursor.node());
     }
-    for (const auto* id : {"until", "runFor"}) {
-        m_actions[QString::fromLatin1(id)]->setEnabled(acts);
-    }
+    m_actions["until"]->setEnabled(open);
+    m_actions["runFor"]->setEnabled(acts);
     for (const auto* id : {"request", "send"}) {
         m_actions.allow(QString::fromLatin1(id), true, m_shared.transport.whyNotRequest());
     }
@@ -72,8 +71,12 @@ void MainWindow::connectTopology()
 
 void MainWindow::askUntil(const QString& question)
 {
-    auto* dialog = new UntilDialog(m_shared.theme, m_shared.run, m_shared.settings.questions(),
-                                   question, this);
+    auto* dialog = new UntilDialog(m_shared.theme, m_shared.cursor, m_shared.run,
+                                   m_shared.settings.questions(), question, this);
+    connect(dialog, &UntilDialog::reached, this, [this](const QString& asked, EventId event) {
+        m_shared.settings.asked(asked);
+        m_shared.transport.goTo(event);
+    });
     connect(dialog, &UntilDialog::started, this, [this](const QString& asked) {
         m_shared.settings.asked(asked);
         m_shared.transport.toEnd();

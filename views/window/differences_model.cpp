@@ -33,6 +33,7 @@ void DifferencesModel::show(const std::vector<measure::ComparedRow>& numbers,
 {
     beginResetModel();
     m_rows.clear();
+    m_measured = true;
     for (const auto& row : numbers) {
         if (row.left.value == row.right) {
             continue;
@@ -86,7 +87,9 @@ QVariant DifferencesModel::headerData(int section, Qt::Orientation orientation, 
     }
     switch (section) {
     case 0:
-        return m_rows.empty() ? tr("Nothing differs") : tr("What differs");
+        return !m_measured   ? tr("Measuring…")
+            : m_rows.empty() ? tr("Nothing differs")
+                             : tr("What differs");
     case 1:
         return m_titles[0];
     case 2:

@@ -36,6 +36,7 @@ public:
               const std::string& protocol = {});
 
     [[nodiscard]] const std::vector<Row>& rows() const { return m_rows; }
+    bool m_measured = false;
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -47,6 +48,7 @@ private:
     const theme::Theme& m_theme;
     std::array<QString, 2> m_titles;
     std::vector<Row> m_rows;
+    bool m_measured = false;
 };
 
 } // namespace lightcone::window

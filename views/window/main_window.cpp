@@ -57,6 +57,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     addToolBar(Qt::TopToolBarArea, m_tools);
     buildStatus();
     connectRun();
+    connectFilters();
     connectTopology();
     takeFirstSize();
     resetLayout();
@@ -121,6 +122,7 @@ void MainWindow::buildPanels()
     m_flights = new inspector::Flights(theme, cursor, run, this);
     m_checks = new inspector::Checks(theme, cursor, run, this);
     m_events = new events::Events(theme, cursor, run, this);
+    m_operations = new operations::Operations(theme, cursor, run, this);
     m_charts = new charts::Charts(theme, cursor, run, this);
     m_charts->choose(m_shared.settings.charts());
     m_nodes = new connecting::Nodes(theme, run, this);
@@ -139,6 +141,7 @@ void MainWindow::buildPanels()
         m_lesson->makeHead(new Headline(cursor, run, m_topologyDock), m_topologyDock));
     m_timelineDock = dock("timeline", tr("Timeline"), m_timeline);
     m_eventsDock = dock("events", tr("Events"), m_events);
+    m_operationsDock = dock("operations", tr("Operations"), m_operations);
     m_inspectorDock = dock("inspector", tr("Inspector"), m_inspector);
     m_flightsDock = dock("flights", tr("In flight"), m_flights);
     m_checksDock = dock("checks", tr("Checks"), m_checks);
@@ -198,6 +201,9 @@ void MainWindow::resetLayout()
     splitDockWidget(m_topologyDock, m_inspectorDock, Qt::Horizontal);
     splitDockWidget(m_topologyDock, m_timelineDock, Qt::Vertical);
     tabifyDockWidget(m_timelineDock, m_eventsDock);
+    // Above the timeline, which shows the operation that is chosen.
+    tabifyDockWidget(m_topologyDock, m_operationsDock);
+    m_operationsDock->hide();
     tabifyDockWidget(m_inspectorDock, m_flightsDock);
     tabifyDockWidget(m_flightsDock, m_checksDock);
     tabifyDockWidget(m_checksDock, m_chartsDock);
@@ -337,6 +343,34 @@ void MainWindow::connectRun()
     });
     new SpaceKey(this);
     showLibrary();
+}
+
+/// One filter serves the timeline and the list of events.
+void MainWindow::connectFilters()
+{
+    connect(m_events, &events::Events::filtered, m_timeline, &timeline::Timeline::filterBy);
+    connect(m_timeline, &timeline::Timeline::filtered, this, [this](const QString& query) {
+        if (m_events->model().filter().trimmed() != query) {
+            m_events->filterBy(query);
+        }
+    });
+    connect(m_operations, &operations::Operations::chosen, m_timeline,
+            &timeline::Timeline::filterBy);
+    connect(m_charts, &charts::Charts::percentileChosen, this, [this](double percentile) {
+        showOperations();
+        m_operations->showSlowest(percentile);
+    });
+}
+
+void MainWindow::showOperations()
+{
+    // A stored layout may be older than this panel.
+    if (m_operationsDock->isHidden() && !m_operationsDock->isFloating()) {
+        tabifyDockWidget(m_topologyDock, m_operationsDock);
+    }
+    m_operationsDock->show();
+    m_operationsDock->raise();
+    m_operations->setFocus();
 }
 
 void MainWindow::showPath(const QString& path)

@@ -10,6 +10,7 @@
 #include "views/inspector/flights.h"
 #include "views/inspector/inspector.h"
 #include "views/library/library.h"
+#include "views/operations/operations.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
@@ -105,6 +106,8 @@ private:
     void addCommands();
     void buildStatus();
     void connectRun();
+    void connectFilters();
+    void showOperations();
     void showPath(const QString& path);
     void showLibrary();
     void showNodes();
@@ -157,6 +160,7 @@ private:
     inspector::Flights* m_flights = nullptr;
     inspector::Checks* m_checks = nullptr;
     events::Events* m_events = nullptr;
+    operations::Operations* m_operations = nullptr;
     charts::Charts* m_charts = nullptr;
     connecting::Nodes* m_nodes = nullptr;
     LessonStage* m_lesson = nullptr;
@@ -172,6 +176,7 @@ private:
     Dock* m_topologyDock = nullptr;
     Dock* m_timelineDock = nullptr;
     Dock* m_eventsDock = nullptr;
+    Dock* m_operationsDock = nullptr;
     Dock* m_inspectorDock = nullptr;
     Dock* m_flightsDock = nullptr;
     Dock* m_checksDock = nullptr;

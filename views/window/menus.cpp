@@ -77,6 +77,8 @@ void MainWindow::addTimelineActions()
     auto* cone = m_actions.add("cone", tr("Causal c&one"), {Qt::CTRL | Qt::Key_J},
                                [this] { m_shared.cursor.setCone(m_actions["cone"]->isChecked()); });
     cone->setCheckable(true);
+    m_actions.add("operations", tr("The clients' operations"), {Qt::CTRL | Qt::SHIFT | Qt::Key_O},
+                  [this] { showOperations(); });
     m_actions.add("filter", tr("&Filter the events"), {QKeySequence::Find}, [this] {
         m_eventsDock->show();
         m_eventsDock->raise();
@@ -196,7 +198,7 @@ void MainWindow::buildMenus()
     m_branches = timeline->addMenu(tr("&Branches"));
     connect(m_branches, &QMenu::aboutToShow, this, &MainWindow::fillBranches);
     for (const auto* id : {"renameBranch", "removeBranch", "goTo", "nextOfNode", "previousOfNode",
-                           "cone", "filter"}) {
+                           "cone", "filter", "operations"}) {
         timeline->addAction(m_actions[QString::fromLatin1(id)]);
     }
     auto* view = addMenu(tr("&View"), {"palette", "library", "charts", ""});

@@ -10,6 +10,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstdlib>
+
 /// Who may connect to a port, and the errors for everyone else.
 namespace lightcone::live {
 namespace {
@@ -428,6 +430,31 @@ TEST(Certificates, OpeningTlsSaysWhatIsWrongWithTheFiles)
     refused(wallet.files({"n1", Role::Peer, "test"}, {}, &stranger),
             "the certificate is not valid");
     refused(wallet.files({"n1", Role::Peer, "test"}, {-48h, -24h}), "certificate has expired");
+}
+
+TEST(TlsFiles, MayComeFromAnIntermediateAuthorityAndHaveAPassphrase)
+{
+    const TemporaryDirectory directory;
+    const auto script = "cd " + directory.path.string() + R"( && exec 2> log && set -e
+new="openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -days 90"
+$new -noenc -subj /CN=root -keyout root.key -out root.pem
+$new -noenc -subj /CN=team -keyout team.key -out team.pem -CA root.pem -CAkey root.key -days 5
+$new -passout pass:secret -subj /O=test/OU=peer/CN=n1 -keyout n1.key -out n1.pem \
+    -CA team.pem -CAkey team.key
+cat n1.pem team.pem > chain.pem)";
+    ASSERT_EQ(std::system(script.c_str()), 0);
+    const auto key = directory.path / "n1.key";
+    const auto open = [&](const char* authority, const char* certificate, const char* passphrase) {
+        return openTls({directory.path / authority, directory.path / certificate, key, passphrase});
+    };
+    EXPECT_TRUE(open("team.pem", "n1.pem", "secret"));
+    EXPECT_FALSE(open("root.pem", "n1.pem", "secret"));
+    EXPECT_THAT(expiryWarning(*open("root.pem", "chain.pem", "secret").value()),
+                HasSubstr("in 5 days"));
+    EXPECT_THAT(open("team.pem", "n1.pem", "wrong").error().message, HasSubstr("passphrase"));
+    EXPECT_TRUE(isLocked(key));
+    EXPECT_FALSE(isLocked(key, "secret"));
+    EXPECT_FALSE(isLocked(directory.path / "root.key"));
 }
 
 } // namespace

@@ -174,7 +174,7 @@ TEST_F(Opened, ASlowLinkIsALineOfTheScenarioLanguage)
 
 TEST_F(Opened, RunUntilShowsWhereTheQuestionIsWrong)
 {
-    auto* dialog = new UntilDialog(theme, run, {}, "n1 (", nullptr);
+    auto* dialog = new UntilDialog(theme, cursor, run, {}, "n1 (", nullptr);
     const QSignalSpy started(dialog, &UntilDialog::started);
     session->syntaxError = "expected a comparison";
     QPushButton* go = nullptr;

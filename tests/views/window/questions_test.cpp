@@ -1,0 +1,131 @@
+#include "tests/views/real_run.h"
+#include "tests/views/window/opened.h"
+#include "views/window/until_dialog.h"
+
+#include <QAbstractItemModelTester>
+#include <QCompleter>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QTest>
+
+namespace lightcone::window {
+
+namespace {
+
+using operations::OperationModel;
+using testing_support::waitUntil;
+
+/// A window with a real run: a quick request, one that waits for an election, and one that nobody
+/// answers.
+class Questions : public Opened
+{
+protected:
+    Questions()
+    {
+        window.resize(1400, 900);
+        window.show();
+        testing_support::perform(run, R"(cluster raft nodes=3 seed=7 clientPatience=2s
+until count(role == leader) == 1
+request put x 1
+until replied
+crash leader
+request put x 2
+until replied within 3s
+crash (role == leader and up)
+request put x 3
+run 3s)");
+    }
+
+    /// The requests in the table, from the top.
+    QString listed()
+    {
+        auto& model = table->model();
+        EXPECT_TRUE(waitUntil([&] { return model.settled() && model.total() == 3; }));
+        QStringList names;
+        for (int row = 0; row < model.rowCount(); ++row) {
+            names << model.index(row, OperationModel::Name).data().toString();
+        }
+        return names.join(u' ');
+    }
+
+    MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
+    operations::Operations* table = window.findChild<operations::Operations*>();
+};
+
+TEST_F(Questions, OperationsAreSortedAndFiltered)
+{
+    const QAbstractItemModelTester tester(&table->model(),
+                                          QAbstractItemModelTester::FailureReportingMode::Fatal);
+    window.actions()["operations"]->trigger();
+    EXPECT_EQ(listed(), "c1#3 c1#2 c1#1");
+    table->findChild<QTableView*>()->sortByColumn(OperationModel::Begin, Qt::AscendingOrder);
+    EXPECT_EQ(listed(), "c1#1 c1#2 c1#3");
+    auto* filter = table->findChild<QLineEdit*>();
+    filter->setText("kind == reply and latency < 50ms");
+    QTest::keyClick(filter, Qt::Key_Return);
+    EXPECT_EQ(listed(), "c1#1");
+    emit window.findChild<charts::Charts*>()->percentileChosen(99);
+    EXPECT_EQ(listed(), "c1#3 c1#2");
+    table->findChild<QComboBox*>()->setCurrentText("Never answered");
+    EXPECT_EQ(listed(), "c1#3");
+}
+
+TEST_F(Questions, AChosenOperationFiltersTimelineAndEvents)
+{
+    window.actions()["operations"]->trigger();
+    listed();
+    emit table->findChild<QTableView*>()->clicked(table->model().index(1, 0));
+    EXPECT_EQ(cursor.event(), table->model().rows()[1].asked.reply);
+    auto* list = window.findChild<events::Events*>();
+    const auto* field = window.findChild<timeline::Timeline*>()->head()->findChild<QLineEdit*>();
+    EXPECT_EQ(list->model().filter(), "operation == c1#2");
+    list->filterBy("kind == crash");
+    EXPECT_EQ(field->text(), "kind == crash");
+}
+
+TEST_F(Questions, MomentsAreFoundInThePast)
+{
+    const auto events = run.events();
+    transport.goTo(EventId(2));
+    window.actions()["until"]->trigger();
+    auto* dialog = window.findChild<UntilDialog*>();
+    dialog->findChild<QComboBox*>()->setEditText("any(role == leader and up)");
+    const auto answerTo = [&](const char* button) {
+        dialog->findChild<QPushButton*>(button)->click();
+        return dialog->findChild<QLabel*>("moment")->text();
+    };
+    const auto first = answerTo("first");
+    const auto second = answerTo("next");
+    EXPECT_TRUE(second.contains("Event ") && second != first);
+    EXPECT_EQ(answerTo("next"), "There is no later moment.");
+    EXPECT_EQ(answerTo("previous"), first);
+    EXPECT_EQ(cursor.event(), EventId(2));
+    QTest::keyClick(dialog, Qt::Key_Return);
+    EXPECT_TRUE(first.contains(QString("Event %1,").arg(cursor.event().value)));
+    EXPECT_EQ(run.events(), events);
+}
+
+TEST_F(Questions, EveryWordIsCompleted)
+{
+    window.actions()["operations"]->trigger();
+    auto* filter = table->findChild<QLineEdit*>();
+    QTest::keyClicks(filter, "kind == reply and laten");
+    QTest::keyClick(filter->findChild<QCompleter*>()->popup(), Qt::Key_Tab);
+    EXPECT_EQ(filter->text(), "kind == reply and latency");
+}
+
+TEST_F(Questions, ASelectedLaneScrollsIntoView)
+{
+    testing_support::perform(run, "cluster raft nodes=99\nrun 110ms");
+    auto& canvas = window.findChild<timeline::Timeline*>()->canvas();
+    ASSERT_TRUE(waitUntil([&] { return canvas.settled() && canvas.prepared()->mostScroll > 0; }));
+    cursor.setNode(NodeId(70));
+    const auto y = picture::placeLanes(canvas.prepared()->lanes.size(), canvas.height())
+                       .y(69, canvas.laneScroll());
+    EXPECT_GT(y, 0);
+    EXPECT_LT(y, canvas.height());
+}
+
+} // namespace
+
+} // namespace lightcone::window

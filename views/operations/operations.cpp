@@ -1,0 +1,187 @@
+#include "views/operations/operations.h"
+
+#include "views/run/word_completer.h"
+#include "views/run/wording.h"
+#include "views/theme/text.h"
+
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace lightcone::operations {
+
+using theme::Space;
+
+namespace {
+
+constexpr double unansweredChoice = -1;
+
+} // namespace
+
+Operations::Operations(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+                       QWidget* parent)
+    : QWidget(parent)
+    , m_cursor(cursor)
+    , m_run(run)
+    , m_model(theme)
+    , m_which(new QComboBox(this))
+    , m_filter(new QLineEdit(this))
+    , m_count(new QLabel(this))
+    , m_error(new QLabel(this))
+    , m_table(new QTableView(this))
+{
+    m_which->setAccessibleName(tr("Which operations"));
+    m_which->addItem(tr("All operations"), 0.0);
+    for (const double percentile : {50.0, 90.0, 99.0, 99.9}) {
+        m_which->addItem(tr("p%1 and slower").arg(percentile), percentile);
+    }
+    m_which->addItem(tr("Never answered"), unansweredChoice);
+    m_filter->setFont(theme.font(picture::Typeface::Data, theme::Type::small));
+    m_filter->setAccessibleName(tr("Filter of the operations"));
+    m_filter->setPlaceholderText(QStringLiteral("latency > 50ms"));
+    m_filter->setClearButtonEnabled(true);
+    new run::WordCompleter(*m_filter, run, query::Scope::Events);
+    m_count->setProperty("kind", "muted");
+    m_error->setProperty("kind", "bad");
+    m_error->setTextFormat(Qt::PlainText);
+    m_error->setWordWrap(true);
+    m_error->hide();
+    makeTable();
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_which);
+    row->addWidget(m_filter, 1);
+    row->addWidget(m_count);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(Space::wide, Space::small, Space::wide, 0);
+    column->addLayout(row);
+    column->addWidget(m_error);
+    column->addWidget(m_table, 1);
+
+    const auto confirm = [this] {
+        m_query = m_filter->text().trimmed();
+        order();
+    };
+    connect(m_filter, &QLineEdit::returnPressed, this, confirm);
+    connect(m_filter, &QLineEdit::textChanged, this, [confirm](const QString& text) {
+        if (text.isEmpty()) {
+            confirm();
+        }
+    });
+    connect(m_which, &QComboBox::currentIndexChanged, this, &Operations::order);
+    const auto outdate = [this] {
+        m_outdated = true;
+        update();
+    };
+    const auto restart = [this, outdate] {
+        m_chosen = {};
+        m_model.clear();
+        outdate();
+    };
+    connect(&run, &run::RunView::grew, this, outdate);
+    connect(&run, &run::RunView::opened, this, restart);
+    connect(&run, &run::RunView::branchChanged, this, restart);
+    m_soon.setSingleShot(true);
+    connect(&m_soon, &QTimer::timeout, this, [this] { m_model.settled() ? order() : update(); });
+}
+
+void Operations::makeTable()
+{
+    m_table->setModel(&m_model);
+    m_table->setAccessibleName(tr("Operations"));
+    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_table->setShowGrid(false);
+    m_table->setWordWrap(false);
+    m_table->setTabKeyNavigation(false);
+    m_table->verticalHeader()->hide();
+    m_table->verticalHeader()->setDefaultSectionSize(Space::section);
+    auto* header = m_table->horizontalHeader();
+    header->setHighlightSections(false);
+    header->setResizeContentsPrecision(0); // the visible rows
+    header->setSortIndicatorShown(true);
+    header->setSortIndicator(OperationModel::Latency, Qt::DescendingOrder);
+    setFocusProxy(m_table);
+    connect(header, &QHeaderView::sortIndicatorChanged, this, &Operations::order);
+    connect(&m_model, &QAbstractItemModel::modelReset, this, &Operations::showRows);
+    connect(m_table, &QTableView::clicked, this, &Operations::choose);
+    connect(m_table, &QTableView::activated, this, &Operations::choose);
+}
+
+// Qt calls a panel behind another tab visible, but does not paint it.
+void Operations::paintEvent(QPaintEvent* /*event*/)
+{
+    if (m_outdated && !m_soon.isActive()) {
+        m_soon.start(m_model.total() == 0 ? 20 : 500);
+    }
+}
+
+void Operations::showSlowest(double percentile)
+{
+    m_filter->clear();
+    m_which->setCurrentIndex(std::max(m_which->findData(percentile), 0));
+    m_table->horizontalHeader()->setSortIndicator(OperationModel::Latency, Qt::DescendingOrder);
+}
+
+void Operations::order()
+{
+    m_outdated = false;
+    const auto which = m_which->currentData().toDouble();
+    const auto* header = m_table->horizontalHeader();
+    Selection selection{m_run.trace(),
+                        EventId(m_run.events()),
+                        {},
+                        std::max(which, 0.0),
+                        which == unansweredChoice,
+                        header->sortIndicatorSection(),
+                        header->sortIndicatorOrder()};
+    if (!m_query.isEmpty() && m_run.trace()) {
+        auto where =
+            query::Query::parse(m_query.toStdString(),
+                                query::Context::of(m_run.trace()->about(), query::Scope::Events));
+        if (!where) {
+            showError(q(where.error().text()));
+            return;
+        }
+        selection.where = std::move(*where);
+    }
+    m_model.select(std::move(selection));
+}
+
+void Operations::showError(const QString& sentence)
+{
+    m_error->setText(sentence);
+    m_error->setHidden(sentence.isEmpty());
+}
+
+void Operations::showRows()
+{
+    const auto& rows = m_model.rows();
+    m_count->setText(m_model.total() == 0 ? tr("No requests yet")
+                                          : tr("%1 of %2")
+                                                .arg(run::Wording::count(rows.size()),
+                                                     run::Wording::count(m_model.total())));
+    showError(q(m_model.problem()));
+    m_table->resizeColumnsToContents();
+    const auto chosen =
+        std::ranges::find(rows, m_chosen, [](const auto& row) { return row.asked.id; });
+    if (chosen != rows.end()) {
+        m_table->selectionModel()->select(m_model.index(static_cast<int>(chosen - rows.begin()), 0),
+                                          QItemSelectionModel::Select | QItemSelectionModel::Rows);
+    }
+}
+
+void Operations::choose(const QModelIndex& index)
+{
+    const auto row = m_model.rows().at(static_cast<std::size_t>(index.row()));
+    const auto& trace = *m_run.trace();
+    m_chosen = row.asked.id;
+    const auto event = row.asked.isOpen() ? row.asked.request : row.asked.reply;
+    m_cursor.setEvent(event, trace[event].at);
+    const auto margin = row.latency / 10 + std::chrono::microseconds(10);
+    m_cursor.show(row.asked.wanted - margin, row.asked.wanted + row.latency + margin);
+    emit chosen(QStringLiteral("operation == ") + q(nameOf(row, trace.about())));
+}
+
+} // namespace lightcone::operations

@@ -1,0 +1,58 @@
+#pragma once
+
+#include "views/operations/operation_model.h"
+#include "views/run/run_view.h"
+#include "views/theme/cursor.h"
+
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QTableView>
+#include <QTimer>
+#include <QWidget>
+
+namespace lightcone::operations {
+
+/// The table of the clients' operations, with its filters. It computes nothing while it is hidden.
+class Operations final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    Operations(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+               QWidget* parent = nullptr);
+
+    [[nodiscard]] OperationModel& model() { return m_model; }
+
+    /// Shows the operations behind a percentile of the charts: 50, 90, 99 or 99.9.
+    void showSlowest(double percentile);
+
+signals:
+    /// The user has chosen an operation. This query matches the events that were made for it.
+    void chosen(const QString& query);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    void makeTable();
+    void order();
+    void showRows();
+    void showError(const QString& sentence);
+    void choose(const QModelIndex& index);
+
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    OperationModel m_model;
+    QComboBox* m_which;
+    QLineEdit* m_filter;
+    QLabel* m_count;
+    QLabel* m_error;
+    QTableView* m_table;
+    QTimer m_soon; ///< limits how often a growing run is read
+    QString m_query; ///< the filter as it was last confirmed
+    RequestId m_chosen{};
+    bool m_outdated = true;
+};
+
+} // namespace lightcone::operations

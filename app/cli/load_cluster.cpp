@@ -237,7 +237,7 @@ void addLoadOptions(Options& given)
         "what keys begin with (k; with --history one of its "
         "own)")("distribution", text(),
                 "how keys are chosen: uniform, \"zipf 0.99\", \"hot 10% 90%\"")(
-        "length", text(), "values have at least so many characters")(
+        "length", text(), "the least number of characters in a value")(
         "seed", text(), "the seed for requests, keys and pauses; random by default")(
         "history", text(), "writes what the clients saw as a Jepsen history, which `check` judges")(
         "json", "as JSON: an object");

@@ -133,7 +133,7 @@ int protocols(const Words& arguments)
         if (shown.front() == nullptr) {
             return complain(
                 "protocols",
-                fail("'" + wanted.front() + "' is no protocol (see lightcone-cli protocols)"));
+                fail("'" + wanted.front() + "' is not a protocol (see lightcone-cli protocols)"));
         }
     }
     if (options.has("json")) {

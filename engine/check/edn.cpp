@@ -114,7 +114,7 @@ std::string Reader::found() const
     const auto rest = m_text.substr(m_place.at);
     const auto size = describe::utf8Length(rest);
     if (size == 0) {
-        return "found a byte that is no UTF-8";
+        return "found a byte that is not UTF-8";
     }
     return peek() == '\n' || peek() == '\r' ? "found the end of the line"
                                             : "found '" + std::string(rest.substr(0, size)) + "'";

@@ -2668,7 +2668,7 @@
         <translation>弄坏它(&amp;K)</translation>
     </message>
     <message>
-        <source>The open run is no lesson that knows a mistake.</source>
+        <source>The open run has no mistake to show.</source>
         <translation>当前运行不是带有已知错误的课程。</translation>
     </message>
 </context>

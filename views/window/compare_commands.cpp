@@ -125,8 +125,7 @@ void CompareCommands::refresh()
     const bool hasRun = run.events() > 0 || m_files.path().endsWith(QStringLiteral(".scenario"));
     m_actions["compare"]->setEnabled(run.isOpen() && run.trace() && hasRun);
     m_actions.allow(QStringLiteral("breakIt"), true,
-                    m_mistakes.isEmpty() ? tr("The open run is no lesson that knows a mistake.")
-                                         : QString());
+                    m_mistakes.isEmpty() ? tr("The open run has no mistake to show.") : QString());
 }
 
 void CompareCommands::findMistakes(const QString& path)

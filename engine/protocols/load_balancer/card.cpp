@@ -154,7 +154,7 @@ std::vector<node::ParameterCard> parameterCards()
 std::vector<node::RequestCard> requestCards()
 {
     return {
-        {"fetch", "Asks the service for what a key stands for.", "fetch x", {}, true},
+        {"fetch", "Fetches the content of a key from the service.", "fetch x", {}, true},
         {"weigh",
          "Gives the backends other weights, all at once. Asked of a balancer.",
          "weigh [5, 1, 1, 1]",
@@ -167,12 +167,12 @@ std::vector<node::RequestCard> requestCards()
          {},
          false},
         {"slow",
-         "The backend that is asked takes so many times as long from now on, 1 for as usual.",
+         "Makes the backend that receives it slower by this factor; 1 is normal speed.",
          "slow 10",
          {},
          false},
         {"fail",
-         "The backend that is asked fails this share of its requests at once, from 0 to 1.",
+         "Makes the backend that receives it fail this share of its requests, from 0 to 1.",
          "fail 0.5",
          {},
          false},
@@ -183,22 +183,23 @@ std::vector<node::MistakeCard> mistakeCards()
 {
     return {
         {"unlimitedRetries",
-         "Agents try again as often as attempts allows, whatever their budget says: retries are "
-         "what keeps an overload going.",
+         "Agents ignore their retry budget. Their retries keep an overload going.",
          "retries within the budget"},
         {"failuresLookIdle",
-         "A failed request counts as over: who fails at once looks idle and quick.",
+         "A failed request counts as finished, so a backend that fails at once looks idle and "
+         "fast.",
          "failures attract no load"},
-        {"noSlowStart", "A backend that is back gets its full share at once, cold as it is.",
+        {"noSlowStart",
+         "A backend that has returned gets its full share at once, although it is still cold.",
          "slow start"},
         {"weightsOneByOne",
          "New weights are set one backend after the other, with requests in between.",
          "one version, one set of weights"},
         {"shallowHealthChecks",
-         "A check passes as long as the process lives, and a balancer believes it more than what "
-         "becomes of requests.",
+         "A health check passes while the process lives, and the balancer trusts it more than "
+         "failed requests.",
          "failing backends are ejected"},
-        {"forgetsDraining", "A balancer does not read after a crash which backends were drained.",
+        {"forgetsDraining", "A balancer forgets in a crash which backends were drained.",
          "only backends that are up"},
     };
 }
@@ -228,12 +229,12 @@ node::Card LoadBalancer::card()
         "Betsy Beyer et al., Site Reliability Engineering, chapters 20 to 22, O'Reilly 2016",
     };
     card.roles = {
-        {"agent", "Asks for clients: timeouts, retries, hedging."},
-        {"balancer", "Picks a backend for each attempt, and watches how they are."},
-        {"backend", "Serves requests, warm and well."},
+        {"agent", "Sends the requests of clients, with timeouts, retries and hedging."},
+        {"balancer", "Picks a backend for each attempt, and watches the health of the backends."},
+        {"backend", "Serves requests at full speed."},
         {"warming", "A backend that has just started and is slower."},
         {"degraded", "A backend that is slow, or fails requests."},
-        {"full", "A backend whose queue takes no more."},
+        {"full", "A backend whose queue is full."},
     };
     card.layout = node::Layout::Tiers;
     card.parameters = parameterCards();

@@ -58,7 +58,7 @@ Result<void> validateRegions(const Parameters& p)
     for (const auto& each : *distances) {
         for (const auto& end : {each.from, each.to}) {
             if (std::find(regions.begin(), regions.end(), end) == regions.end()) {
-                return fail(fmt::format("distances: '{}' is no region of a backend", end));
+                return fail(fmt::format("distances: '{}' is not the region of any backend", end));
             }
         }
     }

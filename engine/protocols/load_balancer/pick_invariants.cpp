@@ -455,21 +455,21 @@ void addPickInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
         "Site Reliability Engineering, chapter 20");
     addInvariant<SharesFollowWeights>(
         list, "shares follow weights",
-        "Algorithms that go by weight or turn give each backend its share, within what chance "
-        "allows.",
+        "Weighted and round-robin algorithms give each backend its share, apart from random "
+        "variation.",
         "Katevenis, Sidiropoulos, Courcoubetis 1991; nginx 1.3.1, upstream round robin");
     addInvariant<FailuresAttractNoLoad>(
         list, "failures attract no load",
-        "With least connections a backend that does nothing but fail does not get most requests.",
+        "With least connections, a backend that always fails does not get most of the requests.",
         "Site Reliability Engineering, chapter 20, Least-Loaded Round Robin");
     addInvariant<SlowStart>(
         list, "slow start",
-        "A backend that is back gets no more requests at once than the ramp allows by now.",
+        "A backend that has returned gets no more requests at once than its slow start allows.",
         "HAProxy Configuration Manual, slowstart");
-    addInvariant<FailingBackendsAreEjected>(
-        list, "failing backends are ejected",
-        "A backend that fails so many requests in a row is ejected, unless too many are already.",
-        "Envoy documentation, outlier detection");
+    addInvariant<FailingBackendsAreEjected>(list, "failing backends are ejected",
+                                            "A backend is ejected after the set number of failures "
+                                            "in a row, unless too many are ejected already.",
+                                            "Envoy documentation, outlier detection");
 }
 
 std::vector<std::unique_ptr<node::Invariant>> LoadBalancer::invariants(const node::SetupPtr&)

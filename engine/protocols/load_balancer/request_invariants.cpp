@@ -259,7 +259,7 @@ void addRequestInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
         "Site Reliability Engineering, chapter 22");
     addInvariant<RetriesWithinBudget>(
         list, "retries within the budget",
-        "An agent makes no more further attempts than its requests have paid for.",
+        "An agent retries no more often than its retry budget allows.",
         "Site Reliability Engineering, chapter 21; Bronson et al., HotOS 2021");
     addInvariant<InFlightWithinLimits>(
         list, "in flight within limits",
@@ -268,7 +268,7 @@ void addRequestInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
         "Site Reliability Engineering, chapter 21");
     addInvariant<OneVersionOneSetOfWeights>(
         list, "one version, one set of weights",
-        "A version stands for the same weights at all times and on all balancers.",
+        "A version always means the same weights, on all balancers.",
         "Eisenbud et al. 2016, section 3.2");
 }
 

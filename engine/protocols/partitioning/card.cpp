@@ -76,7 +76,8 @@ std::vector<node::RequestCard> requestCards()
     return {
         {"put", "Sets a key, row or row.column, to a value.", "put x 1", {}, false},
         {"scan",
-         "Reads the rows from one to before another (\"\" for the end), of some columns or all.",
+         "Reads a range of rows, with some columns or all. The end is excluded; an empty end means "
+         "no limit.",
          "scan a n",
          {},
          true},
@@ -93,7 +94,7 @@ std::vector<node::RequestCard> requestCards()
         {"split", "Divides a range at a row, or in its middle.", "split 1 g", {}, false},
         {"merge", "Joins a range with the one to its right.", "merge 1", {}, false},
         {"rebalance",
-         "Spreads ranges by their load, or puts all where their hash says.",
+         "Spreads ranges by their load, or moves each shard to the node that its hash selects.",
          "rebalance",
          {},
          false},
@@ -104,8 +105,8 @@ std::vector<node::MistakeCard> mistakeCards()
 {
     return {
         {"noVersionCheck",
-         "Routers do not say which version of the map they go by, and storage nodes answer from "
-         "whatever copy they still have.",
+         "Routers do not send their version of the map, and storage nodes answer from outdated "
+         "copies.",
          "fresh reads"},
         {"oldOwnerServes",
          "The old owner goes on serving a shard that it has handed over, until it hears that the "
@@ -141,8 +142,7 @@ node::Card Partitioning::card()
          "Takes clients' requests to the nodes that own their keys, by its copy of the "
          "map."},
         {"mapService",
-         "Decides who owns what, numbers each version of the map, and sees moves "
-         "through."},
+         "Assigns shards to nodes, numbers each version of the map, and coordinates moves."},
         {"storage",
          "Holds shards, answers for those that it owns, and gives them away when it is "
          "told to."},

@@ -301,12 +301,11 @@ public:
 void addOwnershipInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<OneOwner>(list, "one owner",
-                           "Whoever answers for a key is its only owner at that instant.",
+                           "A node answers for a key only while it is the key's only owner.",
                            "Chang et al. 2006, §5.2; Corbett et al. 2012, §2.2");
-    addInvariant<VersionsOnlyGrow>(
-        list, "versions only grow",
-        "No node's version of the map goes back, nor what a router goes by.",
-        "Chang et al. 2006, §5.1");
+    addInvariant<VersionsOnlyGrow>(list, "versions only grow",
+                                   "No node or router ever returns to an older version of the map.",
+                                   "Chang et al. 2006, §5.1");
     addInvariant<WholeMap>(list, "the map is whole", "The map gives each key to exactly one node.",
                            "Chang et al. 2006, §5; Karger et al. 1997, §4");
     addInvariant<LimitedMoves>(list, "limited moves",

@@ -52,9 +52,9 @@ Result<void> validateThresholds(const Parameters& parameters)
                     "shards alone are split and merged by themselves");
     }
     if (parameters.splitKeys != 0 && 2 * parameters.mergeKeys > parameters.splitKeys) {
-        return fail(fmt::format("mergeKeys: expected at most half of splitKeys ({}), or what was "
-                                "merged is split again",
-                                parameters.splitKeys));
+        return fail(fmt::format(
+            "mergeKeys: expected at most half of splitKeys ({}), or merged shards are split again",
+            parameters.splitKeys));
     }
     if (parameters.balance && isHashed(parameters.strategy)) {
         return fail("balance: expected strategy=range or column, a hash says where its keys are");

@@ -20,7 +20,7 @@ Result<void> validateTimes(const Parameters& parameters)
 {
     if (parameters.electionTimeoutLow <= parameters.heartbeat) {
         return fail(fmt::format("electionTimeoutLow: expected more than the heartbeat ({}), or "
-                                "followers give up a leader that is there",
+                                "followers suspect a healthy leader",
                                 toText(parameters.heartbeat)));
     }
     return {};

@@ -257,7 +257,7 @@ void addReadInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<FreshReads>(
         list, "fresh reads",
-        "Nobody is told anything older than what somebody was told before the question came.",
+        "A read never returns an older value than any client had seen before the read began.",
         "Paxos Made Simple, §3; Gray and Cheriton, Leases, SOSP 1989");
 }
 

@@ -98,19 +98,19 @@ std::vector<node::RequestCard> requestCards()
 {
     return {
         {"getAfter",
-         "Reads a key at a node that has what this session has written and seen; a client makes "
-         "it of get when an answer has told it (reads=any).",
+         "Reads a key at a node that has all writes that this session has made or seen. With "
+         "reads=any, clients send it in place of get.",
          "getAfter x {epoch=1, index=3} {epoch=1, index=5}",
          {},
          true},
         {"putOver",
-         "Sets a key in place of the versions of the context, which an answer to get gave "
+         "Sets a key and replaces the versions that an earlier get returned as its context "
          "(quorum).",
          "putOver x 1",
          {},
          false},
         {"deleteOver",
-         "Removes the versions of the context, which an answer to get gave (quorum).",
+         "Removes the versions that an earlier get returned as its context (quorum).",
          "deleteOver x",
          {},
          false},
@@ -121,15 +121,16 @@ std::vector<node::MistakeCard> mistakeCards()
 {
     return {
         {"noFencing",
-         "The monitor waits for no lease, and an old primary goes on without one: two serve.",
+         "The monitor does not wait for the old primary's lease, and the old primary ignores its "
+         "end. So two primaries serve.",
          "one unfenced primary"},
         {"acknowledgesOnReceipt",
          "A backup answers before the write is on its disk, and a crash takes it back.",
          "no acknowledged write is lost"},
-        {"promotesLaggard", "The monitor makes the backup that lacks most the primary.",
+        {"promotesLaggard", "The monitor promotes the backup that is furthest behind.",
          "the least lag is promoted"},
         {"weakQuorums",
-         "Reads ask so few nodes that they need not meet a write: R + W is N, and sold as strong.",
+         "R + W equals N, so a read can miss a write. The store still claims strong consistency.",
          "the latest write is seen"},
         {"trustsClocks",
          "The last writer wins by its coordinator's clock alone, and a clock that is behind loses "
@@ -162,13 +163,13 @@ node::Card Replication::card()
     card.roles = {
         {"monitor", "Decides who serves together, and keeps no data."},
         {"primary", "Orders the writes and ships them."},
-        {"backup", "Takes what the primary ships, and may take over."},
+        {"backup", "Receives the primary's writes, and may take over."},
         {"head", "Where writes enter the chain."},
-        {"middle", "Hands writes on."},
+        {"middle", "Passes writes to the next node of the chain."},
         {"tail", "Where writes are done and reads are answered."},
         {"joining", "Is not in the view: catches up until it is let in."},
         {"fenced", "Its lease has run out: must not serve."},
-        {"replica", "One of equals in a quorum store."},
+        {"replica", "A replica in a quorum store, which has no leader."},
     };
     card.layout = node::Layout::Ring;
     card.behaviour = 2;

@@ -211,19 +211,18 @@ private:
 
 void addLogInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
-    addInvariant<OneHistory>(
-        list, "one history",
-        "A view and a number name one write, on whatever disk, and the same writes before it.",
-        "Alsberg and Day 1976; Ongaro and Ousterhout 2014, log matching");
+    addInvariant<OneHistory>(list, "one history",
+                             "If two logs have a write with the same view and number, they are "
+                             "identical up to that write.",
+                             "Alsberg and Day 1976; Ongaro and Ousterhout 2014, log matching");
     addInvariant<PrefixesDownTheChain>(
         list, "prefixes down the chain",
-        "What a link of the chain has is a prefix of what the link before it has.",
+        "The log of each node in the chain is a prefix of its predecessor's log.",
         "van Renesse and Schneider 2004, section 3, Update Propagation Invariant");
-    addInvariant<LossesAreReported>(
-        list, "losses are reported",
-        "A new primary lacks no write that it had acknowledged, and an acknowledged write that is "
-        "thrown away is reported.",
-        "Gray, Helland, O'Neil and Shasha 1996");
+    addInvariant<LossesAreReported>(list, "losses are reported",
+                                    "A new primary has every write that it acknowledged. A node "
+                                    "that discards an acknowledged write reports it.",
+                                    "Gray, Helland, O'Neil and Shasha 1996");
 }
 
 } // namespace lightcone::protocols::replication

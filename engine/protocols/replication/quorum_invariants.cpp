@@ -226,19 +226,17 @@ private:
 
 void addQuorumInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
-    addInvariant<LatestWriteIsSeen>(
-        list, "the latest write is seen",
-        "With R + W > N and no stand-ins a read finds every write acknowledged before it was "
-        "asked, or what has replaced it.",
-        "Gifford 1979; DeCandia et al. 2007, section 4.5");
-    addInvariant<NothingIsDropped>(
-        list, "nothing is dropped",
-        "A replica lets go of a version only for one that replaces it: all replicas that have "
-        "heard the same writes hold the same.",
-        "DeCandia et al. 2007, section 4.4; Shapiro et al. 2011");
+    addInvariant<LatestWriteIsSeen>(list, "the latest write is seen",
+                                    "With R + W > N and no stand-ins, a read returns the last "
+                                    "acknowledged write or a newer one.",
+                                    "Gifford 1979; DeCandia et al. 2007, section 4.5");
+    addInvariant<NothingIsDropped>(list, "nothing is dropped",
+                                   "A replica drops a version only for a newer one. So replicas "
+                                   "that received the same writes are equal.",
+                                   "DeCandia et al. 2007, section 4.4; Shapiro et al. 2011");
     addInvariant<HintsComeHome>(
         list, "hints come home",
-        "A stand-in keeps what it holds for a node until that node has it on disk.",
+        "A stand-in keeps a write for another node until that node has it on disk.",
         "DeCandia et al. 2007, section 4.6");
 }
 

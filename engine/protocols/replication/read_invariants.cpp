@@ -183,12 +183,12 @@ void addReadInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
         "van Renesse and Schneider 2004, section 2; Terrace and Freedman 2009, section 2.4");
     addInvariant<SessionGuarantees>(
         list, "session guarantees",
-        "A backup answers a session only from a state with the writes that it has made and seen.",
+        "A backup answers a client only if it has all writes that the client has made or seen.",
         "Terry et al. 1994, section 3");
-    addInvariant<BoundedStaleness>(
-        list, "bounded staleness",
-        "A backup's answer lacks no write that was acknowledged longer ago than the bound.",
-        "Alonso, Barbara and Garcia-Molina 1990");
+    addInvariant<BoundedStaleness>(list, "bounded staleness",
+                                   "A backup's answer includes every acknowledged write that is "
+                                   "older than the staleness bound.",
+                                   "Alonso, Barbara and Garcia-Molina 1990");
 }
 
 } // namespace lightcone::protocols::replication

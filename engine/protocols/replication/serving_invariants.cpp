@@ -41,8 +41,8 @@ public:
         for (const bool write : {true, false}) {
             const bool did = write ? !news.said.empty() : reads;
             if (did && !answers(step.node(), write)) {
-                return fmt::format("{} answers a {} as if view {} were not over: in view {} that "
-                                   "is for {}, which has answered already",
+                return fmt::format("{} answers a {} in view {}, which has ended: view {} gives "
+                                   "that job to {}, which has answered already",
                                    nameOf(step.node()), write ? "write" : "read", view.epoch,
                                    m_newest.epoch,
                                    nameOf(chain && !write ? m_newest.back() : m_newest.front()));
@@ -174,16 +174,16 @@ void addServingInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<OneUnfencedPrimary>(
         list, "one unfenced primary",
-        "Once somebody has answered in a view, nobody answers who has no such part in it.",
+        "After a node has answered in a new view, no node answers in a role that it has lost.",
         "Gray and Cheriton, Leases, SOSP 1989; van Renesse and Schneider 2004, section 2");
     addInvariant<NothingAcknowledgedIsLost>(
         list, "no acknowledged write is lost",
-        "A write is acknowledged when as many disks have it as were promised, and with sync and in "
-        "a chain whoever takes over has it.",
+        "A write is acknowledged only when the promised number of disks have it. With sync and in "
+        "a chain, the next primary has it too.",
         "Alsberg and Day 1976; van Renesse and Schneider 2004, section 3");
     addInvariant<LeastLagIsPromoted>(
         list, "the least lag is promoted",
-        "Of the backups that answered, one that lacks no write of the others becomes the primary.",
+        "The most up-to-date backup that answered becomes the primary.",
         "MySQL and PostgreSQL manuals, on failover");
 }
 

@@ -45,11 +45,11 @@ std::vector<node::RequestCard> requestCards()
 {
     return {
         {"start",
-         "Begins a saga of the script, the first one without a name, and answers how it ended.",
+         "Begins the named saga, or the script's first one, and answers how it ended.",
          "start trip {price=120}",
          {},
          false},
-        {"get", "Reads a number, whatever is under way with it.", "get balance", {}, true},
+        {"get", "Reads a number, even while a saga is changing it.", "get balance", {}, true},
         {"cancel",
          "Undoes a saga that has not passed its pivot (orchestrated).",
          "cancel 1",
@@ -57,7 +57,7 @@ std::vector<node::RequestCard> requestCards()
          false},
         {"resume", "Tries a parked compensation again.", "resume 1", {}, false},
         {"settle",
-         "Says that a person has undone a parked step: the saga goes on behind it.",
+         "Reports that a person has undone a parked step. The saga then continues.",
          "settle 1",
          {},
          false},
@@ -69,8 +69,8 @@ std::vector<node::MistakeCard> mistakeCards()
 {
     return {
         {"noSagaLog",
-         "The orchestrator keeps its sagas in memory only; choreographed, the services their "
-         "events.",
+         "The orchestrator keeps its sagas only in memory. In a choreography, the services do that "
+         "with their events.",
          "sagas are remembered"},
         {"forwardCompensation", "Compensations run from the first step on.",
          "compensations in reverse"},
@@ -79,11 +79,11 @@ std::vector<node::MistakeCard> mistakeCards()
          "The step that was declined is undone like those before it, whether it ran or not.",
          "only what ran is undone"},
         {"noTombstone",
-         "A service that is to undo what it has not done forgets that: the request may still be "
-         "under way.",
+         "A service forgets a compensation that arrives before its step, although the step may "
+         "still arrive.",
          "steps in order"},
         {"compensatesAfterPivot",
-         "A step after the pivot that keeps failing makes the whole saga be undone.",
+         "The whole saga is undone when a step after the pivot keeps failing.",
          "no return after the pivot"},
         {"answersBeforeDurable", "A service says done before its disk has it.", "steps in order"},
         {"readsPastLocks",

@@ -214,16 +214,14 @@ private:
 
 void addSagaInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
-    addInvariant<SagasAreRemembered>(
-        list, "sagas are remembered",
-        "After a crash a saga that has done steps and has not ended is known where it began, and "
-        "an event that was not heard where it came from.",
-        "Garcia-Molina and Salem 1987, §4");
+    addInvariant<SagasAreRemembered>(list, "sagas are remembered",
+                                     "After a crash, a node still knows the unfinished sagas that "
+                                     "it began and the events that it has not delivered.",
+                                     "Garcia-Molina and Salem 1987, §4");
     addInvariant<AnEndIsWhole>(
         list, "an end is whole",
-        "A saga ends with all steps done, or with none that is not undone, and nothing of it "
-        "happens afterwards; one that is parked raises an alarm, and only a parked step counts as "
-        "undone by hand.",
+        "When a saga ends, every step is done, or every finished step is undone. Nothing runs "
+        "after that. A parked saga raises an alarm, and only a parked step can be undone by hand.",
         "Garcia-Molina and Salem 1987, §1");
 }
 

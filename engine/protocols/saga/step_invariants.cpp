@@ -166,7 +166,7 @@ void addStepInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<EachEffect<StepsInOrder>>(
         list, "steps in order",
-        "A step is done only when all before it are done, on disk, and none is undone.",
+        "A step runs only when all earlier steps are done and on disk, and none of them is undone.",
         "Garcia-Molina and Salem 1987, §1: T1, T2, … Tn");
     addInvariant<EachEffect<OnlyWhatRan>>(list, "only what ran is undone",
                                           "A compensation runs only after its step has run.",

@@ -59,8 +59,8 @@ std::vector<node::RequestCard> requestCards()
 {
     return {
         {"transact",
-         "Does all of it or nothing: reads, writes, additions, and takings that must leave no less "
-         "than 0.",
+         "Runs reads, writes, additions and withdrawals atomically. A withdrawal must leave at "
+         "least 0.",
          "transact [read a, write b 5, add c 10]",
          {},
          false},
@@ -72,8 +72,8 @@ std::vector<node::RequestCard> requestCards()
         {"read", "Reads the value of a key, as a transaction of its own.", "read a", {}, true},
         {"write", "Sets a key to a value, as a transaction of its own.", "write a 1", {}, false},
         {"heuristic",
-         "An operator decides for a participant that is in doubt, right or wrong; transaction 0 is "
-         "whichever that is.",
+         "An operator decides for a participant in doubt, and may be wrong. Transaction 0 means "
+         "the one in doubt.",
          "heuristic 0 committed",
          {},
          false},
@@ -87,7 +87,7 @@ std::vector<node::MistakeCard> mistakeCards()
          "A participant votes yes before its prepare record is on disk, and a crash takes it back.",
          "a yes vote is durable"},
         {"tellsBeforeLogging",
-         "The coordinator tells the decision to commit before it is on its disk.",
+         "The coordinator announces a commit before the decision is on its disk.",
          "a decision is logged before it is told"},
         {"abortsAloneAfterYes",
          "A participant in doubt gets tired of waiting and aborts on its own.",
@@ -129,8 +129,8 @@ node::Card TwoPhaseCommit::card()
         {"blocked", "Waits for a lock that another transaction holds."},
         {"collecting", "The coordinator gathers votes."},
         {"inDoubt", "Has voted yes, holds its locks, and does not know the decision."},
-        {"preCommitting", "The coordinator of a three-phase commit tells that all voted yes."},
-        {"preCommitted", "Knows that all voted yes, and waits for the word to commit."},
+        {"preCommitting", "The coordinator of a three-phase commit announces that all voted yes."},
+        {"preCommitted", "Knows that all voted yes, and waits for the order to commit."},
         {"terminating", "A participant decides in the place of the coordinator."},
         {"recovering", "The coordinator has lost the end of a transaction in a crash, and asks."},
         {"committing", "Has decided to commit; not everybody has acknowledged."},

@@ -324,7 +324,7 @@ void addCommitmentInvariants(std::vector<std::unique_ptr<node::Invariant>>& list
         "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC4");
     addInvariant<DoubtIsAsked>(
         list, "AC5: doubt asks",
-        "Who is in doubt keeps asking, so that it decides once all failures are repaired.",
+        "A participant in doubt keeps asking, so it decides once all failures are repaired.",
         "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC5");
 }
 

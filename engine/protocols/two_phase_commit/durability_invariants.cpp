@@ -94,9 +94,9 @@ public:
                 && !step.disk().pacts.contains(id);
             const bool forced = sync != nullptr && *sync == node::Sync::Forced;
             if (!forced && !presumes && !isOnDisk(step, id) && !verdict) {
-                verdict = fmt::format("{} tells that transaction {} is committed before that is on "
-                                      "its disk",
-                                      step.name(), id);
+                verdict = fmt::format(
+                    "{} announces the commit of transaction {} before it is on its disk",
+                    step.name(), id);
             }
         });
         return verdict;
@@ -266,18 +266,17 @@ void addDurabilityInvariants(std::vector<std::unique_ptr<node::Invariant>>& list
                                "Mohan, Lindsay, Obermarck 1986, §2");
     addInvariant<LoggedBeforeTold>(
         list, "a decision is logged before it is told",
-        "Nobody is told to commit before the decision is on the disk of who tells it.",
+        "A node announces a commit only after the decision is on its own disk.",
         "Mohan, Lindsay, Obermarck 1986, §2; Bernstein, Hadzilacos, Goodman 1987, §7.4");
     addInvariant<NothingForgottenTooEarly>(
         list, "nothing is forgotten too early",
-        "A coordinator forgets a decision only when nobody is in doubt, or what it presumes is the "
-        "same.",
+        "A coordinator forgets a decision only when no participant is in doubt, or when it would "
+        "presume the same decision.",
         "Mohan, Lindsay, Obermarck 1986, PA and PC");
-    addInvariant<AcknowledgedSurvives>(
-        list, "acknowledged commits survive",
-        "What a client was told is committed is on the disks of all that it concerns, and is not "
-        "undone.",
-        "Gray 1978; Bernstein, Hadzilacos, Goodman 1987, §7.3, AC2");
+    addInvariant<AcknowledgedSurvives>(list, "acknowledged commits survive",
+                                       "If a client hears of a commit, all participants have the "
+                                       "transaction on disk, and none undoes it.",
+                                       "Gray 1978; Bernstein, Hadzilacos, Goodman 1987, §7.3, AC2");
 }
 
 } // namespace lightcone::protocols::two_phase_commit

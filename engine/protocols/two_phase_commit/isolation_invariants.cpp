@@ -322,11 +322,10 @@ private:
 
 void addIsolationInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
-    addInvariant<NoLockLeaks>(
-        list, "no lock leaks",
-        "Locks are held and waited for only by transactions whose end is not known here, and never "
-        "by two that exclude each other.",
-        "Gray 1978; Bernstein, Hadzilacos, Goodman 1987, §3.2");
+    addInvariant<NoLockLeaks>(list, "no lock leaks",
+                              "Only undecided transactions hold locks or wait for them. Two "
+                              "transactions never hold conflicting locks.",
+                              "Gray 1978; Bernstein, Hadzilacos, Goodman 1987, §3.2");
     addInvariant<ConflictSerializability>(
         list, "conflict serializability",
         "The committed transactions could have happened one after the other.",

@@ -11,10 +11,10 @@ namespace {
 Result<void> validateTimes(const Parameters& parameters)
 {
     if (parameters.variant == Variant::ThreePhase && parameters.inquiry <= parameters.voteTimeout) {
-        return fail(fmt::format("inquiry: expected more than voteTimeout ({}) with "
-                                "variant=threePhase, or participants give up a coordinator that is "
-                                "there; found {}",
-                                toText(parameters.voteTimeout), toText(parameters.inquiry)));
+        return fail(
+            fmt::format("inquiry: expected more than voteTimeout ({}) with variant=threePhase, or "
+                        "participants suspect a healthy coordinator; found {}",
+                        toText(parameters.voteTimeout), toText(parameters.inquiry)));
     }
     return {};
 }

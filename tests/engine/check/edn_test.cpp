@@ -104,7 +104,7 @@ TEST(Edn, AnErrorSaysWhereAndWhatWasExpected)
         {"}", "1:1: expected a value, found '}'"},
         {"#:a 1", "1:4: expected a map after the namespace '#:a', found ' '"},
         {"#::a{:b 1}", "1:5: expected a map after the namespace '#::a', found '{'"},
-        {"\"\xff\"", "1:2: expected UTF-8, found a byte that is no UTF-8"},
+        {"\"\xff\"", "1:2: expected UTF-8, found a byte that is not UTF-8"},
     };
     for (const auto& [text, error] : cases) {
         EXPECT_EQ(textOf(text), error) << text;

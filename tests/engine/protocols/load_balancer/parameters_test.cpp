@@ -47,7 +47,7 @@ TEST(LoadBalancerParameters, EachErrorSaysWhatWasExpected)
                   p.regions = "eu eu us us";
                   p.distances = "eu us 40ms, eu ap 90ms";
               }),
-              "distances: 'ap' is no region of a backend");
+              "distances: 'ap' is not the region of any backend");
     EXPECT_EQ(errorOf([](auto& p) { p.upstreamTimeout = 300ms; }),
               "upstreamTimeout: expected less than timeout (300 ms), or agents give up a balancer "
               "for its backend's silence, found 300 ms");

@@ -142,13 +142,13 @@ TEST(PartitioningParameters, ValuesOutOfRangeGiveOneSentence)
     EXPECT_EQ(errorOf([](auto& p) { p.splitKeys = 10; }),
               "splitKeys, splitLoad, mergeKeys: expected 0 unless strategy=range, whose shards "
               "alone are split and merged by themselves");
-    EXPECT_EQ(errorOf([](auto& p) {
-                  p.strategy = Strategy::Range;
-                  p.splitKeys = 10;
-                  p.mergeKeys = 6;
-              }),
-              "mergeKeys: expected at most half of splitKeys (10), or what was merged is split "
-              "again");
+    EXPECT_EQ(
+        errorOf([](auto& p) {
+            p.strategy = Strategy::Range;
+            p.splitKeys = 10;
+            p.mergeKeys = 6;
+        }),
+        "mergeKeys: expected at most half of splitKeys (10), or merged shards are split again");
     EXPECT_EQ(errorOf([](auto& p) { p.balance = true; }),
               "balance: expected strategy=range or column, a hash says where its keys are");
     EXPECT_EQ(errorOf([](auto& p) { p.mistake = Mistake::ModuloSoldAsCheap; }),

@@ -33,7 +33,7 @@ TEST(TwoPhaseCommitParameters, ValuesOutOfRangeGiveOneSentence)
                   p.voteTimeout = 300ms;
               }),
               "inquiry: expected more than voteTimeout (300 ms) with variant=threePhase, or "
-              "participants give up a coordinator that is there; found 250 ms");
+              "participants suspect a healthy coordinator; found 250 ms");
     EXPECT_EQ(errorOf([](auto& p) { p.voteTimeout = 300ms; }), "");
 }
 

@@ -18,7 +18,7 @@ namespace {
 using session::LineState;
 using session::Unserved;
 
-struct Wish
+struct RunOptions
 {
     std::vector<scenario::Setting> overrides;
     std::optional<std::string> record;
@@ -153,10 +153,10 @@ boost::json::object toJson(const session::Recording& recording)
 }
 
 /// Runs one scenario and returns its exit status. With --json the result is added to `rows`.
-int runOne(const std::string& file, const Wish& wish, boost::json::array& rows)
+int runOne(const std::string& file, const RunOptions& wanted, boost::json::array& rows)
 {
     const ShownWork shown(file);
-    const auto plan = session::planOf(file, wish.overrides);
+    const auto plan = session::planOf(file, wanted.overrides);
     if (!plan) {
         return complain("run", plan.error());
     }
@@ -164,13 +164,13 @@ int runOne(const std::string& file, const Wish& wish, boost::json::array& rows)
     if (!recording) {
         return complain("run", recording.error());
     }
-    if (wish.record) {
-        if (const auto saved = session::saveRecording(*recording, *wish.record, shown.work());
+    if (wanted.record) {
+        if (const auto saved = session::saveRecording(*recording, *wanted.record, shown.work());
             !saved) {
             return complain("run", saved.error());
         }
     }
-    if (wish.json) {
+    if (wanted.json) {
         rows.push_back(toJson(*recording));
     } else {
         print(*recording);
@@ -201,26 +201,26 @@ int run(const Words& arguments)
     if (files.empty()) {
         return complain("run", fail("expected at least one scenario file"));
     }
-    Wish wish{*overrides, std::nullopt, given.has("json")};
+    RunOptions wanted{*overrides, std::nullopt, given.has("json")};
     if (given.has("record")) {
         if (files.size() != 1) {
             return complain(
                 "run",
                 fail("expected one scenario with --record, found " + std::to_string(files.size())));
         }
-        wish.record = given.get<std::string>("record");
-        if (isSameFile(*wish.record, files.front())) {
-            return complain(
-                "run",
-                Error{"is the scenario itself: expected another file for --record", *wish.record});
+        wanted.record = given.get<std::string>("record");
+        if (isSameFile(*wanted.record, files.front())) {
+            return complain("run",
+                            Error{"is the scenario itself: expected another file for --record",
+                                  *wanted.record});
         }
     }
     int status = fine;
     boost::json::array rows;
     for (const auto& file : files) {
-        status = std::max(status, runOne(file, wish, rows));
+        status = std::max(status, runOne(file, wanted, rows));
     }
-    if (wish.json) {
+    if (wanted.json) {
         std::cout << readable(rows);
     }
     return status;

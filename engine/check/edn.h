@@ -85,7 +85,7 @@ private:
     using Read = Result<Value>;
 
     /// The position up to which the text has been read.
-    struct Place
+    struct TextPosition
     {
         std::size_t at = 0;
         std::size_t line = 1;
@@ -124,7 +124,7 @@ private:
     std::optional<describe::TextSource> m_source; ///< none: m_text is the whole text
     std::string m_buffer; ///< the part of the source that m_text refers to
     std::string_view m_text;
-    Place m_place;
+    TextPosition m_place;
     bool m_json = false;
 };
 

@@ -90,7 +90,7 @@ public:
             return client.error();
         }
         const auto* time = map.find("time");
-        const Happening happening{map, Instant(Duration(integer(time).value_or(0)))};
+        const HistoryLine happening{map, Instant(Duration(integer(time).value_or(0)))};
         if (!*client) {
             m_history.mark(happening.at, edn::toText(map));
             return {};
@@ -116,7 +116,7 @@ public:
     }
 
 private:
-    struct Happening
+    struct HistoryLine
     {
         const Value& map;
         Instant at;
@@ -163,7 +163,7 @@ private:
         return Client(number);
     }
 
-    Result<void> invoke(const Happening& happening, std::uint64_t number, const std::string& f)
+    Result<void> invoke(const HistoryLine& happening, std::uint64_t number, const std::string& f)
     {
         const auto& map = happening.map;
         auto& process = m_processes[number];
@@ -192,7 +192,7 @@ private:
         return {};
     }
 
-    Result<void> end(const Happening& happening, std::uint64_t number, Type type,
+    Result<void> end(const HistoryLine& happening, std::uint64_t number, Type type,
                      const std::string& f)
     {
         const auto& map = happening.map;

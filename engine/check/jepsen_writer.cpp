@@ -89,14 +89,14 @@ private:
 
 void writeJepsen(std::ostream& out, const History& history)
 {
-    struct Happening
+    struct HistoryLine
     {
         std::uint64_t place;
         const Operation* operation;
         const Mark* mark;
         bool begins;
     };
-    std::vector<Happening> happenings;
+    std::vector<HistoryLine> happenings;
     happenings.reserve(history.operations().size() * 2 + history.marks().size());
     for (const auto& operation : history.operations()) {
         happenings.push_back({operation.invoked, &operation, nullptr, true});
@@ -107,7 +107,7 @@ void writeJepsen(std::ostream& out, const History& history)
     for (const auto& mark : history.marks()) {
         happenings.push_back({mark.place, nullptr, &mark, false});
     }
-    std::ranges::sort(happenings, {}, &Happening::place);
+    std::ranges::sort(happenings, {}, &HistoryLine::place);
     Writer writer(out, history);
     for (const auto& happening : happenings) {
         if (happening.mark != nullptr) {

@@ -55,7 +55,7 @@ std::vector<scenario::PlannedLine> loadsFor(const scenario::Plan& plan)
     return loads;
 }
 
-Result<Ground> groundOf(const scenario::PlanPtr& given, const Search& wish)
+Result<SearchContext> groundOf(const scenario::PlanPtr& given, const Search& wish)
 {
     const auto prepared = prepare(withClients(given->scenario));
     if (!prepared) {
@@ -79,16 +79,16 @@ Result<Ground> groundOf(const scenario::PlanPtr& given, const Search& wish)
         }
         question = std::move(*read);
     }
-    Ground ground{plan,
-                  std::move(*past),
-                  {},
-                  loadsFor(*plan),
-                  std::move(question),
-                  Picker(std::move(*requests)),
-                  StateHash(*plan),
-                  wish.budget,
-                  Instant(wish.from),
-                  {}};
+    SearchContext ground{plan,
+                         std::move(*past),
+                         {},
+                         loadsFor(*plan),
+                         std::move(question),
+                         Picker(std::move(*requests)),
+                         StateHash(*plan),
+                         wish.budget,
+                         Instant(wish.from),
+                         {}};
     for (const auto& act : ground.past.acts) {
         auto line = readAct(*plan, act.text);
         if (!line) {
@@ -101,7 +101,7 @@ Result<Ground> groundOf(const scenario::PlanPtr& given, const Search& wish)
 }
 
 /// The scenario that repeats a run.
-Draft draftOf(const Ground& ground, const WalkResult& run)
+Draft draftOf(const SearchContext& ground, const WalkResult& run)
 {
     Draft draft;
     draft.cluster = ground.plan->scenario.cluster;
@@ -136,7 +136,7 @@ Draft draftOf(const Ground& ground, const WalkResult& run)
 class Searcher
 {
 public:
-    Searcher(const Ground& ground, const Search& wish, const Progress& work,
+    Searcher(const SearchContext& ground, const Search& wish, const Progress& work,
              const std::function<void(const Finding&)>& found)
         : m_ground(ground)
         , m_wish(wish)
@@ -260,7 +260,7 @@ private:
         }
     }
 
-    const Ground& m_ground;
+    const SearchContext& m_ground;
     const Search& m_wish;
     const Progress& m_work;
     const std::function<void(const Finding&)>& m_found;

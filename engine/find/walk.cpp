@@ -51,7 +51,7 @@ Result<Past> pastOf(const scenario::PlanPtr& plan)
     return past;
 }
 
-Origin::Origin(const Ground& ground, std::uint64_t seed)
+Origin::Origin(const SearchContext& ground, std::uint64_t seed)
 {
     auto own = std::make_shared<scenario::Plan>(*ground.plan);
     own->settings.seed = seed;
@@ -64,7 +64,7 @@ Origin::Origin(const Ground& ground, std::uint64_t seed)
     }
 }
 
-Moment::Moment(const Ground& ground, std::shared_ptr<const Origin> begin)
+Moment::Moment(const SearchContext& ground, std::shared_ptr<const Origin> begin)
     : origin(std::move(begin))
     , world(*origin->plan->protocol, origin->plan->setup, origin->plan->settings)
     , left(ground.budget)
@@ -75,7 +75,7 @@ Moment::Moment(const Ground& ground, std::shared_ptr<const Origin> begin)
     }
 }
 
-Walk::Walk(const Ground& ground, Moment start, Dice dice,
+Walk::Walk(const SearchContext& ground, Moment start, Dice dice,
            const std::unordered_set<std::uint64_t>& known)
     : m_ground(ground)
     , m_at(std::move(start))

@@ -42,7 +42,7 @@ struct Past
 Result<Past> pastOf(const scenario::PlanPtr&);
 
 /// What all runs of a search share.
-struct Ground
+struct SearchContext
 {
     scenario::PlanPtr plan;
     Past past;
@@ -59,7 +59,7 @@ struct Ground
 /// What all runs with one seed share. Loads are made once, because that takes long.
 struct Origin
 {
-    Origin(const Ground&, std::uint64_t seed);
+    Origin(const SearchContext&, std::uint64_t seed);
 
     scenario::PlanPtr plan;
     std::vector<std::optional<sim::Action>> own;
@@ -69,7 +69,7 @@ struct Origin
 /// A run at one moment. A copy goes on as another run.
 struct Moment
 {
-    Moment(const Ground&, std::shared_ptr<const Origin>);
+    Moment(const SearchContext&, std::shared_ptr<const Origin>);
 
     std::shared_ptr<const Origin> origin;
     sim::World world;
@@ -96,7 +96,7 @@ struct WalkResult
 class Walk
 {
 public:
-    Walk(const Ground&, Moment start, Dice, const std::unordered_set<std::uint64_t>& known);
+    Walk(const SearchContext&, Moment start, Dice, const std::unordered_set<std::uint64_t>& known);
 
     /// undisturbed: only the scenario itself.
     WalkResult run(bool undisturbed);
@@ -112,7 +112,7 @@ private:
     [[nodiscard]] Instant later(Duration gap);
     const query::Cluster& cluster(NodeId stepped);
 
-    const Ground& m_ground;
+    const SearchContext& m_ground;
     Moment m_at;
     Dice m_dice;
     const std::unordered_set<std::uint64_t>& m_known;

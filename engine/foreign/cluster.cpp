@@ -316,7 +316,7 @@ void Cluster::hear(Node& node, const std::string& line)
         refuse("there is no node that its \"dest\" names");
         return;
     }
-    Asked asked{node.step, {}};
+    OpenRequest asked{node.step, {}};
     if (const auto id = message->number("in_reply_to")) {
         if (const auto known = node.asked.find({*to, *id}); known != node.asked.end()) {
             asked = known->second;

@@ -83,7 +83,7 @@ private:
         Bodies::Body body{};
         bool lost = false;
     };
-    struct Asked
+    struct OpenRequest
     {
         EventId event; ///< the Deliver of a message that wants an answer
         RequestId request;
@@ -94,7 +94,7 @@ private:
         std::unique_ptr<Process> process{};
         trace::Life life = trace::Life::NotStarted;
         EventId step{};
-        std::map<std::pair<NodeId, std::int64_t>, Asked> asked{};
+        std::map<std::pair<NodeId, std::int64_t>, OpenRequest> asked{};
         std::vector<Flight> waiting{}; ///< while it is paused
         std::deque<std::string> lastNotes{};
         std::uint64_t notes = 0;

@@ -19,7 +19,7 @@ std::size_t findPlace(std::string_view text)
 }
 
 /// A place in a translation, such as `{}`, `{2}` or `{2=}`.
-struct Place
+struct Placeholder
 {
     std::size_t begin = 0;
     std::size_t end = 0;
@@ -27,11 +27,11 @@ struct Place
     bool translated = false;
 };
 
-std::optional<Place> nextPlace(std::string_view text, std::size_t from)
+std::optional<Placeholder> nextPlace(std::string_view text, std::size_t from)
 {
     for (auto at = text.find('{', from); at != std::string_view::npos;
          at = text.find('{', at + 1)) {
-        Place place{at, at + 1};
+        Placeholder place{at, at + 1};
         const auto* begin = text.data() + place.end;
         const auto* end = text.data() + text.size();
         place.end +=

@@ -23,7 +23,7 @@ constexpr double mostScale = 2.5;
 using Centres = std::vector<Point>;
 
 /// The room for the cards.
-struct Ground
+struct CardArea
 {
     Rect area{};
     Extent card{};
@@ -37,7 +37,7 @@ struct Ground
     }
 };
 
-bool fits(const Ground& ground, const Centres& centres)
+bool fits(const CardArea& ground, const Centres& centres)
 {
     const auto rectOf = [&](Point centre) {
         return Rect{centre.x - ground.card.width / 2, centre.y - ground.card.height / 2,
@@ -62,7 +62,7 @@ bool fits(const Ground& ground, const Centres& centres)
 }
 
 /// Clockwise from the top, on an ellipse with at most this ratio of width to height.
-Centres onEllipse(const Ground& ground, double widest)
+Centres onEllipse(const CardArea& ground, double widest)
 {
     const auto inner = ground.inner();
     const auto middle = inner.centre();
@@ -120,7 +120,7 @@ private:
     double m_cards = 0;
 };
 
-std::optional<Centres> onTracks(const Ground& ground, double power)
+std::optional<Centres> onTracks(const CardArea& ground, double power)
 {
     const auto count = static_cast<double>(ground.members.size());
     auto inner = ground.inner();
@@ -157,7 +157,7 @@ std::optional<Centres> onTracks(const Ground& ground, double power)
     return fits(ground, centres) ? std::optional(centres) : std::nullopt;
 }
 
-std::optional<Centres> ring(const Ground& ground)
+std::optional<Centres> ring(const CardArea& ground)
 {
     if (ground.members.size() == 1) {
         return Centres{ground.inner().centre()};
@@ -179,7 +179,7 @@ std::optional<Centres> ring(const Ground& ground)
 
 /// One column for each tier, from left to right. A tier with more than `most` nodes gets several
 /// adjacent columns.
-std::optional<Centres> tiers(const Ground& ground, std::size_t most)
+std::optional<Centres> tiers(const CardArea& ground, std::size_t most)
 {
     std::map<std::uint32_t, std::vector<std::size_t>> columns;
     for (std::size_t i = 0; i < ground.members.size(); ++i) {
@@ -216,14 +216,14 @@ std::optional<Centres> tiers(const Ground& ground, std::size_t most)
 }
 
 /// How many cards fit above each other.
-std::size_t inColumn(const Ground& ground)
+std::size_t inColumn(const CardArea& ground)
 {
     const double number = (ground.area.height + gap) / (ground.card.height + gap + 1);
     return static_cast<std::size_t>(std::max(1.0, std::floor(number)));
 }
 
 /// Rows in alternating directions, so that neighbours stay neighbours.
-std::optional<Centres> turningRow(const Ground& ground)
+std::optional<Centres> turningRow(const CardArea& ground)
 {
     const auto count = ground.members.size();
     const double wide = ground.card.width + 2.5 * gap;
@@ -248,7 +248,7 @@ std::optional<Centres> turningRow(const Ground& ground)
 }
 
 /// Rows and columns, if no other layout has enough room.
-Centres grid(const Ground& ground)
+Centres grid(const CardArea& ground)
 {
     const auto count = static_cast<double>(ground.members.size());
     const auto inner = ground.inner();
@@ -277,14 +277,14 @@ Centres grid(const Ground& ground)
 }
 
 /// Whether each tier has only one node.
-bool isRow(const Ground& ground)
+bool isRow(const CardArea& ground)
 {
     std::set<std::uint32_t> known;
     return std::ranges::all_of(
         ground.members, [&](const auto& member) { return known.insert(member.tier).second; });
 }
 
-std::optional<Centres> arrange(const Ground& ground, node::Layout layout, CardSize size)
+std::optional<Centres> arrange(const CardArea& ground, node::Layout layout, CardSize size)
 {
     if (layout != node::Layout::Tiers) {
         return ring(ground);
@@ -482,12 +482,12 @@ Cast castOf(const trace::About& about, const trace::ClusterState& state)
 }
 
 /// Places clients and the key space. Returns what is left for the members.
-Ground groundOf(const Cast& cast, const TopologyOptions& options, TopologyLayout& layout)
+CardArea groundOf(const Cast& cast, const TopologyOptions& options, TopologyLayout& layout)
 {
     const double top = options.title.empty() ? 16 : options.subtitle.empty() ? 36 : 52;
     const Rect whole{16, top, std::max(40.0, options.width - 32),
                      std::max(40.0, options.height - top - 18)};
-    Ground ground{placeClients(layout, whole, cast.clients), {}, cast.members};
+    CardArea ground{placeClients(layout, whole, cast.clients), {}, cast.members};
     if (cast.keys) {
         layout.keySpace = takeKeySpace(ground.area, *cast.keys);
     }
@@ -532,7 +532,7 @@ double scaleOf(const Cast& cast, const TopologyOptions& options)
     return scaleAt(fitting);
 }
 
-void placeMembers(TopologyLayout& layout, Ground& ground, const Cast& cast, double scale)
+void placeMembers(TopologyLayout& layout, CardArea& ground, const Cast& cast, double scale)
 {
     std::optional<Centres> centres;
     for (const auto& [size, card] : candidates(cast.layout, cast.members.size())) {

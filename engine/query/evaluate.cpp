@@ -16,7 +16,7 @@ namespace lightcone::query {
 namespace {
 
 /// The cluster, node or event that a query is evaluated on.
-struct Place
+struct EvaluationTarget
 {
     const describe::NodeNames* names = nullptr;
     Trouble* trouble = nullptr;
@@ -27,9 +27,9 @@ struct Place
     const std::vector<bool>* pasts = nullptr; ///< strictly before the event, for "preceded by"
 };
 
-Datum evaluate(const Expression& expression, const Place& place);
+Datum evaluate(const Expression& expression, const EvaluationTarget& place);
 
-bool isTrue(const Expression& expression, const Place& place)
+bool isTrue(const Expression& expression, const EvaluationTarget& place)
 {
     const auto datum = evaluate(expression, place);
     return datum.kind == Datum::Kind::Truth && datum.truth;
@@ -61,7 +61,7 @@ std::string_view symbolOf(Operation operation)
 }
 
 /// "n1.store.x", or "msg.value of event 12".
-std::string whereIs(const Expression& expression, const Place& place)
+std::string whereIs(const Expression& expression, const EvaluationTarget& place)
 {
     switch (expression.operation) {
     case Operation::NodeField:
@@ -74,7 +74,7 @@ std::string whereIs(const Expression& expression, const Place& place)
 }
 
 void complain(Operation wantedFor, const Expression& expression, const Datum& found,
-              const Place& place)
+              const EvaluationTarget& place)
 {
     constexpr std::size_t longestShown = 60;
     place.trouble->now = true;
@@ -104,7 +104,7 @@ struct Figure
 
 /// A value as a number. A stored text that is a decimal number counts as one.
 std::optional<Figure> figureOf(Operation wantedFor, const Expression& expression,
-                               const Datum& datum, const Place& place)
+                               const Datum& datum, const EvaluationTarget& place)
 {
     if (datum.kind == Datum::Kind::Number) {
         return Figure{datum.number, datum.unit};
@@ -125,7 +125,8 @@ std::optional<Figure> figureOf(Operation wantedFor, const Expression& expression
 /// Calls function(left, right, unit) with both sides of an operator as compatible numbers, if both
 /// exist.
 template <class Function>
-void withFigures(const Expression& expression, const Place& place, const Function& function)
+void withFigures(const Expression& expression, const EvaluationTarget& place,
+                 const Function& function)
 {
     const auto& left = expression.children[0];
     const auto& right = expression.children[1];
@@ -142,7 +143,7 @@ void withFigures(const Expression& expression, const Place& place, const Functio
     }
 }
 
-bool ordered(const Expression& expression, const Place& place)
+bool ordered(const Expression& expression, const EvaluationTarget& place)
 {
     bool holds = false;
     withFigures(expression, place, [&](double left, double right, Datum::Unit) {
@@ -164,7 +165,7 @@ bool ordered(const Expression& expression, const Place& place)
     return holds;
 }
 
-Datum arithmetic(const Expression& expression, const Place& place)
+Datum arithmetic(const Expression& expression, const EvaluationTarget& place)
 {
     Datum total;
     withFigures(expression, place, [&](double left, double right, Datum::Unit unit) {
@@ -174,7 +175,7 @@ Datum arithmetic(const Expression& expression, const Place& place)
     return total;
 }
 
-bool compare(const Expression& expression, const Place& place)
+bool compare(const Expression& expression, const EvaluationTarget& place)
 {
     const auto left = evaluate(expression.children[0], place);
     const auto right = evaluate(expression.children[1], place);
@@ -189,7 +190,7 @@ bool compare(const Expression& expression, const Place& place)
     }
 }
 
-Datum nodeAttribute(const Expression& expression, const Place& place)
+Datum nodeAttribute(const Expression& expression, const EvaluationTarget& place)
 {
     const auto life = place.cluster->life(*place.node);
     const std::string_view name = expression.text;
@@ -202,7 +203,7 @@ Datum nodeAttribute(const Expression& expression, const Place& place)
                                               : life != trace::Life::NotStarted);
 }
 
-Datum nodeField(const Expression& expression, const Place& place)
+Datum nodeField(const Expression& expression, const EvaluationTarget& place)
 {
     const std::string_view path = expression.text;
     const auto dot = path.find('.');
@@ -215,7 +216,7 @@ Datum nodeField(const Expression& expression, const Place& place)
 }
 
 /// The number of nodes for which a condition is true.
-std::size_t countNodes(const Expression& condition, Place at)
+std::size_t countNodes(const Expression& condition, EvaluationTarget at)
 {
     std::size_t count = 0;
     for (std::size_t i = 0; i < at.cluster->size(); ++i) {
@@ -226,7 +227,7 @@ std::size_t countNodes(const Expression& condition, Place at)
 }
 
 /// max, min or sum over the nodes that have a number there.
-Datum takenOverNodes(const Expression& expression, Place at)
+Datum takenOverNodes(const Expression& expression, EvaluationTarget at)
 {
     const auto& argument = expression.children.front();
     std::optional<Figure> taken;
@@ -252,7 +253,7 @@ Datum takenOverNodes(const Expression& expression, Place at)
     return taken ? numberDatum(taken->value, taken->unit) : Datum{};
 }
 
-Datum overNodes(const Expression& expression, const Place& place)
+Datum overNodes(const Expression& expression, const EvaluationTarget& place)
 {
     const auto& argument = expression.children.front();
     switch (expression.operation) {
@@ -267,7 +268,7 @@ Datum overNodes(const Expression& expression, const Place& place)
     }
 }
 
-Datum ofNode(const Expression& expression, const Place& place)
+Datum ofNode(const Expression& expression, const EvaluationTarget& place)
 {
     auto at = place;
     for (std::size_t i = 0; i < place.cluster->size(); ++i) {
@@ -302,7 +303,7 @@ Datum literal(const Expression& expression)
     return datum;
 }
 
-Datum evaluate(const Expression& expression, const Place& place)
+Datum evaluate(const Expression& expression, const EvaluationTarget& place)
 {
     const auto& children = expression.children;
     switch (expression.operation) {
@@ -424,7 +425,7 @@ const describe::NodeNames& namesOf(const std::shared_ptr<const Names>& kept)
     return kept ? kept->names : describe::plainNames();
 }
 
-Result<bool> answerAt(const Expression& root, Place place)
+Result<bool> answerAt(const Expression& root, EvaluationTarget place)
 {
     Trouble trouble;
     place.trouble = &trouble;
@@ -465,12 +466,13 @@ bool Query::mayFail() const
 
 Result<bool> Query::answer(const Cluster& cluster) const
 {
-    return answerAt(*m_root, Place{.names = &namesOf(m_names), .cluster = &cluster});
+    return answerAt(*m_root, EvaluationTarget{.names = &namesOf(m_names), .cluster = &cluster});
 }
 
 Result<bool> Query::answerFor(const Cluster& cluster, std::size_t index) const
 {
-    return answerAt(*m_root, Place{.names = &namesOf(m_names), .cluster = &cluster, .node = index});
+    return answerAt(
+        *m_root, EvaluationTarget{.names = &namesOf(m_names), .cluster = &cluster, .node = index});
 }
 
 bool Query::holds(const Cluster& cluster) const
@@ -501,13 +503,13 @@ EventFilter::EventFilter(Query query, trace::TracePtr trace)
 void EventFilter::learn(EventId id, const Cluster* cluster)
 {
     const auto& event = (*m_trace)[id];
-    const Place place{.names = &namesOf(m_query.m_names),
-                      .trouble = &m_trouble,
-                      .cluster = cluster,
-                      .node = {},
-                      .trace = m_trace.get(),
-                      .event = id,
-                      .pasts = &m_before};
+    const EvaluationTarget place{.names = &namesOf(m_query.m_names),
+                                 .trouble = &m_trouble,
+                                 .cluster = cluster,
+                                 .node = {},
+                                 .trace = m_trace.get(),
+                                 .event = id,
+                                 .pasts = &m_before};
     auto& last = m_lastOf[event.node];
     for (std::size_t i = 0; i < m_sought.size(); ++i) {
         m_before[i] = m_after[i][event.cause.value] || (event.node && m_after[i][last.value]);
@@ -524,13 +526,13 @@ bool EventFilter::next(const Cluster* cluster)
         learn(id, cluster);
     }
     const bool holds = isTrue(*m_query.m_root,
-                              Place{.names = &namesOf(m_query.m_names),
-                                    .trouble = &m_trouble,
-                                    .cluster = cluster,
-                                    .node = {},
-                                    .trace = m_trace.get(),
-                                    .event = id,
-                                    .pasts = &m_before});
+                              EvaluationTarget{.names = &namesOf(m_query.m_names),
+                                               .trouble = &m_trouble,
+                                               .cluster = cluster,
+                                               .node = {},
+                                               .trace = m_trace.get(),
+                                               .event = id,
+                                               .pasts = &m_before});
     return holds && !m_trouble.now;
 }
 

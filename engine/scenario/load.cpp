@@ -36,7 +36,7 @@ std::optional<T> numberOf(std::string_view text, T least, T most)
 }
 
 /// What the settings refer to.
-struct Ground
+struct LoadContext
 {
     const node::Protocol& protocol;
     const describe::NodeNames& names;
@@ -47,7 +47,7 @@ struct Ground
 class Reader
 {
 public:
-    Reader(const Ground& ground, const std::vector<Setting>& settings)
+    Reader(const LoadContext& ground, const std::vector<Setting>& settings)
         : m_ground(ground)
         , m_settings(settings)
     {
@@ -208,7 +208,7 @@ private:
         return std::ranges::find(m_settings, key, &Setting::key)->place;
     }
 
-    const Ground& m_ground;
+    const LoadContext& m_ground;
     const std::vector<Setting>& m_settings;
     LoadModel m_model;
 };
@@ -261,7 +261,7 @@ Result<sim::Action> loadOf(const Load& load, const Plan& plan)
     }
     try {
         const auto names = plan.about.names();
-        const Ground ground{*plan.protocol, names, plan.settings.clients};
+        const LoadContext ground{*plan.protocol, names, plan.settings.clients};
         return sim::Action(simulated(Reader(ground, load.settings), Dice(plan.settings.seed)));
     } catch (const Error& error) {
         return error;
@@ -273,7 +273,7 @@ Result<live::LoadPlan> liveLoadOf(const std::vector<Setting>& settings,
                                   const std::string& keyPrefix)
 {
     try {
-        const Ground ground{protocol, names, {}};
+        const LoadContext ground{protocol, names, {}};
         return real(Reader(ground, settings), keyPrefix);
     } catch (const Error& error) {
         return fail(error.message);

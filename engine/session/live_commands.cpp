@@ -33,7 +33,7 @@ const LiveNode* LiveSession::nodeOf(NodeId id, const Snapshot& snapshot) const
 Result<NodeCommand> LiveSession::commandOf(const scenario::PlannedLine& planned,
                                            const mirror::World& world) const
 {
-    Asked asked;
+    QueryView asked;
     asked.update(world);
     const auto action = actionOf(std::get<scenario::Act>(planned.line.doing),
                                  scenario::BindingContext{m_plan.get(), &asked.cluster});
@@ -114,7 +114,7 @@ void LiveSession::perform(const scenario::PlannedLine& planned)
         return;
     }
     // Roles and queries are resolved now: nodes receive names.
-    Asked asked;
+    QueryView asked;
     asked.update(world);
     const auto action = actionOf(std::get<scenario::Act>(planned.line.doing),
                                  scenario::BindingContext{m_plan.get(), &asked.cluster});

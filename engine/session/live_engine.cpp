@@ -213,7 +213,7 @@ bool LiveSession::walk()
     return moved;
 }
 
-void LiveSession::Asked::update(const mirror::World& world)
+void LiveSession::QueryView::update(const mirror::World& world)
 {
     const auto sights = world.sights();
     const auto paused = std::make_unique<bool[]>(sights.size());

@@ -84,7 +84,7 @@ private:
 
     /// How far the shown moment advances.
     enum class Mode : std::uint8_t { Follow, Stopped, Steps, Until };
-    struct Going
+    struct Playback
     {
         Mode mode = Mode::Follow;
         std::uint64_t stepsLeft = 0;
@@ -100,7 +100,7 @@ private:
     };
 
     /// The cluster as queries see it.
-    struct Asked
+    struct QueryView
     {
         query::RunningCluster cluster;
         void update(const mirror::World&);
@@ -162,10 +162,10 @@ private:
     mirror::Course m_course;
     mirror::InputMerge m_merge;
     std::vector<std::unique_ptr<NodeConnection>> m_connections;
-    Going m_going;
+    Playback m_going;
     std::uint64_t m_head = 0; ///< the number of events that are shown
     std::unique_ptr<mirror::Keyframe> m_walker; ///< continues the shown moment while it is behind
-    Asked m_asked;
+    QueryView m_asked;
     std::string m_doing;
     std::string m_problem;
     std::string m_name = "live";

@@ -102,7 +102,7 @@ private:
     enum class Mode : std::uint8_t { Stopped, Play, Steps, Until, Telling };
 
     /// Why a run continues, and how far.
-    struct Going
+    struct Playback
     {
         Mode mode = Mode::Stopped;
         Pace pace{};
@@ -172,7 +172,7 @@ private:
     std::vector<std::unique_ptr<Track>> m_tracks;
     Track* m_current = nullptr;
     std::uint32_t m_branchIds = 0;
-    Going m_going;
+    Playback m_going;
     Pace m_pace;
     std::string m_doing;
     std::string m_problem;

@@ -52,7 +52,7 @@ UpcomingEvent::UpcomingEvent(const theme::Theme& theme, QWidget* parent)
 }
 
 void UpcomingEvent::show(Ink ink, const QString& what, const QString& when,
-                         const std::vector<Deed>& interventions)
+                         const std::vector<Intervention>& interventions)
 {
     if (m_ink != ink || m_dot->styleSheet().isEmpty()) {
         m_ink = ink;

@@ -17,7 +17,7 @@ class UpcomingEvent final : public QFrame
     Q_OBJECT
 
 public:
-    struct Deed
+    struct Intervention
     {
         QString text;
         QString hint;
@@ -28,7 +28,7 @@ public:
     explicit UpcomingEvent(const theme::Theme& theme, QWidget* parent = nullptr);
 
     void show(picture::Ink ink, const QString& what, const QString& when,
-              const std::vector<Deed>& interventions);
+              const std::vector<Intervention>& interventions);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -80,7 +80,7 @@ Panel::Panel(const theme::Theme& theme, run::RunView& run, Player& player, QWidg
     build();
     connect(m_continue, &QPushButton::clicked, this, &Panel::goOn);
     connect(m_back, &QPushButton::clicked, &player, [this] {
-        if (m_player.doing() == Player::Doing::Over) {
+        if (m_player.doing() == Player::Phase::Over) {
             emit againWanted();
         } else {
             m_player.goBack();
@@ -161,7 +161,7 @@ void Panel::setLesson(const LessonCard& lesson)
 
 void Panel::goOn()
 {
-    if (m_player.doing() != Player::Doing::Over) {
+    if (m_player.doing() != Player::Phase::Over) {
         m_player.goOn();
     } else if (m_lesson.nextPath.isEmpty()) {
         m_player.explore();
@@ -172,7 +172,7 @@ void Panel::goOn()
 
 void Panel::takeFocus()
 {
-    if (m_player.doing() == Player::Doing::Asking) {
+    if (m_player.doing() == Player::Phase::Asking) {
         setFocus(Qt::OtherFocusReason); // Space must not choose an answer by accident
     } else {
         m_continue->setFocus(Qt::OtherFocusReason);
@@ -192,7 +192,7 @@ void Panel::refresh()
         setFocus(Qt::OtherFocusReason);
     }
     const auto* line = m_player.line();
-    if (m_player.doing() == Player::Doing::Over) {
+    if (m_player.doing() == Player::Phase::Over) {
         showEnd();
     } else if (line != nullptr && m_player.stop()->kind == Stop::Kind::Verdict) {
         showVerdict(*line);
@@ -209,10 +209,10 @@ void Panel::refresh()
 void Panel::refreshButtons()
 {
     const auto doing = m_player.doing();
-    const bool over = doing == Player::Doing::Over;
-    m_continue->setEnabled(doing != Player::Doing::Asking);
+    const bool over = doing == Player::Phase::Over;
+    m_continue->setEnabled(doing != Player::Phase::Asking);
     for (auto* key : m_numbers) {
-        key->setEnabled(doing == Player::Doing::Asking);
+        key->setEnabled(doing == Player::Phase::Asking);
     }
     m_continue->setText(!over                             ? tr("Continue  ⏎")
                             : m_lesson.nextPath.isEmpty() ? tr("Explore freely")
@@ -221,7 +221,7 @@ void Panel::refreshButtons()
                                 : tr("Space or Enter. While the picture moves, it jumps to the "
                                      "next text."));
     m_back->setText(over ? tr("Start again") : tr("Back  ←"));
-    m_back->setEnabled(over || m_player.place() > 0 || doing == Player::Doing::Moving);
+    m_back->setEnabled(over || m_player.place() > 0 || doing == Player::Phase::Moving);
     m_automatic->setChecked(m_player.isAutomatic());
     m_automatic->setVisible(!over);
     m_explore->setVisible(!over || !m_lesson.nextPath.isEmpty());
@@ -246,7 +246,7 @@ void Panel::say(const QString& text)
     if (asks && line != nullptr) {
         said += QLatin1Char(' ') + tr("Choose with the keys 1 to %1.").arg(line->choices.size());
     }
-    if (said == m_said || m_player.doing() == Player::Doing::Moving) {
+    if (said == m_said || m_player.doing() == Player::Phase::Moving) {
         return;
     }
     m_said = said;
@@ -276,7 +276,7 @@ void Panel::showText()
 {
     const auto* line = m_player.line();
     const bool asks = m_player.asksNow();
-    const bool moves = m_player.doing() == Player::Doing::Moving;
+    const bool moves = m_player.doing() == Player::Phase::Moving;
     setTone(asks ? QStringLiteral("asks") : QString());
     setStyled(*m_text, "past", moves);
     QStringList choices;
@@ -306,7 +306,7 @@ void Panel::showVerdict(const LineResult& line)
     const auto given = m_player.given(m_player.stop()->line);
     const bool right = given == line.answer;
     setTone(right ? QStringLiteral("good") : QStringLiteral("bad"));
-    setStyled(*m_text, "past", m_player.doing() == Player::Doing::Moving);
+    setStyled(*m_text, "past", m_player.doing() == Player::Phase::Moving);
     m_choices->hide();
     m_question->setText(m_player.translated(line.text).toHtmlEscaped());
     m_question->show();
@@ -368,7 +368,7 @@ void Panel::showEnd()
 
 void Panel::showNote()
 {
-    const bool ends = m_player.doing() == Player::Doing::Over && m_player.story().hasMore();
+    const bool ends = m_player.doing() == Player::Phase::Over && m_player.story().hasMore();
     const auto undo = link(QStringLiteral("undo"), tr("Undo it"));
     m_note->setVisible(m_player.isChanged());
     if (!m_player.isChanged()) {

@@ -46,7 +46,7 @@ Player::Player(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
         m_focus = {};
         m_stepped = {};
         m_timer.stop();
-        setDoing(Doing::Exploring);
+        setDoing(Phase::Exploring);
     });
     connect(&run, &run::RunView::branchChanged, this, &Player::takeBranch);
     connect(&run, &run::RunView::changed, this, &Player::look);
@@ -136,7 +136,7 @@ void Player::tell()
     if (!left && m_run.isRecorded()) {
         m_place = 0;
     }
-    m_doing = Doing::Standing;
+    m_doing = Phase::Standing;
     if (left) {
         comeBack(*left);
     } else if (stop() != nullptr) {
@@ -184,7 +184,7 @@ void Player::explore()
     leaveQuestion();
     m_left = Left{m_run.snapshot().current, here()};
     m_timer.stop();
-    setDoing(Doing::Exploring);
+    setDoing(Phase::Exploring);
 }
 
 /// Ends the way where it is. The run shows all its events again.
@@ -211,7 +211,7 @@ void Player::goOn()
         }
         return;
     }
-    if (m_doing == Doing::Over || m_return || asksNow()) {
+    if (m_doing == Phase::Over || m_return || asksNow()) {
         return;
     }
     const auto next = stop() != nullptr ? m_place + 1 : std::size_t{0};
@@ -243,7 +243,7 @@ void Player::move(Way way)
     m_focus = {};
     m_quiet.start();
     m_timer.start(frameInterval);
-    setDoing(Doing::Moving);
+    setDoing(Phase::Moving);
     await();
 }
 
@@ -280,7 +280,7 @@ void Player::tick()
 {
     if (!m_way) {
         emit ticked();
-        if (m_doing == Doing::Standing && read() >= 1) {
+        if (m_doing == Phase::Standing && read() >= 1) {
             goOn();
         }
         return;
@@ -334,7 +334,7 @@ void Player::end()
     m_focus = {};
     m_timer.stop();
     putCursor(EventId(m_run.events()));
-    setDoing(Doing::Over);
+    setDoing(Phase::Over);
 }
 
 /// Shows a place that was told.
@@ -417,12 +417,12 @@ void Player::showPlace()
             m_focus = lesson::focusOf(*m_run.trace(), before, here());
         }
     }
-    m_doing = asksNow() ? Doing::Asking : Doing::Standing;
+    m_doing = asksNow() ? Phase::Asking : Phase::Standing;
     startReading();
     emit changed();
 }
 
-void Player::setDoing(Doing doing)
+void Player::setDoing(Phase doing)
 {
     m_doing = doing;
     emit changed();
@@ -438,7 +438,7 @@ void Player::goBack()
         const auto from = m_way->from; // the text that was just left
         leaveWay();
         m_place = m_story.placeAt(from);
-    } else if (m_doing != Doing::Over && stop() != nullptr && m_place > 0) {
+    } else if (m_doing != Phase::Over && stop() != nullptr && m_place > 0) {
         --m_place;
     }
     if (stop() != nullptr) {
@@ -540,7 +540,7 @@ void Player::startReading()
     }
     m_reading = readingTime();
     m_since.start();
-    if (m_doing == Doing::Standing && m_automatic) {
+    if (m_doing == Phase::Standing && m_automatic) {
         m_timer.start(readingInterval);
     } else {
         m_timer.stop();
@@ -549,7 +549,7 @@ void Player::startReading()
 
 double Player::read() const
 {
-    if (m_doing != Doing::Standing || !m_automatic || m_reading <= Duration{}) {
+    if (m_doing != Phase::Standing || !m_automatic || m_reading <= Duration{}) {
         return 0;
     }
     const auto passed = static_cast<double>(m_since.nsecsElapsed());
@@ -594,7 +594,7 @@ void Player::look()
         return;
     }
     const auto before = std::exchange(m_story, Story(lines(), m_run.events()));
-    if (before.stops() != m_story.stops() || (m_doing == Doing::Asking) != asksNow()) {
+    if (before.stops() != m_story.stops() || (m_doing == Phase::Asking) != asksNow()) {
         settleOnCursor();
     } else if (!m_run.snapshot().running) {
         emit changed();
@@ -644,7 +644,7 @@ void Player::settleOnCursor()
     if (!same) {
         m_place = place;
     }
-    if (isTelling() && m_doing != Doing::Over) {
+    if (isTelling() && m_doing != Phase::Over) {
         showPlace();
     } else {
         emit changed();

@@ -25,7 +25,7 @@ class Player final : public QObject
     Q_OBJECT
 
 public:
-    enum class Doing : std::uint8_t {
+    enum class Phase : std::uint8_t {
         Exploring, ///< the person plays freely; texts follow the cursor
         Standing, ///< a text or a verdict is shown
         Asking, ///< a question waits for its answer
@@ -40,8 +40,8 @@ public:
     [[nodiscard]] QString translated(const std::string& text) const { return m_translate(text); }
     [[nodiscard]] const Translate& translate() const { return m_translate; }
 
-    [[nodiscard]] Doing doing() const { return m_doing; }
-    [[nodiscard]] bool isTelling() const { return m_doing != Doing::Exploring; }
+    [[nodiscard]] Phase doing() const { return m_doing; }
+    [[nodiscard]] bool isTelling() const { return m_doing != Phase::Exploring; }
 
     /// Whether the run has texts that can be told.
     [[nodiscard]] bool hasTexts() const { return !m_story.texts().empty(); }
@@ -128,7 +128,7 @@ private:
     void startNodes();
     void end();
     void showPlace();
-    void setDoing(Doing doing);
+    void setDoing(Phase doing);
     void look();
     void takeBranch();
     void settleOnCursor();
@@ -146,7 +146,7 @@ private:
     Translate m_translate;
     Story m_story;
     std::size_t m_place = 0;
-    Doing m_doing = Doing::Exploring;
+    Phase m_doing = Phase::Exploring;
     bool m_automatic = false;
     bool m_touched = false; ///< the person has acted on this run
     bool m_mine = false; ///< this object itself moves the cursor or the run

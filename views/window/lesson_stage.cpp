@@ -185,15 +185,15 @@ void LessonStage::space()
 QString LessonStage::doing() const
 {
     switch (m_player.doing()) {
-    case Player::Doing::Exploring:
+    case Player::Phase::Exploring:
         return {};
-    case Player::Doing::Standing:
+    case Player::Phase::Standing:
         return m_player.isAutomatic() ? tr("Goes on by itself") : tr("Waiting for you");
-    case Player::Doing::Asking:
+    case Player::Phase::Asking:
         return tr("Waiting for your answer");
-    case Player::Doing::Moving:
+    case Player::Phase::Moving:
         return tr("Telling");
-    case Player::Doing::Over:
+    case Player::Phase::Over:
         return tr("The lesson is over");
     }
     return {};
@@ -202,7 +202,7 @@ QString LessonStage::doing() const
 void LessonStage::refresh()
 {
     const bool telling = m_player.isTelling();
-    if (m_player.doing() == Player::Doing::Over && !m_path.isEmpty()
+    if (m_player.doing() == Player::Phase::Over && !m_path.isEmpty()
         && !m_shared.settings.hasFinished(m_path)) {
         m_shared.settings.finished(m_path);
     }

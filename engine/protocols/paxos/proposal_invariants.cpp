@@ -137,7 +137,7 @@ public:
     }
 
 private:
-    using Asked = std::deque<std::pair<std::uint32_t, Command>>;
+    using Requests = std::deque<std::pair<std::uint32_t, Command>>;
 
     void remember(const Want& want)
     {
@@ -174,7 +174,7 @@ private:
 
     static constexpr std::size_t mostKept = 64;
 
-    std::map<NodeId, Asked> m_asked;
+    std::map<NodeId, Requests> m_asked;
     bool m_forgets = false;
 };
 

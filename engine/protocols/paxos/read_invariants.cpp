@@ -58,7 +58,7 @@ public:
 
 private:
     /// An answer that a client received: from that slot on the key had this value, or a newer one.
-    struct Told
+    struct SeenValue
     {
         std::string key{};
         Slot slot = 0;
@@ -67,9 +67,9 @@ private:
     struct Waiting
     {
         Slot executed = 0; ///< the slot that must be on the node's disk
-        Told told{};
+        SeenValue told{};
     };
-    struct Place
+    struct ReplicaProgress
     {
         bool looked = false;
         Slot applied = 0;
@@ -78,7 +78,7 @@ private:
     struct Executed
     {
         std::uint32_t sequence = 0;
-        Told told{};
+        SeenValue told{};
     };
 
     static constexpr std::size_t mostKeys = 4096;
@@ -185,10 +185,10 @@ private:
                            told.value.value_or("not there"));
     }
 
-    PerPlace<Place> m_places;
+    PerPlace<ReplicaProgress> m_places;
     std::map<NodeId, std::uint32_t> m_asks; ///< the newest request of each client
     std::map<NodeId, Executed> m_newest;
-    std::map<std::string, Told> m_told;
+    std::map<std::string, SeenValue> m_told;
 };
 
 /// For a single decree: a client that asks for the value must not get "nothing" after another
@@ -223,12 +223,12 @@ public:
     }
 
 private:
-    struct Place
+    struct AnswerProgress
     {
         bool tells = false; ///< has answered with a value, which may not have left yet
     };
 
-    PerPlace<Place> m_places;
+    PerPlace<AnswerProgress> m_places;
     bool m_isTold = false;
     std::set<RequestId> m_early; ///< requests from before the first answer
 };

@@ -78,7 +78,7 @@ struct Failures
 };
 
 /// What a service does in one local transaction.
-struct Deed
+struct LocalTransaction
 {
     std::vector<Operation> operations{};
     Failures fails{}; ///< temporary failures
@@ -91,8 +91,8 @@ struct StepPlan
 {
     std::string name;
     std::size_t service = 0; ///< its index in Script::services
-    Deed action{};
-    std::optional<Deed> undo{};
+    LocalTransaction action{};
+    std::optional<LocalTransaction> undo{};
     StepKind kind = StepKind::Compensatable;
     std::optional<Duration> timeout{};
     std::optional<std::uint32_t> retries{};

@@ -406,9 +406,9 @@ private:
         }
     }
 
-    Deed deed()
+    LocalTransaction deed()
     {
-        Deed plan;
+        LocalTransaction plan;
         if (acceptWord("nothing")) {
             return plan;
         }
@@ -543,7 +543,7 @@ private:
 
 } // namespace
 
-bool Deed::changesData() const
+bool LocalTransaction::changesData() const
 {
     return std::any_of(operations.begin(), operations.end(), [](const Operation& each) {
         return each.verb != Verb::Read && each.verb != Verb::Need;

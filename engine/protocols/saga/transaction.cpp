@@ -63,7 +63,8 @@ const std::string& keyOf(const Operation& operation, const Values& values)
     return operation.keyIsParameter && given != values.end() ? given->second : operation.key;
 }
 
-SagaId holderOf(const Deed& deed, const Values& values, const Records& records, SagaId saga)
+SagaId holderOf(const LocalTransaction& deed, const Values& values, const Records& records,
+                SagaId saga)
 {
     SagaId holder = 0;
     const auto look = [&](const std::string& key) {
@@ -99,7 +100,7 @@ Transaction::Transaction(const Data& data, const Records& records,
 {
 }
 
-std::optional<std::string> Transaction::run(const Deed& deed)
+std::optional<std::string> Transaction::run(const LocalTransaction& deed)
 {
     for (const auto& operation : deed.operations) {
         if (auto declined = perform(operation)) {

@@ -40,7 +40,8 @@ const std::string& keyOf(const Operation& operation, const Values& values);
 
 /// Another saga that may still undo its change of a number that the action reads or changes; 0 if
 /// there is none. That saga has a semantic lock.
-SagaId holderOf(const Deed& deed, const Values& values, const Records& records, SagaId saga);
+SagaId holderOf(const LocalTransaction& deed, const Values& values, const Records& records,
+                SagaId saga);
 
 /// One local transaction of a service, in memory: the changes of an action. It also detects
 /// anomalies that arise because sagas are not isolated from each other.
@@ -51,7 +52,7 @@ public:
                 const Rules& rules, const Doer& doer, Values values);
 
     /// The reason if it is declined.
-    std::optional<std::string> run(const Deed& deed);
+    std::optional<std::string> run(const LocalTransaction& deed);
 
     [[nodiscard]] std::vector<Change> changes() const;
     [[nodiscard]] const std::vector<Touch>& touches() const { return m_touches; }

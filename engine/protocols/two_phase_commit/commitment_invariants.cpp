@@ -295,13 +295,13 @@ public:
     }
 
 private:
-    struct Place
+    struct DoubtTimes
     {
         Instant last{};
         PerTransaction<Duration> waits{};
     };
 
-    PerNode<Place> m_places;
+    PerNode<DoubtTimes> m_places;
 };
 
 } // namespace

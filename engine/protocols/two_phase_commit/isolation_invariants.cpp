@@ -120,11 +120,11 @@ private:
     static constexpr std::size_t mostReaders = 64; ///< for each version; earlier readers are long
                                                    ///< over
 
-    struct Place
+    struct KeyAtNode
     {
         NodeId node{};
         std::string key{};
-        friend auto operator<=>(const Place&, const Place&) = default;
+        friend auto operator<=>(const KeyAtNode&, const KeyAtNode&) = default;
     };
     struct Version
     {
@@ -133,7 +133,7 @@ private:
     };
     struct Access
     {
-        Place place{};
+        KeyAtNode place{};
         TransactionId version = 0;
     };
     struct Known
@@ -207,7 +207,7 @@ private:
         }
         auto& known = m_all[id];
         for (const auto& key : branch->second.reads) {
-            const Place place{step.node(), key};
+            const KeyAtNode place{step.node(), key};
             const bool before =
                 std::any_of(known.reads.begin(), known.reads.end(),
                             [&](const Access& each) { return each.place == place; });
@@ -228,7 +228,7 @@ private:
         readsCount(step, id);
     }
 
-    void install(const Step& step, TransactionId id, const Place& place)
+    void install(const Step& step, TransactionId id, const KeyAtNode& place)
     {
         m_newest = std::max(m_newest, id);
         constexpr std::size_t mostVersions = 16;
@@ -272,7 +272,7 @@ private:
     }
 
     void edge(const Step& step, TransactionId first, std::string_view does, TransactionId second,
-              const Place& place)
+              const KeyAtNode& place)
     {
         add(first, second,
             fmt::format("{} {} {} of {} before {} writes it", first, does, place.key,
@@ -286,7 +286,7 @@ private:
         }
     }
 
-    std::vector<Version>& versionsOf(const Place& place)
+    std::vector<Version>& versionsOf(const KeyAtNode& place)
     {
         auto& versions = m_versions[place];
         if (versions.empty()) {
@@ -297,7 +297,7 @@ private:
     }
 
     /// If there are too many keys, removes those that were written longest ago.
-    void forgetOldKeys(const Place& but)
+    void forgetOldKeys(const KeyAtNode& but)
     {
         if (m_versions.size() < m_trimAt) {
             return;
@@ -310,7 +310,7 @@ private:
 
     static constexpr std::size_t mostKeys = 1024;
 
-    std::map<Place, std::vector<Version>> m_versions;
+    std::map<KeyAtNode, std::vector<Version>> m_versions;
     TransactionId m_newest = 0;
     std::size_t m_trimAt = mostKeys;
     Recent<Known> m_all;

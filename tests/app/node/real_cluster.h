@@ -128,7 +128,7 @@ inline std::string injectFault(boost::asio::io_context& io, const live::Address&
                                const std::string& token, const live::Fault& what,
                                const std::string& line)
 {
-    struct Ear final : live::Receiver
+    struct Inbox final : live::Receiver
     {
         Result<void> onFrame(live::FrameKind, BytesView body) override
         {
@@ -151,7 +151,7 @@ inline std::string injectFault(boost::asio::io_context& io, const live::Address&
         }
         std::optional<std::string> answer;
     };
-    const auto ear = std::make_shared<Ear>();
+    const auto ear = std::make_shared<Inbox>();
     live::ConnectionPtr open;
     live::Dial::Plan plan;
     plan.address = control;

@@ -277,7 +277,7 @@ public:
     Reply once(const std::string& address, const std::string& words, std::string& redirected,
                std::chrono::milliseconds patience = std::chrono::seconds(2))
     {
-        struct Ear final : Receiver
+        struct Inbox final : Receiver
         {
             Result<void> onFrame(FrameKind, BytesView body) override
             {
@@ -297,7 +297,7 @@ public:
             std::string closed;
             bool over = false;
         };
-        const auto ear = std::make_shared<Ear>();
+        const auto ear = std::make_shared<Inbox>();
         ConnectionPtr open;
         Bytes body;
         const auto value = describe::parse(m_protocol.card().request, words).value();

@@ -132,7 +132,7 @@ protected:
     TlsVisit visit(const TlsPtr& tls, const std::string& say = "hello", Hello hello = clientHello(),
                    const std::string& name = {})
     {
-        struct Ear final : Receiver
+        struct Inbox final : Receiver
         {
             Result<void> onFrame(FrameKind, BytesView body) override
             {
@@ -148,7 +148,7 @@ protected:
             TlsVisit visit;
             bool over = false;
         };
-        const auto ear = std::make_shared<Ear>();
+        const auto ear = std::make_shared<Inbox>();
         Dial::Plan plan;
         plan.address = listener->address();
         plan.tls = tls;

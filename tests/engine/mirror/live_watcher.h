@@ -28,7 +28,7 @@ public:
         , m_merge(idsOf(*plan), cluster.now)
     {
         for (const auto& each : cluster.nodes) {
-            m_talks.push_back(std::make_unique<Talk>(*each));
+            m_talks.push_back(std::make_unique<Subscription>(*each));
             m_talks.back()->subscription.emplace(plan->setup->members[m_talks.size() - 1].id,
                                                  m_merge, first);
         }
@@ -109,9 +109,9 @@ private:
         live::RemoteIdentity m_visitor;
     };
 
-    struct Talk
+    struct Subscription
     {
-        explicit Talk(ClusterNode& node)
+        explicit Subscription(ClusterNode& node)
             : node(&node)
         {
         }
@@ -134,7 +134,7 @@ private:
         return ids;
     }
 
-    void listen(Talk& talk)
+    void listen(Subscription& talk)
     {
         const auto now = m_cluster->now;
         const bool same =
@@ -169,7 +169,7 @@ private:
 
     LiveCluster* m_cluster;
     InputMerge m_merge;
-    std::vector<std::unique_ptr<Talk>> m_talks;
+    std::vector<std::unique_ptr<Subscription>> m_talks;
 };
 
 } // namespace lightcone::mirror

@@ -113,7 +113,7 @@ protected:
     /// Goes on to the next text without looking at the way.
     void skip()
     {
-        if (player.doing() == Player::Doing::Moving) {
+        if (player.doing() == Player::Phase::Moving) {
             player.goOn();
         }
         settle();

@@ -110,7 +110,7 @@ private:
         cell.lit = light && m_context.light.entry(plain, cell.epoch);
         if (large()) {
             const auto text = spoken(plain);
-            cell.text = fitted(m_context.measure, text, Typeface::Data, 9.5, 46);
+            cell.text = fitted(m_context.measure, text, Typeface::Data, 9.5, 64);
             const double width = m_context.measure.width(cell.text, Typeface::Data, 9.5) + 10;
             cell.width = std::max(26.0, width);
         } else {

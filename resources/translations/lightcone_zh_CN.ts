@@ -2416,6 +2416,22 @@
         <source>%1 ended at %2</source>
         <translation>%1 在 %2 结束</translation>
     </message>
+    <message>
+        <source>The left run is correct. The right run makes this mistake: %1</source>
+        <translation>左边的运行是正确的。右边的运行犯了这个错误：%1</translation>
+    </message>
+    <message>
+        <source>Drag the slider, or press ← and →, to see how it came to this.</source>
+        <translation>拖动滑块，或按 ← 和 →，看看事情是怎样走到这一步的。</translation>
+    </message>
+    <message>
+        <source>Back to the lesson</source>
+        <translation>回到课程</translation>
+    </message>
+    <message>
+        <source>Show the charts</source>
+        <translation>显示图表</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::Desktop</name>
@@ -2670,6 +2686,10 @@
     <message>
         <source>The open run has no mistake to show.</source>
         <translation>当前运行不是带有已知错误的课程。</translation>
+    </message>
+    <message>
+        <source>Which mistake?</source>
+        <translation>要看哪个错误？</translation>
     </message>
 </context>
 <context>

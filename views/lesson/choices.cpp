@@ -38,14 +38,17 @@ void Choices::show(const QStringList& texts)
         }
         delete item;
     }
-    // The key of an answer stands before it. Answers that are numbers are their own keys.
-    const bool keysShown = std::ranges::none_of(texts, startsWithDigit);
+    // The key of an answer stands before it. Where answers begin with numbers, the keys are
+    // letters.
+    const bool numbered = std::ranges::none_of(texts, startsWithDigit);
     for (int i = 0; i < texts.size(); ++i) {
         // "&" would mark a letter as the button's key.
         auto text = texts[i];
         text.replace(QLatin1Char('&'), QStringLiteral("&&"));
-        auto* button = new QPushButton(
-            keysShown ? QStringLiteral("%1   %2").arg(i + 1).arg(text) : text, this);
+        auto* button =
+            new QPushButton(QStringLiteral("%1   %2").arg(
+                                numbered ? QString::number(i + 1) : QString(QChar('A' + i)), text),
+                            this);
         button->setProperty("choice", true);
         button->setAutoDefault(true); // Enter presses it
         button->setAccessibleName(tr("Answer %1: %2").arg(i + 1).arg(texts[i]));
@@ -67,6 +70,13 @@ void Choices::choose(int number)
     }
     if (number >= 1 && number <= m_texts.size()) {
         emit chosen(number - 1);
+    }
+}
+
+void Choices::chooseLetter(int index)
+{
+    if (index < m_texts.size() && std::ranges::any_of(m_texts, startsWithDigit)) {
+        emit chosen(index);
     }
 }
 

@@ -21,6 +21,9 @@ public:
     /// Chooses the answer with that number, from 1, as a click would.
     void choose(int number);
 
+    /// The same for answers that have letters as their keys; 0 is A.
+    void chooseLetter(int index);
+
     using QWidget::show;
 
     /// Long answers must not squeeze the other panels.

@@ -148,6 +148,10 @@ void Panel::build()
         connect(key, &QShortcut::activated, m_choices,
                 [this, number] { m_choices->choose(number); });
         m_numbers.push_back(key);
+        auto* letter = new QShortcut(QKeySequence(Qt::Key_A + number - 1), this);
+        connect(letter, &QShortcut::activated, m_choices,
+                [this, number] { m_choices->chooseLetter(number - 1); });
+        m_numbers.push_back(letter);
     }
     m_automatic->setToolTip(tr("Each text stays for as long as it takes to read it."));
     m_explore->setToolTip(tr("Play, step and change the speed yourself. You can come back."));

@@ -66,7 +66,7 @@ public:
     [[nodiscard]] QString describe(const picture::Subject& subject) const;
 
     [[nodiscard]] QSize sizeHint() const override { return {900, 380}; }
-    [[nodiscard]] QSize minimumSizeHint() const override { return {320, 200}; }
+    [[nodiscard]] QSize minimumSizeHint() const override { return {320, 140}; }
 
 signals:
     /// The user wants a dialog with more options than the menu has.

@@ -99,6 +99,13 @@ Breach breachOf(const session::Recording& recording)
     return {lines.join(QLatin1Char('\n')), first.violation};
 }
 
+QString sentenceOfMistake(const trace::About& about, const QString& mistake)
+{
+    const auto& cards = about.card.mistakes;
+    const auto card = std::ranges::find(cards, mistake.toStdString(), &node::MistakeCard::name);
+    return card == cards.end() ? mistake : Wording::said(about, card->text);
+}
+
 } // namespace
 
 CompareCommands::CompareCommands(const WindowContext& shared, Actions& actions,
@@ -146,15 +153,14 @@ void CompareCommands::askMistake()
         breakIt(m_mistakes.front());
         return;
     }
-    const auto& about = m_shared.run.trace()->about();
-    const auto& cards = about.card.mistakes;
     QMenu menu(&m_window);
+    menu.addAction(tr("Which mistake?"))->setEnabled(false);
     for (const auto& mistake : m_mistakes) {
-        const auto card = std::ranges::find(cards, mistake.toStdString(), &node::MistakeCard::name);
-        menu.addAction(card == cards.end() ? mistake : Wording::said(about, card->text))
-            ->setData(mistake);
+        menu.addAction(sentenceOfMistake(m_shared.run.trace()->about(), mistake))->setData(mistake);
     }
-    if (const auto* chosen = menu.exec(QCursor::pos())) {
+    // Below the button, wherever the pointer is: a key may have opened the menu.
+    const QPoint corner(m_window.width() - menu.sizeHint().width() - theme::Space::wide, 80);
+    if (const auto* chosen = menu.exec(m_window.mapToGlobal(corner))) {
         breakIt(chosen->data().toString());
     }
 }
@@ -167,6 +173,7 @@ CompareWindow* CompareCommands::breakIt(const QString& mistake)
                                 QStringLiteral("mistake=") + mistake});
     if (window != nullptr) {
         window->lookWhereTheyPart();
+        window->explain(sentenceOfMistake(m_shared.run.trace()->about(), mistake));
     }
     return window;
 }

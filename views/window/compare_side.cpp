@@ -49,6 +49,7 @@ CompareSide::CompareSide(const theme::Theme& theme, ComparedRun contender, QWidg
     column->setSpacing(Space::tight);
     column->addWidget(m_title);
     column->addWidget(m_subtitle);
+    column->addWidget(m_topology, 1);
     if (!m_contender.breach.text.isEmpty()) {
         auto* broken = new QLabel(m_contender.breach.text, this);
         broken->setObjectName(QStringLiteral("broken"));
@@ -58,7 +59,6 @@ CompareSide::CompareSide(const theme::Theme& theme, ComparedRun contender, QWidg
         broken->setTextInteractionFlags(Qt::TextSelectableByMouse);
         column->addWidget(broken);
     }
-    column->addWidget(m_topology, 1);
     auto* row = new QHBoxLayout;
     row->setSpacing(Space::small);
     for (auto& tile : m_tiles) {
@@ -89,6 +89,13 @@ void CompareSide::dress()
         tile.frame->setPalette(colours);
         tile.name->setFont(m_theme.font(Typeface::Ui, Type::tiny));
         tile.value->setFont(m_theme.font(Typeface::Data, Type::large));
+    }
+}
+
+void CompareSide::setTilesVisible(bool visible)
+{
+    for (const auto& tile : m_tiles) {
+        tile.frame->setVisible(visible);
     }
 }
 

@@ -64,6 +64,8 @@ public:
     /// The tiles as text, for tests and screen readers: "p99 1,840 ms".
     [[nodiscard]] QStringList tiles() const;
 
+    void setTilesVisible(bool visible);
+
 private:
     struct Tile
     {

@@ -140,7 +140,8 @@ void CompareWindow::build()
     auto* halves = new QSplitter(Qt::Vertical, this);
     halves->setChildrenCollapsible(false);
     halves->addWidget(sides);
-    halves->addWidget(makeBelow());
+    m_charts = makeBelow();
+    halves->addWidget(m_charts);
     halves->setSizes({440, 460});
     m_status = new QLabel(this);
     m_given = new QLabel(givenDifferently(), this);
@@ -174,15 +175,15 @@ QWidget* CompareWindow::makeHead()
     m_log->setText(tr("Log"));
     m_log->setCheckable(true);
     m_log->setToolTip(tr("Uses a logarithmic scale (L)"));
-    auto* hint = new QLabel(tr("left run solid · right run dashed · shared time axis"), head);
-    hint->setProperty("kind", "muted");
+    m_chartHint = new QLabel(tr("left run solid · right run dashed · shared time axis"), head);
+    m_chartHint->setProperty("kind", "muted");
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(Space::wide, Space::small, Space::wide, Space::small);
     row->setSpacing(Space::medium);
     row->addWidget(m_align);
     row->addWidget(m_slider, 1);
     row->addWidget(m_log);
-    row->addWidget(hint);
+    row->addWidget(m_chartHint);
     connect(m_align, &QComboBox::currentIndexChanged, this,
             [this](int index) { setAlign(index == 0 ? Align::Time : Align::Event); });
     connect(m_slider, &QSlider::valueChanged, this, &CompareWindow::move);

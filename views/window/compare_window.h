@@ -40,6 +40,10 @@ public:
     /// first event that differs, as soon as it is found.
     void lookWhereTheyPart();
 
+    /// For a learner: says what the right run does wrong and what to do here, and folds the charts
+    /// away. A broken run is often the faster one, so its numbers would mislead.
+    void explain(const QString& mistake);
+
     [[nodiscard]] CompareSide& side(std::size_t which) { return *m_sides.at(which); }
     [[nodiscard]] const DifferencesModel& differences() const { return *m_model; }
     [[nodiscard]] const std::vector<charts::Panel*>& panels() const { return m_panels; }
@@ -95,6 +99,8 @@ private:
     QToolButton* m_log = nullptr;
     QLabel* m_status = nullptr;
     QLabel* m_given = nullptr;
+    QWidget* m_charts = nullptr;
+    QLabel* m_chartHint = nullptr;
     Align m_alignment = Align::Time;
     Instant m_moment{};
     EventId m_event{};

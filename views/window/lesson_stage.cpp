@@ -206,7 +206,8 @@ void LessonStage::refresh()
         && !m_shared.settings.hasFinished(m_path)) {
         m_shared.settings.finished(m_path);
     }
-    m_below->setVisible(telling);
+    // The panel comes after the other panels have left, or they would enlarge a small window.
+    m_below->setVisible(telling && m_telling);
     if (m_player.isAutomatic() != m_shared.settings.goesOnByItself()) {
         m_shared.settings.setGoesOnByItself(m_player.isAutomatic());
     }
@@ -221,6 +222,7 @@ void LessonStage::refresh()
         m_otherHead->setVisible(!telling);
     }
     emit tellingChanged(telling);
+    m_below->setVisible(telling);
 }
 
 void LessonStage::resizeEvent(QResizeEvent* event)

@@ -1,4 +1,5 @@
 #include "tests/views/lesson/told.h"
+#include "views/lesson/choices.h"
 #include "views/lesson/heading.h"
 #include "views/lesson/panel.h"
 #include "views/lesson/strip.h"
@@ -185,6 +186,19 @@ TEST(LessonHeading, TimeLeftIsRounded)
 {
     EXPECT_EQ(Heading::timeText(std::chrono::seconds(20)), "less than a minute left");
     EXPECT_EQ(Heading::timeText(std::chrono::seconds(140)), "about 2 min left");
+}
+
+TEST(AnswerKeys, AreLettersWhereAnswersBeginWithNumbers)
+{
+    Choices choices;
+    const QSignalSpy chosen(&choices, &Choices::chosen);
+    choices.show({"5: the last one counts", "70"});
+    EXPECT_EQ(choices.findChildren<QPushButton*>().back()->text(), "B   70");
+    choices.choose(1);
+    choices.chooseLetter(2);
+    choices.chooseLetter(1);
+    ASSERT_EQ(chosen.size(), 1);
+    EXPECT_EQ(chosen.front().front().toInt(), 1);
 }
 
 } // namespace

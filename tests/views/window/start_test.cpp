@@ -8,6 +8,7 @@
 #include <QDockWidget>
 #include <QFile>
 #include <QMenuBar>
+#include <QPushButton>
 #include <QTest>
 
 namespace lightcone::window {
@@ -124,6 +125,9 @@ TEST_F(StartWindow, BreaksALessonWithItsMistake)
     const auto shown = both->side(1).at();
     ASSERT_LT(shown.value, trace.size()) << "stops where the promise breaks";
     EXPECT_EQ(trace[shown].at, trace[both->side(1).breach().at].at);
+    EXPECT_TRUE(both->findChild<QLabel*>("mistake")->text().contains("whom it voted for"));
+    both->findChild<QPushButton*>("back")->click();
+    EXPECT_FALSE(both->isVisible());
 }
 
 TEST_F(StartWindow, PresentsOnlyThePicture)

@@ -75,6 +75,7 @@ protected:
     static bool needsNodes(const std::string& command)
     {
         return command.starts_with("request ") || command.starts_with("load ")
+            || command.find(" demo") != std::string::npos
             || command.find("seen.edn") != std::string::npos;
     }
 

@@ -235,7 +235,7 @@ TEST(Link, RejectionArrivesWithItsReason)
     EXPECT_EQ(pair.dialer.ended->rejected, Rejection::Cluster);
     EXPECT_THAT(pair.dialer.ended->why, HasSubstr("not 'b'"));
     ASSERT_TRUE(pair.accepter.ended);
-    EXPECT_FALSE(pair.accepter.ended->rejected);
+    EXPECT_TRUE(pair.accepter.ended->rejected);
 }
 
 TEST(Link, GoodbyeArrivesAfterAllEarlierFrames)
@@ -270,7 +270,7 @@ TEST(Link, AgreesOnAVersionOrGivesTheReason)
     const auto rejected = readRejected(answer.substr(frameHeadBytes));
     ASSERT_TRUE(rejected);
     EXPECT_EQ(rejected->code, Rejection::Version);
-    EXPECT_THAT(rejected->reason, HasSubstr("speaks versions 2 to 6 of the wire"));
+    EXPECT_THAT(rejected->reason, HasSubstr("speaks versions 3 to 7 of the wire"));
 }
 
 TEST(Link, FramesAreShortBeforeTheGreeting)

@@ -28,4 +28,4 @@ endforeach()
 lightcone_room(NAME lightcone_views_charts FOLDER views/charts SIDE views
                LIBRARIES lightcone_views_run Qt6::Charts)
 lightcone_room(NAME lightcone_views_window FOLDER views/window SIDE views
-               LIBRARIES ${all} lightcone_views_charts)
+               LIBRARIES ${all} lightcone_views_charts lightcone_find)

@@ -3367,6 +3367,18 @@
         <source>The clients&apos; operations</source>
         <translation>客户端的操作</translation>
     </message>
+    <message>
+        <source>Starting the run…</source>
+        <translation>正在启动运行…</translation>
+    </message>
+    <message>
+        <source>The run cannot start</source>
+        <translation>运行无法启动</translation>
+    </message>
+    <message>
+        <source>Find a run &amp;where…</source>
+        <translation>查找满足条件的运行(&amp;W)…</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::Notice</name>
@@ -4015,6 +4027,121 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::FindDialog</name>
+    <message>
+        <source>Change nothing before %1</source>
+        <translation>%1 之前保持不变</translation>
+    </message>
+    <message>
+        <source>Your own faults and requests stay in every run that is tried.</source>
+        <translation>每次尝试都会保留你自己的故障和请求。</translation>
+    </message>
+    <message>
+        <source>Find a run</source>
+        <translation>查找运行</translation>
+    </message>
+    <message>
+        <source>any promise breaks</source>
+        <translation>任何一条保证被打破</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Find a run where this holds:</source>
+        <translation>查找满足以下条件的运行：</translation>
+    </message>
+    <message>
+        <source>At most, in one run:</source>
+        <translation>每次运行中最多：</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>Watch the run</source>
+        <translation>观看这次运行</translation>
+    </message>
+    <message>
+        <source>Crashes</source>
+        <translation>崩溃</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>Pauses</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Cuts</source>
+        <translation>断开链路</translation>
+    </message>
+    <message>
+        <source>Lost messages</source>
+        <translation>消息丢失</translation>
+    </message>
+    <message>
+        <source>Doubled messages</source>
+        <translation>消息重复</translation>
+    </message>
+    <message>
+        <source>Late messages</source>
+        <translation>消息迟到</translation>
+    </message>
+    <message>
+        <source>Reordered messages</source>
+        <translation>消息乱序</translation>
+    </message>
+    <message>
+        <source>Slow or full disks</source>
+        <translation>磁盘变慢或写满</translation>
+    </message>
+    <message>
+        <source>Wrong clocks</source>
+        <translation>时钟错误</translation>
+    </message>
+    <message>
+        <source>Disks that lose writes</source>
+        <translation>磁盘丢失写入</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Seconds to search</source>
+        <translation>搜索秒数</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>Nothing was found. The search is random, so such a run may still exist.</source>
+        <translation>没有找到。搜索是随机的，所以这样的运行仍可能存在。</translation>
+    </message>
+    <message>
+        <source>Found a run that breaks “%1”: %2</source>
+        <translation>找到一次打破“%1”的运行：%2</translation>
+    </message>
+    <message>
+        <source>Found a run where it holds at %1.</source>
+        <translation>找到一次运行，条件在 %1 成立。</translation>
+    </message>
+    <message>
+        <source>Runs: %1 · steps: %2 · different states: %3</source>
+        <translation>运行：%1 · 步骤：%2 · 不同状态：%3</translation>
     </message>
 </context>
 </TS>

@@ -42,8 +42,9 @@ int viewsFloor(const std::string& room)
 
 const std::set<std::string>& roomsOpenToViews()
 {
-    static const std::set<std::string> rooms{"session", "scenario", "lesson",   "picture",  "query",
-                                             "measure", "trace",    "describe", "language", "core"};
+    static const std::set<std::string> rooms{"find",     "session",  "scenario", "lesson",
+                                             "picture",  "query",    "measure",  "trace",
+                                             "describe", "language", "core"};
     return rooms;
 }
 

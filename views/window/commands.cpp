@@ -1,5 +1,6 @@
 #include "views/run/wording.h"
 #include "views/theme/text.h"
+#include "views/window/find_dialog.h"
 #include "views/window/help.h"
 #include "views/window/main_window.h"
 #include "views/window/until_dialog.h"
@@ -26,6 +27,7 @@ void MainWindow::refreshActions()
     }
     m_actions["until"]->setEnabled(open);
     m_actions["runFor"]->setEnabled(acts);
+    m_actions["find"]->setEnabled(acts && m_shared.run.snapshot().source != session::Source::Live);
     for (const auto* id : {"request", "send"}) {
         m_actions.allow(QString::fromLatin1(id), true, m_shared.transport.whyNotRequest());
     }
@@ -80,6 +82,25 @@ void MainWindow::askUntil(const QString& question)
     connect(dialog, &UntilDialog::started, this, [this](const QString& asked) {
         m_shared.settings.asked(asked);
         m_shared.transport.toEnd();
+    });
+    dialog->show();
+}
+
+void MainWindow::askFind()
+{
+    m_shared.transport.pause();
+    auto* dialog = new FindDialog(m_shared.theme, m_shared.run, m_shared.cursor.instant(), this);
+    connect(dialog, &FindDialog::wanted, this, [this, dialog](const QString& scenario) {
+        const auto open = [&](const Progress&) {
+            return m_shared.services.openText(scenario.toStdString());
+        };
+        dialog->hide();
+        if (m_files->replaceRun({{}, tr("Starting the run…"), tr("The run cannot start"), open})) {
+            dialog->deleteLater();
+            emit m_files->opened();
+        } else {
+            dialog->show();
+        }
     });
     dialog->show();
 }

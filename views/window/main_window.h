@@ -137,6 +137,7 @@ private:
     void connectTopology();
     void askUntil(const QString& question = {});
     void askRunFor();
+    void askFind();
     void askGoTo();
     void fork();
     void renameBranch();

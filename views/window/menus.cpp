@@ -53,6 +53,7 @@ void MainWindow::addRunActions()
     m_actions.add("until", tr("Run &until…"), {Qt::Key_F6}, [this] { askUntil(); });
     m_actions.add("runFor", tr("Run &for a time…"), {Qt::SHIFT | Qt::Key_F6},
                   [this] { askRunFor(); });
+    m_actions.add("find", tr("Find a run &where…"), {Qt::CTRL | Qt::Key_F6}, [this] { askFind(); });
     m_actions.add("request", tr("Write a re&quest"), {Qt::CTRL | Qt::Key_L},
                   [this] { m_tools->focusRequest(); });
     m_actions.add("send", tr("Send the request"), {Qt::CTRL | Qt::Key_Return},
@@ -180,7 +181,7 @@ void MainWindow::buildMenus()
     }
     addMenu(tr("&Run"),
             {"play", "step", "stepBack", "toStart", "toEnd", "lesson", "", "faster", "slower",
-             "fastest", "byHand", "", "until", "runFor", "", "request", "send"});
+             "fastest", "byHand", "", "until", "runFor", "find", "", "request", "send"});
     auto* faults = addMenu(
         tr("F&aults"), {"crash", "pauseNode", "isolate", "", "partition", "slowLink", "heal", ""});
     auto* ofNode = faults->addMenu(tr("Crash a &node"));

@@ -3,6 +3,7 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/window/compare_window.h"
+#include "views/window/find_dialog.h"
 #include "views/window/lesson_writer.h"
 
 #include <QDockWidget>
@@ -165,6 +166,30 @@ TEST_F(StartWindow, FollowsALessonWhileItIsWritten)
     auto* notice = window->findChild<Notice*>();
     EXPECT_TRUE(waitUntil([&] { return notice->isVisible(); }));
     EXPECT_EQ(run.trace()->about().members.size(), 5) << "an error leaves the run that worked";
+}
+
+TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
+{
+    testing_support::perform(run, "cluster raft nodes=3 mistake=noConsistencyCheck\nrun 500ms");
+    window->actions()["find"]->trigger();
+    auto* dialog = window->findChild<FindDialog*>();
+    auto* search = dialog->findChild<QPushButton*>("search");
+    auto* watch = dialog->findChild<QPushButton*>("watch");
+    auto* question = dialog->findChild<QLineEdit*>("question");
+    const auto says = [&](const char* part) {
+        return waitUntil(
+            [&] { return dialog->findChild<QLabel*>("outcome")->text().contains(part); });
+    };
+    question->setText("n1.term > 1000000");
+    search->click();
+    search->click(); // stops it
+    EXPECT_TRUE(says("Nothing was found"));
+    EXPECT_FALSE(watch->isEnabled());
+    question->clear();
+    search->click();
+    ASSERT_TRUE(says("Found a run that breaks"));
+    watch->click();
+    EXPECT_NE(run.session().asScenario().value().find("\nsay "), std::string::npos);
 }
 
 } // namespace

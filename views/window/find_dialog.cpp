@@ -1,0 +1,173 @@
+#include "views/window/find_dialog.h"
+
+#include "engine/scenario/plan.h"
+#include "engine/scenario/scenario.h"
+#include "views/run/word_completer.h"
+#include "views/run/wording.h"
+#include "views/theme/text.h"
+
+#include <QDialogButtonBox>
+#include <QGridLayout>
+#include <QHash>
+#include <QVBoxLayout>
+
+namespace lightcone::window {
+
+using run::Wording;
+using theme::Space;
+
+FindDialog::FindDialog(const theme::Theme& theme, run::RunView& run, Instant now, QWidget* parent)
+    : QDialog(parent)
+    , m_trace(run.trace())
+    , m_scenario(run.session().asScenario())
+    , m_now(now)
+    , m_question(new QLineEdit(this))
+    , m_fromNow(new QCheckBox(tr("Change nothing before %1").arg(Wording::at(now)), this))
+    , m_bar(new QProgressBar(this))
+    , m_outcome(
+          new QLabel(tr("Your own faults and requests stay in every run that is tried."), this))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Find a run"));
+    m_question->setObjectName("question");
+    m_question->setFont(theme.font(picture::Typeface::Data, theme::Type::body));
+    m_question->setPlaceholderText(tr("any promise breaks"));
+    m_question->setAccessibleName(tr("Question"));
+    new run::WordCompleter(*m_question, run, query::Scope::Both);
+    m_bar->setTextVisible(false);
+    m_outcome->setObjectName("outcome");
+    m_outcome->setTextFormat(Qt::PlainText);
+    m_outcome->setWordWrap(true);
+    m_outcome->setAlignment(Qt::AlignTop);
+    m_outcome->setMinimumHeight(4 * fontMetrics().lineSpacing());
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
+    column->setSpacing(Space::medium);
+    column->addWidget(new QLabel(tr("Find a run where this holds:"), this));
+    column->addWidget(m_question);
+    column->addWidget(m_fromNow);
+    column->addWidget(new QLabel(tr("At most, in one run:"), this));
+    column->addLayout(makeBudget());
+    column->addWidget(m_bar);
+    column->addWidget(m_outcome, 1);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    m_start = buttons->addButton(tr("Search"), QDialogButtonBox::ActionRole);
+    m_start->setObjectName("search");
+    m_start->setDefault(true);
+    m_watch = buttons->addButton(tr("Watch the run"), QDialogButtonBox::ActionRole);
+    m_watch->setObjectName("watch");
+    m_watch->setEnabled(false);
+    column->addWidget(buttons);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_start, &QPushButton::clicked, this, &FindDialog::startOrStop);
+    connect(m_watch, &QPushButton::clicked, this,
+            [this] { emit wanted(q(m_findings->list.front().scenario)); });
+    connect(&m_tick, &QTimer::timeout, this,
+            [this] { m_bar->setValue(static_cast<int>(m_share * 100)); });
+}
+
+FindDialog::~FindDialog()
+{
+    m_cancelled = true;
+    if (m_thread) {
+        m_thread->wait();
+    }
+}
+
+QLayout* FindDialog::makeBudget()
+{
+    const QHash<QString, QString> labels{{"crashes", tr("Crashes")},
+                                         {"restarts", tr("Restarts")},
+                                         {"pauses", tr("Pauses")},
+                                         {"cuts", tr("Cuts")},
+                                         {"lost", tr("Lost messages")},
+                                         {"doubled", tr("Doubled messages")},
+                                         {"late", tr("Late messages")},
+                                         {"reordered", tr("Reordered messages")},
+                                         {"disks", tr("Slow or full disks")},
+                                         {"clocks", tr("Wrong clocks")},
+                                         {"forgetful", tr("Disks that lose writes")},
+                                         {"requests", tr("Requests")}};
+    auto* grid = new QGridLayout;
+    const auto add = [&](const QString& label, int value) {
+        constexpr int columns = 6;
+        const int cell = grid->count();
+        auto* box = new QSpinBox(this);
+        box->setRange(0, 999);
+        box->setValue(value);
+        box->setAccessibleName(label);
+        grid->addWidget(new QLabel(label, this), cell / columns, cell % columns, Qt::AlignRight);
+        grid->addWidget(box, cell / columns, cell % columns + 1);
+        return box;
+    };
+    const find::Budget usual;
+    for (const auto& card : find::budgetCards()) {
+        const auto name = q(std::string(card.name));
+        m_amounts.push_back(add(labels.value(name, name), static_cast<int>(usual.*card.amount)));
+    }
+    m_seconds = add(tr("Seconds to search"), 60);
+    m_seconds->setRange(1, 3600);
+    return grid;
+}
+
+void FindDialog::startOrStop()
+{
+    m_cancelled = m_thread != nullptr;
+    if (m_thread) {
+        return;
+    }
+    find::Search search;
+    search.question = m_question->text().trimmed().toStdString();
+    search.from = m_fromNow->isChecked() ? m_now.time_since_epoch() : Duration::zero();
+    search.time = std::chrono::seconds(m_seconds->value());
+    for (std::size_t i = 0; i < m_amounts.size(); ++i) {
+        search.budget.*find::budgetCards()[i].amount =
+            static_cast<std::uint32_t>(m_amounts[i]->value());
+    }
+    m_share = 0;
+    m_thread.reset(QThread::create([this, search] {
+        Progress progress;
+        progress.report = [this](double share) { m_share = share; };
+        progress.cancelled = [this] { return m_cancelled.load(); };
+        auto parsed = m_scenario ? scenario::parseScenario(*m_scenario, {}) : m_scenario.error();
+        const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+        m_findings = plan ? find::search(*plan, search, progress) : plan.error();
+    }));
+    connect(m_thread.get(), &QThread::finished, this, &FindDialog::finish);
+    m_watch->setEnabled(false);
+    m_start->setText(tr("Stop"));
+    m_outcome->setText(tr("Searching…"));
+    m_tick.start(100);
+    m_thread->start();
+}
+
+void FindDialog::finish()
+{
+    m_thread->wait();
+    m_thread.reset();
+    m_tick.stop();
+    m_bar->reset();
+    m_start->setText(tr("Search"));
+    if (!m_findings) {
+        m_outcome->setText(q(m_findings.error().message));
+        return;
+    }
+    auto verdict = tr("Nothing was found. The search is random, so such a run may still exist.");
+    if (!m_findings->list.empty()) {
+        const auto& breach = m_findings->list.front().breach;
+        const auto& about = m_trace->about();
+        verdict = breach.isInvariant
+            ? tr("Found a run that breaks “%1”: %2")
+                  .arg(Wording::said(about, breach.what), Wording::said(about, breach.how))
+            : tr("Found a run where it holds at %1.").arg(Wording::at(breach.at));
+        m_watch->setEnabled(true);
+        m_watch->setFocus();
+    }
+    m_outcome->setText(verdict + u'\n'
+                       + tr("Runs: %1 · steps: %2 · different states: %3")
+                             .arg(Wording::count(m_findings->runs),
+                                  Wording::count(m_findings->steps),
+                                  Wording::count(m_findings->states)));
+}
+
+} // namespace lightcone::window

@@ -36,7 +36,6 @@ public:
               const std::string& protocol = {});
 
     [[nodiscard]] const std::vector<Row>& rows() const { return m_rows; }
-    bool m_measured = false;
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;

@@ -81,8 +81,8 @@ Result<LoadPlan> planOf(const Options& given, const live::ClusterClient& cluster
     // A history of writes alone is always linearizable.
     const auto& requests = cluster.protocol().card().requests;
     const auto read = std::ranges::find(requests, true, &node::RequestCard::readOnly);
-    if (!given.has("mix") && read != requests.end() && read != requests.begin()) {
-        settings.push_back({"mix", requests.front().name + " " + read->name});
+    if (!given.has("mix") && read != requests.end() && requests.front().name == "put") {
+        settings.push_back({"mix", "put " + read->name});
     }
     settings.push_back({"seed", seed});
     auto prefix = std::string("k");
@@ -231,8 +231,8 @@ void addLoadOptions(Options& given)
                           "how many operations at most; without --duration, all of them")(
         "warm-up", text()->default_value("0s"), "the time before the measurement starts")(
         "mix", text(),
-        "the protocol's requests and their shares: \"put:1 get:3\", \"{cas x 1 2}:1\" (its first "
-        "request and its first read, half each)")("keys", text(), "how many keys (5)")(
+        "the protocol's requests and their shares: \"put:1 get:3\", \"{cas x 1 2}:1\" (put and "
+        "get; otherwise its first request)")("keys", text(), "how many keys (5)")(
         "key-prefix", text(),
         "what keys begin with (k; with --history one of its "
         "own)")("distribution", text(),

@@ -126,6 +126,14 @@ private:
             if (!inside || inside->m_over) {
                 return {};
             }
+            if (kind == FrameKind::Roster) {
+                const auto roster = readRoster(body);
+                if (!roster) {
+                    return roster.error();
+                }
+                inside->meet(roster->added);
+                return {};
+            }
             if (kind != FrameKind::Reply) {
                 return fail(fmt::format("a client expects replies, not a frame of kind {}",
                                         static_cast<int>(kind)));
@@ -205,11 +213,7 @@ private:
                 return fail("the cluster gives an invalid address for " + member.name + ": "
                             + address.error().message);
             }
-            auto& server = m_servers[member.id];
-            server.member = member;
-            server.address = *address;
-            server.redial = Redial(m_plan.redial);
-            m_order.push_back(member.id);
+            addServer(member, *address);
         }
         if (m_order.empty()) {
             return fail("no member of the cluster takes requests");
@@ -221,6 +225,15 @@ private:
         }
         m_protocol = protocol;
         return {};
+    }
+
+    void addServer(const MemberAddress& member, const Address& address)
+    {
+        auto& server = m_servers[member.id];
+        server.member = member;
+        server.address = address;
+        server.redial = Redial(m_plan.redial);
+        m_order.push_back(member.id);
     }
 
     void opened(const Result<void>& result)
@@ -276,11 +289,12 @@ private:
         server.dial = Dial::start(
             m_executor, std::move(plan),
             [self = weak_from_this(), id](const ConnectionPtr& connection,
-                                          const Welcome&) -> ReceiverPtr {
+                                          const Welcome& welcome) -> ReceiverPtr {
                 const auto inside = self.lock();
                 if (!inside || inside->m_over) {
                     return nullptr;
                 }
+                inside->meet(welcome.members);
                 inside->m_servers[id].connection = connection;
                 boost::asio::post(inside->m_executor, [self, id] {
                     if (const auto still = self.lock(); still && !still->m_over) {
@@ -361,9 +375,6 @@ private:
         if (!body) {
             return body.error();
         }
-        if (const auto* redirect = node::payloadIf<node::Redirect>(body->get())) {
-            meet(redirect->to, header.address);
-        }
         node::Client::Effects effects;
         m_clients[place->second].onReply(steadyNow(), from, header.request, header.answer, *body,
                                          effects);
@@ -371,20 +382,17 @@ private:
         return {};
     }
 
-    /// A redirect may name a member that has joined since this client connected.
-    void meet(NodeId id, const std::string& text)
+    /// Adds the members that have joined since this client connected.
+    void meet(const std::vector<MemberAddress>& members)
     {
-        if (!id || m_servers.contains(id)
-            || std::ranges::count(m_welcome.members, id, &MemberAddress::id) != 0) {
-            return;
-        }
-        if (const auto address = parseAddress(text)) {
-            auto& server = m_servers[id];
-            server.address = *address;
-            server.redial = Redial(m_plan.redial);
-            m_order.push_back(id);
+        for (const auto& member : members) {
+            const auto address = parseAddress(member.peer);
+            if (!address || !member.takesRequests || m_servers.contains(member.id)) {
+                continue;
+            }
+            addServer(member, *address);
             for (auto& client : m_clients) {
-                client.addServer(id);
+                client.addServer(member.id);
             }
         }
     }

@@ -456,6 +456,7 @@ Result<void> Daemon::Inside::changeRoster(const Roster& roster)
     }
     m_membership = std::move(*next);
     m_peers->setRoster(m_stored);
+    m_peerGatekeeper->tellClients(m_stored);
     openGates();
     if (std::ranges::count(m_stored.removed, m_plan.self) != 0) {
         exclude(Rejection::Removed, "an operator has removed this member");

@@ -312,6 +312,10 @@ PeerGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
                                 + visitor.name + "' is for " + describe::nameOf(visitor.role)};
         }
         m_connections.push_back(connection);
+        if (hello.newest >= reportingWire) {
+            std::erase_if(m_clients, [](const auto& each) { return each.expired(); });
+            m_clients.push_back(connection);
+        }
         auto members = std::make_shared<const std::vector<MemberAddress>>(m_identity->members);
         return Entrance{
             m_identity->welcome(),
@@ -338,6 +342,16 @@ PeerGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
     onReport(hello.from, {});
     m_onPeer(hello.from);
     return Entrance{m_identity->welcome(), std::move(receiver)};
+}
+
+void PeerGatekeeper::tellClients(const Roster& roster)
+{
+    const auto body = describe::toBytes(roster);
+    for (const auto& each : m_clients) {
+        if (const auto connection = each.lock()) {
+            connection->send(FrameKind::Roster, body);
+        }
+    }
 }
 
 void PeerGatekeeper::wake()

@@ -63,6 +63,9 @@ public:
 
     std::variant<Entrance, Rejected> onHello(const Hello&, const ConnectionPtr&) override;
 
+    /// Tells connected clients of new members, before the members that they know are gone.
+    void tellClients(const Roster&);
+
     /// Lets connections continue that were held back.
     void wake();
 
@@ -80,6 +83,7 @@ private:
     OnPeer m_onPeer;
     std::optional<NodeIdentity> m_identity;
     std::vector<std::weak_ptr<Connection>> m_connections;
+    std::vector<std::weak_ptr<Connection>> m_clients; ///< those with wire 2 or later
     std::map<NodeId, std::weak_ptr<PeerReceiver>> m_peers; ///< the newest connection of each peer
 };
 

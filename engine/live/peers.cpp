@@ -214,16 +214,18 @@ void Peers::dial(Outbound& outbound)
                 return;
             }
             auto& there = *(*self)->m_outbound.at(id);
-            if (why != there.lastWhy) {
-                there.lastWhy = why;
-                (*self)->m_log(rejected ? LogLevel::Warning : LogLevel::Info, "cannot reach a peer",
-                               {{"peer", there.peer.name}, {"at", there.peer.peer}, {"why", why}});
-            }
-            (*self)->later(there, rejected && rejected != Rejection::Busy);
             if (rejected == Rejection::Data || rejected == Rejection::Duplicate
                 || rejected == Rejection::Removed) {
                 (*self)->m_plan.onExcluded(there.peer, *rejected, why);
+                return;
             }
+            const bool lasts = rejected && rejected != Rejection::Busy;
+            if (why != there.lastWhy) {
+                there.lastWhy = why;
+                (*self)->m_log(lasts ? LogLevel::Warning : LogLevel::Info, "cannot reach a peer",
+                               {{"peer", there.peer.name}, {"at", there.peer.peer}, {"why", why}});
+            }
+            (*self)->later(there, lasts);
         });
 }
 

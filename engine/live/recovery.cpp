@@ -199,16 +199,22 @@ private:
         }
         m_writes = fingerprint(*m_shapes.write);
         m_isOurs = m_writes == fingerprint(*m_protocol->card().write);
-        const auto value = describe::decodeValue(m_shapes.disk, image.disk);
-        if (!value) {
-            return value.error();
-        }
-        auto disk = m_protocol->restoreDisk(*value);
+        auto disk = decodeDisk(image.disk);
         if (!disk) {
             return disk.error();
         }
         m_out.disk = std::move(*disk);
         return {};
+    }
+
+    /// Only the data of another build needs described values, which take many times its memory.
+    [[nodiscard]] Result<std::unique_ptr<node::Disk>> decodeDisk(BytesView bytes) const
+    {
+        if (fingerprint(*m_shapes.disk) == fingerprint(*shapesOf(*m_protocol).disk)) {
+            return m_protocol->disk(bytes);
+        }
+        const auto value = describe::decodeValue(m_shapes.disk, bytes);
+        return value ? m_protocol->restoreDisk(*value) : value.error();
     }
 
     Result<void> readSegment(std::uint64_t number)

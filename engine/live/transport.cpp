@@ -256,12 +256,13 @@ Result<std::unique_ptr<Listener>> Listener::open(asio::any_io_executor executor,
     auto end = ends->front();
     // Debian maps a machine's own name to 127.0.1.1, which no other machine can reach.
     if (plan.tls && end.address().is_loopback() && !isLoopback(plan.address)) {
-        log(LogLevel::Info, "listening on all addresses",
+        const auto meaning = end.address().to_string();
+        const bool isOwnName = meaning == "127.0.1.1";
+        log(isOwnName ? LogLevel::Info : LogLevel::Warning,
+            isOwnName ? "listening on all addresses" : "listening on this machine only",
             {{"port", plan.name},
-             {"why",
-              "'" + plan.address.host + "' means " + end.address().to_string()
-                  + " here, which other machines cannot reach"}});
-        end = tcp::endpoint(end.protocol(), end.port());
+             {"why", "'" + plan.address.host + "' means " + meaning + " here"}});
+        end = isOwnName ? tcp::endpoint(end.protocol(), end.port()) : end;
     }
     if (!plan.tls && !end.address().is_loopback()) {
         return fail("the " + plan.name + " would listen on " + plan.address.text()

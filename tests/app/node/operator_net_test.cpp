@@ -1,4 +1,5 @@
 #include "engine/live/cluster_folders.h"
+#include "engine/live/waiting_client.h"
 #include "tests/app/node/node_program.h"
 #include "tests/app/node/real_cluster.h"
 
@@ -140,6 +141,27 @@ TEST_F(Operator, AddsRemovesAndReplacesMembersWithoutSpares)
     const auto members = succeed({"members", file});
     EXPECT_THAT(members, ::testing::ContainsRegex("n2 +removed"));
     EXPECT_THAT(members, ::testing::ContainsRegex("n5 +member"));
+}
+
+TEST_F(Operator, ARunningClientOutlivesAllMembersThatItKnew)
+{
+    cluster.startAll();
+    untilHealthy();
+    boost::asio::io_context io;
+    live::ClientPlan plan{cluster.addresses,
+                          live::openTls(live::readClusterFile(file)->tls).value()};
+    plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
+    plan.settings.patience = std::chrono::seconds(30);
+    const auto client = live::openCluster(io, plan).value();
+    const auto words = describe::parse(client->protocol().card().request, "put x 1").value();
+    const auto request = client->protocol().payload(node::PayloadRole::Request, words).value();
+    const auto fourth = join({"add", file, freeAddress(1)}, "n4");
+    EXPECT_EQ(askAndWait(io, *client, request).answer, node::Answer::Done);
+    for (std::uint32_t node = 1; node <= 3; ++node) {
+        succeed({"member", "remove", file, cluster.nameOf(node), "--timeout", "30s"});
+        EXPECT_TRUE(cluster.node(node).wait());
+    }
+    EXPECT_EQ(askAndWait(io, *client, request).by, NodeId(4));
 }
 
 TEST_F(Operator, OtherProtocolsSayWhatTheyCannotDo)

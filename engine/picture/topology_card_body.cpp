@@ -363,8 +363,9 @@ private:
     {
         auto text = stateInWords(m_node.state, m_context.about.names(), m_context.options.words,
                                  m_context.options.covered);
-        if (text.empty()) {
-            text = stored();
+        // A badge that only names a key must not hide the key's value.
+        if (auto data = stored(); text.empty() || data.find(text + "=") != std::string::npos) {
+            text = std::move(data);
         }
         const double room = m_right - m_rect.x - (m_size == CardSize::Large ? 12 : 9);
         const bool wide = m_context.measure.width(text, Typeface::Data, 10.5) > room;

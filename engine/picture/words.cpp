@@ -63,6 +63,30 @@ std::string wordsOf(const std::string& name, const Value& held, Facet facet,
     return withoutBraces(describe::brief(held, names));
 }
 
+/// A few keys with their concurrent values: "x=2  y=5|6". Empty for any other value.
+std::string versionsInWords(const Value& map, const describe::NodeNames& names)
+{
+    constexpr std::size_t mostKeys = 3;
+    const auto& pairs = map.children();
+    if (map.kind() != describe::ShapeKind::Map || pairs.size() > 2 * mostKeys) {
+        return {};
+    }
+    std::string text;
+    for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
+        std::string values;
+        for (const auto& version : pairs[i + 1].children()) {
+            if (const auto* content = version.findFacet(Facet::Content)) {
+                values += (values.empty() ? "" : "|") + describe::brief(*content, names);
+            }
+        }
+        if (values.empty() || pairs[i + 1].kind() != describe::ShapeKind::List) {
+            return {};
+        }
+        text += (i > 0 ? "  " : "") + describe::brief(pairs[i], names) + "=" + values;
+    }
+    return text;
+}
+
 } // namespace
 
 std::string Words::said(std::string_view text) const
@@ -141,7 +165,10 @@ std::string stateInWords(const Value& state, const describe::NodeNames& names, c
             || std::ranges::find(without, fields[i].name) != without.end()) {
             continue;
         }
-        auto part = wordsOf(fields[i].name, held, facet, names, words);
+        auto part = versionsInWords(held, names);
+        if (part.empty()) {
+            part = wordsOf(fields[i].name, held, facet, names, words);
+        }
         if (facet == Facet::WaitingFor) {
             part = fill(words.waitsFor, {part});
         }

@@ -190,8 +190,6 @@ QVariant OperationModel::headerData(int section, Qt::Orientation orientation, in
                            tr("Waiting for the node's own disk"),
                            tr("Waiting for a quorum, a backup or a backend")}
             .value(section - FirstSpent);
-    case Qt::TextAlignmentRole:
-        return alignmentOf(section);
     default:
         return {};
     }

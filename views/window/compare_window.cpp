@@ -136,7 +136,7 @@ void CompareWindow::build()
     sides->setChildrenCollapsible(false);
     sides->addWidget(m_sides[0]);
     sides->addWidget(m_sides[1]);
-    sides->setSizes({1, 1});
+    sides->setSizes({comparisonSize.width(), comparisonSize.width()}); // equal, above both minima
     auto* halves = new QSplitter(Qt::Vertical, this);
     halves->setChildrenCollapsible(false);
     halves->addWidget(sides);

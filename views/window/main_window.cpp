@@ -356,6 +356,12 @@ void MainWindow::connectFilters()
     });
     connect(m_operations, &operations::Operations::chosen, m_timeline,
             &timeline::Timeline::filterBy);
+    // An operation's name means nothing in another run.
+    connect(m_files, &FileCommands::replacing, this, [this] {
+        if (m_events->model().filter().startsWith(QStringLiteral("operation =="))) {
+            m_timeline->filterBy({});
+        }
+    });
     connect(m_charts, &charts::Charts::percentileChosen, this, [this](double percentile) {
         showOperations();
         m_operations->showSlowest(percentile);
@@ -393,6 +399,7 @@ void MainWindow::arrangeForLesson(bool telling)
         m_calm.enter(*m_topologyDock, *m_timelineDock, {m_docks.begin(), m_docks.end()}, *m_tools);
     } else {
         m_calm.leave();
+        m_timeline->setFocus();
     }
     if (m_presents) {
         hidePanels();

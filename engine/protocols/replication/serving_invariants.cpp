@@ -41,8 +41,8 @@ public:
         for (const bool write : {true, false}) {
             const bool did = write ? !news.said.empty() : reads;
             if (did && !answers(step.node(), write)) {
-                return fmt::format("{} answers a {} in view {}, which has ended: view {} gives "
-                                   "that job to {}, which has answered already",
+                return fmt::format("{} answers a {} as if view {} were not over: in view {} that "
+                                   "is for {}, which has answered already",
                                    nameOf(step.node()), write ? "write" : "read", view.epoch,
                                    m_newest.epoch,
                                    nameOf(chain && !write ? m_newest.back() : m_newest.front()));

@@ -95,7 +95,7 @@ public:
             const bool forced = sync != nullptr && *sync == node::Sync::Forced;
             if (!forced && !presumes && !isOnDisk(step, id) && !verdict) {
                 verdict = fmt::format(
-                    "{} announces the commit of transaction {} before it is on its disk",
+                    "{} tells that transaction {} is committed before that is on its disk",
                     step.name(), id);
             }
         });

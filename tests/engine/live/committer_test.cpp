@@ -110,7 +110,11 @@ protected:
     {
         const auto copy = directory + "-copy";
         std::filesystem::remove_all(copy);
-        std::filesystem::copy(directory, copy);
+        std::error_code renamed; // the other thread may just be finishing a spare file
+        std::filesystem::copy(directory, copy, renamed);
+        if (renamed) {
+            return false;
+        }
         flip(copy, text);
         const auto opened = Storage::open(copy, notebook(), {"library", NodeId(1)}, limits);
         std::filesystem::remove_all(copy);

@@ -189,7 +189,7 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
     search->click();
     ASSERT_TRUE(says("Found a run that breaks"));
     watch->click();
-    EXPECT_NE(run.session().asScenario().value().find("\nsay "), std::string::npos);
+    EXPECT_NE(run.session().asScenario().value().find("say \""), std::string::npos);
 }
 
 } // namespace

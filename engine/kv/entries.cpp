@@ -29,8 +29,8 @@ Entries::Position Entries::positionOf(std::string_view key) const
             at != entries.end() && at->first == key};
 }
 
-/// The part that no copy shares. The count is read with acquire, so that other threads which have
-/// just released the same entries have finished reading.
+/// Returns the storage for writing, and copies it first if it is shared. The reference count is
+/// read with acquire, so that other threads which have just released it have finished reading.
 Entries::Shared& Entries::own()
 {
     if (!m_shared || m_shared->use_count() != 1) {

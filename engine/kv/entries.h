@@ -12,10 +12,9 @@
 
 namespace lightcone::kv {
 
-/// Keys and values, ordered by key. A copy costs one pointer. Copies share their entries until one
-/// of them changes, and then all entries except the few beside the change. Simulated worlds are
-/// copied for each snapshot and branch, and a real node continues while a copy of its data is
-/// written to disk.
+/// Keys and values, ordered by key. A copy costs one pointer, because copies share their entries. A
+/// change copies only the few entries near the changed one. Simulated worlds are copied for each
+/// snapshot and branch, and a real node continues while a copy of its data is written to disk.
 class Entries
 {
 public:

@@ -51,8 +51,8 @@ public:
     /// Whether this operation of the client was already executed.
     [[nodiscard]] bool hasExecuted(RequestId) const;
 
-    /// Whether this operation would not be executed any more: it was, or a newer one of the client
-    /// was, or the client's session was dropped.
+    /// Whether the store would skip this operation. It does so if it has executed this or a newer
+    /// operation of the client, or has dropped the client's session.
     [[nodiscard]] bool isPast(RequestId) const;
 
     [[nodiscard]] std::size_t size() const { return m_entries.size(); }

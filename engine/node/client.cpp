@@ -62,8 +62,8 @@ void Client::onReply(Instant now, NodeId from, RequestId request, Answer answer,
 void Client::redirected(Instant now, NodeId from, const PayloadPtr& body, Effects& effects)
 {
     if (m_current->wait != Wait::Answer || from != m_current->asked) {
-        // The answer to an earlier try, or a copy of one. If each began another try, two nodes that
-        // send the client to each other would soon get nothing but its requests.
+        // Ignore duplicates and answers to earlier attempts. If each began a new attempt, the
+        // client would flood two nodes that redirect it to each other.
         return;
     }
     if (m_current->operation.only) {
@@ -72,7 +72,7 @@ void Client::redirected(Instant now, NodeId from, const PayloadPtr& body, Effect
     }
     const auto* hint = payloadIf<Redirect>(body.get());
     const auto to = hint != nullptr ? hint->to : NodeId{};
-    // Stops a client that nodes redirect in a circle forever.
+    // Ends a redirect loop.
     const bool circling = ++m_current->redirects > m_servers.size();
     if (to == from || !isServer(to) || circling) {
         m_believed = serverAfter(from);

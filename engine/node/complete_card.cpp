@@ -33,7 +33,7 @@ void completeParameters(Card& card, const describe::Value& defaults)
 
 void completeRequests(Card& card, const std::vector<RequestCard>& requests)
 {
-    // A card that a type brings goes behind that of the alternative before it.
+    // If a request type provides its own card, insert it after the previous alternative's card.
     std::size_t place = 0;
     for (const auto& request : requests) {
         auto found = std::ranges::find(card.requests, request.name, &RequestCard::name);

@@ -6,10 +6,10 @@
 
 namespace lightcone::node {
 
-/// Adds to a protocol's card what its types say: the default values, and cards for requests whose
-/// types bring one. `requests` has a card for each alternative of Request, in order, with a text
-/// only if the type has one. Ends the program if a parameter or a request has no card, or a card
-/// nothing that it is about; the message names it.
+/// Completes a protocol's card from its types: adds the default values, and the cards that request
+/// types provide. `requests` has a card for each alternative of Request, in order, with a text only
+/// if the type has one. Ends the program if a parameter or request has no card, or if a card
+/// matches no parameter or request. The message names that item.
 void completeCard(Card&, const describe::Value& defaults, const std::vector<RequestCard>& requests);
 
 } // namespace lightcone::node

@@ -8,8 +8,8 @@
 
 namespace lightcone::node {
 
-/// An invariant that counts what steps do. It is not asked again about a step that it has judged:
-/// whoever looks twice at the same step would make it count twice.
+/// Wraps an invariant that counts the effects of steps, and passes each step to it only once.
+/// Otherwise a step that is observed twice would be counted twice.
 template <class Checker>
 class EachStepOnce
 {

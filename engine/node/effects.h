@@ -14,7 +14,7 @@
 
 namespace lightcone::node {
 
-/// The circumstances of a step: the time on the node's own clock, which may be wrong, and its dice.
+/// The context of a step: the node's own clock time, which may be wrong, and its random numbers.
 struct Moment
 {
     Instant now;
@@ -110,7 +110,8 @@ struct Text
 };
 BOOST_DESCRIBE_STRUCT(Text, (), (text))
 
-// How a step adds what it does. Compiled once: protocols say such things in hundreds of places.
+// These functions add an effect to a step. They are compiled once, because protocols call them in
+// hundreds of places.
 void addSend(Effects&, NodeId to, PayloadPtr message, Leaves);
 void addArm(Effects&, TimerId, Duration after);
 void addDisarm(Effects&, TimerId);

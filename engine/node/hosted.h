@@ -33,10 +33,10 @@ struct Seat
 /// - Durable: what survives a crash, with void apply(const Write&); a described value;
 /// - the class itself is described: every member that is state, private ones too;
 /// - a constructor P(Seat<P>), the handlers below, and static functions:
-///   Card card() (texts and ranges; what the types say is filled in, and the invariants are),
-///   Result<std::vector<Member>> members(const Parameters&); the ranges on the card hold,
+///   Card card() (texts and ranges; type information and invariants are added automatically),
+///   Result<std::vector<Member>> members(const Parameters&); the card's ranges are already checked,
 ///   std::vector<std::unique_ptr<Invariant>> invariants(const SetupPtr&).
-/// It may have a Session: see RemembersAnswers. A request type may bring its card: see
+/// It may have a Session: see RemembersAnswers. A request type may provide its card: see
 /// describe::CommandHelp.
 template <class P>
 concept ProtocolClass =
@@ -88,7 +88,7 @@ public:
 
     [[nodiscard]] const Durable& durable() const { return m_durable; }
 
-    /// Only for whoever makes it.
+    /// Write access, only for the code that creates this disk.
     [[nodiscard]] Durable& unfinished() { return m_durable; }
 
     [[nodiscard]] std::unique_ptr<Disk> clone() const override
@@ -122,7 +122,7 @@ public:
 
     [[nodiscard]] const P& machine() const { return m_machine; }
 
-    /// Only for whoever makes it.
+    /// Write access, only for the code that creates this node.
     [[nodiscard]] P& unfinished() { return m_machine; }
 
     [[nodiscard]] std::unique_ptr<Node> clone() const override
@@ -240,12 +240,12 @@ struct CardTypes
     const describe::Layout& timer;
 };
 
-/// Adds to a card what the types say: shapes, default values, timer names, and cards for requests
-/// whose types bring one. `request` is a value of the request type; it is changed. Ends the program
+/// Completes a card from the types: adds shapes, default values, timer names, and the cards that
+/// request types provide. `request` is a value of the request type; it is changed. Ends the program
 /// if a parameter or a request has no card; the message names it.
 void completeCard(Card&, const CardTypes&, const describe::Value& defaults, void* request);
 
-/// A setup with the members that P says. Ranges are not checked.
+/// Creates a setup with the members from P::members(). Ranges are not checked.
 template <class P>
 Result<SetupPtr> makeSetup(std::shared_ptr<const typename P::Parameters> parameters)
 {
@@ -260,7 +260,7 @@ Result<SetupPtr> makeSetup(std::shared_ptr<const typename P::Parameters> paramet
     return SetupPtr(std::move(setup));
 }
 
-/// The payload with that value, or with what the bytes say.
+/// Fills a blank payload from a value or from encoded bytes.
 Result<PayloadPtr> filledPayload(const BlankPayload&, const describe::Value&);
 Result<PayloadPtr> filledPayload(const BlankPayload&, BytesView);
 

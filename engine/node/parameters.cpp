@@ -36,7 +36,8 @@ bool hasEnd(const RangeEnd& end)
     return !std::holds_alternative<std::monostate>(end);
 }
 
-/// The end as a value of the parameter's shape. Does not exist() if they do not go together.
+/// Converts the end of a range to the parameter's shape. The result does not exist() if their types
+/// do not match.
 describe::Value valueOf(const RangeEnd& end, const describe::ShapePtr& shape,
                         const describe::Value& parameters)
 {
@@ -66,7 +67,7 @@ describe::Value valueOf(const RangeEnd& end, const describe::ShapePtr& shape,
     }
 }
 
-/// Of two numbers of one kind. A NaN is not.
+/// Compares two numbers of the same kind. Returns false if either is NaN.
 bool isAtMost(const describe::Value& low, const describe::Value& high)
 {
     switch (low.kind()) {

@@ -79,7 +79,7 @@ public:
 
     [[nodiscard]] const T& value() const { return m_value; }
 
-    /// Only for whoever makes it, before anybody else sees it.
+    /// Write access, only for the code that creates this payload and only before it is shared.
     [[nodiscard]] T& unfinished() { return m_value; }
 
     [[nodiscard]] const describe::ShapePtr& shape() const override
@@ -115,7 +115,7 @@ private:
     T m_value{};
 };
 
-/// A payload of type T from a value that becomes one.
+/// Creates a payload whose T is constructed from `value`.
 template <class T, class Value>
 PayloadPtr makePayloadOf(Value&& value)
 {

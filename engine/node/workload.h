@@ -78,8 +78,8 @@ private:
     [[nodiscard]] Result<PayloadPtr> fill(const RequestShare&, std::uint64_t number, Dice&) const;
     [[nodiscard]] std::uint64_t keyOf(Dice&) const;
 
-    /// The first requests use one sequence of dice. Later ones have their own dice, so that any of
-    /// them can be generated directly.
+    /// The first requests share one random sequence. Each later request has its own, so that it can
+    /// be generated directly.
     static constexpr std::uint64_t early = 1024;
 
     const Protocol* m_protocol;

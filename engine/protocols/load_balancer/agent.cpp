@@ -53,8 +53,8 @@ void LoadBalancer::request(const Moment& moment, RequestId id, const Fetch& fetc
     attempt(moment, serial, out);
 }
 
-/// A client belongs to one agent. If a client that was redirected there comes back, its agent did
-/// not answer.
+/// Each client has one home agent. If a client returns after a redirect, its home agent did not
+/// answer.
 bool LoadBalancer::redirectHome(RequestId id, Out& out)
 {
     const auto home = m_plan->homeOf(id.client);

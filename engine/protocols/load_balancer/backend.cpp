@@ -91,7 +91,7 @@ void LoadBalancer::respond(const Job& job, Outcome outcome, Out& out)
     out.send(job.balancer, Response{job.ticket, outcome, reportNow()});
 }
 
-/// How many times as long a request takes because caches are empty: from coldTimes down to 1.
+/// The factor by which cold caches slow a request down: from coldTimes down to 1.
 double LoadBalancer::coldness(Instant now) const
 {
     const auto whole = static_cast<double>(parameters().warmUp.count());

@@ -24,7 +24,7 @@ public:
     [[nodiscard]] std::string nameOf(NodeId id) const { return machine().plan().nameOf(id); }
 };
 
-// ledger.h's users: the invariants of requests and of a balancer's picks.
+// These functions add the invariants of requests and of a balancer's picks.
 void addRequestInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addPickInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 

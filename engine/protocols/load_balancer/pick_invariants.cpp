@@ -253,7 +253,7 @@ private:
     PerNode<Balancer> m_balancers;
 };
 
-/// Computes itself since when a backend is back, on the balancer's clock.
+/// Keeps its own record of when each backend came back, on the balancer's clock.
 class SlowStart
 {
 public:

@@ -98,7 +98,7 @@ private:
                           textOf(request));
     }
 
-    /// As much as the agent itself remembers.
+    /// Limits the remembered results to about those that the agent itself keeps.
     static void forgetOld(const Step& step, Agent& known)
     {
         if (known.ended.size() > 2 * step.machine().ended().size() + 1) {

@@ -10,7 +10,7 @@ namespace {
 /// A node is overloaded if it gets this many times the mean load.
 constexpr double mostSkew = 1.5;
 
-/// Reports between two load checks, because the load first has to follow the shards.
+/// The number of reports between two load checks. The load needs time to follow moved shards.
 constexpr int balanceReports = 5;
 
 } // namespace
@@ -48,9 +48,9 @@ std::vector<Partitioning::Weighed> Partitioning::weighed() const
     return shards;
 }
 
-/// First, shards without an active store go to the store with the least weight. Then, unless only
-/// that is wanted, the heaviest useful shards move from the fullest store to the emptiest, or to
-/// the one that joins, until no move improves the balance.
+/// First, shards without an active store go to the store with the least weight. Then, if `spread`
+/// asks for it, the heaviest useful shards move from the fullest store to the emptiest or the
+/// joining one. This repeats until no move improves the balance.
 std::vector<Wish> Partitioning::evenly(const Stores& stores, Spread spread, NodeId joins) const
 {
     auto shards = weighed();

@@ -60,7 +60,7 @@ void KeyHistory::acknowledge(RequestId request, Tick now)
     }
 }
 
-/// The versions that an operation which began then can have seen.
+/// The versions that an operation may have seen if it began at `begun`.
 std::vector<std::size_t> KeyHistory::candidates(const Claim& claim, Tick begun) const
 {
     std::vector<std::size_t> found;

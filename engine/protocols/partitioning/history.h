@@ -48,13 +48,13 @@ public:
     /// The client of a write was answered.
     void acknowledge(RequestId request, Tick now);
 
-    /// Whether an operation that began then can have seen this value.
+    /// Whether an operation that began at `begun` may have seen this value.
     [[nodiscard]] bool allows(const Claim& claim, Tick begun) const;
 
     /// An operation that saw this value was answered.
     void read(const Claim& claim, Tick begun, Tick now);
 
-    /// The certain value of the key before that moment, for messages.
+    /// The value that the key is known to have had before `begun`, for messages.
     [[nodiscard]] std::string known(Tick begun) const;
 
     /// A node was lost together with its writes: from now on the key has this value.

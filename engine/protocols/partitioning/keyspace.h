@@ -67,7 +67,7 @@ using Places = std::vector<Place>;
 /// The place that contains the point; nullptr if there is none.
 const Place* find(const Places& places, std::string_view point);
 
-/// Adds a place where it is newer than what is known. Returns whether it was newer anywhere.
+/// Applies `fresh` to the spans where it is newer than `places`. Returns whether there were any.
 bool learn(Places& places, const Place& fresh);
 
 /// The part of a key before its first dot; the column follows.

@@ -24,7 +24,7 @@ public:
     [[nodiscard]] std::string name() const { return name(node()); }
 };
 
-// ledger.h's users: the invariants of ownership and the map, and those of what clients see.
+// These functions add the invariants of ownership, of the map, and of the data that clients see.
 void addOwnershipInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addDataInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 

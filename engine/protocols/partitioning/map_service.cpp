@@ -28,7 +28,7 @@ void Partitioning::foundMap(const Moment& moment, Out& out)
     pump(out);
 }
 
-/// When the lease of a node that is renewed now ends at the latest, on this clock.
+/// The latest time, on this node's clock, at which a lease ends if it is renewed now.
 Instant Partitioning::leaseEnd(const Moment& moment) const
 {
     const auto longest =

@@ -173,8 +173,8 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Gathered& 
     }
     auto& ask = found->second;
     for (const auto& cell : part.cells) {
-        // A second answer for the same span, to another attempt, shows another moment. The columns
-        // of a row must belong to one moment.
+        // Another attempt may return the same span as read at a different time. All columns of a
+        // row must be read at the same time.
         const auto point = m_placement->pointOf(cell.key);
         const bool isMissing = point && std::ranges::any_of(ask.missing, [&](const Span& span) {
                                    return span.contains(*point);

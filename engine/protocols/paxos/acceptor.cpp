@@ -18,7 +18,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
         return;
     }
     if (keepsFaith(moment, from)) {
-        return; // A leader's lease relies on this silence.
+        return; // A promise now would break a leader's lease.
     }
     if (message.ballot > m_ballot) {
         if (proposesNow()) {

@@ -235,7 +235,8 @@ public:
     }
 
 private:
-    /// What only this node's disk could still lose is checked when other nodes execute it.
+    /// If a crash of this node could still undo an entry, the check waits until other nodes execute
+    /// it.
     Verdict execute(const Step& step, Slot slot)
     {
         const auto* entry = step.machine().entryAt(slot);

@@ -210,7 +210,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Heartbeat& messag
     followLeader(moment, from, out);
     if (accepts()) {
         if (parameters().reads == ReadMode::Lease && !m_onRecord) {
-            // It has received neither Prepare nor Accept, but this answer is a promise too.
+            // This node has received neither Prepare nor Accept, but its answer is a promise too.
             pledge(m_ballot, out);
         }
         out.send(from, Alive{message.ballot, message.round});

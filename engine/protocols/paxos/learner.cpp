@@ -74,9 +74,9 @@ void Paxos::markChosen(Slot slot)
     }
 }
 
-/// The leader of this ballot knows the chosen values up to there. An entry of this ballot in the
-/// local log is chosen, because the leader proposes one value for each slot. The node asks for the
-/// others.
+/// The leader of this ballot knows the chosen values up to slot `chosen`. Local entries of this
+/// ballot in that range are chosen, because the leader proposes one value for each slot. The node
+/// requests the values of the other slots.
 void Paxos::learnUpTo(const Moment& moment, NodeId leader, Slot chosen, Out& out)
 {
     if (chosen <= m_chosenIndex) {

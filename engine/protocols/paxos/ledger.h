@@ -131,7 +131,7 @@ std::string nameOf(NodeId node);
 /// "put x=1", for messages.
 std::string textOf(const Entry& entry);
 
-// ledger.h's users: the invariants of proposals, of what was chosen, and of what clients are told.
+// These functions add the invariants of proposals, of chosen values, and of replies to clients.
 void addProposalInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addChoiceInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addReadInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);

@@ -198,7 +198,7 @@ public:
             proposer.unseen = machine.ballot();
         }
         if (machine.role() == Role::Preparing && proposer.ballot != machine.ballot()) {
-            // The proposals that its own acceptor accepted before its own ones.
+            // Save the proposals that this node accepted before it proposes in this ballot.
             proposer = {machine.ballot(), machine.log(), machine.logStart(), {}, 0, true};
         }
         step.forEachSent<Accept>([&](NodeId, const Accept& message) {

@@ -5,13 +5,12 @@
 #include <set>
 #include <utility>
 
-// Clients never get an answer that is older than one that any client had already received when they
-// asked.
+// An answer is never older than any answer that a client had received before the request began.
 namespace lightcone::protocols::paxos {
 namespace {
 
-/// Whether the answer that the node gave after executing that slot has left. It waits until the
-/// acceptor's votes are on disk, so a crash before that undoes it.
+/// Whether the node has sent its answer for that slot. The answer waits until the acceptor's votes
+/// are on disk, so an earlier crash discards it.
 bool hasLeft(const Step& step, NodeId node, Slot slot)
 {
     const auto* machine = step.machineOf(node);

@@ -22,7 +22,7 @@ void Paxos::considerSnapshot(Out& out)
     const auto keepAfter = m_lastApplied - threshold / 4;
     place().discardUpTo(keepAfter);
     out.note("takes a snapshot up to slot {}", m_lastApplied);
-    // Nothing waits for it: the slots stay on disk until the snapshot is there.
+    // No message waits for this write: the slots stay on disk until the snapshot is durable.
     out.write(SaveSnapshot{m_snapshot, keepAfter}, node::Sync::Lazy);
 }
 
@@ -53,8 +53,9 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const SnapshotPiece& me
         return; // Everything that it covers is here already.
     }
     if (m_role == Role::Leader) {
-        // Its promises included all values chosen before. The snapshot may also contain values that
-        // were chosen later with a higher ballot, which followers would take for this leader's own.
+        // The promises that this leader received included all values chosen earlier. The snapshot
+        // may also contain values chosen later with a higher ballot. Followers would mistake them
+        // for this leader's proposals.
         return;
     }
     if (message.offset == 0 && (!m_receiving || m_receiving->last != message.last)) {

@@ -97,8 +97,8 @@ void Raft::beginElection(const Moment& moment, Out& out)
         return;
     }
     if (isBoundByLease(moment)) {
-        // An election timeout is longer than the promise. Only a timer that a user fires comes
-        // earlier.
+        // An election timeout lasts longer than the promise not to vote. So this happens only if a
+        // user fires the timer early.
         out.note("begins no election: its leader may hold a lease that relies on it");
         armElection(moment, out);
         return;

@@ -38,7 +38,7 @@ Index settled(const Step& step, Index index)
     return isAlone(step.machine()) ? std::min(index, step.disk().lastIndex()) : index;
 }
 
-/// The committed entries, as the first node that committed them had them. Entries that no node
+/// The committed entries, each copied from the first node that committed it. Entries that no node
 /// holds any more are removed.
 class Ledger
 {
@@ -508,8 +508,8 @@ private:
         return now;
     }
 
-    /// Whether a node that has executed everything the read must see would give the same answer.
-    /// Then this node lacks only changes of other keys.
+    /// Whether an up-to-date node would give the same answer. Up to date means that it has executed
+    /// every entry that the read must see. If so, this node lacks only changes of other keys.
     static bool isStillRight(const Step& step, const Waiting& read, const kv::Result& result)
     {
         return read.key

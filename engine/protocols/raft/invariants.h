@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-/// What the files of invariants share.
+/// Declarations shared by the source files of the invariants.
 namespace lightcone::protocols::raft {
 
 template <class Checker>

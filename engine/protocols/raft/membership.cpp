@@ -105,7 +105,7 @@ void Raft::changeMembers(const Moment& moment, RequestId id, NodeSet voters, Out
     const auto learners = next.learners;
     for (const auto node : m_change->voters) {
         if (!next.voters.contains(node)) {
-            // A leader that is about to be removed can be asked to stay. It has its own log.
+            // A leader that is about to be removed can be asked to stay. It need not catch up.
             m_change->catchUp[node] = CatchUp{1, lastIndex(), moment.now, node == self()};
             next.learners.insert(node);
         }
@@ -118,8 +118,9 @@ void Raft::changeMembers(const Moment& moment, RequestId id, NodeSet voters, Out
     }
 }
 
-/// The mistake of changing one member without an entry of this term that is committed. Then another
-/// leader's change may be on its way, and their majorities need not meet (Ongaro, raft-dev, 2015).
+/// The mistake: the leader changes one member before it has committed an entry of its term. Another
+/// leader's change may still be in progress, and the two majorities may not overlap (Ongaro,
+/// raft-dev, 2015).
 bool Raft::changesTooEarly() const
 {
     const auto& latest = m_configurations.back();

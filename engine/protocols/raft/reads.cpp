@@ -18,7 +18,7 @@ void Raft::read(const Moment& moment, RequestId id, const kv::Get& get, Out& out
         return;
     }
     // §6.4 step 1: until an entry of its term is committed, a leader does not know how far earlier
-    // leaders have committed. Everything in its log covers that.
+    // leaders have committed. Its last log index is a safe upper bound.
     const auto readIndex = hasCommittedInTerm() ? m_commitIndex : lastIndex();
     if (holdsLease(moment) && readIndex <= m_lastApplied) {
         out.reply(id, m_store.get(get.key), leavesOfAnswers());

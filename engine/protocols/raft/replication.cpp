@@ -95,7 +95,7 @@ void Raft::storeEntries(const AppendEntries& message, Out& out)
     if (known == entries.size()) {
         return;
     }
-    // Only beyond the end if the consistency check is left out.
+    // `first + known` exceeds `lastIndex() + 1` only if the consistency check is left out.
     const auto index = std::min(first + known, lastIndex() + 1);
     if (index <= lastIndex()) {
         // §3.5: "If an existing entry conflicts with a new one (same index but different terms),
@@ -214,8 +214,8 @@ void Raft::onRejected(NodeId from, const Appended& message, Out& out)
     } else if (progress.flow == Flow::Probe && message.index + 1 == next) {
         auto candidate = message.conflictIndex;
         if (message.conflictTerm != 0) {
-            // After this log's last entry of that term, if it has any: the follower's entries of
-            // that term before the conflict may be the same.
+            // Continue after this log's last entry of conflictTerm, if there is one. The follower's
+            // entries of that term before the conflict may match.
             const auto index = m_logStart + firstFrom(m_log, message.conflictTerm + 1);
             if (index <= message.index && termAt(index - 1) == message.conflictTerm) {
                 candidate = index;
@@ -296,7 +296,7 @@ bool Raft::writeOwn(Out& out)
 void Raft::hearOfOwnDisk(Out& out)
 {
     if (!parameters().grouped || makes(Mistake::CountsUnwritten)) {
-        // Nothing leaves before the write is durable, so nobody sees that it already counts.
+        // The leader can count its own copy now, because no message leaves before it is durable.
         m_matchIndex[self()] = m_written;
     } else {
         // §10.2.1: "The leader may even commit an entry before it has been written to its own disk,
@@ -331,7 +331,8 @@ node::Leaves Raft::leavesOfEntries() const
     return parameters().grouped && termIsDurable() ? node::Leaves::AtOnce : node::Leaves::Durable;
 }
 
-/// By then the answer is durable on a majority, whether or not this node belongs to it.
+/// When the leader answers, the result is already durable on a majority. That majority need not
+/// include the leader.
 node::Leaves Raft::leavesOfAnswers() const
 {
     return parameters().grouped ? node::Leaves::AtOnce : node::Leaves::Durable;
@@ -410,7 +411,7 @@ void Raft::heartbeat(const Moment& moment, Out& out)
     }
     out.arm(Timer::Heartbeat, parameters().heartbeat);
     if (parameters().grouped && !writeOwn(out) && m_matchIndex[self()] < m_written) {
-        hearOfOwnDisk(out); // A message of a node to itself can also be lost, if a user wants that.
+        hearOfOwnDisk(out); // A user can also drop a message that a node sends to itself.
     }
     m_gathers = false;
     beginRound(moment);

@@ -8,8 +8,8 @@
 #include <limits>
 #include <map>
 
-// What clients rely on beyond the properties of figure 3.2: a command counts once, and a leader
-// that keeps the others quiet can do its work.
+// Clients rely on two properties beyond figure 3.2. A command is executed only once. A leader whose
+// heartbeats prevent elections can make progress.
 namespace lightcone::protocols::raft {
 namespace {
 
@@ -72,7 +72,7 @@ private:
     std::map<NodeId, Newest> m_newest;
 };
 
-/// Heartbeats keep the others from electing a leader. So whoever sends them must be able to write.
+/// Heartbeats prevent other nodes from electing a leader, so their sender must be able to write.
 class WorkingLeader
 {
 public:
@@ -91,7 +91,7 @@ public:
             return std::nullopt;
         }
         const auto round = answeredRound(machine);
-        if (round == everyRound) { // No other server votes, so heartbeats keep nobody quiet.
+        if (round == everyRound) { // No other server votes, so heartbeats prevent no election.
             waiting = Waiting{};
             return std::nullopt;
         }
@@ -108,7 +108,7 @@ public:
     }
 
 private:
-    /// Lost messages can delay an entry, but not for so many rounds that are answered.
+    /// Lost messages can delay an entry, but not for this many answered heartbeat rounds.
     static constexpr std::uint64_t mostRounds = 10;
 
     /// A leader has answered all of its own rounds.

@@ -38,7 +38,7 @@ void Raft::takeSnapshot(Out& out)
         m_receiving.reset();
     }
     out.note("takes a snapshot up to {}", m_lastApplied);
-    // Nothing waits for it: the entries stay on disk until the snapshot is there.
+    // No message waits for this write: the entries stay on disk until the snapshot is durable.
     out.write(SaveSnapshot{m_snapshot, keepAfter}, node::Sync::Lazy);
 }
 
@@ -181,7 +181,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const SnapshotStored& me
     const bool wantsOther = isNewest ? message.offset != progress.snapshotOffset
                                      : message.offset > progress.snapshotOffset;
     // A follower without any piece sends the same answer as one that rejects a message of an
-    // earlier term, which proves no round.
+    // earlier term. So this answer does not confirm a heartbeat round.
     const bool hasSome = message.done || message.offset != 0;
     const bool newRound = hasSome && hearFrom(moment, progress, message.round);
     if (message.done) {

@@ -85,7 +85,7 @@ std::string nameOf(NodeId node);
 /// "put x=1", for messages.
 std::string textOf(const Entry& entry);
 
-// ledger.h's users.
+// These functions add the invariants that use this header.
 void addServingInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addLogInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addReadInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-// Leases, views, and what a node is in them.
+// Leases, views, and a node's role in a view.
 namespace lightcone::protocols::replication {
 namespace {
 
@@ -91,8 +91,8 @@ void Replication::heartbeat(const Moment& moment, Out& out)
     advance(moment, out);
     admitWhoCaughtUp(moment, out);
     shipToAll(moment, out);
-    // A node that receives nothing cannot know how far it is behind. It is at least the time since
-    // then.
+    // A node that receives nothing cannot know its exact lag. The lag is at least the time since
+    // m_freshAsOf.
     const auto unheard = moment.now - m_freshAsOf;
     if (front() == self()) {
         m_lagEntries = 0;
@@ -191,8 +191,9 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Outdated& o
     updateRole(moment, out);
 }
 
-/// Before this node asks the monitor to admit a node, it stops acknowledging writes without it. The
-/// monitor may decide at once and make it the next primary or tail before this node knows.
+/// This node first makes its acknowledgements wait for the joining node, and then asks the monitor
+/// to admit that node. The monitor may decide at once and make the joining node the next primary or
+/// tail before this node knows.
 void Replication::admitWhoCaughtUp(const Moment& moment, Out& out)
 {
     const bool admits = isChain() ? back() == self() : front() == self();

@@ -110,8 +110,8 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Admit& admi
     if (!may) {
         return;
     }
-    // A new view in both cases, so that the node that asked stops waiting for a node that has
-    // failed again.
+    // Create a new view even if the joining node has failed again, so that the sender stops waiting
+    // for it.
     auto next = View{nextEpoch(), m_members};
     const auto report = m_watch->reports.find(admit.node);
     if (report != m_watch->reports.end()

@@ -6,8 +6,8 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-/// Judges actions, not beliefs: a node answers in a view after the primary, head or tail of another
-/// view has answered, and is not part of that view.
+/// Checks the answers of nodes, not the roles that they believe they have. Once a node has answered
+/// in a newer view, another node may answer only if its role in that view allows it.
 class OneUnfencedPrimary
 {
 public:

@@ -30,8 +30,8 @@ void Replication::ship(const Moment& moment, NodeId to, Follower& follower, Out&
     message.last = last();
     message.commit = m_commit;
     message.at = moment.now;
-    // A node that has just restarted does not know which writes are committed, so its message makes
-    // no node fresh.
+    // A node that has just restarted does not know which writes are committed. So its message must
+    // not tell the receiver that its copy is up to date.
     message.echo = serves(moment) ? follower.echo : Instant{};
     out.send(to, std::move(message));
     follower.next = after + count + 1;

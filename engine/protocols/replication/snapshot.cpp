@@ -36,8 +36,8 @@ void Replication::takeSnapshot(Out& out)
 
 void Replication::sendPiece(NodeId to, const Missing& missing, Out& out)
 {
-    // A node whose snapshot differs from this log cannot go back behind the entries that it has
-    // acknowledged. Those are at most the ones that this node had when it took over.
+    // A node whose snapshot differs from this log cannot roll back entries that it has
+    // acknowledged. It has acknowledged at most the entries that this node had when it took over.
     const bool isTooOld =
         missing.from == 0 && m_snapshot && m_snapshot->last < std::min(m_applied, m_readyAt);
     if (!m_snapshot || isTooOld) {

@@ -53,7 +53,7 @@ void Clock::add(const Clock& clock)
     for (const auto& dot : dots) {
         add(dot);
     }
-    // Numbers beyond a gap may now continue from a higher number.
+    // A gap may have closed: move numbers that are now consecutive from `beyond` to `upTo`.
     for (auto& [node, number] : upTo) {
         while (beyond.erase(Dot{node, number + 1}) > 0) {
             ++number;

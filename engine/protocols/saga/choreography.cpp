@@ -241,7 +241,7 @@ void Saga::tellBack(const Call& call, bool ran, Event event, Commit& commit)
     }
 }
 
-/// The step to undo after that one is undone or has not run; none if nothing is left.
+/// The next step to undo, once `step` is undone or has not run; none if nothing is left.
 std::optional<std::uint32_t> Saga::undoneAfter(const SagaPlan& plan, std::uint32_t step,
                                                bool ran) const
 {

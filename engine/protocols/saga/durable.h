@@ -24,7 +24,8 @@ struct Shelf
     void release(const Entry& undone) const;
     void post(const Posts& write) const;
 
-    /// Removes sagas that are over everywhere: those of one of `origins` origins below a number.
+    /// Removes the sagas of `origin` with numbers below `below`, which have ended on all nodes.
+    /// `origins` is the number of origins.
     void prune(std::uint32_t origin, std::uint32_t origins, SagaId below) const;
 };
 

@@ -68,7 +68,7 @@ private:
 /// "room of saga 3 on hotels", for messages.
 std::string named(const Plan& plan, SagaId saga, const SagaPlan& type, std::size_t step);
 
-// ledger.h's users: the invariants of steps and of compensations, and those of whole sagas.
+// These functions add the invariants of steps, of compensations, and of whole sagas.
 void addStepInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addSagaInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 

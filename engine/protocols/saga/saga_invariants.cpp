@@ -136,7 +136,8 @@ public:
         const auto news = m_ledger.observe(step);
         m_ends.recover(step);
         if (step.restarted()) {
-            // A crash can have undone the end that let these be forgotten.
+            // Parked steps are forgotten when their saga ends. A crash may have undone that end, so
+            // restore them.
             for (const auto& entry : step.machine().entries()) {
                 if (entry.state == EntryState::Parked) {
                     m_parked.emplace(entry.saga, entry.step);

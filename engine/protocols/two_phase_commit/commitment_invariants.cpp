@@ -170,7 +170,7 @@ private:
     Recent<PerNode<Ballot>> m_votes;
 };
 
-/// The converse: an abort has a reason, a failure or a no, and that reason exists.
+/// The converse: each abort must have a reason (a failure or a no vote) that really occurred.
 class AbortNeedsAReason
 {
 public:

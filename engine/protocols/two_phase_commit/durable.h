@@ -10,8 +10,8 @@
 #include <optional>
 #include <variant>
 
-/// The records of the write-ahead log, and their sum. The variant decides which records are forced
-/// (R*, §2, PA and PC).
+/// The records of the write-ahead log, and the state that they produce. The variant decides which
+/// records are forced (R*, §2, PA and PC).
 namespace lightcone::protocols::two_phase_commit {
 
 /// A participant's boot: its number and, at the first boot, the initial data.
@@ -132,7 +132,7 @@ struct Session
 };
 BOOST_DESCRIBE_STRUCT(Session, (), (sequence, transaction, outcome, reason, values))
 
-/// What survives a crash: the sum of the log.
+/// What survives a crash: the state after all log records are applied.
 struct Durable
 {
     std::uint64_t boot = 0;

@@ -93,7 +93,7 @@ private:
     PerTransaction<T> m_each;
 };
 
-// ledger.h's users: the invariants of atomic commitment, of what is durable, and of isolation.
+// These functions add the invariants of atomic commitment, of durability, and of isolation.
 void addCommitmentInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addDurabilityInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addIsolationInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);

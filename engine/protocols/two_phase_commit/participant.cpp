@@ -154,9 +154,9 @@ void TwoPhaseCommit::acknowledge(TransactionId id, Outcome outcome, Out& out) co
     }
 }
 
-/// Nobody asks about a transaction that the coordinator has forgotten, except nodes that get the
-/// presumed outcome; see answerAsPeer(). A transaction that it has forgotten before it asked for a
-/// vote is aborted.
+/// If a node asks about a transaction that the coordinator has forgotten, it gets the presumed
+/// outcome; see answerAsPeer(). If the coordinator forgot a transaction before it asked for votes,
+/// the transaction is aborted.
 void TwoPhaseCommit::forgetBelow(const Moment& moment, NodeId coordinator, TransactionId below,
                                  Out& out)
 {

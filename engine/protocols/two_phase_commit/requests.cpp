@@ -112,8 +112,8 @@ void TwoPhaseCommit::begin(const Moment& moment, Rerun wanted, Out& out)
     nextStep(moment, id, out);
 }
 
-/// The locks of a participant in doubt may be worth more than atomicity. An operator guesses the
-/// decision, which frees the locks. The guess may be wrong.
+/// Releasing the locks of a participant in doubt may matter more than atomicity. An operator
+/// guesses the decision, which frees the locks. The guess may be wrong.
 void TwoPhaseCommit::request(const Moment& moment, RequestId id, const Heuristic& heuristic,
                              Out& out)
 {

@@ -8,8 +8,8 @@
 // protocol is unsafe; a lesson shows it.
 namespace lightcone::protocols::two_phase_commit {
 
-/// All votes are yes. From here on, a node that receives this is certain, and no node commits
-/// before all have received it.
+/// All votes are yes. A node that receives PreCommit is no longer uncertain. No node commits before
+/// all have received PreCommit.
 void TwoPhaseCommit::preCommit(const Moment& moment, TransactionId id, Out& out)
 {
     auto& transaction = m_transactions.at(id);
@@ -34,7 +34,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
     }
     auto& branch = found->second;
     if (branch.recovered) {
-        return; // The node no longer counts. It will be told the decision.
+        return; // A recovered node does not count as operational. It will be told the decision.
     }
     if (branch.phase != Phase::PreCommitted) {
         branch.phase = Phase::PreCommitted;
@@ -143,7 +143,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const AskState
         return;
     }
     out.send(from, StateReport{id, message.round, standingOf(id)});
-    if (from < self() && !message.recovered) { // A node before it in the order is about to decide.
+    if (from < self() && !message.recovered) { // A node with a lower id is about to decide.
         out.arm(Timer::Inquiry, patienceOf(found->second), id);
     }
 }

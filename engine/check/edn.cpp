@@ -186,8 +186,8 @@ Result<void> Reader::stepIn()
     return {};
 }
 
-/// Whether a JSON object follows: its first key is a text, followed by a colon that begins no
-/// keyword, as in {"a" :b}.
+/// Whether a JSON object follows: its first key is a string, followed by a colon. A colon that
+/// begins a keyword, as in {"a" :b}, does not count.
 bool Reader::looksLikeJson() const
 {
     constexpr std::string_view blanks = " \t\r\n";

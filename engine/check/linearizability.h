@@ -59,16 +59,16 @@ struct KeyJudgement
     std::string key; ///< for a MultiRegister the names of its registers
     Finding finding = Finding::Linearizable;
 
-    /// An order that explains everything. For an Impossible key, the order that was possible until
-    /// the end of the culprit. It leaves out unknown operations that need not have happened.
+    /// An order that explains all answers. For an Impossible key, the order that was possible until
+    /// the culprit ended. The order omits unknown operations that need not have happened.
     std::vector<std::size_t> order;
 
     /// When order[i] may have happened; never decreases, and is within the operation's own time.
     std::vector<Instant> points;
 
-    /// The operation whose end makes the history impossible. Without this end there is an order for
-    /// everything up to it. Operations that were running then may have happened or not, except
-    /// those that later turned out to have changed nothing.
+    /// The operation whose end makes the history impossible. The history before this end has a
+    /// valid order. Operations that were running then may or may not have taken effect, unless they
+    /// later turned out to have changed nothing.
     std::optional<std::size_t> culprit;
 
     /// For an Impossible key: the values that the key could have had instead at the culprit, as far

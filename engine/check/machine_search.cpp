@@ -49,8 +49,8 @@ std::uint32_t MachineSearch::last() const
     return m_performed.empty() ? none : m_performed.back();
 }
 
-/// Whether the order would be as good if the last operation, which has no end, came after the next
-/// one or not at all.
+/// Whether the last operation, `open`, can be moved after `next` or omitted without making the
+/// order worse. `open` has no end.
 bool MachineSearch::canWait(std::uint32_t open, std::uint32_t next)
 {
     Fingerprint without;
@@ -124,8 +124,8 @@ bool MachineSearch::settle()
     return !m_machine.isHopeless();
 }
 
-/// Whether the operation without end can help one of the possible next operations, together with
-/// those performed right before.
+/// Whether `open`, an operation without end, can affect one of the `next` operations. The
+/// operations without end that were performed right before must affect the same one.
 bool MachineSearch::isOfUse(std::uint32_t open, const std::vector<std::uint32_t>& next) const
 {
     return std::ranges::any_of(next, [&](std::uint32_t each) {
@@ -164,8 +164,8 @@ void MachineSearch::choose()
     m_choices.insert(m_choices.end(), next.begin(), next.end());
 }
 
-/// Whether this configuration is new. What can follow an operation without end depends on the
-/// operations before it, so only other configurations are remembered.
+/// Whether this configuration is new. A configuration right after an operation without end is not
+/// remembered, because its successors depend on the preceding operations.
 bool MachineSearch::isNew()
 {
     if (isOpen(last())) {

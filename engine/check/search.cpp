@@ -104,8 +104,8 @@ std::uint32_t& Search::usedOf(std::int32_t ofClass)
     return m_used[static_cast<std::size_t>(ofClass)];
 }
 
-/// Remembers how many moves of a class are in the order, unless that makes no difference because
-/// nobody needs their value any more.
+/// Records how many moves of a class are in the order. The count is ignored once no remaining move
+/// needs their value.
 void Search::mind(std::int32_t ofClass)
 {
     const auto place = static_cast<std::size_t>(ofClass);
@@ -142,8 +142,8 @@ bool Search::isAvailable(std::int32_t ofClass, std::uint64_t before) const
     return used < moves.size() && m_open[moves[used]].invoked < before;
 }
 
-/// A write also makes the writes that nobody will read, just before itself. Their position makes no
-/// difference, and this removes them from the search.
+/// Before a write, also makes the writes whose values are never read. Their position does not
+/// matter, so the search need not branch on them.
 bool Search::make(Choice choice)
 {
     const auto& move = moveOf(choice);

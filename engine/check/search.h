@@ -30,13 +30,14 @@ struct Move
     Guard guard = Guard::Any;
 };
 
-/// Looks for an order of the moves that keeps to their times and guards: Wing and Gong's search
-/// over what may come next (1993), with Lowe's memory of configurations (2017), sets of moves and
-/// what the thing then held. These rules keep the search small and miss no order:
+/// Searches for an order of the moves that respects their times and guards. Uses Wing and Gong's
+/// search over the possible next moves (1993) with Lowe's memoisation of configurations (2017). A
+/// configuration is a set of moves and the object's value after them. These rules keep the search
+/// small and miss no order:
 /// - a move that changes nothing and may happen now happens now;
-/// - a move without end only happens when the next one needs what it sets;
-/// - what somebody must still see and nobody can write again is not overwritten;
-/// - writes that nobody will see happen just before another write, or when their time is up.
+/// - a move without end only happens when the next move needs the value that it sets;
+/// - a value is not overwritten if a remaining move needs it and none can write it again;
+/// - writes that are never read happen just before another write, or when their time is up.
 class Search
 {
 public:

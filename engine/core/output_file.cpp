@@ -123,8 +123,8 @@ private:
 
 namespace {
 
-/// The file that a path names at the end of its symbolic links, also if it does not exist yet;
-/// nothing if they form a ring.
+/// Resolves the symbolic links of a path, even if the target does not exist yet. Returns nothing if
+/// the links form a cycle.
 std::optional<fs::path> endOfLinks(fs::path path)
 {
     constexpr int mostLinks = 40; // as Linux
@@ -259,7 +259,7 @@ private:
             return unfinished(errno);
         }
         m_part.clear();
-        // The new name lasts when its folder is on the disk.
+        // The rename is durable only after the folder is synced.
         const auto folder = m_target.has_parent_path() ? m_target.parent_path() : fs::path(".");
         const detail::Descriptor opened(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
         if (opened.isOpen()) {
@@ -268,7 +268,7 @@ private:
         return {};
     }
 
-    /// Replacing a file would leave its other names with the old content.
+    /// Replacing a file would leave its other hard links with the old content.
     Result<void> fillOld()
     {
         const detail::Descriptor from(::open(m_part.c_str(), O_RDONLY | O_CLOEXEC));

@@ -32,7 +32,7 @@ public:
     /// The error says why the file could not be written; then the old one is still there.
     Result<void> finish();
 
-    /// The same after a writer's work. If that failed for a reason of its own, the new bytes are
+    /// The same, given the result of a writer. If the writer itself failed, the new bytes are
     /// discarded.
     Result<void> finish(const Result<void>& written);
 

@@ -9,7 +9,8 @@ namespace lightcone {
 
 namespace {
 
-/// Below this, 1 - skew times a logarithm is taken for zero, where two terms of a series are exact.
+/// If (1 - skew) times a logarithm is below this limit, it counts as nearly zero. Two terms of a
+/// series are then exact.
 constexpr double nearlyZero = 1e-8;
 
 } // namespace
@@ -26,7 +27,7 @@ Zipf::Zipf(std::uint64_t count, double skew)
     check(count > 0 && skew >= 0 && skew <= 10, "a Zipf's law of something");
 }
 
-/// x^-skew: what the chance of the x-th is proportional to.
+/// x^-skew. The probability of rank x is proportional to this value.
 double Zipf::chanceOf(double x) const
 {
     return portableExp(-m_skew * portableLog(x));

@@ -13,7 +13,7 @@ using namespace detail;
 
 namespace {
 
-/// Why a value did not fit, from the inside out: the path grows on the way up.
+/// Why a value does not fit its type. Each enclosing level adds its step to the path.
 class Misfit
 {
 public:
@@ -182,7 +182,7 @@ MisfitPtr assignContainer(const Value& value, const Layout& layout, void* out)
     if ((layout.kind == ShapeKind::List || layout.kind == ShapeKind::Set) && !listed) {
         return misfit("a list");
     }
-    layout.clear(out); // a default's elements do not stay beside those that are given
+    layout.clear(out); // the given elements replace the default ones
     ChildrenToParts children(value.children());
     for (std::size_t i = 0; children.left() >= layout.parts.size(); ++i) {
         if (!layout.add(out, children)) {

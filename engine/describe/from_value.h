@@ -8,8 +8,8 @@
 
 namespace lightcone::describe {
 
-/// Gives the object what a value says. The error names the path to what does not fit; the object
-/// has then taken a part of the value.
+/// Assigns a described value to the object. The error names the path to the part that does not fit.
+/// After an error, the object is partly assigned.
 std::optional<Error> assign(const Value&, const Layout&, void* object);
 
 template <class T>

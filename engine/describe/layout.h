@@ -30,7 +30,8 @@ public:
     virtual void read(const Layout& layout, const void* part) = 0;
 };
 
-/// Fills new parts of a container. False where a part got no value: then it is not added.
+/// Fills new parts of a container. If write() returns false, the part has no value and is not
+/// added.
 class PartWriter
 {
 public:
@@ -38,9 +39,9 @@ public:
     virtual bool write(const Layout& layout, void* part) = 0;
 };
 
-/// A C++ type as a table: of which parts it consists, where they are, and how it is filled. Shapes,
-/// values and bytes are made by functions that read this table and are compiled once. Templates in
-/// their place would be compiled for every described type, which took most of a build's time.
+/// A table that describes a C++ type: its parts, their addresses, and how to fill it. Functions
+/// that are compiled once read this table to make shapes, values and bytes. Templates would instead
+/// be compiled for every described type, which took most of the build time.
 struct Layout
 {
     struct Part
@@ -209,7 +210,7 @@ struct OptionalTable
 template <class T>
 struct ElementTable
 {
-    // A list of nothings could claim any length in no bytes.
+    // Empty elements take no bytes, so an encoded list of them could claim any length.
     static_assert(!std::is_empty_v<typename T::value_type>, "elements with content");
     static constexpr std::array parts{partOf<typename T::value_type>()};
 
@@ -219,7 +220,7 @@ struct ElementTable
     }
     static void readAll(const void* container, PartReader& reader)
     {
-        // Named by its type, because a list of bool hands out something else.
+        // The element type is explicit, because a vector of bool yields proxy objects.
         for (const typename T::value_type& element : *static_cast<const T*>(container)) {
             reader.read(*parts[0].layout, std::addressof(element));
         }

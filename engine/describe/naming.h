@@ -38,11 +38,11 @@ inline std::string enumeratorName(std::string_view identifier)
     return name;
 }
 
-/// What a type's name is made from when it is asked for.
+/// The data from which a type's name is built on demand.
 struct TypeText
 {
     std::string_view given{}; ///< the name, where the compilers do not agree
-    const char* pretty = nullptr; ///< else the name among others, as the compiler spells it
+    const char* pretty = nullptr; ///< otherwise the compiler's signature that contains the name
     std::span<const TypeText* const> arguments{}; ///< of a template; nullptr for a policy
 };
 
@@ -80,7 +80,7 @@ inline constexpr std::string_view givenName = numberName<T>();
 template <>
 inline constexpr std::string_view givenName<std::string> = "Text";
 
-/// Arguments that nobody wrote down.
+/// Implicit template arguments, such as allocators.
 template <class T>
 inline constexpr bool isPolicy = std::is_void_v<T>;
 template <class T>

@@ -8,8 +8,8 @@
 #include <cstring>
 #include <limits>
 
-/// Numbers of any width where only the layout knows which. They are copied, because a `long long`
-/// may not be read through a pointer to `long`.
+/// Access to numbers whose width only the layout knows. They are copied, because a `long long` must
+/// not be read through a pointer to `long`.
 namespace lightcone::describe::detail {
 
 template <class T>

@@ -80,7 +80,7 @@ const ShapePtr& shapeOf(const Layout& layout)
     if (const auto* known = layout.shape.load(std::memory_order_acquire)) {
         return *known;
     }
-    // Two threads may both make it: the first one's stays, for as long as the program runs.
+    // Two threads may both build the shape. The first result is kept until the program ends.
     auto made = std::make_unique<const ShapePtr>(makeShape(layout));
     const ShapePtr* before = nullptr;
     return layout.shape.compare_exchange_strong(before, made.get()) ? *made.release() : *before;

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint32_t replacement = 0xFFFD;
 
-/// How a file of another type begins, and what its user can do.
+/// The magic bytes of another file type, and advice for the user.
 struct Foreign
 {
     std::string_view beginning;

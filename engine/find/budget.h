@@ -6,8 +6,8 @@
 
 namespace lightcone::find {
 
-/// How often each thing may happen in one run of a search. Repairs (heal, resume, a healthy disk)
-/// are free.
+/// How often each kind of act may happen in one run of a search. Repairs (heal, resume, a healthy
+/// disk) do not count.
 struct Budget
 {
     std::uint32_t crashes = 3;

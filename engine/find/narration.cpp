@@ -134,7 +134,7 @@ public:
             }
             const std::string role(sight.node->field(m_field).name());
             m_now[sight.id] = role;
-            m_told.try_emplace(sight.id, role); // How a node begins is no news.
+            m_told.try_emplace(sight.id, role); // The initial role is not reported.
         }
     }
 
@@ -158,7 +158,7 @@ private:
     std::map<NodeId, std::string> m_told;
 };
 
-/// For each line, the news that comes before it.
+/// For each line, the text about the role changes before it.
 std::vector<std::string> newsOf(const scenario::PlanPtr& plan)
 {
     std::vector<std::string> news(plan->lines.size());

@@ -15,8 +15,8 @@
 
 namespace lightcone::find {
 
-/// What one run prefers. A run that lacks some kinds of faults and requests reaches states that a
-/// run with all of them does not.
+/// The random preferences of one run. A run that omits some kinds of faults and requests reaches
+/// states that a run with all kinds misses.
 struct Taste
 {
     std::vector<bool> kinds{}; ///< of faults
@@ -36,8 +36,8 @@ public:
 
     [[nodiscard]] Taste taste(Dice&) const;
 
-    /// Something that can be done now; it is taken from the budget. Nothing if the choice fell on
-    /// something impossible.
+    /// Picks an act that is possible now and charges it to the budget. Returns nothing if the
+    /// random choice is impossible.
     std::optional<sim::Action> pick(const sim::World&, const Taste&, Budget& left, Dice&) const;
 
 private:

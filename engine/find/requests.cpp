@@ -15,7 +15,8 @@ using describe::Value;
 
 namespace {
 
-/// A request whose sample names something that this cluster does not have, such as a spare node.
+/// Builds a request from its defaults. Used when the sample names something that this cluster
+/// lacks, such as a spare node.
 Value withoutSample(const node::Card& card, const node::RequestCard& request)
 {
     const auto& kinds = card.request->fields;
@@ -135,7 +136,8 @@ private:
             return value;
         }
         auto key = m_requests.m_keys[m_dice.below(m_requests.m_keys.size())];
-        // A key of one letter stands for any; longer ones are names that the protocol knows.
+        // A one-letter key is arbitrary and may be changed. Longer keys are names that the protocol
+        // knows.
         if (key.size() == 1 && key.front() != 'z' && m_dice.chance(0.3)) {
             ++key.front();
         }

@@ -17,8 +17,8 @@ namespace lightcone::find {
 class Requests
 {
 public:
-    /// names: the requests that clients may send. Empty: all but those that decide against the
-    /// protocol (heuristic). The error names an unknown request.
+    /// names: the requests that clients may send. If empty, all requests are allowed except
+    /// heuristic decisions, which override the protocol. The error names an unknown request.
     static Result<Requests> make(const scenario::PlanPtr&, const std::vector<std::string>& names);
 
     /// The number of different requests.

@@ -15,15 +15,15 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-/// The runs of a round share a seed and what was known before it. So it does not matter which of
-/// them are done at the same time.
+/// All runs of a round use the same seed and only the results of earlier rounds. So it does not
+/// matter which of them run in parallel.
 constexpr std::size_t runsInRound = 64;
 
-/// The number of moments from which runs can go on.
+/// The maximum number of snapshots from which later runs can continue.
 constexpr std::size_t mostMoments = 256;
 
-/// Several clients are needed for requests that meet. A scenario that chose its clients, or loads
-/// them, keeps them.
+/// Adds clients, because concurrent requests need several. A scenario that sets `clients` or has a
+/// load stays unchanged.
 scenario::Scenario withClients(scenario::Scenario scenario)
 {
     const bool chosen = std::ranges::any_of(

@@ -14,17 +14,17 @@
 
 namespace lightcone::find {
 
-/// What is sought, and what may happen.
+/// The goal of a search and its limits.
 struct Search
 {
-    std::string question{}; ///< a query that is to hold; empty: any invariant that breaks
+    std::string question{}; ///< the query to satisfy; empty: any invariant violation
     Budget budget{};
     std::vector<std::string> requests{}; ///< those that clients may send; empty: the usual ones
-    Duration from{}; ///< since the start of a run: nothing is added before
+    Duration from{}; ///< no act is added before this time of a run
     Duration settle = std::chrono::seconds(2); ///< how long a run goes on after its last line
     std::uint64_t steps = 0; ///< ends the search after so many steps; 0: no limit
     Duration time{}; ///< ends the search after this time; 0: no limit
-    bool endsWithFirst = true; ///< otherwise it goes on and finds others
+    bool endsWithFirst = true; ///< otherwise the search continues after a finding
     bool shrinks = true;
     unsigned threads = 0; ///< 0: one for each processor
 };
@@ -44,12 +44,13 @@ struct Findings
     std::uint64_t steps = 0;
     std::uint64_t runs = 0;
     std::uint64_t states = 0; ///< the number of different states, coarsely
-    std::uint64_t unrepeated = 0; ///< findings that their scenario did not show; they are left out
+    /// Findings dropped because their scenario did not reproduce them.
+    std::uint64_t unrepeated = 0;
 };
 
-/// Searches for a run of the scenario, with faults and requests at random, in which something goes
-/// wrong. The same plan, search and `steps` find the same runs, whatever the number of threads.
-/// Cancelling ends the search with what it has found. `found` is called for each finding at once.
+/// Adds random faults and requests to the scenario and searches for a run that fails. The same
+/// plan, search and `steps` find the same runs with any number of threads. A cancelled search
+/// returns its findings so far. `found` is called immediately for each finding.
 Result<Findings> search(const scenario::PlanPtr&, const Search&, const Progress& = {},
                         const std::function<void(const Finding&)>& found = {});
 

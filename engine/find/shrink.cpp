@@ -39,8 +39,8 @@ public:
     {
     }
 
-    /// Whether the draft shows the breach; then it is the best one so far. Lines that cannot be
-    /// executed any more are left out, as are those after the breach.
+    /// Returns whether the draft reproduces the breach. If so, the draft becomes the best one.
+    /// Lines that can no longer be executed and lines after the breach are removed.
     bool accept(Draft draft)
     {
         while (m_trials < m_most && !m_work.cancelled()) {
@@ -87,7 +87,7 @@ public:
                 break;
             }
         }
-        m_most = m_trials + mostTrials; // So that the last word is always said.
+        m_most = m_trials + mostTrials; // A new budget, so that the final pass always runs.
         endSoon();
         while (removeLinesOf(1)) { }
     }
@@ -145,7 +145,8 @@ private:
         return change(next.lines[line]) && accept(std::move(next));
     }
 
-    /// Requests of the first client, to no special node; faults of a single message.
+    /// Tries to remove the explicit client and target node from each request, and to limit each
+    /// fault to a single message.
     void simplifyActs()
     {
         const auto actOf = []<class Act>(scenario::Line& line, Act*) {
@@ -385,7 +386,7 @@ Result<Lesson> shrink(const scenario::PlanPtr& plan, const Progress& work)
             return std::move(*lesson);
         }
     }
-    // It fails only with its own waits.
+    // The scenario fails only with its original waits.
     Draft draft{plan->scenario.cluster, plan->scenario.lines};
     std::erase_if(draft.lines, isNarration);
     if (auto lesson = shrink(draft, *trial.breach, work)) {

@@ -17,13 +17,13 @@ struct Lesson
     Breach breach{};
 };
 
-/// The shortest scenario found that still fails in the same way: with fewer lines, nodes and
-/// settings and simpler times, and with narration. Without any of its lines (but narration) it does
-/// not fail in this way. Nothing if the draft does not show the breach. Cancelling ends the work
-/// with what was reached.
+/// Returns the shortest scenario found that still fails in the same way. It has fewer lines, nodes
+/// and settings, simpler times, and narration. Every line except the narration is needed for the
+/// failure. Returns nothing if the draft does not reproduce the breach. If cancelled, returns the
+/// best result so far.
 std::optional<Lesson> shrink(const Draft&, const Breach&, const Progress& = {});
 
-/// The same for any scenario that fails. The error says that it does not.
+/// The same for any failing scenario. Returns an error if the scenario does not fail.
 Result<Lesson> shrink(const scenario::PlanPtr&, const Progress& = {});
 
 /// The draft as it is. Nothing if it does not show the breach.

@@ -43,8 +43,8 @@ struct Trial
     std::size_t reached = 0; ///< the number of lines that were executed
 };
 
-/// Runs a scenario. For a wanted line, other breaches are ignored. For a wanted invariant, the run
-/// ends with the first one that breaks.
+/// Runs a scenario. If the wanted breach is a failing line, other breaches are ignored. If it is an
+/// invariant, the run ends at the first violated invariant.
 Trial tryOut(const scenario::PlanPtr&, const Breach* wanted = nullptr);
 
 /// A trial ends after this many events.

@@ -13,7 +13,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// The longest run, in steps: messages can breed messages.
+/// The step limit of a run. It is needed because messages can keep causing new messages.
 constexpr std::uint64_t mostSteps = 500'000;
 
 std::optional<sim::Action> boundLoad(const scenario::PlannedLine& line, const scenario::Plan& plan)
@@ -43,7 +43,7 @@ Result<Past> pastOf(const scenario::PlanPtr& plan)
     past.end = run.now();
     trace::forEach(*trace, EventId(1), EventId(trace->size()), [&](EventId, const auto& event) {
         if (event.kind == trace::Kind::Act) {
-            // An act that followed an event of the same instant still does.
+            // Round up, so that an act stays after the events that preceded it at the same instant.
             past.acts.push_back({std::chrono::ceil<std::chrono::microseconds>(event.at),
                                  node::payloadAs<node::Text>(*event.payload).text});
         }
@@ -133,8 +133,8 @@ Instant Walk::later(Duration gap)
                                                         + m_dice.exponential(gap));
 }
 
-/// Does what is due before that instant. An act at that instant comes before its events, as in a
-/// scenario.
+/// Executes everything that is due before that instant. An act at that instant precedes the events
+/// at that instant, as in a scenario.
 bool Walk::passTime(Instant until)
 {
     for (auto due = m_at.world.nextDue(); due && *due < until; due = m_at.world.nextDue()) {
@@ -196,7 +196,7 @@ bool Walk::perform(const sim::Action& action, std::string text)
     return judge();
 }
 
-/// Shows the newest step to the invariants, or asks the question.
+/// Checks the invariants, or evaluates the query, on the newest step.
 bool Walk::judge()
 {
     const auto seen = m_at.world.observation();

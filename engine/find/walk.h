@@ -24,7 +24,7 @@
 
 namespace lightcone::find {
 
-/// Something that was done, and when since the run began.
+/// An executed act and its time since the start of the run.
 struct TimedAct
 {
     Instant at{};
@@ -46,13 +46,13 @@ struct SearchContext
 {
     scenario::PlanPtr plan;
     Past past;
-    std::vector<scenario::PlannedLine> own; ///< the acts of the past
+    std::vector<scenario::PlannedLine> own; ///< the scenario's own acts, from `past`
     std::vector<scenario::PlannedLine> loads; ///< loads that a run can begin with
     std::optional<query::Query> question; ///< without one, the invariants are judged
     Picker picker;
     StateHash hash;
     Budget budget;
-    Instant from; ///< nothing is added before
+    Instant from; ///< no act is added before this time
     Instant end;
 };
 
@@ -66,7 +66,7 @@ struct Origin
     std::vector<std::optional<sim::Action>> loads;
 };
 
-/// A run at one moment. A copy goes on as another run.
+/// A snapshot of a run. A copy continues as an independent run.
 struct Moment
 {
     Moment(const SearchContext&, std::shared_ptr<const Origin>);
@@ -75,7 +75,7 @@ struct Moment
     sim::World world;
     checking::Monitor monitor;
     std::vector<TimedAct> acts{}; ///< all that was done so far
-    std::size_t next = 0; ///< the next act of the past
+    std::size_t next = 0; ///< the index of the next act in Ground::past
     Budget left;
     boost::container::small_vector<bool, 16> paused;
     EventId observed{};
@@ -88,7 +88,7 @@ struct WalkResult
     std::vector<TimedAct> acts{}; ///< what led to the breach
     std::uint64_t seed = 0;
     std::vector<std::uint64_t> states{}; ///< hashes that were not known when the run began
-    std::shared_ptr<const Moment> kept{}; ///< the run when it was in one of them
+    std::shared_ptr<const Moment> kept{}; ///< a snapshot in one of these states
     std::string problem{}; ///< why the question cannot be judged
 };
 

@@ -12,7 +12,7 @@ namespace lightcone::foreign {
 namespace {
 
 constexpr std::size_t mostTypes = 200;
-constexpr std::size_t mostForms = 32; ///< of one type; the timeline and the figures know each
+constexpr std::size_t mostForms = 32; ///< per type; the timeline and the figures track each form
 constexpr std::size_t longestType = 60;
 
 } // namespace

@@ -152,7 +152,7 @@ void Clients::end(Client& client, Ending ending, node::Answer answer, EventId he
     }
     operation.reply = m_journal->add(std::move(event));
     operation.until = m_journal->now();
-    // Nothing depends on a read that nobody has seen.
+    // A read without an answer has no effect, so it counts as failed.
     const auto type = typeOf(operation.asked);
     operation.ending = ending == Ending::Unknown && type == "read" ? Ending::Failed : ending;
     m_counts.answered += ending == Ending::Ok ? 1 : 0;

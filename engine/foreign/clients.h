@@ -20,7 +20,7 @@ struct Counts
     std::uint64_t asked = 0;
     std::uint64_t answered = 0;
     std::uint64_t refused = 0; ///< they certainly did not happen
-    std::uint64_t unknown = 0; ///< no answer in time, or an error that leaves it open
+    std::uint64_t unknown = 0; ///< a time-out, or an error with an indefinite outcome
 };
 
 struct Demand
@@ -39,7 +39,7 @@ public:
     /// Begins now; until then nothing is due.
     void begin();
 
-    /// Sends what is due, and gives up what has waited too long.
+    /// Sends the requests that are due, and abandons those that have timed out.
     void serve();
     void stop() { m_asks = false; }
 
@@ -51,7 +51,7 @@ public:
 
     void hear(NodeId client, const Message&, EventId);
 
-    /// The workload's verdict, and that on the rules of all workloads.
+    /// The verdict on this workload's rules and on the rules that all workloads share.
     [[nodiscard]] Verdict verdict() const;
     [[nodiscard]] const Judge& judge() const { return *m_judge; }
     [[nodiscard]] const Counts& counts() const { return m_counts; }

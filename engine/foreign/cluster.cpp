@@ -21,11 +21,11 @@ using trace::Life;
 
 namespace {
 
-// More than a run that a person looks at, and less than fills the memory.
+// These limits exceed any run that a person would inspect, but keep a run from exhausting memory.
 constexpr std::uint64_t mostEvents = 20'000'000;
 constexpr std::uint64_t mostBytes = std::uint64_t{2} << 30;
 constexpr std::size_t mostUnread = std::size_t{256} << 20;
-constexpr std::uint64_t mostNotes = 200'000; ///< of a node
+constexpr std::uint64_t mostNotes = 200'000; ///< per node
 constexpr std::size_t mostStates = 200'000;
 constexpr std::size_t mostAsked = 100'000;
 constexpr std::size_t mostLastNotes = 5;
@@ -323,7 +323,8 @@ void Cluster::hear(Node& node, const std::string& line)
             node.asked.erase(known);
         }
     } else if (const auto own = message->number("msg_id"); own && *from != node.id) {
-        // It passes on the request of another, who gets the answer from whoever gives it.
+        // The node forwards another sender's request. The node that answers replies directly to
+        // that sender.
         if (const auto known = node.asked.find({*from, *own}); known != node.asked.end()) {
             asked = known->second;
         }
@@ -354,7 +355,7 @@ void Cluster::note(Node& node, const std::string& line)
     }
 }
 
-/// A program has ended although nobody asked for it.
+/// Handles a program that has exited unexpectedly.
 void Cluster::ended(Node& node, const Process::Ending& ending)
 {
     const auto how = ending.signal != 0

@@ -60,7 +60,7 @@ public:
     void apply(const faults::Partition& fault, EventId act) { changeLinks(fault, act); }
     void apply(const faults::HealAll& fault, EventId act) { changeLinks(fault, act); }
 
-    /// Why the run cannot go on: a program has ended, or writes what is no message.
+    /// Why the run cannot continue: a program has exited or has written an invalid message.
     [[nodiscard]] const std::optional<std::string>& problem() const { return m_problem; }
 
     [[nodiscard]] const std::vector<NodeId>& nodes() const { return m_ids; }

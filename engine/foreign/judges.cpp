@@ -246,7 +246,7 @@ private:
     std::string m_add;
     std::string m_element;
     std::string m_elements;
-    std::map<std::string, Value> m_values; ///< numbers, which are our own
+    std::map<std::string, Value> m_values; ///< the keys are numbers that our clients chose
     std::map<NodeId, std::set<std::string>> m_last;
 };
 
@@ -376,7 +376,7 @@ public:
     {
         Verdict verdict{m_breaches, {}};
         if (checking::whyNothingToJudge(m_history)) {
-            return verdict; // another rule says so
+            return verdict; // another rule reports this case
         }
         checking::Patience patience;
         patience.steps = 50'000'000;

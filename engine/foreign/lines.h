@@ -24,7 +24,7 @@ public:
     /// After next() has returned nothing: whether the unfinished line is longer than allowed.
     [[nodiscard]] bool tooLong() const { return m_text.size() - m_begin > m_longest; }
 
-    /// The unfinished line, which begins anew.
+    /// Returns the unfinished line and starts a new one.
     std::string takeRest();
 
 private:

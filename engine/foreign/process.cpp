@@ -94,7 +94,7 @@ struct ProgramStart
 
 constexpr std::size_t mostGroups = 4096;
 
-/// Learns which process groups there are until the pipe ends, and then kills them.
+/// Reads process group ids from the pipe until it is closed, and then kills these groups.
 [[noreturn]] void keepGroups(int orders)
 {
     std::array<int, mostGroups> groups{};
@@ -124,7 +124,8 @@ constexpr std::size_t mostGroups = 4096;
     ::_exit(0);
 }
 
-/// Reads what there is, at most a few blocks, so that a busy program does not hold up the others.
+/// Reads the available bytes, at most a few blocks, so that a busy program does not delay the
+/// others.
 void readSome(Descriptor& end, Lines& lines)
 {
     static constexpr std::size_t block = std::size_t{64} << 10;
@@ -153,7 +154,7 @@ void Descriptor::close()
 
 Keeper::Keeper()
 {
-    // A program that has ended must not end this one, which writes to its pipe.
+    // Writing to the pipe of a program that has exited must not kill this process.
     ::signal(SIGPIPE, SIG_IGN);
     auto pipe = openPipe();
     if (!pipe) {
@@ -233,7 +234,7 @@ Result<std::unique_ptr<Process>> Process::start(const Program& program, const Ke
     if (id < 0) {
         return fail(std::string("the program cannot be started: ") + std::strerror(errno));
     }
-    ::setpgid(id, id); // whichever process is first
+    ::setpgid(id, id); // parent and child both call this, because either may run first
     failure->writes.close();
     int error = 0;
     if (::read(failure->reads.number(), &error, sizeof error) == sizeof error) {
@@ -315,7 +316,7 @@ void Process::reap()
         || info.si_pid == 0) {
         return;
     }
-    // Its number is not used again before waitpid().
+    // The system does not reuse the process id before waitpid().
     ::kill(-m_id, SIGKILL);
     int status = 0;
     ::waitpid(m_id, &status, 0);
@@ -328,7 +329,8 @@ void Process::reap()
 void Process::wait(std::span<Process* const> processes, Duration most)
 {
     using std::chrono::milliseconds;
-    // Some programs leave their output open to others when they end; so this looks again soon.
+    // Other processes may keep a program's output open after it exits, so the poll time-out is
+    // short.
     constexpr milliseconds longest{50};
     std::vector<pollfd> ends;
     const auto add = [&](const Descriptor& end, short what) {

@@ -69,15 +69,15 @@ private:
 class Process
 {
 public:
-    /// The thread that calls this must live as long as the program: the system ends the program
-    /// with it.
+    /// The calling thread must live as long as the program, because the system kills the program
+    /// when that thread ends.
     static Result<std::unique_ptr<Process>> start(const Program&, const Keeper&);
 
     Process(const Process&) = delete;
     Process& operator=(const Process&) = delete;
     ~Process();
 
-    /// Writes to the program's stdin. What does not fit in the pipe waits.
+    /// Writes to the program's stdin. Bytes that do not fit in the pipe are buffered.
     void send(std::string_view text);
 
     /// The bytes that the program has not read yet, without those in the pipe.
@@ -98,10 +98,10 @@ public:
         int signal = 0; ///< 0 if it ended by itself
     };
 
-    /// How it ended, once all that it wrote can be read.
+    /// How the program exited. Available only when all its output can be read.
     [[nodiscard]] const std::optional<Ending>& ended() const { return m_ending; }
 
-    /// Waits until a program says something or ends, at most for that time.
+    /// Waits until a program writes output or exits, at most for the given time.
     static void wait(std::span<Process* const>, Duration most);
 
     static constexpr std::size_t longestLine = std::size_t{16} << 20;

@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr std::size_t mostViolations = 100; ///< that the trace names
+constexpr std::size_t mostViolations = 100; ///< the trace records at most this many
 constexpr std::size_t mostExplained = 20;
 
 bool holdsNumber(const describe::Value& value, std::int64_t number)
@@ -89,7 +89,7 @@ private:
         return true;
     }
 
-    /// Tells a node who it is, and then its neighbours.
+    /// Sends a node its identity, and then the list of its neighbours.
     void greet(NodeId node)
     {
         json::array names;
@@ -162,7 +162,7 @@ private:
         return false;
     }
 
-    /// Clients ask, and troubles come and go.
+    /// Runs the clients' requests while faults begin and end.
     void work()
     {
         const auto end = m_journal.now() + m_settings.time;
@@ -203,8 +203,8 @@ private:
         }
     }
 
-    /// Adds where a lost value stopped: the newest lost message with it, if possible to a node that
-    /// lacks it.
+    /// Adds to a breach where its value was lost: the newest dropped message that carried the
+    /// value. Prefers a message to a node that lacks the value.
     void explain(std::vector<Breach>& breaches) const
     {
         const auto& trace = *m_journal.trace();
@@ -240,7 +240,7 @@ private:
         }
     }
 
-    /// Judges the run, records what broke it, and describes it.
+    /// Judges the run, records its violations, and describes the run.
     void finish(Finished& finished)
     {
         finished.problem = m_problem.empty() ? m_cluster.problem().value_or("") : m_problem;
@@ -309,7 +309,7 @@ private:
             card.state = card.state ? shapes.join(card.state, shape) : shape;
         }
         if (card.state && card.state->kind != describe::ShapeKind::Record) {
-            card.state = shapes.unread("State"); // there is nothing common
+            card.state = shapes.unread("State"); // the states have no common record shape
         }
         for (const auto& line : m_cluster.states()) {
             Bytes bytes;

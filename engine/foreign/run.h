@@ -24,9 +24,9 @@ struct Settings
     const Workload* workload = nullptr;
     std::uint32_t nodes = 3;
     std::uint64_t seed = 1;
-    Duration time = std::chrono::seconds(10); ///< how long clients ask
+    Duration time = std::chrono::seconds(10); ///< how long clients send requests
     Duration settle = std::chrono::seconds(10); ///< how long nodes may take to agree after that
-    Duration patience = std::chrono::seconds(20); ///< with a node that starts
+    Duration patience = std::chrono::seconds(20); ///< how long a node may take to start
     Demand demand{};
     Conditions network{};
     std::vector<Trouble> troubles{};

@@ -86,8 +86,8 @@ json::object Services::linearizable(const std::string& key, const json::object& 
     return std::move(served.reply);
 }
 
-/// What changes nothing may see any state since the last one that this client has seen; a change
-/// happens now.
+/// A request that changes nothing may see any state since the last one that this client saw. A
+/// change applies to the newest state.
 json::object Services::sequential(const std::string& key, const std::string& from,
                                   const json::object& request)
 {
@@ -119,7 +119,7 @@ json::object Services::sequential(const std::string& key, const std::string& fro
     return std::move(served.reply);
 }
 
-/// One replica learns from one, and any of them answers.
+/// One random replica merges the state of a random replica. Then any replica answers the request.
 json::object Services::eventual(const std::string& key, const json::object& request)
 {
     const auto& source = m_replicas[m_dice.below(m_replicas.size())];

@@ -29,7 +29,7 @@ constexpr unsigned deepest = 12;
 constexpr std::size_t mostFields = 64;
 constexpr std::size_t longestName = 60;
 
-/// Whether a key names a field, as `term` does, and is no data, as `n1` or `17` are.
+/// Whether a key is a field name, such as `term`, rather than data, such as `n1` or `17`.
 bool isFieldName(std::string_view key)
 {
     const auto isWord = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };

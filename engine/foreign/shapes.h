@@ -13,8 +13,8 @@
 
 namespace lightcone::foreign {
 
-/// Finds shapes for JSON values, whose types nobody has declared. Equal types have the same shape,
-/// and there is a limit to their number and size; what is beyond it is shown as JSON text.
+/// Infers shapes for JSON values, which have no declared types. Equal types have the same shape.
+/// The number and size of shapes are limited; values beyond the limits are shown as JSON text.
 class Shapes
 {
 public:
@@ -28,10 +28,11 @@ public:
     /// The same as one JSON text.
     [[nodiscard]] describe::ShapePtr unread(std::string_view name);
 
-    /// A shape for the values of both.
+    /// A shape that fits the values of both shapes.
     [[nodiscard]] describe::ShapePtr join(const describe::ShapePtr&, const describe::ShapePtr&);
 
-    /// The value in a shape that was found for it, or joined with that.
+    /// Converts a JSON value. The shape must be the one inferred for the value, or a join that
+    /// includes it.
     [[nodiscard]] describe::Value value(const boost::json::value&, const describe::ShapePtr&) const;
     [[nodiscard]] describe::Value value(const boost::json::object&,
                                         const describe::ShapePtr&) const;

@@ -29,22 +29,22 @@ Result<Trouble> readPartition(std::string_view text, std::uint32_t nodes);
 /// Reads "random" or "n2".
 Result<Trouble> readNodeTrouble(Trouble::Kind, std::string_view text, std::uint32_t nodes);
 
-/// Begins and ends the troubles in turns: the cluster is whole for one interval, in trouble for the
+/// Begins and ends the faults alternately: the cluster is healthy for one interval, faulty for the
 /// next, and so on.
 class Troubles
 {
 public:
-    /// restarted: tells a node that has been started again what it needs to know.
+    /// restarted: a callback that initialises a node after its restart.
     Troubles(std::vector<Trouble>, Duration interval, const Dice&, Cluster&, Journal&,
              std::function<void(NodeId)> restarted);
 
     void begin();
     [[nodiscard]] Instant due() const { return m_due; }
 
-    /// Begins or ends them if that is due.
+    /// Begins or ends the faults if the interval is over.
     Result<void> serve();
 
-    /// Ends them for good.
+    /// Ends the faults permanently.
     Result<void> end();
 
 private:

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::string_view anyText = "{}";
 constexpr std::string_view singleWord = "{_}";
-constexpr int deepest = 8; ///< how many templates may stand in each other's places
+constexpr int deepest = 8; ///< the maximum nesting depth of templates
 
 /// Where the first place of a text begins.
 std::size_t findPlace(std::string_view text)
@@ -142,8 +142,8 @@ void Phrases::sortIn(std::uint32_t number)
     }
 }
 
-/// What stands in the places; nothing if the template does not fit. Each place takes as little as
-/// possible.
+/// The texts that match the placeholders; nothing if the template does not match. Each placeholder
+/// matches as little as possible.
 std::optional<std::vector<std::string_view>> Phrases::match(const Template& phrase,
                                                             std::string_view text)
 {

@@ -68,10 +68,10 @@ private:
     std::array<std::vector<std::uint32_t>, 256> m_byFirst;
 };
 
-/// What a protocol and its scenarios say, in that language ("zh_CN"): from words.LANGUAGE.txt in
-/// scenarios/PROTOCOL/, from the file of that name in scenarios/, which is for all protocols, and
-/// from the translations of the protocol's scenarios. Missing files are left out; so are wrong
-/// ones, which are reported in `errors`.
+/// Loads the translations of a protocol and its scenarios for a language ("zh_CN"). The sources are
+/// scenarios/PROTOCOL/words.LANGUAGE.txt, the file of that name in scenarios/ (for all protocols),
+/// and the translations of the protocol's scenarios. Missing files are skipped. Invalid files are
+/// skipped and reported in `errors`.
 Phrases phrasesOf(const std::filesystem::path& scenarios, std::string_view protocol,
                   std::string_view language, std::vector<Error>& errors);
 

@@ -164,7 +164,7 @@ std::vector<NodeId> nodesInRole(const trace::Trace& trace, EventId text, std::st
 
 constexpr int dramatic = 4;
 
-/// How much an event of the last moment says about that moment.
+/// The importance of an event, compared with others at the same instant.
 int weightOf(const trace::Event& event)
 {
     switch (event.kind) {
@@ -194,7 +194,8 @@ int weightOf(const trace::Event& event)
     }
 }
 
-/// The events that say most about the last moment in which anything happened, from that weight on.
+/// The most important events of the last instant at which anything happened. Ignores events below
+/// `weight`.
 std::vector<EventId> newest(const trace::Trace& trace, EventId after, EventId text, int weight)
 {
     std::vector<EventId> found;

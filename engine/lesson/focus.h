@@ -10,7 +10,7 @@
 
 namespace lightcone::lesson {
 
-/// What lights up while a text is read. Nothing is listed twice.
+/// The items that are highlighted while a text is read. Nothing is listed twice.
 struct Focus
 {
     std::vector<NodeId> nodes{};
@@ -31,9 +31,9 @@ constexpr std::size_t mostEvents = 8;
 /// message that has arrived or is lost; the link that was cut or healed; or else their node.
 Focus focusOn(const trace::Trace&, std::span<const EventId> events, EventId now);
 
-/// What a text is about if the lesson does not say it. `after` is the text before it; none for the
-/// first. These are the nodes and messages that the text names, or else the nodes that have the
-/// role that it names, or else what happened right before it.
+/// The default focus of a text, used if the lesson gives none. It is the nodes and messages that
+/// the text names. If there are none, it is the nodes with a role that the text names, or else the
+/// events right before the text. `after` is the previous text; none for the first.
 Focus focusOf(const trace::Trace&, EventId after, EventId text);
 
 } // namespace lightcone::lesson

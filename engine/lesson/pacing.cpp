@@ -15,10 +15,10 @@ using trace::Kind;
 
 constexpr double second = 1e9; ///< in nanoseconds, like all figures here
 constexpr double newFlight = 1.0 * second; ///< a message of a kind that the viewer has not seen
-constexpr double shortestNew = 0.3 * second; ///< if it arrives long before others of its time
+constexpr double shortestNew = 0.3 * second; ///< if it arrives long before concurrent messages
 constexpr double quickFlight = 0.15 * second; ///< a message of a kind that was seen often
 constexpr double longestIdle = 0.8 * second;
-constexpr double shortestIdle = 0.1 * second; ///< of the long ones
+constexpr double shortestIdle = 0.1 * second; ///< the minimum for a long pause
 constexpr double shortestShown = 0.2 * second; ///< long enough to notice how much time is skipped
 constexpr double most = 12 * second; ///< for everything between two texts
 constexpr double mostForPauses = 3 * second; ///< of that, for pauses and some repeated messages
@@ -26,7 +26,8 @@ constexpr double mostForStream = 8 * second; ///< of that, for a stream of messa
 constexpr double wholeStream = 60 * second; ///< what a stream takes if each message can be seen
 constexpr std::uint32_t followedSteps = 6; ///< how many sending steps of each kind are followed
 constexpr std::size_t mostFollowed = 128; ///< messages
-constexpr double held = 50; ///< a message that takes so many times as long as others is waited for
+/// A message counts as held if it takes this many times as long as others.
+constexpr double held = 50;
 
 double count(Duration time)
 {
@@ -125,7 +126,7 @@ private:
     {
         auto end = m_arrivals[id.value - m_from.value - 1];
         if (end == notArrived) {
-            // It arrives later, or never. It is not what the viewer waits for.
+            // The message arrives later or never, so the viewer does not wait for it.
             end = std::min(m_end, event.at + rounded(m_traffic.typical));
         }
         if (isHeld(end - event.at)) {
@@ -236,8 +237,8 @@ private:
         if (from >= to) {
             return;
         }
-        // A short pause between two messages keeps their speed. A long one passes in a moment, and
-        // the more there are, the faster.
+        // A short pause between two messages plays at the speed of these messages. Long pauses are
+        // fast-forwarded. The more long pauses there are, the faster each one passes.
         const double same = count(to - from) * m_quick;
         const bool isLong = same > shortestIdle;
         m_longIdles += isLong ? 1 : 0;
@@ -271,8 +272,8 @@ private:
     double m_longIdles = 0;
 };
 
-/// Shortens everything to the time that a viewer has. A stream of messages takes part of it from
-/// what is new.
+/// Shortens all pieces to fit the viewing time. A stream of messages reduces the time that is left
+/// for new messages.
 void shorten(std::vector<Piece>& pieces)
 {
     double forNew = 0;

@@ -88,7 +88,7 @@ private:
         }
     }
 
-    /// Steps that were made for others belong to the time in which this request waited its turn.
+    /// Steps for other requests count as queueing time of this request.
     void inCluster(NodeId home, EventId step, EventId arrival)
     {
         while (step > arrival && m_index.isFor(step, m_asked.id)) {

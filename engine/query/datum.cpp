@@ -91,8 +91,8 @@ const Value& contentsOf(const Value& value)
     return contents && *contents < value.children().size() ? value.children()[*contents] : value;
 }
 
-/// Whether elements of that shape are only equal or different, without a text that could contain a
-/// part: node n1 is not in {n10}.
+/// Whether elements of that shape match only by equality, never as a substring: node n1 is not in
+/// {n10}.
 bool isWhole(const describe::ShapePtr& element)
 {
     if (!element) {

@@ -115,7 +115,8 @@ std::optional<Figure> figureOf(Operation wantedFor, const Expression& expression
     if (const auto number = decimalOf(wordOf(datum))) {
         return Figure{*number, Datum::Unit::Number};
     }
-    // The field is a number in other messages. Those are meant; this message has none.
+    // If the field is a number in other message types, the query refers to those. This message then
+    // has no value.
     if (!hasNumbers(expression.types)) {
         complain(wantedFor, expression, datum, place);
     }

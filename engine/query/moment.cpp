@@ -12,7 +12,7 @@ namespace lightcone::query {
 
 namespace {
 
-/// The nodes as a StateSource tells them. Only fields that are asked for are decoded.
+/// The nodes' states as a StateSource reports them. Only requested fields are decoded.
 class ToldCluster final : public Cluster
 {
 public:
@@ -88,7 +88,7 @@ public:
         }
     }
 
-    /// Nothing is told about the states if the query does not ask for them.
+    /// The source reports no states if the query does not use them.
     void look()
     {
         if (m_filter && !m_query.asksPastStates()) {
@@ -118,7 +118,7 @@ public:
     void rules(EventId, const std::vector<std::string>&) override { }
 
 private:
-    /// All that was told is about events before this one.
+    /// All states reported so far belong to events before this one.
     void reach(EventId event)
     {
         if (event <= m_now) {
@@ -190,7 +190,7 @@ Result<std::vector<EventId>> momentsIn(const Query& query, const Past& past, Eve
     return stretch.moments();
 }
 
-/// Why the past cannot be asked that; nothing if it can.
+/// Why the query cannot be evaluated on the recorded run; nothing if it can.
 std::optional<Error> whyNotAsked(const Query& query, const Past& past)
 {
     return query.asksCluster() && past.states == nullptr
@@ -198,7 +198,7 @@ std::optional<Error> whyNotAsked(const Query& query, const Past& past)
         : std::nullopt;
 }
 
-/// What was true before an event is only known to those who saw the run from its beginning.
+/// A query about past states must be evaluated from the first event of the run.
 EventId beginningOf(const Query& query, EventId first)
 {
     return query.asksPastStates() ? EventId(1) : first;

@@ -205,8 +205,8 @@ bool Parser::yieldsToField(const Token& token) const
     return !withRequest && isMessageField(*m_context.card, token.text);
 }
 
-/// Whether the next word is looked for in a note or text, although a message has a field of that
-/// name. A note has no such field, so nothing else can be meant.
+/// Whether the next word is a literal to search for in a note or text, although a message has a
+/// field of that name. Notes have no such field, so the word is not ambiguous.
 bool Parser::isWordInText(const Expression& left) const
 {
     const auto& token = peek();

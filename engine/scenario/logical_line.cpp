@@ -189,7 +189,8 @@ private:
         return std::nullopt;
     }
 
-    /// Inside a text, such a character belongs to it, unless it closes a text that one opened.
+    /// Whether to replace a typographic character. Inside a quoted text it stays, unless it closes
+    /// a text that a typographic quote opened.
     [[nodiscard]] bool means(const Typed& typed) const
     {
         return !m_quote || (m_curly && typed.meant == '"');

@@ -183,7 +183,8 @@ Result<std::optional<query::Query>> readSubject(const Plan& plan, const Subject&
     auto nodes = readQuery(subject.what.words, plan, query::Scope::Node);
     auto events = nodes ? nodes : readQuery(subject.what.words, plan, query::Scope::Events);
     if (!events) {
-        // The error that lies further into the text is about what was meant.
+        // Report the error that lies further into the text: that parse is probably the intended
+        // one.
         const auto place = [](const Error& error) { return std::pair(error.line, error.column); };
         return place(events.error()) > place(nodes.error()) ? events.error() : nodes.error();
     }

@@ -73,7 +73,7 @@ void WordReader::expect(std::string_view what) const
     wrong("expected " + std::string(what) + ", found " + found, place());
 }
 
-/// People indent lines to order them.
+/// Adds a hint, because users may indent a line for layout and not mean a continuation.
 std::string WordReader::whyHere(std::size_t index) const
 {
     return m_sentence->beginsContinuation(index) ? ": an indented line continues the line above it"

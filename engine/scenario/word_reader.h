@@ -12,8 +12,8 @@ namespace lightcone::scenario {
 
 bool isDigit(char c);
 
-/// Whether a word is a number without a unit, and whether one is a unit of time: times are printed
-/// with a blank between both.
+/// Whether a word is a number without a unit, or a unit of time. Printed times have a blank between
+/// the number and the unit.
 bool isNumber(std::string_view word);
 bool isTimeUnit(std::string_view word);
 

@@ -129,8 +129,8 @@ void Chaos::offerNetwork(std::vector<Choice>& choices)
     choices.push_back({2, ResetNetwork{}});
 }
 
-// A link that keeps order hides what a protocol wrongly concludes from an old message. So a few
-// messages of one type are held back while everything sent after them passes.
+// An ordered link hides bugs in how a protocol handles stale messages. So a few messages of one
+// type are delayed while all later messages overtake them.
 void Chaos::offerDelays(const World& world, std::vector<Choice>& choices)
 {
     if (!m_settings.delays) {
@@ -162,7 +162,7 @@ void Chaos::offerMachines(const World& world, std::vector<Choice>& choices)
     if (m_settings.clocks) {
         const auto rate = 1 + (2 * m_dice.unit() - 1) * m_settings.mostDrift;
         const auto skew = m_dice.between(-m_settings.mostSkew, m_settings.mostSkew);
-        // Without skew nobody sets a clock: what it has gained by drifting stays.
+        // If skew is disabled, clocks are never set, so they keep the offset from their drift.
         const bool sets = m_settings.mostSkew > Duration::zero();
         choices.push_back({1, SetClock{node, sets ? std::optional(skew) : std::nullopt, rate}});
     }

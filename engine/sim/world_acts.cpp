@@ -17,7 +17,7 @@ using trace::Life;
 
 Result<void> World::apply(const Action& action, std::string_view text, trace::Sink* sink)
 {
-    m_step.reset(); // also where nothing is done: nobody has made a step since the last one
+    m_step.reset(); // even if the action is refused, because no node has made a new step
     if (const auto reason = whyNot(action)) {
         return fail(*reason);
     }

@@ -34,7 +34,7 @@ struct CheckWish
     std::string memory{defaultMemory};
     std::size_t memoryBytes = 0;
     bool json = false;
-    bool several = false; ///< files: each is named
+    bool several = false; ///< several files are checked, so the output names each
 };
 
 Result<std::size_t> bytesOf(const std::string& text)
@@ -67,15 +67,14 @@ int statusOf(Finding finding)
     return gaveUp;
 }
 
-/// A history that is wrong says more than one that was not judged to the end.
+/// Returns the more severe exit status. A failed check outranks an unfinished one.
 int worseOf(int one, int other)
 {
     constexpr std::array bySeverity{fine, gaveUp, failed, wrong};
     return *std::max(std::ranges::find(bySeverity, one), std::ranges::find(bySeverity, other));
 }
 
-/// The options that explain an impossible history by what was there in the beginning; empty where
-/// none do.
+/// The --initial options that make an impossible history linearizable; empty if there are none.
 std::string initialsFor(CheckInput& input, checking::Model model,
                         const checking::Patience& patience, const Judgement& judgement)
 {
@@ -103,7 +102,7 @@ std::string initialsFor(CheckInput& input, checking::Model model,
     return fmt::format("{}", fmt::join(single, " "));
 }
 
-/// Judges one file and says what came of it.
+/// Checks one file and prints the result.
 int checkOne(const std::string& path, const CheckWish& wish, JsonStream& json)
 {
     auto input = openCheckInput(path);

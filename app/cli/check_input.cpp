@@ -76,7 +76,7 @@ Result<CheckInput> fromStdin()
     return ofTrace(opened->trace, opened->damage.has_value(), name);
 }
 
-/// What a person typed as a value: EDN, or else a text.
+/// Parses a value from the command line as EDN. Any other input is taken as a string.
 Datum valueOfWord(const std::string& word)
 {
     checking::edn::Reader reader(word);
@@ -90,7 +90,7 @@ Datum valueOfWord(const std::string& word)
                                                       : Datum(checking::edn::toText(**value));
 }
 
-/// Where KEY=VALUE has its sign; a text in quotes is a value.
+/// The position of the '=' in KEY=VALUE. A quoted string alone is a value without a key.
 std::size_t signIn(const std::string& word)
 {
     return word.starts_with('"') && word.find("\"=") == std::string::npos ? std::string::npos

@@ -9,11 +9,11 @@
 
 namespace lightcone::cli {
 
-/// A history to be judged, and the words for what is in it.
+/// A history to check, with functions that describe its operations for the report.
 struct CheckInput
 {
     checking::History history;
-    trace::TracePtr trace{}; ///< nullptr: a history of its own
+    trace::TracePtr trace{}; ///< nullptr if the input is a history file
     bool damaged = false;
     std::string name{}; ///< of the file
 
@@ -26,10 +26,10 @@ struct CheckInput
 /// Reads a trace, runs a scenario or reads a history; "-" is the standard input.
 Result<CheckInput> openCheckInput(const std::string& path);
 
-/// Sets what was there before the first operation: "0" for every key, "x=0" for one.
+/// Sets the initial values: "0" for every key, "x=0" for one key.
 Result<void> setInitials(checking::History&, const std::vector<std::string>& values);
 
-/// The option that says so: "--initial x=0", and "--initial 0" without a key.
+/// The option that sets this initial value: "--initial x=0", or "--initial 0" without a key.
 std::string initialOption(const std::string& key, const checking::Datum& value);
 
 } // namespace lightcone::cli

@@ -17,7 +17,7 @@ using checking::History;
 using checking::KeyJudgement;
 using checking::Operation;
 
-constexpr std::size_t mostShown = 40; ///< operations of an order, on a terminal
+constexpr std::size_t mostShown = 40; ///< the most operations of an order that are printed
 constexpr std::size_t mostNamed = 5; ///< keys in a list
 
 struct Counts
@@ -71,7 +71,7 @@ void printOrder(const CheckReport& report, const KeyJudgement& key)
     }
 }
 
-/// What was there before the first operation, as far as the verdict depends on it.
+/// Prints the assumed initial values, if the verdict depends on them.
 void printAssumption(const CheckReport& report)
 {
     std::vector<std::string> assumed;
@@ -116,7 +116,7 @@ void printImpossible(const CheckReport& report, const KeyJudgement& worst)
     }
 }
 
-/// Says how much of the verdict rests on nothing.
+/// Warns of weak evidence: a history without reads, or keys without an answered operation.
 void printEvidence(const CheckReport& report)
 {
     if (!checking::saysWhatItHeld(report.input.history)) {

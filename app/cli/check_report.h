@@ -8,7 +8,7 @@
 
 namespace lightcone::cli {
 
-/// What came of judging a history.
+/// The result of checking a history.
 struct CheckReport
 {
     const CheckInput& input;
@@ -23,7 +23,7 @@ struct CheckReport
 
 void print(const CheckReport&);
 
-/// As an object: app/cli/README.md has its members.
+/// Writes the report as a JSON object. app/cli/README.md lists its members.
 void writeJson(const CheckReport&, JsonStream&);
 
 } // namespace lightcone::cli

@@ -19,7 +19,7 @@ namespace {
 using find::Findings;
 using find::Search;
 
-/// How long a search lasts that was given no end.
+/// The duration of a search if the user sets no limit.
 constexpr Duration usualTime = std::chrono::seconds(60);
 
 volatile std::sig_atomic_t interrupted = 0;

@@ -14,8 +14,8 @@ namespace lightcone::cli {
 /// arrays and objects on one line.
 std::string readable(const boost::json::value&);
 
-/// Writes the same piece by piece, for what is too large to be held as one value. Every array and
-/// object that is begun has lines of its own.
+/// Streams JSON in the same format, for output that is too large to hold as one value. An array or
+/// object opened with begin() always gets its own lines.
 class JsonStream
 {
 public:

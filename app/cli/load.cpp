@@ -75,8 +75,8 @@ Result<Where> whereOf(const Options& options, const trace::TracePtr& trace)
     if (!question) {
         return fail("--where: " + question.error().text());
     }
-    // Events are judged in order, as the question may be about the past; a format may ask about one
-    // more than once.
+    // The query may refer to earlier events, so it is evaluated in event order. The results are
+    // cached, because an export format may ask about an event more than once.
     struct Judged
     {
         query::EventFilter filter;

@@ -60,7 +60,7 @@ public:
     /// `target` is the name of a spare or an address. `leaving` is removed first, if it is given.
     Result<void> add(const std::string& target, const std::string& leaving = {})
     {
-        // Whatever can fail without a change of the cluster comes first.
+        // Run the steps that can fail without changing the cluster first.
         if (auto safe = leaving.empty() ? Result<void>() : checkMajorityWithout(leaving); !safe) {
             return safe;
         }

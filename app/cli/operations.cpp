@@ -28,7 +28,7 @@ std::string outcomeOf(const OperationRow& row)
                               : describe::enumeratorName(describe::nameOf(row.asked.outcome));
 }
 
-/// What --sort accepts, largest first. "begin" keeps the order in which they began.
+/// Sorts the rows by the key of --sort, largest first. "begin" keeps them in order of their start.
 Result<std::vector<OperationRow>> sorted(std::vector<OperationRow> rows, const std::string& by)
 {
     const auto sort = [&](auto value) {

@@ -230,7 +230,7 @@ public:
             {options.picture, options.look, options.size, options.at, options.language});
     }
 
-    /// Only a window needs a display: a picture, a help text and a complaint do not.
+    /// Only a window needs a display. Pictures, help texts and error messages do not.
     bool opensWindow(const QStringList& words)
     {
         window::CommandLine commandLine;
@@ -243,8 +243,8 @@ public:
     QCommandLineParser parser;
 };
 
-/// The words without Qt's own options. The application takes those out, but it can only be made
-/// once it is known whether there has to be a display.
+/// The arguments without Qt's own options. The application object would remove them, but we must
+/// know whether a display is needed before we construct it.
 QStringList withoutQtOptions(int argc, char** argv)
 {
     static const QStringList alone{QStringLiteral("reverse"), QStringLiteral("widgetcount"),
@@ -283,7 +283,8 @@ constexpr int noDisplay = 3;
 
 QtMessageHandler usualHandler = nullptr;
 
-/// Qt aborts where it finds no display. Listens while the application is made.
+/// The message handler while the application object is constructed. Qt would abort if there is no
+/// display; this handler prints an explanation and exits instead.
 void sayNoDisplay(QtMsgType type, const QMessageLogContext& context, const QString& text)
 {
     if (type == QtFatalMsg) {
@@ -297,7 +298,7 @@ void sayNoDisplay(QtMsgType type, const QMessageLogContext& context, const QStri
     }
 }
 
-/// Leaves out what Qt says of each window that is drawn without a display.
+/// Suppresses the warning that Qt prints for each window that is drawn without a display.
 void sayWithoutDisplay(QtMsgType type, const QMessageLogContext& context, const QString& text)
 {
     if (!text.startsWith(QStringLiteral("This plugin does not support"))) {

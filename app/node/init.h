@@ -14,7 +14,7 @@ struct NewCluster
 {
     std::string protocol = "raft";
     std::string name{}; ///< empty: the protocol's name
-    std::string id{}; ///< of an existing cluster that gets new certificates; empty: drawn
+    std::string id{}; ///< of an existing cluster that gets new certificates; empty: random
     std::uint32_t nodes = 0; ///< 0: the protocol's default
     std::vector<std::pair<std::string, std::string>> parameters{};
     std::vector<std::string> hosts{}; ///< of the nodes, in order; the last one is used for the rest

@@ -266,9 +266,9 @@ private:
     int m_waits = 0;
 };
 
-/// Whether the reason may pass without a change of the configuration: a full disk, a port that
-/// another process still has, a name that is not known yet. An Error is text only, so the system's
-/// reason at its end tells.
+/// Whether the error may be transient, so that the configuration need not change: a full disk, a
+/// port in use, or a name that does not resolve yet. An Error has only text, so this checks the
+/// system's message at its end.
 bool mayPass(const Error& error)
 {
     for (const auto reason : {ENOSPC, EDQUOT, EADDRINUSE, EADDRNOTAVAIL, EMFILE, ENFILE}) {
@@ -300,7 +300,7 @@ openPatiently(boost::asio::io_context& io, const live::DaemonPlan& plan, const l
     }
 }
 
-/// Each connection needs a file descriptor, and the disk must never be without one. The usual soft
+/// Each connection needs a file descriptor, and some must always remain for storage. The usual soft
 /// limit of 1,024 is only for programs that call select(), see systemd.exec(5).
 void keepDescriptorsForTheDisk(live::TransportSettings& settings)
 {

@@ -24,7 +24,7 @@ struct AdminPlan
 /// What a node answered on its control port.
 struct AdminAnswer
 {
-    std::string whyNot{}; ///< empty: it has done what was asked
+    std::string whyNot{}; ///< empty if the request succeeded
     Welcome welcome{};
     Terms terms{};
     Bytes body{}; ///< the text of a TextReply, or a whole checkpoint

@@ -180,7 +180,7 @@ Result<Credentials> renew(const Credentials& authority, const Credentials& old,
         return fail("another authority has issued this certificate");
     }
     const BioPtr text(BIO_new(BIO_s_mem()));
-    // Issued certificates may name the serial number of their authority, so that one stays.
+    // An authority keeps its serial number, because issued certificates may refer to it.
     if (!text || (X509_check_ca(certificate.get()) == 0 && !number(certificate.get()))
         || X509_gmtime_adj(X509_getm_notAfter(certificate.get()), validity.until.count()) == nullptr
         || X509_sign(certificate.get(), issuerKey.get(), EVP_sha256()) == 0

@@ -9,8 +9,8 @@
 /// The only place where a live node reads a clock.
 namespace lightcone::live {
 
-/// A clock that nobody can set and that goes on while the machine sleeps, because leases end then
-/// too.
+/// A monotonic clock that also runs while the machine is suspended, because leases expire during
+/// that time too.
 inline Duration sinceMachineBooted()
 {
 #if defined(CLOCK_BOOTTIME)

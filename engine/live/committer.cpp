@@ -433,8 +433,8 @@ private:
         }
     }
 
-    /// All that is acknowledged is in the log, so the node need not stop because another file does
-    /// not fit. Returns false when it is time to stop.
+    /// The log holds all acknowledged writes, so the node can continue when the disk has no space
+    /// for another file. Returns false when it is time to stop.
     bool waitForRoom(std::optional<Checkpoint> checkpoint)
     {
         std::unique_lock lock(m_mutex);

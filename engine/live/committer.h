@@ -71,8 +71,8 @@ public:
 
     void setFault(const DiskFault& fault);
 
-    /// Called when a file for later writes cannot be made, with the reason, and with an empty text
-    /// when it has been made after all. Writes go on meanwhile, as long as the log has room.
+    /// The callback gets the reason when a file for later writes cannot be created. It gets an
+    /// empty text when a retry succeeds. Writes continue meanwhile, as long as the log has space.
     void watchRoom(std::function<void(const std::string& whyNone)> onRoom);
 
 private:

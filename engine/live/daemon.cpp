@@ -27,7 +27,7 @@ constexpr auto betweenFlushes = std::chrono::milliseconds(5);
 
 constexpr auto betweenReports = std::chrono::milliseconds(250);
 
-/// Fills in what the facets of the protocol's state tell.
+/// Fills in the status from the facets of the protocol's state.
 void describeProtocol(const node::Card& card, const node::Setup& setup, const node::Node& node,
                       NodeStatus& status)
 {
@@ -256,7 +256,7 @@ private:
         }
     };
 
-    /// What the data directory may belong to.
+    /// The ids by which a data directory can match this cluster.
     [[nodiscard]] std::vector<std::string> clusterIds() const
     {
         std::vector<std::string> ids;
@@ -308,7 +308,7 @@ private:
     /// One peer's refusal is enough: it may be the only one that this node confirmed a write to.
     void exclude(Rejection code, const std::string& why)
     {
-        // Posted, because the caller is a connection that this ends.
+        // Posted, because the handler closes the connection that called this function.
         boost::asio::post(m_executor, [weak = weak_from_this(), code, why] {
             const auto self = weak.lock();
             if (!self || self->m_stopped) {

@@ -17,7 +17,7 @@ bool isLasting(const std::string& why, std::optional<Rejection> rejected)
     if (rejected) {
         return rejected != Rejection::Busy && rejected != Rejection::Stopping;
     }
-    // TLS has no Rejection, so the sentences of whyHandshakeFailed() tell.
+    // A TLS failure has no Rejection code, so match the texts of whyHandshakeFailed().
     return why.find("certificate") != std::string::npos
         || why.find("it speaks") != std::string::npos;
 }

@@ -21,7 +21,7 @@ public:
     FirstContact(const boost::asio::any_io_executor&, const std::vector<Dial::Plan>&, Dial::OnOpen,
                  OnFailed);
 
-    /// Tries again and again, until `patience` ends or every node has given a lasting reason.
+    /// Retries until `patience` has elapsed or every node has failed with a permanent error.
     void start(Duration patience);
 
 private:

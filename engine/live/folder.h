@@ -29,8 +29,8 @@ BOOST_DESCRIBE_STRUCT(FolderIdentity, (), (clusters, folder, replaced, outdated)
 /// A random id of 128 bits, in hexadecimal digits.
 std::string drawId();
 
-/// Reads the identity, without a change. A directory that has none gets a new one. Fails if it
-/// belongs to another cluster; a cluster without any id fits every directory.
+/// Reads the identity and writes nothing. Generates a new one if the directory has none. Fails if
+/// the directory belongs to another cluster. A cluster without any id matches every directory.
 Result<FolderIdentity> identityOf(Filesystem&, const std::string& directory,
                                   const std::vector<std::string>& clusters);
 

@@ -54,7 +54,7 @@ public:
     /// Why a peer must not take part, because of its data; empty if it may. Asked last.
     std::function<std::string(const MemberAddress&, const Hello&)> whyOtherData;
 
-    /// A peer has sent a report. When its connection ends, it counts as an empty one.
+    /// Called when a peer sends a report, and with an empty report when its connection ends.
     std::function<void(NodeId, const PeerReport&)> onReport;
     std::function<void(const Roster&)> onRoster;
 

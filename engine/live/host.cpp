@@ -27,7 +27,7 @@ constexpr std::uint64_t faultsPurpose = 1;
 constexpr std::size_t mostParked = 1024;
 constexpr std::size_t mostAnswered = 4096;
 
-// The end of the log is kept for elections.
+// The last free bytes of the log are reserved for elections.
 constexpr std::uint64_t electionReserve = std::uint64_t{128} << 10;
 
 } // namespace

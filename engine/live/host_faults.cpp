@@ -106,7 +106,7 @@ Result<void> Host::apply(const faults::SetClock& set, const Tell& tell)
     const auto before = m_local.rate();
     m_local.set(now, set.offset, set.rate);
     m_alarms.rescale(now, before / m_local.rate());
-    // An armed timer may now be due earlier than the timer that waits for it.
+    // A timer of the node may now be due before the host's next wake-up.
     m_timerAt.reset();
     wakeAt();
     return {};

@@ -38,7 +38,7 @@ public:
         return tick(wall);
     }
 
-    /// Ten years in nanoseconds: more than a badly set clock is wrong.
+    /// Ten years in nanoseconds. This exceeds the error of a badly set clock.
     static constexpr std::int64_t mostAhead = std::int64_t{10} * 365 * 24 * 3600 * 1'000'000'000;
 
 private:

@@ -305,7 +305,7 @@ private:
     {
         if (m_stopping && m_open == 0 && !m_abandoned) {
             m_result.took = std::max(m_stoppedAt - m_measured, Duration::zero());
-            // An outage that lasts to the end has no answer that ends it.
+            // Also count an outage that lasts until the end of the load, when no answer follows it.
             m_result.longestGap = std::max(m_result.longestGap, m_stoppedAt - m_lastDone);
             if (const auto onOver = std::exchange(m_onOver, nullptr)) {
                 onOver(m_result);

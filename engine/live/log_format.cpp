@@ -44,7 +44,7 @@ Result<BytesView> unframed(BytesView magic, BytesView file)
 {
     ByteReader reader(file);
     if (reader.raw(magic.size()) != magic) {
-        return fail("it does not begin as such a file does");
+        return fail("it does not start with the expected magic bytes");
     }
     const auto version = reader.fixed32();
     if (reader.ok() && version != formatVersion) {

@@ -102,7 +102,8 @@ BOOST_DESCRIBE_STRUCT(CheckpointImage, (),
 Bytes encodeCheckpoint(const CheckpointImage&);
 Result<CheckpointImage> decodeCheckpoint(BytesView file);
 
-/// How much of a log is durable, in a file beside it: a log that has lost its end cannot say so.
+/// Records in a separate file how much of the log is durable. The log alone cannot show that it was
+/// truncated.
 struct Witness
 {
     std::uint64_t segment = 0; ///< the newest segment
@@ -110,7 +111,7 @@ struct Witness
     std::uint64_t durable = 0; ///< the number of the newest durable record
 };
 
-/// The same number of bytes each time, so that it is renewed in place.
+/// The encoding has a fixed size, so the file can be overwritten in place.
 Bytes encodeWitness(const Witness&);
 Result<Witness> decodeWitness(BytesView file);
 

@@ -13,8 +13,8 @@ namespace {
 // Distinguishes another protocol from a damaged Hello.
 constexpr BytesView magic = "LIGHTCONE";
 
-/// Nodes of release 0.1.0 announce a fingerprint that also covers private state and writes. They
-/// are told the same number as long as what is exchanged with them has not changed.
+/// Nodes of release 0.1.0 announce a fingerprint that also covers private state and writes. This
+/// build announces the same number while its messages, requests and replies are unchanged.
 struct Released
 {
     std::uint64_t exchanged; ///< the fingerprint of messages, requests and replies
@@ -44,7 +44,8 @@ Result<T> readOpenEnded(BytesView bytes, std::string_view what)
     return value;
 }
 
-/// The same for a greeting. What follows it may come from a build that says something else there.
+/// Decodes a greeting and the Belonging after it. Another build may send other data there, so an
+/// invalid Belonging is ignored.
 template <class T>
 Result<T> readGreeting(BytesView bytes, std::string_view what)
 {
@@ -123,7 +124,7 @@ std::uint64_t watchedShapes(const node::Card& card)
     if (card.behaviour != node::Card{}.behaviour) {
         hasher.add(std::uint64_t{card.behaviour});
     }
-    // 0 says that it is not known.
+    // 0 is reserved for "unknown".
     return hasher.value() == 0 ? 1 : hasher.value();
 }
 

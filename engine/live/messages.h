@@ -50,8 +50,8 @@ enum class Purpose : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Purpose, Peer, Client, Control)
 
-/// Identifies the sender's cluster and data. Release 0.1.0 neither sends nor reads this: it follows
-/// the other members of a Hello or a Welcome, and is left out where it says nothing.
+/// Identifies the sender's cluster and data. It follows the other members of a Hello or a Welcome,
+/// and is omitted when empty. Release 0.1.0 neither sends nor reads it.
 struct Belonging
 {
     std::string clusterId{}; ///< drawn by `init`; empty: not known
@@ -162,8 +162,8 @@ struct Roster
 };
 BOOST_DESCRIBE_STRUCT(Roster, (), (added, removed))
 
-/// How a refusal begins that the node gives without asking its protocol. It says nothing about
-/// earlier attempts of the same request.
+/// The prefix of a refusal that the node sends without calling its protocol. Such a refusal says
+/// nothing about earlier attempts of the same request.
 constexpr std::string_view diskFullRefusal = "no disk space: ";
 
 /// Precedes a message. The connection's Hello gives the sender and its incarnation.
@@ -195,12 +195,12 @@ BOOST_DESCRIBE_STRUCT(ReplyHeader, (), (request, answer, address))
 /// The fingerprint of messages, requests and replies alone.
 std::uint64_t messageShapes(const node::Card&);
 
-/// What peers and clients of release 0.1.0 compare. Builds that agree in it understand each other's
-/// messages, requests and replies; their private state may differ.
+/// The fingerprint that peers and clients of release 0.1.0 compare. Builds with the same value
+/// understand each other's messages, requests and replies; their private state may differ.
 std::uint64_t exchangedShapes(const node::Card&);
 
-/// What an explorer compares. Builds that agree in it also have the same state and writes, and take
-/// the same steps.
+/// The fingerprint that an explorer compares. Builds with the same value also have the same state
+/// and writes, and take the same steps.
 std::uint64_t watchedShapes(const node::Card&);
 
 // Encoding of frame bodies. Input comes from other machines: an Error says what is wrong with it.

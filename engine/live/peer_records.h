@@ -35,16 +35,16 @@ public:
     /// The directory must be locked.
     static Result<std::unique_ptr<PeerRecords>> open(Filesystem&, const std::string& directory);
 
-    /// Why the peer's data cannot be what it was; empty if it may be. Then it is recorded durably.
-    /// A build that says nothing about its data is always accepted. The error: the record could not
-    /// be written.
+    /// Checks a peer's data against its record, and returns the reason if they conflict. Otherwise
+    /// updates the record durably and returns an empty text. A build that reports nothing about its
+    /// data is always accepted. Fails if the record cannot be written.
     Result<std::string> meet(const std::string& name, const Hello&);
 
     /// The peer has made its records durable up to this one. flush() stores that.
     void advance(NodeId peer, std::uint64_t durable);
 
-    /// Writes what advance() has changed. There is no sync: after a power failure an older number
-    /// is true as well.
+    /// Writes the changes of advance() without a sync. After a power failure, an older number is
+    /// still a valid lower bound.
     Result<void> flush();
 
 private:

@@ -57,7 +57,7 @@ public:
 
     Result<void> onFrame(FrameKind, BytesView) override
     {
-        return fail("expected nothing on a connection whose messages go the other way");
+        return fail("received a frame on a send-only peer connection");
     }
 
     void onClosed(const std::string& why) override
@@ -166,7 +166,7 @@ bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr&
     if (found == m_outbound.end() || !found->second->connection) {
         return false;
     }
-    // The message may confirm a write, so the peer learns first how many there are.
+    // The message may acknowledge a write, so report the number of durable records first.
     if (const auto now = m_plan.report(); now != found->second->reported) {
         found->second->report(now);
     }

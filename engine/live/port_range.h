@@ -13,7 +13,7 @@ namespace lightcone::live {
 class PortRange
 {
 public:
-    /// The error says that the machine has none left. count: from 1 to 99.
+    /// Fails if the machine has no free range. count: from 1 to 99.
     static Result<PortRange> reserve(int count);
 
     PortRange(PortRange&&) noexcept;

@@ -111,8 +111,8 @@ private:
                                 text(m_owner)));
     }
 
-    /// Builds before the first witness left none. An unreadable one proves nothing: its last
-    /// renewal may have failed.
+    /// Older builds wrote no witness file. An unreadable witness proves nothing, because its last
+    /// update may have failed.
     Result<void> readWitness()
     {
         const auto bytes = m_files->read(m_directory + "/" + witnessName);
@@ -130,8 +130,8 @@ private:
         return {};
     }
 
-    /// Segments are prepared with their full size before they are used. Of all but the last one,
-    /// the next segment says where they end.
+    /// Detects truncation: segments are preallocated at their full size. Only the last segment
+    /// needs this check, because the end of any other is recorded in its successor.
     Result<void> checkSize(const std::string& name, std::uint64_t number, std::uint64_t bytes) const
     {
         if (number != m_listing.segments.back()) {

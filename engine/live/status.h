@@ -9,7 +9,7 @@
 
 namespace lightcone::live {
 
-/// How a node is, as it reports on its control port and in its metrics. Numbers are -1 where they
+/// The status that a node reports on its control port and in its metrics. Numbers are -1 where they
 /// do not apply or are not known.
 struct NodeStatus
 {

@@ -162,8 +162,8 @@ Result<void> Storage::beginWitness()
     return m_files->rename(unfinished, path(witnessName));
 }
 
-/// After the sync of what it states, and without one of its own: if a power failure brings an older
-/// version back, that one is true as well.
+/// Call this after the log is synced. The witness itself needs no sync: if a power failure restores
+/// an older version, that version is still a valid lower bound.
 Result<void> Storage::renewWitness()
 {
     return m_witness->writeAt(0, encodeWitness({m_segmentNumber, m_capacity, m_durable}));
@@ -345,7 +345,8 @@ Result<void> Storage::finishCheckpoint(const CheckpointPlan& plan, std::uint64_t
         for (auto number = m_checkpoint; number != 0 && number < plan.segment; ++number) {
             old.push_back(segmentName(number));
         }
-        // It may be this one, if an earlier attempt failed after it was complete.
+        // The previous checkpoint may be the same file, if an earlier attempt completed the file
+        // and then failed.
         if (m_checkpoint != 0 && m_checkpoint != plan.segment) {
             old.push_back(checkpointName(m_checkpoint));
         }

@@ -50,7 +50,7 @@ Result<TlsPtr> openTls(const TlsFiles&);
 /// Whether the key file is encrypted and this passphrase does not open it.
 bool isLocked(const std::string& keyFile, const std::string& passphrase = {});
 
-/// A sentence from 30 days before the certificate expires; empty until then.
+/// Returns a warning from 30 days before the certificate expires, and an empty text before that.
 std::string expiryWarning(const Tls&);
 
 /// The identity in the other side's certificate. Call certifiedBy() after the handshake.

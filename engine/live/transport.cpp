@@ -158,8 +158,8 @@ public:
 
     void onUnborn(const LinkEnded& ended, const std::string& address) override
     {
-        // A connection that closes at once (a port scan, a health check) is not logged as a
-        // problem. Nor is one that only has to try again.
+        // Two cases are not logged as problems: a connection that closes at once (a port scan, a
+        // health check), and one that is rejected because the port is busy.
         const bool harmless =
             ended.why == "it closed the connection" || ended.rejected == Rejection::Busy;
         m_log(harmless ? LogLevel::Debug : LogLevel::Warning, "visitor refused",

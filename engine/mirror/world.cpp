@@ -255,8 +255,8 @@ bool World::isBehind(const Member& member)
         || member.synced < member.aheadSynced || member.doubted != live::HybridTime{};
 }
 
-/// A message arrived that is not yet known to be sent, so its sender must be further than its input
-/// log.
+/// A message arrived before its send appeared in the sender's input log. So the sender is ahead of
+/// the known part of that log.
 void World::isAhead(Member& member, const live::MessageName& name)
 {
     if (name.incarnation < member.incarnation) {
@@ -272,8 +272,8 @@ void World::isAhead(Member& member, const live::MessageName& name)
     }
 }
 
-/// A node holds something that it is not known to have received. The sender may also be ahead of
-/// its input log; this is certain only once it reports a later time.
+/// A node has data that its known inputs do not explain. The sender of that data may also be ahead
+/// of its input log. The sender's state stays uncertain until it reports a later time.
 void World::reveal(const live::HybridTime& at)
 {
     for (const auto id : m_untold) {

@@ -60,7 +60,8 @@ public:
     [[nodiscard]] std::uint64_t entry(NodeId) const; ///< the last applied entry
     [[nodiscard]] trace::Life life(NodeId) const;
 
-    /// Whether the delivery of this message need not wait: its Send is in the run or will never be.
+    /// Whether this message can be delivered now: its Send is already in the run, or will never
+    /// appear.
     [[nodiscard]] bool needNotWait(const live::MessageName&) const;
 
     [[nodiscard]] trace::ClusterState state() const;

@@ -101,7 +101,7 @@ private:
     std::map<NodeId, std::vector<trace::LaneChange>> m_lanes;
     std::uint64_t m_laneChanges = 0; ///< how many lane changes of the trace are indexed
     bool m_lanesFromEvents = false;
-    std::vector<std::uint32_t> m_blockEnd; ///< for each block of beginnings: the last end of any
+    std::vector<std::uint32_t> m_blockEnd; ///< by block: the last end of anything begun in it
     std::vector<std::uint32_t> m_open; ///< messages and operations under way, in order
 };
 

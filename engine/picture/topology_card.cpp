@@ -157,7 +157,7 @@ private:
         }
         m_isCovered = m_context.covers(m_node.state, Facet::Role);
         if (m_isCovered) {
-            m_tone = describe::Tone::Neutral; // the border's colour would tell
+            m_tone = describe::Tone::Neutral; // the border's colour would reveal the role
         }
         if (m_node.life == Life::Crashed) {
             m_role = words.isCrashed;
@@ -322,7 +322,7 @@ private:
         return " " + std::to_string(count) + "/" + std::to_string(*needed);
     }
 
-    /// A queue needs the room of the timer, and says more.
+    /// A queue is drawn instead of the timer, because it needs the space and is more informative.
     [[nodiscard]] bool hasQueue() const
     {
         return m_node.state.exists() && m_node.state.findFacet(Facet::Level) != nullptr
@@ -395,9 +395,9 @@ private:
     CardSize m_size;
     Subject m_subject;
     bool m_down = false;
-    static constexpr double coverWidth = 52; ///< the same for all roles, so that it does not tell
+    static constexpr double coverWidth = 52; ///< fixed, so that it does not reveal the role
 
-    bool m_isCovered = false; ///< its role
+    bool m_isCovered = false; ///< whether the role is hidden
     std::string m_role{};
     describe::Tone m_tone = describe::Tone::Neutral;
 };

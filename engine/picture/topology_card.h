@@ -21,7 +21,7 @@ struct Extent
 };
 Extent extentOf(CardSize);
 constexpr Extent clientExtent{84, 26};
-constexpr double lowCardHeight = 56; ///< of a large card where the room is low
+constexpr double lowCardHeight = 56; ///< the height of a large card in a short picture
 
 /// Whether a large card has no line of words below its strip.
 constexpr bool isLow(const Rect& card)
@@ -55,7 +55,7 @@ struct CardContext
     [[nodiscard]] bool covers(const describe::Value& state, describe::Facet) const;
 };
 
-/// Draws a quiet "?" instead of what would answer an open question.
+/// Draws a muted "?" in place of a value that would answer an open question.
 void drawCover(Drawing&, const Rect&, double size, const Subject&);
 
 /// The layout from the protocol's card, or columns if the plan assigns tiers, because the best

@@ -73,8 +73,8 @@ private:
     [[nodiscard]] double top() const { return m_rect.y + (!large() ? 27 : low() ? 29 : 35); }
     [[nodiscard]] double stripHeight() const { return large() ? 18 : 9; }
 
-    /// While a question about the log, the steps, the queue or the data is open, a "?" stands in
-    /// their place, even for empty ones. Returns whether it does.
+    /// Draws a "?" in place of the log, the steps, the queue or the data while a question about
+    /// them is open, even if they are empty. Returns whether it drew one.
     bool cover()
     {
         for (const auto facet : {Facet::Log, Facet::Progress, Facet::Level, Facet::Store}) {
@@ -287,10 +287,9 @@ private:
         }
     }
 
-    /// A queue as one block for each request, the longest wait first and the warmest. People see it
-    /// fill a frame, which is full at the queue's bound. A short queue has blocks that one can
-    /// count even if its bound is large: so the frame is drawn for fewer requests until it is half
-    /// full.
+    /// Draws a queue as one block for each request. The oldest request comes first and has the
+    /// warmest colour. The blocks fill a frame, which is full at the queue's bound. Below half the
+    /// bound, the frame has fewer slots, so that the blocks stay large enough to count.
     void gauge(const Queue& queue)
     {
         const double size = large() ? 11.5 : 10.5;

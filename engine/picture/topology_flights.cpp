@@ -285,7 +285,7 @@ private:
                              subjectOf(sight));
     }
 
-    /// Places for the labels, which come before the dots.
+    /// Positions for the labelled messages. These precede the dots in `sights`.
     [[nodiscard]] std::vector<Rect> placesFor(const std::vector<Sight>& sights) const
     {
         std::vector<MovingLabel> labels;
@@ -341,7 +341,7 @@ private:
                                           true},
                                  subject);
         }
-        // While others light up, a message is an outline: quiet, and still readable.
+        // While other elements are highlighted, a message is drawn as a muted but readable outline.
         const bool quiet = m_light.isOn() && !emphasised;
         const bool outlined = flight.held || quiet;
         m_wiring.drawing.add(

@@ -11,8 +11,8 @@ namespace {
 constexpr int rounds = 40;
 constexpr double apart = 2; ///< between two labels
 
-/// How far the second rectangle has to move to leave the first one: along the shorter way.
-/// `leaning` decides for rectangles with the same centre.
+/// The shortest move that takes `label` out of `from`. `leaning` gives the direction if both
+/// rectangles have the same centre.
 Point wayOut(const Rect& from, const Rect& label, double margin, Point leaning)
 {
     const auto a = from.centre();

@@ -25,8 +25,8 @@ std::uint64_t entryEpoch(const describe::Value& entry);
 using Pair = std::pair<NodeId, NodeId>;
 Pair pairOf(NodeId a, NodeId b);
 
-/// What lights up in a picture: what the options name, and what follows from it. A message lights
-/// its link and the log entries that it carries.
+/// The highlighted elements of a picture: those that the options name, and related ones. A message
+/// also highlights its link and the log entries that it carries.
 class Light
 {
 public:

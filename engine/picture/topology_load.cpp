@@ -22,7 +22,7 @@ using namespace std::chrono_literals;
 /// How many events are searched for the beginnings of requests; a few seconds of a busy run.
 constexpr std::uint64_t mostSearched = 20'000;
 constexpr Duration lately = 100ms;
-constexpr int manyRequests = 10; ///< lately
+constexpr int manyRequests = 10; ///< this many recent requests count as load
 constexpr int mostHops = 3; ///< between a message and the one that named its request
 
 std::optional<std::uint64_t> parameter(const trace::About& about, const std::string& name)
@@ -42,8 +42,8 @@ std::uint32_t lastTier(const trace::About& about)
     return last;
 }
 
-/// Since when the elements of a list or a map wait; empty if they have no instants. Maps by node
-/// describe other nodes, not requests.
+/// The times at which the elements of a list or map began to wait; empty if they have no instants.
+/// Maps keyed by node describe other nodes, not requests.
 std::vector<Instant> beginningsIn(const Value& field)
 {
     const auto& held = field.held();
@@ -217,7 +217,7 @@ RequestId Fares::requestIn(const node::PayloadPtr& payload)
     return field ? payload->describe().held().children()[*field].asRequest() : RequestId{};
 }
 
-/// A message may only name a ticket, but follows from one that names the request.
+/// A message may name only a ticket. Then an earlier message that caused it names the request.
 RequestId Fares::requestBehind(EventId message)
 {
     const auto known = [this](EventId id) {

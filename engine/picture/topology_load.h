@@ -22,10 +22,10 @@ struct Queue
     std::vector<Duration> waits{}; ///< for each request, the longest first; empty if unknown
 };
 
-/// The queue of a node whose state has a number with Facet::Level. Its bound is the protocol's
-/// parameter of that name with "Limit", as in queueLimit, and counts where requests end: in the
-/// last column. How long requests have waited follows from a list in the state that has an element
-/// with an instant for each of them.
+/// The queue of a node whose state has a number with Facet::Level. The bound is the parameter with
+/// that field's name plus "Limit", as in queueLimit. It applies only in the last column, where
+/// requests end. The waiting times come from a list in the state that has an instant for each
+/// request.
 std::optional<Queue> queueOf(const trace::About&, const trace::NodeState&, Instant now);
 
 /// How long a request can wait before somebody gives up: the protocol's parameter `timeout`, or a
@@ -35,7 +35,7 @@ Duration patienceOf(const trace::About&);
 /// The colour of a request that has waited that long: the longer, the warmer.
 Ink waitInk(Duration waited, Duration patience);
 
-/// How the request behind a message fares.
+/// The status of the request that a message belongs to.
 struct Fare
 {
     enum class Kind : std::uint8_t { Waits, Served, Refused };
@@ -43,7 +43,7 @@ struct Fare
     Ink ink = Ink::Calm; ///< while it waits: the longer, the warmer
 };
 
-/// Finds out for messages under way how their requests fare.
+/// Finds the status of the request of each message in flight.
 class Fares
 {
 public:

@@ -17,7 +17,7 @@ constexpr double gap = 12; ///< the smallest distance between cards
 constexpr std::size_t mostClientCards = 8;
 constexpr std::size_t mostLowCards = 9;
 constexpr double narrowCard = 150;
-constexpr int scaleSteps = 20; ///< for each doubling of the type's size, about
+constexpr int scaleSteps = 20; ///< steps from the normal font size to twice that size
 constexpr double mostScale = 2.5;
 
 using Centres = std::vector<Point>;
@@ -290,7 +290,8 @@ std::optional<Centres> arrange(const CardArea& ground, node::Layout layout, Card
         return ring(ground);
     }
     auto columns = tiers(ground, ground.members.size());
-    // Prefer narrow cards to several columns or folded rows, and these to cards without details.
+    // Order of preference: narrow cards, then several columns or folded rows, then cards without
+    // details.
     if (!columns && size == CardSize::Medium && ground.card.width <= extentOf(size).width) {
         columns = tiers(ground, inColumn(ground));
         columns = columns || !isRow(ground) ? columns : turningRow(ground);
@@ -328,8 +329,8 @@ std::vector<NodeId> newestOrder(const trace::ClusterState& state)
     return nodes;
 }
 
-/// The card sizes to try, largest first. Columns lack height first, so low cards stay wide as long
-/// as possible.
+/// The card sizes to try, largest first. Columns run out of height first, so the cards lose height
+/// before they lose width.
 std::vector<std::pair<CardSize, Extent>> candidates(node::Layout layout, std::size_t members)
 {
     std::vector<std::pair<CardSize, Extent>> cards;
@@ -559,7 +560,7 @@ void placeMembers(TopologyLayout& layout, CardArea& ground, const Cast& cast, do
     }
 }
 
-/// The part of the picture that is visible never leaves it.
+/// Clamps the zoom so that the visible area stays inside the picture.
 Zoom within(double factor, Point centre)
 {
     const double kept = std::clamp(factor, 1.0, Zoom::most);

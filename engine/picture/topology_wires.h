@@ -17,7 +17,7 @@ std::optional<std::pair<Point, Point>> between(const Rect& a, const Rect& b, dou
 /// The point at that share of the way, from 0 to 1.
 Point along(Point from, Point to, double share);
 
-/// What drawing everything between the cards needs.
+/// The context for drawing links and messages between the cards.
 struct Wiring
 {
     Drawing& drawing;
@@ -32,7 +32,8 @@ struct Wiring
     /// Clients that share a card also share their links: the first one stands for all.
     [[nodiscard]] NodeId standIn(NodeId) const;
 
-    /// Whether the rectangle lies in the picture and on no card or label. Takes the place.
+    /// Reserves the rectangle if it is inside the picture and overlaps no card or label. Returns
+    /// whether it did.
     bool take(const Rect&);
     void block(const Rect&);
 };

@@ -9,28 +9,29 @@
 
 namespace lightcone::session {
 
-/// A question that stops a run when it holds after a step.
+/// A query that stops a run when it holds after a step.
 class Breakpoint
 {
 public:
     Breakpoint(query::Query, const trace::TracePtr&);
 
-    /// Whether it has to be shown the nodes' states; nullptr where not.
+    /// Whether the query needs the nodes' states. If not, `states` may be nullptr in the calls
+    /// below.
     [[nodiscard]] bool asksStates() const { return m_query.asksCluster(); }
 
-    /// Whether it has to be shown those of the past as well.
+    /// Whether the query also needs the nodes' states at earlier events.
     [[nodiscard]] bool asksPastStates() const { return m_query.asksPastStates(); }
 
-    /// What happened up to that event is past.
+    /// Records the events up to `last` as history. They do not trigger the breakpoint.
     void pass(EventId last, const query::Cluster* states);
 
-    /// Why the run stops after that event: the question holds, or cannot be judged. Nothing: it
-    /// goes on.
+    /// Returns the reason to stop after `last`: the query holds, or it cannot be evaluated. Returns
+    /// nothing if the run continues.
     [[nodiscard]] std::optional<std::string> reached(EventId last, const query::Cluster* states);
 
 private:
     query::Query m_query;
-    std::optional<query::EventFilter> m_filter; ///< of a question about events
+    std::optional<query::EventFilter> m_filter; ///< only for a query about events
 };
 
 } // namespace lightcone::session

@@ -89,7 +89,7 @@ public:
     {
     }
 
-    /// The run goes on from where it was, or from a copy of it.
+    /// `run` must continue the run of the previous call, or a copy of that run.
     void follow(const Runner& run)
     {
         const auto sights = run.world().sights();

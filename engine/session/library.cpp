@@ -44,7 +44,8 @@ void readText(std::ifstream& in, LibraryEntry& entry)
     for (std::size_t number = 0; bytes < scenario::longestText && std::getline(in, line);
          ++number) {
         bytes += line.size() + 1;
-        // A mistake on the cluster line is what this run has, not what it suggests.
+        // A mistake on the cluster line is active in this run, so it does not count as a
+        // suggestion.
         cluster = line.starts_with("cluster ") || (cluster && line.find_first_of(" \t") == 0);
         if (!cluster) {
             addMistakes(line, entry.mistakes);

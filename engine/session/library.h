@@ -7,7 +7,7 @@
 
 namespace lightcone::session {
 
-/// One scenario of the library, with what its text says of itself.
+/// One scenario of the library, with the metadata from its text.
 struct LibraryEntry
 {
     std::string protocol; ///< the name of its folder

@@ -228,7 +228,7 @@ void LiveSession::setBreakpoint(query::Query query)
     auto& breakpoint = m_going.breakpoint.emplace(std::move(query), m_course.trace());
     const auto last = m_walker->world.last();
     if (breakpoint.asksPastStates()) {
-        // Only repeating the run shows them.
+        // Past states are available only by replaying the run.
         const auto view = m_course.view();
         const auto again = view.frameAt({});
         view.log->forEach(again->inputs, [&](const mirror::Input& input) {

@@ -32,7 +32,7 @@ std::vector<sim::ResumedMember> survivorsOf(const mirror::World& world)
         }
         if (const auto* disk = world.diskOf(member.id)) {
             survivor.disk = disk->clone();
-            // The simulation's disk starts without them, so they are added to its state here.
+            // The simulated disk starts without pending writes, so apply them to its content here.
             for (const auto& record : world.unwritten(member.id)) {
                 survivor.disk->apply(*record);
             }

@@ -177,7 +177,7 @@ bool Runner::advance(const RunOutput& output)
 /// Called after new events: runs the checks and queries, then the lines that they allow.
 void Runner::moved(const RunOutput& output)
 {
-    // A line that makes no step, or cannot be done, leaves the observation of the step before.
+    // If a line makes no step or fails, the observation is still that of the previous step.
     const auto observation = m_world.observation();
     const bool isNew = observation && observation->event > m_observed;
     m_stepped = m_clusterFresh && isNew ? observation->node : NodeId{};
@@ -215,7 +215,7 @@ const query::Cluster& Runner::cluster() const
     return *m_cluster;
 }
 
-/// What a line's query about events has learned of the past.
+/// The filter of a line's event query. It holds the query's state about earlier events.
 query::EventFilter& Runner::filterOf(std::size_t line, const RunOutput& output)
 {
     check(output.history != nullptr, "a query about events is asked where there is a history");
@@ -227,8 +227,8 @@ query::EventFilter& Runner::filterOf(std::size_t line, const RunOutput& output)
     return found->second;
 }
 
-/// What a query of a later line will call the past may be about the nodes' states, which are known
-/// now and not then.
+/// Passes the nodes' current states to the queries of later lines that refer to past states. These
+/// states are no longer available when those lines run.
 void Runner::rememberStates(const RunOutput& output)
 {
     for (auto line = m_nextLine; m_remembersStates && line < m_lines.size(); ++line) {
@@ -384,7 +384,8 @@ bool Runner::brokenAsExpected(std::optional<std::size_t> invariant) const
     return !m_monitor.allHold();
 }
 
-/// Records how an expectation came out. A problem says why it cannot be judged: then it failed.
+/// Records the result of an expectation. If `problem` is set, the expectation could not be
+/// evaluated and counts as failed.
 void Runner::conclude(std::size_t line, bool held, const std::string& why, const RunOutput& output,
                       const std::string& problem)
 {
@@ -402,7 +403,7 @@ void Runner::conclude(std::size_t line, bool held, const std::string& why, const
     }
 }
 
-/// What comes after an `until` was written for a run in which it came true.
+/// Fails an `until` and skips the remaining lines, because they assume that its condition held.
 void Runner::giveUp(std::size_t line, const std::string& why, const RunOutput& output,
                     const std::string& problem)
 {

@@ -143,7 +143,7 @@ private:
         std::optional<Instant> deadline{};
     };
 
-    /// What a line's query says of all that it was put to.
+    /// The combined result of a line's query over all events or states that were evaluated.
     struct Truth
     {
         bool any = false;
@@ -212,8 +212,8 @@ private:
 
     bool m_remembersStates = false; ///< a query asks what was "preceded by" a state
 
-    // Made again when they are needed, so that a copy begins without them, but for those that
-    // remember what the nodes' states were.
+    // Filters are rebuilt on demand, so a copy starts without them. Only filters that remember past
+    // states of the nodes are copied.
     std::map<std::size_t, query::EventFilter> m_filters;
     mutable std::unique_ptr<query::RunningCluster> m_cluster;
     mutable bool m_clusterFresh = false;

@@ -182,7 +182,7 @@ void SimulatedSession::setBreakpoint(query::Query query)
     const auto& course = *current().course;
     auto& breakpoint = m_going.breakpoint.emplace(std::move(query), course.trace());
     if (breakpoint.asksPastStates()) {
-        // Only running again shows them, and only those of the simulation.
+        // Past states are available only by replaying the run, and only for its simulated part.
         const auto view = course.view();
         const auto again = view.runAt(m_past.end);
         breakpoint.pass(m_past.end, nullptr);

@@ -15,7 +15,7 @@ void SimulatedSession::doTellOn()
     startGoing(Mode::Telling);
 }
 
-/// Whether a lesson stops at what happened after that event.
+/// Whether the lesson has reached a stopping point since the event `before`.
 bool SimulatedSession::reachedText(EventId before) const
 {
     const auto& newest = current().course->run().newestStop();
@@ -38,7 +38,7 @@ void SimulatedSession::doAnswer(const std::string& choice)
     }
 }
 
-/// A run that was repeated asks again what the user has answered already.
+/// Closes a question that a replayed run asks again, if the user has already answered it.
 void SimulatedSession::closeAnswered(Runner& run, const Answers& answers)
 {
     if (run.asked() && answers.contains(*run.asked())) {

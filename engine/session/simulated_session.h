@@ -192,7 +192,7 @@ private:
     mutable std::uint64_t m_seenEvents = 0;
     std::condition_variable m_publishedMore;
 
-    StateFinder m_finder; ///< the desk's
+    StateFinder m_finder; ///< used by m_stateWorker
     StateWorker m_stateWorker;
     std::thread m_thread;
 };

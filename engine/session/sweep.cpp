@@ -181,8 +181,8 @@ private:
         return row;
     }
 
-    /// The first event since then that makes it a new moment: a step of the node or a change on its
-    /// disk; at the beginning, the first request.
+    /// The first event after `before` that gives a new crash point: a step of the node or a sync of
+    /// its disk. At the beginning, the first request also counts.
     static std::optional<EventId> eventOf(const trace::Trace& trace, EventId before, NodeId node,
                                           bool requests)
     {

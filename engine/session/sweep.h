@@ -47,9 +47,9 @@ struct SweepRow
     std::vector<Failure> failures{};
 };
 
-/// The first run has no crash. Then one run follows for each moment, from the first request on,
-/// after which the node has made a step or its disk has changed. The error is about the wish, or
-/// says that the work was cancelled.
+/// The first run has no crash. Then one run follows for each crash point: each step of the node and
+/// each change of its disk, from the first request on. Fails if the SweepRequest is invalid or the
+/// work was cancelled.
 Result<std::vector<SweepRow>> sweep(const scenario::PlanPtr&, const SweepRequest&,
                                     const Progress& = {});
 

@@ -11,7 +11,7 @@
 
 namespace lightcone::session {
 
-/// Something to read at which a lesson stops.
+/// A text at which a lesson stops.
 struct ToldText
 {
     enum class Kind : std::uint8_t { Text, Question, Verdict };

@@ -15,12 +15,12 @@ namespace {
 using trace::Event;
 using trace::Kind;
 
-/// A line that made clients ask, by its act.
+/// A scenario line that issued client requests. It is looked up by its Act event.
 struct Asking
 {
     const scenario::PlannedLine* line = nullptr;
     bool isLoad = false;
-    bool begun = false; ///< a client has come to it
+    bool begun = false; ///< a client has started one of its requests
 };
 
 class Unanswered
@@ -60,7 +60,8 @@ public:
     }
 
 private:
-    /// The newest act up to that event: all that follows from it at once comes right after it.
+    /// The newest Act up to that event. The immediate effects of an act follow it directly in the
+    /// trace.
     [[nodiscard]] EventId actBefore(EventId event) const
     {
         while (event && (*m_trace)[event].kind != Kind::Act) {
@@ -78,7 +79,7 @@ private:
         if (!asks || !act || act.value > m_trace->size()) {
             return;
         }
-        // What could not be done by hand left no act.
+        // A failed intervention has no Act event.
         const auto& event = (*m_trace)[act];
         const auto* text = node::payloadIf<node::Text>(event.payload.get());
         if (event.kind == Kind::Act && text != nullptr && text->text == line.text) {
@@ -89,7 +90,7 @@ private:
     void see(EventId id, const Event& event)
     {
         if (event.kind == Kind::Request) {
-            // One of an open loop may have waited in line.
+            // A request of an open-loop load may have been queued. Its cause is then a Note.
             const auto& cause = event.cause ? (*m_trace)[event.cause] : event;
             const auto act = cause.kind == Kind::Note ? cause.cause : event.cause;
             if (const auto asking = m_askings.find(act); asking != m_askings.end()) {

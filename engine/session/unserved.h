@@ -11,7 +11,8 @@
 
 namespace lightcone::session {
 
-/// What clients asked for and did not get. A load's operations that fared alike are one of these.
+/// A client request that was not served. Operations of one load with the same outcome share an
+/// entry.
 struct Unserved
 {
     enum class How : std::uint8_t {
@@ -19,7 +20,7 @@ struct Unserved
         Redirected, ///< by the one node that it was meant for
         Unknown, ///< nobody answered in time
         Open, ///< nobody had answered when the run ended
-        Waiting, ///< its client was still busy with an older one then
+        Waiting, ///< its client was busy with an older request when the run ended
     };
     How how = How::Refused;
     std::size_t line = 0; ///< of the scenario's text
@@ -30,8 +31,8 @@ struct Unserved
     std::uint64_t operations = 1;
 };
 
-/// Of a run that is over and its trace, in the order of their events. A load's operations that had
-/// only just begun do not count.
+/// The unserved requests of a finished run, in event order. Operations of a load that began just
+/// before the end do not count.
 std::vector<Unserved> unservedOf(const Runner&, const trace::Trace&);
 
 } // namespace lightcone::session

@@ -51,7 +51,7 @@ void findRequests(const node::Payload& payload, Bytes& bytes, std::vector<Reques
     found.erase(std::unique(found.begin(), found.end()), found.end());
 }
 
-/// Whether such an event was made for the same requests as its cause, if it names none.
+/// Whether an event of this kind inherits the requests of its cause when it names none itself.
 bool passesOn(Kind kind)
 {
     switch (kind) {
@@ -149,7 +149,8 @@ RequestIndex::Set RequestIndex::carried(const node::Payload& payload, Set inheri
     return keep(inherited);
 }
 
-/// The number of the set in m_found. Most sets equal that of the cause, or the one before.
+/// Interns the set in m_found and returns its index. Most sets equal the set of the event's cause
+/// or the newest set.
 RequestIndex::Set RequestIndex::keep(Set likely)
 {
     const auto newest = static_cast<Set>(m_spans.size() - 1);

@@ -14,7 +14,7 @@
 
 namespace lightcone::trace {
 
-/// A client's request, from when it was wanted to its end.
+/// A client's request, from its intended start to its end.
 struct AskedRequest
 {
     RequestId id{};
@@ -23,7 +23,7 @@ struct AskedRequest
     EventId reply{}; ///< its end; none while it is under way
     Instant wanted{}; ///< earlier than `request` if it waited for a free client
     Instant ended{};
-    std::uint32_t arrivals = 0; ///< the newest of them, see RequestIndex::arrivalOf
+    std::uint32_t arrivals = 0; ///< index of its newest arrival, see RequestIndex::arrivalOf
     std::uint16_t kind = 0; ///< the index of the request's type
     std::uint16_t tries = 0;
     node::Answer outcome = node::Answer::Unknown;
@@ -40,8 +40,8 @@ struct AskedRequest
 /// elections) was made for nobody, unless it names a request.
 bool wasMadeFor(const Trace&, EventId, RequestId);
 
-/// The requests of a trace, and which of them each event was made for. It is faster than
-/// wasMadeFor() for those who ask about many events.
+/// The requests of a trace, and which of them each event was made for. For many events, it is
+/// faster than wasMadeFor().
 class RequestIndex
 {
 public:
@@ -71,7 +71,7 @@ public:
     [[nodiscard]] std::uint64_t waiting() const { return m_waiting; }
 
 private:
-    using Set = std::uint32_t; ///< a number of m_spans
+    using Set = std::uint32_t; ///< an index into m_spans
 
     struct Span
     {
@@ -82,7 +82,7 @@ private:
     struct Arrival
     {
         EventId event;
-        std::uint32_t earlier = 0; ///< its number; 0: none
+        std::uint32_t earlier = 0; ///< index of the previous arrival; 0: none
     };
 
     [[nodiscard]] Set setOf(const Event&);

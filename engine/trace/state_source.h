@@ -38,7 +38,7 @@ public:
     void cluster(const ClusterState&);
 };
 
-/// The members at one moment, of whom only the fields that are asked for are described.
+/// The members' states at one moment. Only the requested fields are converted to described values.
 class MemberFields
 {
 public:
@@ -73,8 +73,8 @@ public:
     virtual void visit(std::span<const EventId>,
                        const std::function<bool(EventId, const ClusterState&)>& see) const;
 
-    /// The same for whoever needs only some fields of the members' states. By itself it asks for
-    /// all of each state; who can find fields without describing the rest does.
+    /// Like visit(), for callers that need only some fields of the members' states. The default
+    /// describes each complete state. Implementations that can read single fields override it.
     virtual void visitFields(std::span<const EventId>,
                              const std::function<bool(EventId, const MemberFields&)>& see) const;
 

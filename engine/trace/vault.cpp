@@ -56,7 +56,7 @@ public:
     void encode(Bytes& out) const override { out += bytes(); }
     [[nodiscard]] const void* typeKey() const override { return nullptr; }
 
-    /// The memory belongs to the vault, which is informed.
+    /// The vault owns the memory, so this only releases a reference to the vault.
     static void operator delete(void*);
 
 private:

@@ -41,7 +41,7 @@ public:
     void encode(Bytes& out) const override { out += m_pool->bytes(m_index); }
     [[nodiscard]] const void* typeKey() const override { return nullptr; }
 
-    /// The memory belongs to the pool, which is informed.
+    /// The pool owns the memory, so this only releases a reference to the pool.
     static void operator delete(void*);
 
 private:

@@ -47,7 +47,7 @@ public:
     /// Empty if the block cannot be unpacked.
     [[nodiscard]] BytesView bytes(std::size_t index) const;
 
-    /// The creator's reference; call it once when done.
+    /// Releases the creator's reference. Call it once when done.
     void release() const;
 
 private:

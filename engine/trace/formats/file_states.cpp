@@ -19,7 +19,7 @@ public:
     {
         NodeId node;
         Bytes bytes; ///< empty if the file's states are lost
-        Life life = Life::NotStarted; ///< used then
+        Life life = Life::NotStarted; ///< used only if `bytes` is empty
     };
 
     /// Without a segment it starts at the run's beginning and uses only events.
@@ -230,7 +230,7 @@ private:
     std::uint64_t m_copied = 0;
 };
 
-/// Reads the members' parts under a cursor, each when it is asked for and has changed.
+/// Decodes the members' states at a cursor on demand, and again only after they change.
 class FileStates::Fields final : public MemberFields
 {
 public:

@@ -159,8 +159,7 @@ TEST_P(Traces, AreTheSameEachTimeAndAsKept)
         if (entry.protocol != GetParam()) {
             continue;
         }
-        // A second run in the same process differs from the first if something is remembered
-        // outside of it.
+        // A second run in the same process differs from the first if state leaks between runs.
         const auto hash = trace::traceHash(*performScenario(scenarioName(entry)).trace);
         EXPECT_EQ(trace::traceHash(*performScenario(scenarioName(entry)).trace), hash)
             << scenarioName(entry);

@@ -25,8 +25,8 @@ inline Phrases chinese(const std::string& protocol)
     return phrases;
 }
 
-/// Whether English is left: three words in a row, outside quotes, that no person, command or type
-/// could have named.
+/// Whether the text still contains English: three consecutive words outside quotes that cannot be
+/// names from a user, a command or a type.
 inline bool hasEnglish(const std::string& text)
 {
     static const std::regex quoted("“[^”]*”");

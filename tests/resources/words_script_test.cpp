@@ -9,8 +9,8 @@
 #include <regex>
 #include <set>
 
-// What the shipped protocols say must be translated: their cards, the texts in their sources, and
-// whatever their scenarios really say, also with each known mistake.
+// All texts of the shipped protocols must be translated: their cards, the texts in their sources,
+// and the output of their scenarios. This includes runs with each known mistake.
 namespace lightcone::session {
 namespace {
 
@@ -104,7 +104,8 @@ std::vector<std::string> textsIn(const std::string& source)
 
 TEST_P(Words, CoverTheNotesAndRefusalsInTheSources)
 {
-    // Their places hold words, so the file has one line for each word. The runs below show that.
+    // The placeholders of these formats hold words, so the file has one line for each word. The
+    // runs below check those lines.
     const std::set<std::string> composed{"7",
                                          "saga 7 is 77",
                                          "takes 7 as usual",

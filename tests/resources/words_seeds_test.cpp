@@ -6,8 +6,8 @@
 #include <array>
 #include <fmt/format.h>
 
-// Whatever protocols say in random runs with load and faults, also with each known mistake, must be
-// translated.
+// All texts that protocols produce in random runs with load and faults must be translated. This
+// includes runs with each known mistake.
 namespace lightcone::session {
 namespace {
 

@@ -57,7 +57,7 @@ public:
 private:
     bool startsWith(std::string_view what) const { return m_text.substr(m_at).starts_with(what); }
 
-    // A quote after a word character is a digit separator (1'000), an R after one ends a name.
+    // After a word character, a quote is a digit separator (1'000) and an R is the end of a name.
     bool precededByWord() const
     {
         if (m_at == 0) {

@@ -324,7 +324,7 @@ void Charts::receive(const MeasurementsPtr& survey)
     for (auto* panel : m_panels) {
         panel->show(survey);
     }
-    // While a run continues, it is always slightly ahead.
+    // A run in progress is always slightly ahead of the measurement.
     const auto all = m_run.events();
     const auto percent = all > 0 ? 100 * survey->events / all : 100;
     m_progress->setText(percent < 95 ? tr("measuring, %1 %").arg(percent) : QString());

@@ -46,8 +46,8 @@ void PlotView::paintPercents(QPainter& painter, const QRectF& area) const
     }
 }
 
-/// The same labels as on the timeline's ruler: if two would look alike, the difference to the
-/// previous one.
+/// Paints the same labels as the timeline's ruler. If two would look alike, the second shows its
+/// difference from the first.
 void PlotView::paintTimes(QPainter& painter, const QRectF& area) const
 {
     painter.setFont(m_theme.font(Typeface::Data, Type::tiny));

@@ -17,7 +17,7 @@ class HealthDialog final : public QDialog
     Q_OBJECT
 
 public:
-    /// `notice` stands above all else, if it is not empty.
+    /// A non-empty `notice` is shown at the top.
     HealthDialog(const theme::Theme& theme, const session::ConnectPlan& plan, const QString& notice,
                  QWidget* parent = nullptr);
 

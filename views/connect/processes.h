@@ -48,7 +48,7 @@ private:
     {
         std::unique_ptr<QProcess> process;
         QByteArray words;
-        bool wasKilled = false; ///< by the user, who needs no message
+        bool wasKilled = false; ///< killed by the user, so no message is needed
     };
 
     void startNode(const QString& node);

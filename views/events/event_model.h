@@ -34,7 +34,7 @@ public:
     /// The filter's progress from 0 to 1; nothing if it is up to date.
     [[nodiscard]] std::optional<double> progress() const;
 
-    /// Why the question cannot be judged for some event; empty while it can.
+    /// The error from evaluating the query for an event; empty if there is none.
     [[nodiscard]] QString problem() const { return QString::fromStdString(m_search.problem()); }
 
     [[nodiscard]] EventId eventAt(int row) const;

@@ -38,7 +38,7 @@ public:
     /// Appends new results to `found`. Returns how many events were evaluated.
     std::uint64_t take(std::vector<std::uint64_t>& found);
 
-    /// Why the question cannot be judged for some event; empty while it can.
+    /// The error from evaluating the query for an event; empty if there is none.
     [[nodiscard]] std::string problem() const;
 
     /// The number of events that should be evaluated.

@@ -27,8 +27,8 @@ Result<void> writeTo(const formats::Format& format, const trace::TracePtr& trace
         if (!question) {
             return question.error();
         }
-        // The filter reads the trace in order because the question may refer to earlier events.
-        // The answers are kept because a format may ask about an event more than once.
+        // The filter reads the trace in order because the query may refer to earlier events. The
+        // answers are kept because a format may ask about an event more than once.
         struct Judged
         {
             query::EventFilter filter;

@@ -23,8 +23,8 @@ struct FieldModel::Part
 
 namespace {
 
-/// How much a field tells: 0 what a reader looks for first, 1 other fields, 2 what only helps to
-/// read others, 3 details.
+/// The importance of a field: 0 for key fields, 1 for ordinary fields, 2 for fields that only help
+/// to read others, 3 for details.
 int levelOf(Facet facet)
 {
     switch (facet) {

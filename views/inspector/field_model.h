@@ -37,8 +37,7 @@ public:
 
     explicit FieldModel(QObject* parent = nullptr);
 
-    /// If `before` equals `now`, nothing is marked as changed; one that does not exist is not
-    /// compared.
+    /// If `before` equals `now`, nothing is marked as changed. An absent value is not compared.
     void show(describe::Value now, describe::Value before, describe::NodeNames names);
 
     /// Shows more of the elements that a HiddenRole row stands for.

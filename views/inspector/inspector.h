@@ -31,7 +31,7 @@ public:
     /// Whether the fields that few people need are shown, too.
     void showAllFields(bool all);
 
-    /// Hides the nodes' states while a question is open that they would answer.
+    /// Hides the nodes' states while they would reveal the answer to an open question.
     void setCovered(bool covered);
 
 signals:

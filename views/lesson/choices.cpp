@@ -38,7 +38,7 @@ void Choices::show(const QStringList& texts)
         }
         delete item;
     }
-    // The key of an answer stands before it. Where answers begin with numbers, the keys are
+    // Each answer is prefixed with its shortcut key. If answers begin with numbers, the keys are
     // letters.
     const bool numbered = std::ranges::none_of(texts, startsWithDigit);
     for (int i = 0; i < texts.size(); ++i) {

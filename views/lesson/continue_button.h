@@ -6,7 +6,7 @@
 
 namespace lightcone::lessons {
 
-/// The button that goes on. A quiet line at its lower edge shows how much reading time has passed.
+/// The Continue button. A subtle line at its lower edge shows how much reading time has passed.
 class ContinueButton final : public QPushButton
 {
     Q_OBJECT

@@ -20,7 +20,7 @@ constexpr double nowWidth = 18;
 constexpr double widestStep = 13;
 constexpr double widestRow = 280;
 
-/// The text of a place in the order of the scenario.
+/// The index of the current text, in scenario order.
 int textOf(const Player& player)
 {
     const auto* stop = player.stop();

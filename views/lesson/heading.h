@@ -8,7 +8,8 @@
 
 namespace lightcone::lessons {
 
-/// The texts of a lesson as dots: told, present, ahead. A click on a told one shows it.
+/// Shows a lesson's texts as dots: past, current and upcoming. A click on a past dot shows its
+/// text.
 class Dots final : public QWidget
 {
     Q_OBJECT

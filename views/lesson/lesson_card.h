@@ -14,7 +14,7 @@ struct LessonCard
     int count = 0;
     QString nextTitle;
     QString nextPath; ///< empty: this is the last lesson
-    QStringList learned; ///< what a person can say now
+    QStringList learned; ///< what the user has learned
     QStringList toTry; ///< what to change in this run
 };
 

@@ -55,7 +55,7 @@ LoadChart::LoadChart(const theme::Theme& theme, run::RunView& run, Player& playe
     refresh();
 }
 
-/// From the text before to what is shown now.
+/// The time range from the previous text to the displayed moment.
 measure::Window LoadChart::window() const
 {
     const auto& stops = m_player.story().stops();

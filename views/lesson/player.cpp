@@ -20,7 +20,7 @@ constexpr int readingInterval = 50;
 /// Nodes start within the first events.
 constexpr std::uint64_t mostBeforeStart = 1000;
 
-/// A run that stands and has not changed for this long has reached its end.
+/// A run that is stopped and has not changed for this long has reached its end.
 constexpr int quietTime = 150;
 constexpr int longestQuiet = 3000;
 
@@ -109,7 +109,8 @@ bool Player::asksNow() const
 
 std::vector<std::string> Player::covered() const
 {
-    // Also while the person looks around, because the moments before show the same.
+    // Fields stay hidden while the user browses the run, because earlier moments reveal the answer
+    // too.
     const auto& question = m_run.snapshot().question;
     if (m_way || (!question && !m_asked)) {
         return {};
@@ -156,7 +157,7 @@ void Player::comeBack(const Left& left)
         m_run.session().switchTo(left.branch);
     }
     if (exists && left.changed) {
-        // What the person tried stays on its branch; the lesson continues without it.
+        // The user's experiments stay on their own branch. The lesson continues without them.
         m_run.session().fork(left.at, tr("lesson").toStdString());
         m_touched = false;
     }
@@ -187,7 +188,7 @@ void Player::explore()
     setDoing(Phase::Exploring);
 }
 
-/// Ends the way where it is. The run shows all its events again.
+/// Stops the transition at its current position. All events of the run become visible again.
 void Player::leaveWay()
 {
     if (!m_way) {
@@ -224,7 +225,8 @@ void Player::goOn()
     }
 }
 
-/// Lets the engine run to the next text. Views see its events only when they are told.
+/// Lets the engine run to the next text. The new events stay hidden from the views until the lesson
+/// reaches them.
 void Player::runOn()
 {
     const EventId end(m_run.events());
@@ -247,7 +249,7 @@ void Player::move(Way way)
     await();
 }
 
-/// Shows the way as soon as its end is known.
+/// Starts to show the transition as soon as its last event is known.
 void Player::await()
 {
     auto& way = *m_way;
@@ -337,7 +339,7 @@ void Player::end()
     setDoing(Phase::Over);
 }
 
-/// Shows a place that was told.
+/// Shows a stop that the lesson has already reached.
 void Player::stand(std::size_t place)
 {
     m_place = place;
@@ -364,13 +366,14 @@ void Player::startNodes()
         missing -= trace[EventId(id)].kind == trace::Kind::Start ? 1 : 0;
     }
     if (missing > 0) {
-        m_stepped = last; // asked once, until there are new events
+        m_stepped = last; // do not ask again until there are new events
         m_run.session().step(static_cast<std::uint64_t>(missing));
         m_run.soon();
     }
 }
 
-/// The moment that a text shows: its own, with the nodes that start at the same instant.
+/// The event to show for a text: the text's own event, advanced past any node starts at the same
+/// instant.
 EventId Player::shownAt(EventId text) const
 {
     const auto& trace = *m_run.trace();
@@ -387,7 +390,8 @@ EventId Player::shownAt(EventId text) const
     return shown;
 }
 
-/// At the end of the run the cursor follows it, so that what the person does continues this branch.
+/// At the end of the run, the cursor follows new events, so that the user's actions continue this
+/// branch.
 void Player::putCursor(EventId event)
 {
     const QScopedValueRollback<bool> mine(m_mine, true);
@@ -469,7 +473,7 @@ void Player::answer(const std::string& choice)
     }
     const auto asked = stop()->line;
     if (m_asked) {
-        // The run is known, and its next part is only shown again.
+        // The next part of the run is already recorded, so it is only replayed.
         m_asked.reset();
         m_again[asked] = choice;
         move({here(), {}, std::nullopt, true});
@@ -496,7 +500,7 @@ void Player::askAgain(std::size_t line)
     leaveWay();
     leaveQuestion();
     m_asked = line;
-    hideAfter(at, (*m_run.trace())[at].at); // what comes would tell the answer
+    hideAfter(at, (*m_run.trace())[at].at); // later events would reveal the answer
     m_story = Story(lines(), m_run.events());
     stand(m_story.placeAt(at));
 }

@@ -17,9 +17,9 @@
 
 namespace lightcone::lessons {
 
-/// Tells a scenario: the run stands still at each text until the person or the automatic pace goes
-/// on, and the way to the next text is shown at a speed that the eye can follow. The run itself is
-/// never changed by this.
+/// Plays a scenario as a lesson. The run pauses at each text until the user or the automatic pace
+/// continues. The events up to the next text are shown slowly enough to follow. Playback never
+/// changes the run itself.
 class Player final : public QObject
 {
     Q_OBJECT
@@ -30,7 +30,7 @@ public:
         Standing, ///< a text or a verdict is shown
         Asking, ///< a question waits for its answer
         Moving, ///< on the way to the next text
-        Over, ///< the lesson is told
+        Over, ///< the lesson has ended
     };
 
     Player(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
@@ -51,16 +51,16 @@ public:
     /// Leaves the lesson; the person plays freely.
     void explore();
 
-    /// Goes to the next text; while the picture moves, at once.
+    /// Goes to the next text. If the picture is already moving, jumps there at once.
     void goOn();
     void goBack();
-    /// Shows a place that was told.
+    /// Shows a stop that the lesson has already reached.
     void goTo(std::size_t stop);
 
     /// Whether the present place is a question that waits for its answer.
     [[nodiscard]] bool asksNow() const;
     void answer(const std::string& choice);
-    /// Asks a question again that was decided: a place in Snapshot::lessons.
+    /// Repeats a question that is already decided. The argument is an index into Snapshot::lessons.
     void askAgain(std::size_t line);
 
     [[nodiscard]] bool isAutomatic() const { return m_automatic; }
@@ -93,18 +93,18 @@ public:
     [[nodiscard]] const session::LineResult* misfit() const;
 
 signals:
-    /// Another place, text or mode.
+    /// The stop, the text or the mode has changed.
     void changed();
     /// skipping() or read() has changed.
     void ticked();
 
 private:
-    /// The way from one place to the next.
+    /// The transition from one stop to the next.
     struct Way
     {
         EventId from{};
         EventId to{};
-        std::optional<std::size_t> place{}; ///< the place that it leads to; none: a new one
+        std::optional<std::size_t> place{}; ///< the target stop; none: a new stop
         bool hidden = false; ///< views do not see the events ahead
         std::optional<lesson::Pacing> pacing{}; ///< none while the engine still runs
     };

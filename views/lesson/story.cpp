@@ -10,7 +10,7 @@ using session::LineResult;
 
 namespace {
 
-/// A usual way from one text to the next.
+/// The typical duration of the transition between two texts.
 constexpr Duration usualWay = std::chrono::seconds(4);
 
 } // namespace

@@ -23,13 +23,13 @@ struct Stop
 {
     enum class Kind : std::uint8_t { Text, Question, Verdict };
     Kind kind = Kind::Text;
-    std::size_t line = 0; ///< its place in Snapshot::lessons
+    std::size_t line = 0; ///< its index in Snapshot::lessons
     EventId at{};
     friend bool operator==(const Stop&, const Stop&) = default;
 };
 
-/// The person's answers by their line: a place in Snapshot::lessons. They replace those that the
-/// session knows.
+/// The user's answers, by the index of their line in Snapshot::lessons. They override the session's
+/// answers.
 using Answers = std::map<std::size_t, std::string>;
 
 /// How many of the decided questions were answered right.
@@ -37,7 +37,7 @@ struct Score
 {
     std::size_t right = 0;
     std::size_t decided = 0;
-    std::vector<std::size_t> wrong{}; ///< places in Snapshot::lessons
+    std::vector<std::size_t> wrong{}; ///< indices into Snapshot::lessons
 };
 
 /// The places of a lesson, read from the lines of its scenario.
@@ -48,13 +48,13 @@ public:
 
     Story() = default;
 
-    /// The first `events` events are told; what lies behind them is ahead.
+    /// The lesson has shown the first `events` events. Later events are still to come.
     Story(const Lines& lines, std::uint64_t events);
 
-    /// The places that were told, in the order of the run.
+    /// The stops that the lesson has reached, in run order.
     [[nodiscard]] const std::vector<Stop>& stops() const { return m_stops; }
 
-    /// All texts and questions in the order of the scenario, as places in Snapshot::lessons.
+    /// All texts and questions in the order of the scenario, as indices into Snapshot::lessons.
     [[nodiscard]] const std::vector<std::size_t>& texts() const { return m_texts; }
 
     /// Whether a text or a question is still to come.
@@ -72,7 +72,7 @@ private:
 
 Score scoreOf(const Story::Lines& lines, const Answers& answers);
 
-/// How long the texts behind the first `told` ones still take at the automatic pace.
+/// The time that the texts after the first `told` texts take at the automatic pace.
 Duration timeLeft(const Story& story, const Story::Lines& lines, std::size_t told,
                   const Translate& translate);
 

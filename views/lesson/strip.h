@@ -39,7 +39,7 @@ private:
     QToolButton* m_next;
     QToolButton* m_close;
     Choices* m_choices;
-    EventId m_closed{}; ///< the text that the person has put away
+    EventId m_closed{}; ///< the text that the user has dismissed
 };
 
 } // namespace lightcone::lessons

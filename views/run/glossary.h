@@ -9,11 +9,13 @@
 
 namespace lightcone::run {
 
-/// What protocols and scenarios say, in the window's language. Only for the thread of the window.
+/// Translates the texts of protocols and scenarios into the window's language. Use it only on the
+/// window's thread.
 class Glossary
 {
 public:
-    /// The folder with a folder for each protocol: resources/scenarios. Without it, all is English.
+    /// Sets the folder that has a subfolder for each protocol: resources/scenarios. Without it, all
+    /// texts stay in English.
     static void setFolder(const QString& folder);
 
     /// The translations for a protocol, read once for each language; nullptr if there are none.

@@ -107,11 +107,11 @@ signals:
     void grew(quint64 from, quint64 to);
     /// Any member of the snapshot has changed.
     void changed();
-    /// state() is another.
+    /// state() has changed.
     void stateChanged();
-    /// before() is another.
+    /// before() has changed.
     void beforeChanged();
-    /// linearity() is another.
+    /// linearity() has changed.
     void linearityChanged();
     /// An act was accepted. grew() or branchChanged() announces its results.
     void acted();

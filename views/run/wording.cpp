@@ -18,7 +18,7 @@ QString name(const trace::About& about, NodeId node)
     return node ? q(about.nameOf(node)) : QString();
 }
 
-/// Whether the event's text is language. The text of an act or an expectation is code.
+/// Whether the event's text is natural language. The text of an act or an expectation is code.
 bool isSaid(Kind kind)
 {
     return kind == Kind::Note || kind == Kind::Violation || kind == Kind::Say || kind == Kind::Ask

@@ -7,7 +7,7 @@
 
 namespace lightcone::start {
 
-/// Another way to begin than a lesson.
+/// A way to start without a lesson.
 struct Way
 {
     QAction* action = nullptr;

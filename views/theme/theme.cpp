@@ -122,8 +122,8 @@ QFont Theme::font(Typeface face, double pixels) const
     font.setPointSizeF(pointsOf(pixels));
     font.setWeight(face == Typeface::UiBold ? QFont::DemiBold : QFont::Normal);
     font.setHintingPreference(QFont::PreferNoHinting);
-    // Fonts draw "==", "<=" and "->" as one sign, so that nobody sees what to type. Lines of the
-    // scenario language also stand in menus, hints and messages. Only large text is never code.
+    // Ligatures merge "==", "<=" and "->" into one glyph, which hides what to type. Scenario lines
+    // also appear in menus, hints and messages. Only large text is never code.
     if (face == Typeface::Data || pixels <= Type::body) {
         font.setStyleStrategy(QFont::PreferNoShaping);
     }

@@ -380,7 +380,7 @@ void Canvas::selectMessage(const Subject& subject, double x)
     look(subject.event);
 }
 
-/// For an impossible operation, its end says more than its beginning.
+/// The end of an impossible operation is more informative than its beginning.
 EventId Canvas::tellingEnd(EventId request) const
 {
     const auto& linearity = m_run.linearity();

@@ -52,7 +52,7 @@ struct RenderedTimeline
     std::size_t kinds = 0;
     std::uint64_t serial = 0;
     std::shared_ptr<const std::vector<std::uint32_t>> found{};
-    std::string problem{}; ///< why the question cannot be judged for some event
+    std::string problem{}; ///< the error from evaluating the query for an event
 };
 
 using RenderedTimelinePtr = std::shared_ptr<const RenderedTimeline>;

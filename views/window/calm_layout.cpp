@@ -18,7 +18,7 @@ void CalmLayout::enter(QDockWidget& picture, QDockWidget& timeline,
     m_picture = &picture;
     m_timeline = &timeline;
     for (auto* dock : rest) {
-        // What the user has moved out of the window stays.
+        // Floating panels stay visible.
         if (dock != &picture && dock != &timeline && !dock->isFloating()) {
             dock->hide();
         }

@@ -67,7 +67,8 @@ QString promiseOf(const trace::About& about, const node::InvariantCard& card)
         .arg(Wording::said(about, card.name), Wording::said(about, card.text), q(card.source));
 }
 
-/// What a simulated run broke, the first promise first, and how it broke that one.
+/// Lists the invariants that a simulated run violated, earliest first. Explains the first
+/// violation.
 Breach breachOf(const session::Recording& recording)
 {
     std::vector<checking::Verdict> broken;
@@ -88,7 +89,7 @@ Breach breachOf(const session::Recording& recording)
                       CompareCommands::tr("What happened at %1: %2")
                           .arg(Wording::at((*recording.trace)[first.violation].at),
                                Wording::said(about, first.how))};
-    // The sentences of the others would leave no room for the picture.
+    // Later violations are only named. Their descriptions would leave no room for the picture.
     QStringList later;
     for (std::size_t i = 1; i < broken.size(); ++i) {
         later << Wording::said(about, broken[i].card.name);

@@ -27,8 +27,8 @@ public:
     /// or a run failed.
     CompareWindow* compareWith(const CompareChoice::Choice& choice);
 
-    /// Compares the open lesson with the same lesson under a mistake that it knows, where both
-    /// part.
+    /// Compares the open lesson with a run of it that has one of its known mistakes. Shows where
+    /// the runs diverge.
     CompareWindow* breakIt(const QString& mistake);
 
     /// The mistakes that the open lesson knows.

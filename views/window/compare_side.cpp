@@ -34,7 +34,7 @@ CompareSide::CompareSide(const theme::Theme& theme, ComparedRun contender, QWidg
 {
     m_cursor.setFollowsEnd(false);
     connect(&m_cursor, &theme::Cursor::changed, &m_run, [this] { m_run.lookAt(m_cursor.event()); });
-    // Without known protocols the run cannot continue, and it need not.
+    // The session gets no protocols, because this run never needs to continue.
     m_run.open(
         std::make_unique<session::RecordedSession>(m_contender.recording, scenario::Protocols{}));
     m_cursor.setBranch(m_run.snapshot().current);

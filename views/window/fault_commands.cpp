@@ -15,8 +15,8 @@ using trace::Life;
 
 namespace {
 
-/// What can be done to a node instead of `verb`, which its life makes impossible: a node that is
-/// down restarts.
+/// Returns the verb that replaces `verb` when the node's state rules it out. For example, "crash"
+/// becomes "restart" for a crashed node.
 QString verbIn(Life life, const QString& verb)
 {
     if (verb == QStringLiteral("crash")) {
@@ -150,8 +150,8 @@ QString FaultCommands::sentenceOf(const QString& verb, const QString& name)
                                             : name;
 }
 
-/// The node's life at the cursor. Nodes that start by themselves are taken to be up before they do;
-/// so is a node whose state is unknown.
+/// The node's lifecycle state at the cursor. A node that starts automatically counts as up even
+/// before it starts. A node with an unknown state also counts as up.
 Life FaultCommands::lifeOf(NodeId node) const
 {
     const auto& state = m_shared.run.state();

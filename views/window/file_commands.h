@@ -46,11 +46,11 @@ public:
     /// Asks what to do with unsaved work; false if the user wants to keep the run open.
     [[nodiscard]] bool mayLeave();
 
-    /// Whether leaving the run loses actions that the user wants to keep. What was tried in a
-    /// lesson is not asked for, unless the user has saved it before or named a branch.
+    /// Whether leaving the run loses actions that the user wants to keep. Experiments in a lesson
+    /// count only if the user has saved the run before or named a branch.
     [[nodiscard]] bool hasUnsavedWork() const;
 
-    /// The user has made something to keep in this run.
+    /// Marks this run as containing work that the user wants to keep.
     void keep() { m_keeps = true; }
 
     struct Source

@@ -86,7 +86,7 @@ void Headline::refresh()
             : tr("%1 · %n nodes · seed %2", nullptr, nodes).arg(title).arg(about.seed));
     if (m_run.snapshot().question) {
         m_now->setText(
-            Wording::said(about, about.card.summary)); // the situation could be the answer
+            Wording::said(about, about.card.summary)); // the situation could reveal the answer
         return;
     }
     const auto now = m_run.state() ? situation(about, *m_run.state()) : QString();
@@ -144,7 +144,7 @@ QString Headline::situation(const trace::About& about, const trace::ClusterState
     return parts.join(QStringLiteral(" · "));
 }
 
-/// What a node has explained last, with its time; before that, what the protocol does.
+/// The latest explanation from a node, with its time. Until there is one, the protocol's summary.
 QString Headline::news() const
 {
     const auto& trace = *m_run.trace();

@@ -19,8 +19,8 @@ class Headline final : public QWidget
 public:
     Headline(theme::Cursor& cursor, run::RunView& run, QWidget* parent = nullptr);
 
-    /// Who leads, what is down, which links are cut: "n4 is leader in term 2 · n1 is crashed".
-    /// Empty if nothing of this is so.
+    /// Names the leader, the nodes that are down and the cut links: "n4 is leader in term 2 · n1 is
+    /// crashed". Empty if there are none.
     static QString situation(const trace::About& about, const trace::ClusterState& state);
 
 private:

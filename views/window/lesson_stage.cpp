@@ -80,7 +80,7 @@ LessonStage::LessonStage(const WindowContext& shared, topology::Topology& topolo
         m_shared.run.soon();
     });
     connect(&shared.run, &run::RunView::opened, this, &LessonStage::showLegend);
-    // Who plays freely has left the lesson.
+    // Starting free playback leaves the lesson.
     connect(&shared.transport, &Transport::started, &m_player, &Player::explore);
     connect(&m_player, &Player::changed, this, &LessonStage::refresh);
     connect(&m_player, &Player::ticked, this, &LessonStage::placeSkipped);
@@ -206,7 +206,7 @@ void LessonStage::refresh()
         && !m_shared.settings.hasFinished(m_path)) {
         m_shared.settings.finished(m_path);
     }
-    // The panel comes after the other panels have left, or they would enlarge a small window.
+    // Show this panel only after the others are hidden. Together they would enlarge a small window.
     m_below->setVisible(telling && m_telling);
     if (m_player.isAutomatic() != m_shared.settings.goesOnByItself()) {
         m_shared.settings.setGoesOnByItself(m_player.isAutomatic());

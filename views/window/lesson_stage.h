@@ -53,7 +53,7 @@ public:
     [[nodiscard]] QString doing() const;
 
 signals:
-    /// Whether a question is open that the nodes' states would answer.
+    /// Whether the nodes' states would reveal the answer to an open question.
     void coveredChanged(bool covered);
     void tellingChanged(bool telling);
     void eventWanted(lightcone::EventId event);

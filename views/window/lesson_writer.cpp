@@ -59,7 +59,7 @@ LessonWriter::LessonWriter(const WindowContext& shared, Actions& actions, FileCo
             m_soon.start();
         }
     });
-    // Who opens something else has left the lesson.
+    // Opening another file stops watching the lesson's file.
     connect(&files, &FileCommands::pathChanged, this, [this](const QString& path) {
         if (!m_path.isEmpty() && path != m_path) {
             m_path.clear();

@@ -10,8 +10,8 @@
 
 namespace lightcone::window {
 
-/// A small cluster that runs for the eye only. It stands still while it is hidden, and always if
-/// the user wants little motion.
+/// A small, purely decorative cluster. It pauses while it is hidden, and never runs if the user
+/// prefers reduced motion.
 class LiveCluster final : public QWidget
 {
     Q_OBJECT

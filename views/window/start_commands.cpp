@@ -130,7 +130,7 @@ void StartCommands::leave()
         hide();
         return;
     }
-    // Behind the page there is nothing yet.
+    // No run is open yet.
     const auto* lesson = m_page->next();
     m_files.open(lesson != nullptr ? lesson->file : m_shared.services.first);
 }

@@ -53,7 +53,7 @@ private:
     FileCommands& m_files;
     QMainWindow& m_window;
     start::StartPage* m_page = nullptr;
-    std::map<QString, start::Cluster> m_clusters; ///< by the lesson that they are from
+    std::map<QString, start::Cluster> m_clusters; ///< keyed by lesson
     LiveCluster* m_live = nullptr;
     bool m_shown = false;
 };

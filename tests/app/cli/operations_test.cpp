@@ -53,7 +53,7 @@ TEST_F(OperationsTest, TheSlowestComeFirst)
     for (std::size_t i = 1; i < slowest.size(); ++i) {
         EXPECT_GE(slowest[i - 1].at("latency").as_int64(), slowest[i].at("latency").as_int64());
     }
-    EXPECT_GT(slowest[0].at("latency").as_int64(), 100'000'000); // nobody led
+    EXPECT_GT(slowest[0].at("latency").as_int64(), 100'000'000); // there was no leader
     const auto behind = rows("--percentile 99");
     EXPECT_LE(behind.size(), 10U);
     EXPECT_GE(behind.size(), 1U);

@@ -117,7 +117,7 @@ TEST_F(Operator, AClientWaitsForNodesAndPassesOneThatHangs)
     cluster.start(2);
     cluster.start(3);
     EXPECT_EQ(early->wait(), 0) << early->output();
-    // Less than the time that a node has for its greeting.
+    // This timeout is shorter than the timeout for a node's greeting.
     succeed({"request", file, "get x", "--timeout", "4500ms"});
 }
 

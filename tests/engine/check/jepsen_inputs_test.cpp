@@ -136,14 +136,14 @@ TEST(JepsenInputs, AnOperationThatLacksItsKeyIsNamed)
         ElementsAre(
             "line 3, column 1: expected [key value] as the :value of this operation, because "
             "others of the history have keys, found 7"));
-    // The answer has the key, the question did not.
+    // The response has the key, but the invocation does not.
     EXPECT_THAT(readBack(keyed
                          + "{:process 1, :type :invoke, :f :read, :value nil}\n"
                            "{:process 1, :type :ok, :f :read, :value [\"y\" 3]}\n"),
                 ElementsAre("0: read x gave nothing", "1: read y gave 3"));
 }
 
-// A register can hold pairs. A client that reads it without a key has no keys.
+// A register can hold pairs. A read without a key shows that the client uses no keys.
 TEST(JepsenInputs, PairsMayBeValues)
 {
     EXPECT_THAT(readBack("{:process 0 :type :invoke :f :write :value [1 2]}\n"

@@ -310,7 +310,8 @@ TEST(Linearizability, AgreesWithTryingEveryOrder)
             ASSERT_EQ(faultOf(history, key, Operation::never - 1), "") << "round " << round;
             continue;
         }
-        // There is an order without the end of the culprit, and none with it.
+        // A valid order exists for the history before the culprit's response, but not once that
+        // response is included.
         ASSERT_TRUE(key.culprit);
         const auto end = history.operations()[*key.culprit].closed;
         ASSERT_FALSE(EveryOrder(history, end).exists())

@@ -31,7 +31,7 @@ INSTANTIATE_TEST_SUITE_P(
                     Known{"replication", "replication mistake=acknowledgesOnReceipt sync=5ms"}),
     [](const auto& each) { return each.param.name; });
 
-// What is found breaks when it is run, and none of its lines can be left out.
+// The scenario that the search finds fails when it is run. None of its lines can be left out.
 TEST_P(FindMistake, IsFoundAndShrunk)
 {
     const auto plan = planOf("cluster " + GetParam().cluster + "\n");

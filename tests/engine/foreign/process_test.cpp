@@ -85,7 +85,7 @@ bool stillRuns(const std::string& id)
     return static_cast<bool>(file >> number >> name >> state) && state != "Z" && state != "X";
 }
 
-// The program has started another one, which nobody else knows.
+// The program has started a child process that only it knows about.
 TEST(Processes, DoNotOutliveUsWhenWeAreKilled)
 {
     const auto path = std::filesystem::temp_directory_path()

@@ -44,7 +44,7 @@ void flip(const std::string& directory, const std::string& text)
     }
 }
 
-/// With a disk that is never waited for, and with one that always is.
+/// Runs in two modes: the committer never waits for the disk, or always waits.
 class CommitterTest : public ::testing::TestWithParam<Duration>
 {
 public:

@@ -112,7 +112,8 @@ TEST_P(DiskTrouble, AnOlderCopyIsRefusedHoweverOftenItBoots)
     }
     wipe();
     std::filesystem::rename(directory + ".copy", directory);
-    // With as many boots as the lost directory, only the number of its records shows its age.
+    // This directory gets the same boot count as the lost one, so only its record count shows that
+    // it is outdated.
     ASSERT_TRUE(
         Storage::open(directory, *cluster.protocol, {"test", victim}, plans[victim].storage));
     cluster.start(victim);

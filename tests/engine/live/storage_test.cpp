@@ -221,8 +221,8 @@ TEST_F(StorageTest, AnUnwrittenTailIsCutAtEveryByte)
     }
 }
 
-/// What an administrator's mistake or a broken disk does: the log ends before its last
-/// acknowledged records, in a shorter file or in zeros.
+/// An administrator's mistake or a broken disk removes the last acknowledged records. The log file
+/// is then truncated or ends in zeros.
 TEST_F(StorageTest, ReportsALogThatHasLostItsEnd)
 {
     auto storage = opened();
@@ -261,7 +261,7 @@ TEST_F(StorageTest, ReportsThatTheWholeLogIsGone)
     EXPECT_THAT(refusal(), HasSubstr("data/witness shows that the log has lost its end"));
 }
 
-/// Earlier builds kept no witness. The size of their segments is known all the same.
+/// Earlier builds wrote no witness file. The size of their segments is still known.
 TEST_F(StorageTest, ADirectoryWithoutAWitnessOpensWhole)
 {
     commit(*opened(), {"one", "two"});

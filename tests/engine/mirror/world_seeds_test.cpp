@@ -177,7 +177,7 @@ private:
         return std::nullopt;
     }
 
-    /// The events before that, one in each line.
+    /// The last events up to `end`, one per line.
     [[nodiscard]] std::string tailOf(EventId end) const
     {
         constexpr std::uint64_t most = 60;

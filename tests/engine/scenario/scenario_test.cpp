@@ -152,7 +152,7 @@ TEST(Scenario, WordProcessorsMayReplaceQuotesAndBlanks)
                               "until\u00A0 up\nsay \u201Ca\u201D");
     EXPECT_EQ(typed.lines, plain.lines);
     EXPECT_EQ(typed.cluster, plain.cluster);
-    // In a text they are what its author wrote.
+    // Inside a quoted text, these characters are kept as written.
     const auto quoted = parsed("cluster raft\nsay \"a \u201Cb\u201D\u00A0c\"");
     EXPECT_EQ(std::get<Say>(quoted.lines.front().doing).text, "a \u201Cb\u201D\u00A0c");
 }

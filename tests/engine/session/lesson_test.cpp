@@ -183,7 +183,7 @@ const LineResult& resultOf(const Snapshot& snapshot, std::size_t line)
     return *std::ranges::find(snapshot.lessons, line, &LineResult::line);
 }
 
-/// Tells on and waits for the next stop.
+/// Continues the lesson and waits for the next stop.
 Snapshot toldOn(Watched& watched)
 {
     watched.session->tellOn();

@@ -110,7 +110,7 @@ protected:
         return at;
     }
 
-    /// Goes on to the next text without looking at the way.
+    /// Goes to the next text and skips the transition.
     void skip()
     {
         if (player.doing() == Player::Phase::Moving) {

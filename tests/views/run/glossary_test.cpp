@@ -90,7 +90,7 @@ TEST_F(GlossaryTest, LeavesEnglishWhereThereIsNoTranslation)
     EXPECT_EQ(Glossary::text("raft", "leader"), QStringLiteral("leader"));
 }
 
-// The id of a protocol stands in a file, which can come from anybody.
+// A protocol's id comes from a file, which may be untrusted.
 TEST_F(GlossaryTest, ReadsOnlyBelowItsFolder)
 {
     const QTemporaryDir folder;

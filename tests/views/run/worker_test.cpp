@@ -60,7 +60,7 @@ TEST(Worker, ContinuesUntilANewerOrderArrives)
             second = true;
             return false;
         }
-        ++order; // the same one, as far as it is
+        ++order; // the same order keeps its progress
         rounds = order;
         return true;
     });
@@ -81,7 +81,7 @@ TEST(Worker, CanEndWithWorkRemaining)
     });
     worker.order(1);
     ASSERT_TRUE(soon([&] { return rounds > 0; }));
-    // Its end does not wait for ever.
+    // The worker's destructor must not block for ever.
 }
 
 } // namespace

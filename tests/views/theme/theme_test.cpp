@@ -64,7 +64,7 @@ TEST_P(Themed, TextHasEnoughContrast)
                 << Palette::tokenOf(surface).toStdString();
         }
     }
-    // On what these colours fill, such as messages and the main button, texts have the ground's.
+    // Text on these fill colours, as in messages and the main button, uses the background colour.
     for (const auto fill : {Ink::Cursor, Ink::Calm, Ink::Good, Ink::Bad, Ink::Strong, Ink::Busy}) {
         EXPECT_GE(contrast(theme.colour(Ink::Ground), theme.colour(fill)), readable)
             << Palette::tokenOf(fill).toStdString();
@@ -118,7 +118,7 @@ TEST_P(Themed, EpochsDifferFromTheirNeighbours)
     }
 }
 
-// WCAG 2.1 AA: 3 for what has a shape of its own.
+// WCAG 2.1 AA: graphical objects need a contrast ratio of 3.
 TEST_P(Themed, OwnersStandOutAndDiffer)
 {
     for (std::size_t i = 0; i < picture::ownerInks; ++i) {

@@ -130,8 +130,8 @@ TEST(MaglevPaper, FewPlacesChangeWhenABackendGoes)
             EXPECT_NE(after.places()[i], all[lost]);
             moved += !was && before.places()[i] != after.places()[i] ? 1 : 0;
         }
-        // §5.3 measures a few percent for a table a hundred times as large as its backends are
-        // many.
+        // §5.3 measures a few percent when the table size is a hundred times the number of
+        // backends.
         EXPECT_LT(static_cast<double>(moved), 0.06 * 5003) << "places of others that changed";
     }
 }
@@ -175,7 +175,7 @@ TEST(BoundedHashPaper, NoBackendIsAboveTheBound)
 }
 
 // "each ball goes to the first bin clockwise that has not reached its capacity": without load, and
-// with a bound that nobody meets, that is plain consistent hashing.
+// with a bound that no backend reaches, that is plain consistent hashing.
 TEST(BoundedHashPaper, AKeyKeepsItsBackendWhileThatHasRoom)
 {
     const Ring ring(nodes(10), 100);
@@ -203,7 +203,7 @@ TEST(BoundedHashPaper, AKeyKeepsItsBackendWhileThatHasRoom)
 
 // --- The Power of Two Choices (2001)
 
-/// The most that is in one of n bins after n balls.
+/// The maximum load of n bins after n balls are placed.
 std::uint32_t fullestBin(Algorithm algorithm, std::uint32_t bins, std::uint64_t seed)
 {
     auto from = candidates(std::vector<std::uint32_t>(bins, 1));

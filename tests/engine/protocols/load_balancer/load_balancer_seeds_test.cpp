@@ -97,8 +97,8 @@ void varyAll(SeedPlan& plan, Dice& dice)
     p.retryReserve = static_cast<std::uint32_t>(dice.below(10));
     p.attempts = 1 + static_cast<std::uint32_t>(dice.below(5));
     if (p.attempts < 3 || p.retryBudget < 0.5 || p.retryReserve < 2) {
-        // Three clients that send requests in step could always find the only place taken. So there
-        // is a place for each if there are few retries.
+        // Three clients that send in lockstep could always find a single slot occupied. So each
+        // client gets a slot if there are few retries.
         p.maxInFlight = std::max(p.maxInFlight, 3U);
         p.queueLimit = std::max(p.queueLimit, 2U);
     }

@@ -57,13 +57,13 @@ private:
 };
 
 /// The requests and answers of routers, in the order of steps. Clients send earlier and receive
-/// later, so their observations may have an order when this has none.
+/// later, so their observations may have an order even when this history has none.
 struct Seen
 {
     test::History operations{};
     std::set<RequestId> executed{};
 
-    /// Without writes that no node has executed, because for a client these could explain other
+    /// Omits writes that no node has executed. From a client's view, they could explain other
     /// reads.
     [[nodiscard]] test::History history() const
     {
@@ -75,7 +75,7 @@ struct Seen
     }
 };
 
-/// Notes it while it happens.
+/// Fills a Seen during the run.
 class Desk
 {
 public:

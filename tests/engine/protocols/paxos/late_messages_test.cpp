@@ -48,8 +48,8 @@ TEST(PaxosLateMessages, LateProposalIsIgnoredWhenAcceptorsTellAllLearners)
     EXPECT_EQ(acceptor.answer<Decision>(id)->value, "chosen");
 }
 
-// Followers take a leader's own proposals for chosen in the slots that it calls chosen. So it must
-// stop once it has learned values that others have chosen there.
+// When a leader declares a slot chosen, followers assume that the leader's own proposal was chosen.
+// So the leader must step down when it learns that another ballot chose a value there.
 TEST(PaxosLateMessages, ALeaderThatLearnsWhatAHigherBallotHasChosenGivesUp)
 {
     auto parameters = multi();

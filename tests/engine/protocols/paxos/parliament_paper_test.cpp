@@ -165,7 +165,8 @@ TEST(PaperParliament, OfTwoReportsForOneInstanceTheHigherNumberedCounts)
     EXPECT_EQ(process.sentTo<Accept>(1)->entries[0], putOf(3, "new"));
 }
 
-// "The Part-Time Parliament" §3.1: what the promises say was chosen, the new president takes over.
+// "The Part-Time Parliament" §3.1: the new president adopts the values that the promises report as
+// chosen.
 TEST(PaperParliament, ANewLeaderLearnsFromPromisesWhatWasChosen)
 {
     Process process(2);
@@ -353,8 +354,8 @@ TEST(PaperParliament, ReplicaKeepsChosenValuesAcrossRestarts)
     EXPECT_EQ(process.machine().lastSlot(), 5U);
 }
 
-// "The Part-Time Parliament" §3.3.1: one president at a time, by clocks that nobody needs for
-// safety.
+// "The Part-Time Parliament" §3.3.1: clocks select one president at a time. Safety does not depend
+// on them.
 TEST(PaperParliament, ALeaseKeepsAcceptorsFromPromisingOthers)
 {
     auto parameters = multi();

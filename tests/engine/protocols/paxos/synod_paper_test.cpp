@@ -198,8 +198,8 @@ TEST(PaperSynod, PromisesOfAnEarlierBallotDoNotCount)
     EXPECT_EQ(proposer.machine().role(), Role::Preparing);
 }
 
-// §2.2: "an acceptor ... can ignore any request without compromising safety": whoever is ignored
-// asks again.
+// §2.2: "an acceptor ... can ignore any request without compromising safety": the proposer repeats
+// an ignored request.
 TEST(PaperSynod, UnansweredRequestsAreRepeated)
 {
     auto proposer = proposerOf("green");
@@ -480,7 +480,7 @@ TEST(PaperSynod, EveryoneIsToldTheSameValue)
 }
 
 // "The Part-Time Parliament", B2: "the quorums of any two ballots have at least one priest in
-// common". Howard, Malkhi, Spiegelman 2016: those of phase 1 with those of phase 2.
+// common". Howard, Malkhi, Spiegelman 2016: phase 1 quorums must intersect phase 2 quorums.
 TEST(PaperSynod, QuorumsOfPhaseOneMeetThoseOfPhaseTwo)
 {
     const auto meet = [](const Parameters& parameters) {

@@ -124,8 +124,8 @@ TEST(PaperElection, AVoteSurvivesACrash)
     EXPECT_FALSE(server.sentTo<Vote>(3)->granted);
 }
 
-// The same where the term came with a candidate that got no vote: §3.4, "up-to-date", and
-// figure 3.1, "Updated on stable storage before responding to RPCs".
+// The same holds if the server learned the term from a candidate that it rejected: §3.4,
+// "up-to-date", and figure 3.1, "Updated on stable storage before responding to RPCs".
 TEST(PaperElection, AVoteInATermThatIsKnownIsForAnUpToDateLogAndSurvivesACrash)
 {
     Server server;
@@ -390,7 +390,7 @@ TEST(PaperElection, NoPreVoteForAnOldLogOrWhileALeaderIsHeard)
     EXPECT_TRUE(server.sentTo<PreVote>(3)->granted);
 }
 
-// A vote promised to be withheld (§4.2.3) is withheld after a crash too.
+// A server keeps its promise not to vote (§4.2.3) after a crash too.
 TEST(PaperElection, ARestartedServerWithholdsItsVoteForAnElectionTimeout)
 {
     Server server;

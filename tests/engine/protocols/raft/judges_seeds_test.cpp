@@ -107,7 +107,7 @@ INSTANTIATE_TEST_SUITE_P(
     Each, RaftMistakeSeeds,
     testing::Range<std::size_t>(1, describe::shapeOf<Mistake>()->enumerators.size()));
 
-// A correct answer from an old state violates neither.
+// Both judges accept a correct answer that comes from an old state.
 TEST(RaftJudges, FreshReadsAgreesWithTheChecker)
 {
     const NotingRaft noting;

@@ -81,7 +81,8 @@ Request changeOf(const sim::World& world, Dice& dice)
 std::optional<sim::Action> anyOperation(const sim::World& world, Dice& dice)
 {
     const auto& parameters = *static_cast<const Parameters*>(world.setup()->typed.get());
-    // Without either, a server that does not know of its removal keeps deposing leaders (§4.2.3).
+    // Without pre-vote or check-quorum, a server that does not know of its removal keeps deposing
+    // leaders (§4.2.3).
     const bool bearsRemoval = parameters.preVote || parameters.checkQuorum;
     switch (dice.below(6)) {
     case 0:

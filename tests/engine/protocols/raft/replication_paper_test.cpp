@@ -316,7 +316,8 @@ TEST(PaperReplication, AGroupingLeaderSendsWhatCameTogetherAsOne)
 TEST(PaperReplication, AGroupingLeaderWritesWhileItReplicates)
 {
     auto leader = groupingLeader();
-    // Its term is a promise: a node that hears of it before the disk has it may hear of it twice.
+    // The leader's term must be durable before it is sent. Otherwise the same term could be
+    // announced twice.
     EXPECT_EQ(leavesOf(leader, NodeId(2)), node::Leaves::Durable);
     leader.receive(2, Appended{1, true, 1, 0, 0, 1});
     leader.ask(kv::Put{"x", "1"});
@@ -377,7 +378,7 @@ TEST(PaperReplication, AGroupingLeaderThatDoesNotHearItselfGoesOn)
     EXPECT_TRUE(leader.sentTo<Replicate>(1));
 }
 
-// Figure 7: whatever of (a) to (f) a follower's log is, the leader of term 8 makes it like its own.
+// Figure 7: the leader of term 8 makes each of the follower logs (a) to (f) match its own.
 TEST(PaperReplication, Figure7sLogsBecomeTheLeaders)
 {
     auto parameters = Cluster::plain();

@@ -53,7 +53,8 @@ TEST(ChainPaper, UpdatesGoFromTheHeadToTheTail)
 }
 
 // §2: "Reply Generation. The reply for every request is generated and sent by the tail." Here the
-// tail's word goes back up, and the head sends the reply: a client waits where it has asked.
+// tail's acknowledgement travels back up the chain. The head sends the reply, because a client
+// expects it from the node that it asked.
 TEST(ChainPaper, ReplyWaitsForTheTail)
 {
     Process head(1, chainOf(3));
@@ -80,8 +81,8 @@ TEST(ChainPaper, TheMasterDeletesAFailedServerFromTheChain)
 }
 
 // §3, Failure of the Head: "This case is handled by the master removing H from the chain and making
-// the successor to H the new head of the chain." Requests that were only at H are lost, and nobody
-// was told otherwise.
+// the successor to H the new head of the chain." Requests that were only at H are lost, and none of
+// them was acknowledged.
 TEST(ChainPaper, TheHeadFails)
 {
     Cluster cluster(chainOf(3));
@@ -104,7 +105,7 @@ TEST(ChainPaper, TheHeadFails)
 }
 
 // §3, Failure of the Tail: "This case is handled by removing tail T from the chain and making
-// predecessor T- of T the new tail." All that T- has is done then.
+// predecessor T- of T the new tail." All updates that T- has are then complete.
 TEST(ChainPaper, TheTailFails)
 {
     Cluster cluster(chainOf(3));
@@ -171,8 +172,8 @@ TEST(ChainPaper, AServerIsAddedAfterTheTail)
     EXPECT_EQ(cluster.problem(), "");
 }
 
-// The paper's servers are fail-stop; ours may only seem to have failed. A new tail answers when the
-// one before it is in its view, so that the old tail does not answer any more.
+// The paper's servers are fail-stop; ours may only seem to have failed. A new tail answers only
+// after its predecessor has entered the same view. By then the old tail has stopped answering.
 TEST(ChainPaper, ANewTailWaitsForTheOldOne)
 {
     Process added(1, chainOf(3));
@@ -236,7 +237,7 @@ TEST(CraqPaper, AWriteOfOneKeyDoesNotMakeAnotherDirty)
     EXPECT_EQ(middle.answer<kv::Result>(id)->value, "a");
 }
 
-// CRAQ §2.4: an answer relies on being a member; who has no lease sends the client on.
+// CRAQ §2.4: only a member may answer. A node without a lease redirects the client.
 TEST(CraqPaper, ALinkWithoutALeaseAnswersNobody)
 {
     Process middle(2, craq(3));

@@ -144,7 +144,7 @@ TEST(PaperAtomicCommitment, PeerThatForgotDoesNotGuess)
     EXPECT_TRUE(p2.sentTo<Uncertain>(2).has_value());
 }
 
-// An operator's guess is no decision, and is not told as one.
+// An operator's guess is not a decision, so the node does not report it as one.
 TEST(PaperAtomicCommitment, AnOperatorsGuessIsNotToldAsADecision)
 {
     auto p2 = prepared(cooperative(), 3);

@@ -54,7 +54,7 @@ TEST(PaperRStar, AYesIsForced)
     EXPECT_EQ(p1.disk().prepared.at(1).writes, (Values{{"a", "101"}}));
 }
 
-// §2: one that wants to abort sends a no and forgets, and is told nothing more.
+// §2: a subordinate that wants to abort sends a no and forgets, and is told nothing more.
 TEST(PaperRStar, ANoAbortsAtOnce)
 {
     Process p1(2);
@@ -85,7 +85,7 @@ TEST(PaperRStar, AfterAYesTheParticipantWaits)
     EXPECT_EQ(p1.machine().locks().size(), 1U);
 }
 
-// §2: with all yes the coordinator forces a commit record and sends COMMIT to all.
+// §2: if all votes are yes, the coordinator forces a commit record and sends COMMIT to all.
 TEST(PaperRStar, WithAllYesItForcesTheDecisionAndTellsAll)
 {
     auto tm = collecting();
@@ -99,7 +99,8 @@ TEST(PaperRStar, WithAllYesItForcesTheDecisionAndTellsAll)
     EXPECT_EQ(tm.machine().phase(), Phase::Committing);
 }
 
-// §2: with one no it forces an abort record and sends ABORT to those that may be prepared.
+// §2: if any vote is no, the coordinator forces an abort record. It sends ABORT to the subordinates
+// that may be prepared.
 TEST(PaperRStar, WithoutAPresumptionAnAbortIsForcedToo)
 {
     auto tm = collecting(nothing());
@@ -273,8 +274,8 @@ TEST(PaperRStar, PresumedAbortNeitherForcesNorAcknowledgesAnAbort)
     EXPECT_TRUE(p1.sent<Ack>().empty());
 }
 
-// PA: who has changed nothing sends a READ VOTE, releases its locks and forgets, without a
-// record; the coordinator does not tell it the decision.
+// PA: a read-only subordinate sends a READ VOTE, releases its locks and forgets the transaction. It
+// writes no record. The coordinator does not tell it the decision.
 TEST(PaperRStar, AReaderVotesAndForgets)
 {
     Process p1(2);
@@ -300,7 +301,7 @@ TEST(PaperRStar, AReaderVotesAndForgets)
     EXPECT_EQ(tm.disk().pacts.at(1).participants, NodeSet{NodeId(3)});
 }
 
-// PA: where all have only read there is no second phase, and no record.
+// PA: a read-only transaction has no second phase and no record.
 TEST(PaperRStar, ReadOnlyTransactionHasNoSecondPhase)
 {
     for (const auto& parameters : {nothing(), presumedAbort(), presumedCommit()}) {
@@ -356,7 +357,8 @@ TEST(PaperRStar, PresumedCommitForgetsACommitmentAtOnce)
     EXPECT_TRUE(tm.sentTo<Commit>(3).has_value());
 }
 
-// PC: subordinates neither force a commit record nor acknowledge; of an abort they do both.
+// PC: subordinates neither force a commit record nor acknowledge a commit. For an abort they do
+// both.
 TEST(PaperRStar, PresumedCommitAcknowledgesAbortsOnly)
 {
     auto p1 = prepared(presumedCommit());

@@ -56,7 +56,7 @@ Result<Message> readMessage(const std::string& line)
     }
     auto* body = object->if_contains("body");
     if (body == nullptr || !body->is_object()) {
-        return fail("its \"body\" is missing or no object");
+        return fail("its \"body\" is missing or not an object");
     }
     Message message;
     message.from.assign(from->data(), from->size());

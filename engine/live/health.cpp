@@ -45,6 +45,9 @@ void conclude(ClusterHealth& health)
         if (member.votes && !member.whyDown.empty()) {
             health.problems.push_back(member.name + " is not reached: " + member.whyDown);
         }
+        if (member.whyDown.empty() && status.upSeconds < 0) {
+            health.problems.push_back(member.name + " answers, but its build reports no status");
+        }
         for (const auto& alarm : status.alarms) {
             health.problems.push_back(member.name + ": " + alarm);
         }

@@ -49,7 +49,7 @@ std::string wordsOf(const std::string& name, const Value& held, Facet facet,
         return words.named(name) + " " + grouped(held.asUInt());
     }
     if (facet == Facet::Peer) {
-        auto relation = spoken(name);
+        auto relation = words.named(name);
         std::ranges::replace(relation, '-', ' ');
         return relation + " " + describe::brief(held, names);
     }

@@ -1384,10 +1384,6 @@
         <translation>返回  ←</translation>
     </message>
     <message>
-        <source>Choose with the keys 1 to %1.</source>
-        <translation>按数字键 1 到 %1 选择。</translation>
-    </message>
-    <message>
         <source>You said: %1</source>
         <translation>你的回答：%1</translation>
     </message>
@@ -1450,6 +1446,10 @@
     <message>
         <source>Right answers: %1 of %2. The others are worth another look.</source>
         <translation>答对 %1 题，共 %2 题。其余的值得再看一遍。</translation>
+    </message>
+    <message>
+        <source>Choose an answer with its key, or with Tab and Enter.</source>
+        <translation>按答案前面的键，或用 Tab 和 Enter 选择答案。</translation>
     </message>
 </context>
 <context>

@@ -248,7 +248,7 @@ void Panel::say(const QString& text)
     const bool asks = m_player.asksNow();
     auto said = text;
     if (asks && line != nullptr) {
-        said += QLatin1Char(' ') + tr("Choose with the keys 1 to %1.").arg(line->choices.size());
+        said += QLatin1Char(' ') + tr("Choose an answer with its key, or with Tab and Enter.");
     }
     if (said == m_said || m_player.doing() == Player::Phase::Moving) {
         return;

@@ -39,7 +39,7 @@ QWidget* Dock::makeTitle()
     m_label = new QLabel(windowTitle().toUpper(), bar);
     m_label->setProperty("kind", "section");
     layout->addWidget(m_label, 1);
-    const auto button = [&](const QString& hint, auto&& deed) {
+    const auto button = [&](const QString& hint, auto&& action) {
         auto* made = new QToolButton(bar);
         made->setProperty("quiet", true);
         made->setFixedSize(18, 18);
@@ -47,7 +47,7 @@ QWidget* Dock::makeTitle()
         made->setToolTip(hint);
         made->setAccessibleName(hint);
         made->setFocusPolicy(Qt::NoFocus);
-        connect(made, &QToolButton::clicked, this, deed);
+        connect(made, &QToolButton::clicked, this, action);
         layout->addWidget(made);
         return made;
     };
@@ -71,6 +71,12 @@ void Dock::setHead(QWidget* head)
     settle();
 }
 
+void Dock::setBare(bool bare)
+{
+    m_bare = bare;
+    settle();
+}
+
 void Dock::settle()
 {
     const auto* window = qobject_cast<QMainWindow*>(parentWidget());
@@ -81,7 +87,7 @@ void Dock::settle()
         }
     }
     QWidget* wanted = isFloating() ? nullptr
-        : tabbed                   ? m_none
+        : tabbed || m_bare         ? m_none
         : m_head != nullptr        ? m_head
                                    : m_title;
     if (titleBarWidget() == wanted) {

@@ -21,6 +21,9 @@ public:
     /// Replaces the slim title bar; the panel can be dragged by it.
     void setHead(QWidget* head);
 
+    /// A bare panel has no title bar while it is docked.
+    void setBare(bool bare);
+
     /// Updates the title bar when the panel becomes or stops being a tab.
     void settle();
 
@@ -32,6 +35,7 @@ private:
     QWidget* m_title = nullptr;
     QWidget* m_none;
     QWidget* m_head = nullptr;
+    bool m_bare = false;
     QLabel* m_label = nullptr;
     QToolButton* m_float = nullptr;
     QToolButton* m_close = nullptr;

@@ -401,6 +401,8 @@ void MainWindow::arrangeForLesson(bool telling)
         m_calm.leave();
         m_timeline->setFocus();
     }
+    m_timelineDock->setBare(telling);
+    m_topologyDock->settle(); // without tabs it shows the title of the lesson
     if (m_presents) {
         hidePanels();
     }

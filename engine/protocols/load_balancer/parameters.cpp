@@ -23,8 +23,8 @@ bool isPrime(std::uint32_t value)
 Result<void> validateAgents(const Parameters& p)
 {
     if (p.upstreamTimeout >= p.timeout) {
-        return fail(fmt::format("upstreamTimeout: expected less than timeout ({}), or agents give "
-                                "up a balancer for its backend's silence, found {}",
+        return fail(fmt::format("upstreamTimeout: expected less than timeout ({}), or a silent "
+                                "backend makes agents suspect the balancer, found {}",
                                 toText(p.timeout), toText(p.upstreamTimeout)));
     }
     return {};

@@ -48,8 +48,8 @@ Result<void> validateThresholds(const Parameters& parameters)
     const bool reshapes =
         parameters.splitKeys != 0 || parameters.splitLoad != 0 || parameters.mergeKeys != 0;
     if (reshapes && parameters.strategy != Strategy::Range) {
-        return fail("splitKeys, splitLoad, mergeKeys: expected 0 unless strategy=range, whose "
-                    "shards alone are split and merged by themselves");
+        return fail("splitKeys, splitLoad, mergeKeys: expected 0 unless strategy=range, the only "
+                    "one that splits and merges shards automatically");
     }
     if (parameters.splitKeys != 0 && 2 * parameters.mergeKeys > parameters.splitKeys) {
         return fail(fmt::format(

@@ -133,7 +133,7 @@ Result<std::map<NodeId, Entries>> parseLogs(std::string_view text, std::uint32_t
             if (const auto index = mismatch(a->second, b->second)) {
                 return fail(fmt::format(
                     "logs: n{} and n{} have the same term at index {} but are not the same up to "
-                    "there, which no run of Raft brings about (log matching)",
+                    "there, which is impossible in Raft (log matching)",
                     a->first.value, b->first.value, *index));
             }
         }

@@ -9,9 +9,9 @@ namespace {
 Result<void> validateTimes(const Parameters& parameters)
 {
     if (parameters.suspectAfter <= parameters.heartbeat) {
-        return fail(fmt::format("suspectAfter: expected more than the heartbeat ({}), or nodes "
-                                "are given up that are there",
-                                toText(parameters.heartbeat)));
+        return fail(fmt::format(
+            "suspectAfter: expected more than the heartbeat ({}), or healthy nodes are suspected",
+            toText(parameters.heartbeat)));
     }
     if (parameters.lease <= parameters.heartbeat) {
         return fail(fmt::format("lease: expected more than the heartbeat ({}), or it runs out "

@@ -59,7 +59,7 @@ TEST(Messages, SayWhatIsWrongWithALine)
     EXPECT_EQ(whyNot("[1]"), "it is JSON, but no object");
     EXPECT_EQ(whyNot(R"({"dest":"n1","body":{}})"), "its \"src\" is missing or no text");
     EXPECT_EQ(whyNot(R"({"src":"n1","dest":3,"body":{}})"), "its \"dest\" is missing or no text");
-    EXPECT_EQ(whyNot(R"({"src":"n1","dest":"n2"})"), "its \"body\" is missing or no object");
+    EXPECT_EQ(whyNot(R"({"src":"n1","dest":"n2"})"), "its \"body\" is missing or not an object");
     const std::string line = R"({"src":"n1","dest":"n2","body":{"type":"x","in_reply_to":7}})";
     const auto message = readMessage(line);
     ASSERT_TRUE(message);

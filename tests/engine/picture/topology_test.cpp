@@ -1,5 +1,4 @@
 #include "engine/describe/described.h"
-#include "engine/kv/operation.h"
 #include "engine/picture/topology.h"
 #include "tests/engine/picture/cluster.h"
 #include "tests/support/spreader.h"
@@ -393,26 +392,6 @@ TEST(Topology, CardShowsDataUnlessSomethingIsUrgent)
     const auto alarmed = drawn({calm.balances, "parked"});
     EXPECT_TRUE(hasText(alarmed, "parked", NodeId(5)));
     EXPECT_FALSE(hasText(alarmed, "a=90  b=110", NodeId(5)));
-}
-
-struct QuorumReplica
-{
-    std::map<std::string, std::vector<kv::Put>> versions;
-};
-BOOST_DESCRIBE_STRUCT(QuorumReplica, (), (versions))
-constexpr auto facets(describe::Tag<QuorumReplica>)
-{
-    return std::array{describe::FieldFacet{"versions", describe::Facet::Level}};
-}
-
-TEST(Topology, CardShowsTheConcurrentValuesOfAFewKeys)
-{
-    QuorumReplica replica;
-    replica.versions["x"] = {kv::Put{"x", "1"}, kv::Put{"x", "2"}};
-    auto state = sample::cluster();
-    state.nodes[4].state = describe::toValue(replica);
-    const auto drawn = topology(sample::about(5), state, nullptr, sized(1000, 420), FixedMeasure());
-    EXPECT_TRUE(hasText(drawn, "x=1|2", NodeId(5)));
 }
 
 TEST(Topology, PrefersNarrowCardsForAChain)

@@ -49,8 +49,8 @@ TEST(LoadBalancerParameters, EachErrorSaysWhatWasExpected)
               }),
               "distances: 'ap' is not the region of any backend");
     EXPECT_EQ(errorOf([](auto& p) { p.upstreamTimeout = 300ms; }),
-              "upstreamTimeout: expected less than timeout (300 ms), or agents give up a balancer "
-              "for its backend's silence, found 300 ms");
+              "upstreamTimeout: expected less than timeout (300 ms), or a silent backend makes "
+              "agents suspect the balancer, found 300 ms");
     EXPECT_EQ(errorOf([](auto& p) { p.tableSize = 2040; }),
               "tableSize: expected a prime number not below the number of backends, found 2040");
     EXPECT_EQ(errorOf([](auto& p) {

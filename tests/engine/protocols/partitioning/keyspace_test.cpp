@@ -140,8 +140,8 @@ TEST(PartitioningParameters, ValuesOutOfRangeGiveOneSentence)
     EXPECT_EQ(errorOf([](auto& p) { p.leaseDriftBound = 0.5; }),
               "leaseDriftBound: expected a number from 1 to 10, found 0.5");
     EXPECT_EQ(errorOf([](auto& p) { p.splitKeys = 10; }),
-              "splitKeys, splitLoad, mergeKeys: expected 0 unless strategy=range, whose shards "
-              "alone are split and merged by themselves");
+              "splitKeys, splitLoad, mergeKeys: expected 0 unless strategy=range, the only one "
+              "that splits and merges shards automatically");
     EXPECT_EQ(
         errorOf([](auto& p) {
             p.strategy = Strategy::Range;

@@ -427,10 +427,10 @@ TEST(StartingLogs, ImpossibleLogsAreRejected)
     EXPECT_EQ(error("n1: 1:x"), "logs: expected key=value after the term, found '1:x'");
     EXPECT_EQ(error("n1: 1 3; n2: 2 3"),
               "logs: n1 and n2 have the same term at index 2 but are not the same up to there, "
-              "which no run of Raft brings about (log matching)");
+              "which is impossible in Raft (log matching)");
     EXPECT_EQ(error("n1: 1:x=1; n2: 1:x=2"),
               "logs: n1 and n2 have the same term at index 1 but are not the same up to there, "
-              "which no run of Raft brings about (log matching)");
+              "which is impossible in Raft (log matching)");
     const auto logs = parseLogs(" n1: 1 2:x=1 ;; n3:1", 3).value();
     ASSERT_EQ(logs.size(), 2U);
     EXPECT_EQ(logs.at(NodeId(1))[1], (Entry{2, {}, kv::Put{"x", "1"}}));

@@ -153,9 +153,9 @@ TEST(ReplicationParameters, SayWhatIsExpected)
               "n: expected a number from 1 to nodes (3), found 4");
     EXPECT_EQ(problem([](auto& each) { each.r = 4; }),
               "r: expected a number from 1 to n (3), found 4");
-    EXPECT_EQ(problem([](auto& each) { each.heartbeat = 1s; }),
-              "suspectAfter: expected more than the heartbeat (1 s), or nodes are given up that "
-              "are there");
+    EXPECT_EQ(
+        problem([](auto& each) { each.heartbeat = 1s; }),
+        "suspectAfter: expected more than the heartbeat (1 s), or healthy nodes are suspected");
     EXPECT_EQ(problem([](auto& each) { each.leaseDriftBound = 0.5; }),
               "leaseDriftBound: expected a number from 1 to 10, found 0.5");
 }

@@ -132,7 +132,7 @@ TEST_F(ToldInPanel, ScreenReadersHearTheText)
     EXPECT_EQ(panel.accessibleDescription(), "Three nodes wait.");
     toQuestion();
     EXPECT_TRUE(panel.accessibleDescription().contains("Who leads next?"));
-    EXPECT_TRUE(panel.accessibleDescription().contains("keys 1 to 2"));
+    EXPECT_TRUE(panel.accessibleDescription().contains("with its key"));
 }
 
 TEST_F(Told, StripFollowsTheCursorWhileThePersonPlays)

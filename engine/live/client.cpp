@@ -218,8 +218,13 @@ private:
         if (m_order.empty()) {
             return fail("no member of the cluster takes requests");
         }
-        // Ask the node that accepted us first.
-        const auto first = std::find(m_order.begin(), m_order.end(), m_welcome.node);
+        // Among equal nodes, ask the quickest first. Nodes in tiers may give different answers, so
+        // there the first address keeps its place.
+        auto first = std::ranges::find_if(
+            m_order, [&](NodeId id) { return m_servers[id].address == m_plan.addresses.front(); });
+        if (first == m_order.end() || protocol->card().layout == node::Layout::Ring) {
+            first = std::ranges::find(m_order, m_welcome.node);
+        }
         if (first != m_order.end()) {
             std::rotate(m_order.begin(), first, m_order.end());
         }

@@ -1,6 +1,7 @@
 #include "engine/live/certificates.h"
 #include "engine/live/client.h"
 #include "engine/live/load.h"
+#include "engine/live/waiting_client.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/workload.h"
 #include "tests/engine/live/loopback.h"
@@ -319,6 +320,22 @@ TEST_F(TransactionLoadTest, SupportsEveryProtocol)
     EXPECT_EQ(begun["Transfer"] + begun["Read"] + begun["Write"], 80U);
     EXPECT_GT(begun["Transfer"], 5U);
     EXPECT_GT(keys.size(), 20U);
+}
+
+TEST(ClientOrder, InTiersTheFirstAddressIsAskedFirstEvenIfAnotherWasQuicker)
+{
+    boost::asio::io_context io;
+    testing::Loopback sagas(io, {"saga", {}});
+    ClientPlan plan;
+    for (const auto& member : sagas.members) {
+        plan.addresses.push_back(parseAddress(member.peer).value());
+    }
+    plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
+    const auto orchestrator = sagas.members.front().id;
+    sagas.stop(orchestrator);
+    const auto client = openCluster(io, plan).value();
+    EXPECT_NE(client->welcome().node, orchestrator);
+    EXPECT_EQ(client->servers().front(), orchestrator);
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "engine/describe/kinds.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/shape.h"
+#include "engine/describe/shared_run.h"
 
 #include <boost/mp11/algorithm.hpp>
 #include <boost/mp11/list.hpp>
@@ -82,12 +83,24 @@ struct Layout
     void (*clear)(void* container) = nullptr;
     bool (*add)(void* container, PartWriter& writer) = nullptr;
 
+    /// Of a container that HasSharedRuns.
+    void (*listRuns)(const void* container, std::vector<SharedRun>& runs) = nullptr;
+    std::shared_ptr<const void> (*keepRun)(const void* container, std::size_t run) = nullptr;
+    void (*readRun)(SharedRun run, PartReader& reader) = nullptr;
+
     /// Of a variant.
     std::size_t (*index)(const void* variant) = nullptr;
     const void* (*held)(const void* variant) = nullptr;
     void* (*emplace)(void* variant, std::size_t index) = nullptr; ///< gives the new alternative
 
     mutable std::atomic<const ShapePtr*> shape{nullptr}; ///< made when first asked for
+};
+
+/// A value of any described type.
+struct Object
+{
+    const Layout* layout = nullptr;
+    const void* address = nullptr;
 };
 
 namespace detail {
@@ -269,6 +282,34 @@ void clearContainer(void* container)
     *static_cast<T*>(container) = T{};
 }
 
+template <class T>
+struct RunTable
+{
+    static constexpr std::nullptr_t list{};
+    static constexpr std::nullptr_t keep{};
+    static constexpr std::nullptr_t read{};
+};
+
+template <HasSharedRuns T>
+struct RunTable<T>
+{
+    static void list(const void* container, std::vector<SharedRun>& runs)
+    {
+        static_cast<const T*>(container)->listRuns(runs);
+    }
+    static std::shared_ptr<const void> keep(const void* container, std::size_t run)
+    {
+        return static_cast<const T*>(container)->keepRun(run);
+    }
+    static void read(SharedRun run, PartReader& reader)
+    {
+        using Element = typename T::value_type;
+        for (const auto& element : std::span(static_cast<const Element*>(run.first), run.count)) {
+            reader.read(LayoutOf<Element>::value, std::addressof(element));
+        }
+    }
+};
+
 template <class T, class Table>
 constexpr Layout containerLayout(ShapeKind kind)
 {
@@ -278,7 +319,10 @@ constexpr Layout containerLayout(ShapeKind kind)
             .count = &Table::count,
             .readAll = &Table::readAll,
             .clear = &clearContainer<T>,
-            .add = &Table::add};
+            .add = &Table::add,
+            .listRuns = RunTable<T>::list,
+            .keepRun = RunTable<T>::keep,
+            .readRun = RunTable<T>::read};
 }
 
 template <class T>

@@ -109,6 +109,20 @@ bool Entries::erase(std::string_view key)
     return true;
 }
 
+void Entries::listRuns(std::vector<describe::SharedRun>& runs) const
+{
+    runs.resize(m_shared ? m_shared->leaves.size() : 0);
+    for (std::size_t i = 0; i < runs.size(); ++i) {
+        const auto& entries = m_shared->leaves[i]->entries;
+        runs[i] = {entries.data(), entries.size()};
+    }
+}
+
+std::shared_ptr<const void> Entries::keepRun(std::size_t run) const
+{
+    return std::make_shared<boost::intrusive_ptr<Leaf>>(m_shared->leaves[run]);
+}
+
 bool operator==(const Entries& a, const Entries& b)
 {
     return a.m_shared == b.m_shared

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "engine/describe/shared_run.h"
+
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 
@@ -91,6 +93,10 @@ public:
     // The standard name, because describe fills maps through it.
     void insert_or_assign(const std::string& key, const std::string& value);
     bool erase(std::string_view key);
+
+    /// See describe::HasSharedRuns.
+    void listRuns(std::vector<describe::SharedRun>& runs) const;
+    [[nodiscard]] std::shared_ptr<const void> keepRun(std::size_t run) const;
 
     friend bool operator==(const Entries&, const Entries&);
 

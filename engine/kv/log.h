@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/core/check.h"
+#include "engine/describe/shared_run.h"
 
 #include <boost/container/small_vector.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
@@ -124,6 +125,21 @@ public:
     [[nodiscard]] Log slice(std::size_t from, std::size_t count) const;
 
     void clear() { *this = Log(); }
+
+    /// See describe::HasSharedRuns.
+    void listRuns(std::vector<describe::SharedRun>& runs) const
+    {
+        runs.resize(m_chunks.size());
+        for (std::size_t i = 0; i < runs.size(); ++i) {
+            const auto begin = i == 0 ? m_offset : 0;
+            const auto end = std::min(chunkSize, m_offset + m_size - i * chunkSize);
+            runs[i] = {&m_chunks[i]->slot(begin), end - begin};
+        }
+    }
+    [[nodiscard]] std::shared_ptr<const void> keepRun(std::size_t run) const
+    {
+        return std::make_shared<ChunkPtr>(m_chunks[run]);
+    }
 
     friend bool operator==(const Log& a, const Log& b)
     {

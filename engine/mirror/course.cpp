@@ -162,6 +162,13 @@ void CourseStates::tell(EventId first, EventId last, trace::StateRecorder& recor
             }
         });
         for (const auto node : touched) {
+            const auto sights = world.sights();
+            const auto sight = std::ranges::find(sights, node, &node::Sight::id);
+            if (sight != sights.end() && sight->node != nullptr) {
+                recorder.machine(next, world.conditionOf(node), m_view.trace->about().card.state,
+                                 sight->node->object());
+                continue;
+            }
             bytes.clear();
             const auto shape = world.encodeState(node, bytes);
             recorder.node(next, world.conditionOf(node), shape, bytes);

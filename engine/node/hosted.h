@@ -173,6 +173,10 @@ public:
         ByteWriter writer(out);
         describe::encode(m_machine, writer);
     }
+    [[nodiscard]] describe::Object object() const override
+    {
+        return {&describe::layoutOf<P>(), &m_machine};
+    }
     [[nodiscard]] const void* typeKey() const override { return typeKeyOf<P>(); }
 
 private:

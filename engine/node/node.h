@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/core/ids.h"
+#include "engine/describe/layout.h"
 #include "engine/describe/value.h"
 #include "engine/node/effects.h"
 
@@ -53,6 +54,9 @@ public:
     /// no such field.
     [[nodiscard]] virtual describe::Value field(std::string_view name) const = 0;
     virtual void encode(Bytes& out) const = 0;
+
+    /// The record that encode() writes. Valid until the next step.
+    [[nodiscard]] virtual describe::Object object() const = 0;
     [[nodiscard]] virtual const void* typeKey() const = 0;
 
     Node& operator=(const Node&) = delete;

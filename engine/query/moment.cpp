@@ -1,9 +1,10 @@
 #include "engine/query/moment.h"
 
-#include "engine/describe/skim.h"
+#include "engine/describe/codec.h"
+#include "engine/query/field_finder.h"
 
 #include <algorithm>
-#include <map>
+#include <array>
 #include <string>
 #include <utility>
 #include <vector>
@@ -16,16 +17,32 @@ namespace {
 class ToldCluster final : public Cluster
 {
 public:
-    void tell(const trace::NodeState& node, const describe::ShapePtr& shape, BytesView state)
+    explicit ToldCluster(std::vector<std::string> wanted)
+        : m_wanted(std::move(wanted))
     {
-        auto row = std::ranges::find(m_rows, node.id, &Row::id);
-        if (row == m_rows.end()) {
-            row = m_rows.insert(row, Row{node.id});
+    }
+
+    void tell(const trace::NodeState& node, const describe::ShapePtr& shape, BytesView state,
+              describe::Pieces pieces)
+    {
+        auto& row = rowOf(node, shape);
+        const bool found = !row.fields.empty()
+            && row.finder.find(*shape, row.fields.back().index + 1, state, pieces);
+        for (auto& field : row.fields) {
+            field.set(found ? row.finder.field(state, field.index) : BytesView());
         }
-        row->life = node.life;
-        row->shape = shape;
-        row->state = state;
-        row->fields.clear();
+    }
+
+    void tell(const trace::NodeState& node, const describe::ShapePtr& shape, describe::Object state)
+    {
+        state.layout->places(state.address, m_places.data());
+        for (auto& field : rowOf(node, shape).fields) {
+            m_bytes.clear();
+            ByteWriter writer(m_bytes);
+            describe::encode(*state.layout->parts[field.index].layout, m_places[field.index],
+                             writer);
+            field.set(m_bytes);
+        }
     }
 
     void passTo(Instant now) { m_now = now; }
@@ -39,36 +56,68 @@ public:
                                                std::string_view name) const override
     {
         const auto& row = m_rows[index];
-        const auto known = row.fields.find(name);
-        return known != row.fields.end()
-            ? known->second
-            : row.fields.emplace(std::string(name), decoded(row, name)).first->second;
+        for (const auto& field : row.fields) {
+            const auto& declared = row.shape->fields[field.index];
+            if (declared.name != name) {
+                continue;
+            }
+            if (!field.value) {
+                auto value = describe::decodeValue(declared.shape, BytesView(field.bytes));
+                field.value = value ? std::move(*value) : describe::Value();
+            }
+            return *field.value;
+        }
+        return m_missing;
     }
 
 private:
+    struct Field
+    {
+        std::size_t index = 0; ///< in the state
+        Bytes bytes{};
+        mutable std::optional<describe::Value> value{};
+
+        void set(BytesView now)
+        {
+            if (bytes != now) {
+                bytes = now;
+                value.reset();
+            }
+        }
+    };
+
     struct Row
     {
         NodeId id;
         trace::Life life = trace::Life::NotStarted;
         describe::ShapePtr shape{};
-        Bytes state{};
-        mutable std::map<std::string, describe::Value, std::less<>> fields{};
+        FieldFinder finder{};
+        std::vector<Field> fields{}; ///< those that are wanted, in order
     };
 
-    static describe::Value decoded(const Row& row, std::string_view name)
+    Row& rowOf(const trace::NodeState& node, const describe::ShapePtr& shape)
     {
-        const auto wanted = row.shape ? row.shape->fieldIndex(name) : std::nullopt;
-        if (!wanted || row.shape->kind != describe::ShapeKind::Record) {
-            return {};
+        auto row = std::ranges::find(m_rows, node.id, &Row::id);
+        if (row == m_rows.end()) {
+            row = m_rows.insert(row, Row{node.id});
         }
-        ByteReader reader(row.state);
-        for (std::size_t i = 0; i < *wanted; ++i) {
-            describe::skip(*row.shape->fields[i].shape, reader);
+        row->life = node.life;
+        if (row->shape != shape) {
+            *row = Row{node.id, node.life, shape};
+            const bool isRecord = shape && shape->kind == describe::ShapeKind::Record;
+            for (std::size_t i = 0; isRecord && i < shape->fields.size(); ++i) {
+                if (std::ranges::count(m_wanted, shape->fields[i].name) > 0) {
+                    row->fields.push_back({i});
+                }
+            }
         }
-        auto value = describe::decodeValue(row.shape->fields[*wanted].shape, reader);
-        return reader.ok() ? std::move(value) : describe::Value{};
+        return *row;
     }
 
+    std::vector<std::string> m_wanted;
+    describe::Value m_missing;
+    std::array<const void*, describe::Layout::mostMembers> m_places{};
+    Bytes m_bytes;
     std::vector<Row> m_rows;
     Instant m_now{};
 };
@@ -82,6 +131,7 @@ public:
         , m_past(past)
         , m_first(first)
         , m_last(last)
+        , m_cluster(query.stateFields())
     {
         if (query.asksEvents()) {
             m_filter.emplace(query, past.trace);
@@ -101,14 +151,29 @@ public:
     }
 
     [[nodiscard]] const std::vector<EventId>& moments() const { return m_moments; }
+    [[nodiscard]] const std::vector<Period>& periods() const { return m_periods; }
     [[nodiscard]] const std::optional<Error>& problem() const { return m_problem; }
 
     void node(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
               BytesView state) override
     {
+        patched(event, node, shape, state, {});
+    }
+
+    void machine(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
+                 describe::Object state) override
+    {
+        reach(event);
+        m_cluster.tell(node, shape, state);
+        m_changed = true;
+    }
+
+    void patched(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
+                 BytesView state, describe::Pieces pieces) override
+    {
         reach(event);
         if (!isClient(node.id)) {
-            m_cluster.tell(node, shape, state);
+            m_cluster.tell(node, shape, state, pieces);
             m_changed = true;
         }
     }
@@ -141,6 +206,7 @@ private:
             const EventId id(m_filter->judged());
             if (fits && id >= m_first) {
                 m_moments.push_back(id);
+                m_periods.push_back({id, id});
             }
         }
         m_problem = m_filter->problem();
@@ -157,7 +223,13 @@ private:
             m_moments.push_back(m_now);
         }
         // Before the first event no node has started, so nothing can hold yet.
-        m_held = *answer && m_now;
+        const bool holds = *answer && m_now;
+        if (holds && !m_held) {
+            m_periods.push_back({m_now, {}});
+        } else if (!holds && m_held) {
+            m_periods.back().end = m_now;
+        }
+        m_held = holds;
     }
 
     const Query& m_query;
@@ -170,6 +242,7 @@ private:
     bool m_held = false;
     std::optional<EventFilter> m_filter;
     std::vector<EventId> m_moments;
+    std::vector<Period> m_periods;
     std::optional<Error> m_problem;
 };
 
@@ -252,6 +325,32 @@ Result<std::optional<EventId>> momentBefore(const Query& query, const Past& past
         length = std::min(length * 2, longestStretch);
     }
     return std::optional<EventId>{};
+}
+
+Result<void> addPeriods(const Query& query, const Past& past, EventId after,
+                        std::vector<Period>& periods)
+{
+    if (auto why = whyNotAsked(query, past)) {
+        return std::move(*why);
+    }
+    Stretch stretch(query, past, beginningOf(query, EventId(after.value + 1)), past.last);
+    stretch.look();
+    if (stretch.problem()) {
+        return *stretch.problem();
+    }
+    // An open period ends here, unless the new stretch begins within it.
+    const bool open = !periods.empty() && !periods.back().end;
+    if (open) {
+        periods.back().end = after;
+    }
+    for (const auto& period : stretch.periods()) {
+        if (period.begin <= after && open) {
+            periods.back().end = period.end;
+        } else if (!period.end || period.end > after) {
+            periods.push_back(period);
+        }
+    }
+    return {};
 }
 
 } // namespace lightcone::query

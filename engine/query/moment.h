@@ -8,6 +8,7 @@
 #include "engine/trace/trace.h"
 
 #include <optional>
+#include <vector>
 
 /// When was it true? Finds moments in the recorded part of a run without moving the run.
 namespace lightcone::query {
@@ -30,5 +31,17 @@ Result<std::optional<EventId>> momentAfter(const Query&, const Past&, EventId af
 /// The last moment before an event.
 Result<std::optional<EventId>> momentBefore(const Query&, const Past&, EventId before,
                                             const Progress& = {});
+
+/// A query about states holds from `begin` until `end`. For a query about events, both are an event
+/// that fits.
+struct Period
+{
+    EventId begin{};
+    EventId end{}; ///< none: it still holds
+    friend bool operator==(const Period&, const Period&) = default;
+};
+
+/// Extends the periods that were found up to the event `after` to the end of the past.
+Result<void> addPeriods(const Query&, const Past&, EventId after, std::vector<Period>& periods);
 
 } // namespace lightcone::query

@@ -27,20 +27,39 @@ public:
         const bool act = (*m_trace)[first].kind == Kind::Act;
         const auto shown = act && first < last ? EventId(first.value + 1) : first;
         collect(first, last);
+        tell(run, shown, last);
+    }
+
+    void everything(const Runner& run, EventId at)
+    {
+        m_touched = run.world().everyone();
+        m_network = true;
+        tell(run, at, at);
+    }
+
+private:
+    void tell(const Runner& run, EventId shown, EventId last)
+    {
+        const auto sights = run.world().sights();
         for (const auto node : m_touched) {
+            const auto sight = std::ranges::find(sights, node, &node::Sight::id);
+            if (sight != sights.end() && sight->node != nullptr) {
+                m_recorder->machine(shown, run.world().conditionOf(node),
+                                    run.plan().protocol->card().state, sight->node->object());
+                continue;
+            }
             m_bytes.clear();
             const auto shape = run.world().encodeState(node, m_bytes);
             m_recorder->node(shown, run.world().conditionOf(node), shape, m_bytes);
         }
         if (m_network) {
-            const auto state = run.world().state();
+            const auto state = run.world().networkState();
             m_recorder->links(shown, state.links);
             m_recorder->rules(shown, state.rules);
             tellFlights(state.flights, shown, last);
         }
     }
 
-private:
     /// Messages that the step itself sent can be reported only after their Send.
     void tellFlights(const std::vector<trace::Flight>& flights, EventId shown, EventId last)
     {
@@ -167,8 +186,8 @@ void CourseStates::tell(EventId first, EventId last, trace::StateRecorder& recor
 {
     const EventId before(first.value - 1);
     auto run = m_view.runAt(before);
-    recorder.cluster(*m_view.stateAt(before, *run));
     Teller teller(*m_view.trace, recorder);
+    teller.everything(*run, before);
     const RunOutput output{nullptr, m_view.trace};
     while (run->last() < last) {
         const EventId next(run->last().value + 1);
@@ -178,7 +197,7 @@ void CourseStates::tell(EventId first, EventId last, trace::StateRecorder& recor
         teller.step(*run, next, std::min(run->last(), last));
     }
     // The trace does not contain the arrival of messages that are still under way.
-    for (const auto& flight : run->world().state().flights) {
+    for (const auto& flight : run->world().networkState().flights) {
         if (flight.message <= last) {
             recorder.flight(last, flight.message, flight.due, flight.held);
         }

@@ -116,6 +116,12 @@ public:
 
     [[nodiscard]] trace::ClusterState state() const;
 
+    /// The same without `nodes`: messages under way, links and rules.
+    [[nodiscard]] trace::ClusterState networkState() const;
+
+    /// The members, then the clients.
+    [[nodiscard]] std::vector<NodeId> everyone() const;
+
     /// The part of state() about one member or client, without its protocol's state.
     [[nodiscard]] trace::NodeState conditionOf(NodeId) const;
 

@@ -62,9 +62,7 @@ describe::ShapePtr World::encodeState(NodeId id, Bytes& out) const
 
 ClusterState World::state() const
 {
-    ClusterState state;
-    state.event = m_last;
-    state.now = m_instant;
+    auto state = networkState();
     for (const auto& machine : m_machines) {
         auto& node = state.nodes.emplace_back(conditionOf(machine));
         if (machine.node) {
@@ -77,6 +75,23 @@ ClusterState World::state() const
         client.state = describe::toValue(caller.client.state());
         state.nodes.push_back(std::move(client));
     }
+    return state;
+}
+
+std::vector<NodeId> World::everyone() const
+{
+    std::vector<NodeId> nodes;
+    for (Slot place = 0; place < placeCount(); ++place) {
+        nodes.push_back(idOf(place));
+    }
+    return nodes;
+}
+
+ClusterState World::networkState() const
+{
+    ClusterState state;
+    state.event = m_last;
+    state.now = m_instant;
     for (const auto& packet : m_packets) {
         if (packet.name) {
             state.flights.push_back({packet.name, idOf(packet.from), idOf(packet.to),

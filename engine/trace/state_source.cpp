@@ -1,5 +1,7 @@
 #include "engine/trace/state_source.h"
 
+#include "engine/describe/codec.h"
+
 namespace lightcone::trace {
 
 namespace {
@@ -34,6 +36,21 @@ private:
 };
 
 } // namespace
+
+void StateRecorder::patched(EventId id, const NodeState& condition, const describe::ShapePtr& shape,
+                            BytesView state, describe::Pieces)
+{
+    node(id, condition, shape, state);
+}
+
+void StateRecorder::machine(EventId id, const NodeState& condition, const describe::ShapePtr& shape,
+                            describe::Object state)
+{
+    Bytes bytes;
+    ByteWriter writer(bytes);
+    describe::encode(*state.layout, state.address, writer);
+    node(id, condition, shape, bytes);
+}
 
 void StateRecorder::cluster(const ClusterState& state)
 {

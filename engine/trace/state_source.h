@@ -2,6 +2,8 @@
 
 #include "engine/core/bytes.h"
 #include "engine/core/ids.h"
+#include "engine/describe/layout.h"
+#include "engine/describe/piece.h"
 #include "engine/trace/state.h"
 
 #include <functional>
@@ -26,6 +28,14 @@ public:
     /// The current condition of a node. Its `state` and `lastStep` are ignored: the state is passed
     /// as the bytes of node::Node::encode() with the card's shape (nullptr: it has no state yet).
     virtual void node(EventId, const NodeState&, const describe::ShapePtr&, BytesView state) = 0;
+
+    /// Like node(), for a source that knows how the state follows from the node's previous one.
+    virtual void patched(EventId, const NodeState&, const describe::ShapePtr&, BytesView state,
+                         describe::Pieces);
+
+    /// Like node(), for a source that has the state machine itself. A recorder can then read only
+    /// what it needs.
+    virtual void machine(EventId, const NodeState&, const describe::ShapePtr&, describe::Object);
 
     /// When a message under way is expected to arrive, and whether it is held. Without a call, a
     /// message arrives when the trace says so.

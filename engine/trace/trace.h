@@ -3,6 +3,7 @@
 #include "engine/core/ids.h"
 #include "engine/describe/text.h"
 #include "engine/node/card.h"
+#include "engine/trace/annotations.h"
 #include "engine/trace/drawn_clients.h"
 #include "engine/trace/event.h"
 #include "engine/trace/lanes.h"
@@ -80,6 +81,9 @@ public:
     [[nodiscard]] const LaneTrack& lanes() const { return m_lanes; }
     [[nodiscard]] LaneTrack& lanes() { return m_lanes; }
 
+    /// People's notes and arrows. Readers of the trace may change them.
+    [[nodiscard]] Annotations& annotations() const { return m_annotations; }
+
     /// A new trace that begins with the first `last` events of this one.
     [[nodiscard]] std::shared_ptr<Trace> fork(EventId last, std::string origin) const;
 
@@ -105,6 +109,7 @@ private:
     mutable std::mutex m_ownersMutex;
     std::vector<std::shared_ptr<Chunk>> m_owners;
     LaneTrack m_lanes;
+    mutable Annotations m_annotations;
 };
 
 using TracePtr = std::shared_ptr<const Trace>;

@@ -30,6 +30,8 @@ enum class BlockKind : std::uint8_t {
     States = 5,
     Lanes = 6,
     End = 7,
+    LargeStates = 8,
+    Annotations = 9,
 };
 
 enum class Packing : std::uint8_t { Plain = 0, Zstd = 1 };

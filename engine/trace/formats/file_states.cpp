@@ -18,7 +18,7 @@ public:
     struct Part
     {
         NodeId node;
-        Bytes bytes; ///< empty if the file's states are lost
+        PatchedBytes bytes; ///< empty if the file's states are lost
         Life life = Life::NotStarted; ///< used only if `bytes` is empty
     };
 
@@ -58,8 +58,8 @@ public:
 
     EventId reached{};
     std::vector<Part> parts;
-    Bytes links;
-    Bytes rules;
+    PatchedBytes links;
+    PatchedBytes rules;
     Course course;
 
 private:
@@ -127,10 +127,10 @@ private:
             if (const auto step = m_reader.varint(); step != 0) {
                 course.steps[node] = earlier(step, first);
             }
-            parts.push_back({node, Bytes(m_reader.text())});
+            parts.push_back({node, PatchedBytes(m_reader.text())});
         }
-        links = m_reader.text();
-        rules = m_reader.text();
+        links = PatchedBytes(m_reader.text());
+        rules = PatchedBytes(m_reader.text());
         for (auto count = m_reader.count(2); count > 0 && m_reader.ok(); --count) {
             const auto distance = m_reader.varint();
             const auto message = earlier(distance, first);
@@ -192,7 +192,7 @@ private:
         }
         case Change::NewNode: {
             const auto node = nodeFromCode(m_reader);
-            parts.push_back({node, Bytes(m_reader.text())});
+            parts.push_back({node, PatchedBytes(m_reader.text())});
             break;
         }
         default:
@@ -207,16 +207,12 @@ private:
         }
     }
 
-    void patch(Bytes& known)
+    void patch(PatchedBytes& known)
     {
-        // Writers end a block before reading it would copy more than this.
-        m_copied += known.size();
-        if (m_copied > 4 * StateEncoder::mostCopied + mostExpansion * m_raw.size()) {
+        m_written += known.apply(m_reader);
+        // Writers end a block long before this.
+        if (m_written > 4 * StateEncoder::mostWritten(m_raw.size())) {
             m_reader.fail();
-        }
-        applyPatch(known, m_reader, m_scratch);
-        if (m_reader.ok()) {
-            known.swap(m_scratch);
         }
     }
 
@@ -226,8 +222,7 @@ private:
     ByteReader m_reader{{}};
     EventId m_next{};
     bool m_hasNext = false;
-    Bytes m_scratch;
-    std::uint64_t m_copied = 0;
+    std::uint64_t m_written = 0;
 };
 
 /// Decodes the members' states at a cursor on demand, and again only after they change.
@@ -278,11 +273,11 @@ public:
 private:
     [[nodiscard]] describe::Value stateOf(const Cursor::Part& part, EventId id) const
     {
-        ByteReader reader(part.bytes);
+        ByteReader reader(part.bytes.view());
         const auto read =
             decodeNode(reader, m_states.instantOf(id), *m_states.m_trace, *m_states.m_shapes);
         const bool up = read.node.life == Life::Up || read.node.life == Life::Paused;
-        if (part.bytes.empty() || !reader.ok() || !read.shape || !up) {
+        if (part.bytes.view().empty() || !reader.ok() || !read.shape || !up) {
             return {};
         }
         auto value = describe::decodeValue(read.shape, read.state);
@@ -358,8 +353,8 @@ ClusterState FileStates::show(const Cursor& cursor, EventId id) const
     for (const auto& part : cursor.parts) {
         NodeState node;
         node.life = part.life;
-        if (!part.bytes.empty()) {
-            ByteReader reader(part.bytes);
+        if (!part.bytes.view().empty()) {
+            ByteReader reader(part.bytes.view());
             auto read = decodeNode(reader, state.now, *m_trace, *m_shapes);
             node = std::move(read.node);
             if (reader.ok() && read.shape) {
@@ -390,9 +385,9 @@ ClusterState FileStates::show(const Cursor& cursor, EventId id) const
     std::sort(state.flights.begin(), state.flights.end(), [](const Flight& a, const Flight& b) {
         return std::pair(a.due, a.message) < std::pair(b.due, b.message);
     });
-    ByteReader links(cursor.links);
+    ByteReader links(cursor.links.view());
     state.links = decodeLinks(links);
-    ByteReader rules(cursor.rules);
+    ByteReader rules(cursor.rules.view());
     state.rules = decodeRules(rules);
     return state;
 }
@@ -409,26 +404,90 @@ void FileStates::visitFields(std::span<const EventId> events,
     }
 }
 
-void FileStates::tellAll(const Cursor& cursor, EventId id, StateRecorder& recorder) const
+/// Passes what a cursor reads on to a recorder.
+class FileStates::Relay
 {
-    for (const auto& part : cursor.parts) {
-        ByteReader reader(part.bytes);
-        auto read = decodeNode(reader, instantOf(id), *m_trace, *m_shapes);
+public:
+    Relay(const FileStates& states, const Cursor& cursor, StateRecorder& recorder)
+        : m_states(states)
+        , m_cursor(cursor)
+        , m_recorder(recorder)
+    {
+    }
+
+    void all(EventId id)
+    {
+        for (std::size_t place = 0; place < m_cursor.parts.size(); ++place) {
+            node(id, place);
+        }
+        for (const auto& [message, note] : m_cursor.course.flights) {
+            flight(id, message);
+        }
+        change(id, static_cast<std::uint64_t>(Change::Links), {});
+        change(id, static_cast<std::uint64_t>(Change::Rules), {});
+    }
+
+    void change(EventId id, std::uint64_t what, EventId message)
+    {
+        constexpr auto firstNode = static_cast<std::uint64_t>(Change::FirstNode);
+        if (what == static_cast<std::uint64_t>(Change::Links)) {
+            ByteReader links(m_cursor.links.view());
+            m_recorder.links(id, decodeLinks(links));
+        } else if (what == static_cast<std::uint64_t>(Change::Rules)) {
+            ByteReader rules(m_cursor.rules.view());
+            m_recorder.rules(id, decodeRules(rules));
+        } else if (what == static_cast<std::uint64_t>(Change::Flight)) {
+            flight(id, message);
+        } else {
+            node(id, what < firstNode ? m_cursor.parts.size() - 1 : what - firstNode);
+        }
+    }
+
+private:
+    /// Where the state that the recorder has came from. A damaged file can name a node twice.
+    struct Told
+    {
+        std::size_t place = 0;
+        std::size_t stateBegin = 0;
+    };
+
+    void flight(EventId id, EventId message)
+    {
+        const auto found = m_cursor.course.flights.find(message);
+        if (found != m_cursor.course.flights.end() && found->second.due) {
+            m_recorder.flight(id, message, *found->second.due, found->second.held);
+        }
+    }
+
+    void node(EventId id, std::size_t place)
+    {
+        const auto& part = m_cursor.parts[place];
+        ByteReader reader(part.bytes.view());
+        auto read =
+            decodeNode(reader, m_states.instantOf(id), *m_states.m_trace, *m_states.m_shapes);
         read.node.id = part.node;
-        if (reader.ok()) {
-            recorder.node(id, read.node, read.shape, read.state);
+        if (!reader.ok()) {
+            m_told.erase(part.node);
+            return;
         }
-    }
-    for (const auto& [message, note] : cursor.course.flights) {
-        if (note.due) {
-            recorder.flight(id, message, *note.due, note.held);
+        const Told now{place, part.bytes.view().size() - read.state.size()};
+        const auto [told, isNew] = m_told.try_emplace(part.node, now);
+        if (isNew || told->second.place != place) {
+            m_recorder.node(id, read.node, read.shape, read.state);
+        } else {
+            tailOf(part.bytes.pieces(), told->second.stateBegin, now.stateBegin, read.state,
+                   m_pieces);
+            m_recorder.patched(id, read.node, read.shape, read.state, m_pieces);
         }
+        told->second = now;
     }
-    ByteReader links(cursor.links);
-    recorder.links(id, decodeLinks(links));
-    ByteReader rules(cursor.rules);
-    recorder.rules(id, decodeRules(rules));
-}
+
+    const FileStates& m_states;
+    const Cursor& m_cursor;
+    StateRecorder& m_recorder;
+    std::map<NodeId, Told> m_told;
+    std::vector<describe::Piece> m_pieces;
+};
 
 void FileStates::tell(EventId first, EventId last, StateRecorder& recorder) const
 {
@@ -442,31 +501,11 @@ void FileStates::tell(EventId first, EventId last, StateRecorder& recorder) cons
         }
         Cursor cursor(*m_trace, segment);
         cursor.advance(EventId(number), [](EventId, std::uint64_t, EventId) {});
-        tellAll(cursor, EventId(number), recorder);
+        Relay relay(*this, cursor, recorder);
+        relay.all(EventId(number));
         const auto end = std::min(last, segment->last);
         cursor.advance(end, [&](EventId id, std::uint64_t what, EventId message) {
-            if (what == static_cast<std::uint64_t>(Change::Links)) {
-                ByteReader links(cursor.links);
-                recorder.links(id, decodeLinks(links));
-            } else if (what == static_cast<std::uint64_t>(Change::Rules)) {
-                ByteReader rules(cursor.rules);
-                recorder.rules(id, decodeRules(rules));
-            } else if (what == static_cast<std::uint64_t>(Change::Flight)) {
-                const auto found = cursor.course.flights.find(message);
-                if (found != cursor.course.flights.end()) {
-                    recorder.flight(id, message, *found->second.due, found->second.held);
-                }
-            } else {
-                const auto first4 = static_cast<std::uint64_t>(Change::FirstNode);
-                const auto& part =
-                    what < first4 ? cursor.parts.back() : cursor.parts[what - first4];
-                ByteReader reader(part.bytes);
-                auto read = decodeNode(reader, instantOf(id), *m_trace, *m_shapes);
-                read.node.id = part.node;
-                if (reader.ok()) {
-                    recorder.node(id, read.node, read.shape, read.state);
-                }
-            }
+            relay.change(id, what, message);
         });
         number = std::max(end.value, number) + 1;
     }

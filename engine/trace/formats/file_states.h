@@ -41,11 +41,11 @@ public:
 private:
     class Cursor;
     class Fields;
+    class Relay;
 
     [[nodiscard]] const Segment* segmentAt(EventId) const;
     Cursor& cursorAt(EventId) const;
     [[nodiscard]] ClusterState show(const Cursor&, EventId) const;
-    void tellAll(const Cursor&, EventId, StateRecorder&) const;
     [[nodiscard]] Instant instantOf(EventId) const;
     [[nodiscard]] Instant dueOf(EventId message) const;
 

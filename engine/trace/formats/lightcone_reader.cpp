@@ -196,11 +196,17 @@ private:
                 sound = takeEvents(block, payloads);
                 break;
             case BlockKind::States:
+            case BlockKind::LargeStates:
                 takeStates(block);
                 break;
             case BlockKind::Lanes:
                 m_lanes = unpack(block);
                 break;
+            case BlockKind::Annotations: {
+                const auto raw = unpack(block);
+                sound = raw && m_opened.trace->annotations().decode(*raw);
+                break;
+            }
             case BlockKind::End:
                 m_end = readEnd(block);
                 break;
@@ -335,12 +341,15 @@ private:
             if (!hole.header || hole.header->first.value > size) {
                 continue;
             }
-            if (hole.header->kind == BlockKind::States) {
+            if (hole.header->kind == BlockKind::States
+                || hole.header->kind == BlockKind::LargeStates) {
                 const auto last = std::min(hole.header->last().value, size);
                 parts.push_back(fmt::format("the nodes' states at events {} to {} are lost",
                                             grouped(hole.header->first.value), grouped(last)));
             } else if (hole.header->kind == BlockKind::Lanes) {
                 parts.emplace_back("the nodes' roles along the timeline are lost");
+            } else if (hole.header->kind == BlockKind::Annotations) {
+                parts.emplace_back("the notes and arrows are lost");
             }
         }
         return parts.empty() ? "some of the nodes' states are lost"

@@ -58,6 +58,9 @@ public:
             putBlock(BlockKind::Lanes, EventId(1), static_cast<std::uint32_t>(last.value),
                      encodeLanes(m_trace->lanes(), last));
         }
+        if (const auto notes = m_trace->annotations().encode(last); !notes.empty()) {
+            putBlock(BlockKind::Annotations, {}, 0, notes);
+        }
         putEnd();
         m_out->flush();
         return m_out->good() ? Result<void>() : fail("could not be written: is the disk full?");
@@ -114,8 +117,7 @@ private:
         putShapes();
         for (const auto& segment : segments) {
             const auto count = segment.last.value - segment.first.value + 1;
-            putBlock(BlockKind::States, segment.first, static_cast<std::uint32_t>(count),
-                     segment.raw);
+            putBlock(segment.kind, segment.first, static_cast<std::uint32_t>(count), segment.raw);
         }
     }
 

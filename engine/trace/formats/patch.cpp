@@ -1,6 +1,7 @@
 #include "engine/trace/formats/patch.h"
 
 #include <algorithm>
+#include <array>
 #include <cstring>
 #include <optional>
 #include <utility>
@@ -73,56 +74,169 @@ std::optional<Hunk> smallEdit(BytesView before, BytesView after)
     return std::nullopt;
 }
 
+class PatchWriter
+{
+public:
+    PatchWriter(Bytes& patch, std::size_t size)
+        : m_writer(patch)
+        , m_left(size)
+    {
+        m_writer.varint(size);
+    }
+
+    void copy(std::size_t size) { m_copy += size; }
+
+    void replace(BytesView before, BytesView after)
+    {
+        auto suffix = std::string_view::npos;
+        while (true) {
+            const auto same = commonPrefix(before, after);
+            copy(same);
+            before.remove_prefix(same);
+            after.remove_prefix(same);
+            if (before.empty() && after.empty()) {
+                return;
+            }
+            if (suffix == std::string_view::npos) {
+                suffix = commonSuffix(before, after);
+            }
+            const auto tail = std::min({suffix, before.size(), after.size()});
+            Hunk hunk{before.size() - tail, after.size() - tail};
+            if (hunk.skip > 2 * sure && hunk.insert > 2 * sure) {
+                hunk = smallEdit(before, after).value_or(hunk);
+            }
+            write(hunk.skip, after.substr(0, hunk.insert));
+            m_differs = true;
+            before.remove_prefix(hunk.skip);
+            after.remove_prefix(hunk.insert);
+        }
+    }
+
+    /// Returns whether anything differed.
+    bool finish()
+    {
+        write(0, {});
+        return m_differs;
+    }
+
+private:
+    void write(std::size_t skip, BytesView insert)
+    {
+        if (m_left > 0) {
+            m_writer.varint(m_copy);
+            m_writer.varint(skip);
+            m_writer.text(insert);
+            m_left -= std::exchange(m_copy, 0) + insert.size();
+        }
+    }
+
+    ByteWriter m_writer;
+    std::size_t m_left; ///< a reader stops when the result is complete
+    std::size_t m_copy = 0;
+    bool m_differs = false;
+};
+
 } // namespace
 
 void makePatch(BytesView before, BytesView after, Bytes& patch)
 {
-    ByteWriter writer(patch);
-    writer.varint(after.size());
-    auto suffix = std::string_view::npos;
-    while (!after.empty()) {
-        const auto copy = commonPrefix(before, after);
-        before.remove_prefix(copy);
-        after.remove_prefix(copy);
-        if (suffix == std::string_view::npos) {
-            suffix = commonSuffix(before, after);
-        }
-        const auto tail = std::min({suffix, before.size(), after.size()});
-        Hunk hunk{before.size() - tail, after.size() - tail};
-        if (hunk.skip > 2 * sure && hunk.insert > 2 * sure) {
-            hunk = smallEdit(before, after).value_or(hunk);
-        }
-        writer.varint(copy);
-        writer.varint(hunk.skip);
-        writer.text(after.substr(0, hunk.insert));
-        before.remove_prefix(hunk.skip);
-        after.remove_prefix(hunk.insert);
-    }
+    makePatch(before, std::array{describe::Piece{after}}, patch);
 }
 
-void applyPatch(BytesView before, ByteReader& patch, Bytes& after)
+bool makePatch(BytesView before, describe::Pieces after, Bytes& patch)
 {
-    after.clear();
-    const auto size = patch.varint();
-    if (size > before.size() + patch.left()) {
-        patch.fail();
+    std::size_t size = 0;
+    for (const auto& piece : after) {
+        size += piece.fresh.size() + piece.size;
     }
-    while (patch.ok() && after.size() < size) {
+    PatchWriter writer(patch, size);
+    std::size_t at = 0;
+    for (const auto& piece : after) {
+        const auto from = &piece == &after.back() && piece.size == 0 ? before.size() : piece.from;
+        writer.replace(before.substr(at, from - at), piece.fresh);
+        writer.copy(piece.size);
+        at = from + piece.size;
+    }
+    writer.replace(before.substr(at), {});
+    return writer.finish();
+}
+
+void PatchedBytes::readPieces(ByteReader& patch)
+{
+    m_pieces.assign(1, {});
+    const auto size = patch.varint();
+    std::size_t made = 0;
+    while (patch.ok() && made < size) {
         const auto copy = patch.varint();
         const auto skip = patch.varint();
         const auto insert = patch.text();
-        if (copy > before.size() || skip > before.size() - copy
-            || copy + skip + insert.size() == 0) {
-            patch.fail();
-            return;
+        const auto at = m_pieces.back().from;
+        if (copy > m_size - at || skip > m_size - at - copy || copy + skip + insert.size() == 0) {
+            break;
         }
-        after.append(before.substr(0, copy));
-        after.append(insert);
-        before.remove_prefix(copy + skip);
+        m_pieces.back().size = copy;
+        m_pieces.push_back({insert, at + copy + skip});
+        made += copy + insert.size();
     }
-    if (after.size() != size) {
+    if (made != size) {
         patch.fail();
     }
+}
+
+std::size_t PatchedBytes::apply(ByteReader& patch)
+{
+    readPieces(patch);
+    if (!patch.ok()) {
+        return 0;
+    }
+    const auto& stays = *std::ranges::max_element(m_pieces, {}, &describe::Piece::size);
+    m_around.clear();
+    std::size_t front = 0;
+    for (const auto& piece : m_pieces) {
+        m_around.append(piece.fresh);
+        if (&piece == &stays) {
+            front = m_around.size();
+        } else {
+            m_around.append(view().substr(piece.from, piece.size));
+        }
+    }
+    const auto back = m_around.size() - front;
+    auto place = m_begin + stays.from;
+    m_size = m_around.size() + stays.size;
+    auto written = m_around.size();
+    if (front > place || place + stays.size + back > m_buffer.size()) {
+        const auto room = m_size / 4 + 64; // on each side
+        Bytes larger(m_size + 2 * room, '\0');
+        m_buffer.copy(larger.data() + room + front, stays.size, place);
+        m_buffer.swap(larger);
+        place = room + front;
+        written = m_size;
+    }
+    m_begin = place - front;
+    m_around.copy(m_buffer.data() + m_begin, front);
+    m_around.copy(m_buffer.data() + place + stays.size, back, front);
+    return written;
+}
+
+void tailOf(describe::Pieces pieces, std::size_t oldBegin, std::size_t newBegin, BytesView after,
+            std::vector<describe::Piece>& tail)
+{
+    tail.clear();
+    std::size_t at = 0; // in the new version
+    std::size_t told = 0; // of `after`
+    for (const auto& piece : pieces) {
+        at += piece.fresh.size();
+        const auto cut =
+            std::max(oldBegin - std::min(oldBegin, piece.from), newBegin - std::min(newBegin, at));
+        if (cut < piece.size) {
+            const auto begin = at + cut - newBegin;
+            tail.push_back(
+                {after.substr(told, begin - told), piece.from + cut - oldBegin, piece.size - cut});
+            told = begin + piece.size - cut;
+        }
+        at += piece.size;
+    }
+    tail.push_back({after.substr(told), tail.empty() ? 0 : tail.back().from + tail.back().size});
 }
 
 } // namespace lightcone::trace::formats

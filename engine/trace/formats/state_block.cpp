@@ -6,6 +6,7 @@
 #include "engine/trace/formats/patch.h"
 
 #include <algorithm>
+#include <array>
 
 namespace lightcone::trace::formats {
 
@@ -43,10 +44,10 @@ void StateEncoder::writeKeyframe()
         const auto step = m_course.steps[part.node];
         writer.varint(nodeCode(part.node));
         writer.varint(step ? m_first.value - step.value : 0);
-        writer.text(part.bytes);
+        writer.text(part.bytes.view());
     }
-    writer.text(m_links);
-    writer.text(m_rules);
+    writer.text(m_links.view());
+    writer.text(m_rules.view());
     writer.varint(m_course.flights.size());
     for (const auto& [message, note] : m_course.flights) {
         writer.varint(m_first.value - message.value);
@@ -55,6 +56,8 @@ void StateEncoder::writeKeyframe()
             writer.zigzag((*note.due - (*m_trace)[message].at).count());
         }
     }
+    // Larger states are repeated more rarely, so that they cost each event the same.
+    m_length = std::max<std::uint64_t>(usualEvents, m_block.size() / 8);
 }
 
 void StateEncoder::begin(EventId id)
@@ -62,17 +65,19 @@ void StateEncoder::begin(EventId id)
     check(id >= m_newest && id.value + 1 >= m_first.value && id.value <= m_trace->size(),
           "states told in the order of events");
     m_told = true;
-    while (id.value >= m_first.value + mostEvents) {
-        cut(EventId(m_first.value + mostEvents - 1));
+    while (id.value >= m_first.value + m_length) {
+        cut(EventId(m_first.value + m_length - 1));
     }
-    if (m_copied > mostCopied && id > m_newest && id > m_first) {
+    if (m_written > mostWritten(m_block.size()) && id > m_newest && id > m_first) {
         cut(EventId(id.value - 1));
     }
 }
 
 void StateEncoder::cut(EventId last)
 {
-    m_ready.push_back({m_first, last, std::move(m_block)});
+    constexpr auto mostPatched = std::uint64_t{128} << 20; // in a block of the kind States
+    const auto kind = m_patched > mostPatched ? BlockKind::LargeStates : BlockKind::States;
+    m_ready.push_back({m_first, last, std::move(m_block), kind});
     m_block.clear();
     forEach(*m_trace, m_first, last,
             [this](EventId id, const Event& event) { m_course.pass(id, event); });
@@ -85,14 +90,15 @@ void StateEncoder::cut(EventId last)
     m_notes.clear();
     m_first = EventId(last.value + 1);
     m_newest = last;
-    m_copied = 0;
+    m_patched = 0;
+    m_written = 0;
     writeKeyframe();
 }
 
 void StateEncoder::finish(EventId last)
 {
-    while (m_told && m_first.value + mostEvents <= last.value) {
-        cut(EventId(m_first.value + mostEvents - 1));
+    while (m_told && m_first.value + m_length <= last.value) {
+        cut(EventId(m_first.value + m_length - 1));
     }
     if (m_told && m_first <= last) {
         cut(last);
@@ -113,37 +119,75 @@ void StateEncoder::beginChange(EventId id, std::uint64_t what)
     m_newest = id;
 }
 
-void StateEncoder::change(EventId id, Change what, Bytes& known, BytesView now)
+void StateEncoder::change(EventId id, std::uint64_t what, PatchedBytes& known, describe::Pieces now)
 {
-    if (known == now) {
+    m_patch.clear();
+    if (!makePatch(known.view(), now, m_patch)) {
         return;
     }
-    beginChange(id, static_cast<std::uint64_t>(what));
-    makePatch(known, now, m_block);
-    m_copied += now.size();
-    known = now;
+    beginChange(id, what);
+    m_block += m_patch;
+    m_patched += known.view().size();
+    ByteReader patch(m_patch);
+    m_written += known.apply(patch);
+    check(patch.ok(), "a patch fits the bytes that it was made for");
+}
+
+StateEncoder::Part& StateEncoder::partOf(EventId id, NodeId node)
+{
+    begin(id);
+    const auto known = std::ranges::find(m_parts, node, &Part::node);
+    return known != m_parts.end() ? *known : m_parts.emplace_back(Part{node});
 }
 
 void StateEncoder::node(EventId id, const NodeState& node, const describe::ShapePtr& shape,
                         BytesView state)
 {
-    begin(id);
+    patched(id, node, shape, state, std::array{describe::Piece{state}});
+}
+
+void StateEncoder::patched(EventId id, const NodeState& node, const describe::ShapePtr& shape,
+                           BytesView, describe::Pieces pieces)
+{
+    auto& part = partOf(id, node.id);
+    part.changes.reset();
+    write(id, part, node, shape, pieces);
+}
+
+void StateEncoder::machine(EventId id, const NodeState& node, const describe::ShapePtr& shape,
+                           describe::Object state)
+{
+    auto& part = partOf(id, node.id);
+    if (!part.changes) {
+        part.changes = std::make_unique<describe::ChangeEncoder>();
+    }
+    write(id, part, node, shape, part.changes->next(state));
+}
+
+void StateEncoder::write(EventId id, Part& part, const NodeState& node,
+                         const describe::ShapePtr& shape, describe::Pieces state)
+{
     m_scratch.clear();
     const auto now = id ? (*m_trace)[id].at : Instant{};
-    encodeNode(node, now, *m_trace, shape ? m_shapes->add(shape) + 1 : 0, state, m_scratch);
-    const auto known = std::find_if(m_parts.begin(), m_parts.end(),
-                                    [&](const Part& part) { return part.node == node.id; });
-    if (known == m_parts.end()) {
+    const auto fresh = state.front().fresh;
+    encodeNode(node, now, *m_trace, shape ? m_shapes->add(shape) + 1 : 0, fresh, m_scratch);
+    const auto oldBegin = std::exchange(part.stateBegin, m_scratch.size() - fresh.size());
+    if (part.bytes.view().empty()) {
+        check(state.size() == 1, "the first state of a node is reported whole");
         beginChange(id, static_cast<std::uint64_t>(Change::NewNode));
         ByteWriter writer(m_block);
         writer.varint(nodeCode(node.id));
         writer.text(m_scratch);
-        m_parts.push_back({node.id, m_scratch});
+        part.bytes = PatchedBytes(m_scratch);
         return;
     }
-    const auto place = static_cast<std::uint64_t>(known - m_parts.begin());
-    change(id, static_cast<Change>(static_cast<std::uint64_t>(Change::FirstNode) + place),
-           known->bytes, m_scratch);
+    m_pieces.assign(state.begin(), state.end());
+    m_pieces.front().fresh = m_scratch;
+    for (auto& piece : m_pieces) {
+        piece.from += oldBegin;
+    }
+    const auto place = static_cast<std::uint64_t>(&part - m_parts.data());
+    change(id, static_cast<std::uint64_t>(Change::FirstNode) + place, part.bytes, m_pieces);
 }
 
 void StateEncoder::flight(EventId id, EventId message, Instant due, bool held)
@@ -171,7 +215,8 @@ void StateEncoder::links(EventId id, const std::vector<LinkState>& links)
     begin(id);
     m_scratch.clear();
     encodeLinks(links, m_scratch);
-    change(id, Change::Links, m_links, m_scratch);
+    change(id, static_cast<std::uint64_t>(Change::Links), m_links,
+           std::array{describe::Piece{m_scratch}});
 }
 
 void StateEncoder::rules(EventId id, const std::vector<std::string>& rules)
@@ -179,7 +224,8 @@ void StateEncoder::rules(EventId id, const std::vector<std::string>& rules)
     begin(id);
     m_scratch.clear();
     encodeRules(rules, m_scratch);
-    change(id, Change::Rules, m_rules, m_scratch);
+    change(id, static_cast<std::uint64_t>(Change::Rules), m_rules,
+           std::array{describe::Piece{m_scratch}});
 }
 
 } // namespace lightcone::trace::formats

@@ -1,12 +1,15 @@
 #pragma once
 
+#include "engine/describe/change_encoder.h"
 #include "engine/describe/shape.h"
 #include "engine/trace/formats/blocks.h"
+#include "engine/trace/formats/patch.h"
 #include "engine/trace/state_source.h"
 #include "engine/trace/trace.h"
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -40,6 +43,9 @@ public:
     StateEncoder(const Trace&, describe::ShapeTable&);
 
     void node(EventId, const NodeState&, const describe::ShapePtr&, BytesView state) override;
+    void patched(EventId, const NodeState&, const describe::ShapePtr&, BytesView state,
+                 describe::Pieces) override;
+    void machine(EventId, const NodeState&, const describe::ShapePtr&, describe::Object) override;
     void flight(EventId, EventId message, Instant due, bool held) override;
     void links(EventId, const std::vector<LinkState>&) override;
     void rules(EventId, const std::vector<std::string>&) override;
@@ -49,6 +55,7 @@ public:
         EventId first{};
         EventId last{};
         Bytes raw;
+        BlockKind kind = BlockKind::States;
     };
 
     /// Ends the current range at that event.
@@ -57,22 +64,31 @@ public:
     /// The ranges that were completed since the last call.
     std::vector<Segment> takeReady();
 
-    static constexpr std::uint64_t mostEvents = 16384; ///< in a block
-    static constexpr std::size_t mostCopied = std::size_t{32}
-        << 20; ///< the bytes that reading a block may copy
+    /// The events of a block, unless the states are large.
+    static constexpr std::uint64_t usualEvents = 16384;
+
+    /// How many bytes the patches of a block of that size may write.
+    static constexpr std::uint64_t mostWritten(std::uint64_t blockSize)
+    {
+        return (std::uint64_t{32} << 20) + 256 * blockSize;
+    }
 
 private:
     struct Part
     {
         NodeId node;
-        Bytes bytes;
+        PatchedBytes bytes{};
+        std::size_t stateBegin = 0; ///< in `bytes`
+        std::unique_ptr<describe::ChangeEncoder> changes{}; ///< while only machine() reports it
     };
 
+    Part& partOf(EventId, NodeId);
+    void write(EventId, Part&, const NodeState&, const describe::ShapePtr&, describe::Pieces state);
     void begin(EventId);
     void cut(EventId last);
     void writeKeyframe();
     void beginChange(EventId, std::uint64_t what);
-    void change(EventId, Change, Bytes& known, BytesView now);
+    void change(EventId, std::uint64_t what, PatchedBytes& known, describe::Pieces now);
 
     const Trace* m_trace;
     describe::ShapeTable* m_shapes;
@@ -80,14 +96,18 @@ private:
     EventId m_first{1};
     EventId m_newest{}; ///< of the newest change
     Bytes m_block;
-    std::size_t m_copied = 0;
+    std::uint64_t m_length = usualEvents; ///< of the block, in events
+    std::uint64_t m_patched = 0; ///< the sum of the sizes of what its patches change
+    std::uint64_t m_written = 0; ///< the bytes that they write
     std::vector<Part> m_parts;
-    Bytes m_links;
-    Bytes m_rules;
+    PatchedBytes m_links;
+    PatchedBytes m_rules;
     Course m_course; ///< before m_first
     std::map<EventId, FlightNote> m_notes; ///< reported since then
     std::vector<Segment> m_ready;
     Bytes m_scratch;
+    Bytes m_patch;
+    std::vector<describe::Piece> m_pieces;
 };
 
 } // namespace lightcone::trace::formats

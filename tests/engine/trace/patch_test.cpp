@@ -11,11 +11,11 @@ namespace {
 Bytes patched(BytesView before, BytesView patch)
 {
     ByteReader reader(patch);
-    Bytes after;
-    applyPatch(before, reader, after);
+    PatchedBytes after(before);
+    after.apply(reader);
     EXPECT_TRUE(reader.ok());
     EXPECT_TRUE(reader.atEnd());
-    return after;
+    return Bytes(after.view());
 }
 
 Bytes noise(Dice& dice, std::size_t size)
@@ -65,6 +65,48 @@ TEST(Patch, IsSmallWhereSmallThingsChange)
         40U);
 }
 
+TEST(Patch, LeavesTheLongestRangeInPlace)
+{
+    Dice dice(5);
+    auto log = noise(dice, 100'000);
+    PatchedBytes bytes(log);
+    std::size_t written = 0;
+    for (int i = 0; i < 1000; ++i) {
+        log += noise(dice, 10);
+        const auto after = noise(dice, dice.below(8)) + log;
+        Bytes patch;
+        makePatch(bytes.view(), after, patch);
+        ByteReader reader(patch);
+        written += bytes.apply(reader);
+        ASSERT_TRUE(bytes.view() == after);
+    }
+    EXPECT_LT(written, 2 * log.size());
+}
+
+TEST(Patch, PiecesOfATailMakeThatTail)
+{
+    Dice dice(6);
+    for (int i = 0; i < 2000; ++i) {
+        const auto before = noise(dice, 100 + dice.below(300));
+        auto after = before;
+        for (auto edits = dice.below(4); edits > 0; --edits) {
+            after.replace(dice.below(after.size()), dice.below(9), noise(dice, dice.below(9)));
+        }
+        Bytes patch;
+        makePatch(before, after, patch);
+        PatchedBytes bytes(before);
+        ByteReader reader(patch);
+        bytes.apply(reader);
+        const auto oldBegin = dice.below(60);
+        const auto newBegin = dice.below(60);
+        std::vector<describe::Piece> tail;
+        tailOf(bytes.pieces(), oldBegin, newBegin, bytes.view().substr(newBegin), tail);
+        Bytes ofTail;
+        makePatch(before.substr(oldBegin), tail, ofTail);
+        ASSERT_EQ(patched(before.substr(oldBegin), ofTail), after.substr(newBegin));
+    }
+}
+
 TEST(Patch, RejectsOverflow)
 {
     Dice dice(3);
@@ -78,13 +120,12 @@ TEST(Patch, RejectsOverflow)
         wrong[dice.below(wrong.size())] = static_cast<char>(dice.below(256));
         wrong.resize(dice.below(wrong.size()) + 1);
         ByteReader reader(wrong);
-        Bytes result;
-        applyPatch(before, reader, result);
-        ASSERT_LE(result.size(), before.size() + wrong.size());
+        PatchedBytes result(before);
+        result.apply(reader);
+        ASSERT_LE(result.view().size(), before.size() + wrong.size());
     }
     ByteReader empty(BytesView{});
-    Bytes result;
-    applyPatch(before, empty, result);
+    PatchedBytes(before).apply(empty);
     EXPECT_FALSE(empty.ok());
 }
 

@@ -38,6 +38,15 @@ if(LIGHTCONE_MOLD)
     add_link_options(-fuse-ld=mold)
 endif()
 
+# GCC is quicker if it collects its garbage later and has large pages. Neither changes its output.
+set(largeHeap --param=ggc-min-heapsize=1500000)
+cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
+cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
+math(EXPR megabytesForAJob "${megabytes} / (${cores} + 2)")
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND megabytesForAJob GREATER 3500)
+    add_compile_options(${largeHeap})
+endif()
+
 # Paths are hashed relative to the source tree, so that two clones of the same code share
 # what they compiled. The precompiled header needs the sloppiness and the flag beside it, and comments
 # count: GCC compares headers with those that it has precompiled byte by byte.
@@ -47,6 +56,7 @@ if(LIGHTCONE_CCACHE AND LIGHTCONE_ENV)
     set(CMAKE_CXX_COMPILER_LAUNCHER
         ${LIGHTCONE_ENV} CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_COMMENTS=1
         CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
+        CCACHE_IGNOREOPTIONS=${largeHeap} GLIBC_TUNABLES=glibc.malloc.hugetlb=1
         ${LIGHTCONE_CCACHE})
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")

@@ -62,6 +62,10 @@ Result<session::Recording> loadOne(const Options& options)
     if (recording && recording->damage) {
         std::cerr << "lightcone-cli: " << files.front() << ": " << *recording->damage << '\n';
     }
+    if (recording && recording->run && !recording->run->plan().notice.empty()) {
+        std::cerr << "lightcone-cli: " << files.front() << ": " << recording->run->plan().notice
+                  << '\n';
+    }
     return recording;
 }
 

@@ -160,6 +160,9 @@ int runOne(const std::string& file, const RunOptions& wanted, boost::json::array
     if (!plan) {
         return complain("run", plan.error());
     }
+    if (!(*plan)->notice.empty()) {
+        std::cerr << "lightcone-cli: " << file << ": " << (*plan)->notice << '\n';
+    }
     const auto recording = session::recordScenario(*plan, shown.work());
     if (!recording) {
         return complain("run", recording.error());

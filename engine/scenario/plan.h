@@ -39,6 +39,7 @@ struct Plan
     trace::About about{};
     std::vector<PlannedLine> lines{}; ///< in order
     std::vector<PlannedLine> interventions{}; ///< the interventions (`at #N` lines), by event
+    std::string notice{}; ///< a sentence for the user if a saved session no longer repeats exactly
 };
 
 using Protocols = std::span<const node::Protocol* const>;

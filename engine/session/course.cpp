@@ -1,6 +1,7 @@
 #include "engine/session/course.h"
 
 #include "engine/core/check.h"
+#include "engine/session/saved_marks.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -53,6 +54,7 @@ Course::Course(const scenario::PlanPtr& plan)
 {
     m_keyframes = std::make_shared<mirror::Keyframes<Runner>>(
         m_run->last(), std::make_shared<const Runner>(*m_run));
+    m_trace->annotations().put(readMarks(plan->scenario.text).annotations);
 }
 
 Course::Course(const trace::Trace& past, std::unique_ptr<Runner> at, std::string origin)
@@ -130,9 +132,24 @@ void Course::watchLanes(EventId before)
     }
 }
 
-std::string scenarioOf(const scenario::Plan& plan,
-                       const std::vector<scenario::PlannedLine>& interventions, EventId end)
+std::unique_ptr<Course> openedCourse(const scenario::PlanPtr& plan)
 {
+    auto course = std::make_unique<Course>(plan);
+    const auto opensAt = readMarks(plan->scenario.text).opensAt;
+    const auto& run = course->run();
+    const auto ends = [&] {
+        return run.last() >= opensAt && run.interventionsDone() == run.interventions()->size();
+    };
+    while (opensAt && !ends() && run.last() < lastMarkedEvent && course->advance()) {
+        course->answered();
+    }
+    return course;
+}
+
+std::string scenarioOf(const scenario::Plan& plan, const CourseView& view)
+{
+    const auto& interventions = *view.interventions;
+    const EventId end(view.events);
     auto text = textOf(plan.scenario, false);
     for (const auto& intervention : interventions) {
         if (intervention.line.when->event < end
@@ -140,7 +157,8 @@ std::string scenarioOf(const scenario::Plan& plan,
             text += toText(intervention.line) + "\n";
         }
     }
-    return text + fmt::format("at #{} stop\n", end.value);
+    text += fmt::format("at #{} stop\n", end.value);
+    return withMarks(text, marksOf(*view.trace, interventions, end));
 }
 
 } // namespace lightcone::session

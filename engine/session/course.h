@@ -58,6 +58,13 @@ public:
     void waitUntil(Instant at) { m_run->waitUntil(at); }
     Result<void> intervene(scenario::PlannedLine);
     void answered() { m_run->answered(); }
+
+    /// Replaces the interventions; those that are done must stay.
+    void setInterventions(std::vector<scenario::PlannedLine> all)
+    {
+        m_run->setInterventions(
+            std::make_shared<const std::vector<scenario::PlannedLine>>(std::move(all)));
+    }
     [[nodiscard]] std::size_t frameSize() const { return m_keyframes->frameSize(); }
 
 private:
@@ -69,8 +76,10 @@ private:
     std::unique_ptr<Runner> m_run;
 };
 
-/// The scenario with all interventions up to that event; it replays the run.
-std::string scenarioOf(const scenario::Plan&,
-                       const std::vector<scenario::PlannedLine>& interventions, EventId end);
+/// The scenario with all interventions, notes and arrows of the branch; it replays the run.
+std::string scenarioOf(const scenario::Plan&, const CourseView&);
+
+/// A new run. If the scenario names an event at which it opens, the run is already at its end.
+std::unique_ptr<Course> openedCourse(const scenario::PlanPtr&);
 
 } // namespace lightcone::session

@@ -1,6 +1,7 @@
 #include "engine/session/open.h"
 
 #include "engine/scenario/plan.h"
+#include "engine/session/realign.h"
 #include "engine/session/recorded_session.h"
 #include "engine/session/recording.h"
 #include "engine/session/simulated_session.h"
@@ -19,7 +20,7 @@ Result<std::unique_ptr<Session>> openScenario(std::string_view text, std::string
     if (!scenario) {
         return scenario.error();
     }
-    auto plan = prepare(std::move(*scenario), overrides);
+    auto plan = realigned(prepare(std::move(*scenario), overrides));
     if (!plan) {
         return plan.error();
     }
@@ -41,7 +42,8 @@ Result<std::unique_ptr<Session>> openFile(const std::string& path,
         return fail("cannot read '" + path + "'");
     }
     in.close();
-    if (path.ends_with(".lightcone") || head.find('\0') != std::string::npos) {
+    if (path.ends_with(".lightcone")
+        || (!path.ends_with(".scenario") && head.find('\0') != std::string::npos)) {
         auto recording = openRecording(path);
         if (!recording) {
             return recording.error();

@@ -1,6 +1,7 @@
 #include "engine/session/recorded_session.h"
 
 #include "engine/session/course.h"
+#include "engine/session/saved_marks.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"
 
@@ -161,7 +162,7 @@ void RecordedSession::repeat()
     std::uint64_t steps = 0;
     while (course->run().last().value < recorded.size() && course->advance()) {
         const auto end = std::min(course->run().last().value, recorded.size());
-        for (; compared < end; ++compared) {
+        for (; compared < end && theirs.value() == ours.value(); ++compared) {
             theirs.add(recorded[EventId(compared + 1)]);
             ours.add((*course->trace())[EventId(compared + 1)]);
         }
@@ -178,11 +179,16 @@ void RecordedSession::repeat()
     }
     if (compared < recorded.size() || theirs.value() != ours.value()) {
         m_whyNot = fmt::format("this build does not repeat the recorded run: it differs at event "
-                               "{} or before",
-                               compared);
+                               "{}; save it as a scenario to run the same story in this build",
+                               compared + (theirs.value() == ours.value() ? 1 : 0));
         tell("Recorded run", m_whyNot);
         return;
     }
+    auto& notes = course->trace()->annotations();
+    for (const auto& each : notes.upTo(course->run().last())) {
+        notes.remove(each.event, each.to); // those of the scenario may be outdated
+    }
+    notes.put(recorded.annotations().upTo(course->run().last()));
     auto session = std::make_shared<SimulatedSession>(m_plan, std::move(course), Source::Recorded);
     (void)session->snapshot(); // its end is what the user last saw
     const std::lock_guard lock(m_mutex);
@@ -366,7 +372,12 @@ Result<std::string> RecordedSession::asScenario() const
     if (m_recording.trace->about().scenario.empty()) {
         return fail("this run was not simulated, so it has no scenario");
     }
-    return Result<std::string>(boost::system::in_place_value, m_recording.trace->about().scenario);
+    const auto& trace = *m_recording.trace;
+    const auto marks =
+        marksOf(trace, m_plan ? m_plan->interventions : std::vector<scenario::PlannedLine>(),
+                EventId(trace.size()));
+    return Result<std::string>(boost::system::in_place_value,
+                               withMarks(trace.about().scenario, marks));
 }
 
 std::shared_ptr<const trace::StateSource> RecordedSession::states(BranchId branch)

@@ -2,6 +2,7 @@
 
 #include "engine/session/course.h"
 #include "engine/session/course_states.h"
+#include "engine/session/realign.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"
 
@@ -42,7 +43,7 @@ Result<scenario::PlanPtr> planOf(const std::string& path,
         return text.error();
     }
     auto scenario = scenario::parseScenario(*text, path);
-    return scenario ? prepare(std::move(*scenario), overrides) : scenario.error();
+    return scenario ? realigned(prepare(std::move(*scenario), overrides)) : scenario.error();
 }
 
 Result<Recording> recordScenario(const scenario::PlanPtr& plan, const Progress& work)

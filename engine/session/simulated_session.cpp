@@ -10,7 +10,7 @@
 
 namespace lightcone::session {
 SimulatedSession::SimulatedSession(scenario::PlanPtr plan)
-    : SimulatedSession(plan, std::make_unique<Course>(plan), Source::Simulated)
+    : SimulatedSession(plan, openedCourse(plan), Source::Simulated)
 {
 }
 
@@ -32,6 +32,7 @@ SimulatedSession::SimulatedSession(scenario::PlanPtr plan, std::unique_ptr<Cours
     m_toldEnd = m_current->course->run().over();
     m_tracks.push_back(std::move(track));
     m_doing = "Ready";
+    m_problem = m_plan->notice;
     publish();
     m_thread = std::thread([this] { work(); });
 }
@@ -242,9 +243,7 @@ Result<std::string> SimulatedSession::asScenario() const
     const std::lock_guard lock(m_mutex);
     for (const auto& [branch, view] : m_published->views) {
         if (branch == m_published->snapshot.current) {
-            return Result<std::string>(
-                boost::system::in_place_value,
-                scenarioOf(*m_plan, *view.interventions, EventId(view.events)));
+            return Result<std::string>(boost::system::in_place_value, scenarioOf(*m_plan, view));
         }
     }
     return fail("the branch no longer exists");
@@ -279,7 +278,7 @@ Result<void> SimulatedSession::save(const std::string& path, const Progress& pro
     trace::formats::SaveOptions options;
     options.states = m_past.states ? static_cast<const trace::StateSource*>(&joined) : own.get();
     if (!m_past.states) {
-        options.scenario = scenarioOf(*m_plan, *view->interventions, EventId(view->events));
+        options.scenario = scenarioOf(*m_plan, *view);
     }
     options.progress = {progress.report, progress.cancelled};
     return trace::formats::saveLightcone(path, *view->trace, EventId(view->events), options);

@@ -1,0 +1,53 @@
+#pragma once
+
+#include "engine/scenario/plan.h"
+#include "engine/trace/trace.h"
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::session {
+
+/// How to recognize an event in a run that numbers its events differently.
+struct Anchor
+{
+    Instant at{};
+    std::uint32_t signature = 0;
+};
+
+/// What the `#:` comments of a saved session say. They do not change a run that repeats exactly.
+struct SavedMarks
+{
+    std::vector<trace::Annotation> annotations{};
+    EventId opensAt{};
+    std::map<EventId, Anchor> steps{}; ///< by their last event
+    std::map<EventId, Anchor> events{};
+    std::map<EventId, std::uint32_t> fingerprints{}; ///< see fingerprintOf()
+};
+
+/// A saved session is compared and opened up to this event, which keeps opening quick.
+constexpr EventId lastMarkedEvent(2'000'000);
+
+/// Lines that it cannot read count as plain comments.
+SavedMarks readMarks(std::string_view scenario);
+
+/// The scenario with these marks in the place of its own.
+std::string withMarks(std::string_view scenario, const SavedMarks&);
+
+/// The marks for a run up to `end`.
+SavedMarks marksOf(const trace::Trace&, const std::vector<scenario::PlannedLine>& interventions,
+                   EventId end);
+
+/// Covers the events after `after` up to `last`; of a long range, only its end.
+std::uint32_t fingerprintOf(const trace::Trace&, EventId after, EventId last);
+
+/// Covers an event's kind, nodes and type of payload, but no numbers.
+std::uint32_t signatureOf(const trace::Event&);
+
+/// The signature of the step that ends with this event: that of its note, or of what began it.
+std::uint32_t signatureOfStep(const trace::Trace&, EventId last);
+
+} // namespace lightcone::session

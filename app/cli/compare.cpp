@@ -5,6 +5,7 @@
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
 #include "engine/measure/comparison.h"
+#include "engine/measure/divergence.h"
 #include "engine/trace/formats/wording.h"
 
 #include <boost/program_options/value_semantic.hpp>
@@ -141,6 +142,56 @@ struct Side
     session::Recording recording;
 };
 
+std::string kindOf(const measure::Divergence& found)
+{
+    constexpr std::array names{"leader", "answer", "outcome", "promise"};
+    return names.at(static_cast<std::size_t>(found.kind));
+}
+
+std::string sideText(const measure::Divergence& found, const Side& side, EventId event)
+{
+    const auto& trace = *side.recording.trace;
+    if (!event) {
+        return "does not happen";
+    }
+    return found.role.empty() ? eventText(trace, event)
+                              : fmt::format("{} {} becomes {}", toText(trace[event].at),
+                                            trace.about().nameOf(trace[event].node), found.role);
+}
+
+void printDivergences(const Side& left, const Side& right)
+{
+    const auto all = measure::divergencesOf(*left.recording.trace, *right.recording.trace);
+    if (all.empty()) {
+        std::cout << "\n  no leader, answer or outcome was found to differ\n";
+    }
+    for (const auto& found : all) {
+        const auto line = [&](const Side& side, EventId event) {
+            return (event ? fmt::format("#{} ", event.value) : "") + sideText(found, side, event);
+        };
+        std::cout << fmt::format("\n  the first {} that differs:\n    left   {}\n    right  {}\n",
+                                 kindOf(found), line(left, found.events[0]),
+                                 line(right, found.events[1]));
+    }
+}
+
+boost::json::array divergencesJson(const Side& left, const Side& right)
+{
+    boost::json::array all;
+    for (const auto& found :
+         measure::divergencesOf(*left.recording.trace, *right.recording.trace)) {
+        const auto of = [&](const Side& side, EventId event) {
+            return event
+                ? boost::json::value{{"event", event.value}, {"text", sideText(found, side, event)}}
+                : boost::json::value(nullptr);
+        };
+        all.push_back(boost::json::object{{"kind", kindOf(found)},
+                                          {"left", of(left, found.events[0])},
+                                          {"right", of(right, found.events[1])}});
+    }
+    return all;
+}
+
 /// Right-aligned; counts characters, not bytes.
 std::string padded(const std::string& text, std::size_t width)
 {
@@ -161,6 +212,7 @@ void print(const Side& left, const Side& right, const measure::Comparison& compa
                        ? (*side->recording.trace)[EventId(side->recording.trace->size())].at
                        : Instant{}));
     }
+    printDivergences(left, right);
     std::cout << fmt::format("\n  {:<28}", "") << padded("left", wide) << padded("right", wide)
               << padded("difference", wide) << '\n';
     for (const auto& row : comparison.rows) {
@@ -213,6 +265,7 @@ boost::json::object toJson(const Side& left, const Side& right,
     boost::json::object whole{{"left", toJson(left)},
                               {"right", toJson(right)},
                               {"sameProtocol", comparison.sameKind},
+                              {"differences", divergencesJson(left, right)},
                               {"rows", std::move(rows)}};
     if (comparison.firstDifference) {
         const auto event = *comparison.firstDifference;
@@ -262,6 +315,7 @@ int compare(const Words& arguments)
         "KEY=VALUE: a setting of the second file, when it is a scenario")(
         "patience", options::value<std::string>()->default_value("100ms"),
         "the time without an answer after which the cluster counts as unavailable")(
+        "first", "only the first different leader, answer and outcome, without measuring")(
         "json", "as JSON: an object");
     given.words("file");
     if (const auto status = given.parse(arguments)) {
@@ -290,11 +344,17 @@ int compare(const Words& arguments)
             std::cerr << "lightcone-cli: " << side->file << ": " << *side->recording.damage << '\n';
         }
     }
-    const auto comparison = measure::compare(measured(left, *patience), measured(right, *patience));
+    const auto comparison = [&] {
+        return measure::compare(measured(left, *patience), measured(right, *patience));
+    };
     if (given.has("json")) {
-        std::cout << readable(toJson(left, right, comparison));
+        std::cout << readable(
+            given.has("first") ? boost::json::object{{"differences", divergencesJson(left, right)}}
+                               : toJson(left, right, comparison()));
+    } else if (given.has("first")) {
+        printDivergences(left, right);
     } else {
-        print(left, right, comparison);
+        print(left, right, comparison());
     }
     return std::max(statusOf(left.recording), statusOf(right.recording));
 }

@@ -6,6 +6,7 @@
 
 #include <boost/program_options/value_semantic.hpp>
 
+#include <fmt/format.h>
 #include <fstream>
 #include <iostream>
 #include <sstream>
@@ -23,7 +24,8 @@ std::string formatNames()
     return names + "svg";
 }
 
-Result<void> writeSvg(std::ostream& out, const session::Recording& recording, bool light)
+Result<void> writeSvg(std::ostream& out, const session::Recording& recording,
+                      const trace::formats::Excerpt& excerpt, bool light)
 {
     const auto tokens = (resources() / "theme" / "tokens.json").string();
     std::ifstream in(tokens);
@@ -36,6 +38,9 @@ Result<void> writeSvg(std::ostream& out, const session::Recording& recording, bo
     }
     picture::SvgOptions options;
     options.palette = *palette;
+    options.first = excerpt.first.value > 1 ? excerpt.first : EventId{};
+    options.last = excerpt.last;
+    options.where = excerpt.where;
     const auto svg = picture::timelineSvg(recording.trace, options);
     if (!svg) {
         return svg.error();
@@ -44,14 +49,33 @@ Result<void> writeSvg(std::ostream& out, const session::Recording& recording, bo
     return {};
 }
 
+Result<void> limitToTimes(trace::formats::Excerpt& excerpt, const Options& given)
+{
+    if (!given.has("from") && !given.has("until")) {
+        return {};
+    }
+    const auto from = parseDuration(given.has("from") ? given.get<std::string>("from") : "0s");
+    const auto until =
+        given.has("until") ? parseDuration(given.get<std::string>("until")) : Duration::max();
+    if (!from || !until) {
+        return fail(from ? "--until: " + until.error().message : "--from: " + from.error().message);
+    }
+    const auto& trace = *excerpt.trace;
+    excerpt.first =
+        EventId(eventAt(trace, Instant(std::max(*from, Duration::zero()) - Duration(1))).value + 1);
+    excerpt.last = eventAt(trace, Instant(*until));
+    if (excerpt.first > excerpt.last) {
+        return fail("expected events between --from and --until, found none; the run ends at "
+                    + toText(trace.size() > 0 ? trace[EventId(trace.size())].at : Instant{}));
+    }
+    return {};
+}
+
 Result<void> writeTo(std::ostream& out, const session::Recording& recording, const Options& given)
 {
     const auto name = given.get<std::string>("to");
-    if (name == "svg") {
-        return writeSvg(out, recording, given.has("light"));
-    }
     const auto* format = trace::formats::findFormat(name);
-    if (format == nullptr) {
+    if (format == nullptr && name != "svg") {
         return fail("expected a format (" + formatNames() + "), found '" + name + "'");
     }
     trace::formats::Excerpt excerpt;
@@ -62,6 +86,18 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording, con
         return where.error();
     }
     excerpt.where = std::move(*where);
+    if (auto limited = limitToTimes(excerpt, given); !limited) {
+        return limited;
+    }
+    if (format == nullptr) {
+        return writeSvg(out, recording, excerpt, given.has("light"));
+    }
+    excerpt.tooLong = [&name](std::size_t written, std::size_t most) {
+        std::cerr << fmt::format(
+            "lightcone-cli export: the result has {} characters, and {} draws at most {} by "
+            "default: write less with --from, --until or --where\n",
+            written, name, most);
+    };
     const ShownWork shown("exporting");
     excerpt.progress = shown.work();
     return format->write(excerpt, out);
@@ -76,7 +112,10 @@ int exportTrace(const Words& arguments)
     given.add()("to", options::value<std::string>(), ("the format: " + formatNames()).c_str())(
         "output,o", options::value<std::string>(), "the file to write; without it the terminal")(
         "where", options::value<std::string>(),
-        "only events that match this query (not for svg)")("light", "svg with a light background");
+        "only events that match this query; svg dims the others")(
+        "from", options::value<std::string>(), "only events from this time on: 200ms")(
+        "until", options::value<std::string>(),
+        "only events up to this time")("light", "svg with a light background");
     given.word("file");
     if (const auto status = given.parse(arguments)) {
         return *status;

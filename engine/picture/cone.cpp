@@ -1,6 +1,7 @@
 #include "engine/picture/cone.h"
 
 #include "engine/trace/clock_walk.h"
+#include "engine/trace/request_index.h"
 
 #include <algorithm>
 #include <limits>
@@ -38,6 +39,9 @@ Cone Cone::of(const TimelineIndex& index, EventId apex)
     }
     const auto& trace = index.trace();
     cone.m_apex = apex;
+    if (isClient(trace[apex].node)) {
+        cone.m_request = trace[apex].request;
+    }
     // An event that belongs to no node has its cause's past.
     const auto origin = originOf(trace, apex, {});
     const auto home = trace[apex].node;
@@ -106,6 +110,7 @@ Cone Cone::past() const
 {
     auto cone = *this;
     cone.m_futureFrom.clear();
+    cone.m_request = {};
     return cone;
 }
 
@@ -113,6 +118,9 @@ bool Cone::contains(const trace::Trace& trace, EventId id) const
 {
     if (id == m_apex) {
         return true;
+    }
+    if (m_request.client) {
+        return wasMadeFor(trace, id, m_request);
     }
     const auto origin = originOf(trace, id, m_apex);
     return origin && (origin == m_apex || contains(trace[origin].node, origin));

@@ -16,10 +16,11 @@ class Cone
 public:
     Cone() = default;
 
-    /// Reads the trace only until the cone has reached every node.
+    /// Reads the trace only until the cone has reached every node. The cone of a client's request
+    /// or reply contains only what was done for that request.
     static Cone of(const TimelineIndex&, EventId);
 
-    /// Only the causal past.
+    /// Only the causal past, and all of it.
     [[nodiscard]] Cone past() const;
 
     [[nodiscard]] bool inPast(NodeId, EventId) const;
@@ -39,6 +40,7 @@ public:
 
 private:
     EventId m_apex{};
+    RequestId m_request{};
     std::map<NodeId, std::uint64_t> m_pastTo;
     std::map<NodeId, std::uint64_t> m_futureFrom;
 };

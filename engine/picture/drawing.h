@@ -103,7 +103,9 @@ struct Subject
         Minimap,
         Branch,
         Flight, ///< a message under way; event: its Send or Duplicate
-        Fault ///< a crash, a cut, narration, …; event: its event
+        Fault, ///< a crash, a cut, narration, …; event: its event
+        Fold, ///< a folded stretch of time; count: its index
+        Annotation, ///< a person's note or arrow; event and last: its ends
     };
     Kind kind = Kind::None;
     EventId event{}; ///< for a Message: its Send

@@ -17,47 +17,24 @@ constexpr double leastSpacing = 15;
 
 } // namespace
 
-double Scale::x(Instant instant) const
+const std::vector<NodeId>* TimelineOptions::groupOf(NodeId node) const
 {
-    return gutter + static_cast<double>((instant - first).count()) / nanosecondsPerPixel;
+    const auto group = std::ranges::find_if(
+        groups, [node](const auto& each) { return std::ranges::count(each, node) > 0; });
+    return group != groups.end() ? &*group : nullptr;
 }
 
-Instant Scale::at(double x) const
+NodeId TimelineOptions::laneOf(NodeId node) const
 {
-    const double away = (x - gutter) * nanosecondsPerPixel;
-    const double limit = 4e18;
-    const auto base = static_cast<double>(first.time_since_epoch().count());
-    if (base + away > limit || base + away < -limit) {
-        return Instant(Duration(static_cast<std::int64_t>(away > 0 ? limit : -limit)));
-    }
-    return first + Duration(std::llround(away));
+    const auto* group = groupOf(node);
+    return group != nullptr ? group->front() : node;
 }
 
-Scale Scale::zoomed(double x, double factor) const
+std::vector<NodeId> allLanes(const TimelineIndex& index, const TimelineOptions& options)
 {
-    auto result = *this;
-    result.nanosecondsPerPixel = std::clamp(nanosecondsPerPixel * factor, finest, coarsest);
-    const double away = (x - gutter) * (nanosecondsPerPixel - result.nanosecondsPerPixel);
-    result.first = first + Duration(std::llround(away));
-    return result;
-}
-
-Scale Scale::panned(double pixels) const
-{
-    auto result = *this;
-    result.first = at(gutter + pixels);
-    return result;
-}
-
-Scale Scale::fitted(Instant from, Instant to) const
-{
-    auto result = *this;
-    const double length = std::max(1.0, static_cast<double>((to - from).count()));
-    const double margin = std::min(24.0, plotWidth() / 10);
-    result.nanosecondsPerPixel =
-        std::clamp(length / std::max(1.0, plotWidth() - 2 * margin), finest, coarsest);
-    result.first = from - Duration(std::llround(margin * result.nanosecondsPerPixel));
-    return result;
+    auto lanes = allLanes(index, options.clients);
+    std::erase_if(lanes, [&](NodeId node) { return options.laneOf(node) != node; });
+    return lanes;
 }
 
 std::vector<NodeId> allLanes(const TimelineIndex& index, Clients clients)
@@ -91,6 +68,10 @@ namespace {
 
 std::string laneName(const TimelineIndex& index, const TimelineOptions& options, NodeId lane)
 {
+    if (const auto* group = options.groupOf(lane)) {
+        return "▸ " + index.trace().about().nameOf(lane) + " "
+            + fill(options.words.more, {grouped(group->size() - 1)});
+    }
     if (lane != clientsLane) {
         return index.trace().about().nameOf(lane);
     }
@@ -200,10 +181,28 @@ Frame::Frame(const TimelineIndex& theIndex, const Scale& theScale,
         end = std::max(trace[EventId(index.size())].at, options.cursor);
         right = std::clamp(scale.x(end), scale.gutter, scale.width);
     }
+    for (const auto& group : options.groups) {
+        for (const auto node : group) {
+            groupLanes.emplace(node, group.front());
+        }
+    }
+    auto begin = first;
+    for (const auto& fold : scale.folds) {
+        if (last && fold.to > scale.first && fold.from < scale.last()) {
+            unfolded.push_back({begin, std::max(begin, index.firstAtOrAfter(fold.from))});
+            begin = std::min(index.firstAtOrAfter(fold.to), EventId(last.value + 1));
+        }
+    }
+    if (last) {
+        unfolded.push_back({begin, EventId(last.value + 1)});
+    }
 }
 
 NodeId Frame::laneOf(NodeId node) const
 {
+    if (const auto shared = groupLanes.find(node); shared != groupLanes.end()) {
+        return shared->second;
+    }
     return isClient(node) && !laneY.contains(node) ? clientsLane : node;
 }
 
@@ -298,12 +297,19 @@ template <class Tick>
 void forEachTick(const Scale& scale, std::int64_t step, Tick tick)
 {
     auto at = floorTo(scale.first.time_since_epoch().count(), step);
+    double free = -1e300;
     for (int guard = 0; guard < 400; ++guard, at += step) {
+        for (const auto& fold : scale.folds) {
+            if (Instant(Duration(at)) >= fold.from && Instant(Duration(at)) < fold.to) {
+                at = floorTo(fold.to.time_since_epoch().count(), step) + step;
+            }
+        }
         const double x = scale.x(Instant(Duration(at)));
         if (x > scale.width + 60) {
             break;
         }
-        if (at >= 0 && x >= scale.gutter - 0.5) {
+        if (at >= 0 && x >= scale.gutter - 0.5 && x >= free) {
+            free = x + 80;
             tick(x, Duration(at));
         }
     }
@@ -364,7 +370,7 @@ Drawing timelineCursor(const trace::Trace& trace, std::uint64_t events, const Sc
         return drawing;
     }
     const auto& event = trace[selected];
-    auto lane = std::ranges::find(options.lanes, event.node);
+    auto lane = std::ranges::find(options.lanes, options.laneOf(event.node));
     if (lane == options.lanes.end() && isClient(event.node)) {
         lane = std::ranges::find(options.lanes, clientsLane);
     }
@@ -417,7 +423,9 @@ void drawGutter(Frame& frame)
                                    {chosen ? Ink::Selected : Ink::Ground},
                                    true},
                           subject);
-        const auto ink = isDown(frame, node) ? Ink::Faint : ofClients ? Ink::Muted : Ink::Text;
+        const auto ink = isDown(frame, node) && !frame.groupLanes.contains(node) ? Ink::Faint
+            : ofClients                                                          ? Ink::Muted
+                                                                                 : Ink::Text;
         frame.drawing.add(TextItem{{4, y + size * 0.36},
                                    laneName(frame.index, frame.options, node),
                                    ink,
@@ -438,6 +446,8 @@ Drawing timeline(const TimelineIndex& index, const Scale& scale, const TimelineO
         // Faults and notes are painted above messages, but their labels are placed first.
         Drawing marks;
         std::swap(frame.drawing, marks);
+        drawFolds(frame);
+        drawAnnotations(frame);
         drawMarks(frame);
         std::swap(frame.drawing, marks);
         drawMessages(frame);

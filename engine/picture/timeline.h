@@ -15,6 +15,19 @@
 
 namespace lightcone::picture {
 
+/// A stretch of time that is drawn as one narrow mark.
+struct Fold
+{
+    Instant from{};
+    Instant to{};
+    static constexpr double width = 26; ///< pixels, at most
+    friend bool operator==(const Fold&, const Fold&) = default;
+};
+
+/// The longest stretches up to `last` that have only routine messages: no fault, note, request or
+/// change of role. In order.
+std::vector<Fold> quietStretches(const trace::Trace&, EventId last);
+
 /// Maps instants to x coordinates, in the drawing's own pixels.
 struct Scale
 {
@@ -23,6 +36,7 @@ struct Scale
     double width = 800;
     double height = 400;
     double gutter = 54; ///< room for the lanes' names, left of the plot
+    std::vector<Fold> folds{}; ///< in order, without overlaps
 
     [[nodiscard]] double x(Instant) const;
     [[nodiscard]] Instant at(double x) const;
@@ -64,11 +78,22 @@ struct TimelineOptions
     std::shared_ptr<const Linearization> linearization{};
     double scroll = 0; ///< how many pixels the lanes are scrolled up
     Words words{};
+    /// Members that share the lane of the first of them; `lanes` has only that one.
+    std::vector<std::vector<NodeId>> groups{};
+
+    /// nullptr if the node is in no group.
+    [[nodiscard]] const std::vector<NodeId>* groupOf(NodeId) const;
+
+    /// The node, or the first of its group.
+    [[nodiscard]] NodeId laneOf(NodeId) const;
 };
 
 /// Members in the plan's order, then clients with events. If there are more than a dozen clients,
 /// they share clientsLane or are listed below it.
 std::vector<NodeId> allLanes(const TimelineIndex&, Clients = Clients::Together);
+
+/// The same, with one lane for each group.
+std::vector<NodeId> allLanes(const TimelineIndex&, const TimelineOptions&);
 
 /// The width of the gutter for the lanes' names.
 double gutterFor(const TimelineIndex&, const TimelineOptions&, const TextMeasure&);

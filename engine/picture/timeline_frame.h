@@ -37,6 +37,13 @@ struct Frame
     LabelSpace labels{};
     LanePlaces places{};
     std::map<NodeId, double> laneY{};
+    std::map<NodeId, NodeId> groupLanes{}; ///< of the members of groups
+    struct Range
+    {
+        EventId begin;
+        EventId end; ///< after the last
+    };
+    std::vector<Range> unfolded{}; ///< the visible events outside of folds
     EventId first{}; ///< the first visible event
     EventId last{}; ///< none if no event is visible
     Instant end{}; ///< the current end of the trace
@@ -44,9 +51,13 @@ struct Frame
 
     [[nodiscard]] std::uint64_t eventsInView() const
     {
-        return last >= first && last ? last.value - first.value + 1 : 0;
+        std::uint64_t count = 0;
+        for (const auto& range : unfolded) {
+            count += range.end.value - range.begin.value;
+        }
+        return count;
     }
-    /// The lane of a node: its own, or clientsLane.
+    /// The lane of a node: its own, that of its group, or clientsLane.
     [[nodiscard]] NodeId laneOf(NodeId) const;
 
     [[nodiscard]] std::optional<double> yOf(NodeId) const;
@@ -76,6 +87,8 @@ void drawOperations(Frame&);
 void drawMessages(Frame&); ///< includes the dots or density of events on the lanes
 void drawMarks(Frame&); ///< faults, narration, notes
 void drawGutter(Frame&);
+void drawFolds(Frame&);
+void drawAnnotations(Frame&);
 
 /// The colour of a message, request or reply.
 Ink messageInk(const trace::Event&);

@@ -8,6 +8,7 @@ namespace lightcone::picture {
 namespace {
 
 constexpr std::uint64_t blockSize = 512;
+constexpr std::size_t mostMessageTypes = 300;
 
 using trace::Kind;
 
@@ -43,8 +44,9 @@ bool isLandmark(Kind kind)
 
 } // namespace
 
-TimelineIndex::TimelineIndex(trace::TracePtr trace)
+TimelineIndex::TimelineIndex(trace::TracePtr trace, MessageTypes hidden)
     : m_index(std::move(trace))
+    , m_hidden(std::move(hidden))
 {
 }
 
@@ -70,7 +72,13 @@ void TimelineIndex::takeIn(EventId id, const trace::Event& event)
     switch (event.kind) {
     case Kind::Send:
     case Kind::Duplicate:
-        m_routes[{event.node, event.peer}].push_back(number);
+        if (event.payload && m_types.size() < mostMessageTypes
+            && !m_types.contains(event.payload->name())) {
+            m_types.emplace(event.payload->name());
+        }
+        if (!hides(event)) {
+            m_routes[{event.node, event.peer}].push_back(number);
+        }
         m_open.push_back(number);
         break;
     case Kind::Request:

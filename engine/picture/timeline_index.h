@@ -9,6 +9,8 @@
 #include <compare>
 #include <cstdint>
 #include <map>
+#include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -29,12 +31,25 @@ struct Operation
     EventId reply{};
 };
 
+/// Names of types of messages.
+using MessageTypes = std::set<std::string, std::less<>>;
+
 /// An index for drawing a timeline without reading the whole trace. Events are ordered by time, so
 /// a range of time is a range of numbers, found by two searches. Used on one thread.
 class TimelineIndex
 {
 public:
-    explicit TimelineIndex(trace::TracePtr trace);
+    /// Messages of the hidden types are not drawn. They still count as causes.
+    explicit TimelineIndex(trace::TracePtr trace, MessageTypes hidden = {});
+
+    [[nodiscard]] const MessageTypes& hidden() const { return m_hidden; }
+    [[nodiscard]] bool hides(const trace::Event& message) const
+    {
+        return !m_hidden.empty() && message.payload && m_hidden.contains(message.payload->name());
+    }
+
+    /// The types of all messages so far, up to a few hundred.
+    [[nodiscard]] const MessageTypes& types() const { return m_types; }
 
     /// Indexes newly published events, at most up to `last`.
     void grow(EventId last = trace::newestEvent);
@@ -91,6 +106,8 @@ private:
     static constexpr std::uint64_t stretchSize = 256;
 
     trace::Index m_index;
+    MessageTypes m_hidden;
+    MessageTypes m_types;
     std::uint64_t m_size = 0;
     std::vector<Instant> m_instants; ///< the instant of the first event of each block
     std::map<Route, std::vector<std::uint32_t>> m_routes;

@@ -125,6 +125,12 @@ void drawLanes(Frame& frame)
                               {Subject::Kind::Lane, {}, node});
             continue;
         }
+        if (frame.groupLanes.contains(node)) {
+            frame.drawing.add(
+                RectItem{{scale.gutter, y - 5, frame.right - scale.gutter, 10}, 5, {Ink::Line}},
+                {Subject::Kind::Lane, {}, node});
+            continue;
+        }
         const auto lane = frame.index.lanes().find(node);
         if (lane == frame.index.lanes().end()) {
             continue;

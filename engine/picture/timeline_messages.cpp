@@ -71,15 +71,24 @@ std::vector<Arrow> arrowsInView(const Frame& frame)
         }
         const auto from = frame.yOf(event.node);
         const auto to = frame.yOf(event.peer);
-        if (from && to) {
-            arrows.push_back(arrowOf(frame, id));
+        // A message that crosses a fold is offered on both sides.
+        const bool known = !arrows.empty() && id <= arrows.back().begin;
+        if (!from || !to || known || (*from == *to && event.node != event.peer)) {
+            return;
+        }
+        const auto arrow = arrowOf(frame, id);
+        const auto selected = frame.options.selected;
+        if (!frame.index.hides(event) || (selected && (selected == id || selected == arrow.end))) {
+            arrows.push_back(arrow);
         }
     };
-    for (const auto id : frame.index.underWayAt(frame.first)) {
-        take(id);
-    }
-    for (auto number = frame.first.value; number <= frame.last.value; ++number) {
-        take(EventId(number));
+    for (const auto& range : frame.unfolded) {
+        for (const auto id : frame.index.underWayAt(range.begin)) {
+            take(id);
+        }
+        for (auto number = range.begin.value; number < range.end.value; ++number) {
+            take(EventId(number));
+        }
     }
     return arrows;
 }
@@ -278,7 +287,7 @@ std::vector<Direction> directionsInView(const Frame& frame, std::size_t most)
         const auto from = frame.yOf(route.from);
         const auto to = frame.yOf(route.to);
         const auto [low, high] = TimelineIndex::between(messages, frame.first, frame.last);
-        if (!from || !to || low == high) {
+        if (!from || !to || low == high || (*from == *to && route.from != route.to)) {
             continue;
         }
         const Route lanes{frame.laneOf(route.from), frame.laneOf(route.to)};
@@ -444,7 +453,7 @@ void drawDot(Frame& frame, EventId id, double y, double& free)
     switch (event.kind) {
     case Kind::Send:
     case Kind::Duplicate:
-        if (x >= free) {
+        if (x >= free && !frame.index.hides(event)) {
             frame.drawing.add(EllipseItem{{x, y}, 3.2, 3.2, {messageInk(event)}}, subject, dimmed);
             free = x + 1;
         }
@@ -473,18 +482,25 @@ void drawEvents(Frame& frame)
 {
     const auto& index = frame.index.index();
     const double plot = std::max(1.0, frame.scale.width - frame.scale.gutter);
-    const auto lanes = static_cast<double>(std::max<std::size_t>(1, frame.laneY.size()));
+    const auto lanes =
+        static_cast<double>(std::max<std::size_t>(1, frame.laneY.size() + frame.groupLanes.size()));
     const double column = std::ceil(std::max(3.0, plot * lanes / mostTicks));
     std::vector<EventId> starts;
-    for (const auto node : frame.options.lanes) {
-        const double y = frame.laneY.at(node);
+    auto nodes = frame.options.lanes;
+    for (const auto& group : frame.options.groups) {
+        nodes.insert(nodes.end(), group.begin() + 1, group.end());
+    }
+    for (const auto node : nodes) {
+        const double y = frame.yOf(node).value_or(0);
         const bool ofClients = isClient(node) || node == clientsLane;
         if (y < rulerHeight - 4 || y > frame.scale.height || ofClients) {
             continue;
         }
-        const auto begin = index.positionOf(node, frame.first);
-        const auto end = index.positionOf(node, EventId(frame.last.value + 1));
-        if (static_cast<double>(end - begin) > std::min(plot / 2, 2 * mostTicks / lanes)) {
+        std::uint64_t count = 0;
+        for (const auto& range : frame.unfolded) {
+            count += index.positionOf(node, range.end) - index.positionOf(node, range.begin);
+        }
+        if (static_cast<double>(count) > std::min(plot / 2, 2 * mostTicks / lanes)) {
             if (starts.empty()) {
                 starts = columnStarts(frame, column);
             }
@@ -492,8 +508,11 @@ void drawEvents(Frame& frame)
             continue;
         }
         double free = -1e300;
-        for (auto position = begin; position < end; ++position) {
-            drawDot(frame, index.eventOf(node, position), y, free);
+        for (const auto& range : frame.unfolded) {
+            const auto end = index.positionOf(node, range.end);
+            for (auto position = index.positionOf(node, range.begin); position < end; ++position) {
+                drawDot(frame, index.eventOf(node, position), y, free);
+            }
         }
     }
 }

@@ -8,9 +8,10 @@
 
 namespace lightcone::picture {
 
-Result<std::string> timelineSvg(const trace::TracePtr& trace, const SvgOptions& wanted)
+Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& wanted,
+                                const TextMeasure& measure)
 {
-    TimelineIndex index(trace);
+    TimelineIndex index(trace, wanted.hidden);
     index.grow();
     if (index.size() == 0) {
         return fail("there is nothing to draw: the run has no events");
@@ -22,12 +23,27 @@ Result<std::string> timelineSvg(const trace::TracePtr& trace, const SvgOptions& 
         return fail("there is nothing to draw: the run has " + std::to_string(index.size())
                     + " events, and the part begins with event " + std::to_string(first.value));
     }
-    const SvgMeasure measure;
-    TimelineOptions options;
-    options.lanes = allLanes(index);
+    auto options = wanted.look;
+    options.lanes = allLanes(index, options);
+    options.scroll = 0;
+    if (options.lightCone) {
+        const auto cone = Cone::of(index, options.selected);
+        options.cone = options.pastOnly ? cone.past() : cone;
+        options.lightCone = static_cast<bool>(cone.apex());
+    }
+    std::vector<std::uint32_t> matches;
+    if (wanted.where) {
+        forEach(*trace, EventId(1), last, [&](EventId id, const trace::Event& event) {
+            if (wanted.where(id, event)) {
+                matches.push_back(static_cast<std::uint32_t>(id.value));
+            }
+        });
+        options.matches = &matches;
+    }
     options.showCursor = false;
     options.cursor = (*trace)[last].at;
     Scale scale;
+    scale.folds = wanted.folds;
     scale.gutter = gutterFor(index, options, measure);
     const auto events = static_cast<double>(last.value - first.value + 1);
     scale.width = wanted.width > 0
@@ -37,11 +53,19 @@ Result<std::string> timelineSvg(const trace::TracePtr& trace, const SvgOptions& 
     scale.height = wanted.height > 0 ? wanted.height : 46 + lanes * (lanes > 24 ? 30 : 58);
     const auto from = wanted.first ? (*trace)[first].at : Instant{};
     scale = scale.fitted(from, std::max((*trace)[last].at, from + Duration(1)));
-    const auto drawing = timeline(index, scale, options, measure);
+    return timeline(index, scale, options, measure);
+}
+
+Result<std::string> timelineSvg(const trace::TracePtr& trace, const SvgOptions& wanted)
+{
+    const auto drawing = timelinePicture(trace, wanted, SvgMeasure());
+    if (!drawing) {
+        return drawing.error();
+    }
     const auto& title = trace->about().card.title;
     return Result<std::string>(
         boost::system::in_place_value,
-        toSvg(drawing, wanted.palette, title.empty() ? "Timeline" : title + ", timeline"));
+        toSvg(*drawing, wanted.palette, title.empty() ? "Timeline" : title + ", timeline"));
 }
 
 } // namespace lightcone::picture

@@ -56,7 +56,7 @@ public:
 
     Result<void> write()
     {
-        *m_out << "sequenceDiagram\n";
+        put("sequenceDiagram\n");
         const auto& about = m_excerpt->trace->about();
         for (const auto& member : about.members) {
             declare(member.id, "participant");
@@ -68,11 +68,23 @@ public:
         for (const auto node : m_index.nodes()) {
             declare(node, isClient(node) ? "actor" : "participant");
         }
-        return forEachAsked(*m_excerpt, *m_out,
-                            [this](EventId id, const Event& event) { line(id, event); });
+        auto done = forEachAsked(*m_excerpt, *m_out,
+                                 [this](EventId id, const Event& event) { line(id, event); });
+        constexpr std::size_t mostDrawn = 50'000; // Mermaid's setting maxTextSize
+        if (done && m_characters > mostDrawn && m_excerpt->tooLong) {
+            m_excerpt->tooLong(m_characters, mostDrawn);
+        }
+        return done;
     }
 
 private:
+    void put(std::string_view text)
+    {
+        *m_out << text;
+        m_characters += static_cast<std::size_t>(std::ranges::count_if(
+            text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
+    }
+
     static std::string participant(NodeId node)
     {
         return isClient(node) ? fmt::format("c{}", node.value - firstClient)
@@ -82,8 +94,8 @@ private:
     void declare(NodeId node, std::string_view how)
     {
         if (node && m_declared.emplace(node, true).second) {
-            *m_out << fmt::format("    {} {} as {}\n", how, participant(node),
-                                  escaped(m_wording.name(node)));
+            put(fmt::format("    {} {} as {}\n", how, participant(node),
+                            escaped(m_wording.name(node))));
         }
     }
 
@@ -91,14 +103,14 @@ private:
     {
         if (node) {
             declare(node, "participant");
-            *m_out << fmt::format("    Note over {}: {}\n", participant(node), escaped(text));
+            put(fmt::format("    Note over {}: {}\n", participant(node), escaped(text)));
         } else if (!m_declared.empty()) {
             const auto first = m_declared.begin()->first;
             const auto last = m_declared.rbegin()->first;
-            *m_out << (first == last ? fmt::format("    Note over {}: {}\n", participant(first),
-                                                   escaped(text))
-                                     : fmt::format("    Note over {},{}: {}\n", participant(first),
-                                                   participant(last), escaped(text)));
+            put(first == last
+                    ? fmt::format("    Note over {}: {}\n", participant(first), escaped(text))
+                    : fmt::format("    Note over {},{}: {}\n", participant(first),
+                                  participant(last), escaped(text)));
         }
     }
 
@@ -106,8 +118,8 @@ private:
     {
         declare(from, "participant");
         declare(to, "participant");
-        *m_out << fmt::format("    {}{}{}: {}\n", participant(from), how, participant(to),
-                              escaped(text));
+        put(fmt::format("    {}{}{}: {}\n", participant(from), how, participant(to),
+                        escaped(text)));
     }
 
     void line(EventId id, const Event& event)
@@ -133,8 +145,8 @@ private:
             if (event.node && event.peer) {
                 declare(event.node, "participant");
                 declare(event.peer, "participant");
-                *m_out << fmt::format("    Note over {},{}: {}\n", participant(event.node),
-                                      participant(event.peer), escaped(m_wording.sentence(event)));
+                put(fmt::format("    Note over {},{}: {}\n", participant(event.node),
+                                participant(event.peer), escaped(m_wording.sentence(event))));
             }
             return;
         case Kind::Write:
@@ -151,6 +163,7 @@ private:
     Wording m_wording;
     Index m_index;
     std::map<NodeId, bool> m_declared;
+    std::size_t m_characters = 0;
 };
 
 } // namespace

@@ -1,0 +1,197 @@
+#include "engine/measure/divergence.h"
+
+#include "engine/node/effects.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+
+namespace lightcone::measure {
+
+namespace {
+
+/// The events of one run that are compared.
+struct Story
+{
+    struct Call
+    {
+        EventId request;
+        EventId reply{};
+    };
+
+    explicit Story(const trace::Trace& whole)
+        : trace(whole)
+        , last(whole.size())
+    {
+        forEach(trace, EventId(1), last,
+                [this](EventId id, const trace::Event& event) { take(id, event); });
+        const auto& lanes = trace.lanes();
+        for (std::uint64_t i = 0; i < lanes.size() && lanes[i].event <= last; ++i) {
+            const auto& change = lanes[i];
+            if (change.life != trace::Life::Up || change.tone != describe::Tone::Strong
+                || change.epoch == 0) {
+                continue;
+            }
+            auto& list = leaders[change.role];
+            if (list.empty()
+                || (list.back().node != change.node && list.back().epoch <= change.epoch)) {
+                list.push_back(change);
+            }
+        }
+    }
+
+    void take(EventId id, const trace::Event& event)
+    {
+        using trace::Kind;
+        if (event.kind == Kind::Request) {
+            calls[event.node].push_back({id});
+        } else if (event.kind == Kind::Reply) {
+            auto& own = calls[event.node];
+            const auto call = std::ranges::lower_bound(own, event.cause, {}, &Call::request);
+            if (call != own.end() && call->request == event.cause) {
+                call->reply = id;
+            }
+        } else if (event.kind == Kind::Violation) {
+            failures.emplace(std::to_string(event.tag), id);
+        } else if (event.kind == Kind::Expect && event.detail == 0) {
+            failures.emplace(content(id), id);
+        }
+    }
+
+    [[nodiscard]] Bytes content(EventId id) const
+    {
+        Bytes bytes;
+        if (const auto& payload = trace[id].payload) {
+            payload->encode(bytes);
+        }
+        return bytes;
+    }
+
+    /// How long the call took, or has taken at the end of the run.
+    [[nodiscard]] Duration waited(const Call& call) const
+    {
+        return trace[call.reply ? call.reply : last].at - trace[call.request].at;
+    }
+
+    const trace::Trace& trace;
+    EventId last;
+    std::map<NodeId, std::vector<Call>> calls; ///< by client
+    std::map<std::uint16_t, std::vector<trace::LaneChange>> leaders; ///< by role
+    std::map<std::string, EventId> failures;
+};
+
+class StoryComparison
+{
+public:
+    StoryComparison(const trace::Trace& left, const trace::Trace& right)
+        : m_left(left)
+        , m_right(right)
+        , m_sameKind(left.about().card.id == right.about().card.id)
+    {
+    }
+
+    std::vector<Divergence> result()
+    {
+        for (const auto& [client, calls] : m_left.calls) {
+            const auto& others = m_right.calls[client];
+            for (std::size_t i = 0; i < std::min(calls.size(), others.size()); ++i) {
+                compareCalls(calls[i], others[i]);
+            }
+        }
+        if (m_sameKind) {
+            compareLeaders();
+            compareFailures();
+        }
+        std::ranges::stable_sort(m_found, {}, &Divergence::at);
+        return m_found;
+    }
+
+private:
+    using Kind = Divergence::Kind;
+
+    void offer(Kind kind, EventId left, EventId right, const std::string& role = {})
+    {
+        const auto at = std::min(left ? m_left.trace[left].at : Instant::max(),
+                                 right ? m_right.trace[right].at : Instant::max());
+        const auto known = std::ranges::find(m_found, kind, &Divergence::kind);
+        if (known == m_found.end()) {
+            m_found.push_back({kind, {left, right}, at, role});
+        } else if (at < known->at) {
+            *known = {kind, {left, right}, at, role};
+        }
+    }
+
+    void compareCalls(const Story::Call& left, const Story::Call& right)
+    {
+        if (m_sameKind && m_left.content(left.request) != m_right.content(right.request)) {
+            return;
+        }
+        if (!left.reply || !right.reply) {
+            // A run that ends a moment before an answer is no difference.
+            constexpr int patience = 10;
+            if ((left.reply && m_right.waited(right) / patience > m_left.waited(left))
+                || (right.reply && m_left.waited(left) / patience > m_right.waited(right))) {
+                offer(Kind::Outcome, left.reply, right.reply);
+            }
+            return;
+        }
+        const auto outcome = m_left.trace[left.reply].detail;
+        if (outcome != m_right.trace[right.reply].detail) {
+            offer(Kind::Outcome, left.reply, right.reply);
+        } else if (m_sameKind && outcome == static_cast<std::uint8_t>(node::Answer::Done)
+                   && m_left.content(left.reply) != m_right.content(right.reply)) {
+            offer(Kind::Answer, left.reply, right.reply);
+        }
+    }
+
+    void compareLeaders()
+    {
+        const auto& state = m_left.trace.about().card.state;
+        if (!state) {
+            return;
+        }
+        const auto field =
+            std::ranges::find(state->fields, describe::Facet::Role, &describe::FieldShape::facet);
+        for (std::size_t role = 0;
+             field != state->fields.end() && role < field->shape->enumerators.size(); ++role) {
+            const auto& left = m_left.leaders[static_cast<std::uint16_t>(role)];
+            const auto& right = m_right.leaders[static_cast<std::uint16_t>(role)];
+            const auto [one, other] = std::ranges::mismatch(
+                left, right, {}, &trace::LaneChange::node, &trace::LaneChange::node);
+            if (one != left.end() || other != right.end()) {
+                offer(Kind::Leader, one != left.end() ? one->event : EventId{},
+                      other != right.end() ? other->event : EventId{},
+                      field->shape->enumerators[role].name);
+            }
+        }
+    }
+
+    void compareFailures()
+    {
+        for (const auto& [what, event] : m_left.failures) {
+            if (!m_right.failures.contains(what)) {
+                offer(Kind::Promise, event, {});
+            }
+        }
+        for (const auto& [what, event] : m_right.failures) {
+            if (!m_left.failures.contains(what)) {
+                offer(Kind::Promise, {}, event);
+            }
+        }
+    }
+
+    Story m_left;
+    Story m_right;
+    bool m_sameKind;
+    std::vector<Divergence> m_found;
+};
+
+} // namespace
+
+std::vector<Divergence> divergencesOf(const trace::Trace& left, const trace::Trace& right)
+{
+    return StoryComparison(left, right).result();
+}
+
+} // namespace lightcone::measure

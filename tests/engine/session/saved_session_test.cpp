@@ -1,0 +1,184 @@
+#include "engine/measure/divergence.h"
+#include "engine/query/moment.h"
+#include "engine/session/course.h"
+#include "engine/session/realign.h"
+#include "engine/session/recording.h"
+#include "engine/session/saved_marks.h"
+#include "engine/trace/formats/lightcone_file.h"
+#include "engine/trace/hash.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <sstream>
+
+namespace lightcone::session {
+
+namespace {
+
+scenario::PlanPtr planned(const std::string& text,
+                          const std::vector<scenario::Setting>& settings = {})
+{
+    return realigned(prepare(scenario::parseScenario(text).value(), settings)).value();
+}
+
+Recording ran(const std::string& text, const std::vector<scenario::Setting>& settings = {})
+{
+    return recordScenario(planned(text, settings)).value();
+}
+
+query::Query asked(const trace::Trace& trace, const std::string& text)
+{
+    return query::Query::parse(text, query::Context::of(trace.about(), query::Scope::Both)).value();
+}
+
+EventId firstWhere(const trace::TracePtr& trace, const std::string& text)
+{
+    return momentAfter(asked(*trace, text), {trace, nullptr, EventId(trace->size())}, {})
+        .value()
+        .value_or(EventId{});
+}
+
+Bytes fileOf(const trace::Trace& trace, const trace::StateSource* states)
+{
+    std::ostringstream out;
+    EXPECT_TRUE(trace::formats::saveLightcone(out, trace, EventId(trace.size()), {states}));
+    return out.str();
+}
+
+/// Right after n1 has won, a user drops its first message to n2 and crashes it.
+class SavedSession : public testing::Test
+{
+protected:
+    SavedSession()
+    {
+        while (!firstWhere(course.trace(), wins)) {
+            course.advance();
+        }
+        const auto message = firstWhere(course.trace(), "msg is AppendEntries and to == n2");
+        EXPECT_TRUE(
+            course.intervene(readAct(*plan, "drop #" + std::to_string(message.value)).value()));
+        EXPECT_TRUE(course.intervene(readAct(*plan, "crash n1").value()));
+        course.trace()->annotations().put(
+            {firstWhere(course.trace(), wins), {}, "\"half\n(won #1"});
+        course.trace()->annotations().put({message, EventId(2), ""});
+        for (int i = 0; i < 30; ++i) {
+            course.advance();
+        }
+        text = scenarioOf(*plan, course.view());
+    }
+
+    const std::string wins = "note ~ \"becomes leader\"";
+    scenario::PlanPtr plan =
+        planned("cluster raft nodes=3 seed=4 preVote=false\nrun 10ms\nfire n1 election\n");
+    Course course{plan};
+    std::string text;
+};
+
+TEST_F(SavedSession, ReplaysExactlyWithItsNotes)
+{
+    const auto again = ran(text);
+    const auto last = course.run().last();
+    EXPECT_EQ(again.run->plan().notice, "");
+    EXPECT_EQ(traceHash(*again.trace), traceHash(*course.trace()));
+    const auto notes = course.trace()->annotations().upTo(last);
+    ASSERT_EQ(notes.size(), 2U);
+    EXPECT_EQ(again.trace->annotations().upTo(last), notes);
+    const auto opened = trace::formats::readLightcone(fileOf(*again.trace, nullptr), "run").value();
+    EXPECT_EQ(opened.trace->annotations().upTo(last), notes);
+    EXPECT_EQ(withMarks(text, readMarks(text)), text);
+    EXPECT_TRUE(again.trace->fork(EventId(3), "early")->annotations().upTo(last).empty());
+}
+
+TEST_F(SavedSession, KeepsItsStoryWhenTheProtocolBehavesDifferently)
+{
+    const auto other = ran(text, {{"preVote", "true"}});
+    const auto& trace = *other.trace;
+    EXPECT_THAT(other.run->plan().notice, testing::HasSubstr("differs from the saved one"));
+    EXPECT_TRUE(other.run->failures().empty());
+    const auto won = firstWhere(other.trace, wins);
+    ASSERT_GT(won, firstWhere(course.trace(), wins));
+    for (const auto* act :
+         {"kind == crash", "kind == drop and msg is AppendEntries and to == n2"}) {
+        const auto done = firstWhere(other.trace, act);
+        ASSERT_GT(done, won) << act;
+        EXPECT_EQ(trace[done].at, trace[won].at) << act;
+    }
+    EXPECT_THAT(trace.annotations().upTo(won),
+                testing::Contains(testing::Field(&trace::Annotation::event, won)));
+    EXPECT_FALSE(replay(other).value().firstDifference);
+}
+
+TEST(SavedMarks, ThatCannotBeReadStayComments)
+{
+    const std::string text = "#: my own remark\n#: open 3\n#: step #1 -5s ff\n#: trace "
+                             "#99999999999 0\n#: note to myself\n";
+    EXPECT_EQ(withMarks(text, readMarks(text)), text);
+}
+
+class LongLog : public testing::TestWithParam<const char*>
+{
+};
+
+TEST_P(LongLog, HasTheSameStatesAndAnswersInAFileAndInItsCopy)
+{
+    const auto run = ran(std::string("cluster ") + GetParam()
+                         + " seed=1 clients=8 snapshotThreshold=1500\nrun 500ms\nload rate=max "
+                           "keys=300\nrun 500ms\ncrash n2\nrun 300ms\nrestart n2\nrun 700ms\n");
+    const EventId last(run.trace->size());
+    const auto file =
+        trace::formats::readLightcone(fileOf(*run.trace, run.states.get()), "run").value();
+    const auto copy =
+        trace::formats::readLightcone(fileOf(*file.trace, file.states.get()), "copy").value();
+    for (auto number = last.value; number > 2000; number -= 1999) {
+        const auto expected = run.states->at(EventId(number));
+        const auto found = copy.states->at(EventId(number));
+        for (const auto& member : run.trace->about().members) {
+            ASSERT_TRUE(found.node(member.id)->state == expected.node(member.id)->state) << number;
+        }
+    }
+    const auto question = asked(*run.trace, "n1.logStart > 0 or n2.crashed");
+    std::vector<query::Period> whole;
+    ASSERT_TRUE(addPeriods(question, {run.trace, run.states.get(), last}, {}, whole));
+    ASSERT_FALSE(whole.empty());
+    std::vector<query::Period> inParts;
+    for (std::uint64_t part = 0; part < 7; ++part) {
+        ASSERT_TRUE(addPeriods(
+            question, {file.trace, file.states.get(), EventId(last.value * (part + 1) / 7)},
+            EventId(last.value * part / 7), inParts));
+    }
+    EXPECT_EQ(inParts, whole);
+}
+
+INSTANTIATE_TEST_SUITE_P(Protocols, LongLog, testing::Values("raft nodes=3", "paxos nodes=3"));
+
+TEST(Divergences, AreWhatUsersWouldNotice)
+{
+    using Kind = measure::Divergence::Kind;
+    const auto story = [](const std::string& leader, const std::string& between,
+                          const std::string& preVote = "true") {
+        return ran("cluster raft nodes=3 seed=4 clientPatience=500ms preVote=" + preVote
+                   + "\nrun 10ms\nfire " + leader + " election\nrun 50ms\n" + between
+                   + "\nrun 50ms\nrequest get x\nrun 1s\n")
+            .trace;
+    };
+    const auto plain = story("n1", "request put x 1");
+    const auto kinds = [&](const trace::TracePtr& other) {
+        std::vector<Kind> all;
+        for (const auto& found : measure::divergencesOf(*plain, *other)) {
+            all.push_back(found.kind);
+        }
+        return all;
+    };
+    EXPECT_THAT(kinds(story("n1", "request put x 1", "false")), testing::IsEmpty());
+    EXPECT_THAT(kinds(story("n2", "request put x 2")),
+                testing::ElementsAre(Kind::Leader, Kind::Answer));
+    EXPECT_THAT(kinds(story("n1", "crash n2\ncrash n3\nrequest put x 1")),
+                testing::ElementsAre(Kind::Outcome));
+    EXPECT_THAT(kinds(story("n1", "request put x 1\nexpect n2.role == leader")),
+                testing::ElementsAre(Kind::Promise));
+}
+
+} // namespace
+
+} // namespace lightcone::session

@@ -21,33 +21,12 @@ Result<void> writeTo(const formats::Format& format, const trace::TracePtr& trace
     excerpt.last = choice.last;
     excerpt.progress.report = progress.report;
     excerpt.progress.cancelled = progress.cancelled;
-    if (!choice.question.empty()) {
-        const auto context = query::Context::of(trace->about(), query::Scope::Events);
-        const auto question = query::Query::parse(choice.question, context);
-        if (!question) {
-            return question.error();
-        }
-        // The filter reads the trace in order because the query may refer to earlier events. The
-        // answers are kept because a format may ask about an event more than once.
-        struct Judged
-        {
-            query::EventFilter filter;
-            std::vector<bool> answers;
-        };
-        auto judged = std::make_shared<Judged>(Judged{query::EventFilter(*question, trace), {}});
-        while (question->mayFail() && judged->answers.size() < trace->size()) {
-            judged->answers.push_back(judged->filter.next()); // find errors before writing the file
-        }
-        if (const auto& problem = judged->filter.problem()) {
-            return *problem;
-        }
-        excerpt.where = [judged](EventId id, const trace::Event&) {
-            while (judged->answers.size() < id.value) {
-                judged->answers.push_back(judged->filter.next());
-            }
-            return static_cast<bool>(judged->answers[id.value - 1]);
-        };
+    excerpt.tooLong = choice.tooLong;
+    auto where = whereOf(choice.question, trace);
+    if (!where) {
+        return where.error();
     }
+    excerpt.where = std::move(*where);
     auto out = OutputFile::open(path);
     if (!out) {
         return out.error();
@@ -56,6 +35,38 @@ Result<void> writeTo(const formats::Format& format, const trace::TracePtr& trace
 }
 
 } // namespace
+
+Result<Where> whereOf(const std::string& text, const trace::TracePtr& trace)
+{
+    if (text.empty()) {
+        return Where();
+    }
+    const auto context = query::Context::of(trace->about(), query::Scope::Events);
+    const auto question = query::Query::parse(text, context);
+    if (!question) {
+        return question.error();
+    }
+    // The filter reads the trace in order because the query may refer to earlier events. The
+    // answers are kept because a format may ask about an event more than once.
+    struct Judged
+    {
+        query::EventFilter filter;
+        std::vector<bool> answers;
+    };
+    auto judged = std::make_shared<Judged>(Judged{query::EventFilter(*question, trace), {}});
+    while (question->mayFail() && judged->answers.size() < trace->size()) {
+        judged->answers.push_back(judged->filter.next()); // find errors before writing the file
+    }
+    if (const auto& problem = judged->filter.problem()) {
+        return *problem;
+    }
+    return Where([judged](EventId id, const trace::Event&) {
+        while (judged->answers.size() < id.value) {
+            judged->answers.push_back(judged->filter.next());
+        }
+        return static_cast<bool>(judged->answers[id.value - 1]);
+    });
+}
 
 std::vector<Format> eventFormats()
 {

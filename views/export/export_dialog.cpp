@@ -1,15 +1,20 @@
 #include "views/export/export_dialog.h"
 
 #include "engine/query/query.h"
+#include "views/export/event_formats.h"
+#include "views/run/word_completer.h"
+#include "views/run/wording.h"
 #include "views/theme/painter.h"
 #include "views/theme/picture_file.h"
 #include "views/theme/text.h"
 
 #include <QDialogButtonBox>
+#include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QFormLayout>
 #include <QHBoxLayout>
+#include <QMessageBox>
 #include <QPainter>
 #include <QTimer>
 #include <QVBoxLayout>
@@ -78,6 +83,7 @@ void ExportDialog::build()
     m_filter = new QLineEdit(this);
     m_filter->setFont(m_theme.font(picture::Typeface::Data, theme::Type::small));
     m_filter->setPlaceholderText(tr("all events, or such as kind == drop"));
+    new run::WordCompleter(*m_filter, m_run, query::Scope::Events);
     form->addRow(tr("Filter"), m_filter);
     auto* row = new QHBoxLayout;
     m_path = new QLineEdit(this);
@@ -122,6 +128,12 @@ bool ExportDialog::isPicture() const
         < m_views.size() * pictureEndings.size();
 }
 
+const View* ExportDialog::view() const
+{
+    const auto place = static_cast<std::size_t>(m_what->currentIndex());
+    return isPicture() ? &m_views[place / pictureEndings.size()] : nullptr;
+}
+
 QString ExportDialog::ending() const
 {
     const auto place = static_cast<std::size_t>(m_what->currentIndex());
@@ -136,7 +148,7 @@ void ExportDialog::suggest(const QString& path)
 
 void ExportDialog::refresh()
 {
-    const bool chooses = !isPicture();
+    const bool chooses = view() == nullptr || view()->timeline;
     m_range->setEnabled(chooses);
     m_filter->setEnabled(chooses);
     const QFileInfo info(m_path->text());
@@ -208,27 +220,36 @@ void ExportDialog::say(const QString& sentence)
     m_error->setVisible(!sentence.isEmpty());
 }
 
+bool ExportDialog::mayReplace(const QString& path)
+{
+    if (!QFileInfo(path).isFile()) {
+        return true;
+    }
+    QMessageBox box(QMessageBox::Warning, tr("Export"), tr("%1 exists. Replace it?").arg(path),
+                    QMessageBox::Yes | QMessageBox::No, this);
+    box.setTextFormat(Qt::PlainText);
+    box.setDefaultButton(QMessageBox::No);
+    return box.exec() == QMessageBox::Yes;
+}
+
 void ExportDialog::write()
 {
     say({});
-    const auto path = m_path->text().trimmed();
-    if (path.isEmpty()) {
+    m_warning.clear();
+    m_target = m_path->text().trimmed();
+    if (m_target.startsWith(QStringLiteral("~/"))) {
+        m_target.replace(0, 1, QDir::homePath());
+    }
+    if (m_target.isEmpty()) {
         say(tr("Choose a file first."));
         return;
     }
-    const auto place = static_cast<std::size_t>(m_what->currentIndex());
-    if (isPicture()) {
-        const auto drawing = m_views[place / pictureEndings.size()].draw();
-        theme::Painter painter(m_theme);
-        const QSizeF size(drawing.width, drawing.height);
-        finish(theme::writePicture(path, size, [&](QPainter& out) {
-            out.fillRect(QRectF(QPointF(), size), m_theme.colour(picture::Ink::Ground));
-            painter.paint(out, drawing);
-        }));
+    const auto chosen = choice();
+    if (m_range->isEnabled() && chosen.first > chosen.last) {
+        say(tr("There is no event in this range."));
         return;
     }
-    auto chosen = choice();
-    if (!chosen.question.empty()) {
+    if (m_filter->isEnabled() && !chosen.question.empty()) {
         const auto context = query::Context::of(m_run.trace()->about(), query::Scope::Events);
         if (const auto parsed = query::Query::parse(chosen.question, context); !parsed) {
             say(tr("Filter, column %1: %2")
@@ -237,21 +258,76 @@ void ExportDialog::write()
             return;
         }
     }
+    if (!mayReplace(m_target)) {
+        return;
+    }
+    const auto* picture = view();
+    if (picture == nullptr) {
+        const auto place = static_cast<std::size_t>(m_what->currentIndex());
+        writeEvents(m_formats[place - m_views.size() * pictureEndings.size()], chosen);
+    } else if (picture->timeline) {
+        writeTimeline(*picture->timeline, chosen);
+    } else {
+        writePicture(picture->draw());
+    }
+}
+
+void ExportDialog::writePicture(const picture::Drawing& drawing)
+{
+    theme::Painter painter(m_theme);
+    const QSizeF size(drawing.width, drawing.height);
+    finish(theme::writePicture(m_target, size, [&](QPainter& out) {
+        out.fillRect(QRectF(QPointF(), size), m_theme.colour(picture::Ink::Ground));
+        painter.paint(out, drawing);
+    }));
+}
+
+void ExportDialog::writeTimeline(picture::SvgOptions options, const Choice& chosen)
+{
+    options.first = chosen.first;
+    options.last = chosen.last;
+    const auto measure = std::make_shared<theme::FontMeasure>(m_theme);
+    begin([this, options, measure, filter = chosen.question,
+           trace = m_run.trace()](const Progress&) mutable {
+        const auto where = whereOf(filter, trace);
+        options.where = where ? *where : Where();
+        return [this, drawing = where ? timelinePicture(trace, options, *measure) : where.error()] {
+            if (drawing && !m_cancelled) {
+                writePicture(*drawing);
+            } else {
+                finish(drawing ? fail("cancelled") : drawing.error());
+            }
+        };
+    });
+}
+
+void ExportDialog::writeEvents(const Format& format, Choice chosen)
+{
     chosen.states = m_run.session().states(m_run.snapshot().current);
-    const auto format = m_formats[place - m_views.size() * pictureEndings.size()];
+    chosen.tooLong = [this, title = format.title](std::size_t written, std::size_t most) {
+        m_warning = tr("Written, but it has %1 characters, and %2 draws at most %3 by default. A "
+                       "shorter range or a filter writes less.")
+                        .arg(run::Wording::count(written), title, run::Wording::count(most));
+    };
+    begin([this, format, chosen, trace = m_run.trace(),
+           path = m_target.toStdString()](const Progress& progress) {
+        return [this, result = format.write(trace, chosen, path, progress)] { finish(result); };
+    });
+}
+
+void ExportDialog::begin(std::function<std::function<void()>(const Progress&)> work)
+{
     m_cancelled = false;
     m_share = 0;
     m_progress->setValue(0);
     m_progress->show();
     m_write->setEnabled(false);
     m_tick.start();
-    m_thread = std::thread([this, format, chosen, trace = m_run.trace(), path] {
+    m_thread = std::thread([this, work = std::move(work)] {
         Progress progress;
         progress.report = [this](double share) { m_share = static_cast<int>(share * 1000); };
         progress.cancelled = [this] { return m_cancelled.load(); };
-        auto result = format.write(trace, chosen, path.toStdString(), progress);
-        QMetaObject::invokeMethod(
-            this, [this, result = std::move(result)] { finish(result); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, work(progress), Qt::QueuedConnection);
     });
 }
 
@@ -263,17 +339,19 @@ void ExportDialog::finish(const Result<void>& result)
     m_tick.stop();
     m_progress->hide();
     m_write->setEnabled(true);
-    if (m_cancelled) {
+    if (m_cancelled.exchange(false) && !result) {
         say(tr("Cancelled; nothing was written."));
-        m_cancelled = false;
         return;
     }
     if (!result) {
         say(q(result.error().text()));
         return;
     }
-    emit written(m_path->text().trimmed());
-    close();
+    emit written(m_target);
+    say(m_warning);
+    if (m_warning.isEmpty()) {
+        close();
+    }
 }
 
 } // namespace lightcone::exporting

@@ -2,6 +2,7 @@
 
 #include "engine/core/error.h"
 #include "engine/picture/drawing.h"
+#include "engine/picture/timeline_svg.h"
 #include "engine/session/session.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
@@ -34,6 +35,8 @@ struct Choice
     std::string question{}; ///< the filter; empty: all events
     /// Some formats include states if they are known.
     std::shared_ptr<const trace::StateSource> states{};
+    /// Called if the result has more characters than the other program reads.
+    std::function<void(std::size_t written, std::size_t most)> tooLong{};
 };
 
 /// An export format for events.
@@ -54,6 +57,8 @@ struct View
 {
     QString title;
     std::function<picture::Drawing()> draw;
+    /// For a timeline, which is drawn anew for the chosen range and filter.
+    std::optional<picture::SvgOptions> timeline{};
 };
 
 /// Asks for content, format and file, and writes it while showing progress.
@@ -69,6 +74,7 @@ public:
 
     /// The suggested file name without its extension.
     void suggest(const QString& path);
+    void suggestFilter(const QString& query) { m_filter->setText(query); }
 
 signals:
     void written(const QString& path);
@@ -80,8 +86,16 @@ private:
     void refresh();
     void browse();
     void write();
+    void writePicture(const picture::Drawing& drawing);
+    void writeTimeline(picture::SvgOptions options, const Choice& chosen);
+    void writeEvents(const Format& format, Choice chosen);
+    /// `work` runs on another thread, and returns what to do then on this one.
+    void begin(std::function<std::function<void()>(const Progress&)> work);
+    [[nodiscard]] bool mayReplace(const QString& path);
     void finish(const Result<void>& result);
     [[nodiscard]] bool isPicture() const;
+    /// nullptr if events are exported.
+    [[nodiscard]] const View* view() const;
     [[nodiscard]] QString ending() const;
     [[nodiscard]] Choice choice() const;
     [[nodiscard]] std::pair<EventId, EventId> within(Instant first, Instant last) const;
@@ -102,6 +116,8 @@ private:
     QPushButton* m_write = nullptr;
     QPushButton* m_close = nullptr;
     QTimer m_tick;
+    QString m_target; ///< the file that is being written
+    QString m_warning; ///< about it
     std::thread m_thread;
     std::atomic<bool> m_cancelled = false;
     std::atomic<int> m_share = 0;

@@ -73,6 +73,8 @@ void Canvas::repaintAll()
 
 void Canvas::begin()
 {
+    m_hidden.clear();
+    m_groups.clear();
     if (m_run.isOpen() && m_run.snapshot().source == session::Source::Live) {
         m_scale.nanosecondsPerPixel = liveScale;
         m_fitted = true;
@@ -83,6 +85,8 @@ void Canvas::begin()
 void Canvas::restart()
 {
     ++m_version;
+    m_scale.folds.clear(); // they may not be quiet on this branch
+    m_picking = false;
     m_lastCursor = {};
     if (!m_run.isOpen()) {
         m_prepared.reset();
@@ -100,6 +104,7 @@ picture::TimelineOptions Canvas::options() const
     options.selected = EventId(std::min(m_cursor.event().value, m_run.events()));
     options.selectedNode = m_cursor.node();
     options.clients = m_clients;
+    options.groups = m_groups;
     options.cursor = m_cursor.instant();
     options.linearization = m_run.linearity() ? m_run.linearity()->places : nullptr;
     // For an impossible operation, its causal past shows what it could have known.
@@ -133,6 +138,7 @@ void Canvas::order()
     wanted.last = EventId(m_run.events());
     wanted.scale = m_scale;
     wanted.options = options();
+    wanted.hidden = m_hidden;
     wanted.question = m_question;
     wanted.questionVersion = m_questionVersion;
     wanted.pixelRatio = devicePixelRatioF();
@@ -180,6 +186,7 @@ void Canvas::revealSelection()
     if (!lane || !m_prepared) {
         return;
     }
+    lane = options().laneOf(lane);
     const auto& lanes = m_prepared->lanes;
     const auto place = static_cast<std::size_t>(std::ranges::find(lanes, lane) - lanes.begin());
     const auto places = picture::placeLanes(lanes.size(), height());
@@ -369,15 +376,26 @@ void Canvas::look(EventId id, bool selectNode)
     m_cursor.setEvent(id, event.at);
 }
 
-void Canvas::selectMessage(const Subject& subject, double x)
+EventId Canvas::eventAt(QPointF at) const
 {
-    const auto& trace = *m_run.trace();
-    const double begin = m_scale.x(trace[subject.event].at);
-    if (subject.last && std::abs(m_scale.x(trace[subject.last].at) - x) < std::abs(begin - x)) {
-        look(subject.last);
-        return;
+    const auto subject = subjectAt(at);
+    if (subject.kind == Subject::Kind::Lane
+        || std::max(subject.event, subject.last).value > m_run.events()) {
+        return {};
     }
-    look(subject.event);
+    const auto distance = [&](EventId id) {
+        return std::abs(m_scale.x((*m_run.trace())[id].at) - at.x());
+    };
+    const bool atHead = subject.kind == Subject::Kind::Message && subject.last
+        && distance(subject.last) < distance(subject.event);
+    return atHead ? subject.last : subject.event;
+}
+
+void Canvas::pick()
+{
+    m_picking = true;
+    setCursor(Qt::CrossCursor);
+    setFocus();
 }
 
 /// The end of an impossible operation is more informative than its beginning.
@@ -391,11 +409,22 @@ EventId Canvas::tellingEnd(EventId request) const
 
 void Canvas::click(const Subject& subject, QPointF at)
 {
+    if (m_picking) {
+        if (const auto event = eventAt(at)) {
+            m_picking = false;
+            emit picked(event);
+        }
+        return;
+    }
+    if (unfold(subject, at)) {
+        return;
+    }
     switch (subject.kind) {
     case Subject::Kind::Message:
-        selectMessage(subject, at.x());
+        look(eventAt(at));
         return;
     case Subject::Kind::Event:
+    case Subject::Kind::Annotation:
     case Subject::Kind::Fault:
     case Subject::Kind::Bundle:
         look(subject.event);
@@ -487,7 +516,9 @@ void Canvas::mouseMoveEvent(QMouseEvent* event)
         return;
     }
     const auto kind = subjectAt(at).kind;
-    setCursor(kind == Subject::Kind::None ? Qt::ArrowCursor : Qt::PointingHandCursor);
+    setCursor(m_picking                         ? Qt::CrossCursor
+                  : kind == Subject::Kind::None ? Qt::ArrowCursor
+                                                : Qt::PointingHandCursor);
 }
 
 void Canvas::mouseReleaseEvent(QMouseEvent* event)
@@ -508,6 +539,10 @@ void Canvas::mouseDoubleClickEvent(QMouseEvent* event)
         return;
     }
     const auto subject = subjectAt(event->position());
+    if (subject.kind == Subject::Kind::Annotation) {
+        emit annotationOpened(subject.event, subject.last);
+        return;
+    }
     const auto& trace = *m_run.trace();
     const bool hasEnd = subject.event && subject.last && subject.last.value <= m_run.events();
     if (hasEnd && trace[subject.last].at > trace[subject.event].at) {
@@ -599,6 +634,17 @@ void Canvas::keyPressEvent(QKeyEvent* event)
         return zoom(m_scale.x(m_cursor.instant()), 2);
     case Qt::Key_0:
         return fit();
+    case Qt::Key_Escape:
+        if (std::exchange(m_picking, false)) {
+            return unsetCursor();
+        }
+        break;
+    case Qt::Key_Return:
+        if (m_cursor.event() && std::exchange(m_picking, false)) {
+            emit picked(m_cursor.event());
+            return;
+        }
+        break;
     case Qt::Key_G:
         return turnClients();
     case Qt::Key_C:

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/picture/timeline_svg.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
@@ -39,6 +40,30 @@ public:
     /// Switches between one lane per client and a shared lane.
     void turnClients();
 
+    [[nodiscard]] const picture::MessageTypes& hidden() const { return m_hidden; }
+    void hideTypes(picture::MessageTypes types);
+
+    /// Gives these members one lane; they leave the groups that they were in.
+    void foldNodes(std::vector<NodeId> members);
+    void foldTime(std::vector<picture::Fold> folds);
+
+    /// Whether anything is hidden or folded.
+    [[nodiscard]] bool isReduced() const;
+    void showEverything();
+
+    /// Draws again, after the run's notes or arrows have changed.
+    void redraw() { order(); }
+
+    /// The next click on an event is reported by picked() and selects nothing. Esc cancels.
+    void pick();
+
+    /// What an exported picture takes over from this one.
+    [[nodiscard]] picture::SvgOptions pictureOptions() const;
+    [[nodiscard]] picture::Subject subjectAt(QPointF at) const;
+
+    /// The event under a point; of a message, the nearer end. None if there is none.
+    [[nodiscard]] EventId eventAt(QPointF at) const;
+
     [[nodiscard]] const picture::Scale& scale() const { return m_scale; }
 
     /// The newest picture; nullptr before the first.
@@ -60,6 +85,9 @@ public:
 signals:
     /// The picture or the displayed range has changed.
     void shownChanged();
+    void picked(lightcone::EventId event);
+    /// A note or an arrow was double-clicked.
+    void annotationOpened(lightcone::EventId event, lightcone::EventId to);
 
 protected:
     bool event(QEvent* event) override;
@@ -87,11 +115,10 @@ private:
     void setScale(picture::Scale scale);
     void scrub(double x);
     void click(const picture::Subject& subject, QPointF at);
-    void selectMessage(const picture::Subject& subject, double x);
+    bool unfold(const picture::Subject& subject, QPointF at);
     void look(EventId event, bool selectNode = true);
     [[nodiscard]] EventId tellingEnd(EventId request) const;
     [[nodiscard]] EventId lastAtOrBefore(Instant instant) const;
-    [[nodiscard]] picture::Subject subjectAt(QPointF at) const;
     [[nodiscard]] picture::TimelineOptions options() const;
     [[nodiscard]] QString describeOperation(EventId request) const;
     [[nodiscard]] QString describeMessage(EventId send, EventId end) const;
@@ -107,6 +134,9 @@ private:
     picture::Scale m_scale{};
     double m_scroll = 0;
     NodeId m_lastNode{};
+    picture::MessageTypes m_hidden;
+    std::vector<std::vector<NodeId>> m_groups;
+    bool m_picking = false;
     picture::Clients m_clients = picture::Clients::Together;
     bool m_fitted = false; ///< whether the initial view was chosen
     std::optional<query::Query> m_question;

@@ -110,9 +110,29 @@ QString Canvas::describe(const Subject& subject) const
         }
         return text;
     }
+    case Subject::Kind::Fold:
+        return tr("Only routine messages here. Click to unfold");
+    case Subject::Kind::Annotation:
+        for (const auto& each : trace.annotations().upTo(EventId(m_run.events()))) {
+            if (each.event == subject.event && each.to == subject.last) {
+                return QStringLiteral("<p>%1</p><i>%2</i>")
+                    .arg(QString::fromStdString(each.text).toHtmlEscaped(),
+                         tr("Double-click to change"));
+            }
+        }
+        return {};
     case Subject::Kind::Lane: {
         if (subject.node == picture::clientsLane) {
             return tr("Click to switch between one lane per client and one shared lane (G)");
+        }
+        const auto shown = options();
+        if (const auto* group = shown.groupOf(subject.node)) {
+            QStringList names;
+            for (const auto node : *group) {
+                names << nameOf(node);
+            }
+            return QStringLiteral("<b>%1</b><br>%2")
+                .arg(names.join(QStringLiteral(", ")), tr("Click the name to unfold"));
         }
         return QStringLiteral("<b>%1</b>").arg(nameOf(subject.node));
     }

@@ -3,6 +3,7 @@
 #include "views/run/examples.h"
 #include "views/run/word_completer.h"
 #include "views/run/wording.h"
+#include "views/timeline/watch_row.h"
 
 #include <QHBoxLayout>
 #include <QScrollBar>
@@ -14,6 +15,7 @@ namespace lightcone::timeline {
 Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
                    QWidget* parent)
     : QWidget(parent)
+    , m_theme(theme)
     , m_cursor(cursor)
     , m_run(run)
     , m_canvas(new Canvas(theme, cursor, run, this))
@@ -33,6 +35,8 @@ Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
     lanes->addWidget(m_canvas, 1);
     lanes->addWidget(makeScrollBar());
     column->addLayout(lanes, 1);
+    m_watches->setSpacing(0);
+    column->addLayout(m_watches);
     column->addWidget(new Minimap(*m_canvas, this));
     column->addWidget(new Branches(theme, cursor, run, this));
     setFocusProxy(m_canvas);
@@ -52,6 +56,7 @@ Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
             (trace ? run::Examples(trace->about()) : run::Examples()).event);
     };
     suggest();
+    connect(&run, &run::RunView::opened, this, &Timeline::watchAgain);
     connect(&run, &run::RunView::opened, this, suggest);
     connect(&run, &run::RunView::opened, this, &Timeline::apply);
     connect(&run, &run::RunView::branchChanged, this, &Timeline::apply);
@@ -84,6 +89,7 @@ void Timeline::makeHead()
     auto* title = new QLabel(tr("Timeline"), m_head);
     title->setProperty("kind", "title");
     m_counts->setProperty("kind", "muted");
+    m_counts->setTextFormat(Qt::PlainText);
     m_counts->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_filter->setAccessibleName(tr("Filter of the timeline"));
     m_filter->setToolTip(tr("Highlights matching events and dims the rest"));
@@ -96,6 +102,14 @@ void Timeline::makeHead()
     row->addWidget(title);
     row->addSpacing(theme::Space::small);
     row->addWidget(m_counts, 1);
+    auto* everything = new QToolButton(m_head);
+    everything->setText(tr("Show all"));
+    everything->setToolTip(tr("Some messages, nodes or times are hidden or folded"));
+    everything->hide();
+    connect(everything, &QToolButton::clicked, m_canvas, &Canvas::showEverything);
+    connect(m_canvas, &Canvas::shownChanged, everything,
+            [this, everything] { everything->setVisible(m_canvas->isReduced()); });
+    row->addWidget(everything);
     row->addWidget(m_filter);
     row->addWidget(m_cone);
     connect(m_cone, &QToolButton::toggled, &m_cursor, &theme::Cursor::setCone);
@@ -117,6 +131,36 @@ void Timeline::filterBy(const QString& question)
 {
     m_filter->setText(question);
     apply();
+}
+
+Result<void> Timeline::watch(const std::string& condition)
+{
+    constexpr qsizetype most = 8;
+    auto query = query::Query::parse(
+        condition, query::Context::of(m_run.trace()->about(), query::Scope::Both));
+    if (!query) {
+        return query.error();
+    }
+    const auto rows = findChildren<WatchRow*>();
+    if (std::ranges::count(rows, query->text(), &WatchRow::text) == 0) {
+        if (rows.size() == most) {
+            delete rows.front();
+        }
+        m_watches->addWidget(new WatchRow(m_theme, m_cursor, m_run, *m_canvas, std::move(*query)));
+    }
+    return {};
+}
+
+/// Keeps the conditions that make sense in the run that was just opened.
+void Timeline::watchAgain()
+{
+    for (const auto* row : findChildren<WatchRow*>()) {
+        const auto condition = row->text();
+        delete row;
+        if (m_run.trace()) {
+            (void)watch(condition);
+        }
+    }
 }
 
 void Timeline::focusFilter()

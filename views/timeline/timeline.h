@@ -9,6 +9,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QToolButton>
+#include <QVBoxLayout>
 #include <QWidget>
 
 namespace lightcone::timeline {
@@ -31,6 +32,9 @@ public:
     void filterBy(const QString& question);
     void focusFilter();
 
+    /// Adds a row that shows when the condition holds. Beyond eight rows, the oldest one goes.
+    Result<void> watch(const std::string& condition);
+
 signals:
     /// The filter has changed; empty: none.
     void filtered(const QString& question);
@@ -40,7 +44,9 @@ private:
     void makeHead();
     void apply();
     void showCounts();
+    void watchAgain();
 
+    const theme::Theme& m_theme;
     theme::Cursor& m_cursor;
     run::RunView& m_run;
     Canvas* m_canvas; ///< created first, so that Tab goes from it to the head
@@ -48,6 +54,7 @@ private:
     QLabel* m_counts;
     QLineEdit* m_filter;
     QToolButton* m_cone;
+    QVBoxLayout* m_watches = new QVBoxLayout;
     QString m_applied;
     QString m_wrong;
 };

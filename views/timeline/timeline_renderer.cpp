@@ -17,8 +17,9 @@ public:
     {
         // A request for another run may arrive before its version has changed, so the trace is
         // compared too.
-        if (!m_index || m_version != order.version || &m_index->trace() != order.trace.get()) {
-            m_index = std::make_unique<picture::TimelineIndex>(order.trace);
+        if (!m_index || m_version != order.version || &m_index->trace() != order.trace.get()
+            || m_index->hidden() != order.hidden) {
+            m_index = std::make_unique<picture::TimelineIndex>(order.trace, order.hidden);
             m_version = order.version;
             m_questionVersion = 0;
             m_kinds.reset();
@@ -33,13 +34,14 @@ public:
         auto made = std::make_shared<RenderedTimeline>();
         auto& options = order.options;
         if (options.lanes.empty()) {
-            options.lanes = picture::allLanes(*m_index, options.clients);
+            options.lanes = picture::allLanes(*m_index, options);
         }
         auto& scale = order.scale;
         scale.gutter = picture::gutterFor(*m_index, options, *order.measure);
         const auto places = picture::placeLanes(options.lanes.size(), scale.height);
         options.scroll = std::clamp(options.scroll, 0.0, places.mostScroll);
         made->lanes = options.lanes;
+        made->types = m_index->types();
         made->mostScroll = places.mostScroll;
         const auto size = m_index->size();
         const auto end = std::max(size > 0 ? order.trace->operator[](EventId(size)).at : Instant{},

@@ -27,6 +27,7 @@ struct RenderRequest
     EventId last = trace::newestEvent; ///< the last event that may be shown
     picture::Scale scale{};
     picture::TimelineOptions options{};
+    picture::MessageTypes hidden{};
     std::optional<query::Query> question{};
     std::uint64_t questionVersion = 0;
     double minimapHeight = 30;
@@ -45,6 +46,7 @@ struct RenderedTimeline
     picture::MinimapScale minimapScale{};
     QImage minimap{};
     std::vector<NodeId> lanes{};
+    picture::MessageTypes types{};
     double mostScroll = 0;
     std::uint64_t events = 0;
     std::uint64_t judged = 0; ///< how many events the filter has checked

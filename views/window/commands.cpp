@@ -79,6 +79,12 @@ void MainWindow::askUntil(const QString& question)
         m_shared.settings.asked(asked);
         m_shared.transport.goTo(event);
     });
+    connect(dialog, &UntilDialog::watched, this, [this](const QString& asked) {
+        m_shared.settings.asked(asked);
+        (void)m_timeline->watch(asked.toStdString());
+        m_timelineDock->show();
+        m_timelineDock->raise();
+    });
     connect(dialog, &UntilDialog::started, this, [this](const QString& asked) {
         m_shared.settings.asked(asked);
         m_shared.transport.toEnd();

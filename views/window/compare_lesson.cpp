@@ -42,7 +42,8 @@ void CompareWindow::explain(const QString& mistake)
     grid->addWidget(back, 0, 1, Qt::AlignTop);
     auto* numbers = new QCheckBox(tr("Show the charts"), card);
     const auto showNumbers = [this](bool shown) {
-        for (auto* widget : std::initializer_list<QWidget*>{m_charts, m_chartHint, m_log}) {
+        for (auto* widget :
+             std::initializer_list<QWidget*>{m_charts, m_chartHint, m_log, m_divergences}) {
             widget->setVisible(shown);
         }
         for (auto* each : m_sides) {

@@ -155,6 +155,8 @@ void CompareWindow::build()
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(makeHead());
+    m_divergences = new QWidget(this);
+    column->addWidget(m_divergences);
     column->addWidget(halves, 1);
     column->addLayout(foot);
 }
@@ -362,7 +364,15 @@ void CompareWindow::findDifference()
         runs.at(i).trace = m_sides.at(i)->trace();
         runs.at(i).states = m_sides.at(i)->states();
     }
-    m_search = std::shared_ptr<QThread>(QThread::create([found, runs, sameKind = m_sameKind] {
+    m_search = std::shared_ptr<QThread>(QThread::create([this, found, runs, sameKind = m_sameKind] {
+        found->divergences = measure::divergencesOf(*runs[0].trace, *runs[1].trace);
+        QMetaObject::invokeMethod(
+            this,
+            [this, first = found->divergences] {
+                m_found.divergences = first;
+                showDivergences();
+            },
+            Qt::QueuedConnection);
         for (std::size_t i = 0; i < 2; ++i) {
             const auto& run = runs.at(i);
             if (run.states) {
@@ -398,7 +408,9 @@ void CompareWindow::lookWhereTheyPart()
         return;
     }
     m_wantsParting = !m_searched;
-    if (m_found.difference) {
+    if (!m_found.divergences.empty()) {
+        lookAt(m_found.divergences.front());
+    } else if (m_found.difference) {
         setAlign(Align::Event);
         lookAt(*m_found.difference);
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/measure/divergence.h"
 #include "views/charts/measurer.h"
 #include "views/charts/panel.h"
 #include "views/window/compare_side.h"
@@ -10,6 +11,7 @@
 #include <QSlider>
 #include <QTableView>
 #include <QToolButton>
+#include <QVBoxLayout>
 #include <QWidget>
 
 #include <array>
@@ -37,7 +39,7 @@ public:
     void lookAt(EventId event);
 
     /// Shows the moment at which the right run breaks its first promise. If it keeps all, shows the
-    /// first event that differs, as soon as it is found.
+    /// first difference, as soon as it is found.
     void lookWhereTheyPart();
 
     /// For a learner: says what the right run does wrong and what to do here, and folds the charts
@@ -64,6 +66,7 @@ private:
     {
         std::optional<EventId> difference{}; ///< the first event that differs
         std::array<measure::OfStates, 2> ofStates{};
+        std::vector<measure::Divergence> divergences{};
     };
 
     void build();
@@ -74,6 +77,9 @@ private:
     void showSurveys();
     void findDifference();
     void showDifferences();
+    void showDivergences();
+    void lookAt(const measure::Divergence& found);
+    [[nodiscard]] QString sideText(const measure::Divergence& found, std::size_t side) const;
     void addNodes(std::vector<DifferencesModel::Row>& rows) const;
     void move(int place);
     void step(int by);
@@ -94,6 +100,7 @@ private:
     DifferencesModel* m_model;
     QTableView* m_table = nullptr;
     QWidget* m_grid = nullptr;
+    QWidget* m_divergences = nullptr;
     QComboBox* m_align = nullptr;
     QSlider* m_slider = nullptr;
     QToolButton* m_log = nullptr;

@@ -1,6 +1,7 @@
 #include "views/window/file_commands.h"
 
 #include "engine/core/output_file.h"
+#include "engine/session/saved_marks.h"
 #include "views/theme/text.h"
 #include "views/window/progress_task.h"
 
@@ -30,7 +31,7 @@ QString askWhere(QWidget* parent, const QString& title, const QString& path, con
 /// A scenario without its last line, which only says how far the run has come.
 QString linesOf(const std::string& scenario)
 {
-    const auto text = q(scenario);
+    const auto text = q(session::withMarks(scenario, {}));
     return text.endsWith(QStringLiteral(" stop\n"))
         ? text.left(text.lastIndexOf(QStringLiteral("at #")))
         : text;
@@ -110,6 +111,7 @@ bool FileCommands::replaceRun(const Source& source)
     emit replacing();
     m_shared.run.open(std::move(*result));
     m_savedLines = currentLines();
+    m_savedAnnotations = annotations();
     m_keeps = false;
     m_savedEvents = 0;
     setPath(source.path);
@@ -197,6 +199,7 @@ bool FileCommands::saveScenario()
         return false;
     }
     m_savedLines = linesOf(*text);
+    m_savedAnnotations = annotations();
     keep();
     m_shared.settings.opened(path);
     emit recentChanged();
@@ -225,6 +228,7 @@ bool FileCommands::saveRun()
         return false;
     }
     m_savedLines = currentLines();
+    m_savedAnnotations = annotations();
     m_savedEvents = events;
     keep();
     m_shared.settings.opened(path);
@@ -238,8 +242,18 @@ bool FileCommands::isLive() const
     return m_shared.run.isOpen() && m_shared.run.snapshot().source == session::Source::Live;
 }
 
+std::vector<trace::Annotation> FileCommands::annotations() const
+{
+    const auto& trace = m_shared.run.trace();
+    return trace ? trace->annotations().upTo(EventId(trace::Trace::mostEvents))
+                 : std::vector<trace::Annotation>();
+}
+
 bool FileCommands::hasUnsavedWork() const
 {
+    if (const auto notes = annotations(); !notes.empty() && notes != m_savedAnnotations) {
+        return true;
+    }
     if (isLive()) {
         return m_shared.run.events() != m_savedEvents;
     }
@@ -261,18 +275,20 @@ bool FileCommands::mayLeave()
     if (!hasUnsavedWork()) {
         return true;
     }
+    const bool records = isLive() || m_shared.run.isRecorded();
     QMessageBox box(QMessageBox::Question, tr("Unsaved changes"),
-                    isLive()
-                        ? tr("A run of real nodes cannot be repeated. Save its recording?")
+                    isLive() ? tr("A run of real nodes cannot be repeated. Save its recording?")
+                        : records
+                        ? tr("Your changes to this recording are not saved. Save it?")
                         : tr("Your actions in this run are not saved. Save them as a scenario?"),
                     QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_window);
     box.button(QMessageBox::Save)
-        ->setText(isLive() ? tr("Save the recording…") : tr("Save as scenario…"));
+        ->setText(records ? tr("Save the recording…") : tr("Save as scenario…"));
     box.button(QMessageBox::Discard)->setText(tr("Discard"));
     box.button(QMessageBox::Cancel)->setText(tr("Cancel"));
     switch (box.exec()) {
     case QMessageBox::Save:
-        return isLive() ? saveRun() : saveScenario();
+        return records ? saveRun() : saveScenario();
     case QMessageBox::Discard:
         return true;
     default:

@@ -86,6 +86,7 @@ private:
     [[nodiscard]] QString currentLines() const;
     bool saveRun();
     [[nodiscard]] bool isLive() const;
+    [[nodiscard]] std::vector<trace::Annotation> annotations() const;
     void setOpening(bool opening);
 
     WindowContext m_shared;
@@ -93,6 +94,7 @@ private:
     QWidget& m_window;
     QString m_path;
     QString m_savedLines; ///< currentLines() when the run was last opened or saved
+    std::vector<trace::Annotation> m_savedAnnotations;
     bool m_keeps = false; ///< the user wants to keep what happens in this run
     std::uint64_t m_savedEvents = 0; ///< of a live run
     bool m_opening = false;

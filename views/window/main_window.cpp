@@ -6,6 +6,8 @@
 #include "views/window/headline.h"
 #include "views/window/narration.h"
 #include "views/window/space_key.h"
+#include "views/window/text_commands.h"
+#include "views/window/timeline_commands.h"
 
 #include <QCloseEvent>
 #include <QDragEnterEvent>
@@ -156,12 +158,15 @@ void MainWindow::addCommands()
                   // Text fields use Ctrl+E to go to the end.
                   {Qt::CTRL | Qt::SHIFT | Qt::Key_E, Qt::CTRL | Qt::Key_E},
                   [this] { askExport(); });
+    new TextCommands(m_shared, m_actions, *m_files);
     m_actions.add("quit", tr("&Quit"), {QKeySequence::Quit}, [this] { close(); });
     m_live = new LiveCommands(m_shared, m_actions, *m_files, *this);
     m_start = new StartCommands(m_shared, m_actions, *m_files, *this);
     addRunActions();
     m_faults = new FaultCommands(m_shared, m_actions, *this);
     addTimelineActions();
+    connect(new TimelineCommands(m_shared, m_actions, m_timeline->canvas()),
+            &TimelineCommands::told, this, &MainWindow::tell);
     m_compare = new CompareCommands(m_shared, m_actions, *m_files, *this);
     m_lesson->offer(*m_actions["breakIt"]);
     connect(m_files, &FileCommands::pathChanged, this, &MainWindow::showPath);
@@ -171,7 +176,11 @@ void MainWindow::addCommands()
     connect(m_files, &FileCommands::told, this, &MainWindow::tell);
     connect(m_files, &FileCommands::opened, this, [this] {
         m_timeline->setFocus(); // so that Space starts playing
-        m_lesson->begin();
+        if (const auto event = TextCommands::openingEvent(m_shared.run)) {
+            m_shared.transport.goTo(event);
+        } else {
+            m_lesson->begin();
+        }
         refreshStatus();
     });
     connect(m_live, &LiveCommands::ended, this, &MainWindow::warn);
@@ -482,6 +491,7 @@ void MainWindow::askExport()
     dialog->suggest(suggestedFile(m_files->path()));
     connect(dialog, &exporting::ExportDialog::written, this,
             [this](const QString& path) { tell(tr("Written to %1.").arg(path)); });
+    dialog->suggestFilter(m_events->model().filter());
     dialog->show();
 }
 
@@ -489,7 +499,8 @@ std::vector<exporting::View> MainWindow::pictures() const
 {
     std::vector<exporting::View> views;
     if (const auto& prepared = m_timeline->canvas().prepared()) {
-        views.push_back({tr("Timeline"), [prepared] { return prepared->drawing; }});
+        views.push_back({tr("Timeline"), [prepared] { return prepared->drawing; },
+                         m_timeline->canvas().pictureOptions()});
     }
     views.push_back({tr("Topology"), [this] { return m_topology->drawing(); }});
     return views;

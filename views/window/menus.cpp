@@ -172,7 +172,8 @@ void MainWindow::buildMenus()
         file->addAction(m_actions[QString::fromLatin1(id)]);
     }
     connect(m_recent, &QMenu::aboutToShow, this, [this] { m_files->fillRecent(*m_recent); });
-    for (const auto* id : {"reload", "", "saveScenario", "saveRun", "export", "", "quit"}) {
+    for (const auto* id :
+         {"reload", "", "saveScenario", "saveRun", "export", "copyText", "pasteText", "", "quit"}) {
         if (*id == '\0') {
             file->addSeparator();
         } else {
@@ -202,6 +203,11 @@ void MainWindow::buildMenus()
                            "cone", "filter", "operations"}) {
         timeline->addAction(m_actions[QString::fromLatin1(id)]);
     }
+    timeline->addSeparator();
+    timeline->addActions({m_actions["hideTypes"], m_actions["foldNodes"], m_actions["foldQuiet"],
+                          m_actions["showAll"]});
+    timeline->addSeparator();
+    timeline->addActions({m_actions["note"], m_actions["arrow"]});
     auto* view = addMenu(tr("&View"), {"palette", "library", "charts", ""});
     for (auto* dock : m_docks) {
         view->addAction(dock->toggleViewAction());

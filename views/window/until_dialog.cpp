@@ -68,6 +68,10 @@ UntilDialog::UntilDialog(const theme::Theme& theme, theme::Cursor& cursor, run::
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     auto* go = buttons->addButton(tr("Run"), QDialogButtonBox::AcceptRole);
     go->setDefault(true);
+    auto* watches =
+        buttons->addButton(tr("&Watch below the timeline"), QDialogButtonBox::ActionRole);
+    watches->setObjectName("watch");
+    connect(watches, &QPushButton::clicked, this, &UntilDialog::watch);
     layout->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::accepted, this, &UntilDialog::start);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -145,6 +149,19 @@ void UntilDialog::search(Search which)
         tr("Event %1, at %2").arg(Wording::count(m_found.value), Wording::at((*trace)[m_found].at));
     m_answer->setText(QStringLiteral("<a href=\"go\">%1</a> · %2")
                           .arg(place, Wording::sentence(*trace, m_found).toHtmlEscaped()));
+}
+
+void UntilDialog::watch()
+{
+    const auto question = m_field->currentText().trimmed();
+    const auto parsed = query::Query::parse(
+        question.toStdString(), query::Context::of(m_run.trace()->about(), query::Scope::Both));
+    if (!parsed) {
+        mark(parsed.error());
+        return;
+    }
+    emit watched(question);
+    accept();
 }
 
 /// A search processes events, and the dialog must outlive it.

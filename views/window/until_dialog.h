@@ -29,12 +29,15 @@ signals:
     void started(const QString& question);
     /// The user wants to see this recorded event, at which the condition began to hold.
     void reached(const QString& question, lightcone::EventId event);
+    /// The user wants this condition as a row below the timeline.
+    void watched(const QString& question);
 
 private:
     enum class Search : std::uint8_t { First, Previous, Next };
 
     QLayout* makeSearchRow();
     void start();
+    void watch();
     void search(Search which);
     [[nodiscard]] Result<std::optional<EventId>> moment(Search which, EventId from);
     void mark(const std::optional<Error>& error);

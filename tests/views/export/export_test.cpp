@@ -2,9 +2,11 @@
 #include "views/export/event_formats.h"
 #include "views/export/export_dialog.h"
 
+#include <QApplication>
 #include <QDeadlineTimer>
 #include <QFile>
 #include <QImage>
+#include <QMessageBox>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -42,8 +44,10 @@ protected:
                       drawing.add(picture::RectItem{{0, 0, 40, 30}, 0, {picture::Ink::Bad}});
                       return drawing;
                   }};
-        dialog = std::make_unique<ExportDialog>(theme, cursor, run, std::vector{std::move(view)},
-                                                eventFormats(), std::nullopt, nullptr);
+        dialog = std::make_unique<ExportDialog>(
+            theme, cursor, run,
+            std::vector{view, View{QStringLiteral("Lanes"), {}, picture::SvgOptions{}}},
+            eventFormats(), std::pair(Instant{}, cursor.instant()), nullptr);
         dialog->setAttribute(Qt::WA_DeleteOnClose, false);
         dialog->show();
     }
@@ -179,6 +183,29 @@ TEST_F(ExportTest, WritesAPictureOfAView)
     EXPECT_EQ(image.width() * 30, image.height() * 40);
     EXPECT_EQ(image.pixelColor(image.width() / 2, image.height() / 2),
               theme.colour(picture::Ink::Bad));
+}
+
+TEST_F(ExportTest, ATimelineHasTheChosenRangeWithItsNotes)
+{
+    run.trace()->annotations().put({EventId(run.events()), {}, "finally"});
+    choose(QStringLiteral("Lanes as SVG"));
+    EXPECT_TRUE(written(QStringLiteral("whole.svg")).contains("finally"));
+    choose(QStringLiteral("What the timeline shows"));
+    const auto part = written(QStringLiteral("part.svg"));
+    EXPECT_TRUE(part.contains("n3"));
+    EXPECT_FALSE(part.contains("finally"));
+}
+
+TEST_F(ExportTest, AsksBeforeItReplacesAFile)
+{
+    choose(QStringLiteral("Events: csv"));
+    const auto first = written(QStringLiteral("mine"));
+    choose(QStringLiteral("Events: json"));
+    for (const auto answer : {QMessageBox::No, QMessageBox::Yes}) {
+        QTimer::singleShot(0, dialog.get(),
+                           [&] { dialog->findChild<QMessageBox*>()->button(answer)->click(); });
+        EXPECT_EQ(written(QStringLiteral("mine")) == first, answer == QMessageBox::No);
+    }
 }
 
 } // namespace

@@ -1,9 +1,11 @@
 #include "app/cli/arguments.h"
+#include "app/cli/find_merge.h"
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
 #include "app/cli/numbers.h"
 #include "engine/core/output_file.h"
 #include "engine/find/search.h"
+#include "engine/find/shrink.h"
 
 #include <boost/program_options/value_semantic.hpp>
 
@@ -33,14 +35,20 @@ void interrupt(int signal)
 Result<Search> searchOf(const Options& given)
 {
     Search search;
-    if (given.has("where") == given.has("broken")) {
-        return fail("expected either --where QUERY or --broken");
-    }
-    if (given.has("where")) {
-        search.question = given.get<std::string>("where");
-        if (search.question.find_first_not_of(' ') == std::string::npos) {
-            return fail("--where: expected a query");
+    for (const std::string option : {"where", "eventually"}) {
+        if (given.has(option)) {
+            search.question = given.get<std::string>(option);
+            if (search.question.find_first_not_of(' ') == std::string::npos) {
+                return fail("--" + option + ": expected a query");
+            }
         }
+    }
+    if (given.has("eventually")) {
+        const auto within = durationOf(given, "within");
+        if (!within || *within == Duration::zero()) {
+            return within ? fail("--within: expected a duration above 0") : within.error();
+        }
+        search.within = *within;
     }
     for (const auto& card : find::budgetCards()) {
         search.budget.*card.amount = given.get<std::uint32_t>(std::string(card.name));
@@ -99,13 +107,19 @@ void print(const Findings& findings, const std::vector<std::string>& files)
 {
     for (std::size_t i = 0; i < findings.list.size(); ++i) {
         const auto& finding = findings.list[i];
-        std::cout << fmt::format("{}\n  after {}, {} runs and {} steps\n", headlineOf(finding),
-                                 shortText(finding.after), finding.runs, finding.steps);
+        std::cout << headlineOf(finding) << '\n';
+        if (finding.runs > 0) {
+            std::cout << fmt::format("  after {}, {} runs and {} steps\n", shortText(finding.after),
+                                     finding.runs, finding.steps);
+        }
         if (files.empty()) {
             std::cout << '\n' << finding.scenario << '\n';
         } else {
             std::cout << "  " << files[i] << '\n';
         }
+    }
+    if (findings.runs == 0 && !findings.list.empty()) {
+        return; // only shrunk
     }
     std::cout << fmt::format("{}: {} runs, {} steps, {} states\n",
                              findings.list.empty() ? "nothing found"
@@ -124,6 +138,7 @@ boost::json::object toJson(const scenario::Plan& plan, const Findings& findings,
              finding.breach.isInvariant ? boost::json::value(finding.breach.what)
                                         : boost::json::value()},
             {"text", headlineOf(finding)},
+            {"what", finding.breach.what},
             {"at", finding.breach.at.time_since_epoch().count()},
             {"runs", finding.runs},
             {"steps", finding.steps},
@@ -136,12 +151,29 @@ boost::json::object toJson(const scenario::Plan& plan, const Findings& findings,
             {"steps", findings.steps},        {"states", findings.states}};
 }
 
+Result<Findings> shrunk(const scenario::PlanPtr& plan, const Progress& work,
+                        const std::function<void(const find::Finding&)>& save)
+{
+    const auto lesson = find::shrink(plan, work);
+    if (!lesson) {
+        return lesson.error();
+    }
+    const find::Finding finding{lesson->breach, lesson->scenario};
+    save(finding);
+    return Findings{{finding}};
+}
+
 void addFindOptions(Options& given)
 {
     namespace options = boost::program_options;
     using Texts = std::vector<std::string>;
     given.add()("where", options::value<std::string>(), "QUERY: find a run in which it holds")(
         "broken", "find a run that breaks an invariant")(
+        "eventually", options::value<std::string>(),
+        "QUERY: find a run in which it does not hold in time after all faults were repaired")(
+        "within", options::value<std::string>()->default_value("2s"), "that time")(
+        "shrink", "do not search: the scenario fails as it is, and becomes the shortest that does")(
+        "merge", "do not search: the files are results of --json, and become one")(
         "time", options::value<std::string>(),
         "search for this time and list everything found; by default until the first, at most 60s")(
         "steps", options::value<std::uint64_t>(),
@@ -165,7 +197,7 @@ void addFindOptions(Options& given)
                     options::value<std::uint32_t>()->default_value(usual.*card.amount),
                     ("at most so many in one run: " + std::string(card.text)).c_str());
     }
-    given.word("scenario");
+    given.words("scenario");
 }
 
 } // namespace
@@ -178,6 +210,17 @@ int findRuns(const Words& arguments)
         return *status;
     }
     const auto files = given.list("scenario");
+    const std::array goals{"where", "broken", "eventually", "shrink", "merge"};
+    if (std::ranges::count_if(goals, [&](const char* goal) { return given.has(goal); }) != 1) {
+        return complain("find",
+                        fail("expected either --where QUERY or --broken, or one of --eventually "
+                             "QUERY, --shrink and --merge"));
+    }
+    if (given.has("merge")) {
+        return given.has("output")
+            ? complain("find", fail("--merge prints its result: expected no -o"))
+            : mergeFindings(files, given.has("json"));
+    }
     if (files.size() != 1) {
         return complain("find", fail("expected one scenario file"));
     }
@@ -213,7 +256,8 @@ int findRuns(const Words& arguments)
         const ShownWork shown(files.front());
         auto work = shown.work();
         work.cancelled = [&] { return interrupted != 0 || !saved; };
-        findings = find::search(*plan, *wish, work, save);
+        findings = given.has("shrink") ? shrunk(*plan, work, save)
+                                       : find::search(*plan, *wish, work, save);
     }
     if (!findings || !saved) {
         return complain("find", findings ? saved.error() : findings.error());

@@ -46,7 +46,7 @@ struct Teller
         for (const auto& node : act.groups.front()) {
             names += (names.empty() ? "" : ", ") + toText(node);
         }
-        return "The network falls into parts: " + names + " on one side.";
+        return "The network now has " + names + " on one side, apart from the rest.";
     }
     std::string operator()(const scenario::Link&) const { return "The network changes."; }
     std::string operator()(const scenario::MessageAction&) const
@@ -199,6 +199,11 @@ std::string narrated(const Draft& draft, const Breach& breach)
         if (const auto* act = std::get_if<scenario::Act>(&line.doing)) {
             const auto sentence = news[i] + std::visit(Teller{}, *act);
             // At the time of the act, so that nothing is told before it happens.
+            text += toText(scenario::Line{{}, 1, line.when, scenario::Say{sentence}}) + "\n";
+        }
+        if (std::holds_alternative<scenario::Stop>(line.doing) && breach.isInvariant) {
+            const auto sentence =
+                fmt::format("{}This breaks {}: {}.", news[i], breach.what, breach.how);
             text += toText(scenario::Line{{}, 1, line.when, scenario::Say{sentence}}) + "\n";
         }
         text += toText(line) + "\n";

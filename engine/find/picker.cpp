@@ -172,9 +172,13 @@ private:
 Taste Picker::taste(Dice& dice) const
 {
     Taste taste;
+    taste.aims = dice.chance(0.5);
     for (std::size_t i = 0; i < weights.size(); ++i) {
         const bool always = weights[i].kind == Kind::Request || weights[i].kind >= Kind::Restart;
-        taste.kinds.push_back(always || dice.chance(0.6));
+        const auto kind = weights[i].kind;
+        // Most runs that aim keep their budget for that, and let their cuts last.
+        const bool rare = taste.aims && (kind == Kind::Heal || !always);
+        taste.kinds.push_back(rare ? dice.chance(0.15) : always || dice.chance(0.6));
     }
     for (std::size_t kind = 0; kind < m_requests.size(); ++kind) {
         if (dice.chance(0.5)) {
@@ -220,21 +224,8 @@ std::optional<sim::Action> Picker::pick(const sim::World& world, const Taste& ta
         action = std::move(added);
     };
     switch (chosen.kind) {
-    case Kind::Request: {
-        const auto number = left.requests;
-        sim::Request request;
-        const auto clients = world.clients();
-        request.client = clients[dice.below(clients.size())];
-        request.body =
-            m_requests.body(taste.requests[dice.below(taste.requests.size())], number, dice);
-        if (dice.chance(0.4)) {
-            request.to = make.anyMember();
-        }
-        if (request.body) {
-            action = std::move(request);
-        }
-        break;
-    }
+    case Kind::Request:
+        return requestTo(dice.chance(0.4) ? make.anyMember() : NodeId{}, world, taste, left, dice);
     case Kind::Crash:
         action = make.forAnyMember<sim::Crash>();
         break;
@@ -288,6 +279,71 @@ std::optional<sim::Action> Picker::pick(const sim::World& world, const Taste& ta
         left.*chosen.amount -= std::min(cost, left.*chosen.amount);
     }
     return action;
+}
+
+std::optional<sim::Action> Picker::requestTo(NodeId node, const sim::World& world,
+                                             const Taste& taste, Budget& left, Dice& dice) const
+{
+    const auto clients = world.clients();
+    if (left.requests == 0 || taste.requests.empty() || clients.empty()) {
+        return std::nullopt;
+    }
+    const auto kind = taste.requests[dice.below(taste.requests.size())];
+    const sim::Request request{clients[dice.below(clients.size())],
+                               m_requests.body(kind, left.requests, dice), node};
+    if (!request.body || world.whyNot(request)) {
+        return std::nullopt;
+    }
+    --left.requests;
+    return request;
+}
+
+std::optional<sim::Action> Picker::faultAt(NodeId node, const sim::World& world, Budget& left,
+                                           Dice& dice)
+{
+    if (left.cuts > 0 && (left.crashes == 0 || dice.chance(0.7))) {
+        --left.cuts;
+        sim::Partition partition{{{node}}};
+        if (const auto other = Maker(world, dice).anyMember(); other != node && dice.chance(0.5)) {
+            partition.groups.front().push_back(other);
+        }
+        return partition;
+    }
+    if (left.crashes == 0) {
+        return std::nullopt;
+    }
+    --left.crashes;
+    return sim::Crash{node};
+}
+
+std::vector<sim::Action> repairsFor(const sim::World& world)
+{
+    std::vector<sim::Action> repairs;
+    const auto network = world.networkState();
+    if (std::ranges::any_of(network.links, &trace::LinkState::cut)) {
+        repairs.emplace_back(sim::HealAll{});
+    }
+    if (std::ranges::any_of(network.links, [](const auto& link) { return !link.model.empty(); })) {
+        repairs.emplace_back(sim::ResetNetwork{});
+    }
+    if (!network.rules.empty()) {
+        repairs.emplace_back(sim::ClearRules{});
+    }
+    for (const auto& member : world.setup()->members) {
+        const auto node = world.conditionOf(member.id);
+        if (node.disk != toText(sim::DiskCondition{})) {
+            repairs.emplace_back(sim::SetDisk{member.id, {}});
+        }
+        if (node.clockRate != 1) {
+            repairs.emplace_back(sim::SetClock{member.id, std::nullopt, 1.0});
+        }
+        if (node.life == trace::Life::Paused) {
+            repairs.emplace_back(sim::Resume{member.id});
+        } else if (node.life == trace::Life::Crashed) {
+            repairs.emplace_back(sim::Restart{member.id});
+        }
+    }
+    return repairs;
 }
 
 } // namespace lightcone::find

@@ -23,6 +23,7 @@ struct Taste
     std::vector<std::size_t> requests{};
     bool reboots = false; ///< crashed nodes come back at once
     Duration gap{}; ///< the mean time between two acts
+    bool aims = false; ///< crashes and cuts wait for a Trigger
 };
 
 /// Proposes random faults and requests within a budget.
@@ -40,8 +41,18 @@ public:
     /// random choice is impossible.
     std::optional<sim::Action> pick(const sim::World&, const Taste&, Budget& left, Dice&) const;
 
+    /// A crash of this node, or a cut around it.
+    static std::optional<sim::Action> faultAt(NodeId, const sim::World&, Budget& left, Dice&);
+
+    /// A request; without a node, to the one that the client chooses.
+    std::optional<sim::Action> requestTo(NodeId, const sim::World&, const Taste&, Budget& left,
+                                         Dice&) const;
+
 private:
     Requests m_requests;
 };
+
+/// What ends all faults: links, rules, disks, clocks, and nodes that are paused or down.
+std::vector<sim::Action> repairsFor(const sim::World&);
 
 } // namespace lightcone::find

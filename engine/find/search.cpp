@@ -70,6 +70,9 @@ Result<SearchContext> groundOf(const scenario::PlanPtr& given, const Search& wis
     if (!requests) {
         return requests.error();
     }
+    if (wish.question.empty() && wish.within != Duration::zero()) {
+        return fail("expected a query that is to hold after the repairs");
+    }
     std::optional<query::Query> question;
     if (!wish.question.empty()) {
         auto read =
@@ -97,6 +100,7 @@ Result<SearchContext> groundOf(const scenario::PlanPtr& given, const Search& wis
         ground.own.push_back(std::move(*line));
     }
     ground.end = std::max(ground.past.end, ground.from) + wish.settle;
+    ground.within = wish.within;
     return ground;
 }
 
@@ -121,11 +125,15 @@ Draft draftOf(const SearchContext& ground, const WalkResult& run)
             draft.lines.push_back(std::move(*line));
         }
     };
-    if (!run.breach->isInvariant) {
+    if (!run.breach->isInvariant && !run.breach->afterRepairs) {
         add(run.breach->what, std::nullopt);
     }
     for (const auto& act : run.acts) {
         add(act.text, act.at);
+    }
+    if (run.breach->afterRepairs) {
+        add(run.breach->what, run.breach->at - ground.within);
+        return draft;
     }
     add("stop",
         std::chrono::floor<std::chrono::milliseconds>(run.breach->at)
@@ -164,6 +172,7 @@ public:
                     keep(result);
                 }
             }
+            m_work.report(share());
             m_work.describe(fmt::format("{} runs, {} steps, {} states, {} found", m_findings.runs,
                                         m_findings.steps, m_known.size(), m_findings.list.size()));
         }
@@ -173,6 +182,16 @@ public:
 
 private:
     [[nodiscard]] Duration spent() const { return Clock::now() - m_begin - m_shrinking; }
+
+    [[nodiscard]] double share() const
+    {
+        const auto part = [](auto done, auto all) {
+            return all == 0 ? 0.0
+                            : std::min(1.0, static_cast<double>(done) / static_cast<double>(all));
+        };
+        return std::max(part(m_findings.steps, m_wish.steps),
+                        part(spent().count(), m_wish.time.count()));
+    }
 
     /// Whether the runs so far are enough. The answer does not depend on the time.
     [[nodiscard]] bool isDone() const

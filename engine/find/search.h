@@ -18,6 +18,9 @@ namespace lightcone::find {
 struct Search
 {
     std::string question{}; ///< the query to satisfy; empty: any invariant violation
+    /// If not zero, the search is for a run in which the query does not come to hold within this
+    /// time after all faults were repaired.
+    Duration within{};
     Budget budget{};
     std::vector<std::string> requests{}; ///< those that clients may send; empty: the usual ones
     Duration from{}; ///< no act is added before this time of a run

@@ -1,5 +1,6 @@
 #include "engine/find/trial.h"
 
+#include "engine/find/picker.h"
 #include "engine/session/runner.h"
 
 #include <algorithm>
@@ -44,7 +45,8 @@ bool seesFailedLine(const session::Runner& run, const Breach* wanted, Trial& tri
             return true;
         }
         if (wanted == nullptr || (!wanted->isInvariant && wanted->what == line.text)) {
-            trial.breach = Breach{line.text, false, "it failed", run.now()};
+            trial.breach = Breach{line.text, false, "it failed", run.now(),
+                                  wanted != nullptr && wanted->afterRepairs};
             return true;
         }
     }
@@ -72,10 +74,17 @@ Trial tryOut(const scenario::PlanPtr& plan, const Breach* wanted)
     session::Runner run(plan);
     Trial trial;
     const bool judgesInvariants = wanted == nullptr || wanted->isInvariant;
+    bool awaitsRepairs = wanted != nullptr && wanted->afterRepairs && !plan->lines.empty();
     while (!run.over() && run.last().value < mostEvents && run.advance(output)) {
         if (judgesInvariants && !run.monitor().allHold()) {
             trial.breach = brokenInvariant(run, wanted);
             break;
+        }
+        if (awaitsRepairs && run.lines().back().is != session::LineState::Is::Ahead) {
+            awaitsRepairs = false;
+            if (!repairsFor(run.world()).empty()) {
+                break;
+            }
         }
         if (seesFailedLine(run, wanted, trial)) {
             break;

@@ -19,6 +19,7 @@ struct Breach
     bool isInvariant = true;
     std::string how{}; ///< with nodes and values
     Instant at{};
+    bool afterRepairs = false; ///< the line counts only if no fault is left when it begins
 
     [[nodiscard]] bool isLike(const Breach& other) const
     {

@@ -92,38 +92,82 @@ Walk::Walk(const SearchContext& ground, Moment start, Dice dice,
 WalkResult Walk::run(bool undisturbed)
 {
     const auto taste = m_ground.picker.taste(m_dice);
-    if (!undisturbed && m_at.acts.empty() && m_dice.chance(0.25)) {
+    if (!undisturbed && m_at.acts.empty() && m_ground.from == Instant{} && m_dice.chance(0.25)) {
         beginLoad();
     }
-    auto nextAct = undisturbed ? m_ground.end : std::max(m_ground.from, later(taste.gap));
+    if (!undisturbed) {
+        m_nextAct = std::max(m_ground.from, later(taste.gap));
+    }
+    if (!undisturbed && taste.aims) {
+        m_trigger.emplace(m_ground.plan->protocol->card(), m_dice);
+    }
     bool found = judge();
     while (!found && m_at.world.instant() < m_ground.end && m_result.steps < mostSteps) {
         const auto& own = m_ground.past.acts;
-        const auto ownAt = m_at.next < own.size() ? own[m_at.next].at : m_ground.end;
-        const auto until = std::min({ownAt, nextAct, m_ground.end});
-        if (passTime(until)) {
+        const auto ownAt = m_at.next < own.size() ? own[m_at.next].at : Instant::max();
+        if (passTime(std::min(ownAt, m_ground.end))) {
             break;
         }
-        if (m_at.next < own.size() && ownAt <= until) {
+        const auto now = m_at.world.instant();
+        if (ownAt <= now) {
             found = performOwn();
-        } else if (nextAct <= until && nextAct < m_ground.end) {
-            noteState();
-            std::optional<sim::Action> action;
-            for (int tries = 0; !action && tries < 4; ++tries) {
-                action = m_ground.picker.pick(m_at.world, taste, m_at.left, m_dice);
-            }
-            if (action) {
-                const auto& timers = m_ground.plan->protocol->card().timers;
-                found = perform(*action, sim::toLine(*action, m_names, timers));
-            }
-            nextAct = later(taste.gap);
+        } else if (m_nextAct <= now && now < m_ground.end) {
+            found = act(taste);
         }
+    }
+    if (m_ground.within != Duration::zero() && m_result.steps < mostSteps) {
+        awaitRecovery();
     }
     m_result.seed = m_at.origin->plan->settings.seed;
     if (m_result.breach) {
         m_result.acts = std::move(m_at.acts);
     }
     return std::move(m_result);
+}
+
+bool Walk::act(const Taste& taste)
+{
+    noteState();
+    const auto& picker = m_ground.picker;
+    m_nextAct = later(taste.gap);
+    std::optional<sim::Action> action;
+    if (m_target && m_dice.chance(0.3)) {
+        // The fault follows while the node works on this request.
+        action = picker.requestTo(m_target, m_at.world, taste, m_at.left, m_dice);
+        m_nextAct = m_dice.chance(0.5) ? m_at.world.instant() : later(10ms);
+    } else if (m_target) {
+        action = Picker::faultAt(std::exchange(m_target, {}), m_at.world, m_at.left, m_dice);
+    }
+    for (int tries = 0; !action && tries < 4; ++tries) {
+        action = picker.pick(m_at.world, taste, m_at.left, m_dice);
+    }
+    return action && perform(*action);
+}
+
+/// Repairs everything. The run is a finding if the question does not hold in time.
+void Walk::awaitRecovery()
+{
+    m_trigger.reset();
+    m_nextAct = Instant::max();
+    for (const auto& repair : repairsFor(m_at.world)) {
+        perform(repair);
+    }
+    m_repaired = true;
+    const auto deadline = m_at.world.instant() + m_ground.within;
+    const bool recovers = ask({}) || passTime(deadline + 1ns);
+    if (!recovers && m_result.steps < mostSteps) {
+        m_result.breach = Breach{"expect eventually " + m_ground.question->text() + " within "
+                                     + toScenarioText(m_ground.within),
+                                 false,
+                                 {},
+                                 deadline,
+                                 true};
+    }
+}
+
+bool Walk::perform(const sim::Action& action)
+{
+    return perform(action, sim::toLine(action, m_names, m_ground.plan->protocol->card().timers));
 }
 
 /// The time of the next act. Whole milliseconds are easy to read.
@@ -133,11 +177,12 @@ Instant Walk::later(Duration gap)
                                                         + m_dice.exponential(gap));
 }
 
-/// Executes everything that is due before that instant. An act at that instant precedes the events
-/// at that instant, as in a scenario.
+/// Executes everything that is due before that instant and the next act. An act at that instant
+/// precedes the events at that instant, as in a scenario.
 bool Walk::passTime(Instant until)
 {
-    for (auto due = m_at.world.nextDue(); due && *due < until; due = m_at.world.nextDue()) {
+    for (auto due = m_at.world.nextDue(); due && *due < std::min(until, m_nextAct);
+         due = m_at.world.nextDue()) {
         m_at.world.step(m_trace.get());
         if (judge()) {
             return true;
@@ -146,7 +191,7 @@ bool Walk::passTime(Instant until)
             return false;
         }
     }
-    m_at.world.waitUntil(until);
+    m_at.world.waitUntil(std::min(until, m_nextAct));
     return false;
 }
 
@@ -203,6 +248,10 @@ bool Walk::judge()
     const bool isNew = seen && seen->event > m_at.observed;
     if (isNew) {
         m_at.observed = seen->event;
+        if (m_trigger && m_trigger->fires(*seen, m_dice) && seen->at >= m_ground.from) {
+            m_target = seen->node;
+            m_nextAct = std::chrono::ceil<std::chrono::milliseconds>(seen->at + 1ns);
+        }
     }
     if (m_ground.question) {
         return ask(isNew ? seen->node : NodeId{});
@@ -223,6 +272,13 @@ bool Walk::ask(NodeId stepped)
 {
     const auto& question = *m_ground.question;
     bool holds = false;
+    const bool awaited = m_ground.within != Duration::zero();
+    if (awaited && !m_repaired) {
+        if (m_filter) {
+            m_filter->pass(m_at.world.last(), question.asksCluster() ? &cluster(stepped) : nullptr);
+        }
+        return false;
+    }
     if (question.asksEvents()) {
         const auto* states = question.asksCluster() ? &cluster(stepped) : nullptr;
         while (!holds && m_filter->judged() < m_at.world.last().value) {
@@ -234,7 +290,7 @@ bool Walk::ask(NodeId stepped)
         holds = answer && *answer;
         m_result.problem = answer ? std::string{} : answer.error().message;
     }
-    if (holds) {
+    if (holds && !awaited) {
         m_result.breach =
             Breach{"expect never " + question.text(), false, {}, m_at.world.instant()};
     }

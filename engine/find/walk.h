@@ -6,6 +6,7 @@
 #include "engine/find/picker.h"
 #include "engine/find/state_hash.h"
 #include "engine/find/trial.h"
+#include "engine/find/trigger.h"
 #include "engine/query/cluster.h"
 #include "engine/query/query.h"
 #include "engine/scenario/plan.h"
@@ -54,6 +55,7 @@ struct SearchContext
     Budget budget;
     Instant from; ///< no act is added before this time
     Instant end;
+    Duration within{}; ///< see Search::within
 };
 
 /// What all runs with one seed share. Loads are made once, because that takes long.
@@ -75,7 +77,7 @@ struct Moment
     sim::World world;
     checking::Monitor monitor;
     std::vector<TimedAct> acts{}; ///< all that was done so far
-    std::size_t next = 0; ///< the index of the next act in Ground::past
+    std::size_t next = 0; ///< the index of the next act in SearchContext::past
     Budget left;
     boost::container::small_vector<bool, 16> paused;
     EventId observed{};
@@ -103,6 +105,9 @@ public:
 
 private:
     bool passTime(Instant until);
+    bool act(const Taste&);
+    void awaitRecovery();
+    bool perform(const sim::Action&);
     bool performOwn();
     bool perform(const sim::Action&, std::string text);
     bool judge();
@@ -117,6 +122,10 @@ private:
     Dice m_dice;
     const std::unordered_set<std::uint64_t>& m_known;
     WalkResult m_result;
+    Instant m_nextAct = Instant::max();
+    std::optional<Trigger> m_trigger;
+    NodeId m_target{}; ///< the next act is aimed at this node
+    bool m_repaired = false;
     describe::NodeNames m_names;
     query::RunningCluster m_cluster;
     std::shared_ptr<trace::Trace> m_trace; ///< only for a question about events

@@ -61,7 +61,7 @@ const std::map<std::string, Setting>& settings()
          {"nodes=5 maxBatch=1 window=1 preVote=false checkQuorum=false", {}}},
         {"forgetsVote", {"nodes=3 preVote=false checkQuorum=false", {}}},
         {"unsafeMembershipChange", {"nodes=3 spares=2", {}}},
-        {"changesMembersTooEarly", {"nodes=4 spares=1", {}}},
+        {"changesMembersTooEarly", {"nodes=4 spares=1 preVote=false checkQuorum=false", {}}},
         {"countsUnwritten", {"nodes=3 grouped=true", withDisks()}},
         {"heartbeatsWithoutDisk", {"nodes=3", withDisks()}},
         {"disjointQuorums", {"nodes=5 q1=4 q2=2", {}}},
@@ -77,7 +77,10 @@ const std::map<std::string, Setting>& settings()
         {"moduloSoldAsCheap", {"strategy=modulo", {}}},
         {"noVersionCheck", {"strategy=range bounds=\"n\"", {}}},
         {"oldOwnerServes", {"strategy=range bounds=\"n\"", {}}},
-        {"failuresLookIdle", {"algorithm=leastConnections ejectAfter=0 attempts=1", {}}},
+        {"failuresLookIdle",
+         {"algorithm=leastConnections ejectAfter=0 unhealthyAfter=0 attempts=1 clients=50 "
+          "serviceTime=80ms",
+          {}}},
         {"noSlowStart", {"algorithm=leastConnections warmUp=2s coldTimes=8", {}}},
         {"weightsOneByOne", {"algorithm=smoothWeighted", {}}},
     };

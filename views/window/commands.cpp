@@ -1,3 +1,4 @@
+#include "engine/find/shrink.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/window/find_dialog.h"
@@ -28,6 +29,7 @@ void MainWindow::refreshActions()
     m_actions["until"]->setEnabled(open);
     m_actions["runFor"]->setEnabled(acts);
     m_actions["find"]->setEnabled(acts && m_shared.run.snapshot().source != session::Source::Live);
+    m_actions["shrink"]->setEnabled(m_actions["find"]->isEnabled());
     for (const auto* id : {"request", "send"}) {
         m_actions.allow(QString::fromLatin1(id), true, m_shared.transport.whyNotRequest());
     }
@@ -109,6 +111,21 @@ void MainWindow::askFind()
         }
     });
     dialog->show();
+}
+
+void MainWindow::shrinkRun()
+{
+    m_shared.transport.pause();
+    const auto text = m_shared.run.session().asScenario();
+    const auto open = [&](const Progress& progress) {
+        auto parsed = text ? scenario::parseScenario(*text) : text.error();
+        const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+        const auto lesson = plan ? find::shrink(*plan, progress) : plan.error();
+        return lesson ? m_shared.services.openText(lesson->scenario) : lesson.error();
+    };
+    if (m_files->replaceRun({{}, tr("Shrinking the run…"), tr("The run cannot be shrunk"), open})) {
+        emit m_files->opened();
+    }
 }
 
 void MainWindow::askRunFor()

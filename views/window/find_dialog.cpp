@@ -45,6 +45,7 @@ FindDialog::FindDialog(const theme::Theme& theme, run::RunView& run, Instant now
     column->setSpacing(Space::medium);
     column->addWidget(new QLabel(tr("Find a run where this holds:"), this));
     column->addWidget(m_question);
+    column->addLayout(makeRecovery());
     column->addWidget(m_fromNow);
     column->addWidget(new QLabel(tr("At most, in one run:"), this));
     column->addLayout(makeBudget());
@@ -72,6 +73,25 @@ FindDialog::~FindDialog()
     if (m_thread) {
         m_thread->wait();
     }
+}
+
+QLayout* FindDialog::makeRecovery()
+{
+    m_recovers = new QCheckBox(
+        tr("Instead: where it fails to hold after all faults are repaired, within"), this);
+    m_recovers->setObjectName("recovers");
+    m_within = new QSpinBox(this);
+    m_within->setAccessibleName(m_recovers->text());
+    m_within->setRange(1, 600'000);
+    m_within->setValue(2000);
+    m_within->setSuffix(QStringLiteral(" ms"));
+    m_within->setEnabled(false);
+    connect(m_recovers, &QCheckBox::toggled, m_within, &QWidget::setEnabled);
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_recovers);
+    row->addWidget(m_within);
+    row->addStretch();
+    return row;
 }
 
 QLayout* FindDialog::makeBudget()
@@ -119,6 +139,7 @@ void FindDialog::startOrStop()
     find::Search search;
     search.question = m_question->text().trimmed().toStdString();
     search.from = m_fromNow->isChecked() ? m_now.time_since_epoch() : Duration::zero();
+    search.within = std::chrono::milliseconds(m_recovers->isChecked() ? m_within->value() : 0);
     search.time = std::chrono::seconds(m_seconds->value());
     for (std::size_t i = 0; i < m_amounts.size(); ++i) {
         search.budget.*find::budgetCards()[i].amount =
@@ -159,6 +180,8 @@ void FindDialog::finish()
         verdict = breach.isInvariant
             ? tr("Found a run that breaks “%1”: %2")
                   .arg(Wording::said(about, breach.what), Wording::said(about, breach.how))
+            : breach.afterRepairs
+            ? tr("Found a run where it still does not hold at %1.").arg(Wording::at(breach.at))
             : tr("Found a run where it holds at %1.").arg(Wording::at(breach.at));
         m_watch->setEnabled(true);
         m_watch->setFocus();

@@ -37,6 +37,7 @@ signals:
 
 private:
     QLayout* makeBudget();
+    QLayout* makeRecovery();
     void startOrStop();
     void finish();
 
@@ -45,6 +46,8 @@ private:
     Instant m_now;
     QLineEdit* m_question;
     QCheckBox* m_fromNow;
+    QCheckBox* m_recovers = nullptr;
+    QSpinBox* m_within = nullptr;
     std::vector<QSpinBox*> m_amounts; ///< in the order of find::budgetCards()
     QSpinBox* m_seconds = nullptr;
     QProgressBar* m_bar;

@@ -138,6 +138,7 @@ private:
     void askUntil(const QString& question = {});
     void askRunFor();
     void askFind();
+    void shrinkRun();
     void askGoTo();
     void fork();
     void renameBranch();

@@ -54,6 +54,7 @@ void MainWindow::addRunActions()
     m_actions.add("runFor", tr("Run &for a time…"), {Qt::SHIFT | Qt::Key_F6},
                   [this] { askRunFor(); });
     m_actions.add("find", tr("Find a run &where…"), {Qt::CTRL | Qt::Key_F6}, [this] { askFind(); });
+    m_actions.add("shrink", tr("Shrink this failing run"), {}, [this] { shrinkRun(); });
     m_actions.add("request", tr("Write a re&quest"), {Qt::CTRL | Qt::Key_L},
                   [this] { m_tools->focusRequest(); });
     m_actions.add("send", tr("Send the request"), {Qt::CTRL | Qt::Key_Return},
@@ -182,7 +183,7 @@ void MainWindow::buildMenus()
     }
     addMenu(tr("&Run"),
             {"play", "step", "stepBack", "toStart", "toEnd", "lesson", "", "faster", "slower",
-             "fastest", "byHand", "", "until", "runFor", "find", "", "request", "send"});
+             "fastest", "byHand", "", "until", "runFor", "find", "shrink", "", "request", "send"});
     auto* faults = addMenu(
         tr("F&aults"), {"crash", "pauseNode", "isolate", "", "partition", "slowLink", "heal", ""});
     auto* ofNode = faults->addMenu(tr("Crash a &node"));

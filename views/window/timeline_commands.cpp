@@ -113,6 +113,11 @@ void TimelineCommands::fill(QMenu& menu, QPoint at)
     const auto subject = m_canvas.subjectAt(at);
     const auto event = m_canvas.eventAt(at);
     const auto trace = m_shared.run.trace();
+    const auto& checks = m_shared.run.snapshot().checks;
+    if (std::ranges::any_of(checks, [](const auto& each) { return bool(each.brokenAt); })) {
+        menu.addAction(m_actions["shrink"]);
+        menu.addSeparator();
+    }
     if (subject.kind == Kind::Annotation) {
         menu.addAction(tr("Change the text…"), this,
                        [this, subject] { askText(subject.event, subject.last); });

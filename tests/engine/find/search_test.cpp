@@ -1,3 +1,4 @@
+#include "engine/find/picker.h"
 #include "engine/find/search.h"
 #include "engine/session/recording.h"
 #include "tests/engine/find/plans.h"
@@ -145,6 +146,40 @@ TEST(Search, IsCancelled)
     const auto findings = search(planOf("cluster raft nodes=3\n"), {}, work).value();
     EXPECT_TRUE(findings.list.empty());
     EXPECT_EQ(findings.runs, 0U);
+}
+
+TEST(Search, FindsFigure8)
+{
+    Search wish;
+    wish.steps = 20'000'000;
+    const auto findings = search(planOf("cluster raft nodes=3 mistake=commitOldTermByCounting "
+                                        "maxBatch=1 window=1 preVote=false checkQuorum=false\n"),
+                                 wish)
+                              .value();
+    ASSERT_EQ(findings.list.size(), 1U);
+    const auto scenario = scenario::parseScenario(findings.list.front().scenario).value();
+    EXPECT_TRUE(tryOut(prepare(scenario).value()).breach);
+    EXPECT_FALSE(tryOut(prepare(scenario, {{"mistake", "none"}}).value()).breach);
+}
+
+TEST(Search, JudgesRecoveryOnlyAfterRepairs)
+{
+    const auto plan = planOf("cluster raft nodes=3\n");
+    Search wish;
+    wish.question = "any(role == leader and up)";
+    wish.requests = {"put"};
+    wish.steps = 100'000;
+    wish.within = std::chrono::seconds(5);
+    const auto patient = search(plan, wish).value();
+    EXPECT_EQ(patient.list.size() + patient.unrepeated, 0U);
+    wish.within = std::chrono::milliseconds(20);
+    const auto hasty = search(plan, wish).value();
+    ASSERT_EQ(hasty.list.size(), 1U);
+    const auto& found = hasty.list.front().scenario;
+    const auto run = session::recordScenario(planOf(found)).value().run;
+    ASSERT_EQ(run->failures().size(), 1U) << found;
+    EXPECT_THAT(run->failures().front().text, HasSubstr("was not true in time"));
+    EXPECT_TRUE(repairsFor(run->world()).empty()) << found;
 }
 
 } // namespace

@@ -16,25 +16,25 @@ namespace lightcone::session {
 
 namespace {
 
-scenario::PlanPtr planned(const std::string& text,
-                          const std::vector<scenario::Setting>& settings = {})
+scenario::PlanPtr realignedPlan(const std::string& text,
+                                const std::vector<scenario::Setting>& settings = {})
 {
     return realigned(prepare(scenario::parseScenario(text).value(), settings)).value();
 }
 
-Recording ran(const std::string& text, const std::vector<scenario::Setting>& settings = {})
+Recording realignedRun(const std::string& text, const std::vector<scenario::Setting>& settings = {})
 {
-    return recordScenario(planned(text, settings)).value();
+    return recordScenario(realignedPlan(text, settings)).value();
 }
 
-query::Query asked(const trace::Trace& trace, const std::string& text)
+query::Query queryFor(const trace::Trace& trace, const std::string& text)
 {
     return query::Query::parse(text, query::Context::of(trace.about(), query::Scope::Both)).value();
 }
 
 EventId firstWhere(const trace::TracePtr& trace, const std::string& text)
 {
-    return momentAfter(asked(*trace, text), {trace, nullptr, EventId(trace->size())}, {})
+    return momentAfter(queryFor(*trace, text), {trace, nullptr, EventId(trace->size())}, {})
         .value()
         .value_or(EventId{});
 }
@@ -70,14 +70,14 @@ protected:
 
     const std::string wins = "note ~ \"becomes leader\"";
     scenario::PlanPtr plan =
-        planned("cluster raft nodes=3 seed=4 preVote=false\nrun 10ms\nfire n1 election\n");
+        realignedPlan("cluster raft nodes=3 seed=4 preVote=false\nrun 10ms\nfire n1 election\n");
     Course course{plan};
     std::string text;
 };
 
 TEST_F(SavedSession, ReplaysExactlyWithItsNotes)
 {
-    const auto again = ran(text);
+    const auto again = realignedRun(text);
     const auto last = course.run().last();
     EXPECT_EQ(again.run->plan().notice, "");
     EXPECT_EQ(traceHash(*again.trace), traceHash(*course.trace()));
@@ -92,7 +92,7 @@ TEST_F(SavedSession, ReplaysExactlyWithItsNotes)
 
 TEST_F(SavedSession, KeepsItsStoryWhenTheProtocolBehavesDifferently)
 {
-    const auto other = ran(text, {{"preVote", "true"}});
+    const auto other = realignedRun(text, {{"preVote", "true"}});
     const auto& trace = *other.trace;
     EXPECT_THAT(other.run->plan().notice, testing::HasSubstr("differs from the saved one"));
     EXPECT_TRUE(other.run->failures().empty());
@@ -122,9 +122,10 @@ class LongLog : public testing::TestWithParam<const char*>
 
 TEST_P(LongLog, HasTheSameStatesAndAnswersInAFileAndInItsCopy)
 {
-    const auto run = ran(std::string("cluster ") + GetParam()
-                         + " seed=1 clients=8 snapshotThreshold=1500\nrun 500ms\nload rate=max "
-                           "keys=300\nrun 500ms\ncrash n2\nrun 300ms\nrestart n2\nrun 700ms\n");
+    const auto run =
+        realignedRun(std::string("cluster ") + GetParam()
+                     + " seed=1 clients=8 snapshotThreshold=1500\nrun 500ms\nload rate=max "
+                       "keys=300\nrun 500ms\ncrash n2\nrun 300ms\nrestart n2\nrun 700ms\n");
     const EventId last(run.trace->size());
     const auto file =
         trace::formats::readLightcone(fileOf(*run.trace, run.states.get()), "run").value();
@@ -137,7 +138,7 @@ TEST_P(LongLog, HasTheSameStatesAndAnswersInAFileAndInItsCopy)
             ASSERT_TRUE(found.node(member.id)->state == expected.node(member.id)->state) << number;
         }
     }
-    const auto question = asked(*run.trace, "n1.logStart > 0 or n2.crashed");
+    const auto question = queryFor(*run.trace, "n1.logStart > 0 or n2.crashed");
     std::vector<query::Period> whole;
     ASSERT_TRUE(addPeriods(question, {run.trace, run.states.get(), last}, {}, whole));
     ASSERT_FALSE(whole.empty());
@@ -157,9 +158,9 @@ TEST(Divergences, AreWhatUsersWouldNotice)
     using Kind = measure::Divergence::Kind;
     const auto story = [](const std::string& leader, const std::string& between,
                           const std::string& preVote = "true") {
-        return ran("cluster raft nodes=3 seed=4 clientPatience=500ms preVote=" + preVote
-                   + "\nrun 10ms\nfire " + leader + " election\nrun 50ms\n" + between
-                   + "\nrun 50ms\nrequest get x\nrun 1s\n")
+        return realignedRun("cluster raft nodes=3 seed=4 clientPatience=500ms preVote=" + preVote
+                            + "\nrun 10ms\nfire " + leader + " election\nrun 50ms\n" + between
+                            + "\nrun 50ms\nrequest get x\nrun 1s\n")
             .trace;
     };
     const auto plain = story("n1", "request put x 1");

@@ -1,0 +1,12 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace lightcone::cli {
+
+/// Prints the results of several `find --json` as one, with the shortest scenario of each finding.
+/// Returns the exit status.
+int mergeFindings(const std::vector<std::string>& files, bool asJson);
+
+} // namespace lightcone::cli

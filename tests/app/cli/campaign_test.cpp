@@ -1,0 +1,40 @@
+#include "tests/app/cli/program.h"
+
+#include <boost/json.hpp>
+
+namespace lightcone::cli {
+
+namespace {
+
+TEST_F(CliTest, TheJobsOfACampaignAreMerged)
+{
+    put("wrong.scenario", "cluster two_phase_commit mistake=votesBeforeForced\n");
+    std::int64_t runs = 0;
+    for (const std::string seed : {"1", "2"}) {
+        put(seed, cli("find " + at("wrong.scenario") + " --broken --json --seed " + seed).out);
+        runs += boost::json::parse(read(seed)).at("runs").as_int64();
+    }
+    const auto merged = cli("find --merge --json " + at("1") + " " + at("2"));
+    EXPECT_EQ(merged.status, 1);
+    const auto all = boost::json::parse(merged.out);
+    EXPECT_EQ(all.at("runs").as_int64(), runs);
+    EXPECT_EQ(all.at("found").as_array().size(), 1U);
+    for (const auto& damaged : {read("2").substr(0, 40), std::string("[]"), std::string()}) {
+        put("2", damaged);
+        expectComplaint("find --merge " + at("1") + " " + at("2"), "expected the complete output");
+    }
+}
+
+TEST_F(CliTest, AFailingScenarioIsShrunk)
+{
+    const auto command = "find --shrink " + at("election.scenario");
+    expectComplaint(command, "nothing to shrink");
+    EXPECT_EQ(
+        cli(command + " --set mistake=acknowledgesBeforeDurable -o " + at("short.scenario")).status,
+        1);
+    EXPECT_EQ(cli("run " + at("short.scenario")).status, 1);
+}
+
+} // namespace
+
+} // namespace lightcone::cli

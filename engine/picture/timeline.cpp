@@ -446,9 +446,11 @@ Drawing timeline(const TimelineIndex& index, const Scale& scale, const TimelineO
         // Faults and notes are painted above messages, but their labels are placed first.
         Drawing marks;
         std::swap(frame.drawing, marks);
-        drawFolds(frame);
         drawAnnotations(frame);
+        auto annotations = std::exchange(frame.drawing.items, {});
+        drawFolds(frame);
         drawMarks(frame);
+        std::ranges::move(annotations, std::back_inserter(frame.drawing.items));
         std::swap(frame.drawing, marks);
         drawMessages(frame);
         std::ranges::move(marks.items, std::back_inserter(frame.drawing.items));

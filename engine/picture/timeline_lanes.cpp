@@ -126,9 +126,9 @@ void drawLanes(Frame& frame)
             continue;
         }
         if (frame.groupLanes.contains(node)) {
-            frame.drawing.add(
-                RectItem{{scale.gutter, y - 5, frame.right - scale.gutter, 10}, 5, {Ink::Line}},
-                {Subject::Kind::Lane, {}, node});
+            const double left = std::clamp(scale.x({}), scale.gutter, frame.right);
+            frame.drawing.add(RectItem{{left, y - 5, frame.right - left, 10}, 5, {Ink::Line}},
+                              {Subject::Kind::Lane, {}, node});
             continue;
         }
         const auto lane = frame.index.lanes().find(node);

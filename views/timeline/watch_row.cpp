@@ -152,11 +152,12 @@ void WatchRow::paintEvent(QPaintEvent*)
     painter.setPen(m_theme.colour(!m_problem.empty() ? Ink::Bad
                                       : hasFocus()   ? Ink::Cursor
                                                      : Ink::Muted));
-    painter.drawText(QRect(0, 0, removeWidth, height()), Qt::AlignCenter, QStringLiteral("×"));
     const auto label = remark.isEmpty() ? q(text()) : q(text()) + QStringLiteral(" · ") + remark;
     painter.drawText(QRectF(scale.gutter, 0, scale.plotWidth(), watchTextHeight), Qt::AlignVCenter,
                      painter.fontMetrics().elidedText(label, Qt::ElideMiddle,
                                                       static_cast<int>(scale.plotWidth())));
+    painter.setFont(m_theme.font(picture::Typeface::UiBold, theme::Type::body));
+    painter.drawText(QRect(0, 0, removeWidth, height()), Qt::AlignCenter, QStringLiteral("×"));
 }
 
 void WatchRow::goTo(const query::Period& period)

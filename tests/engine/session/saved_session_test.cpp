@@ -46,7 +46,7 @@ Bytes fileOf(const trace::Trace& trace, const trace::StateSource* states)
     return out.str();
 }
 
-/// Right after n1 has won, a user drops its first message to n2 and crashes it.
+/// Right after n1 has won, a user crashes n3, and then drops n1's first message to n2.
 class SavedSession : public testing::Test
 {
 protected:
@@ -55,10 +55,13 @@ protected:
         while (!firstWhere(course.trace(), wins)) {
             course.advance();
         }
-        const auto message = firstWhere(course.trace(), "msg is AppendEntries and to == n2");
+        EXPECT_TRUE(course.intervene(readAct(*plan, "crash n3").value()));
+        while (!firstWhere(course.trace(), appends)) {
+            course.advance();
+        }
+        const auto message = firstWhere(course.trace(), appends);
         EXPECT_TRUE(
             course.intervene(readAct(*plan, "drop #" + std::to_string(message.value)).value()));
-        EXPECT_TRUE(course.intervene(readAct(*plan, "crash n1").value()));
         course.trace()->annotations().put(
             {firstWhere(course.trace(), wins), {}, "\"half\n(won #1"});
         course.trace()->annotations().put({message, EventId(2), ""});
@@ -69,6 +72,7 @@ protected:
     }
 
     const std::string wins = "note ~ \"becomes leader\"";
+    const std::string appends = "msg is AppendEntries and to == n2";
     scenario::PlanPtr plan =
         realignedPlan("cluster raft nodes=3 seed=4 preVote=false\nrun 10ms\nfire n1 election\n");
     Course course{plan};
@@ -98,12 +102,12 @@ TEST_F(SavedSession, KeepsItsStoryWhenTheProtocolBehavesDifferently)
     EXPECT_TRUE(other.run->failures().empty());
     const auto won = firstWhere(other.trace, wins);
     ASSERT_GT(won, firstWhere(course.trace(), wins));
-    for (const auto* act :
-         {"kind == crash", "kind == drop and msg is AppendEntries and to == n2"}) {
-        const auto done = firstWhere(other.trace, act);
-        ASSERT_GT(done, won) << act;
-        EXPECT_EQ(trace[done].at, trace[won].at) << act;
-    }
+    const auto crash = firstWhere(other.trace, "kind == crash");
+    const auto drop = firstWhere(other.trace, "kind == drop and " + appends);
+    ASSERT_GT(crash, won);
+    ASSERT_GT(drop, crash);
+    EXPECT_EQ(trace[crash].at, trace[won].at);
+    EXPECT_EQ(trace[drop].cause, firstWhere(other.trace, appends));
     EXPECT_THAT(trace.annotations().upTo(won),
                 testing::Contains(testing::Field(&trace::Annotation::event, won)));
     EXPECT_FALSE(replay(other).value().firstDifference);

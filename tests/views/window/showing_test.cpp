@@ -196,9 +196,10 @@ TEST_F(Showing, AComparisonBeginsAtTheFirstDifferentLeader)
 
 TEST_F(Showing, AFailingRunIsShrunkToALesson)
 {
-    testing_support::perform(run,
-                             "cluster raft nodes=3 mistake=acknowledgesBeforeDurable\npause "
-                             "n3\nrun 5ms\nresume n3\nrequest put x 1\nrun 600ms");
+    testing_support::perform(
+        run,
+        "cluster raft nodes=3 mistake=acknowledgesBeforeDurable\nrun 1ms\npause "
+        "n3\nrun 5ms\nresume n3\nrequest put x 1\nrun 600ms");
     window.actions()["shrink"]->trigger();
     const auto text = run.trace()->about().scenario;
     EXPECT_TRUE(text.starts_with("# How this breaks")) << text;

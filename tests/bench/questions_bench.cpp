@@ -1,0 +1,116 @@
+#include "engine/session/open.h"
+#include "views/timeline/watch_row.h"
+#include "views/window/compare_window.h"
+#include "views/window/main_window.h"
+#include "views/window/until_dialog.h"
+
+#include <QApplication>
+#include <QElapsedTimer>
+#include <QPushButton>
+#include <QTemporaryDir>
+#include <QThread>
+
+#include <fmt/format.h>
+
+namespace lightcone::window {
+
+namespace {
+
+const std::string longRun =
+    "cluster raft nodes=5 seed=1 clients=8 clientPatience=200ms\nuntil count(role == leader) == "
+    "1\nload rate=max keys=100\nrun 42s\ncrash leader\nrun 2s\nstop\n";
+
+void await(const std::function<bool()>& done)
+{
+    while (!done()) {
+        QCoreApplication::processEvents();
+        QThread::msleep(1);
+    }
+}
+
+void timed(
+    const std::string& name, const std::function<void()>& ask,
+    const std::function<bool()>& answered = [] { return true; })
+{
+    QElapsedTimer clock;
+    clock.start();
+    ask();
+    await(answered);
+    fmt::print("| {} | {} ms |\n", name, clock.elapsed());
+}
+
+void askForEvents(MainWindow& window)
+{
+    auto* table = window.findChild<operations::Operations*>();
+    const auto listed = [&] { return table->model().settled() && table->model().total() > 0; };
+    timed(
+        "the slowest requests", [&] { window.actions()["operations"]->trigger(); }, listed);
+    timed(
+        "those behind p99", [&] { table->showSlowest(99); }, listed);
+    timed(
+        "those never answered",
+        [&] { table->findChild<QComboBox*>()->setCurrentText("Never answered"); }, listed);
+    auto* timeline = window.findChild<timeline::Timeline*>();
+    const auto& events = window.findChild<events::Events*>()->model();
+    for (const auto* filter : {"operation == c4#300", "underway > 4900us", "anyKey == k7"}) {
+        timed(
+            filter, [&] { timeline->filterBy(filter); },
+            [&] { return timeline->canvas().settled() && !events.progress(); });
+    }
+    timeline->filterBy({});
+}
+
+/// The condition first holds near the end, so First and Previous read nearly everything.
+void askForMoments(MainWindow& window)
+{
+    window.actions()["until"]->trigger();
+    auto* dialog = window.findChild<UntilDialog*>();
+    dialog->findChild<QComboBox*>()->setEditText("max(term) > 1");
+    for (const std::string button : {"first", "next", "previous"}) {
+        timed(button + " moment",
+              [&] { dialog->findChild<QPushButton*>(button.c_str())->click(); });
+    }
+    timed(
+        "a watched row", [&] { dialog->findChild<QPushButton*>("watch")->click(); },
+        [&] { return window.findChild<timeline::WatchRow*>()->settled(); });
+}
+
+/// Measures the time from a question in the window to its complete answer.
+void askEverything()
+{
+    const QTemporaryDir folder;
+    theme::Theme theme;
+    theme::Cursor cursor;
+    run::RunView run;
+    Transport transport{cursor, run};
+    Settings settings{folder.filePath(QStringLiteral("settings.ini"))};
+    Services services{
+        {}, [](const QString&) { return std::vector<library::ProtocolGroup>(); }, {}, {}};
+    MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
+    window.resize(1400, 900);
+    window.show();
+    run.open(session::openScenario(longRun).value());
+    run.session().play({session::Pace::Kind::Unbounded, 1});
+    await([&] { return run.events() > 0 && !run.snapshot().running && window.settled(); });
+    fmt::print("| question, of {} events | answered after |\n|---|---|\n", run.events());
+    askForEvents(window);
+    askForMoments(window);
+    const auto plan = prepare(scenario::parseScenario(longRun).value(), {{"preVote", "false"}});
+    const ComparedRun left{"left", {}, {run.trace(), run.session().states(cursor.branch())}};
+    const ComparedRun right{"right", {}, session::recordScenario(plan.value()).value()};
+    std::optional<CompareWindow> both;
+    timed(
+        "the first difference of two runs", [&] { both.emplace(theme, left, right); },
+        [&] { return both->findChild<QPushButton*>("divergence") != nullptr; });
+}
+
+} // namespace
+
+} // namespace lightcone::window
+
+int main(int argc, char** argv)
+{
+    qputenv("QT_QPA_PLATFORM", "offscreen");
+    const QApplication application(argc, argv);
+    lightcone::window::askEverything();
+}

@@ -114,6 +114,9 @@ public:
         if (m_led[step.place()] == machine.term()) {
             return std::nullopt;
         }
+        if (isAlone(machine) && step.disk().term < machine.term()) {
+            return std::nullopt; // its own vote, the only one, is not durable yet
+        }
         m_led[step.place()] = machine.term();
         const auto [found, fresh] = m_leaders.emplace(machine.term(), step.node());
         if (fresh || found->second == step.node()) {

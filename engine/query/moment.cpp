@@ -29,7 +29,7 @@ public:
         const bool found = !row.fields.empty()
             && row.finder.find(*shape, row.fields.back().index + 1, state, pieces);
         for (auto& field : row.fields) {
-            field.set(found ? row.finder.field(state, field.index) : BytesView());
+            m_changed |= field.set(found ? row.finder.field(state, field.index) : BytesView());
         }
     }
 
@@ -41,16 +41,23 @@ public:
             ByteWriter writer(m_bytes);
             describe::encode(*state.layout->parts[field.index].layout, m_places[field.index],
                              writer);
-            field.set(m_bytes);
+            m_changed |= field.set(m_bytes);
         }
     }
+
+    /// Whether anything that is wanted has changed since the last call.
+    bool takeChange() { return std::exchange(m_changed, false) || m_readsTime; }
 
     void passTo(Instant now) { m_now = now; }
 
     [[nodiscard]] std::size_t size() const override { return m_rows.size(); }
     [[nodiscard]] NodeId id(std::size_t index) const override { return m_rows[index].id; }
     [[nodiscard]] trace::Life life(std::size_t index) const override { return m_rows[index].life; }
-    [[nodiscard]] Instant now() const override { return m_now; }
+    [[nodiscard]] Instant now() const override
+    {
+        m_readsTime = true;
+        return m_now;
+    }
 
     [[nodiscard]] const describe::Value& field(std::size_t index,
                                                std::string_view name) const override
@@ -77,12 +84,15 @@ private:
         Bytes bytes{};
         mutable std::optional<describe::Value> value{};
 
-        void set(BytesView now)
+        /// Returns whether it has changed.
+        bool set(BytesView now)
         {
-            if (bytes != now) {
-                bytes = now;
-                value.reset();
+            if (bytes == now) {
+                return false;
             }
+            bytes = now;
+            value.reset();
+            return true;
         }
     };
 
@@ -101,6 +111,7 @@ private:
         if (row == m_rows.end()) {
             row = m_rows.insert(row, Row{node.id});
         }
+        m_changed |= row->life != node.life || row->shape != shape || !shape;
         row->life = node.life;
         if (row->shape != shape) {
             *row = Row{node.id, node.life, shape};
@@ -116,6 +127,8 @@ private:
 
     std::vector<std::string> m_wanted;
     describe::Value m_missing;
+    bool m_changed = false;
+    mutable bool m_readsTime = false;
     std::array<const void*, describe::Layout::mostMembers> m_places{};
     Bytes m_bytes;
     std::vector<Row> m_rows;
@@ -192,7 +205,7 @@ private:
         m_cluster.passTo(m_now ? (*m_past.trace)[m_now].at : Instant{});
         if (m_filter) {
             judgeEvents(std::min(EventId(event.value - 1), m_last));
-        } else if (m_changed) {
+        } else if (m_changed && (!m_now || m_cluster.takeChange())) {
             judgeStates();
         }
         m_changed = false;

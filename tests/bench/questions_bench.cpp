@@ -18,7 +18,7 @@ namespace {
 
 const std::string longRun =
     "cluster raft nodes=5 seed=1 clients=8 clientPatience=200ms\nuntil count(role == leader) == "
-    "1\nload rate=max keys=100\nrun 42s\ncrash leader\nrun 2s\nstop\n";
+    "1\nload rate=max keys=100\nrun 49s\ncrash leader\nrun 2s\nstop\n";
 
 void await(const std::function<bool()>& done)
 {

@@ -262,6 +262,11 @@ int findRuns(const Words& arguments)
     if (!findings || !saved) {
         return complain("find", findings ? saved.error() : findings.error());
     }
+    if (findings->unrepeated > 0) {
+        std::cerr << fmt::format("lightcone-cli find: {} failing runs are left out, because their "
+                                 "scenarios did not repeat them\n",
+                                 findings->unrepeated);
+    }
     if (given.has("json")) {
         std::cout << readable(toJson(**plan, *findings, written));
     } else {

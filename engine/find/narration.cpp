@@ -132,7 +132,7 @@ public:
             if (m_field.empty() || sight.node == nullptr) {
                 continue;
             }
-            const std::string role(sight.node->field(m_field).name());
+            const auto role = roleOf(*sight.node);
             m_now[sight.id] = role;
             m_told.try_emplace(sight.id, role); // The initial role is not reported.
         }
@@ -144,7 +144,7 @@ public:
         std::string text;
         for (const auto& [node, role] : m_now) {
             if (m_told[node] != role) {
-                text += fmt::format("{} is {} now. ", m_plan.about.nameOf(node), role);
+                text += fmt::format("{} is {}. ", m_plan.about.nameOf(node), role);
             }
         }
         m_told = m_now;
@@ -152,6 +152,26 @@ public:
     }
 
 private:
+    /// "follower now"; a leading role also has its epoch and what it has committed.
+    [[nodiscard]] std::string roleOf(const node::Node& node) const
+    {
+        const auto role = node.field(m_field);
+        auto text = std::string(role.name()) + " now";
+        if (role.shape()->enumerators.at(role.asUInt()).tone != describe::Tone::Strong) {
+            return text;
+        }
+        const auto& state = *m_plan.protocol->card().state;
+        const auto* joint = ", with";
+        for (const auto facet : {describe::Facet::Epoch, describe::Facet::Committed}) {
+            if (const auto field = state.fieldWith(facet)) {
+                const auto& name = state.fields[*field].name;
+                text += fmt::format("{} {} {}", std::exchange(joint, " and"), name,
+                                    describe::toText(node.field(name)));
+            }
+        }
+        return text;
+    }
+
     const scenario::Plan& m_plan;
     std::string m_field;
     std::map<NodeId, std::string> m_now;

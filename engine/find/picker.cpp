@@ -55,6 +55,22 @@ constexpr std::array weights{
     Weight{Kind::RepairDisk, 1, nullptr},
 };
 
+/// A scenario names both sides of a partition.
+sim::Action withOtherSide(sim::Partition partition, const sim::World& world)
+{
+    std::vector<NodeId> rest;
+    for (const auto& member : world.setup()->members) {
+        if (std::ranges::count(partition.groups.front(), member.id) == 0) {
+            rest.push_back(member.id);
+        }
+    }
+    if (rest.empty()) {
+        return sim::Isolate{partition.groups.front().front()};
+    }
+    partition.groups.push_back(std::move(rest));
+    return partition;
+}
+
 /// Makes one act.
 class Maker
 {
@@ -96,7 +112,7 @@ public:
                     partition.groups.front().push_back(member.id);
                 }
             }
-            return partition;
+            return withOtherSide(std::move(partition), m_world);
         }
         return sim::Cut{from, to, way == 2 ? trace::Direction::OneWay : trace::Direction::Both};
     }
@@ -173,6 +189,9 @@ Taste Picker::taste(Dice& dice) const
 {
     Taste taste;
     taste.aims = dice.chance(0.5);
+    for (auto* chance : {&taste.aimedCrash, &taste.company, &taste.aimedRequest}) {
+        *chance = dice.chance(0.6) ? 0 : 0.7;
+    }
     for (std::size_t i = 0; i < weights.size(); ++i) {
         const bool always = weights[i].kind == Kind::Request || weights[i].kind >= Kind::Restart;
         const auto kind = weights[i].kind;
@@ -180,8 +199,10 @@ Taste Picker::taste(Dice& dice) const
         const bool rare = taste.aims && (kind == Kind::Heal || !always);
         taste.kinds.push_back(rare ? dice.chance(0.15) : always || dice.chance(0.6));
     }
+    taste.kinds.front() = !taste.aims || dice.chance(0.5); // requests at random times
+    const double variety = dice.chance(0.5) ? 0.5 : 0.15;
     for (std::size_t kind = 0; kind < m_requests.size(); ++kind) {
-        if (dice.chance(0.5)) {
+        if (dice.chance(variety)) {
             taste.requests.push_back(kind);
         }
     }
@@ -266,7 +287,10 @@ std::optional<sim::Action> Picker::pick(const sim::World& world, const Taste& ta
         action = make.forgetfulDisk();
         break;
     case Kind::RepairDisk:
-        action = sim::SetDisk{make.anyMember(), {}};
+        if (const auto node = make.anyMember();
+            world.conditionOf(node).disk != toText(sim::DiskCondition{})) {
+            action = sim::SetDisk{node, {}};
+        }
         break;
     case Kind::Clock:
         action = make.clock();
@@ -298,16 +322,17 @@ std::optional<sim::Action> Picker::requestTo(NodeId node, const sim::World& worl
     return request;
 }
 
-std::optional<sim::Action> Picker::faultAt(NodeId node, const sim::World& world, Budget& left,
-                                           Dice& dice)
+std::optional<sim::Action> Picker::faultAt(NodeId node, const sim::World& world, const Taste& taste,
+                                           Budget& left, Dice& dice)
 {
-    if (left.cuts > 0 && (left.crashes == 0 || dice.chance(0.7))) {
+    if (left.cuts > 0 && (left.crashes == 0 || !dice.chance(taste.aimedCrash))) {
         --left.cuts;
         sim::Partition partition{{{node}}};
-        if (const auto other = Maker(world, dice).anyMember(); other != node && dice.chance(0.5)) {
+        if (const auto other = Maker(world, dice).anyMember();
+            other != node && dice.chance(taste.company)) {
             partition.groups.front().push_back(other);
         }
-        return partition;
+        return withOtherSide(std::move(partition), world);
     }
     if (left.crashes == 0) {
         return std::nullopt;

@@ -24,6 +24,9 @@ struct Taste
     bool reboots = false; ///< crashed nodes come back at once
     Duration gap{}; ///< the mean time between two acts
     bool aims = false; ///< crashes and cuts wait for a Trigger
+    double aimedCrash = 0; ///< the chance that such a fault is a crash
+    double company = 0; ///< the chance that another node is cut off with the target
+    double aimedRequest = 0; ///< the chance that the target first gets a request
 };
 
 /// Proposes random faults and requests within a budget.
@@ -42,7 +45,8 @@ public:
     std::optional<sim::Action> pick(const sim::World&, const Taste&, Budget& left, Dice&) const;
 
     /// A crash of this node, or a cut around it.
-    static std::optional<sim::Action> faultAt(NodeId, const sim::World&, Budget& left, Dice&);
+    static std::optional<sim::Action> faultAt(NodeId, const sim::World&, const Taste&, Budget& left,
+                                              Dice&);
 
     /// A request; without a node, to the one that the client chooses.
     std::optional<sim::Action> requestTo(NodeId, const sim::World&, const Taste&, Budget& left,

@@ -1,5 +1,7 @@
 #include "engine/find/state_hash.h"
 
+#include "engine/find/scalar_fields.h"
+
 #include <algorithm>
 
 namespace lightcone::find {
@@ -24,27 +26,18 @@ std::uint64_t hashOf(const std::string& text)
     return hash;
 }
 
-bool isNumber(const describe::Value& value)
-{
-    return value.exists() && (value.kind() == ShapeKind::UInt || value.kind() == ShapeKind::Int);
-}
-
-std::int64_t numberOf(const describe::Value& value)
-{
-    return value.kind() == ShapeKind::UInt ? static_cast<std::int64_t>(value.asUInt())
-                                           : value.asInt();
-}
-
 } // namespace
 
 StateHash::StateHash(const scenario::Plan& plan)
 {
-    for (const auto& field : plan.protocol->card().state->fields) {
+    const auto& fields = plan.protocol->card().state->fields;
+    for (std::size_t i = 0; i < fields.size(); ++i) {
+        const auto& field = fields[i];
         const auto kind = field.shape->kind;
         const bool counts = kind == ShapeKind::Bool || kind == ShapeKind::Enum
             || kind == ShapeKind::UInt || kind == ShapeKind::Int;
         if (counts && field.facet != describe::Facet::Detail && m_fields.size() < mostFields) {
-            m_fields.push_back(field.name);
+            m_fields.push_back({i, kind == ShapeKind::UInt || kind == ShapeKind::Int});
         }
     }
     for (const auto& member : plan.setup->members) {
@@ -59,24 +52,22 @@ std::uint64_t StateHash::operator()(const sim::World& world) const
     for (std::size_t i = 0; i < sights.size(); ++i) {
         nodes[i] = mix(nodes[i], sights[i].up ? 2 : sights[i].node != nullptr ? 1 : 0);
     }
-    std::vector<describe::Value> values(sights.size());
-    for (const auto& field : m_fields) {
-        for (std::size_t i = 0; i < sights.size(); ++i) {
-            values[i] =
-                sights[i].node != nullptr ? sights[i].node->field(field) : describe::Value{};
+    std::vector<std::array<std::int64_t, mostFields>> values(sights.size());
+    for (std::size_t i = 0; i < sights.size(); ++i) {
+        if (sights[i].node != nullptr) {
+            const ScalarFields state(*sights[i].node);
+            std::ranges::transform(m_fields, values[i].begin(),
+                                   [&](const Field& field) { return state[field.index]; });
         }
-        for (std::size_t i = 0; i < sights.size(); ++i) {
-            const auto& value = values[i];
-            if (isNumber(value)) {
-                const auto behind = std::ranges::count_if(values, [&](const auto& other) {
-                    return isNumber(other) && numberOf(other) < numberOf(value);
-                });
-                nodes[i] = mix(nodes[i], static_cast<std::uint64_t>(behind) + 1);
-            } else if (value.exists()) {
-                const auto number = value.kind() == ShapeKind::Bool ? std::uint64_t{value.asBool()}
-                                                                    : value.asUInt();
-                nodes[i] = mix(nodes[i], number + 1);
-            }
+    }
+    for (std::size_t i = 0; i < sights.size(); ++i) {
+        for (std::size_t field = 0; field < m_fields.size(); ++field) {
+            const auto isBehind = [&](const auto& other) {
+                return other[field] < values[i][field];
+            };
+            const auto seen = m_fields[field].isNumber ? std::ranges::count_if(values, isBehind)
+                                                       : values[i][field];
+            nodes[i] = mix(nodes[i], static_cast<std::uint64_t>(seen) + 1);
         }
     }
     std::uint64_t all = 0;

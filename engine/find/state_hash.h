@@ -20,7 +20,12 @@ public:
     [[nodiscard]] std::uint64_t operator()(const sim::World&) const;
 
 private:
-    std::vector<std::string> m_fields;
+    struct Field
+    {
+        std::size_t index = 0;
+        bool isNumber = false;
+    };
+    std::vector<Field> m_fields;
     std::vector<std::uint64_t> m_members; ///< equal for members of the same kind
 };
 

@@ -1,43 +1,60 @@
 #include "engine/find/trigger.h"
 
+#include "engine/find/scalar_fields.h"
+
 #include <algorithm>
 #include <utility>
 
 namespace lightcone::find {
 
 Trigger::Trigger(const node::Card& card, Dice& dice)
-    : m_chance(dice.chance(0.6) ? 0.7 : 0.2)
+    : m_state(card.state.get())
+    , m_chance(dice.chance(0.7) ? 0.9 : 0.3)
 {
-    std::vector<const describe::FieldShape*> numbers;
-    for (const auto& field : card.state->fields) {
+    for (std::size_t i = 0; i < m_state->fields.size(); ++i) {
+        const auto& field = m_state->fields[i];
         if (field.facet == describe::Facet::Role
             && field.shape->kind == describe::ShapeKind::Enum) {
-            m_role = &field;
+            m_role = i;
         } else if (field.shape->kind == describe::ShapeKind::UInt
                    && field.facet != describe::Facet::Detail) {
-            numbers.push_back(&field);
+            m_numbers.push_back(i);
         }
     }
-    m_number = numbers.empty() ? nullptr : numbers[dice.below(numbers.size())];
-    m_leadersOnly = m_role != nullptr && dice.chance(0.7);
+    m_leadersOnly = m_role && dice.chance(0.7);
+    chooseField(dice);
+}
+
+void Trigger::chooseField(Dice& dice)
+{
+    const bool ofRole = m_numbers.empty() || (m_role && dice.chance(0.55));
+    m_field = ofRole ? m_role : m_numbers[dice.below(m_numbers.size())];
+    m_seen.clear();
 }
 
 bool Trigger::fires(const node::Observation& step, Dice& dice)
 {
-    const auto sight = std::ranges::find(step.nodes, step.node, &node::Sight::id);
-    const auto read = [&](const describe::FieldShape* field) {
-        return field != nullptr ? sight->node->field(field->name).asUInt() : 0;
-    };
-    m_seen.resize(step.nodes.size());
-    const Seen now{read(m_role), read(m_number), true};
-    const auto before =
-        std::exchange(m_seen[static_cast<std::size_t>(sight - step.nodes.begin())], now);
-    if (!before.known || step.restarted
-        || (now.role == before.role && now.number == before.number)) {
+    if (!m_field) {
         return false;
     }
-    return (!m_leadersOnly || m_role->shape->enumerators[now.role].tone == describe::Tone::Strong)
-        && dice.chance(m_chance);
+    const auto sight = std::ranges::find(step.nodes, step.node, &node::Sight::id);
+    const ScalarFields state(*sight->node);
+    m_seen.resize(step.nodes.size());
+    const auto now = state[*m_field];
+    const auto before =
+        std::exchange(m_seen[static_cast<std::size_t>(sight - step.nodes.begin())], now);
+    if (step.restarted || before.value_or(now) == now) {
+        return false;
+    }
+    const auto leads = [&] {
+        const auto& roles = m_state->fields[*m_role].shape->enumerators;
+        return roles[static_cast<std::size_t>(state[*m_role])].tone == describe::Tone::Strong;
+    };
+    if ((m_leadersOnly && !leads()) || !dice.chance(m_chance)) {
+        return false;
+    }
+    chooseField(dice);
+    return true;
 }
 
 } // namespace lightcone::find

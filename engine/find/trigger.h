@@ -5,6 +5,7 @@
 #include "engine/node/invariant.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,25 +16,21 @@ namespace lightcone::find {
 class Trigger
 {
 public:
-    /// Watches the role, and one other field that the dice choose.
     Trigger(const node::Card&, Dice&);
 
     /// Whether a fault is to follow this step.
     bool fires(const node::Observation&, Dice&);
 
 private:
-    struct Seen
-    {
-        std::uint64_t role = 0;
-        std::uint64_t number = 0;
-        bool known = false;
-    };
+    void chooseField(Dice&);
 
-    const describe::FieldShape* m_role = nullptr;
-    const describe::FieldShape* m_number = nullptr;
-    double m_chance = 0;
+    const describe::Shape* m_state;
+    std::optional<std::size_t> m_role;
+    std::vector<std::size_t> m_numbers;
+    std::optional<std::size_t> m_field; ///< the next fault waits for a change in this one
     bool m_leadersOnly = false;
-    std::vector<Seen> m_seen; ///< for each member
+    double m_chance = 0;
+    std::vector<std::optional<std::int64_t>> m_seen; ///< the field's value in each member
 };
 
 } // namespace lightcone::find

@@ -127,21 +127,28 @@ WalkResult Walk::run(bool undisturbed)
 
 bool Walk::act(const Taste& taste)
 {
-    noteState();
     const auto& picker = m_ground.picker;
     m_nextAct = later(taste.gap);
     std::optional<sim::Action> action;
-    if (m_target && m_dice.chance(0.3)) {
+    if (m_target && m_dice.chance(taste.aimedRequest)) {
         // The fault follows while the node works on this request.
         action = picker.requestTo(m_target, m_at.world, taste, m_at.left, m_dice);
         m_nextAct = m_dice.chance(0.5) ? m_at.world.instant() : later(10ms);
     } else if (m_target) {
-        action = Picker::faultAt(std::exchange(m_target, {}), m_at.world, m_at.left, m_dice);
+        action = Picker::faultAt(std::exchange(m_target, {}), m_at.world, taste, m_at.left, m_dice);
     }
     for (int tries = 0; !action && tries < 4; ++tries) {
         action = picker.pick(m_at.world, taste, m_at.left, m_dice);
     }
-    return action && perform(*action);
+    if (!action) {
+        m_nextAct = m_target ? m_nextAct : later(3 * taste.gap);
+        return false;
+    }
+    if (perform(*action)) {
+        return true;
+    }
+    noteState();
+    return false;
 }
 
 /// Repairs everything. The run is a finding if the question does not hold in time.

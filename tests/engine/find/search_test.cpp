@@ -1,6 +1,7 @@
 #include "engine/find/picker.h"
 #include "engine/find/search.h"
 #include "engine/session/recording.h"
+#include "engine/sim/lines.h"
 #include "tests/engine/find/plans.h"
 
 #include <gmock/gmock.h>
@@ -180,6 +181,48 @@ TEST(Search, JudgesRecoveryOnlyAfterRepairs)
     ASSERT_EQ(run->failures().size(), 1U) << found;
     EXPECT_THAT(run->failures().front().text, HasSubstr("was not true in time"));
     EXPECT_TRUE(repairsFor(run->world()).empty()) << found;
+}
+
+// A search found this run. The only voter elects itself and crashes before its vote is durable.
+TEST(Search, ASoleVoterLeadsOnlyOnceItsVoteIsDurable)
+{
+    const auto run = session::recordScenario(planOf(R"(
+cluster raft preVote=false checkQuorum=false clients=3 seed=184
+at 0s request removeServer n5 from c3
+at 0s request changeMembers {n2} from c3
+at 50ms request transferLeadership n5
+at 200ms request removeServer n3
+at 700ms crash n1
+at 780ms restart n1
+at 950ms crash n1
+at 950ms restart n1
+at 1s pause n1
+at 1.218s expect n2.role == leader and n2.term == 5
+at 1.218s crash n2
+at 1.22s restart n2
+at 1.23s resume n1
+at 1.3s expect n2.votedFor == n1 and n2.term == 5
+)"))
+                         .value()
+                         .run;
+    EXPECT_TRUE(run->failures().empty());
+}
+
+TEST(Search, PicksOnlyActsThatAScenarioCanSay)
+{
+    const auto plan = planOf("cluster raft nodes=3 spares=1\n");
+    const Picker picker(Requests::make(plan, {}).value());
+    sim::World world(*plan->protocol, plan->setup, plan->settings);
+    world.advanceTo(Instant(std::chrono::milliseconds(1)), nullptr);
+    Dice dice(1);
+    for (int i = 0; i < 3000; ++i) {
+        Budget left{.disks = 1, .clocks = 1, .forgetful = 1};
+        const auto taste = picker.taste(dice);
+        const auto act = i % 10 == 0 ? Picker::faultAt(NodeId(1), world, taste, left, dice)
+                                     : picker.pick(world, taste, left, dice);
+        const auto line = act ? sim::toLine(*act, plan->about.names(), {}) : "heal";
+        ASSERT_TRUE(readAct(*plan, line)) << line;
+    }
 }
 
 } // namespace

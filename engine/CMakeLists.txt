@@ -27,14 +27,16 @@ lightcone_room(NAME lightcone_live FOLDER engine/live SIDE engine
                LIBRARIES lightcone_faults OpenSSL::SSL OpenSSL::Crypto PkgConfig::tomlplusplus)
 # Asio is compiled once, in engine/live/asio.cpp, for whoever stands on this room.
 target_compile_definitions(lightcone_live PUBLIC BOOST_ASIO_SEPARATE_COMPILATION)
-lightcone_room(NAME lightcone_foreign FOLDER engine/foreign SIDE engine LIBRARIES lightcone_check)
 lightcone_room(NAME lightcone_lesson FOLDER engine/lesson SIDE engine LIBRARIES lightcone_query)
 lightcone_room(NAME lightcone_scenario FOLDER engine/scenario SIDE engine
                LIBRARIES lightcone_query lightcone_sim lightcone_live)
 lightcone_room(NAME lightcone_mirror FOLDER engine/mirror SIDE engine
                LIBRARIES lightcone_scenario lightcone_check)
+lightcone_room(NAME lightcone_foreign FOLDER engine/foreign SIDE engine
+               LIBRARIES lightcone_scenario lightcone_check)
 lightcone_room(NAME lightcone_session FOLDER engine/session SIDE engine
-               LIBRARIES lightcone_mirror lightcone_lesson lightcone_picture lightcone_measure)
+               LIBRARIES lightcone_mirror lightcone_foreign lightcone_lesson lightcone_picture
+                         lightcone_measure)
 lightcone_room(NAME lightcone_find FOLDER engine/find SIDE engine LIBRARIES lightcone_session)
 
 # The catalog: a folder under engine/protocols with a protocol.cpp is a protocol. The table is

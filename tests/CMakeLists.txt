@@ -57,7 +57,7 @@ foreach(room live lesson scenario mirror session)
                    LIBRARIES lightcone_catalog lightcone_test_support lightcone_session)
 endforeach()
 lightcone_test(NAME test_foreign FOLDER tests/engine/foreign
-               LIBRARIES lightcone_test_support lightcone_foreign)
+               LIBRARIES lightcone_catalog lightcone_session)
 lightcone_test(NAME test_find FOLDER tests/engine/find
                LIBRARIES lightcone_catalog lightcone_test_support lightcone_find)
 get_property(protocols GLOBAL PROPERTY LIGHTCONE_PROTOCOLS)

@@ -1,3 +1,5 @@
+#include "app/cli/host.h"
+
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
 #include "engine/core/output_file.h"
@@ -94,7 +96,7 @@ Result<void> readTimes(const Options& given, foreign::Settings& settings)
          {"timeout", &settings.demand.timeout},
          {"settle", &settings.settle},
          {"start-timeout", &settings.patience},
-         {"latency", &settings.network.latency}}};
+         {"latency", &settings.network.latency.typical}}};
     for (const auto& [name, time] : times) {
         const auto duration = durationOf(given, name);
         if (!duration) {
@@ -132,7 +134,11 @@ Result<void> readNetwork(const Options& given, foreign::Settings& settings)
         return fail("expected --latency-dist constant, uniform or exponential, found '" + spread
                     + "'");
     }
-    settings.network.spread = static_cast<foreign::Spread>(known - spreads.begin());
+    auto& latency = settings.network.latency;
+    if (spread != "constant" && latency.typical > Duration::zero()) {
+        latency = spread == "uniform" ? sim::LatencyModel::uniform({}, 2 * latency.typical)
+                                      : sim::LatencyModel::exponential(latency.typical);
+    }
     return {};
 }
 
@@ -210,7 +216,7 @@ Result<void> checkRecord(const std::string& path, const foreign::Program& progra
     auto parts = program.arguments;
     parts.push_back(program.file.string());
     for (const auto& part : parts) {
-        if (isSameFile(path, part)) {
+        if (isSameFile(path, (program.folder / part).string())) {
             return Error{"is part of the program: expected another file for --record", path};
         }
     }
@@ -237,6 +243,12 @@ void print(const foreign::Settings& settings, const foreign::Finished& run)
     }
     if (breaches.size() > mostBreachesShown) {
         std::cout << fmt::format("  … and {} more\n", breaches.size() - mostBreachesShown);
+    }
+    for (const auto& line : run.lines) {
+        if (line.is == foreign::LineOutcome::Is::Failed) {
+            std::cout << fmt::format("  failed: {}:{}: {}: {}{}\n", settings.scenario.file,
+                                     line.line, line.text, line.why, placeOf(run, line.at));
+        }
     }
     if (!run.verdict.summary.empty()) {
         std::cout << "  " << run.verdict.summary << '\n';
@@ -272,6 +284,30 @@ boost::json::object toJson(const foreign::Settings& settings, const foreign::Fin
             {"events", run.trace->size()}};
 }
 
+/// Runs the programs, and writes the recording if one is wanted. The error says why they did not
+/// get as far as their first request.
+Result<foreign::Finished> runPrograms(const foreign::Settings& settings,
+                                      const std::optional<std::string>& record)
+{
+    if (const auto able = record ? checkRecord(*record, settings.program) : Result<void>(); !able) {
+        return able.error();
+    }
+    const auto onInterrupt = std::signal(SIGINT, &interruptHost);
+    const auto onTerminate = std::signal(SIGTERM, &interruptHost);
+    auto run = foreign::run(settings, [] { return hostInterrupted != 0; });
+    const auto saved =
+        record ? foreign::save(*run.states, EventId(run.trace->size()), *record) : Result<void>();
+    std::signal(SIGINT, onInterrupt);
+    std::signal(SIGTERM, onTerminate);
+    if (!saved) {
+        return saved.error();
+    }
+    if (!run.began) {
+        return fail(run.problem);
+    }
+    return run;
+}
+
 } // namespace
 
 int hostNodes(const Words& arguments)
@@ -285,31 +321,49 @@ int hostNodes(const Words& arguments)
     if (!settings) {
         return complain("host", settings.error());
     }
-    if (given.has("record")) {
-        const auto able = checkRecord(given.get<std::string>("record"), settings->program);
-        if (!able) {
-            return complain("host", able.error());
-        }
-    }
-    std::signal(SIGINT, &interruptHost);
-    std::signal(SIGTERM, &interruptHost);
-    const auto run = foreign::run(*settings, [] { return hostInterrupted != 0; });
+    const auto run = runPrograms(
+        *settings,
+        given.has("record") ? std::optional(given.get<std::string>("record")) : std::nullopt);
     if (!run) {
         return complain("host", run.error());
-    }
-    if (given.has("record")) {
-        if (const auto saved = foreign::save(*run, given.get<std::string>("record")); !saved) {
-            return complain("host", saved.error());
-        }
-    }
-    if (!run->began) {
-        return complain("host", fail(run->problem));
     }
     if (given.has("json")) {
         std::cout << readable(toJson(*settings, *run));
     } else {
         print(*settings, *run);
     }
+    return run->good() ? fine : failed;
+}
+
+int hostScenario(scenario::Scenario scenario, const std::vector<scenario::Setting>& overrides,
+                 const std::optional<std::string>& record, boost::json::array* rows)
+{
+    const auto settings = foreign::settingsOf(std::move(scenario), overrides);
+    const auto run = settings ? runPrograms(*settings, record) : settings.error();
+    if (!run) {
+        return complain("run", run.error());
+    }
+    if (rows == nullptr) {
+        print(*settings, *run);
+        return run->good() ? fine : failed;
+    }
+    constexpr std::array outcomes{"not reached", "done", "held", "failed"};
+    boost::json::array lines;
+    for (const auto& line : run->lines) {
+        lines.push_back(
+            boost::json::object{{"line", line.line},
+                                {"text", line.text},
+                                {"outcome", outcomes[static_cast<std::size_t>(line.is)]},
+                                {"event", line.at.value},
+                                {"why", line.why}});
+    }
+    auto row = toJson(*settings, *run);
+    row["scenario"] = settings->scenario.file;
+    row["title"] = settings->scenario.title;
+    row["protocol"] = settings->scenario.cluster.protocol;
+    row["passed"] = run->good();
+    row["lines"] = std::move(lines);
+    rows->push_back(std::move(row));
     return run->good() ? fine : failed;
 }
 

@@ -1,7 +1,9 @@
 #include "app/cli/arguments.h"
+#include "app/cli/host.h"
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
 #include "engine/core/output_file.h"
+#include "engine/session/programs.h"
 #include "engine/session/unserved.h"
 #include "engine/trace/hash.h"
 
@@ -23,6 +25,7 @@ struct RunOptions
     std::vector<scenario::Setting> overrides;
     std::optional<std::string> record;
     bool json = false;
+    bool allowsProgram = false;
 };
 
 /// The result of a line at the end of the run. An `expect always` that is still open was never
@@ -155,6 +158,10 @@ boost::json::object toJson(const session::Recording& recording)
 /// Runs one scenario and returns its exit status. With --json the result is added to `rows`.
 int runOne(const std::string& file, const RunOptions& wanted, boost::json::array& rows)
 {
+    if (auto scenario = wanted.allowsProgram ? session::programScenarioIn(file) : std::nullopt) {
+        return hostScenario(std::move(*scenario), wanted.overrides, wanted.record,
+                            wanted.json ? &rows : nullptr);
+    }
     const ShownWork shown(file);
     const auto plan = session::planOf(file, wanted.overrides);
     if (!plan) {
@@ -191,6 +198,7 @@ int run(const Words& arguments)
         "set", options::value<std::vector<std::string>>(),
         "KEY=VALUE: a parameter of the protocol (mistake=…) or of the simulated world")(
         "record", options::value<std::string>(), "write the trace to a .lightcone file")(
+        "allow-program", "let a scenario with `cluster program` start its program")(
         "json", "as JSON: an array with an object a scenario");
     given.words("scenario");
     if (const auto status = given.parse(arguments)) {
@@ -204,7 +212,7 @@ int run(const Words& arguments)
     if (files.empty()) {
         return complain("run", fail("expected at least one scenario file"));
     }
-    RunOptions wanted{*overrides, std::nullopt, given.has("json")};
+    RunOptions wanted{*overrides, std::nullopt, given.has("json"), given.has("allow-program")};
     if (given.has("record")) {
         if (files.size() != 1) {
             return complain(

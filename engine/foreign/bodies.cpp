@@ -47,7 +47,9 @@ Bodies::Body Bodies::add(const boost::json::object& body, trace::Channel channel
     auto shape = type.forms.size() < mostForms ? m_shapes.record(type.name, body)
                                                : m_shapes.unread(type.name);
     if (type.forms.insert(shape).second) {
-        type.shape = type.shape ? m_shapes.join(type.shape, shape) : shape;
+        auto joined = type.shape ? m_shapes.join(type.shape, shape) : shape;
+        m_version += joined != type.shape ? 1 : 0;
+        type.shape = std::move(joined);
     }
     Bytes bytes;
     encode(m_shapes.value(body, shape), bytes);

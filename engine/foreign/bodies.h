@@ -30,6 +30,9 @@ public:
     /// All types of a channel so far, as the alternatives of one.
     [[nodiscard]] describe::ShapePtr typesOf(trace::Channel) const;
 
+    /// Grows whenever typesOf() changes.
+    [[nodiscard]] std::uint64_t version() const { return m_version; }
+
 private:
     struct Type
     {
@@ -41,6 +44,7 @@ private:
     Type& typeOf(const boost::json::object& body, trace::Channel, std::uint16_t& place);
 
     Shapes m_shapes;
+    std::uint64_t m_version = 0;
     std::array<std::vector<Type>, 3> m_types; ///< by channel
 };
 

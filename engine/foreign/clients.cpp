@@ -42,6 +42,38 @@ Clients::Clients(const Workload& workload, const Demand& demand, const Dice& dic
         m_clients.push_back({{}, nodes[i % nodes.size()], dice.fork(i + 1)});
         renew(m_clients.back());
     }
+    m_planned = m_clients.size();
+    logClients();
+}
+
+void Clients::logClients()
+{
+    std::vector<NodeId> ids;
+    ids.reserve(m_clients.size());
+    for (const auto& client : m_clients) {
+        ids.push_back(client.id);
+    }
+    m_cluster->log()->clients(m_journal->last(), std::move(ids));
+}
+
+bool Clients::hasRoom(NodeId node) const
+{
+    return m_newest < trace::mostPlannedClients
+        || std::ranges::any_of(m_clients,
+                               [node](const Client& each) { return each.isFreeFor(node); });
+}
+
+void Clients::submit(NodeId node, json::object body, EventId act)
+{
+    auto free = std::ranges::find_if(m_clients,
+                                     [node](const Client& each) { return each.isFreeFor(node); });
+    if (free == m_clients.end()) {
+        free = m_clients.insert(free, Client{{}, node, Dice()});
+        free->next = Instant::max();
+        renew(*free);
+        logClients();
+    }
+    ask(*free, std::move(body), false, act);
 }
 
 /// A client whose request has an unknown end is replaced by a new one, because the old request may
@@ -54,11 +86,12 @@ void Clients::renew(Client& client)
     }
 }
 
-void Clients::begin()
+void Clients::begin(double rate)
 {
-    m_asks = true;
-    const auto now = m_journal->now();
-    for (std::size_t i = 0; i < m_clients.size(); ++i) {
+    m_asks = rate > 0;
+    m_demand.rate = rate;
+    const auto now = m_journal->played();
+    for (std::size_t i = 0; m_asks && i < m_planned; ++i) {
         m_clients[i].next =
             now + Duration(static_cast<std::int64_t>(1e9 * static_cast<double>(i) / m_demand.rate));
     }
@@ -85,12 +118,12 @@ bool Clients::busy() const
 
 void Clients::serve()
 {
-    const auto count = m_clients.size();
+    const auto count = m_planned;
     const Duration period(
-        static_cast<std::int64_t>(1e9 * static_cast<double>(count) / m_demand.rate));
-    for (std::size_t i = 0; i < count; ++i) {
+        m_asks ? static_cast<std::int64_t>(1e9 * static_cast<double>(count) / m_demand.rate) : 0);
+    const auto now = m_journal->played();
+    for (std::size_t i = 0; i < m_clients.size(); ++i) {
         auto& client = m_clients[i];
-        const auto now = m_journal->now();
         if (client.open && client.deadline <= now) {
             end(client, Ending::Unknown, node::Answer::Unknown, {});
         }
@@ -112,14 +145,14 @@ void Clients::readAll()
     }
 }
 
-void Clients::ask(Client& client, json::object body, bool last)
+void Clients::ask(Client& client, json::object body, bool last, EventId cause)
 {
     ++m_counts.asked;
     const auto type = typeOf(body);
     const RequestId id{client.id, static_cast<std::uint32_t>(++client.sent)};
     body["msg_id"] = client.sent;
     const auto described = m_cluster->bodies().add(body, trace::Channel::Request);
-    Event event{{}, {}, client.id, client.node, Kind::Request};
+    Event event{cause, {}, client.id, client.node, Kind::Request};
     event.tag = described.tag;
     event.request = id;
     event.payload = described.payload;
@@ -132,7 +165,7 @@ void Clients::ask(Client& client, json::object body, bool last)
     operation.at = m_journal->now();
     m_asked.try_emplace(type, operation.request);
     m_judge->begun(operation);
-    client.deadline = operation.at + m_demand.timeout;
+    client.deadline = m_journal->played() + m_demand.timeout;
     const auto request = operation.request;
     client.open = std::move(operation);
     m_cluster->ask(client.id, client.node, std::move(body), id, request);
@@ -166,7 +199,11 @@ void Clients::end(Client& client, Ending ending, node::Answer answer, EventId he
     }
     m_judge->ended(operation);
     if (operation.ending == Ending::Unknown) {
+        const auto before = client.id;
         renew(client);
+        if (client.id != before) {
+            logClients();
+        }
     }
 }
 

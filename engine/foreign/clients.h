@@ -36,8 +36,12 @@ class Clients
 public:
     Clients(const Workload&, const Demand&, const Dice&, Cluster&, Journal&);
 
-    /// Begins now; until then nothing is due.
-    void begin();
+    /// Asks at this rate from now on; at 0, not at all.
+    void begin(double rate);
+
+    /// Sends a person's request, from a new client if all of the node's are busy. Needs hasRoom().
+    void submit(NodeId node, boost::json::object body, EventId act);
+    [[nodiscard]] bool hasRoom(NodeId node) const;
 
     /// Sends the requests that are due, and abandons those that have timed out.
     void serve();
@@ -58,9 +62,6 @@ public:
 
     [[nodiscard]] std::uint32_t newest() const { return m_newest; } ///< clients are c1 … newest()
 
-    /// The client that prepares the nodes.
-    static constexpr std::uint32_t setup = 1;
-
 private:
     struct Client
     {
@@ -73,9 +74,12 @@ private:
         Instant next{};
         std::optional<Operation> open{};
         Instant deadline{};
+
+        [[nodiscard]] bool isFreeFor(NodeId wanted) const { return node == wanted && !open; }
     };
 
-    void ask(Client&, boost::json::object body, bool last);
+    void ask(Client&, boost::json::object body, bool last, EventId cause = {});
+    void logClients();
     void end(Client&, checking::Ending, node::Answer, EventId heard);
     void renew(Client&);
 
@@ -85,7 +89,8 @@ private:
     Journal* m_journal;
     std::unique_ptr<Judge> m_judge;
     std::vector<Client> m_clients;
-    std::uint32_t m_newest = setup;
+    std::size_t m_planned = 0; ///< those after them send only what a person asks
+    std::uint32_t m_newest = setupClient.value - firstClient;
     std::uint64_t m_processes = 0;
     bool m_asks = false;
     Counts m_counts;

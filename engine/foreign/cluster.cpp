@@ -2,12 +2,8 @@
 
 #include "engine/describe/utf8.h"
 
-#include <boost/json/parse.hpp>
-
 #include <algorithm>
 #include <charconv>
-#include <csignal>
-#include <cstring>
 #include <fmt/format.h>
 
 namespace lightcone::foreign {
@@ -24,9 +20,9 @@ namespace {
 // These limits exceed any run that a person would inspect, but keep a run from exhausting memory.
 constexpr std::uint64_t mostEvents = 20'000'000;
 constexpr std::uint64_t mostBytes = std::uint64_t{2} << 30;
-constexpr std::size_t mostUnread = std::size_t{256} << 20;
 constexpr std::uint64_t mostNotes = 200'000; ///< per node
-constexpr std::size_t mostStates = 200'000;
+constexpr std::size_t longestNote = 4096;
+constexpr std::size_t longestLastNote = 200;
 constexpr std::size_t mostAsked = 100'000;
 constexpr std::size_t mostLastNotes = 5;
 constexpr std::string_view stateMark = "LIGHTCONE_STATE";
@@ -45,11 +41,12 @@ std::optional<std::uint32_t> placeIn(std::string_view name, char letter)
 
 } // namespace
 
-Cluster::Cluster(Program program, std::uint32_t nodes, const Conditions& conditions,
-                 const Dice& dice, Journal& journal, ToClient toClient)
+Cluster::Cluster(Program program, std::uint32_t nodes, const sim::LinkModel& conditions,
+                 const Dice& dice, const Keeper& keeper, Journal& journal, ToClient toClient)
     : m_program(std::move(program))
     , m_journal(&journal)
     , m_toClient(std::move(toClient))
+    , m_keeper(&keeper)
     , m_nodes(nodes)
     , m_network(conditions, dice.fork(1))
     , m_services(dice.fork(2))
@@ -100,33 +97,58 @@ std::vector<node::Member> Cluster::members() const
     return members;
 }
 
-Result<void> Cluster::start()
+void Cluster::start()
 {
     for (auto& node : m_nodes) {
-        if (const auto booted = boot(node, {}); !booted) {
-            return booted.error();
-        }
+        boot(node, {});
     }
-    return {};
 }
 
-Result<void> Cluster::boot(Node& node, EventId cause)
+void Cluster::close()
 {
-    auto process = Process::start(m_program, m_keeper);
-    if (!process) {
-        return process.error();
+    for (auto& node : m_nodes) {
+        node.process.reset();
     }
-    const auto kind = node.life == Life::NotStarted ? Kind::Start : Kind::Restart;
+}
+
+void Cluster::boot(Node& node, EventId cause)
+{
+    auto process = Process::start(m_program, *m_keeper);
+    if (!process) {
+        fail(process.error().message, cause);
+        return;
+    }
+    node.starting = node.life != Life::NotStarted;
     node.process = std::move(*process);
     node.life = Life::Up;
-    node.step = m_journal->add(Event{cause, {}, node.id, {}, kind});
-    return {};
+    node.start =
+        m_journal->add(Event{cause, {}, node.id, {}, node.starting ? Kind::Restart : Kind::Start});
+    node.step = node.start;
+    node.lastNotes.clear();
+    m_log->forget(node.start, node.id);
 }
 
-void Cluster::fail(std::string problem)
+void Cluster::admit(NodeId id)
+{
+    nodeOf(id).starting = false;
+    releaseTo(id);
+}
+
+void Cluster::fail(std::string problem, EventId where)
 {
     if (!m_problem) {
         m_problem = std::move(problem);
+        m_problemAt = where;
+    }
+}
+
+/// Counts a line against the limits of a run.
+void Cluster::count(std::size_t bytes)
+{
+    constexpr std::size_t overhead = 64; // even an empty line is kept for a repetition
+    m_bytes += bytes + overhead;
+    if (m_journal->size() > mostEvents || m_bytes > mostBytes) {
+        fail("the run has become too large: give it less time or fewer requests");
     }
 }
 
@@ -150,7 +172,7 @@ void Cluster::ask(NodeId client, NodeId node, json::object body, RequestId reque
 /// Records the Send of a message and decides its fate.
 void Cluster::leave(Message message, NodeId from, NodeId to, EventId cause, RequestId request)
 {
-    m_bytes += message.line.size();
+    count(message.line.size());
     Flight flight;
     flight.from = from;
     flight.to = to;
@@ -162,11 +184,12 @@ void Cluster::leave(Message message, NodeId from, NodeId to, EventId cause, Requ
     flight.message = std::make_shared<const Message>(std::move(message));
     const auto channel = static_cast<std::uint8_t>(flight.channel);
     flight.event = record(flight, Kind::Send, cause, channel);
-    if (flight.channel != Channel::Message) {
+    if (from == setupClient || to == setupClient) {
         arrive(std::move(flight));
         return;
     }
-    const auto fate = from == to ? Fate{} : m_network.judge(from, to);
+    const auto fate = m_network.judge({from, to}, flight.body.payload->name());
+    flight.heldBy = fate.heldBy;
     if (fate.again) {
         auto copy = flight;
         copy.event = record(copy, Kind::Duplicate, flight.event, channel);
@@ -178,7 +201,47 @@ void Cluster::leave(Message message, NodeId from, NodeId to, EventId cause, Requ
 
 void Cluster::launch(Flight flight, Duration after)
 {
-    m_flights.emplace(std::pair(m_journal->now() + after, ++m_launched), std::move(flight));
+    flight.due = m_journal->now() + after;
+    flight.waits = false;
+    const auto id = flight.event;
+    const bool held = flight.heldBy != 0;
+    if (held || after != Duration::zero() || id != m_journal->last()) {
+        m_log->flight(m_journal->last(), id, flight.due, held);
+    }
+    if (!held) {
+        m_agenda.emplace(flight.due, id);
+    }
+    m_flights.emplace(id, std::move(flight));
+}
+
+Cluster::Flight Cluster::take(EventId message)
+{
+    auto flight = std::move(m_flights.at(message));
+    m_flights.erase(message);
+    m_agenda.erase({flight.due, message});
+    return flight;
+}
+
+/// Lets these messages go on, which were held or had to wait.
+void Cluster::release(const std::function<bool(const Flight&)>& which)
+{
+    std::vector<EventId> released;
+    for (const auto& [id, flight] : m_flights) {
+        if (which(flight)) {
+            released.push_back(id);
+        }
+    }
+    for (const auto id : released) {
+        auto flight = take(id);
+        flight.heldBy = 0;
+        const auto left = std::max(flight.due - m_journal->now(), Duration::zero());
+        launch(std::move(flight), left);
+    }
+}
+
+void Cluster::releaseTo(NodeId id)
+{
+    release([id](const Flight& flight) { return flight.waits && flight.to == id; });
 }
 
 void Cluster::drop(const Flight& flight, DropReason reason)
@@ -188,8 +251,8 @@ void Cluster::drop(const Flight& flight, DropReason reason)
 
 void Cluster::arrive(Flight flight)
 {
-    if (flight.lost || m_network.isCut(flight.from, flight.to)) {
-        drop(flight, flight.lost ? DropReason::Loss : DropReason::Cut);
+    if (flight.lost || m_network.cuts().contains({flight.from, flight.to})) {
+        drop(flight, flight.lost.value_or(DropReason::Cut));
         return;
     }
     if (isService(flight.to)) {
@@ -203,8 +266,13 @@ void Cluster::arrive(Flight flight)
         return;
     }
     auto& node = nodeOf(flight.to);
-    if (node.life == Life::Paused) {
-        node.waiting.push_back(std::move(flight));
+    // A node that is starting may itself ask others, so answers reach it.
+    const bool early = node.life == Life::Up && node.starting && flight.from != setupClient
+        && !flight.message->number("in_reply_to");
+    if (node.life == Life::Paused || early) {
+        flight.waits = true;
+        const auto id = flight.event;
+        m_flights.emplace(id, std::move(flight));
         return;
     }
     if (node.life != Life::Up) {
@@ -217,10 +285,6 @@ void Cluster::arrive(Flight flight)
         node.asked[{asks, *id}] = {node.step, flight.request};
     }
     node.process->send(flight.message->line);
-    if (node.process->unread() > mostUnread) {
-        fail(fmt::format("{} does not read its messages: more than {} MB wait for it",
-                         nameOf(node.id), mostUnread >> 20));
-    }
 }
 
 void Cluster::serve(const Flight& flight)
@@ -228,6 +292,7 @@ void Cluster::serve(const Flight& flight)
     const auto place = flight.to.value - m_nodes.size() - 1;
     auto& step = m_serviceSteps[place];
     if (!step) {
+        ++m_version;
         step = m_journal->add(Event{{}, {}, flight.to, {}, Kind::Start});
     }
     step = record(flight, Kind::Deliver, flight.event, static_cast<std::uint8_t>(flight.channel));
@@ -240,66 +305,20 @@ void Cluster::serve(const Flight& flight)
           flight.request);
 }
 
-void Cluster::deliverDue()
+void Cluster::deliverNext()
 {
-    while (!m_flights.empty() && m_flights.begin()->first.first <= m_journal->now()) {
-        auto due = m_flights.extract(m_flights.begin());
-        arrive(std::move(due.mapped()));
-    }
+    arrive(take(m_agenda.begin()->second));
 }
 
-void Cluster::turn(Instant until)
+void Cluster::hear(NodeId writer, const std::string& line)
 {
-    deliverDue();
-    std::vector<Process*> processes;
-    for (const auto& node : m_nodes) {
-        if (node.process) {
-            processes.push_back(node.process.get());
-        }
-    }
-    const auto next = m_flights.empty() ? until : std::min(until, m_flights.begin()->first.first);
-    Process::wait(processes, next - m_journal->now());
-    for (auto& node : m_nodes) {
-        if (node.process) {
-            listen(node);
-        }
-    }
-    deliverDue();
-    if (m_journal->size() > mostEvents || m_bytes > mostBytes) {
-        fail("the run has become too large: give it less time or fewer requests");
-    }
-}
-
-void Cluster::listen(Node& node)
-{
-    while (const auto line = node.process->nextNote()) {
-        note(node, *line);
-    }
-    while (!m_problem) {
-        const auto line = node.process->nextLine();
-        if (!line) {
-            break;
-        }
-        hear(node, *line);
-    }
-    if (node.process->writesTooLong()) {
-        fail(fmt::format("{} wrote a line of more than {} MB to stdout", nameOf(node.id),
-                         Process::longestLine >> 20));
-    }
-    if (const auto ending = node.process->ended()) {
-        ended(node, *ending);
-    }
-}
-
-/// Takes a line that the program wrote to stdout.
-void Cluster::hear(Node& node, const std::string& line)
-{
+    auto& node = nodeOf(writer);
     const auto name = nameOf(node.id);
     const auto refuse = [&](const std::string& why) {
         auto text = fmt::format("{} wrote a line to stdout that is no message: {}: {}", name, why,
                                 quoteLine(line));
-        m_journal->say(Kind::Note, node.id, node.step, text);
-        fail(std::move(text));
+        const auto noted = m_journal->say(Kind::Note, node.id, node.step, text);
+        fail(std::move(text), noted);
     };
     auto message = readMessage(line);
     if (!message) {
@@ -332,35 +351,33 @@ void Cluster::hear(Node& node, const std::string& line)
     leave(std::move(*message), node.id, *to, asked.event, asked.request);
 }
 
-/// Takes a line that the program wrote to stderr.
-void Cluster::note(Node& node, const std::string& line)
+void Cluster::note(NodeId writer, const std::string& line)
 {
-    if (line.starts_with(stateMark)) {
-        boost::system::error_code error;
-        auto state = json::parse(std::string_view(line).substr(stateMark.size()), error);
-        if (!error && state.is_object()) {
-            if (m_states.size() < mostStates) {
-                m_states.push_back({node.step, node.id, std::move(state.get_object())});
-            }
-            return;
-        }
+    auto& node = nodeOf(writer);
+    count(line.size());
+    const auto shape = m_log->shape();
+    if (line.starts_with(stateMark)
+        && m_log->state(node.step, writer, std::string_view(line).substr(stateMark.size()))) {
+        m_version += shape != m_log->shape() ? 1 : 0;
+        return;
     }
-    node.lastNotes.push_back(line);
+    const auto cutTo = [&](std::size_t most) {
+        return line.size() > most ? std::string(describe::utf8Prefix(line, most)) + "…" : line;
+    };
+    node.lastNotes.push_back(cutTo(longestLastNote));
     if (node.lastNotes.size() > mostLastNotes) {
         node.lastNotes.pop_front();
     }
     if (++node.notes <= mostNotes) {
         m_journal->say(Kind::Note, node.id, node.step,
-                       node.notes < mostNotes ? line : "more notes of this node are left out");
+                       node.notes < mostNotes ? cutTo(longestNote)
+                                              : "more notes of this node are left out");
     }
 }
 
-/// Handles a program that has exited unexpectedly.
-void Cluster::ended(Node& node, const Process::Ending& ending)
+void Cluster::ended(NodeId id, const std::string& how)
 {
-    const auto how = ending.signal != 0
-        ? fmt::format("by signal {} ({})", ending.signal, ::strsignal(ending.signal))
-        : fmt::format("with exit status {}", ending.status);
+    auto& node = nodeOf(id);
     auto text = fmt::format("{} ended {}", nameOf(node.id), how);
     if (!node.lastNotes.empty()) {
         text += "; it wrote to stderr:";
@@ -370,61 +387,9 @@ void Cluster::ended(Node& node, const Process::Ending& ending)
     }
     Event event{node.step, {}, node.id, {}, Kind::Crash};
     event.detail = static_cast<std::uint8_t>(trace::CrashReason::Stopped);
-    m_journal->add(std::move(event));
     node.life = Life::Crashed;
     node.process.reset();
-    fail(std::move(text));
+    fail(std::move(text), m_journal->add(std::move(event)));
 }
-
-void Cluster::crash(NodeId id, EventId act)
-{
-    auto& node = nodeOf(id);
-    node.process.reset();
-    node.life = Life::Crashed;
-    node.asked.clear();
-    Event event{act, {}, id, {}, Kind::Crash};
-    event.detail = static_cast<std::uint8_t>(trace::CrashReason::Hand);
-    m_journal->add(std::move(event));
-    for (const auto& flight : std::exchange(node.waiting, {})) {
-        drop(flight, DropReason::Down);
-    }
-}
-
-Result<void> Cluster::restart(NodeId id, EventId act)
-{
-    return boot(nodeOf(id), act);
-}
-
-void Cluster::pause(NodeId id, EventId act)
-{
-    auto& node = nodeOf(id);
-    node.process->pause();
-    node.life = Life::Paused;
-    m_journal->add(Event{act, {}, id, {}, Kind::Pause});
-}
-
-void Cluster::resume(NodeId id, EventId act)
-{
-    auto& node = nodeOf(id);
-    node.process->resume();
-    node.life = Life::Up;
-    m_journal->add(Event{act, {}, id, {}, Kind::Resume});
-    for (auto& flight : std::exchange(node.waiting, {})) {
-        arrive(std::move(flight));
-    }
-}
-
-template <class Fault>
-void Cluster::changeLinks(const Fault& fault, EventId act)
-{
-    for (const auto& link : faults::linksOf(fault, {m_ids})) {
-        if (m_network.setCut(link.from, link.to, link.cut)) {
-            m_journal->add(Event{act, {}, link.from, link.to, link.cut ? Kind::Cut : Kind::Heal});
-        }
-    }
-}
-
-template void Cluster::changeLinks(const faults::Partition&, EventId);
-template void Cluster::changeLinks(const faults::HealAll&, EventId);
 
 } // namespace lightcone::foreign

@@ -8,6 +8,8 @@
 #include "engine/foreign/network.h"
 #include "engine/foreign/process.h"
 #include "engine/foreign/services.h"
+#include "engine/foreign/states.h"
+#include "engine/sim/actions.h"
 #include "engine/trace/state.h"
 
 #include <array>
@@ -17,6 +19,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -24,13 +27,13 @@
 
 namespace lightcone::foreign {
 
-/// What a node has said about its state with a line LIGHTCONE_STATE {…}.
-struct StateLine
-{
-    EventId event; ///< the step after which it holds
-    NodeId node;
-    boost::json::object state;
-};
+/// The client that prepares the nodes. Its messages take no time and meet no fault.
+constexpr NodeId setupClient = clientId(1);
+
+/// Why a node with this life cannot be crashed, restarted, paused or resumed; nothing if it can,
+/// and for other actions.
+std::optional<std::string> whyNotInLife(const sim::Action&,
+                                        const std::function<trace::Life(NodeId)>& lifeOf);
 
 /// Programs as nodes, and the network between them. Every message passes through here and is
 /// recorded.
@@ -40,25 +43,42 @@ public:
     /// A client has received a message.
     using ToClient = std::function<void(NodeId client, NodeId from, const Message&, EventId)>;
 
-    Cluster(Program, std::uint32_t nodes, const Conditions&, const Dice&, Journal&, ToClient);
+    Cluster(Program, std::uint32_t nodes, const sim::LinkModel&, const Dice&, const Keeper&,
+            Journal&, ToClient);
 
     /// Starts all programs.
-    Result<void> start();
+    void start();
 
-    /// Sends a message of a client to a node. It takes no time, as in Maelstrom: a distant client
-    /// would only hide mistakes.
+    /// Sends a message of a client to a node.
     void ask(NodeId client, NodeId node, boost::json::object body, RequestId, EventId cause);
 
-    /// Passes messages on until that time or until something has happened.
-    void turn(Instant until);
+    /// When the next message arrives; Instant::max() if none is on its way.
+    [[nodiscard]] Instant due() const
+    {
+        return m_agenda.empty() ? Instant::max() : m_agenda.begin()->first;
+    }
+    void deliverNext();
 
-    // The cause is the act of the user.
-    void crash(NodeId, EventId act);
-    Result<void> restart(NodeId, EventId act);
-    void pause(NodeId, EventId act);
-    void resume(NodeId, EventId act);
-    void apply(const faults::Partition& fault, EventId act) { changeLinks(fault, act); }
-    void apply(const faults::HealAll& fault, EventId act) { changeLinks(fault, act); }
+    // What a program has done.
+    void hear(NodeId, const std::string& line); ///< on stdout
+    void note(NodeId, const std::string& line); ///< on stderr
+    void ended(NodeId, const std::string& how); ///< "with exit status 1"
+
+    /// A restarted node has answered init, so other messages may reach it.
+    void admit(NodeId);
+
+    /// Why the fault cannot be caused now; nothing if it can.
+    [[nodiscard]] std::optional<std::string> whyNot(const sim::Action&) const;
+
+    /// Causes a fault that whyNot() allows. The cause is the act of the user.
+    void apply(const sim::Action&, EventId act);
+
+    /// Ends the run. `where`: the event to look at.
+    void fail(std::string problem, EventId where = {});
+    [[nodiscard]] EventId problemAt() const { return m_problemAt; }
+
+    /// Ends all programs, without an event.
+    void close();
 
     /// Why the run cannot continue: a program has exited or has written an invalid message.
     [[nodiscard]] const std::optional<std::string>& problem() const { return m_problem; }
@@ -66,7 +86,20 @@ public:
     [[nodiscard]] const std::vector<NodeId>& nodes() const { return m_ids; }
     [[nodiscard]] std::string nameOf(NodeId) const;
     [[nodiscard]] Bodies& bodies() { return m_bodies; }
-    [[nodiscard]] const std::vector<StateLine>& states() const { return m_states; }
+    [[nodiscard]] const std::shared_ptr<StateLog>& log() const { return m_log; }
+    [[nodiscard]] const Network& network() const { return m_network; }
+    [[nodiscard]] trace::Life lifeOf(NodeId id) const { return m_nodes[id.value - 1].life; }
+    [[nodiscard]] EventId startOf(NodeId id) const { return m_nodes[id.value - 1].start; }
+    [[nodiscard]] EventId stepOf(NodeId id) const { return m_nodes[id.value - 1].step; }
+
+    /// nullptr while the node is down.
+    [[nodiscard]] Process* processOf(NodeId id) const
+    {
+        return m_nodes[id.value - 1].process.get();
+    }
+
+    /// Grows whenever members(), the types of messages or the shape of states change.
+    [[nodiscard]] std::uint64_t version() const { return m_version + m_bodies.version(); }
 
     /// The nodes and the services that were used, for the description of the run.
     [[nodiscard]] std::vector<node::Member> members() const;
@@ -81,7 +114,10 @@ private:
         trace::Channel channel = trace::Channel::Message;
         RequestId request{};
         Bodies::Body body{};
-        bool lost = false;
+        std::optional<trace::DropReason> lost{};
+        std::uint32_t heldBy = 0; ///< the id of a rule
+        Instant due{};
+        bool waits = false; ///< for its receiver, which is paused or starting
     };
     struct OpenRequest
     {
@@ -95,24 +131,25 @@ private:
         trace::Life life = trace::Life::NotStarted;
         EventId step{};
         std::map<std::pair<NodeId, std::int64_t>, OpenRequest> asked{};
-        std::vector<Flight> waiting{}; ///< while it is paused
+        EventId start{}; ///< its newest Start or Restart
+        bool starting = false; ///< restarted, and not admitted yet
         std::deque<std::string> lastNotes{};
         std::uint64_t notes = 0;
     };
 
-    Result<void> boot(Node&, EventId cause);
+    struct Faults;
+
+    void boot(Node&, EventId cause);
     void leave(Message, NodeId from, NodeId to, EventId cause, RequestId);
     void launch(Flight, Duration after);
     void arrive(Flight);
     void serve(const Flight&);
     void drop(const Flight&, trace::DropReason);
     EventId record(const Flight&, trace::Kind, EventId cause, std::uint8_t detail);
-    void deliverDue();
-    void listen(Node&);
-    void hear(Node&, const std::string& line);
-    void note(Node&, const std::string& line);
-    void ended(Node&, const Process::Ending&);
-    void fail(std::string problem);
+    Flight take(EventId message);
+    void release(const std::function<bool(const Flight&)>&);
+    void releaseTo(NodeId);
+    void count(std::size_t bytes);
     [[nodiscard]] std::optional<NodeId> find(std::string_view name) const;
     [[nodiscard]] Node& nodeOf(NodeId id) { return m_nodes[id.value - 1]; }
     [[nodiscard]] bool isService(NodeId id) const
@@ -120,23 +157,22 @@ private:
         return !isClient(id) && id.value > m_nodes.size();
     }
 
-    template <class Fault>
-    void changeLinks(const Fault&, EventId act);
-
     Program m_program;
     Journal* m_journal;
     ToClient m_toClient;
-    Keeper m_keeper; // before the programs
+    const Keeper* m_keeper;
     std::vector<Node> m_nodes;
     std::vector<NodeId> m_ids;
     Network m_network;
     Services m_services;
     std::array<EventId, Services::names.size()> m_serviceSteps{}; ///< none: not used yet
     Bodies m_bodies;
-    std::map<std::pair<Instant, std::uint64_t>, Flight> m_flights; ///< by due time
-    std::uint64_t m_launched = 0;
-    std::uint64_t m_bytes = 0; ///< of all messages so far
-    std::vector<StateLine> m_states;
+    std::map<EventId, Flight> m_flights;
+    std::set<std::pair<Instant, EventId>> m_agenda; ///< the flights that nothing holds back
+    std::uint64_t m_bytes = 0; ///< of all lines so far
+    std::uint64_t m_version = 0;
+    std::shared_ptr<StateLog> m_log = std::make_shared<StateLog>();
+    EventId m_problemAt{};
     std::optional<std::string> m_problem;
 };
 

@@ -14,10 +14,10 @@ Journal::Journal(trace::About about)
 {
 }
 
-Instant Journal::now() const
+void Journal::describe(trace::About about)
 {
-    return Instant(
-        std::chrono::duration_cast<Duration>(std::chrono::steady_clock::now() - m_begin));
+    m_trace = m_trace->fork(last(), std::move(about));
+    m_lanes = trace::LaneRecorder(m_trace->lanes(), nullptr);
 }
 
 EventId Journal::add(trace::Event event)
@@ -32,10 +32,11 @@ EventId Journal::add(trace::Event event)
 }
 
 EventId Journal::say(trace::Kind kind, NodeId node, EventId cause, std::string text,
-                     std::uint16_t tag)
+                     std::uint16_t tag, std::uint8_t detail)
 {
     trace::Event event{cause, {}, node, {}, kind};
     event.tag = tag;
+    event.detail = detail;
     event.payload = node::makePayload(node::Text{describe::asUtf8(text)});
     return add(std::move(event));
 }

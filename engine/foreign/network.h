@@ -3,59 +3,87 @@
 #include "engine/core/dice.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
+#include "engine/faults/faults.h"
+#include "engine/sim/settings.h"
+#include "engine/trace/state.h"
 
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 namespace lightcone::foreign {
-
-/// How the latencies of messages differ. Messages overtake each other unless it is Constant.
-enum class Spread : std::uint8_t { Constant, Uniform, Exponential };
-
-struct Conditions
-{
-    Duration latency{}; ///< the mean
-    Spread spread = Spread::Constant;
-    double loss = 0; ///< the share of messages that are lost
-    double duplicate = 0; ///< the share of messages that arrive twice
-};
 
 /// What the network does to one message.
 struct Fate
 {
-    bool lost = false;
+    std::optional<trace::DropReason> lost{};
     Duration after{};
     std::optional<Duration> again{}; ///< when its copy arrives, if it has one
+    std::uint32_t heldBy = 0; ///< the id of a rule
 };
 
-/// The links between nodes. The fate of a link's n-th message depends on the seed only, and not on
-/// time.
+/// The links between nodes, and the rules for their messages. The fate of a link's n-th message
+/// depends on the seed only, and not on time. As in Maelstrom, messages with different latencies
+/// overtake each other, and the links of clients are perfect unless they are changed by name.
 class Network
 {
 public:
-    Network(const Conditions& conditions, const Dice& dice)
-        : m_conditions(conditions)
+    using Link = std::pair<NodeId, NodeId>; ///< from, to
+
+    struct Rule
+    {
+        std::uint32_t id = 0;
+        faults::Rule rule{};
+        std::string name{};
+        std::uint32_t applied = 0;
+    };
+
+    Network(const sim::LinkModel& plan, const Dice& dice)
+        : m_plan(plan)
         , m_dice(dice)
     {
     }
 
-    Fate judge(NodeId from, NodeId to);
+    Fate judge(Link, std::string_view type);
 
-    [[nodiscard]] bool isCut(NodeId from, NodeId to) const { return m_cut.contains({from, to}); }
+    [[nodiscard]] const std::set<Link>& cuts() const { return m_cut; }
 
-    /// In both directions. Returns false if the link was in that condition.
-    bool setCut(NodeId one, NodeId other, bool cut);
+    /// In one direction. Returns false if the link was in that condition.
+    bool setCut(Link, bool cut);
+
+    /// Link{} stands for all links between nodes.
+    void change(Link, const sim::LinkChange&);
+    void reset(Link);
+    [[nodiscard]] sim::LinkModel model(Link) const;
+    [[nodiscard]] bool isChanged() const { return !m_changes.empty(); }
+
+    /// The links that are cut or changed.
+    [[nodiscard]] std::vector<trace::LinkState> links(std::span<const NodeId> nodes) const;
+
+    [[nodiscard]] const std::vector<Rule>& rules() const { return m_rules; }
+    void add(const faults::AddRule& add) { m_rules.push_back({++m_ruleIds, add.rule, add.name}); }
+    Rule removeRule(std::size_t place);
+
+    /// The place of a rule by its name or its number from 1.
+    [[nodiscard]] std::optional<std::size_t> findRule(std::string_view nameOrNumber) const;
 
 private:
-    [[nodiscard]] Duration draw(Dice&) const;
+    [[nodiscard]] sim::LinkModel planned(Link) const;
+    const Rule* ruleFor(Link, std::string_view type, Dice&);
 
-    Conditions m_conditions;
+    sim::LinkModel m_plan;
     Dice m_dice;
-    std::map<std::pair<NodeId, NodeId>, Dice> m_links;
-    std::set<std::pair<NodeId, NodeId>> m_cut;
+    std::map<Link, Dice> m_links;
+    std::set<Link> m_cut;
+    std::map<Link, sim::LinkChange> m_changes;
+    std::vector<Rule> m_rules;
+    std::uint32_t m_ruleIds = 0;
 };
 
 } // namespace lightcone::foreign

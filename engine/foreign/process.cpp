@@ -80,6 +80,9 @@ struct ProgramStart
     ::dup2(start.input, STDIN_FILENO);
     ::dup2(start.output, STDOUT_FILENO);
     ::dup2(start.errors, STDERR_FILENO);
+#ifdef CLOSE_RANGE_CLOEXEC
+    ::close_range(3, ~0U, CLOSE_RANGE_CLOEXEC); // our files and sockets are not the program's
+#endif
     sigset_t none;
     ::sigemptyset(&none);
     ::sigprocmask(SIG_SETMASK, &none, nullptr);
@@ -90,6 +93,18 @@ struct ProgramStart
     const int error = errno;
     const auto written = ::write(start.failure, &error, sizeof error);
     ::_exit(written == sizeof error ? 127 : 126);
+}
+
+/// Closes all descriptors but stdin.
+void closeOthers()
+{
+#ifdef __linux__
+    ::closefrom(1);
+#else
+    for (int number = ::getdtablesize(); number > 0; --number) {
+        ::close(number);
+    }
+#endif
 }
 
 constexpr std::size_t mostGroups = 4096;
@@ -166,8 +181,10 @@ Keeper::Keeper()
         for (const auto each : {SIGINT, SIGTERM, SIGHUP, SIGQUIT}) {
             ::signal(each, SIG_IGN);
         }
-        ::close(pipe->writes.number());
-        keepGroups(pipe->reads.number());
+        // With a copy of another keeper's pipe, this one would keep that one from ending.
+        ::dup2(pipe->reads.number(), STDIN_FILENO);
+        closeOthers();
+        keepGroups(STDIN_FILENO);
     }
     m_orders = std::move(pipe->writes);
 }
@@ -299,12 +316,16 @@ std::optional<std::string> Process::nextNote()
 
 void Process::pause() const
 {
-    ::kill(-m_id, SIGSTOP);
+    if (!m_ending) {
+        ::kill(-m_id, SIGSTOP);
+    }
 }
 
 void Process::resume() const
 {
-    ::kill(-m_id, SIGCONT);
+    if (!m_ending) {
+        ::kill(-m_id, SIGCONT);
+    }
 }
 
 /// Checks whether the program has ended. If so, kills the processes that it started.

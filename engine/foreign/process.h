@@ -105,7 +105,7 @@ public:
     static void wait(std::span<Process* const>, Duration most);
 
     static constexpr std::size_t longestLine = std::size_t{16} << 20;
-    static constexpr std::size_t longestNote = std::size_t{4} << 10;
+    static constexpr std::size_t longestNote = std::size_t{1} << 20; ///< a state is one line
 
 private:
     Process(int id, const Keeper&, Descriptor input, Descriptor output, Descriptor errors);

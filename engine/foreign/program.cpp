@@ -6,6 +6,7 @@
 #include <string_view>
 #include <system_error>
 #include <unistd.h>
+#include <utility>
 
 namespace lightcone::foreign {
 
@@ -80,6 +81,39 @@ Result<Program> findProgram(const std::vector<std::string>& words,
                     + name + "), or allow it (chmod +x " + name + ")");
     }
     return program;
+}
+
+Result<std::vector<std::string>> splitCommand(std::string_view command)
+{
+    std::vector<std::string> words;
+    bool inWord = false;
+    char quote = 0;
+    for (const char c : command) {
+        if (c == 0) {
+            return fail("expected a command without a zero byte");
+        }
+        if (quote == 0 && (c == ' ' || c == '\t')) {
+            inWord = false;
+            continue;
+        }
+        if (!std::exchange(inWord, true)) {
+            words.emplace_back();
+        }
+        if (c == quote) {
+            quote = 0;
+        } else if (quote == 0 && (c == '"' || c == '\'')) {
+            quote = c;
+        } else {
+            words.back() += c;
+        }
+    }
+    if (quote != 0) {
+        return fail(std::string("expected a closing ") + quote + " in the command");
+    }
+    if (words.empty() || words.front().empty()) {
+        return fail("expected a program and its arguments, such as: python3 node.py");
+    }
+    return words;
 }
 
 } // namespace lightcone::foreign

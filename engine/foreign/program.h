@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace lightcone::foreign {
@@ -22,5 +23,9 @@ struct Program
 /// missing.
 Result<Program> findProgram(const std::vector<std::string>& words,
                             const std::filesystem::path& folder);
+
+/// Splits a command at blanks. Single or double quotes keep blanks in a word; no other character
+/// has a meaning.
+Result<std::vector<std::string>> splitCommand(std::string_view command);
 
 } // namespace lightcone::foreign

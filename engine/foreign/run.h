@@ -1,11 +1,11 @@
 #pragma once
 
 #include "engine/core/error.h"
+#include "engine/core/progress.h"
 #include "engine/core/time.h"
 #include "engine/foreign/clients.h"
-#include "engine/foreign/network.h"
-#include "engine/foreign/program.h"
-#include "engine/foreign/trouble.h"
+#include "engine/foreign/script.h"
+#include "engine/foreign/settings.h"
 #include "engine/foreign/workload.h"
 #include "engine/trace/trace.h"
 
@@ -18,43 +18,21 @@
 
 namespace lightcone::foreign {
 
-struct Settings
-{
-    Program program;
-    const Workload* workload = nullptr;
-    std::uint32_t nodes = 3;
-    std::uint64_t seed = 1;
-    Duration time = std::chrono::seconds(10); ///< how long clients send requests
-    Duration settle = std::chrono::seconds(10); ///< how long nodes may take to agree after that
-    Duration patience = std::chrono::seconds(20); ///< how long a node may take to start
-    Demand demand{};
-    Conditions network{};
-    std::vector<Trouble> troubles{};
-    Duration interval{}; ///< of the troubles
-    std::string topology = "grid";
-};
-
-/// A node's state after an event, as bytes of the card's shape.
-struct StateAt
-{
-    EventId event;
-    NodeId node;
-    Bytes state;
-};
-
 /// A run of foreign nodes with its judgement.
 struct Finished
 {
     trace::TracePtr trace;
-    std::vector<StateAt> states{};
+    std::shared_ptr<const States> states{};
     bool began = false; ///< all nodes had answered init
     std::string problem{}; ///< why it ended early
     Verdict verdict{};
     Counts counts{};
     std::uint64_t messages = 0; ///< between nodes, without copies
     std::uint64_t lost = 0;
+    std::vector<LineOutcome> lines{};
+    bool unexpected = false; ///< a rule is broken, and no line expects that
 
-    [[nodiscard]] bool good() const { return began && problem.empty() && verdict.breaches.empty(); }
+    [[nodiscard]] bool good() const;
 };
 
 /// The neighbours that a topology gives each node: grid, line, total, tree2, tree3, tree4. Empty
@@ -63,10 +41,9 @@ std::vector<std::vector<std::uint32_t>> neighboursOf(std::string_view topology,
                                                      std::uint32_t nodes);
 
 /// Starts the programs, puts the workload on them and judges it. Ends early when stopped() says so.
-/// The error says why a program cannot be started.
-Result<Finished> run(const Settings&, const std::function<bool()>& stopped);
+Finished run(const Settings&, const std::function<bool()>& stopped);
 
-/// Writes the run to a .lightcone file.
-Result<void> save(const Finished&, const std::string& path);
+/// Writes the run up to that event to a .lightcone file.
+Result<void> save(const States&, EventId last, const std::string& path, const Progress& = {});
 
 } // namespace lightcone::foreign

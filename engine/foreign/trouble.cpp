@@ -103,7 +103,7 @@ Troubles::Troubles(std::vector<Trouble> troubles, Duration interval, const Dice&
 void Troubles::begin()
 {
     if (!m_troubles.empty()) {
-        m_due = m_journal->now() + m_interval;
+        m_due = m_journal->played() + m_interval;
     }
 }
 
@@ -156,34 +156,33 @@ void Troubles::cause(const Trouble& trouble)
         return;
     }
     if (trouble.kind == Trouble::Kind::Crash) {
-        m_cluster->crash(node, act("crash " + m_cluster->nameOf(node)));
+        m_cluster->apply(sim::Crash{node}, act("crash " + m_cluster->nameOf(node)));
         m_crashed.push_back(node);
     } else {
-        m_cluster->pause(node, act("pause " + m_cluster->nameOf(node)));
+        m_cluster->apply(sim::Pause{node}, act("pause " + m_cluster->nameOf(node)));
         m_paused.push_back(node);
     }
 }
 
-Result<void> Troubles::serve()
+void Troubles::serve()
 {
-    if (m_journal->now() < m_due) {
-        return {};
+    if (m_journal->played() < m_due) {
+        return;
     }
     m_due += m_interval;
     if (m_active) {
         const auto next = m_due;
-        const auto ended = end();
+        end();
         m_due = next;
-        return ended;
+        return;
     }
     m_active = true;
     for (const auto& trouble : m_troubles) {
         cause(trouble);
     }
-    return {};
 }
 
-Result<void> Troubles::end()
+void Troubles::end()
 {
     m_due = Instant::max();
     m_active = false;
@@ -191,16 +190,12 @@ Result<void> Troubles::end()
         m_cluster->apply(faults::HealAll{}, act("heal"));
     }
     for (const auto node : std::exchange(m_paused, {})) {
-        m_cluster->resume(node, act("resume " + m_cluster->nameOf(node)));
+        m_cluster->apply(sim::Resume{node}, act("resume " + m_cluster->nameOf(node)));
     }
     for (const auto node : std::exchange(m_crashed, {})) {
-        const auto started = m_cluster->restart(node, act("restart " + m_cluster->nameOf(node)));
-        if (!started) {
-            return started.error();
-        }
+        m_cluster->apply(sim::Restart{node}, act("restart " + m_cluster->nameOf(node)));
         m_restarted(node);
     }
-    return {};
 }
 
 } // namespace lightcone::foreign

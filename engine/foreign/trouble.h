@@ -42,10 +42,10 @@ public:
     [[nodiscard]] Instant due() const { return m_due; }
 
     /// Begins or ends the faults if the interval is over.
-    Result<void> serve();
+    void serve();
 
     /// Ends the faults permanently.
-    Result<void> end();
+    void end();
 
 private:
     void cause(const Trouble&);

@@ -2,6 +2,7 @@
 
 #include "engine/check/history.h"
 #include "engine/core/dice.h"
+#include "engine/core/error.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/node/card.h"
@@ -90,6 +91,14 @@ std::span<const Workload> workloads();
 
 /// nullptr if there is none of that name.
 const Workload* findWorkload(std::string_view name);
+
+/// The requests that a person can send by hand.
+std::vector<node::RequestCard> requestsOf(const Workload&);
+
+/// The body of a request from its words: "cas 1 2 3". `fresh` is used if a value of a set is left
+/// out.
+Result<boost::json::object> readRequest(const Workload&, std::string_view words,
+                                        std::int64_t fresh);
 
 // The judges, for the table of workloads.
 std::unique_ptr<Judge> echoJudge();

@@ -38,7 +38,8 @@ class Binder
 public:
     explicit Binder(const BindingContext& bearings)
         : m_plan(*bearings.plan)
-        , m_card(bearings.plan->protocol->card())
+        , m_card(m_plan.protocol != nullptr ? m_plan.protocol->card() : m_plan.about.card)
+        , m_members(m_plan.setup ? m_plan.setup->members : m_plan.about.members)
         , m_cluster(bearings.cluster)
     {
     }
@@ -292,7 +293,7 @@ private:
         const auto* role = stateField(describe::Facet::Role);
         std::vector<std::string> known;
         if (allowed != Allowed::Clients) {
-            for (const auto& member : m_plan.setup->members) {
+            for (const auto& member : m_members) {
                 known.push_back(member.name);
             }
         }
@@ -306,7 +307,7 @@ private:
                 isRole = isRole || each.name == word;
             }
         }
-        for (const auto& member : m_plan.setup->members) {
+        for (const auto& member : m_members) {
             isRole = isRole || (!member.role.empty() && member.role == word);
         }
         if (!isRole) {
@@ -330,8 +331,8 @@ private:
         std::optional<std::size_t> best;
         std::uint64_t bestEpoch = 0;
         for (std::size_t i = 0; i < m_cluster->size(); ++i) {
-            const auto* given = m_plan.setup->member(m_cluster->id(i));
-            bool plays = given != nullptr && given->role == word;
+            const auto given = std::ranges::find(m_members, m_cluster->id(i), &node::Member::id);
+            bool plays = given != m_members.end() && given->role == word;
             if (role != nullptr) {
                 const auto& value = m_cluster->field(i, role->name);
                 plays = plays || (value.exists() && value.name() == word);
@@ -357,6 +358,9 @@ private:
 
     [[nodiscard]] std::string messageType(const AddRule& act) const
     {
+        if (m_plan.protocol == nullptr) {
+            return act.type; // programs do not declare their types
+        }
         std::vector<std::string> known;
         for (const auto& shape : {m_card.message, m_card.request, m_card.reply}) {
             if (!shape) {
@@ -411,6 +415,7 @@ private:
 
     const Plan& m_plan;
     const node::Card& m_card;
+    const std::vector<node::Member>& m_members;
     const query::Cluster* m_cluster;
 };
 

@@ -79,6 +79,11 @@ Result<describe::Value> readParameter(const describe::ShapePtr& shape, const std
 Result<void> readCluster(Plan& plan, Protocols protocols)
 {
     const auto& cluster = plan.scenario.cluster;
+    if (cluster.protocol == programCluster) {
+        return failAt(cluster.place,
+                      "this scenario starts a program, which needs your consent: open it in the "
+                      "window, or use lightcone-cli run --allow-program");
+    }
     std::vector<std::string> known;
     for (const auto* each : protocols) {
         known.push_back(each->card().id);

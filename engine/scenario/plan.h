@@ -33,7 +33,7 @@ struct PlannedLine
 struct Plan
 {
     Scenario scenario; ///< after overrides of the cluster line
-    const node::Protocol* protocol = nullptr;
+    const node::Protocol* protocol = nullptr; ///< nullptr, as `setup`, if programs are the nodes
     node::SetupPtr setup{};
     sim::Settings settings{};
     trace::About about{};
@@ -41,6 +41,10 @@ struct Plan
     std::vector<PlannedLine> interventions{}; ///< the interventions (`at #N` lines), by event
     std::string notice{}; ///< a sentence for the user if a saved session no longer repeats exactly
 };
+
+/// Stands in the cluster line instead of a protocol if programs are the nodes. prepare() refuses
+/// it.
+constexpr std::string_view programCluster = "program";
 
 using Protocols = std::span<const node::Protocol* const>;
 using PlanPtr = std::shared_ptr<const Plan>;

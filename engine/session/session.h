@@ -24,7 +24,7 @@ using BranchId = Id<struct BranchTag, std::uint32_t>;
 using StatePtr = std::shared_ptr<const trace::ClusterState>;
 
 /// The source of a run's events.
-enum class Source : std::uint8_t { Simulated, Live, Recorded };
+enum class Source : std::uint8_t { Simulated, Live, Recorded, Programs };
 
 /// How fast virtual time passes while playing.
 struct Pace
@@ -60,6 +60,7 @@ struct Check
     std::string how{};
     EventId notJudgedFrom{}; ///< the Note event that says so; none while it is judged
     std::string notJudged{}; ///< the reason
+    bool pending = false; ///< it is judged at the end of the run, which has not come
 };
 
 /// The result of a scenario line that asks, expects or narrates.

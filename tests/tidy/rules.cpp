@@ -22,7 +22,7 @@ const std::map<std::string, int>& engineFloors()
         {"core", 0},     {"describe", 1},  {"language", 1}, {"kv", 2},      {"node", 3},
         {"trace", 4},    {"protocols", 4}, {"faults", 5},   {"query", 6},   {"check", 6},
         {"sim", 6},      {"live", 6},      {"picture", 6},  {"measure", 6}, {"lesson", 7},
-        {"scenario", 7}, {"foreign", 7},   {"mirror", 8},   {"session", 9}, {"find", 10},
+        {"scenario", 7}, {"foreign", 8},   {"mirror", 8},   {"session", 9}, {"find", 10},
     };
     return floors;
 }

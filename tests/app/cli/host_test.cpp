@@ -132,6 +132,61 @@ TEST_F(HostTest, NodesMayPassOnARequestInTheNameOfItsClient)
     EXPECT_THAT(passed.out, HasSubstr("n2 -> n1")) << passed.err;
 }
 
+TEST_F(HostTest, AScenarioStartsItsProgramOnlyWithTheFlag)
+{
+    put("mine.scenario", "cluster program command=\"touch started\" workload=echo nodes=1\n");
+    for (const std::string verb : {"run", "show", "stats", "lesson", "export --to json"}) {
+        expectComplaint(verb + " " + at("mine.scenario"), "run --allow-program");
+    }
+    EXPECT_FALSE(std::filesystem::exists(at("started")));
+    expectComplaint("run --allow-program " + at("mine.scenario"), "n1 ended with exit status 0");
+    EXPECT_TRUE(std::filesystem::exists(at("started")));
+}
+
+TEST_F(HostTest, TheSampleScenarioShowsTheMistake)
+{
+    const std::string run = "run --allow-program " LIGHTCONE_SOURCE_DIR
+                            "/resources/nodes/partition.scenario --set timeout=30s ";
+    const auto wrong = cli(run + "--set 'command=python3 -B broadcast_once.py' --json");
+    EXPECT_EQ(wrong.status, 0) << wrong.out << wrong.err;
+    EXPECT_THAT(wrong.out, HasSubstr("777 is missing in the last read of n3, n4 and n5"));
+    EXPECT_EQ(boost::json::parse(wrong.out).at(0).at("lines").at(4).at("outcome"), "held");
+    const auto right = cli(run + "--set 'command=python3 -B broadcast.py' --set settle=30s");
+    EXPECT_EQ(right.status, 1);
+    EXPECT_THAT(right.out, HasSubstr("it was not broken"));
+}
+
+TEST_F(HostTest, TheBroadcastOfThePageRuns)
+{
+    std::ifstream file(LIGHTCONE_SOURCE_DIR "/resources/nodes/README.md");
+    std::string page;
+    std::getline(file, page, '\0');
+    const auto begin = page.find('\n', page.rfind("```python"));
+    put("mine.py", page.substr(begin, page.find("```", begin) - begin));
+    const auto outcome = cli("host --workload broadcast --time 800ms -- python3 " + at("mine.py"));
+    EXPECT_EQ(outcome.status, 0) << outcome.out << outcome.err;
+}
+
+TEST_F(HostTest, TheSameSeedGivesTheSameRequestsAndFaults)
+{
+    const auto beginning = [&](const std::string& seed) {
+        host("--workload echo --nodes 5 --partition random --interval 10ms --record "
+                 + at("r.lightcone") + " --seed " + seed,
+             "echo.py");
+        std::string drawn;
+        for (const std::string query : {"kind == act", "kind == request"}) {
+            const auto shown =
+                cli("show " + at("r.lightcone") + " --limit 1 --where '" + query + "'").out;
+            const auto brace = shown.find('{');
+            drawn += shown.substr(brace, shown.rfind('}') - brace);
+        }
+        return drawn;
+    };
+    const auto first = beginning("3");
+    EXPECT_EQ(beginning("3"), first);
+    EXPECT_NE(beginning("4"), first);
+}
+
 TEST_F(HostTest, ExpectsTheRightWords)
 {
     put("node.py", "");

@@ -153,15 +153,15 @@ TEST(Services, KeepValues)
 
 TEST(ForeignNetwork, IsTheSameForTheSameSeed)
 {
-    const Conditions conditions{Duration(1000), Spread::Exponential, 0.3, 0.3};
+    const sim::LinkModel conditions{sim::LatencyModel::exponential(Duration(1000)), 0.3, 0.3};
     Network one(conditions, Dice(7));
     Network other(conditions, Dice(7));
     std::set<std::int64_t> latencies;
     int lost = 0;
     for (int i = 0; i < 200; ++i) {
-        (void)other.judge(NodeId(2), NodeId(1)); // another link changes nothing
-        const auto fate = one.judge(NodeId(1), NodeId(2));
-        const auto again = other.judge(NodeId(1), NodeId(2));
+        (void)other.judge({NodeId(2), NodeId(1)}, "tell"); // another link changes nothing
+        const auto fate = one.judge({NodeId(1), NodeId(2)}, "tell");
+        const auto again = other.judge({NodeId(1), NodeId(2)}, "tell");
         EXPECT_EQ(fate.after, again.after);
         EXPECT_EQ(fate.lost, again.lost);
         latencies.insert(fate.after.count());

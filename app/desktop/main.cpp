@@ -141,6 +141,7 @@ window::Services makeServices()
     }
     services.shelves = shelves;
     services.manual = resources() + QStringLiteral("/scenarios/README.md");
+    services.samples = resources() + QStringLiteral("/nodes");
     services.version = QStringLiteral(LIGHTCONE_VERSION);
     const auto first = resources() + QStringLiteral("/scenarios/raft/the_leader_crashes.scenario");
     services.first = QFileInfo::exists(first) ? first : QString();

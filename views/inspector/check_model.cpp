@@ -44,8 +44,14 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
         row.at = told(check);
         row.how = Wording::said(about, row.state == State::Broken ? check.how : check.notJudged);
         rows.push_back(std::move(row));
+        addFindings(rows, check.brokenAt);
     }
-    if (m_run.linearity()) {
+    const bool hasItsOwn =
+        std::ranges::any_of(m_run.snapshot().checks, [](const session::Check& check) {
+            return check.card.name == "linearizability";
+        });
+    if (m_run.linearity()
+        && !(hasItsOwn && m_run.linearity()->state == session::Linearity::State::NotApplicable)) {
         rows.push_back(linearizable(*m_run.linearity()));
     }
     using Lesson = session::LineResult;
@@ -65,6 +71,25 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
         rows.push_back(std::move(row));
     }
     return rows;
+}
+
+/// A check that is judged at the end of a run can name many earlier events. Each gets a row.
+void CheckModel::addFindings(std::vector<Row>& rows, EventId first) const
+{
+    const auto& trace = *m_run.trace();
+    for (auto id = first;
+         id && id.value <= m_run.events() && trace[id].kind == trace::Kind::Violation; ++id.value) {
+        const auto& event = trace[id];
+        const bool earlier = event.cause && trace[event.cause].at < event.at;
+        const auto said = earlier && event.tag == trace[first].tag && event.payload
+            ? event.payload->describe()
+            : describe::Value{};
+        const auto* text = said.exists() ? said.find("text") : nullptr;
+        if (text != nullptr && text->kind() == describe::ShapeKind::Text) {
+            const auto how = Wording::said(trace.about(), text->asText());
+            rows.push_back({how.simplified(), how, State::Finding, event.cause, {}});
+        }
+    }
 }
 
 CheckModel::Row CheckModel::linearizable(const session::Linearity& linearity) const
@@ -125,6 +150,9 @@ int CheckModel::notJudged() const
 
 CheckModel::State CheckModel::stateOf(const session::Check& check)
 {
+    if (check.pending) {
+        return State::Ahead;
+    }
     return check.brokenAt ? State::Broken : check.notJudgedFrom ? State::NotJudged : State::Holds;
 }
 
@@ -142,6 +170,8 @@ QIcon CheckModel::icon(const theme::Theme& theme, State state)
         return theme.icon(QStringLiteral("broken"), Ink::Bad);
     case State::NotJudged:
         return theme.icon(QStringLiteral("not-judged"), Ink::Muted);
+    case State::Finding:
+        return theme.icon(QStringLiteral("step"), Ink::Muted);
     default:
         return theme.icon(QStringLiteral("ahead"), Ink::Muted);
     }
@@ -159,6 +189,8 @@ QString CheckModel::outcome(const Row& row) const
         return tr("not judged from event %1 on").arg(Wording::count(row.at.value));
     case State::Ahead:
         return tr("not yet judged");
+    case State::Finding:
+        return tr("event %1").arg(Wording::count(row.at.value));
     case State::GaveUp:
         return tr("gave up");
     case State::NotApplicable:
@@ -187,6 +219,8 @@ QVariant CheckModel::data(const QModelIndex& index, int role) const
     case Qt::DisplayRole:
         return index.column() == What ? row.name : outcome(row);
     case Qt::ToolTipRole:
+        return plainTip(data(index, TextRole).toString());
+    case TextRole:
         return row.how.isEmpty() ? row.text : row.how + QStringLiteral("\n\n") + row.text;
     case Qt::ForegroundRole:
         if (row.state == State::Broken) {

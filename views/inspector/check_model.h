@@ -24,9 +24,11 @@ public:
         Ahead,
         GaveUp, ///< no result within the limits
         NotApplicable,
+        Finding, ///< one of the places where the check above it broke
     };
     enum Role {
         EventRole = Qt::UserRole, ///< the event that decided it; 0 if there is none
+        TextRole, ///< its explanation, as plain text
     };
 
     struct Row
@@ -61,6 +63,7 @@ public:
 private:
     void refresh();
     [[nodiscard]] std::vector<Row> gathered() const;
+    void addFindings(std::vector<Row>& rows, EventId first) const;
     [[nodiscard]] Row linearizable(const session::Linearity& linearity) const;
     [[nodiscard]] int count(State state) const;
     [[nodiscard]] QString outcome(const Row& row) const;

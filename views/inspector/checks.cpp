@@ -50,10 +50,11 @@ void Checks::refresh()
 void Checks::explain()
 {
     const auto index = m_list->currentIndex();
-    m_about->setText(index.isValid()
-                         ? index.siblingAtColumn(CheckModel::What).data(Qt::ToolTipRole).toString()
-                         : tr("Choose a check to see its condition and its source. A broken one "
-                              "leads to the event that broke it."));
+    m_about->setText(
+        index.isValid()
+            ? index.siblingAtColumn(CheckModel::What).data(CheckModel::TextRole).toString()
+            : tr("Choose a check to see its condition and its source. A broken one "
+                 "leads to the event that broke it."));
 }
 
 void Checks::go(const QModelIndex& index)

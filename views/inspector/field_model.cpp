@@ -1,5 +1,7 @@
 #include "views/inspector/field_model.h"
 
+#include "views/theme/text.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -377,8 +379,7 @@ QVariant FieldModel::data(const QModelIndex& index, int role) const
             return {};
         }
         auto whole = QString::fromStdString(describe::toText(*value, m_names));
-        return whole.size() > 2000 ? QVariant(whole.left(2000) + QStringLiteral("…"))
-                                   : QVariant(whole);
+        return plainTip(whole.size() > 2000 ? whole.left(2000) + QStringLiteral("…") : whole);
     }
     case ChangedRole:
         return row.changed;

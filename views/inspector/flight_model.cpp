@@ -2,6 +2,7 @@
 
 #include "engine/describe/text.h"
 #include "views/run/wording.h"
+#include "views/theme/text.h"
 
 #include <algorithm>
 
@@ -156,8 +157,8 @@ QVariant FlightModel::data(const QModelIndex& index, int role) const
             return whenText(next);
         }
     case Qt::ToolTipRole:
-        return next.payload ? QString::fromStdString(
-                   describe::toText(next.payload->describe(), m_run.trace()->about().names()))
+        return next.payload ? plainTip(
+                   q(describe::toText(next.payload->describe(), m_run.trace()->about().names())))
                             : QString();
     case Qt::ForegroundRole:
         if (index.column() == When) {

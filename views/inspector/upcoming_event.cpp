@@ -1,5 +1,7 @@
 #include "views/inspector/upcoming_event.h"
 
+#include "views/theme/text.h"
+
 #include <QHBoxLayout>
 #include <QStyle>
 
@@ -91,7 +93,7 @@ void UpcomingEvent::elide()
 {
     const auto shown = m_what->fontMetrics().elidedText(m_text, Qt::ElideRight, m_what->width());
     m_what->setText(shown);
-    m_what->setToolTip(shown == m_text ? QString() : m_text);
+    m_what->setToolTip(shown == m_text ? QString() : plainTip(m_text));
 }
 
 void UpcomingEvent::resizeEvent(QResizeEvent* event)
@@ -129,7 +131,7 @@ void CheckLine::show(const QString& name, const QString& text, CheckModel::State
     m_icon->setPixmap(CheckModel::icon(m_theme, state).pixmap(QSize(14, 14), devicePixelRatioF()));
     m_where->setText(where);
     m_where->setVisible(!where.isEmpty());
-    setToolTip(text);
+    setToolTip(plainTip(text));
     setVisible(true);
 }
 

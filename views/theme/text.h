@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QString>
+#include <QTextDocument>
 
 #include <string>
 
@@ -10,6 +11,12 @@ namespace lightcone {
 inline QString q(const std::string& text)
 {
     return QString::fromStdString(text);
+}
+
+/// A tooltip that shows the text as it is. Qt would take one with tags for HTML.
+inline QString plainTip(const QString& text)
+{
+    return Qt::mightBeRichText(text) ? Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal) : text;
 }
 
 } // namespace lightcone

@@ -28,7 +28,8 @@ void MainWindow::refreshActions()
     }
     m_actions["until"]->setEnabled(open);
     m_actions["runFor"]->setEnabled(acts);
-    m_actions["find"]->setEnabled(acts && m_shared.run.snapshot().source != session::Source::Live);
+    m_actions["find"]->setEnabled(acts && m_shared.run.snapshot().source != session::Source::Live
+                                  && run.snapshot().source != session::Source::Programs);
     m_actions["shrink"]->setEnabled(m_actions["find"]->isEnabled());
     for (const auto* id : {"request", "send"}) {
         m_actions.allow(QString::fromLatin1(id), true, m_shared.transport.whyNotRequest());

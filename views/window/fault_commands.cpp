@@ -3,6 +3,7 @@
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/window/fault_dialogs.h"
+#include "views/window/rule_dialog.h"
 
 #include <QCursor>
 #include <QInputDialog>
@@ -53,6 +54,12 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
     actions.add(
         "slowLink", tr("Slow link"), {Qt::CTRL | Qt::SHIFT | Qt::Key_L}, [this] { askLink(); },
         QStringLiteral("slow"));
+    actions.add("rules", tr("&Messages of a type…"), {Qt::CTRL | Qt::Key_M}, [this] {
+        RuleDialog dialog(m_shared.run, &m_window);
+        if (dialog.exec() == QDialog::Accepted) {
+            act(dialog.line());
+        }
+    });
     actions.add("heal", tr("&Heal everything"), {Qt::CTRL | Qt::SHIFT | Qt::Key_H},
                 [this] { act(QStringLiteral("heal")); });
     actions.add("clock", {}, {}, [this] { askClock(); });
@@ -93,7 +100,7 @@ void FaultCommands::refresh()
 {
     const bool acts = m_shared.run.takesActs();
     const auto why = whyNot();
-    for (const auto* id : {"partition", "isolate", "slowLink", "heal"}) {
+    for (const auto* id : {"partition", "isolate", "slowLink", "rules", "heal"}) {
         m_actions.allow(QString::fromLatin1(id), acts, why);
     }
     const auto name = selectedName();
@@ -102,7 +109,10 @@ void FaultCommands::refresh()
     m_actions["diskSlow"]->setText(tr("Slow down the disk of %1").arg(whose));
     m_actions["diskFull"]->setText(tr("Fill the disk of %1").arg(whose));
     m_actions["diskOk"]->setText(tr("Restore the disk of %1").arg(whose));
-    const auto whyNone = name.isEmpty() ? tr("Select a node first.") : QString();
+    const auto whyNone = m_shared.run.snapshot().source == session::Source::Programs
+        ? tr("A program has its own clock and disk.")
+        : name.isEmpty() ? tr("Select a node first.")
+                         : QString();
     for (const auto* id : {"clock", "diskSlow", "diskFull", "diskOk"}) {
         m_actions.allow(QString::fromLatin1(id), acts, why.isEmpty() ? whyNone : why);
     }

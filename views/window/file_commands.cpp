@@ -3,6 +3,7 @@
 #include "engine/core/output_file.h"
 #include "engine/session/saved_marks.h"
 #include "views/theme/text.h"
+#include "views/window/program_dialogs.h"
 #include "views/window/progress_task.h"
 
 #include <QApplication>
@@ -79,7 +80,17 @@ void FileCommands::open(const QString& wanted)
     }
     const QString path = wanted; // the caller's text can change while the run is replaced
     const auto name = QFileInfo(path).fileName();
-    const auto read = [this, path](const Progress& progress) {
+    // What starts is the plan that was shown: the file is not read again.
+    const auto scenario = session::programScenarioIn(path.toStdString());
+    const auto plan = scenario ? std::optional(session::planPrograms(*scenario)) : std::nullopt;
+    if (plan && *plan && ConsentDialog(name, **plan, &m_window).exec() != QDialog::Accepted) {
+        return;
+    }
+    const auto read = [&](const Progress& progress) {
+        using Opened = Result<std::unique_ptr<session::Session>>;
+        if (plan) {
+            return *plan ? Opened(session::startPrograms(**plan)) : Opened(plan->error());
+        }
         return m_shared.services.open(path.toStdString(), progress);
     };
     if (replaceRun({path, tr("Opening %1…").arg(name), tr("Cannot open %1").arg(name), read})) {
@@ -104,7 +115,10 @@ bool FileCommands::replaceRun(const Source& source)
     }
     if (!result) {
         if (!source.recover || !source.recover(result.error())) {
-            QMessageBox::warning(&m_window, source.problem, q(result.error().text()));
+            QMessageBox box(QMessageBox::Warning, source.problem, {}, QMessageBox::Ok, &m_window);
+            box.setTextFormat(Qt::PlainText);
+            box.setText(q(result.error().text()));
+            box.exec();
         }
         return false;
     }
@@ -203,7 +217,9 @@ bool FileCommands::saveScenario()
     keep();
     m_shared.settings.opened(path);
     emit recentChanged();
-    emit told(tr("Saved as %1. It replays exactly this run.").arg(path));
+    emit told(runsPrograms()
+                  ? tr("Saved as %1. It causes the same faults at the same times.").arg(path)
+                  : tr("Saved as %1. It replays exactly this run.").arg(path));
     return true;
 }
 
@@ -249,6 +265,11 @@ std::vector<trace::Annotation> FileCommands::annotations() const
                  : std::vector<trace::Annotation>();
 }
 
+bool FileCommands::runsPrograms() const
+{
+    return m_shared.run.snapshot().source == session::Source::Programs;
+}
+
 bool FileCommands::hasUnsavedWork() const
 {
     if (const auto notes = annotations(); !notes.empty() && notes != m_savedAnnotations) {
@@ -275,9 +296,10 @@ bool FileCommands::mayLeave()
     if (!hasUnsavedWork()) {
         return true;
     }
-    const bool records = isLive() || m_shared.run.isRecorded();
+    const bool real = isLive() || runsPrograms();
+    const bool records = real || m_shared.run.isRecorded();
     QMessageBox box(QMessageBox::Question, tr("Unsaved changes"),
-                    isLive() ? tr("A run of real nodes cannot be repeated. Save its recording?")
+                    real ? tr("A run of real nodes cannot be repeated. Save its recording?")
                         : records
                         ? tr("Your changes to this recording are not saved. Save it?")
                         : tr("Your actions in this run are not saved. Save them as a scenario?"),

@@ -87,6 +87,7 @@ private:
     bool saveRun();
     [[nodiscard]] bool isLive() const;
     [[nodiscard]] std::vector<trace::Annotation> annotations() const;
+    [[nodiscard]] bool runsPrograms() const;
     void setOpening(bool opening);
 
     WindowContext m_shared;

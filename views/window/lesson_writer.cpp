@@ -2,6 +2,7 @@
 
 #include "engine/session/recording.h"
 #include "views/theme/text.h"
+#include "views/window/page.h"
 
 #include <QDesktopServices>
 #include <QDialog>
@@ -10,11 +11,8 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QSaveFile>
-#include <QTextBrowser>
 #include <QTextCursor>
-#include <QTextDocument>
 #include <QUrl>
-#include <QVBoxLayout>
 
 namespace lightcone::window {
 namespace {
@@ -119,27 +117,7 @@ void LessonWriter::showManual()
         m_notice.warn(tr("%1 cannot be read.").arg(m_shared.services.manual));
         return;
     }
-    auto* dialog = new QDialog(&m_window);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("How to write a lesson"));
-    dialog->resize(860, 720);
-    auto* text = new QTextBrowser(dialog);
-    text->setOpenLinks(false);
-    text->setMarkdown(QString::fromUtf8(file.readAll()));
-    // Tables write a bar as \|, and Qt shows the backslash in code.
-    const auto bar = QStringLiteral("\\|");
-    auto* page = text->document();
-    for (auto at = page->find(bar); !at.isNull(); at = page->find(bar, at)) {
-        at.insertText(QStringLiteral("|"));
-    }
-    connect(text, &QTextBrowser::anchorClicked, text, [text](const QUrl& link) {
-        if (link.isRelative() && link.path().isEmpty()) {
-            text->find(link.fragment().replace(QLatin1Char('-'), QLatin1Char(' ')));
-        }
-    });
-    auto* column = new QVBoxLayout(dialog);
-    column->addWidget(text);
-    dialog->show();
+    showPage(tr("How to write a lesson"), file, m_window);
 }
 
 } // namespace lightcone::window

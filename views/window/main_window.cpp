@@ -5,6 +5,7 @@
 #include "views/theme/text.h"
 #include "views/window/headline.h"
 #include "views/window/narration.h"
+#include "views/window/program_commands.h"
 #include "views/window/space_key.h"
 #include "views/window/text_commands.h"
 #include "views/window/timeline_commands.h"
@@ -161,6 +162,11 @@ void MainWindow::addCommands()
     new TextCommands(m_shared, m_actions, *m_files);
     m_actions.add("quit", tr("&Quit"), {QKeySequence::Quit}, [this] { close(); });
     m_live = new LiveCommands(m_shared, m_actions, *m_files, *this);
+    const auto* programs = new ProgramCommands(m_shared, m_actions, *m_files, *m_notice, *this);
+    connect(programs, &ProgramCommands::judged, this, [this] {
+        m_checksDock->show();
+        m_checksDock->raise();
+    });
     m_start = new StartCommands(m_shared, m_actions, *m_files, *this);
     addRunActions();
     m_faults = new FaultCommands(m_shared, m_actions, *this);
@@ -275,6 +281,8 @@ void MainWindow::buildStatus()
     m_instant = new QLabel(bar);
     m_promise = new QLabel(bar);
     m_promise->setProperty("kind", "muted");
+    m_promise->setTextFormat(Qt::PlainText);
+    m_doing->setTextFormat(Qt::PlainText);
     const auto gap = [bar](int width) {
         auto* made = new QWidget(bar);
         made->setFixedWidth(width);
@@ -469,6 +477,8 @@ void MainWindow::refreshStatus()
     m_promise->setText(
         snapshot.source == session::Source::Simulated
             ? tr("Every run replays exactly from seed %1").arg(run.trace()->about().seed)
+            : snapshot.source == session::Source::Programs
+            ? tr("Requests and faults come from seed %1").arg(run.trace()->about().seed)
             : q(run.trace()->about().origin));
 }
 

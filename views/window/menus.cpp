@@ -167,7 +167,7 @@ QMenu* MainWindow::addMenu(const QString& title, const QStringList& ids)
 
 void MainWindow::buildMenus()
 {
-    auto* file = addMenu(tr("&File"), {"startPage", "newRun", "", "open"});
+    auto* file = addMenu(tr("&File"), {"startPage", "newRun", "ownNodes", "", "open"});
     m_recent = file->addMenu(tr("Open &recent"));
     for (const auto* id : {"connect", "startCluster", "health"}) {
         file->addAction(m_actions[QString::fromLatin1(id)]);
@@ -181,11 +181,12 @@ void MainWindow::buildMenus()
             file->addAction(m_actions[QString::fromLatin1(id)]);
         }
     }
-    addMenu(tr("&Run"),
-            {"play", "step", "stepBack", "toStart", "toEnd", "lesson", "", "faster", "slower",
-             "fastest", "byHand", "", "until", "runFor", "find", "shrink", "", "request", "send"});
+    addMenu(tr("&Run"), {"play",   "step",   "stepBack", "toStart", "toEnd", "lesson", "",
+                         "faster", "slower", "fastest",  "byHand",  "",      "until",  "runFor",
+                         "find",   "shrink", "",         "request", "send",  "judge"});
     auto* faults = addMenu(
-        tr("F&aults"), {"crash", "pauseNode", "isolate", "", "partition", "slowLink", "heal", ""});
+        tr("F&aults"),
+        {"crash", "pauseNode", "isolate", "", "partition", "slowLink", "rules", "heal", ""});
     auto* ofNode = faults->addMenu(tr("Crash a &node"));
     connect(ofNode, &QMenu::aboutToShow, this,
             [this, ofNode] { m_faults->fillNodes(*ofNode, QStringLiteral("crash")); });
@@ -225,7 +226,8 @@ void MainWindow::buildMenus()
     view->addAction(m_actions["reducedMotion"]);
     view->addAction(m_actions["fullScreen"]);
     view->addAction(m_actions["present"]);
-    addMenu(tr("&Help"), {"keys", "questions", "", "manual", "newLesson", "", "about"});
+    addMenu(tr("&Help"),
+            {"keys", "questions", "", "firstNode", "manual", "newLesson", "", "about"});
 
     auto* anything = new QToolButton(this);
     anything->setText(

@@ -51,6 +51,9 @@ struct Services
 
     /// The protocols that can run as a real cluster.
     std::vector<connecting::Offer> offers{};
+
+    /// The folder with sample nodes and the page about them.
+    QString samples{};
 };
 
 } // namespace lightcone::window

@@ -230,4 +230,14 @@ void Settings::finished(const QString& lesson)
     m_settings.setValue(finishedKey(lesson), true);
 }
 
+QString Settings::program() const
+{
+    return m_settings.value(QStringLiteral("program/last")).toString();
+}
+
+void Settings::setProgram(const QString& line)
+{
+    m_settings.setValue(QStringLiteral("program/last"), line);
+}
+
 } // namespace lightcone::window

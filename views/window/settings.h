@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/session/connect.h"
+#include "engine/session/programs.h"
 #include "views/connect/connect_dialog.h"
 #include "views/connect/start_dialog.h"
 #include "views/theme/theme.h"
@@ -65,6 +66,10 @@ public:
     [[nodiscard]] connecting::StartPlan cluster() const;
     void started(const connecting::StartPlan& plan);
 
+    /// The cluster line of the last run of one's own nodes.
+    [[nodiscard]] QString program() const;
+    void setProgram(const QString& line);
+
     /// The position of the speed slider.
     [[nodiscard]] int pace(int byDefault) const;
     void setPace(int pace);
@@ -79,6 +84,9 @@ public:
 
     /// The cluster that was connected last. Never stored, because it has secrets.
     std::optional<session::ConnectPlan> lastCluster;
+
+    /// What the person has started last in this window. Never stored.
+    std::optional<session::ProgramPlan> lastPrograms;
 
 private:
     void push(const QString& key, const QString& entry, int most);

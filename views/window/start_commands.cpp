@@ -43,6 +43,8 @@ StartCommands::StartCommands(const WindowContext& shared, Actions& actions, File
         shared.theme,
         std::vector<start::Way>{
             {actions["newRun"], tr("New run"), tr("Choose a protocol, nodes and settings")},
+            {actions["ownNodes"], tr("Run my own nodes"),
+             tr("A program of yours, in any language")},
             {actions["startCluster"], tr("Start a real cluster"),
              tr("Real processes, sockets and disks, here")},
             {actions["connect"], tr("Connect to nodes"), tr("Watch a cluster on other machines")},

@@ -134,6 +134,9 @@ bool Transport::atEnd() const
 
 bool Transport::followsRealNodes() const
 {
+    if (m_run.snapshot().source == session::Source::Programs) {
+        return atEnd() && !m_byHand;
+    }
     return m_run.isOpen() && atEnd() && m_run.snapshot().source == session::Source::Live
         && !m_run.snapshot().branches.empty() && !m_run.snapshot().branch().whatIf;
 }
@@ -157,6 +160,9 @@ QString Transport::whyNotPlay() const
     }
     if (m_run.isRecorded()) {
         return tr("This is the end of the recording.");
+    }
+    if (snapshot.finished && snapshot.source == session::Source::Programs) {
+        return tr("The run is over: step back and fork, or run it again.");
     }
     return snapshot.finished ? tr("No further events are possible: send a request or step back.")
                              : QString();

@@ -1,0 +1,77 @@
+// How many messages of real programs the whole window shows each second, and how far it is behind.
+// bench_programs COMMAND [REQUESTS_PER_SECOND [SECONDS]]; the command is a node of the workload
+// echo.
+
+#include "engine/session/programs.h"
+#include "views/window/main_window.h"
+
+#include <QApplication>
+#include <QElapsedTimer>
+#include <QTemporaryDir>
+#include <QTimer>
+
+#include <algorithm>
+#include <fmt/format.h>
+
+int main(int argc, char** argv)
+{
+    using namespace lightcone;
+    QApplication application(argc, argv);
+    const auto words = QApplication::arguments();
+    scenario::Scenario wanted;
+    wanted.cluster.settings = {{"command", words.value(1).toStdString()},
+                               {"rate", words.value(2, "5500").toStdString()},
+                               {"time", words.value(3, "20").toStdString() + "s"},
+                               {"workload", "echo"},
+                               {"nodes", "5"},
+                               {"clients", "20"}};
+    const auto plan = session::planPrograms(wanted);
+    if (!plan) {
+        fmt::print(stderr, "{}\n", plan.error().message);
+        return 2;
+    }
+
+    const QTemporaryDir folder;
+    theme::Theme theme;
+    theme.applyTo(application);
+    theme::Cursor cursor;
+    run::RunView run;
+    window::Transport transport(cursor, run);
+    window::Settings settings(folder.filePath("settings.ini"));
+    window::Services services;
+    services.shelves = [](const QString&) { return std::vector<library::ProtocolGroup>(); };
+    QObject::connect(&cursor, &theme::Cursor::changed, &run, [&] { run.lookAt(cursor.event()); });
+    window::MainWindow window({theme, cursor, run, transport, settings, services});
+    window.show();
+    QApplication::processEvents();
+
+    auto session = session::startPrograms(*plan);
+    session->play({});
+    QElapsedTimer clock;
+    clock.start();
+    run.open(std::move(session));
+    std::vector<Duration> ages; // of the state that the views show
+    QTimer look;
+    QObject::connect(&look, &QTimer::timeout, [&] {
+        const auto shown = run.state() ? run.state()->now : Instant{};
+        ages.push_back(Duration(clock.nsecsElapsed()) - shown.time_since_epoch());
+        if (run.snapshot().finished) {
+            QApplication::exit();
+        }
+    });
+    look.start(20);
+    QApplication::exec();
+
+    std::uint64_t messages = 0;
+    trace::forEach(*run.trace(), EventId(1), EventId(run.events()),
+                   [&](EventId, const trace::Event& event) {
+                       messages += event.kind == trace::Kind::Deliver ? 1 : 0;
+                   });
+    const std::chrono::duration<double> seconds = run.now().time_since_epoch();
+    const auto last = ages.back();
+    std::ranges::sort(ages);
+    fmt::print("{}: {:.0f} messages/s; behind by {} (median), {} (most), {} (in the end)\n",
+               run.snapshot().doing, static_cast<double>(messages) / seconds.count(),
+               toText(ages[ages.size() / 2]), toText(ages.back()), toText(last));
+    return 0;
+}

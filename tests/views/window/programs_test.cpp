@@ -1,0 +1,118 @@
+#include "tests/views/real_run.h"
+#include "tests/views/window/opened.h"
+#include "views/theme/text.h"
+#include "views/window/program_dialogs.h"
+#include "views/window/rule_dialog.h"
+
+#include <QFile>
+#include <QTest>
+
+#include <gmock/gmock.h>
+
+namespace lightcone::window {
+
+namespace {
+
+using testing_support::waitUntil;
+
+/// Answers the modal dialog that comes next.
+template <class Dialog, class Answer>
+void onNextDialog(QWidget& window, Answer answer)
+{
+    QTimer::singleShot(0, &window, [&window, answer] {
+        auto* dialog = window.findChild<Dialog*>();
+        ASSERT_NE(dialog, nullptr);
+        answer(*dialog);
+    });
+}
+
+TEST_F(Opened, AFileStartsItsProgramOnlyAfterAsking)
+{
+    QFile file(folder.filePath("mine.scenario"));
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    file.write("cluster program command=\"touch started\" workload=echo nodes=1\n");
+    file.close();
+    MainWindow window({theme, cursor, run, transport, settings, services});
+    QString shown;
+    const auto pressEnter = [&](ConsentDialog& dialog) {
+        shown = dialog.findChild<QPlainTextEdit*>()->toPlainText();
+        QTest::keyClick(&dialog, Qt::Key_Return);
+    };
+    onNextDialog<ConsentDialog>(window, pressEnter);
+    window.open(file.fileName());
+    EXPECT_THAT(shown.toStdString(),
+                testing::EndsWith("/touch\"\nFolder: \"" + folder.path().toStdString()
+                                  + "\"\nArgument 1 of 1: \"started\""));
+    EXPECT_EQ(&run.session(), session);
+    EXPECT_FALSE(QFile::exists(folder.filePath("started")));
+
+    onNextDialog<ConsentDialog>(window, [](QDialog& dialog) { dialog.accept(); });
+    window.open(file.fileName());
+    ASSERT_TRUE(waitUntil([&] { return run.snapshot().finished; }));
+    EXPECT_TRUE(QFile::exists(folder.filePath("started")));
+
+    shown.clear();
+    onNextDialog<ConsentDialog>(window, pressEnter);
+    window.actions()["reload"]->trigger();
+    EXPECT_FALSE(shown.isEmpty()) << "it asks every time";
+}
+
+TEST(PeoplesText, HidesNothingAndStaysText)
+{
+    const auto shown = ConsentDialog::describe({"/bin/x", {"a\nb\u200B"}, "/", 1, {}});
+    EXPECT_THAT(shown.toStdString(), testing::EndsWith(R"("a\nb\u{200b}")"));
+    EXPECT_TRUE(plainTip("n1 wrote <b>x</b>").contains("&lt;b&gt;"));
+}
+
+TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
+{
+    services.samples = LIGHTCONE_SOURCE_DIR "/resources/nodes";
+    settings.setProgram("cluster program nodes=2 rate=0");
+    MainWindow window({theme, cursor, run, transport, settings, services});
+    window.actions()["ownNodes"]->trigger();
+    auto* dialog = window.findChild<ProgramDialog*>();
+    dialog->findChild<QLineEdit*>("command")->setText("no-such-program");
+    EXPECT_FALSE(dialog->plan());
+    dialog->findChild<QLineEdit*>("command")->setText("python3 -B broadcast_once.py");
+    dialog->accept();
+    ASSERT_TRUE(waitUntil([&] { return run.snapshot().doing == "Running"; }));
+    EXPECT_TRUE(settings.program().contains("-B"));
+    run.act("request broadcast 1");
+    ASSERT_TRUE(waitUntil([&] { return run.trace()->about().card.message != nullptr; }));
+
+    onNextDialog<RuleDialog>(window, [](RuleDialog& rules) {
+        QStringList lines;
+        auto* fate = rules.findChild<QComboBox*>("fate");
+        for (int i = fate->count() - 1; i >= 0; --i) {
+            fate->setCurrentIndex(i);
+            lines << rules.line();
+        }
+        EXPECT_EQ(lines.join("; ").toStdString(),
+                  "rule hold tell; rule hold tell times 1; rule delay 500ms tell chance 0.5; rule "
+                  "duplicate tell; rule delay 500ms tell; rule drop tell");
+        rules.accept();
+    });
+    window.actions()["rules"]->trigger();
+    run.session().runUntil("kind == drop").value();
+    run.act("request broadcast 2");
+    ASSERT_TRUE(waitUntil(
+        [&] { return !run.snapshot().running && run.state() && !run.state()->rules.empty(); }));
+    onNextDialog<RuleDialog>(
+        window, [](RuleDialog& rules) { rules.findChild<QPushButton*>("endRule")->click(); });
+    window.actions()["rules"]->trigger();
+    ASSERT_TRUE(waitUntil([&] { return run.state()->rules.empty(); }));
+
+    window.actions()["judge"]->trigger();
+    const auto judged = [&] { return run.snapshot().finished; };
+    ASSERT_TRUE(waitUntil(judged) || waitUntil(judged)); // the nodes get ten seconds to agree
+    auto* list = window.findChild<inspector::Checks*>()->findChild<QTreeView*>();
+    const auto finding = list->model()->index(1, 0);
+    EXPECT_THAT(finding.data().toString().toStdString(),
+                testing::StartsWith("2 is missing in the last read of n2"));
+    emit list->clicked(finding);
+    EXPECT_EQ((*run.trace())[cursor.event()].kind, trace::Kind::Drop);
+}
+
+} // namespace
+
+} // namespace lightcone::window

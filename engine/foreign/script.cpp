@@ -64,7 +64,10 @@ Result<void> checkLine(const scenario::Line& line, const Settings& settings,
 
 Result<void> checkLines(const Settings& settings)
 {
-    const auto about = aboutOf(settings);
+    auto about = aboutOf(settings);
+    for (std::uint32_t i = 0; i <= settings.nodes * settings.demand.clients; ++i) {
+        about.clients.push_back("c" + std::to_string(i + 1));
+    }
     for (const auto& line : settings.scenario.lines) {
         if (const auto good = checkLine(line, settings, about); !good) {
             return good.error().line != 0 ? good.error() : failAt(line.place, good.error().message);

@@ -366,6 +366,7 @@ expect never msg is tel
 request echo a
 until n2.heard == "a"
 until replied
+cut c3 n2
 crash (heard == "a")
 expect n2.up
 expect always n1.up

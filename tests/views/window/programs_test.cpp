@@ -77,6 +77,10 @@ TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
     dialog->accept();
     ASSERT_TRUE(waitUntil([&] { return run.snapshot().doing == "Running"; }));
     EXPECT_TRUE(settings.program().contains("-B"));
+    const auto first = run.trace();
+    window.actions()["reload"]->trigger();
+    EXPECT_NE(run.trace(), first);
+    ASSERT_TRUE(waitUntil([&] { return run.snapshot().doing == "Running"; }));
     run.act("request broadcast 1");
     ASSERT_TRUE(waitUntil([&] { return run.trace()->about().card.message != nullptr; }));
 

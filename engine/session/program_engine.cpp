@@ -184,6 +184,8 @@ void ProgramSession::revive()
     } else if (*done) {
         m_problem = m_repetition->differences();
         track().past.differed = !m_problem.empty();
+        const auto notes = track().past.states->trace()->annotations().upTo(track().past.last);
+        m_host->world().states()->trace()->annotations().put(notes);
         m_repetition.reset();
         remember();
         doActs();

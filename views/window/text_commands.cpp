@@ -19,7 +19,10 @@ TextCommands::TextCommands(const WindowContext& shared, Actions& actions, FileCo
                                [this] { copy(); });
     actions.add("pasteText", tr("Open the copied text"), {Qt::CTRL | Qt::SHIFT | Qt::Key_V},
                 [this] { paste(); });
-    const auto refresh = [this, copies] { copies->setEnabled(m_shared.run.trace() != nullptr); };
+    const auto refresh = [this, copies] {
+        copies->setEnabled(m_shared.run.trace()
+                           && m_shared.run.snapshot().source != session::Source::Programs);
+    };
     connect(&shared.run, &run::RunView::branchChanged, this, refresh);
     refresh();
 }

@@ -229,6 +229,7 @@ TEST_F(OwnNodes, GoOnFromThePastInNewProcesses)
     }
     ASSERT_TRUE(hears("a b c"));
     const auto old = now().branch();
+    old.trace->annotations().put(trace::Annotation{EventId(1), {}, "mine"});
     const auto process = pidOf(2);
     const auto sent = all(Kind::Send, "tell").at(1);
     session->act("drop #" + std::to_string(sent.value), sent).value();
@@ -237,6 +238,7 @@ TEST_F(OwnNodes, GoOnFromThePastInNewProcesses)
         comesTrue([&] { return all(Kind::Drop).size() == 1 && all(Kind::Reply).size() == 2; }));
     EXPECT_EQ(now().problem, "");
     EXPECT_EQ(now().branch().forkedAt, sent);
+    EXPECT_EQ(now().branch().trace->annotations().upTo(sent).size(), 1U);
     EXPECT_EQ(trace::traceHash(*now().branch().trace->fork(sent, "")),
               trace::traceHash(*old.trace->fork(sent, "")));
     tell("d");

@@ -40,7 +40,9 @@ struct InputLogLimits
 {
     std::size_t bytes = std::size_t{64} << 20; ///< of encoded entries
     std::size_t block = std::size_t{256} << 10; ///< entries are dropped in blocks of this size
-    std::size_t between = std::size_t{8} << 20; ///< bytes of entries between two checkpoints
+
+    /// Bytes of entries between two checkpoints. Each can come to hold a whole copy of the state.
+    std::size_t between = std::size_t{32} << 20;
 };
 
 /// Consecutive entries of an input log, encoded one after the other.

@@ -1,4 +1,5 @@
 #include "engine/kv/image.h"
+#include "engine/kv/snapshot_interval.h"
 #include "engine/protocols/paxos/paxos.h"
 
 #include <algorithm>
@@ -13,7 +14,8 @@ void Paxos::considerSnapshot(Out& out)
 {
     const Slot threshold = parameters().snapshotThreshold;
     const auto last = m_snapshot ? m_snapshot->last : 0;
-    if (threshold == 0 || m_lastApplied < last + threshold) {
+    const auto keys = m_snapshot ? m_snapshot->store.size() : 0;
+    if (threshold == 0 || m_lastApplied < last + kv::snapshotInterval(threshold, keys)) {
         return;
     }
     m_snapshot = std::make_shared<const Snapshot>(Snapshot{m_lastApplied, m_store});

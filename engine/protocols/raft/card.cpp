@@ -149,7 +149,7 @@ node::Card Raft::card()
         {"learner", "Receives the log without a vote."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 2;
+    card.behaviour = 3;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

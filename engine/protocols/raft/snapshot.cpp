@@ -1,4 +1,5 @@
 #include "engine/kv/image.h"
+#include "engine/kv/snapshot_interval.h"
 #include "engine/protocols/raft/quorum.h"
 #include "engine/protocols/raft/raft.h"
 
@@ -12,7 +13,8 @@ void Raft::considerSnapshot(Out& out)
 {
     const auto last = m_snapshot ? m_snapshot->lastIndex : 0;
     const auto fresh = m_lastApplied - std::min(last, m_lastApplied);
-    const Index threshold = parameters().snapshotThreshold;
+    const Index threshold = kv::snapshotInterval(parameters().snapshotThreshold,
+                                                 m_snapshot ? m_snapshot->store.size() : 0);
     // A follower that is receiving a snapshot would have to start again with a new one.
     const bool patient = feedsSnapshot() && fresh < 4 * threshold;
     if (fresh >= threshold && !patient && m_lastApplied <= lastIndex()) {

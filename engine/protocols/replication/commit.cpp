@@ -1,3 +1,4 @@
+#include "engine/kv/snapshot_interval.h"
 #include "engine/protocols/replication/replication.h"
 
 #include <algorithm>
@@ -106,7 +107,8 @@ void Replication::commitUpTo(const Moment& moment, Index index, Out& out)
     }
     const auto kept = m_snapshot ? m_snapshot->last : 0;
     const auto threshold = parameters().snapshotThreshold;
-    if (threshold > 0 && m_applied - kept >= threshold) {
+    const auto keys = m_snapshot ? m_snapshot->store.size() : 0;
+    if (threshold > 0 && m_applied - kept >= kv::snapshotInterval(threshold, keys)) {
         takeSnapshot(out);
     }
     if (const auto before = predecessor()) {

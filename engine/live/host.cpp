@@ -282,8 +282,30 @@ void Host::forgetAskers()
 
 void Host::contact(NodeId peer, bool up, const std::string& why)
 {
-    if (!m_over) {
-        append(ContactChanged{peer, up, why}, tick());
+    if (m_over) {
+        return;
+    }
+    append(ContactChanged{peer, up, why}, tick());
+    if (!up) {
+        hintIfLeader(peer);
+    }
+}
+
+/// A protocol with a timer named "leaderLost" learns that the connection to its leader has closed.
+void Host::hintIfLeader(NodeId lost)
+{
+    const auto& timers = m_plan.protocol->card().timers;
+    const auto timer = std::ranges::find(timers, "leaderLost");
+    if (timer == timers.end() || !m_node || m_paused) {
+        return;
+    }
+    const auto leader = m_node->field("leader");
+    if (leader.exists() && leader.kind() == describe::ShapeKind::Node && leader.asNode() == lost) {
+        // Its last messages come on another connection, and would make it look alive again.
+        constexpr auto lastMessages = std::chrono::milliseconds(3);
+        m_alarms.arm({static_cast<std::uint16_t>(timer - timers.begin()), 0},
+                     steadyNow() + lastMessages);
+        wakeAt();
     }
 }
 

@@ -192,6 +192,7 @@ private:
     void onWake();
     void resume();
     void forgetAskers();
+    void hintIfLeader(NodeId lost);
 
     using Tell = std::function<void()>;
     Result<void> apply(const faults::Crash&, const Tell&);

@@ -5,6 +5,7 @@
 //
 //     bench_live [--clients 1,16,64,256] [--seconds 5] [--value-size 100] [--kills 10]
 //                [--watched 3] [--only lightcone|etcd] [--set KEY=VALUE] [--tls]
+//                [--keys 250000,1000000]
 //
 // All data is in TMPDIR, which should be on the disk that nodes use. Prints Markdown.
 
@@ -25,6 +26,7 @@
 #include <boost/program_options.hpp>
 
 #include <fmt/format.h>
+#include <fstream>
 #include <iostream>
 #include <map>
 #include <memory>
@@ -45,7 +47,7 @@ using live::testing::runUntil;
 constexpr auto electionTimeout = 150ms;
 constexpr auto heartbeat = 30ms;
 constexpr auto longestTimeout = 2 * electionTimeout - heartbeat;
-constexpr std::uint64_t keys = 1000;
+constexpr auto afterRestart = 400ms; ///< for the killed member to catch up
 
 struct Plan
 {
@@ -57,6 +59,8 @@ struct Plan
     std::string only;
     std::string parameters; ///< further options for `lightcone-node init`
     bool tls = false;
+    std::uint64_t keys = 1000;
+    std::vector<std::uint32_t> stores; ///< numbers of keys
 
     [[nodiscard]] bool asks(const std::string& which) const
     {
@@ -239,7 +243,7 @@ private:
             }
             return;
         }
-        const auto message = EtcdConnection::put("key" + std::to_string(m_dice.below(keys)),
+        const auto message = EtcdConnection::put("key" + std::to_string(m_dice.below(m_plan.keys)),
                                                  valueOf(++m_number, m_plan.valueBytes));
         m_connections[connection]->call("/etcdserverpb.KV/Put", message,
                                         [this, begun, connection](BytesView reply) {
@@ -346,7 +350,7 @@ live::LoadPlan loadOf(const Plan& plan, std::uint32_t clients)
     const auto& raft = *node::findProtocol("raft");
     node::WorkloadPlan workload;
     workload.mix = scenario::parseMix("put", raft, describe::plainNames()).value();
-    workload.keys = keys;
+    workload.keys = plan.keys;
     workload.length = plan.valueBytes;
     load.workload = node::Workload::make(raft, std::move(workload)).value();
     return load;
@@ -489,7 +493,7 @@ Duration ourGap(Lightcone& ours)
     ask([&](const live::Answered&) { back = true; });
     runUntil(io, [&] { return back; });
     runUntil(
-        io, [] { return false; }, 1s);
+        io, [] { return false; }, afterRestart);
     return gap;
 }
 
@@ -537,7 +541,7 @@ Duration etcdGap(Etcd& etcd)
     };
     runUntil(io, isBack);
     runUntil(
-        io, [] { return false; }, 1s);
+        io, [] { return false; }, afterRestart);
     return gap;
 }
 
@@ -548,16 +552,18 @@ void measureGaps(const std::string& who, int kills, Kill kill)
     for (int i = 0; i < kills; ++i) {
         gaps.record(kill());
     }
-    std::cout << fmt::format("| {} | {} | {} | {} |\n", who, milliseconds(gaps.least()),
-                             milliseconds(gaps.quantile(0.5)), milliseconds(gaps.most()))
+    std::cout << fmt::format("| {} | {} | {} | {} | {} |\n", who, milliseconds(gaps.least()),
+                             milliseconds(gaps.quantile(0.5)), milliseconds(gaps.quantile(0.95)),
+                             milliseconds(gaps.most()))
               << std::flush;
 }
 
 void measureFailover(const Plan& plan)
 {
-    std::cout << fmt::format("\nWithout a leader after `kill -9` of it, election time-outs {} to "
-                             "{} ms, {} kills:\n\n| | least | median | most |\n|---|---|---|---|\n",
-                             electionTimeout.count(), longestTimeout.count(), plan.kills);
+    std::cout << fmt::format(
+        "\nWithout a leader after `kill -9` of it, election time-outs {} to "
+        "{} ms, {} kills:\n\n| | least | median | 95 % | most |\n|---|---|---|---|---|\n",
+        electionTimeout.count(), longestTimeout.count(), plan.kills);
     if (plan.asks("lightcone")) {
         Lightcone ours(plan);
         measureGaps("Lightcone", plan.kills, [&] { return ourGap(ours); });
@@ -566,6 +572,59 @@ void measureFailover(const Plan& plan)
         Etcd etcd;
         measureGaps("etcd", plan.kills, [&] { return etcdGap(etcd); });
     }
+}
+
+/// The most memory that the process has had, in MB.
+double peakMemory(const test::Process& process)
+{
+    std::ifstream status(fmt::format("/proc/{}/status", process.id()));
+    for (std::string word; status >> word && word != "VmHWM:";) { }
+    double kibibytes = 0;
+    status >> kibibytes;
+    return kibibytes * 1024 / 1e6;
+}
+
+/// Fills a new cluster with new keys. The rate is that of the whole filling, snapshots included.
+void measureStores(Plan plan)
+{
+    plan.valueBytes = 44;
+    plan.keys = 1'000'000'000; // so that nearly every put has a new key
+    std::cout << "\nNew keys of 54 bytes with their values, 64 clients:\n\n"
+                 "| keys | a second | longest gap | most memory of a node | restart of all "
+                 "|\n|---|---|---|---|---|\n";
+    for (const auto keys : plan.stores) {
+        Lightcone ours(plan);
+        boost::asio::io_context io(1);
+        auto load = loadOf(plan, 64);
+        load.warmUp = load.lasts = {};
+        load.operations = keys;
+        const auto filled = ours.load(io, load);
+        double memory = 0;
+        for (std::uint32_t node = 1; node <= 3; ++node) {
+            memory = std::max(memory, peakMemory(ours.cluster().node(node)));
+            ours.cluster().kill(node);
+        }
+        const auto killed = steadyNow();
+        ours.cluster().startAll();
+        load.operations = load.clients = 1;
+        if (ours.load(io, load).done != 1) {
+            throw std::runtime_error("no put succeeds after the restart");
+        }
+        std::cout << fmt::format("| {} | {:.0f} | {} | {:.0f} MB | {} |\n", keys,
+                                 filled.perSecond(), milliseconds(filled.longestGap), memory,
+                                 milliseconds(steadyNow() - killed))
+                  << std::flush;
+    }
+}
+
+std::vector<std::uint32_t> numbersIn(const std::string& list)
+{
+    std::vector<std::uint32_t> numbers;
+    std::istringstream in(list);
+    for (std::string each; std::getline(in, each, ',');) {
+        numbers.push_back(static_cast<std::uint32_t>(std::stoul(each)));
+    }
+    return numbers;
 }
 
 int run(int argc, char** argv)
@@ -579,8 +638,9 @@ int run(int argc, char** argv)
         "kills", options::value<int>()->default_value(10))("watched",
                                                            options::value<int>()->default_value(3))(
         "only", options::value<std::string>()->default_value(""))(
-        "set", options::value<std::vector<std::string>>(),
-        "KEY=VALUE: a parameter of our Raft")("tls", "ours with TLS");
+        "set", options::value<std::vector<std::string>>(), "KEY=VALUE: a parameter of our Raft")(
+        "tls", "ours with TLS")("keys", options::value<std::string>()->default_value(""),
+                                "N,N: fills stores of so many keys");
     options::variables_map given;
     options::store(options::parse_command_line(argc, argv, known), given);
     if (given.count("help") != 0) {
@@ -588,10 +648,8 @@ int run(int argc, char** argv)
         return 0;
     }
     Plan plan;
-    std::istringstream clients(given["clients"].as<std::string>());
-    for (std::string each; std::getline(clients, each, ',');) {
-        plan.clients.push_back(static_cast<std::uint32_t>(std::stoul(each)));
-    }
+    plan.clients = numbersIn(given["clients"].as<std::string>());
+    plan.stores = numbersIn(given["keys"].as<std::string>());
     plan.lasts = Duration(static_cast<Duration::rep>(given["seconds"].as<double>() * 1e9));
     plan.valueBytes = given["value-size"].as<std::size_t>();
     plan.kills = given["kills"].as<int>();
@@ -608,6 +666,9 @@ int run(int argc, char** argv)
     }
     if (plan.kills > 0) {
         measureFailover(plan);
+    }
+    if (!plan.stores.empty() && plan.asks("lightcone")) {
+        measureStores(plan);
     }
     if (plan.watched > 0 && plan.asks("lightcone") && !plan.tls) {
         measureWatching(plan);

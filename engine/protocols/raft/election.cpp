@@ -110,6 +110,27 @@ void Raft::beginElection(const Moment& moment, Out& out)
     }
 }
 
+/// The leader's process has probably ended, so this follower does not wait for its timeout. Safety
+/// does not depend on timing (§3.9), except with leases. If the leader is alive, the others still
+/// hear it and refuse the pre-vote (§9.6).
+void Raft::suspectLeader(Out& out)
+{
+    const bool harmless = parameters().preVote && parameters().checkQuorum
+        && parameters().readMode != ReadMode::Lease;
+    if (!harmless || m_role != Role::Follower || !m_leader) {
+        return;
+    }
+    // All followers notice it at once. They take turns, so that they do not split the vote.
+    const auto turn = std::ranges::count_if(
+        otherVoters(), [&](NodeId other) { return other != m_leader && other < self(); });
+    out.note("suspects n{}: the connection to it has closed", m_leader.value);
+    m_leader = NodeId{};
+    m_heardLeaderAt.reset();
+    const auto heartbeat = parameters().heartbeat;
+    out.arm(Timer::Election,
+            std::min<Duration>(heartbeat / 5 + turn * heartbeat, parameters().electionTimeoutHigh));
+}
+
 void Raft::countVotes(const Moment& moment, Out& out)
 {
     if (!isMajority(configuration(), m_votes)) {

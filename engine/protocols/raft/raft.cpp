@@ -86,6 +86,9 @@ void Raft::onTimer(const Moment& moment, Timer timer, Out& out)
             heartbeat(moment, out);
         }
         break;
+    case Timer::LeaderLost:
+        suspectLeader(out);
+        break;
     case Timer::Transfer:
         endTransfer(moment, out);
         break;

@@ -21,8 +21,9 @@ enum class Timer : std::uint8_t {
     Election,
     Heartbeat,
     Transfer, ///< cancels a leadership transfer
+    LeaderLost, ///< a real node fires it when its connection to the leader closes
 };
-BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Transfer)
+BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Transfer, LeaderLost)
 
 /// A server of the Raft consensus algorithm (Ongaro, "Consensus: Bridging Theory and Practice",
 /// 2014). Section and figure numbers refer to it; "paper" means Ongaro and Ousterhout 2014. One
@@ -97,6 +98,7 @@ private:
     void becomeCandidate(const Moment&, bool transfer, Out&);
     void becomeLeader(const Moment&, Out&);
     void beginElection(const Moment&, Out&);
+    void suspectLeader(Out&);
     void countVotes(const Moment&, Out&);
     void onMessage(const Moment&, NodeId, const RequestPreVote&, Out&);
     void onMessage(const Moment&, NodeId, const PreVote&, Out&);

@@ -65,6 +65,12 @@ int EventList::page() const
 
 void EventList::arrange()
 {
+    // Runs of real nodes have the time of day too.
+    const auto time = m_model.index(m_model.rowCount() - 1, EventModel::Time).data().toString();
+    if (time.contains(u':') != m_wideTime) {
+        m_wideTime = !m_wideTime;
+        m_header->resizeSection(EventModel::Time, m_wideTime ? 210 : 96);
+    }
     auto* bar = verticalScrollBar();
     bar->setRange(0, std::max(0, m_model.rowCount() - page()));
     bar->setPageStep(page());

@@ -51,6 +51,7 @@ private:
     EventModel& m_model;
     QHeaderView* m_header;
     int m_current = -1;
+    bool m_wideTime = false;
 };
 
 } // namespace lightcone::events

@@ -2,6 +2,7 @@
 
 #include "engine/describe/text.h"
 #include "engine/describe/words.h"
+#include "views/run/local_time.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
@@ -176,7 +177,7 @@ QString EventModel::cell(EventId id, int column) const
     case Number:
         return Wording::count(id.value);
     case Time:
-        return Wording::at(event.at);
+        return run::bothTimes(trace, event.at);
     case Node:
         return event.node ? q(about.nameOf(event.node)) : QString();
     case Kind:

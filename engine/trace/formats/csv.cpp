@@ -2,6 +2,7 @@
 
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/formats/writers.h"
+#include "engine/trace/time_of_day.h"
 
 #include <fmt/format.h>
 
@@ -13,7 +14,9 @@ Result<void> writeCsv(const Excerpt& asked, std::ostream& out)
 {
     const auto excerpt = bounded(asked);
     const Wording wording(excerpt.trace->about());
-    out << "event,nanoseconds,kind,node,peer,cause,detail,request,what,payload\r\n";
+    const auto beginning = beginningOf(*excerpt.trace);
+    out << "event,nanoseconds,kind,node,peer,cause,detail,request,what,payload"
+        << (beginning ? ",timeOfDay\r\n" : "\r\n");
     return forEachAsked(excerpt, out, [&](EventId id, const Event& event) {
         const auto node = [&](NodeId each) { return each ? wording.name(each) : std::string{}; };
         const auto tag = wording.tag(event);
@@ -21,10 +24,12 @@ Result<void> writeCsv(const Excerpt& asked, std::ostream& out)
             : event.payload && !Wording::isText(event) ? std::string(event.payload->name())
                                                        : std::string{};
         out << fmt::format(
-            "{},{},{},{},{},{},{},{},{},{}\r\n", id.value, event.at.time_since_epoch().count(),
+            "{},{},{},{},{},{},{},{},{},{}", id.value, event.at.time_since_epoch().count(),
             kindName(event.kind), csvField(node(event.node)), csvField(node(event.peer)),
             event.cause ? std::to_string(event.cause.value) : "", wording.detail(event),
             csvField(wording.request(event)), csvField(what), csvField(wording.whole(event)));
+        const auto time = timeOfDay(beginning, event.at);
+        out << (beginning ? "," : "") << (time ? toIso(*time) : "") << "\r\n";
     });
 }
 

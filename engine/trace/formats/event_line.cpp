@@ -1,5 +1,7 @@
 #include "engine/trace/formats/event_line.h"
 
+#include "engine/trace/time_of_day.h"
+
 #include <fmt/format.h>
 
 namespace lightcone::trace::formats {
@@ -28,9 +30,10 @@ std::string eventLine(const Trace& trace, EventId id, const Wording& wording)
     for (const auto& part : {wording.detail(event), wording.tag(event), wording.whole(event)}) {
         what += part.empty() ? "" : " " + part;
     }
-    return fmt::format("{:>7} {:>12}  {:<10}  {}{}", fmt::format("#{}", id.value), toText(event.at),
-                       ends(event, wording), what,
-                       event.cause ? fmt::format("  because #{}", event.cause.value) : "");
+    const auto time = timeOfDay(beginningOf(trace), event.at);
+    return fmt::format("{:>7} {:>12}{}  {:<10}  {}{}", fmt::format("#{}", id.value),
+                       toText(event.at), time ? "  " + toIso(*time) : "", ends(event, wording),
+                       what, event.cause ? fmt::format("  because #{}", event.cause.value) : "");
 }
 
 } // namespace lightcone::trace::formats

@@ -2,6 +2,7 @@
 
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/formats/writers.h"
+#include "engine/trace/time_of_day.h"
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -77,8 +78,13 @@ Result<void> writeJson(const Excerpt& asked, std::ostream& out)
     out << "{\"format\":\"lightcone\",\"version\":1,\n\"about\":"
         << json::serialize(aboutOf(about, wording)) << ",\n\"events\":[";
     bool first = true;
+    const auto beginning = beginningOf(*excerpt.trace);
     auto written = forEachAsked(excerpt, out, [&](EventId id, const Event& event) {
-        out << (first ? "\n" : ",\n") << json::serialize(eventOf(id, event, wording));
+        auto object = eventOf(id, event, wording);
+        if (const auto time = timeOfDay(beginning, event.at)) {
+            object["timeOfDay"] = toIso(*time);
+        }
+        out << (first ? "\n" : ",\n") << json::serialize(object);
         first = false;
     });
     out << "\n]}\n";

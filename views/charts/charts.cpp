@@ -54,7 +54,15 @@ Charts::Charts(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
     dress();
     m_soon.setSingleShot(true);
     m_soon.setInterval(interval);
-    connect(&m_soon, &QTimer::timeout, this, &Charts::order);
+    connect(&m_soon, &QTimer::timeout, this, [this] {
+        // Qt calls a panel behind another tab visible. Real nodes would keep it busy for hours.
+        if (m_run.showsRealNodes() && isVisible() && visibleRegion().isEmpty()) {
+            m_soon.start(std::chrono::seconds(1));
+        } else {
+            m_soon.setInterval(interval);
+            order();
+        }
+    });
     connect(&theme, &theme::Theme::changed, this, dress);
     connect(&run, &run::RunView::opened, this, &Charts::restart);
     connect(&run, &run::RunView::branchChanged, this, &Charts::restart);

@@ -44,6 +44,10 @@ QString Wording::doing(const std::string& doing)
 {
     const auto text = QString::fromStdString(doing);
     for (const auto* sentence : sentences) {
+        // Compiling a pattern is slow, and this runs for each frame.
+        if (!text.startsWith(QString::fromLatin1(sentence).section(u'%', 0, 0))) {
+            continue;
+        }
         auto pattern = QRegularExpression::escape(QLatin1String(sentence));
         pattern.replace(QStringLiteral("\\%1"), QStringLiteral("(.+)"));
         pattern.replace(QStringLiteral("\\%2"), QStringLiteral("(.+)"));

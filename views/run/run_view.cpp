@@ -9,6 +9,7 @@ namespace {
 // In milliseconds: 60 updates per second while the run changes, half as many otherwise.
 constexpr int movingInterval = 16;
 constexpr int restingInterval = 33;
+constexpr int seldomInterval = 500;
 
 } // namespace
 
@@ -88,6 +89,13 @@ void RunView::soon()
     QMetaObject::invokeMethod(this, &RunView::poll, Qt::QueuedConnection);
 }
 
+void RunView::setSeldom(bool seldom)
+{
+    if (std::exchange(m_seldom, seldom) != seldom) {
+        soon();
+    }
+}
+
 void RunView::poll()
 {
     if (!m_session) {
@@ -97,11 +105,15 @@ void RunView::poll()
     auto snapshot = m_session->snapshot();
     if (snapshot.revision == m_snapshot.revision && !m_snapshot.branches.empty()) {
         judge();
-        m_timer.setInterval(m_snapshot.running ? movingInterval : restingInterval);
+        m_timer.setInterval(m_seldom                 ? seldomInterval
+                                : m_snapshot.running ? movingInterval
+                                                     : restingInterval);
         return;
     }
     m_snapshot = std::move(snapshot);
-    m_timer.setInterval(m_snapshot.running ? movingInterval : restingInterval);
+    m_timer.setInterval(m_seldom                 ? seldomInterval
+                            : m_snapshot.running ? movingInterval
+                                                 : restingInterval);
     if (m_snapshot.branches.empty()) {
         emit changed();
         return;

@@ -98,6 +98,9 @@ public:
     /// Checks for changes now instead of at the next tick.
     void soon();
 
+    /// Checks for changes only twice a second, because nobody seems to look.
+    void setSeldom(bool seldom);
+
 signals:
     /// Another run was opened, or the run was closed.
     void opened();
@@ -132,6 +135,7 @@ private:
     Instant m_now{};
     std::optional<std::pair<EventId, Instant>> m_limit; ///< of hideAfter()
     QTimer m_timer;
+    bool m_seldom = false;
 
     EventId m_wanted{};
     EventId m_wantedBefore{};

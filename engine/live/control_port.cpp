@@ -72,10 +72,16 @@ public:
         if (!m_watching || !m_checkpoints.empty()) {
             return;
         }
-        if (tellNews()) {
-            m_watermarkAt = now;
-        } else if (open()
-                   && (now - m_watermarkAt >= m_limits.watermarkInterval || !m_sentWatermark)) {
+        const bool news = tellNews();
+        if (news) {
+            m_newsAt = now;
+        }
+        // A busy node sends a few watermarks too, because they carry its clock.
+        const auto interval = m_limits.watermarkInterval;
+        const bool due = news
+            ? now - m_watermarkAt >= 5 * interval
+            : !m_sentWatermark || now - std::max(m_watermarkAt, m_newsAt) >= interval;
+        if (open() && due && m_next > m_watched->feed().last()) {
             m_watermarkAt = now;
             m_sentWatermark = true;
             watermark();
@@ -309,6 +315,7 @@ private:
     std::size_t m_waiting = 0; ///< queued bytes at the last flush
     Now m_movedAt{};
     Now m_watermarkAt{};
+    Now m_newsAt{};
     bool m_sentWatermark = false;
 };
 

@@ -70,7 +70,7 @@ struct ControlLimits
     /// An explorer that reads nothing for this long is disconnected.
     std::chrono::milliseconds patience{10'000};
 
-    /// The interval between watermarks while nothing happens.
+    /// The interval between watermarks.
     std::chrono::milliseconds watermarkInterval{50};
 };
 

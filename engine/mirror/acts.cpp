@@ -196,7 +196,11 @@ void World::consequences(const std::string& line, EventId act, trace::Sink* sink
     const auto& doing = std::get<scenario::Act>(planned->line.doing);
     const auto action = actionOf(doing, scenario::BindingContext{m_plan.get()});
     if (action) {
+        const auto before = m_last;
         std::visit(ActConsequences{*this, act, sink}, *action);
+        if (m_last != before) {
+            m_faults.push_back(line);
+        }
     }
 }
 

@@ -17,12 +17,55 @@ namespace {
 /// How many events ahead the end of a message is searched.
 constexpr std::uint64_t longestFlight = 20'000;
 
+constexpr std::uint64_t betweenRecentFrames = 2048;
+
+/// Objects and the memory of invariants take this many times the bytes of the encoded states.
+constexpr std::size_t memoryPerEncodedByte = 4;
+
+/// Describes only the fields that are asked for.
+class WorldFields final : public trace::MemberFields
+{
+public:
+    explicit WorldFields(const World& world)
+        : m_world(&world)
+    {
+        for (const auto& sight : world.sights()) {
+            m_members.push_back(sight.id);
+        }
+    }
+
+    [[nodiscard]] std::span<const NodeId> changed() const override { return m_members; }
+
+    [[nodiscard]] describe::Value field(NodeId member, std::string_view name) const override
+    {
+        const auto sights = m_world->sights();
+        const auto sight = std::ranges::find(sights, member, &node::Sight::id);
+        const bool up = sight != sights.end() && sight->up && sight->node != nullptr;
+        return up ? sight->node->field(name) : describe::Value();
+    }
+
+private:
+    const World* m_world;
+    std::vector<NodeId> m_members;
+};
+
+std::shared_ptr<const Keyframe> nearestBefore(const CourseView& view, EventId event)
+{
+    auto nearest = view.frames->before(event);
+    for (const auto& frame : view.recent) {
+        if (frame && frame->world.last() <= event && frame->inputs > nearest->inputs) {
+            nearest = frame;
+        }
+    }
+    return nearest;
+}
+
 } // namespace
 
 std::unique_ptr<Keyframe> CourseView::frameAt(EventId event,
                                               const std::function<bool()>& stop) const
 {
-    auto frame = std::make_unique<Keyframe>(*frames->before(event));
+    auto frame = std::make_unique<Keyframe>(*nearestBefore(*this, event));
     return advance(*frame, event, stop) ? std::move(frame) : nullptr;
 }
 
@@ -69,19 +112,33 @@ trace::ClusterState CourseView::stateOf(EventId event, const World& world) const
 }
 
 Course::Course(const scenario::PlanPtr& plan)
+    : Course(std::make_shared<const Keyframe>(Keyframe{World(plan), 0}))
+{
+}
+
+Course::Course(const World& before)
+    : Course(std::make_shared<const Keyframe>(
+        Keyframe{before.last() ? before.withoutPast() : before, 0}))
+{
+    if (before.last()) {
+        take(before.partBegins());
+    }
+}
+
+Course::Course(const std::shared_ptr<const Keyframe>& first)
     : m_vault(trace::Vault::open())
-    , m_trace(std::make_shared<trace::Trace>(plan->about, m_vault))
-    , m_lanes(m_trace->lanes(), plan->protocol->card().state)
-    , m_world(plan)
+    , m_trace(std::make_shared<trace::Trace>(first->world.plan().about, m_vault))
+    , m_lanes(m_trace->lanes(), first->world.plan().protocol->card().state)
+    , m_world(first->world)
     , m_log(std::make_shared<InputLog>())
-    , m_frames(std::make_shared<Keyframes<Keyframe>>(
-          m_world.last(), std::make_shared<const Keyframe>(Keyframe{m_world, 0})))
+    , m_frames(std::make_shared<Keyframes<Keyframe>>(m_world.last(), first))
+    , m_recent{first}
 {
 }
 
 CourseView Course::view() const
 {
-    return {m_trace, m_frames, m_log, m_world.last().value};
+    return {m_trace, m_frames, m_log, m_world.last().value, m_recent};
 }
 
 void Course::take(const Input& input)
@@ -92,17 +149,29 @@ void Course::take(const Input& input)
     for (auto number = before.value + 1; number <= m_world.last().value; ++number) {
         const auto& event = (*m_trace)[EventId(number)];
         m_lanes.lived(EventId(number), event.node, event.kind);
-        const bool joined = std::holds_alternative<NodeJoined>(input.what);
+        const bool joined = std::holds_alternative<NodeJoined>(input.what)
+            || (std::holds_alternative<PartBegan>(input.what) && event.kind == Kind::Note);
         const auto* node = joined || trace::isStep(event) ? m_world.nodeOf(event.node) : nullptr;
         if (node != nullptr) {
             m_lanes.stepped(EventId(number), event.node, node->field(m_lanes.roleField()),
                             node->field(m_lanes.epochField()));
         }
     }
-    if (m_frames->isDue(m_world.last())) {
-        m_frames->add(m_world.last(),
-                      std::make_shared<const Keyframe>(Keyframe{m_world, m_log->size()}),
-                      encodedSize(m_world.sights()));
+    if (m_world.last() != before) {
+        keepFrames();
+    }
+}
+
+void Course::keepFrames()
+{
+    const auto last = m_world.last();
+    const bool lasting = m_frames->isDue(last);
+    if (!lasting && last.value < m_recent[0]->world.last().value + betweenRecentFrames) {
+        return;
+    }
+    m_recent = {std::make_shared<const Keyframe>(Keyframe{m_world, m_log->size()}), m_recent[0]};
+    if (lasting) {
+        m_frames->add(last, m_recent[0], memoryPerEncodedByte * encodedSize(m_world.sights()));
     }
 }
 
@@ -121,14 +190,30 @@ trace::ClusterState CourseStates::at(EventId event) const
 void CourseStates::visit(std::span<const EventId> events,
                          const std::function<bool(EventId, const trace::ClusterState&)>& see) const
 {
+    visitWorlds(events, [&](EventId event, const World& world) {
+        return see(event, m_view.stateOf(event, world));
+    });
+}
+
+void CourseStates::visitFields(
+    std::span<const EventId> events,
+    const std::function<bool(EventId, const trace::MemberFields&)>& see) const
+{
+    visitWorlds(events,
+                [&](EventId event, const World& world) { return see(event, WorldFields(world)); });
+}
+
+void CourseStates::visitWorlds(std::span<const EventId> events,
+                               const std::function<bool(EventId, const World&)>& see) const
+{
     std::unique_ptr<Keyframe> frame;
     for (const auto event : events) {
-        const auto kept = m_view.frames->before(event);
+        const auto kept = nearestBefore(m_view, event);
         if (!frame || frame->world.last() < kept->world.last()) {
             frame = std::make_unique<Keyframe>(*kept);
         }
         m_view.advance(*frame, event, [] { return false; });
-        if (!see(event, m_view.stateOf(event, frame->world))) {
+        if (!see(event, frame->world)) {
             return;
         }
     }
@@ -153,7 +238,7 @@ void CourseStates::tell(EventId first, EventId last, trace::StateRecorder& recor
             return false;
         }
         const auto end = std::min(world.last(), last);
-        bool network = false;
+        bool network = std::holds_alternative<PartBegan>(input.what);
         touched.clear();
         trace::forEach(*m_view.trace, next, end, [&](EventId, const trace::Event& event) {
             network = network || event.kind == Kind::Act;

@@ -10,6 +10,7 @@
 #include "engine/trace/trace.h"
 #include "engine/trace/vault.h"
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -35,6 +36,9 @@ struct CourseView
     std::shared_ptr<const InputLog> log{};
     std::uint64_t events = 0; ///< the number of events that may be asked for
 
+    /// Keyframes close to the end, where a window asks most. The newest first; some may be nullptr.
+    std::array<std::shared_ptr<const Keyframe>, 2> recent{};
+
     /// The cluster at the end of the step that makes this event; nullptr if stop() returned true.
     [[nodiscard]] std::unique_ptr<Keyframe> frameAt(
         EventId, const std::function<bool()>& stop = [] { return false; }) const;
@@ -53,6 +57,9 @@ class Course
 public:
     explicit Course(const scenario::PlanPtr&);
 
+    /// The next part of a run, which begins where this world stands.
+    explicit Course(const World& before);
+
     void take(const Input&);
 
     [[nodiscard]] const World& world() const { return m_world; }
@@ -67,12 +74,16 @@ public:
     [[nodiscard]] const trace::Vault& vault() const { return *m_vault; }
 
 private:
+    explicit Course(const std::shared_ptr<const Keyframe>& first);
+    void keepFrames();
+
     std::shared_ptr<trace::Vault> m_vault;
     std::shared_ptr<trace::Trace> m_trace;
     trace::LaneRecorder m_lanes;
     World m_world;
     std::shared_ptr<InputLog> m_log;
     std::shared_ptr<Keyframes<Keyframe>> m_frames;
+    decltype(CourseView::recent) m_recent;
 };
 
 /// The states of a live run, for files and charts.
@@ -83,9 +94,15 @@ public:
     [[nodiscard]] trace::ClusterState at(EventId) const override;
     void visit(std::span<const EventId>,
                const std::function<bool(EventId, const trace::ClusterState&)>& see) const override;
+    void
+    visitFields(std::span<const EventId>,
+                const std::function<bool(EventId, const trace::MemberFields&)>& see) const override;
     void tell(EventId first, EventId last, trace::StateRecorder&) const override;
 
 private:
+    void visitWorlds(std::span<const EventId>,
+                     const std::function<bool(EventId, const World&)>& see) const;
+
     CourseView m_view;
 };
 

@@ -4,6 +4,7 @@
 #include "engine/core/time.h"
 #include "engine/live/inputs.h"
 #include "engine/trace/event.h"
+#include "engine/trace/state.h"
 
 #include <boost/describe.hpp>
 
@@ -69,6 +70,49 @@ struct RequestTimedOut
 };
 BOOST_DESCRIBE_STRUCT(RequestTimedOut, (), (request))
 
+/// A note of the explorer.
+struct Remarked
+{
+    std::string text{};
+};
+BOOST_DESCRIBE_STRUCT(Remarked, (), (text))
+
+/// What is known of a node where a part begins.
+struct MemberImage
+{
+    NodeId node{};
+    trace::Life life = trace::Life::NotStarted;
+    std::optional<live::Checkpoint> checkpoint{}; ///< nothing: its steps cannot be repeated
+    Duration offset{};
+
+    // How far the node is known to be beyond its checkpoint:
+    std::uint64_t aheadIncarnation = 0;
+    std::uint64_t aheadEntry = 0;
+    std::uint64_t aheadSynced = 0;
+    live::HybridTime doubted{};
+};
+BOOST_DESCRIBE_STRUCT(MemberImage, (),
+                      (node, life, checkpoint, offset, aheadIncarnation, aheadEntry, aheadSynced,
+                       doubted))
+
+/// A request that a node has received and not yet answered.
+struct OpenRequest
+{
+    RequestId id{};
+    NodeId at{};
+    Bytes body{};
+};
+BOOST_DESCRIBE_STRUCT(OpenRequest, (), (id, at, body))
+
+/// The first input of a later part of a long run. Its events and its time count from here.
+struct PartBegan
+{
+    std::vector<std::string> faults{}; ///< earlier acts on links, clocks and disks, in order
+    std::vector<OpenRequest> requests{};
+    std::vector<MemberImage> members{}; ///< empty: the world has its members already
+};
+BOOST_DESCRIBE_STRUCT(PartBegan, (), (faults, requests, members))
+
 struct Input
 {
     NodeId node{}; ///< the node that it is about; none: the explorer itself
@@ -79,9 +123,12 @@ struct Input
     std::vector<NodeId> untold{}; ///< for a NodeJoined or a boot: nodes whose earlier inputs are
                                   ///< not all known
     std::variant<NodeJoined, InputRecorded, InputsLost, ProcessEnded, ReachabilityChanged,
-                 UserActed, RequestTimedOut>
+                 UserActed, RequestTimedOut, Remarked, PartBegan>
         what{};
+
+    /// The time of day at which `at` is 0, in nanoseconds since the Unix epoch. One input has it.
+    std::optional<std::int64_t> began{};
 };
-BOOST_DESCRIBE_STRUCT(Input, (), (node, at, offset, past, untold, what))
+BOOST_DESCRIBE_STRUCT(Input, (), (node, at, offset, past, untold, what, began))
 
 } // namespace lightcone::mirror

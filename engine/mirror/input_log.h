@@ -33,7 +33,7 @@ public:
     /// Bytes that are in memory.
     [[nodiscard]] std::size_t memory() const;
 
-    static constexpr std::uint64_t blockSize = 4096;
+    static constexpr std::uint64_t blockSize = 256;
 
 private:
     struct Block

@@ -10,10 +10,14 @@ namespace {
 
 constexpr live::HybridTime endOfTime{std::numeric_limits<std::int64_t>::max(), 0};
 
+/// Corrected times that are closer than this do not change the order of hybrid times.
+constexpr Duration clearlyEarlier = std::chrono::milliseconds(100);
+
 } // namespace
 
 InputMerge::InputMerge(const std::vector<NodeId>& members, Duration now, MergeSettings settings)
     : m_settings(settings)
+    , m_created(now)
 {
     for (const auto member : members) {
         NodeLog log;
@@ -34,7 +38,7 @@ void InputMerge::push(NodeLog& log, const live::HybridTime& time, Duration now,
 {
     log.known = std::max(log.known, time);
     log.lastHeard = now;
-    log.items.push_back({time, now, !log.live, std::move(what)});
+    log.items.push_back({time, now, !log.live, std::move(what), NodeClock::Reading(time)});
     ++m_waiting;
 }
 
@@ -42,6 +46,8 @@ void InputMerge::joined(NodeId node, live::Checkpoint checkpoint, Duration now)
 {
     if (auto* log = find(node)) {
         const auto time = checkpoint.time;
+        log->clock = {};
+        log->incarnation = checkpoint.incarnation;
         push(*log, time, now, NodeJoined{std::move(checkpoint)});
     }
 }
@@ -51,7 +57,9 @@ void InputMerge::told(NodeId node, std::vector<live::Entry> entries, Duration no
     if (auto* log = find(node)) {
         for (auto& entry : entries) {
             const auto time = entry.time;
+            log->newest = log->clock.read(entry);
             push(*log, time, now, InputRecorded{std::move(entry)});
+            log->items.back().reading = log->newest;
         }
     }
 }
@@ -63,18 +71,31 @@ void InputMerge::missed(NodeId node, std::string why, Duration now)
     }
 }
 
-void InputMerge::watermark(NodeId node, const live::HybridTime& time, std::uint64_t /*last*/,
-                           Duration now, std::optional<Duration> offset)
+void InputMerge::watermark(NodeId node, const live::Watermark& mark, Duration now,
+                           std::optional<Duration> offset)
 {
     auto* log = find(node);
     if (log == nullptr) {
         return;
     }
-    log->known = std::max(log->known, time);
+    log->known = std::max(log->known, mark.time);
     log->lastHeard = now;
-    log->live = true; // a node sends a watermark when it has nothing else to send
+    log->live = true; // a node sends a watermark when it has sent all its entries
     log->offset = offset ? offset : log->offset;
-    m_clock.watermark(node, time, now);
+    log->awaited = std::max(log->awaited, log->incarnation);
+    log->ahead = offset.value_or(log->ahead);
+    const auto time = std::max(believable(mark.time.physical), log->newest.corrected());
+    log->hybridAhead = log->ahead + Duration(time - believable(mark.wall));
+    m_fastest = *log->hybridAhead;
+    for (const auto& each : m_logs) {
+        m_fastest = std::max(m_fastest, each.hybridAhead.value_or(m_fastest));
+    }
+    // A node that no message has reached knows nothing of faster clocks.
+    if (m_fastest - *log->hybridAhead < leastClockError) {
+        m_clock.watermark(node, {time, 0}, now);
+    } else {
+        m_clock.forget(node);
+    }
 }
 
 void InputMerge::touch(NodeId node, Duration now)
@@ -102,6 +123,7 @@ void InputMerge::closed(NodeId node, std::string why, Duration now)
     if (auto* log = find(node)) {
         m_clock.forget(node);
         log->expected = false;
+        log->hybridAhead.reset();
         log->open = false;
         if (!std::exchange(log->lost, true)) {
             push(*log, log->known, now, ReachabilityChanged{false, std::move(why)});
@@ -141,12 +163,121 @@ live::HybridTime InputMerge::horizon(Duration now) const
 /// Whether the item is the arrival of a message whose sending is not yet known.
 bool InputMerge::waits(const Item& item, const World& world, Duration now) const
 {
-    const auto* happened = std::get_if<InputRecorded>(&item.what);
-    if (happened == nullptr || now - item.came > m_settings.hold) {
+    const auto* message = messageOf(item);
+    if (message == nullptr || now - std::max(item.came, m_heldUntil) > m_settings.hold
+        || world.needNotWait(*message)) {
         return false;
     }
-    const auto* delivered = std::get_if<live::MessageDelivered>(&happened->entry.what);
-    return delivered != nullptr && !world.needNotWait(delivered->message);
+    // An ended process reports nothing more.
+    const auto sender = std::ranges::find(m_logs, message->from, &NodeLog::node);
+    return sender == m_logs.end() || sender->items.empty() || !sender->items.front().placed
+        || message->incarnation > world.incarnation(message->from);
+}
+
+const live::MessageName* InputMerge::messageOf(const Item& item)
+{
+    const auto* happened = std::get_if<InputRecorded>(&item.what);
+    const auto* delivered =
+        happened != nullptr ? std::get_if<live::MessageDelivered>(&happened->entry.what) : nullptr;
+    return delivered != nullptr ? &delivered->message : nullptr;
+}
+
+/// The first input needs the later ones of all nodes, which tell how wrong the clocks are.
+bool InputMerge::mayBegin(Duration now)
+{
+    m_begun = m_begun
+        || std::ranges::all_of(m_logs,
+                               [&](const NodeLog& log) {
+                                   return log.live || !(log.open || log.expected)
+                                       || now - log.lastHeard > m_settings.silence;
+                               })
+        || now - m_created > m_settings.catchUp;
+    return m_begun;
+}
+
+/// A killed process has not reported its last steps, so only their receivers know of its last
+/// messages. Moves the end of the process behind them. Returns false while more may be reported.
+bool InputMerge::placeEnd(NodeLog& log, const World& world, Duration now)
+{
+    if (log.items.empty()) {
+        return true;
+    }
+    auto& end = log.items.front();
+    if (!std::holds_alternative<ProcessEnded>(end.what) || end.placed
+        || world.life(log.node) == trace::Life::Crashed) {
+        return true;
+    }
+    if (now - end.came < m_settings.lastMessages) {
+        return false;
+    }
+    for (const auto& other : m_logs) {
+        for (const auto& item : other.items) {
+            const auto* message = messageOf(item);
+            if (&other != &log && message != nullptr && message->from == log.node
+                && message->incarnation == world.incarnation(log.node)
+                && !world.needNotWait(*message)) {
+                end.time = std::max(end.time, {item.time.physical, item.time.logical + 1});
+            }
+        }
+    }
+    end.placed = true;
+    return true;
+}
+
+/// Peers can find a restarted node before the explorer does. Its messages then wait for its boot.
+bool InputMerge::awaitsRestart(const Item& item, Duration now)
+{
+    const auto* message = messageOf(item);
+    auto* sender = message != nullptr ? find(message->from) : nullptr;
+    if (sender == nullptr || sender->awaited == 0 || message->incarnation <= sender->awaited) {
+        return false;
+    }
+    if (now - item.came > m_settings.catchUp) {
+        sender->awaited = message->incarnation;
+    }
+    return message->incarnation > sender->awaited;
+}
+
+std::int64_t InputMerge::timeOfNext(const NodeLog& log) const
+{
+    const auto& item = log.items.front();
+    const bool measured = item.past && log.hybridAhead;
+    const auto behind = measured ? m_fastest - log.ahead : Duration{};
+    // A checkpoint has no monotonic time, so the entry after it stands in.
+    if (std::holds_alternative<NodeJoined>(item.what) && item.time.physical != 0
+        && log.items.size() > 1) {
+        const auto& next = log.items[1];
+        const auto time = next.reading.corrected(behind);
+        if (time != next.time.physical) {
+            return time;
+        }
+    }
+    return item.reading.corrected(behind);
+}
+
+/// Before its first contact, a node with a slow clock has the earliest hybrid times, even if it
+/// started last. Inputs of other nodes go first if they are earlier and do not depend on it.
+InputMerge::NodeLog& InputMerge::earliestByClock(NodeLog& byHybridTime, const World& world)
+{
+    auto* best = &byHybridTime;
+    auto earliest = timeOfNext(byHybridTime) - clearlyEarlier.count();
+    if (earliest < byHybridTime.items.front().time.physical) {
+        return byHybridTime;
+    }
+    for (auto& log : m_logs) {
+        if (log.items.empty() || !log.items.front().past) {
+            continue;
+        }
+        const auto* message = messageOf(log.items.front());
+        const bool free =
+            message == nullptr || (world.follows(message->from) && world.needNotWait(*message));
+        if (const auto time = timeOfNext(log); free && time < earliest) {
+            earliest = time;
+            best = &log;
+            byHybridTime.yielded = true;
+        }
+    }
+    return *best;
 }
 
 /// Whether the item brings a state that was not repeated here.
@@ -180,6 +311,11 @@ std::optional<Input> InputMerge::next(const World& world, Duration now)
     for (auto& log : m_logs) {
         log.live = log.live && now - log.lastHeard <= m_settings.silence;
     }
+    if (!mayBegin(now)
+        || !std::ranges::all_of(m_logs, [&](NodeLog& log) { return placeEnd(log, world, now); })) {
+        m_heldUntil = now;
+        return std::nullopt;
+    }
     const auto end = horizon(now);
     NodeLog* best = nullptr;
     for (auto& log : m_logs) {
@@ -187,7 +323,12 @@ std::optional<Input> InputMerge::next(const World& world, Duration now)
             continue;
         }
         const auto& item = log.items.front();
-        const bool due = item.time <= end || now - item.came > m_settings.hold;
+        if (awaitsRestart(item, now)) {
+            m_heldUntil = now;
+            return std::nullopt;
+        }
+        const bool due =
+            item.time <= end || now - std::max(item.came, m_heldUntil) > m_settings.hold;
         const bool earlier = best == nullptr || item.time < best->items.front().time;
         if (due && earlier && !waits(item, world, now)) {
             best = &log;
@@ -196,12 +337,34 @@ std::optional<Input> InputMerge::next(const World& world, Duration now)
     if (best == nullptr) {
         return std::nullopt;
     }
-    auto item = std::move(best->items.front());
-    best->items.pop_front();
+    return pop(earliestByClock(*best, world));
+}
+
+Input InputMerge::pop(NodeLog& log)
+{
+    const auto time = timeOfNext(log);
+    auto item = std::move(log.items.front());
+    log.items.pop_front();
     --m_waiting;
-    input.node = best->node;
-    input.at = m_clock.at(item.time, item.came, item.past);
-    input.offset = std::exchange(best->offset, std::nullopt);
+    Input input;
+    input.node = log.node;
+    input.at = m_clock.at({time, 0}, item.came, item.past);
+    if (time != 0 && !std::exchange(m_dated, true)) {
+        input.began = believable(
+            time - (std::chrono::abs(m_fastest) < leastClockError ? 0 : m_fastest.count()));
+    }
+    if (m_dated) {
+        input.offset = std::exchange(log.offset, std::nullopt);
+    }
+    // An entry that let others go first was not reported late.
+    auto* happened = std::get_if<InputRecorded>(&item.what);
+    if (happened != nullptr && time != item.time.physical
+        && Duration(m_latest.physical - time) < clearlyEarlier && log.yielded) {
+        happened->entry.time = std::max(item.time, m_latest);
+    } else {
+        log.yielded = false;
+    }
+    m_latest = std::max(m_latest, item.time);
     input.past = item.past;
     if (isArrival(item)) {
         input.untold = untoldAt(item.time);

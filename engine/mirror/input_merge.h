@@ -2,6 +2,7 @@
 
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
+#include "engine/live/control.h"
 #include "engine/live/inputs.h"
 #include "engine/mirror/input.h"
 #include "engine/mirror/run_clock.h"
@@ -22,6 +23,13 @@ struct MergeSettings
 
     /// How long an input may wait for other nodes when the clocks disagree.
     Duration hold = std::chrono::milliseconds(500);
+
+    /// How long all inputs wait for the earlier inputs of a node: at the beginning, and when the
+    /// node has restarted.
+    Duration catchUp = std::chrono::seconds(3);
+
+    /// How long the last messages of an ended process may take until their receivers report them.
+    Duration lastMessages = std::chrono::milliseconds(200);
 };
 
 /// Merges the input logs of many nodes into one order: by hybrid time, and a message's arrival
@@ -38,8 +46,7 @@ public:
     void missed(NodeId, std::string why, Duration now);
 
     /// offset: how far the machine's clock is ahead of the explorer's, if that has changed.
-    void watermark(NodeId, const live::HybridTime&, std::uint64_t last, Duration now,
-                   std::optional<Duration> offset);
+    void watermark(NodeId, const live::Watermark&, Duration now, std::optional<Duration> offset);
 
     /// Part of a longer message has arrived.
     void touch(NodeId, Duration now);
@@ -67,6 +74,8 @@ private:
         Duration came{};
         bool past = false;
         decltype(Input::what) what{};
+        NodeClock::Reading reading{};
+        bool placed = false; ///< for the end of a process: its time is final
     };
 
     struct NodeLog
@@ -79,7 +88,14 @@ private:
         live::HybridTime known{}; ///< all inputs up to this time have arrived
         Duration lastHeard{};
         std::deque<Item> items{};
-        std::optional<Duration> offset{};
+        std::optional<Duration> offset{}; ///< not yet passed on
+        Duration ahead{}; ///< its machine's clock minus the explorer's
+        std::optional<Duration> hybridAhead{}; ///< the same for its hybrid time
+        NodeClock clock{};
+        bool yielded = false; ///< inputs with later hybrid times went before its next one
+        NodeClock::Reading newest{};
+        std::uint64_t incarnation = 0; ///< of its newest checkpoint
+        std::uint64_t awaited = 0; ///< the newest incarnation that nothing waits for any more
     };
 
     NodeLog* find(NodeId);
@@ -88,12 +104,25 @@ private:
     [[nodiscard]] static bool isArrival(const Item&);
     [[nodiscard]] std::vector<NodeId> untoldAt(const live::HybridTime&) const;
     [[nodiscard]] bool waits(const Item&, const World&, Duration now) const;
+    [[nodiscard]] bool mayBegin(Duration now);
+    [[nodiscard]] bool placeEnd(NodeLog&, const World&, Duration now);
+    [[nodiscard]] bool awaitsRestart(const Item&, Duration now);
+    [[nodiscard]] NodeLog& earliestByClock(NodeLog& byHybridTime, const World&);
+    [[nodiscard]] std::int64_t timeOfNext(const NodeLog&) const;
+    [[nodiscard]] Input pop(NodeLog&);
+    [[nodiscard]] static const live::MessageName* messageOf(const Item&);
 
     MergeSettings m_settings;
     std::vector<NodeLog> m_logs;
     std::deque<decltype(Input::what)> m_own;
     std::size_t m_waiting = 0;
     RunClock m_clock;
+    Duration m_created;
+    bool m_begun = false;
+    bool m_dated = false; ///< an input has had the time of day
+    Duration m_fastest{}; ///< how far the cluster's fastest clock is ahead of the explorer's
+    Duration m_heldUntil{}; ///< when all inputs last waited
+    live::HybridTime m_latest{}; ///< of the inputs so far
 };
 
 } // namespace lightcone::mirror

@@ -36,8 +36,8 @@ Result<bool> NodeSubscription::hear(live::NodeMessage& word, Duration now, std::
         return hear(*missing, now);
     }
     if (const auto* watermark = std::get_if<live::Watermark>(&word)) {
-        m_merge->watermark(m_node, watermark->time, watermark->last, now,
-                           m_offset.watermark(watermark->wall, ours));
+        m_merge->watermark(m_node, *watermark, now,
+                           m_offset.watermark(believable(watermark->wall), ours));
         return true;
     }
     return false;

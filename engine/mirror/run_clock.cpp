@@ -22,7 +22,54 @@ constexpr Duration beatsKept = seconds(10);
 constexpr Duration offsetWorthTelling = milliseconds(1);
 constexpr Duration offsetBelowNotice = milliseconds(3);
 
+/// A node reads its two clocks one after the other, and may be interrupted in between.
+constexpr Duration betweenReadings = milliseconds(100);
+
 } // namespace
+
+std::int64_t believable(std::int64_t nanoseconds)
+{
+    constexpr std::int64_t most = Duration(std::chrono::years(130)).count();
+    return std::clamp<std::int64_t>(nanoseconds, 0, most);
+}
+
+std::int64_t NodeClock::Reading::corrected(Duration behind) const
+{
+    const Duration error(m_zero ? believable(*m_zero + m_monotonic) - m_hybrid : 0);
+    if (m_own && behind >= leastClockError && error < behind / 2) {
+        return believable(m_hybrid + believable(behind.count()));
+    }
+    return error > betweenReadings ? m_hybrid + error.count() : m_hybrid;
+}
+
+NodeClock::Reading NodeClock::read(const live::Entry& entry)
+{
+    Reading reading(entry.time);
+    const auto* fault = std::get_if<live::FaultInjected>(&entry.what);
+    if ((fault != nullptr && fault->line.starts_with("clock")) || entry.now < Instant{}) {
+        *this = {}; // an operator has set the monotonic clock
+        return reading;
+    }
+    reading.m_monotonic = believable(entry.now.time_since_epoch().count());
+    reading.m_own = entry.time.logical == 0;
+    const auto zero = reading.m_hybrid - reading.m_monotonic;
+    if (reading.m_own) {
+        const Duration moved(zero - m_ownZero.value_or(zero));
+        const bool changed = std::chrono::abs(moved) > betweenReadings;
+        if (changed && moved < clocksApart) {
+            m_zero.reset(); // not set forward: its two clocks run at different rates
+        }
+        if (changed || !m_ownZero) {
+            m_ownZero = zero;
+        }
+    }
+    if (!m_zero) {
+        m_zero = std::make_shared<std::int64_t>(zero);
+    }
+    *m_zero = std::max(*m_zero, zero);
+    reading.m_zero = m_zero;
+    return reading;
+}
 
 Instant RunClock::byHybrid(const live::HybridTime& time) const
 {

@@ -7,9 +7,51 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
 
 namespace lightcone::mirror {
+
+/// A smaller difference between two machines' clocks cannot be told from the network's delay.
+constexpr Duration leastClockError = std::chrono::milliseconds(500);
+
+/// A time of another machine, limited so that sums of a few such times cannot overflow.
+std::int64_t believable(std::int64_t nanoseconds);
+
+/// Corrects the hybrid times of one node. On a machine whose clock is behind, they stand far too
+/// early until the first message arrives, and stand still between messages. Each entry also has the
+/// node's monotonic time. So one message tells when all its entries happened, even earlier ones.
+class NodeClock
+{
+public:
+    /// The time of an entry. Later entries can improve it.
+    class Reading
+    {
+    public:
+        Reading() = default;
+        explicit Reading(const live::HybridTime& time)
+            : m_hybrid(believable(time.physical))
+        {
+        }
+
+        /// On the cluster's fastest clock. behind: how far the machine's own clock is behind that
+        /// one, as the explorer has measured; it is used if no message has told the node.
+        [[nodiscard]] std::int64_t corrected(Duration behind = {}) const;
+
+    private:
+        friend class NodeClock;
+        std::int64_t m_hybrid = 0;
+        std::int64_t m_monotonic = 0;
+        bool m_own = false; ///< the hybrid time is that of the machine's own clock
+        std::shared_ptr<const std::int64_t> m_zero;
+    };
+
+    Reading read(const live::Entry&);
+
+private:
+    std::shared_ptr<std::int64_t> m_zero; ///< the hybrid time at which the monotonic time was 0
+    std::optional<std::int64_t> m_ownZero; ///< the same by the machine's own clock
+};
 
 /// Gives events of many machines one time: the run's. Hybrid times order events. Where the
 /// machines' clocks agree, they also give durations; where a clock is wrong by hours, the

@@ -204,6 +204,8 @@ EventId World::operationOf(NodeId at, RequestId id, const node::PayloadPtr& body
         }
         auto& operation = m_operations[id];
         if (!operation.request) {
+            operation.at = at;
+            operation.body = body;
             operation.request = record(sink, [&] {
                 Event event{operation.act, m_now, id.client, at, Kind::Request};
                 event.tag = body->tag();
@@ -459,7 +461,7 @@ void World::judge(Member& member, EventId event, bool boots, trace::Sink* sink)
     if (!seesAll()) {
         return;
     }
-    const node::Observation observation{event, m_now, member.id, boots, &m_effects, m_sights};
+    const node::Observation observation{event, inputTime(), member.id, boots, &m_effects, m_sights};
     for (const auto place : m_monitor.observe(observation)) {
         const auto violation = record(sink, [&] {
             Event made{event, m_now, member.id, {}, Kind::Violation};

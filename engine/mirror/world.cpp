@@ -3,6 +3,10 @@
 #include "engine/core/check.h"
 #include "engine/core/hash.h"
 #include "engine/describe/described.h"
+#include "engine/mirror/run_clock.h"
+#include "engine/trace/time_of_day.h"
+
+#include <boost/mp11/algorithm.hpp>
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -51,7 +55,22 @@ sim::Slot World::placeOf(NodeId id) const
 
 void World::take(const Input& input, trace::Sink* sink)
 {
-    m_now = std::max(m_now, input.at);
+    const auto* part = std::get_if<PartBegan>(&input.what);
+    if (part != nullptr) {
+        if (m_last) {
+            return; // this world has seen the part before
+        }
+        m_origin = input.at.time_since_epoch();
+    }
+    if (input.began && !m_began) {
+        m_began = input.began;
+        note({}, {}, trace::beginningNote(trace::TimeOfDay(Duration(*m_began) + m_origin)), sink);
+    }
+    if (part != nullptr) {
+        take(*part, sink);
+        return;
+    }
+    m_now = std::max(m_now, input.at - m_origin);
     m_past = input.past;
     m_untold = input.untold;
     if (const auto* acted = std::get_if<UserActed>(&input.what)) {
@@ -62,20 +81,41 @@ void World::take(const Input& input, trace::Sink* sink)
         take(*gaveUp, sink);
         return;
     }
+    if (const auto* remark = std::get_if<Remarked>(&input.what)) {
+        note({}, {}, remark->text, sink);
+        return;
+    }
     auto* member = find(input.node);
     if (member == nullptr) {
         return; // an input log of an unknown node: the session never asks for one
     }
     member->offset = input.offset.value_or(member->offset);
+    tellClock(*member, sink);
     std::visit(
         [&](const auto& what) {
             using What = std::decay_t<decltype(what)>;
-            if constexpr (!std::is_same_v<What,
-                                          UserActed> && !std::is_same_v<What, RequestTimedOut>) {
+            using OfNoNode = boost::mp11::mp_list<UserActed, RequestTimedOut, Remarked, PartBegan>;
+            if constexpr (!boost::mp11::mp_contains<OfNoNode, What>::value) {
                 take(*member, what, sink);
             }
         },
         input.what);
+}
+
+void World::tellClock(Member& member, trace::Sink* sink)
+{
+    const auto offset = member.offset;
+    if (std::chrono::abs(offset - member.toldOffset) < leastClockError) {
+        return;
+    }
+    member.toldOffset = offset;
+    const auto size = std::chrono::abs(offset);
+    note(member.id, {},
+         size < leastClockError
+             ? std::string("its clock agrees with the explorer's")
+             : fmt::format("its clock is {} {} the explorer's, and its times are corrected",
+                           toText(size), offset > Duration::zero() ? "ahead of" : "behind"),
+         sink);
 }
 
 EventId World::note(NodeId node, EventId cause, std::string text, trace::Sink* sink)

@@ -86,6 +86,17 @@ public:
     [[nodiscard]] const sim::Network& network() const { return m_network; }
     [[nodiscard]] sim::DiskCondition diskConditionOf(NodeId) const; ///< injected disk faults
 
+    /// The time of the newest input. Unlike now(), it goes on from one part to the next.
+    [[nodiscard]] Instant inputTime() const { return m_now + m_origin; }
+
+    /// A copy without events, for a part that begins now. Its first input must be partBegins(). The
+    /// invariants keep their memory.
+    [[nodiscard]] World withoutPast() const;
+    [[nodiscard]] Input partBegins() const;
+
+    /// The same input with the nodes' states, for a new world.
+    [[nodiscard]] Input image() const;
+
 private:
     struct Armed
     {
@@ -140,6 +151,7 @@ private:
         bool stopping = false;
         bool stopped = false; ///< it stopped cleanly: its input log is complete
         Duration offset{}; ///< of its machine's clock
+        Duration toldOffset{}; ///< the offset in the newest note about it
         sim::ClockCondition clock{}; ///< injected clock faults
         sim::DiskCondition diskCondition{};
     };
@@ -156,6 +168,8 @@ private:
     {
         EventId request{}; ///< none: only the act is known
         EventId act{};
+        NodeId at{};
+        node::PayloadPtr body{};
     };
 
     struct Recent
@@ -185,6 +199,15 @@ private:
     void lose(Member&, const std::string& why, trace::Sink*);
     void crash(Member&, trace::Sink*);
     EventId note(NodeId, EventId cause, std::string text, trace::Sink*);
+
+    void tellClock(Member&, trace::Sink*);
+
+    // Parts of a long run: parts.cpp
+    void take(const PartBegan&, trace::Sink*);
+    void restore(const MemberImage&, trace::Sink*);
+    void introduce(Member&, trace::Sink*);
+    void repeatVerdicts(EventId cause, trace::Sink*);
+    [[nodiscard]] live::Checkpoint checkpointOf(const Member&) const;
 
     // Input log entries and effects of steps: steps.cpp
     Result<void> happen(Member&, const live::Booted&, trace::Sink*);
@@ -235,6 +258,9 @@ private:
     scenario::PlanPtr m_plan;
     EventId m_last{};
     Instant m_now{};
+    Duration m_origin{}; ///< the inputs' time at which this part begins
+    std::optional<std::int64_t> m_began; ///< see Input::began
+    std::vector<std::string> m_faults; ///< see PartBegan::faults
     std::vector<Member> m_members;
     std::vector<node::Sight> m_sights;
     checking::Monitor m_monitor;

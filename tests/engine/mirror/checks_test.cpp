@@ -202,7 +202,7 @@ TEST(LiveChecksOfAChain, ReturningNodeMayHoldUnreportedWrites)
     goOn(1);
     cluster.node(NodeId(3)).boot(true);
     watcher.setConnected(2, true);
-    goOn(20);
+    goOn(40);
     EXPECT_EQ(watcher.world.life(NodeId(3)), trace::Life::Up);
     EXPECT_FALSE(watcher.world.seesAll());
 

@@ -42,6 +42,8 @@ public:
     void tick();
     void disturbed(const std::string& line);
 
+    void setSkew(Duration skew) { m_skew = skew; }
+    [[nodiscard]] std::int64_t wall() const;
     [[nodiscard]] bool up() const { return m_node != nullptr; }
     [[nodiscard]] bool paused() const { return m_paused; }
     [[nodiscard]] const live::InputLog* feed() const { return m_feed.get(); }
@@ -71,7 +73,6 @@ private:
         node::Send send{};
     };
 
-    [[nodiscard]] std::int64_t wall() const;
     [[nodiscard]] Instant own() const;
     live::NodeSnapshot stand() const;
     void append(live::Input what) { m_feed->append(std::move(what), m_clock.tick(wall()), own()); }
@@ -116,6 +117,9 @@ public:
                                                           random.fork(member.id.value)));
         }
     }
+
+    /// The true time of day; it begins at 2023-11-14T22:13:20Z.
+    [[nodiscard]] std::int64_t wall() const { return 1'700'000'000'000'000'000 + now.count(); }
 
     ClusterNode& node(NodeId id) { return *nodes[id.value - 1]; }
 
@@ -166,7 +170,7 @@ private:
 
 inline std::int64_t ClusterNode::wall() const
 {
-    return 1'700'000'000'000'000'000 + (m_cluster->now + m_skew).count();
+    return m_cluster->wall() + m_skew.count();
 }
 
 inline Instant ClusterNode::own() const

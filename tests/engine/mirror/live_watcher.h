@@ -70,7 +70,7 @@ private:
         }
         [[nodiscard]] const live::InputLog& feed() const override { return *m_node->feed(); }
         live::HybridTime tick() override { return m_node->watermark(); }
-        [[nodiscard]] std::int64_t wall() const override { return m_node->watermark().physical; }
+        [[nodiscard]] std::int64_t wall() const override { return m_node->wall(); }
         [[nodiscard]] Bytes parameters() const override { return {}; }
         [[nodiscard]] std::string configuration() const override { return {}; }
         [[nodiscard]] bool allowsFaults() const override { return false; }
@@ -162,7 +162,7 @@ private:
         }
         talk.control->flush(std::chrono::duration_cast<std::chrono::milliseconds>(now));
         for (auto& word : std::exchange(talk.wire->words, {})) {
-            const auto heard = talk.subscription->hear(word, now, now.count());
+            const auto heard = talk.subscription->hear(word, now, m_cluster->wall());
             ASSERT_TRUE(heard) << heard.error().text();
         }
     }

@@ -66,8 +66,9 @@ Linearity judged(const checking::History& history, const checking::Patience& pat
     }
     case checking::Finding::GaveUp:
         linearity.state = Linearity::State::GaveUp;
-        linearity.how =
-            "it takes too long for this window; lightcone-cli check has a --timeout for it";
+        linearity.how = std::ranges::any_of(judgement->keys, &checking::KeyJudgement::lackedMemory)
+            ? "it takes too much memory for this window; lightcone-cli check has a --memory for it"
+            : "it takes too long for this window; lightcone-cli check has a --timeout for it";
         break;
     }
     return linearity;
@@ -155,6 +156,7 @@ void LinearityChecker::run()
         const bool news = gathered->grow(EventId(events));
         const auto deadline = begun + m_limits.longest;
         checking::Patience patience;
+        patience.memory = m_limits.memory;
         patience.stop = [&] {
             const std::scoped_lock asking(m_mutex);
             return version != m_version || Clock::now() >= deadline;
@@ -179,7 +181,12 @@ void LinearityChecker::run()
         m_judged = events;
         const auto took = Clock::now() - begun;
         const auto rest = std::max<Clock::duration>(m_limits.rest, took * m_limits.restFactor);
-        m_wake.wait_for(lock, rest, [&] { return m_stop || version != m_version; });
+        const auto end = Clock::now() + rest;
+        const auto replaced = [&] { return m_stop || version != m_version; };
+        for (std::uint64_t seen = 0; seen != m_events && !replaced() && Clock::now() < end;) {
+            seen = m_events;
+            m_wake.wait_until(lock, std::min(end, Clock::now() + m_limits.standing), replaced);
+        }
     }
 }
 

@@ -37,9 +37,13 @@ using LinearityPtr = std::shared_ptr<const Linearity>;
 /// Limits for one judgement.
 struct LinearityLimits
 {
-    std::chrono::milliseconds longest{2000}; ///< gives up after this time
+    std::chrono::milliseconds longest = std::chrono::minutes(10); ///< gives up after this time
     std::chrono::milliseconds rest{250}; ///< the shortest pause between two judgements
-    int restFactor = 4; ///< the pause as a multiple of the last judgement's duration
+    int restFactor =
+        30; ///< while the run grows: the pause as a multiple of the last judgement's duration
+    std::chrono::milliseconds standing{
+        2500}; ///< a run that has not grown for so long ends the pause
+    std::size_t memory = std::size_t{512} << 20; ///< for the search of one key
 };
 
 /// Judges a run's client operations on a separate thread while the run grows. Pauses between

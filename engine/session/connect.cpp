@@ -7,6 +7,7 @@
 #include "engine/live/explorer.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/suggestion.h"
+#include "engine/session/live_plan.h"
 #include "engine/session/live_session.h"
 
 #include <boost/asio/io_context.hpp>
@@ -135,16 +136,18 @@ scenario::Scenario scenarioOf(const node::Card& card, const describe::Value& par
     return scenario;
 }
 
-Result<scenario::PlanPtr> planOf(const Found& found)
+} // namespace
+
+Result<scenario::PlanPtr> livePlan(const std::string& protocolId, std::uint64_t shapes,
+                                   const std::string& software, BytesView encodedParameters)
 {
-    const auto* protocol = node::findProtocol(found.welcome.protocol);
+    const auto* protocol = node::findProtocol(protocolId);
     if (protocol == nullptr) {
-        return fail("its nodes run '" + found.welcome.protocol
-                    + "', which this build does not know");
+        return fail("its nodes run '" + protocolId + "', which this build does not know");
     }
     const auto& card = protocol->card();
-    if (found.welcome.shapes != live::watchedShapes(card)) {
-        return fail(otherBuild + card.id + " (" + found.welcome.software
+    if (shapes != live::watchedShapes(card)) {
+        return fail(otherBuild + card.id + " (" + software
                     + "), whose steps this build cannot repeat");
     }
     describe::Value::List values;
@@ -160,7 +163,7 @@ Result<scenario::PlanPtr> planOf(const Found& found)
         return defaults.error();
     }
     const auto parameters =
-        describe::decodeValue((*defaults)->parameters.shape(), found.terms.parameters);
+        describe::decodeValue((*defaults)->parameters.shape(), encodedParameters);
     if (!parameters) {
         return fail("its parameters cannot be read: " + parameters.error().message);
     }
@@ -174,8 +177,6 @@ Result<scenario::PlanPtr> planOf(const Found& found)
     live->about.clients.clear();
     return scenario::PlanPtr(std::move(live));
 }
-
-} // namespace
 
 Result<ConnectPlan> readConnectPlan(const std::string& path)
 {
@@ -216,7 +217,8 @@ Result<std::unique_ptr<Session>> connect(const ConnectPlan& plan, const Progress
     if (!found) {
         return found.error();
     }
-    auto made = planOf(*found);
+    auto made = livePlan(found->welcome.protocol, found->welcome.shapes, found->welcome.software,
+                         found->terms.parameters);
     if (!made) {
         return made.error();
     }
@@ -233,6 +235,7 @@ Result<std::unique_ptr<Session>> connect(const ConnectPlan& plan, const Progress
     cluster.fromOldest = plan.fromOldest;
     cluster.keeper = plan.keeper;
     cluster.software = plan.software;
+    cluster.watch = plan.watch;
     return std::unique_ptr<Session>(std::make_unique<LiveSession>(std::move(cluster)));
 }
 

@@ -4,6 +4,7 @@
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/live/port_range.h"
+#include "engine/session/live_watch.h"
 #include "engine/session/session.h"
 
 #include <cstdint>
@@ -51,6 +52,7 @@ struct ConnectPlan
     std::string software = "lightcone";
     std::string clusterId{}; ///< of the expected cluster; empty: any
     std::string passphrase{}; ///< of an encrypted key
+    WatchSettings watch{};
 };
 
 /// Reads a cluster.toml, as `lightcone-node init` writes it for observers and operators. The error

@@ -33,7 +33,7 @@ const LiveNode* LiveSession::nodeOf(NodeId id, const Snapshot& snapshot) const
 Result<NodeCommand> LiveSession::commandOf(const scenario::PlannedLine& planned,
                                            const mirror::World& world) const
 {
-    QueryView asked;
+    LiveQueryView asked;
     asked.update(world);
     const auto action = actionOf(std::get<scenario::Act>(planned.line.doing),
                                  scenario::BindingContext{m_plan.get(), &asked.cluster});
@@ -103,7 +103,7 @@ std::optional<std::string> LiveSession::whyNot(std::string_view line) const
 void LiveSession::perform(const scenario::PlannedLine& planned)
 {
     m_problem.clear();
-    const auto& world = m_course.world();
+    const auto& world = m_record.course().world();
     auto command = commandOf(planned, world);
     if (!command) {
         complain(planned.text, command.error().message);
@@ -114,7 +114,7 @@ void LiveSession::perform(const scenario::PlannedLine& planned)
         return;
     }
     // Roles and queries are resolved now: nodes receive names.
-    QueryView asked;
+    LiveQueryView asked;
     asked.update(world);
     const auto action = actionOf(std::get<scenario::Act>(planned.line.doing),
                                  scenario::BindingContext{m_plan.get(), &asked.cluster});

@@ -19,8 +19,16 @@ constexpr auto tickTime = milliseconds(10);
 constexpr auto liveSlice = milliseconds(8);
 constexpr Duration liveMoment = milliseconds(250);
 
-// One input makes several events, so this many must stay free.
-constexpr std::uint64_t mostLiveEvents = trace::Trace::mostEvents - 1'000'000;
+// While the user is away. Drawing the window costs far more than repeating the nodes.
+constexpr Duration awayTick = milliseconds(200);
+constexpr Duration awayBusySnapshots = std::chrono::seconds(2);
+constexpr Duration awayIdleSnapshots = std::chrono::seconds(15);
+
+constexpr Duration betweenRecorderFlushes = milliseconds(500);
+
+/// With more inputs waiting, the sockets are not read. The nodes then keep their entries.
+constexpr std::size_t mostWaitingInputs = 200'000;
+
 constexpr std::size_t mostMemory = std::size_t{2} << 30;
 
 std::vector<NodeId> idsOf(const scenario::Plan& plan)
@@ -46,9 +54,6 @@ std::vector<NodeId> serversOf(const scenario::Plan& plan)
 /// Why a run cannot record more events.
 std::optional<std::string> whyFull(const mirror::Course& course)
 {
-    if (course.world().last().value >= mostLiveEvents) {
-        return fmt::format("a run of {} events is full", mostLiveEvents);
-    }
     if (course.vault().inMemory() + course.logInMemory() >= mostMemory) {
         return fmt::format("{} has no room for older events", course.vault().folder().string());
     }
@@ -66,7 +71,7 @@ NodeId newClient()
 LiveSession::LiveSession(WatchedCluster cluster)
     : m_cluster(std::move(cluster))
     , m_plan(m_cluster.plan)
-    , m_course(m_plan)
+    , m_record(m_plan, m_cluster.watch, m_cluster.name)
     , m_merge(idsOf(*m_plan), now())
     , m_client(newClient(), serversOf(*m_plan), node::ClientSettings{}, *m_plan->protocol)
 {
@@ -120,7 +125,9 @@ void LiveSession::post(std::function<void()> what)
 
 void LiveSession::tickLater()
 {
-    m_timer.expires_after(tickTime);
+    m_timer.expires_after(m_behind                             ? Duration{}
+                              : m_attention == Attention::Away ? awayTick
+                                                               : tickTime);
     m_timer.async_wait([this](const boost::system::error_code& error) {
         if (error) {
             return;
@@ -137,25 +144,51 @@ void LiveSession::tick()
         connection->checkFollowed();
     }
     tickClient();
+    shorten();
     follow();
     publish();
+}
+
+void LiveSession::shorten()
+{
+    bool needed = m_attention == Attention::InThePast || m_going.mode != Mode::Follow;
+    {
+        const std::lock_guard lock(m_mutex);
+        needed = needed || !m_whatIfs.empty();
+    }
+    if (!m_record.shorten(needed)) {
+        return;
+    }
+    m_busy = true;
+    m_head = m_record.course().world().last().value;
+    if (auto query = m_going.query) {
+        startWalking(Mode::Until);
+        setBreakpoint(std::move(*query));
+    } else if (m_going.mode != Mode::Follow) {
+        stop("Paused: events are still recorded");
+    }
+    const std::lock_guard lock(m_mutex);
+    for (auto& each : m_whatIfs) {
+        each.at = {};
+    }
 }
 
 /// Applies the inputs whose order is certain.
 void LiveSession::listen()
 {
+    m_behind = false;
     if (m_full) {
         return;
     }
     const auto end = now() + liveSlice;
     for (unsigned count = 1;; ++count) {
         const auto time = now();
-        auto input = m_merge.next(m_course.world(), time);
+        auto input = m_merge.next(m_record.course().world(), time);
         if (!input) {
             return;
         }
-        m_course.take(*input);
-        if (const auto full = whyFull(m_course)) {
+        m_record.take(*input);
+        if (const auto full = whyFull(m_record.course())) {
             m_full = true;
             for (const auto& connection : m_connections) {
                 if (auto* explorer = connection->explorer()) {
@@ -165,7 +198,8 @@ void LiveSession::listen()
             stop(fmt::format("Stopped: {}; connect again to go on", *full));
             return;
         }
-        if (count % 64 == 0 && time >= end) {
+        if (count % 64 == 0 && time >= end && m_merge.waiting() < mostWaitingInputs) {
+            m_behind = true;
             return;
         }
     }
@@ -175,7 +209,7 @@ void LiveSession::listen()
 void LiveSession::follow()
 {
     if (m_going.mode == Mode::Follow) {
-        m_head = m_course.world().last().value;
+        m_head = m_record.course().world().last().value;
         return;
     }
     const auto end = now() + liveSlice;
@@ -190,7 +224,7 @@ bool LiveSession::walk()
     }
     const auto before = m_walker->world.last();
     bool moved = false;
-    m_course.view().log->forEach(m_walker->inputs, [&](const mirror::Input& input) {
+    m_record.course().view().log->forEach(m_walker->inputs, [&](const mirror::Input& input) {
         m_walker->world.take(input, nullptr);
         ++m_walker->inputs;
         moved = true;
@@ -213,23 +247,14 @@ bool LiveSession::walk()
     return moved;
 }
 
-void LiveSession::QueryView::update(const mirror::World& world)
-{
-    const auto sights = world.sights();
-    const auto paused = std::make_unique<bool[]>(sights.size());
-    for (std::size_t i = 0; i < sights.size(); ++i) {
-        paused[i] = world.life(sights[i].id) == trace::Life::Paused;
-    }
-    cluster.update(sights, {paused.get(), sights.size()}, world.now(), {});
-}
-
 void LiveSession::setBreakpoint(query::Query query)
 {
-    auto& breakpoint = m_going.breakpoint.emplace(std::move(query), m_course.trace());
+    m_going.query = query;
+    auto& breakpoint = m_going.breakpoint.emplace(std::move(query), m_record.course().trace());
     const auto last = m_walker->world.last();
     if (breakpoint.asksPastStates()) {
         // Past states are available only by replaying the run.
-        const auto view = m_course.view();
+        const auto view = m_record.course().view();
         const auto again = view.frameAt({});
         view.log->forEach(again->inputs, [&](const mirror::Input& input) {
             again->world.take(input, nullptr);
@@ -253,7 +278,7 @@ std::optional<std::string> LiveSession::reachedBreakpoint()
 void LiveSession::startWalking(Mode mode)
 {
     m_problem.clear();
-    const auto view = m_course.view();
+    const auto view = m_record.course().view();
     auto frame = view.frameAt(EventId(m_head));
     m_going = {};
     m_going.mode = mode;
@@ -290,8 +315,8 @@ Snapshot LiveSession::describe() const
     snapshot.running = m_going.mode != Mode::Stopped;
     snapshot.pace = Pace{Pace::Kind::Scaled, 1};
     snapshot.current = BranchId(1);
-    const auto& world = m_course.world();
-    const auto& trace = m_course.trace();
+    const auto& world = m_record.course().world();
+    const auto& trace = m_record.course().trace();
     Branch branch{BranchId(1), m_name, {}, {}, trace, m_head, world.now()};
     if (m_going.mode != Mode::Follow) {
         branch.now = m_head == 0 ? Instant{} : (*trace)[EventId(m_head)].at;
@@ -308,27 +333,49 @@ Snapshot LiveSession::describe() const
     return snapshot;
 }
 
+/// How long new events may wait until they are shown.
+Duration LiveSession::betweenSnapshots() const
+{
+    if (m_attention == Attention::Away) {
+        return m_record.notableEvents() == m_notable ? awayIdleSnapshots : awayBusySnapshots;
+    }
+    // The window asks for the states of each snapshot, and large ones take long.
+    constexpr int restFactor = 16;
+    return std::min<Duration>(restFactor * m_stateTime.load(), milliseconds(500));
+}
+
 void LiveSession::publish()
 {
+    const auto time = now();
     const bool grown = m_published && m_head != m_published->snapshot.branch().events;
-    if (m_published && !m_busy && !grown) {
+    const bool due = m_busy || (grown && time - m_publishedAt >= betweenSnapshots());
+    // Nothing is shown that a crash of this process could lose.
+    if (due || time - m_flushedAt >= betweenRecorderFlushes) {
+        m_flushedAt = time;
+        m_record.flush(time);
+        const std::lock_guard lock(m_mutex);
+        m_recorder = m_record.status();
+    }
+    if (!due) {
         return;
     }
+    m_publishedAt = time;
+    m_notable = m_record.notableEvents();
     auto next = std::make_shared<Published>();
     next->snapshot = describe();
-    next->view = m_course.view();
-    const auto time = now();
+    next->view = m_record.course().view();
     if (!m_published || time - m_momentAt > liveMoment) {
-        next->moment = std::make_shared<const mirror::World>(m_course.world());
+        next->moment = std::make_shared<const mirror::World>(m_record.course().world());
         m_momentAt = time;
     } else {
         next->moment = m_published->moment;
     }
     m_busy = false;
+    std::shared_ptr<const Published> old; // it may hold a whole run, so it ends outside the lock
     {
         const std::lock_guard lock(m_mutex);
         next->snapshot.revision = m_published ? m_published->snapshot.revision + 1 : 1;
-        m_published = std::move(next);
+        old = std::exchange(m_published, std::move(next));
     }
     m_publishedMore.notify_all();
 }

@@ -13,6 +13,7 @@ Snapshot LiveSession::snapshot() const
     {
         const std::lock_guard lock(m_mutex);
         m_seenEvents = m_published->snapshot.branch().events;
+        m_seenTrace = m_published->view.trace;
         live = m_published->snapshot;
     }
     return withSimulations(std::move(live));
@@ -24,8 +25,13 @@ void LiveSession::stateAt(BranchId branch, EventId event, std::function<void(Sta
         simulation->first->stateAt(simulation->second, event, std::move(done));
         return;
     }
+    std::weak_ptr<const trace::Trace> seen;
+    {
+        const std::lock_guard lock(m_mutex);
+        seen = m_seenTrace;
+    }
     m_stateWorker.ask(
-        [this, event](const StateWorker::Stale& stale) -> StatePtr {
+        [this, event, seen](const StateWorker::Stale& stale) -> StatePtr {
             mirror::CourseView view;
             {
                 std::unique_lock lock(m_mutex);
@@ -34,13 +40,20 @@ void LiveSession::stateAt(BranchId branch, EventId event, std::function<void(Sta
                 });
                 view = m_published->view;
             }
-            if (event.value > view.events) {
+            // After the run was shortened, the number means another event.
+            const auto asked = seen.lock();
+            if (event.value > view.events || (asked && asked != view.trace)) {
                 return nullptr;
             }
             const auto frame = view.frameAt(event, stale);
-            return frame
-                ? std::make_shared<const trace::ClusterState>(view.stateOf(event, frame->world))
-                : nullptr;
+            if (!frame) {
+                return nullptr;
+            }
+            const auto begun = now();
+            auto state =
+                std::make_shared<const trace::ClusterState>(view.stateOf(event, frame->world));
+            m_stateTime = now() - begun;
+            return state;
         },
         std::move(done));
 }
@@ -177,6 +190,41 @@ Result<void> LiveSession::save(const std::string& path, const Progress& progress
     options.states = &states;
     options.progress = {progress.report, progress.cancelled};
     return trace::formats::saveLightcone(path, *view.trace, EventId(view.events), options);
+}
+
+void LiveSession::setAttention(Attention attention)
+{
+    post([this, attention] { m_attention = attention; });
+}
+
+Result<void> LiveSession::setTrigger(const Trigger& trigger)
+{
+    std::optional<query::Query> query;
+    if (!trigger.query.empty()) {
+        auto parsed = query::Query::parse(trigger.query,
+                                          query::Context::of(m_plan->about, query::Scope::Both));
+        if (!parsed) {
+            return parsed.error();
+        }
+        if (parsed->asksPastStates()) {
+            return fail("a trigger can ask about events and present states, but not about states "
+                        "at earlier events");
+        }
+        query = std::move(*parsed);
+    }
+    post([this, trigger, query] { m_record.setTrigger(trigger, query); });
+    return {};
+}
+
+void LiveSession::keep(EventId event, std::string why)
+{
+    post([this, event, why = std::move(why)] { m_record.keep(event, why); });
+}
+
+RecorderStatus LiveSession::recorder() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_recorder;
 }
 
 } // namespace lightcone::session

@@ -10,6 +10,7 @@
 #include "engine/scenario/plan.h"
 #include "engine/session/breakpoint.h"
 #include "engine/session/connect.h"
+#include "engine/session/live_record.h"
 #include "engine/session/node_command.h"
 #include "engine/session/session.h"
 #include "engine/session/simulated_session.h"
@@ -18,6 +19,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
 
+#include <atomic>
 #include <condition_variable>
 #include <cstdint>
 #include <functional>
@@ -42,12 +44,13 @@ struct WatchedCluster
     bool fromOldest = true;
     std::shared_ptr<ProcessSupervisor> keeper{};
     std::string software{};
+    WatchSettings watch{};
 };
 
 /// A run of real nodes. One thread receives their input logs, repeats their steps and executes
 /// commands; a second one finds states. While playing, the newest event is shown; while paused,
 /// inputs are still received.
-class LiveSession final : public Session
+class LiveSession final : public Session, public LiveWatch
 {
 public:
     explicit LiveSession(WatchedCluster);
@@ -79,6 +82,11 @@ public:
     [[nodiscard]] std::shared_ptr<const trace::StateSource> states(BranchId) override;
     Result<void> save(const std::string& path, const Progress&) override;
 
+    void setAttention(Attention) override;
+    Result<void> setTrigger(const Trigger&) override;
+    void keep(EventId, std::string why) override;
+    [[nodiscard]] RecorderStatus recorder() const override;
+
 private:
     class NodeConnection;
 
@@ -90,6 +98,7 @@ private:
         std::uint64_t stepsLeft = 0;
         std::optional<Instant> until{};
         std::optional<Breakpoint> breakpoint{};
+        std::optional<query::Query> query{}; ///< the breakpoint's
     };
 
     struct Published
@@ -97,13 +106,6 @@ private:
         Snapshot snapshot{};
         mirror::CourseView view{};
         std::shared_ptr<const mirror::World> moment{}; ///< slightly out of date
-    };
-
-    /// The cluster as queries see it.
-    struct QueryView
-    {
-        query::RunningCluster cluster;
-        void update(const mirror::World&);
     };
 
     // On the session's thread: live_engine.cpp
@@ -119,6 +121,8 @@ private:
     void startWalking(Mode);
     void stop(std::string why);
     void publish();
+    void shorten();
+    [[nodiscard]] Duration betweenSnapshots() const;
     [[nodiscard]] Snapshot describe() const;
     [[nodiscard]] std::string doing() const;
     [[nodiscard]] Duration now() const;
@@ -159,19 +163,24 @@ private:
     // Used by the session's thread only:
     boost::asio::io_context m_io{1};
     boost::asio::steady_timer m_timer{m_io};
-    mirror::Course m_course;
+    LiveRecord m_record;
     mirror::InputMerge m_merge;
     std::vector<std::unique_ptr<NodeConnection>> m_connections;
     Playback m_going;
     std::uint64_t m_head = 0; ///< the number of events that are shown
     std::unique_ptr<mirror::Keyframe> m_walker; ///< continues the shown moment while it is behind
-    QueryView m_asked;
+    LiveQueryView m_asked;
     std::string m_doing;
     std::string m_problem;
     std::string m_name = "live";
     bool m_busy = true;
     bool m_full = false; ///< the trace is full
     Duration m_momentAt{};
+    Duration m_publishedAt{};
+    Duration m_flushedAt{};
+    std::uint64_t m_notable = 0; ///< LiveRecord::notableEvents() at the last snapshot
+    Attention m_attention = Attention::Present;
+    bool m_behind = false; ///< more inputs are ready than one slice could take
     node::Client m_client;
     std::uint64_t m_ids = 0;
     struct Pending
@@ -196,12 +205,15 @@ private:
     std::condition_variable m_publishedMore;
     std::shared_ptr<const Published> m_published;
     mutable std::uint64_t m_seenEvents = 0;
+    mutable std::weak_ptr<const trace::Trace> m_seenTrace;
     bool m_quit = false;
+    RecorderStatus m_recorder;
     std::vector<WhatIf> m_whatIfs;
     std::shared_ptr<SimulatedSession> m_current; ///< nullptr: the live run is shown
     std::uint64_t m_turns = 0; ///< changes whenever one of the two members above changes
     std::uint32_t m_begun = 0; ///< how many simulations were started
 
+    std::atomic<Duration> m_stateTime{}; ///< how long the last state took
     StateWorker m_stateWorker;
     std::thread m_thread; ///< last, because it uses the members above
 };

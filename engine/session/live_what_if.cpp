@@ -130,7 +130,7 @@ Snapshot LiveSession::withSimulations(Snapshot live) const
 Result<std::shared_ptr<SimulatedSession>> LiveSession::simulateFrom(EventId at,
                                                                     const std::string& name)
 {
-    auto view = m_course.view();
+    auto view = m_record.course().view();
     const auto frame = view.frameAt(at);
     at = std::max(at, frame->world.last()); // a step is never cut in half
     const auto survivors = survivorsOf(frame->world);
@@ -138,7 +138,7 @@ Result<std::shared_ptr<SimulatedSession>> LiveSession::simulateFrom(EventId at,
         return fail("no node's state is known at this event");
     }
     auto plan = std::make_shared<scenario::Plan>(*m_plan);
-    auto about = m_course.trace()->about();
+    auto about = m_record.course().trace()->about();
     about.clients = sim::World(*plan->protocol, plan->setup, plan->settings).about().clients;
     for (auto number = about.drawn->count(); auto& client : about.clients) {
         client = "c" + std::to_string(++number);
@@ -149,7 +149,7 @@ Result<std::shared_ptr<SimulatedSession>> LiveSession::simulateFrom(EventId at,
                      frame->world.network(), at, frame->world.now());
     const auto origin = "what if: " + name;
     about.origin = origin;
-    const auto trace = m_course.trace()->fork(at, std::move(about));
+    const auto trace = m_record.course().trace()->fork(at, std::move(about));
     auto monitor = monitorOf(frame->world, world, *trace);
     const auto begins = world.last();
     auto run = std::make_unique<Runner>(shared, std::move(world), std::move(monitor));
@@ -167,7 +167,7 @@ void LiveSession::fork(EventId at, std::string name)
         return;
     }
     post([this, at, name = std::move(name)] {
-        auto made = simulateFrom(std::min(at, m_course.world().last()), name);
+        auto made = simulateFrom(std::min(at, m_record.course().world().last()), name);
         if (!made) {
             m_problem = "Cannot continue as a simulation: " + made.error().message;
             return;

@@ -40,6 +40,7 @@ LiveSession::NodeConnection::NodeConnection(LiveSession& session, const live::Me
                                       session.m_cluster.token);
     plan.hello.to = member.id;
     plan.seed = member.id.value;
+    plan.redial.most = std::chrono::milliseconds(250); // the run waits for a restarted node
     m_explorer.emplace(session.m_io.get_executor(), std::move(plan), *this);
     m_explorer->start();
 }
@@ -97,7 +98,7 @@ Result<void> LiveSession::NodeConnection::onNodeMessage(live::NodeMessage& word)
     }
     if (m_status.clockOffset != m_subscription.clockOffset()) {
         m_status.clockOffset = m_subscription.clockOffset();
-        m_session->m_busy = true;
+        m_session->m_busy = m_session->m_busy || m_session->m_attention != Attention::Away;
     }
     return {};
 }
@@ -131,7 +132,7 @@ void LiveSession::NodeConnection::checkFollowed()
     if (m_status.state == LiveNode::State::Connected && now - m_lastHeard > silentAfter) {
         turn(LiveNode::State::Silent, "it is connected but sends nothing");
     }
-    const auto& world = m_session->m_course.world();
+    const auto& world = m_session->m_record.course().world();
     const bool lost = m_explorer && m_explorer->isOpen() && m_session->m_merge.waiting() == 0
         && bool(world.entry(m_status.id)) && !world.follows(m_status.id);
     if (lost && now - m_beganAnew > betweenNewBeginnings) {

@@ -2,6 +2,7 @@
 
 #include "engine/session/course.h"
 #include "engine/session/course_states.h"
+#include "engine/session/flight_file.h"
 #include "engine/session/realign.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"
@@ -73,6 +74,9 @@ Result<Recording> openRecording(const std::string& path, const Progress& work)
     if (path.ends_with(".scenario")) {
         const auto plan = planOf(path);
         return plan ? recordScenario(*plan, work) : plan.error();
+    }
+    if (path.ends_with(".flight")) {
+        return openFlight(path, work);
     }
     auto opened = trace::formats::openLightcone(path, work);
     if (!opened) {

@@ -505,5 +505,28 @@ TEST(LiveSession, SaysWhyItCannotConnect)
     EXPECT_EQ(wrongAddress("127.0.0.1:7201"), "");
 }
 
+TEST(LiveSession, AClosedConnectionReplacesTheLeaderBeforeAnyTimeout)
+{
+    Nodes nodes(
+        {"raft", {{"nodes", "3"}, {"electionTimeoutLow", "1s"}, {"electionTimeoutHigh", "2s"}}});
+    const auto session = connect(nodes.plan(), {}).value();
+    const auto notes = [&](const char* start) {
+        return countOf(*session, [&](const trace::Event& event) {
+            return event.kind == Kind::Note
+                && event.payload->describe().find("text")->asText().starts_with(start);
+        });
+    };
+    ASSERT_TRUE(eventually([&] {
+        return notes("follows") >= 2 && nodes.run([&] {
+            const auto leaders = nodes.cluster.leaders();
+            if (leaders.size() == 1) {
+                nodes.cluster.stop(leaders[0]);
+            }
+            return leaders.size() == 1;
+        });
+    }));
+    EXPECT_TRUE(eventually([&] { return notes("suspects") >= 1 && notes("becomes leader") >= 2; }));
+}
+
 } // namespace
 } // namespace lightcone::session

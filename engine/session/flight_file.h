@@ -1,0 +1,45 @@
+#pragma once
+
+#include "engine/core/progress.h"
+#include "engine/live/filesystem.h"
+#include "engine/mirror/world.h"
+#include "engine/session/recording.h"
+
+#include <filesystem>
+#include <memory>
+#include <string>
+
+namespace lightcone::session {
+
+/// The name of a part of a flight recording, counted from 1: "000012.flight".
+std::string flightPartName(std::uint64_t number);
+
+/// Writes one part of a flight recording: the cluster at its beginning, then the inputs.
+class FlightFile
+{
+public:
+    /// continues: no input is missing between the previous part and this one.
+    static Result<FlightFile> create(live::Filesystem&, const std::filesystem::path&,
+                                     const mirror::World&, bool continues);
+
+    void append(const mirror::Input&);
+
+    /// Hands the new inputs to the system. From then on they survive the end of this process.
+    Result<void> flush();
+
+    [[nodiscard]] std::size_t waitingBytes() const { return m_waiting.size(); }
+    [[nodiscard]] std::uint64_t headBytes() const { return m_head; }
+    [[nodiscard]] std::uint64_t bytes() const { return m_size; }
+
+private:
+    std::unique_ptr<live::File> m_file;
+    Bytes m_waiting;
+    std::uint64_t m_head = 0;
+    std::uint64_t m_size = 0;
+};
+
+/// Repeats a part, up to its first damage. The part before it is included if it is there, because
+/// the last part may be very short.
+Result<Recording> openFlight(const std::filesystem::path&, const Progress& = {});
+
+} // namespace lightcone::session

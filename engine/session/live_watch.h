@@ -1,0 +1,98 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/core/ids.h"
+#include "engine/core/time.h"
+
+#include <chrono>
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+namespace lightcone::session {
+
+/// The limits for watching real nodes.
+struct WatchSettings
+{
+    /// A run of this many events is replaced by its newest quarter. While the user looks at its
+    /// past, it may grow to four times as many.
+    std::uint64_t mostEvents = 2'000'000;
+
+    std::filesystem::path folder{}; ///< of all flight recordings; empty: nothing is recorded
+    std::uint64_t partEvents = 500'000;
+
+    // The oldest parts in the folder are removed beyond these limits.
+    std::uint64_t mostBytes = std::uint64_t{1} << 30;
+    Duration oldest = std::chrono::days(7);
+};
+
+/// What the user does with a live run.
+enum class Attention : std::uint8_t {
+    Present,
+    InThePast, ///< looks at an earlier event, which should stay
+    Away, ///< has not touched the window for a while, so it may change seldom
+};
+
+/// When a stretch of a live run is kept in a file of its own. A broken invariant always triggers.
+struct Trigger
+{
+    std::string query{}; ///< triggers when it begins to hold; may be empty
+    Duration before = std::chrono::seconds(60);
+    Duration after = std::chrono::seconds(10);
+};
+
+struct RecorderStatus
+{
+    Trigger trigger{};
+    std::string keeping{}; ///< the reason for the stretch that is being kept; empty: none is
+    std::vector<std::filesystem::path> kept{};
+    std::string problem{}; ///< why something is not recorded or not kept, in one sentence
+    std::uint64_t shortenings = 0; ///< how often the run has lost its older events
+};
+
+/// What a session of real nodes can do beyond Session. The same rules for threads hold.
+class LiveWatch
+{
+public:
+    LiveWatch() = default;
+    LiveWatch(const LiveWatch&) = delete;
+    LiveWatch& operator=(const LiveWatch&) = delete;
+    virtual ~LiveWatch() = default;
+
+    virtual void setAttention(Attention) = 0;
+
+    /// The error is the query's.
+    virtual Result<void> setTrigger(const Trigger&) = 0;
+
+    /// Keeps the stretch around an event of the live run, as a trigger does.
+    virtual void keep(EventId, std::string why) = 0;
+
+    [[nodiscard]] virtual RecorderStatus recorder() const = 0;
+};
+
+/// A file in the folder of flight recordings.
+struct FlightEntry
+{
+    enum class Kind : std::uint8_t {
+        Part,
+        Growing, ///< the part that a window is writing
+        Interrupted, ///< the last part of a window that crashed
+        Kept, ///< a stretch around a trigger; only the user removes it
+    };
+    std::filesystem::path path{};
+    Kind kind = Kind::Part;
+    std::string cluster{};
+    std::chrono::system_clock::time_point written{};
+    std::uint64_t bytes = 0;
+};
+
+/// The newest first.
+std::vector<FlightEntry> flightEntries(const std::filesystem::path& folder);
+
+/// The user has been told of this interrupted recording. It is an ordinary part from now on.
+void acknowledge(const FlightEntry&);
+
+Result<void> removeFlightEntry(const FlightEntry&);
+
+} // namespace lightcone::session

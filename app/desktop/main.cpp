@@ -14,6 +14,7 @@
 #include <QApplication>
 #include <QCommandLineParser>
 #include <QFileInfo>
+#include <QStandardPaths>
 
 #include <algorithm>
 #include <cstdio>
@@ -140,6 +141,8 @@ window::Services makeServices()
         services.protocols.push_back(startable(protocol->card()));
     }
     services.shelves = shelves;
+    services.flights = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
+        + QStringLiteral("/lightcone/flights");
     services.manual = resources() + QStringLiteral("/scenarios/README.md");
     services.samples = resources() + QStringLiteral("/nodes");
     services.version = QStringLiteral(LIGHTCONE_VERSION);

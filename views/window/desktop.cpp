@@ -19,7 +19,7 @@ namespace {
 
 volatile std::sig_atomic_t interrupted = 0;
 
-constexpr int interruptLook = 100; ///< milliseconds between two checks for Ctrl+C
+constexpr int interruptLook = 250; ///< milliseconds between two checks for Ctrl+C
 constexpr int longestRun = 120'000; ///< the most real time for running a scenario for a picture, in
                                     ///< milliseconds
 constexpr int longestSettle = 10'000; ///< the most time for all views to draw the end, in
@@ -141,6 +141,8 @@ int Desktop::run()
     const auto file = fileToOpen();
     if (m_commandLine.file.isEmpty()) {
         m_window->startPage().show();
+        QTimer::singleShot(0, m_window->findChild<LiveCommands*>(),
+                           &LiveCommands::offerInterrupted);
     } else {
         QTimer::singleShot(0, m_window.get(), [this, file] {
             m_window->open(file);

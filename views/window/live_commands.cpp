@@ -3,8 +3,10 @@
 #include "views/connect/connect_dialog.h"
 #include "views/connect/health_dialog.h"
 #include "views/connect/processes.h"
+#include "views/connect/recorder_dialog.h"
 #include "views/connect/start_dialog.h"
 #include "views/theme/text.h"
+#include "views/window/long_watch.h"
 #include "views/window/progress_task.h"
 
 #include <QInputDialog>
@@ -28,9 +30,13 @@ LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCo
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_R}, [this] { askStartCluster(); });
     actions.add("health", tr("Cluster health…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Y},
                 [this] { showHealth(*m_shared.settings.lastCluster, {}); });
+    actions.add("flightRecorder", tr("Flight recorder…"), {}, [this] { showRecorder(); });
     actions.begin(tr("Timeline"));
     actions.add("continueAsSimulation", tr("Continue as &simulation"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_M}, [this] { continueAsSimulation(); });
+    auto* watch = new LongWatch(shared.run, shared.cursor, this);
+    connect(watch, &LongWatch::told, this, &LiveCommands::told);
+    connect(watch, &LongWatch::warned, this, &LiveCommands::warned);
 }
 
 void LiveCommands::refresh()
@@ -55,6 +61,7 @@ void LiveCommands::askConnect()
 void LiveCommands::connectTo(session::ConnectPlan plan, const QString& title)
 {
     plan.software = "lightcone " + m_shared.services.version.toStdString();
+    plan.watch.folder = m_shared.services.flights.toStdString();
     if (!unlock(plan)) {
         return;
     }
@@ -106,6 +113,39 @@ void LiveCommands::showHealth(const session::ConnectPlan& plan, const QString& n
     (new connecting::HealthDialog(m_shared.theme, plan, notice, &m_window))->show();
 }
 
+void LiveCommands::showRecorder()
+{
+    auto* dialog = new connecting::RecorderDialog(
+        m_shared.run, m_shared.services.flights.toStdString(), &m_window);
+    connect(dialog, &connecting::RecorderDialog::wanted, &m_files, &FileCommands::open,
+            Qt::QueuedConnection);
+    dialog->show();
+}
+
+void LiveCommands::offerInterrupted()
+{
+    using session::FlightEntry;
+    const auto entries = session::flightEntries(m_shared.services.flights.toStdString());
+    const auto entry =
+        std::ranges::find(entries, FlightEntry::Kind::Interrupted, &FlightEntry::kind);
+    if (entry == entries.end()) {
+        return;
+    }
+    QMessageBox box(
+        QMessageBox::Question, tr("Flight recorder"),
+        tr("Lightcone ended unexpectedly at %1, while it watched %2. Open what it had seen?")
+            .arg(connecting::writtenAt(*entry), q(entry->cluster)),
+        QMessageBox::Yes | QMessageBox::No, &m_window);
+    box.setTextFormat(Qt::PlainText);
+    box.setInformativeText(tr("You can also open it later under File, Flight recorder."));
+    box.setDefaultButton(QMessageBox::Yes);
+    const bool wanted = box.exec() == QMessageBox::Yes;
+    session::acknowledge(*entry);
+    if (wanted) {
+        m_files.open(q(entry->path.string()));
+    }
+}
+
 void LiveCommands::askStartCluster()
 {
     auto* dialog = new connecting::StartDialog(m_shared.theme, m_shared.services.offers,
@@ -152,7 +192,7 @@ void LiveCommands::startCluster(const connecting::StartPlan& plan)
     connect(processes.get(), &connecting::Processes::ended, this,
             [this](const QString& node, const QString& why) {
                 const auto last = why.trimmed().section(QLatin1Char('\n'), -1);
-                emit ended(
+                emit warned(
                     tr("%1 ended: %2").arg(node, last.isEmpty() ? tr("it said nothing") : last));
             });
     if (ports) {

@@ -23,10 +23,13 @@ public:
 
     void refresh();
 
+    /// Offers to open the recording of a window that crashed, once.
+    void offerInterrupted();
+
 signals:
     void connected(const QString& title);
-    /// A process that this program started has ended.
-    void ended(const QString& message);
+    void told(const QString& message);
+    void warned(const QString& message);
 
 private:
     void askConnect();
@@ -34,6 +37,7 @@ private:
     [[nodiscard]] bool unlock(session::ConnectPlan& plan);
     void showHealth(const session::ConnectPlan& plan, const QString& notice);
     void askStartCluster();
+    void showRecorder();
     void startCluster(const connecting::StartPlan& plan);
     void continueAsSimulation();
 

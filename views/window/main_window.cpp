@@ -1,6 +1,7 @@
 #include "views/window/main_window.h"
 
 #include "views/export/event_formats.h"
+#include "views/run/local_time.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/window/headline.h"
@@ -189,7 +190,8 @@ void MainWindow::addCommands()
         }
         refreshStatus();
     });
-    connect(m_live, &LiveCommands::ended, this, &MainWindow::warn);
+    connect(m_live, &LiveCommands::told, this, &MainWindow::tell);
+    connect(m_live, &LiveCommands::warned, this, &MainWindow::warn);
     connect(m_live, &LiveCommands::connected, this, [this](const QString& title) {
         setWindowTitle(tr("%1, live — Lightcone").arg(title));
         m_nodesDock->show();
@@ -451,8 +453,15 @@ void MainWindow::refreshStatus()
     const auto& snapshot = run.snapshot();
     const bool playing = m_shared.transport.isPlaying();
     const auto ink = !open ? Ink::Faint : playing ? Ink::Good : Ink::Cursor;
-    m_dot->setStyleSheet(QStringLiteral("background: %1; border-radius: 4px;")
-                             .arg(m_shared.theme.colour(ink).name()));
+    // Setting a style sheet is slow, even if it is the same.
+    const auto style = [](QWidget* widget, const QString& sheet) {
+        if (widget->styleSheet() != sheet) {
+            widget->setStyleSheet(sheet);
+        }
+    };
+    style(m_dot,
+          QStringLiteral("background: %1; border-radius: 4px;")
+              .arg(m_shared.theme.colour(ink).name()));
     const bool replaying = playing && !snapshot.running;
     const bool asks = snapshot.question.has_value();
     const auto lesson = m_lesson->doing();
@@ -462,8 +471,9 @@ void MainWindow::refreshStatus()
                          : replaying         ? tr("Replaying the recorded part")
                          : asks              ? tr("Waiting for your answer")
                                              : Wording::doing(snapshot.doing));
-    m_doing->setStyleSheet(QStringLiteral("color: %1;")
-                               .arg(m_shared.theme.colour(playing ? Ink::Good : Ink::Text).name()));
+    style(m_doing,
+          QStringLiteral("color: %1;")
+              .arg(m_shared.theme.colour(playing ? Ink::Good : Ink::Text).name()));
     m_event->setVisible(open);
     m_instant->setVisible(open);
     if (!open) {
@@ -473,7 +483,7 @@ void MainWindow::refreshStatus()
     m_event->setText(
         tr("event %1 of %2")
             .arg(Wording::count(m_shared.cursor.event().value), Wording::count(run.events())));
-    m_instant->setText(Wording::at(m_shared.cursor.instant()));
+    m_instant->setText(run::bothTimes(*run.trace(), m_shared.cursor.instant()));
     m_promise->setText(
         snapshot.source == session::Source::Simulated
             ? tr("Every run replays exactly from seed %1").arg(run.trace()->about().seed)

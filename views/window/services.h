@@ -54,6 +54,9 @@ struct Services
 
     /// The folder with sample nodes and the page about them.
     QString samples{};
+
+    /// The folder of flight recordings; empty: real nodes are not recorded.
+    QString flights{};
 };
 
 } // namespace lightcone::window

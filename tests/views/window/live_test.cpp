@@ -1,8 +1,14 @@
+#include "engine/session/open.h"
 #include "tests/engine/live/loopback.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/connect/connect_dialog.h"
 #include "views/connect/health_dialog.h"
+#include "views/connect/recorder_dialog.h"
+#include "views/window/long_watch.h"
+
+#include <QKeyEvent>
+#include <QMessageBox>
 
 namespace lightcone::window {
 
@@ -19,9 +25,8 @@ protected:
         pump.start(1);
     }
 
-    void connectWindow()
+    void connectWindow(session::ConnectPlan plan = {})
     {
-        session::ConnectPlan plan;
         plan.addresses = {cluster.members.front().control};
         window.actions()["connect"]->trigger();
         emit window.findChild<connecting::ConnectDialog*>()->wanted(plan);
@@ -64,6 +69,59 @@ TEST_F(RealNodes, AnotherBuildOffersStatusAndRequests)
     dialog->findChild<QLineEdit*>()->setText("get x");
     dialog->findChild<QPushButton*>()->click();
     EXPECT_TRUE(healthSays("answer", "notFound"));
+}
+
+TEST_F(RealNodes, TheWindowFollowsARunThatIsShortened)
+{
+    connectWindow({.watch = {.mostEvents = 120}});
+    EXPECT_TRUE(testing_support::waitUntil([&] {
+        return connecting::watchOf(run)->recorder().shortenings >= 3 && run.state()
+            && run.state()->event.value == run.events();
+    }));
+    EXPECT_TRUE(cursor.followsEnd());
+}
+
+TEST_F(RealNodes, TheWindowRestsUntilAKeyIsPressed)
+{
+    connectWindow();
+    LongWatch watch(run, cursor, nullptr, std::chrono::milliseconds(1));
+    EXPECT_TRUE(
+        testing_support::waitUntil([&] { return watch.attention() == session::Attention::Away; }));
+    QKeyEvent key(QEvent::KeyPress, Qt::Key_Shift, {});
+    QCoreApplication::sendEvent(&window, &key);
+    EXPECT_EQ(watch.attention(), session::Attention::Present);
+}
+
+TEST_F(RealNodes, ATriggerKeepsAFileAndACrashIsOfferedAgain)
+{
+    services.flights = folder.filePath("flights");
+    services.open = [](const std::string& path, const Progress&) {
+        return session::openFile(path);
+    };
+    connectWindow();
+    window.actions()["flightRecorder"]->trigger();
+    const auto* dialog = window.findChild<connecting::RecorderDialog*>();
+    for (auto* seconds : dialog->findChildren<QSpinBox*>()) {
+        seconds->setValue(0);
+    }
+    const auto set = [&](const char* query) {
+        dialog->findChild<QLineEdit*>("query")->setText(query);
+        dialog->findChild<QPushButton*>("set")->click();
+    };
+    set("n1.trem > 0");
+    EXPECT_TRUE(dialog->findChild<QLabel*>("status")->text().contains("trem"));
+    set("n1.term > 0");
+    const auto* watch = connecting::watchOf(run);
+    ASSERT_TRUE(testing_support::waitUntil([&] { return !watch->recorder().kept.empty(); }));
+
+    const auto recording = watch->recorder().kept[0].parent_path();
+    std::filesystem::copy(recording, recording.parent_path() / "crashed");
+    run.open(nullptr);
+    QTimer::singleShot(
+        0, &window, [&] { window.findChild<QMessageBox*>()->button(QMessageBox::Yes)->click(); });
+    window.findChild<LiveCommands*>()->offerInterrupted();
+    EXPECT_TRUE(run.isRecorded());
+    EXPECT_GT(run.events(), 0U);
 }
 
 } // namespace

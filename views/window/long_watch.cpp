@@ -1,0 +1,112 @@
+#include "views/window/long_watch.h"
+
+#include "views/connect/recorder_dialog.h"
+#include "views/theme/text.h"
+
+#include <QCoreApplication>
+#include <QEvent>
+
+#include <utility>
+
+namespace lightcone::window {
+
+using session::Attention;
+
+LongWatch::LongWatch(run::RunView& run, const theme::Cursor& cursor, QObject* parent,
+                     std::chrono::milliseconds untilAway)
+    : QObject(parent)
+    , m_run(run)
+    , m_cursor(cursor)
+{
+    m_present.setSingleShot(true);
+    m_present.setInterval(untilAway);
+    m_reports.setInterval(std::chrono::seconds(1));
+    connect(&m_present, &QTimer::timeout, this, &LongWatch::attend);
+    connect(&m_reports, &QTimer::timeout, this, &LongWatch::report);
+    connect(&cursor, &theme::Cursor::changed, this, &LongWatch::attend);
+    connect(&run, &run::RunView::opened, this, &LongWatch::begin);
+    connect(&run, &run::RunView::linearityChanged, this, &LongWatch::keepIfImpossible);
+    begin();
+}
+
+void LongWatch::begin()
+{
+    m_attention = Attention::Present;
+    m_keptImpossible = false;
+    m_run.setSeldom(false);
+    if (auto* watch = connecting::watchOf(m_run)) {
+        m_reported = watch->recorder();
+        m_reported.problem.clear();
+        watch->setAttention(m_attention);
+        QCoreApplication::instance()->installEventFilter(this);
+        m_present.start();
+        m_reports.start();
+    } else {
+        QCoreApplication::instance()->removeEventFilter(this);
+        m_reports.stop();
+    }
+}
+
+bool LongWatch::eventFilter(QObject* /*watched*/, QEvent* event)
+{
+    switch (event->type()) {
+    case QEvent::MouseMove:
+    case QEvent::MouseButtonPress:
+    case QEvent::Wheel:
+    case QEvent::ShortcutOverride:
+    case QEvent::KeyPress:
+    case QEvent::WindowActivate:
+        m_present.start();
+        attend();
+        break;
+    default:
+        break;
+    }
+    return false;
+}
+
+void LongWatch::attend()
+{
+    auto* watch = connecting::watchOf(m_run);
+    const auto attention = !m_cursor.followsEnd() || !m_run.showsRealNodes() ? Attention::InThePast
+        : m_present.isActive()                                               ? Attention::Present
+                                                                             : Attention::Away;
+    if (watch != nullptr && std::exchange(m_attention, attention) != attention) {
+        watch->setAttention(attention);
+        m_run.setSeldom(attention == Attention::Away);
+    }
+}
+
+void LongWatch::report()
+{
+    const auto* watch = connecting::watchOf(m_run);
+    if (watch == nullptr) {
+        return;
+    }
+    attend();
+    const auto before = std::exchange(m_reported, watch->recorder());
+    if (m_reported.shortenings != before.shortenings) {
+        emit told(tr("Older events have left the window. They are under File, Flight recorder."));
+    }
+    if (m_reported.kept.size() > before.kept.size()) {
+        emit told(tr("The events around the trigger are kept in %1.")
+                      .arg(q(m_reported.kept.back().string())));
+    }
+    if (!m_reported.problem.empty() && m_reported.problem != before.problem) {
+        emit warned(q(m_reported.problem));
+    }
+}
+
+/// The session knows its invariants, but linearizability is judged for the window.
+void LongWatch::keepIfImpossible()
+{
+    auto* watch = connecting::watchOf(m_run);
+    const auto& linearity = m_run.linearity();
+    if (watch != nullptr && m_run.showsRealNodes() && linearity
+        && linearity->state == session::Linearity::State::Broken
+        && !std::exchange(m_keptImpossible, true)) {
+        watch->keep(linearity->reply, linearity->how);
+    }
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,46 @@
+#pragma once
+
+#include "engine/session/live_watch.h"
+#include "views/run/run_view.h"
+#include "views/theme/cursor.h"
+
+#include <QObject>
+#include <QTimer>
+
+namespace lightcone::window {
+
+/// Tells a live run what the user does, and tells the user what its flight recorder does.
+class LongWatch final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// untilAway: the time without keys and mouse after which the window is drawn seldom.
+    LongWatch(run::RunView& run, const theme::Cursor& cursor, QObject* parent,
+              std::chrono::milliseconds untilAway = std::chrono::seconds(60));
+
+    [[nodiscard]] session::Attention attention() const { return m_attention; }
+
+signals:
+    void told(const QString& message);
+    void warned(const QString& message);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void begin();
+    void attend();
+    void report();
+    void keepIfImpossible();
+
+    run::RunView& m_run;
+    const theme::Cursor& m_cursor;
+    QTimer m_present; ///< runs while the user counts as present
+    QTimer m_reports;
+    session::Attention m_attention = session::Attention::Present;
+    session::RecorderStatus m_reported;
+    bool m_keptImpossible = false;
+};
+
+} // namespace lightcone::window

@@ -204,6 +204,20 @@ TEST_F(LongRun, ExportsHaveTheTimeOfDay)
     }
 }
 
+TEST(LateClock, IsPutRightInAnOlderFileOnce)
+{
+    const auto path =
+        std::filesystem::path(LIGHTCONE_SOURCE_DIR) / "tests/engine/session/late_clock.lightcone";
+    const auto opened = openRecording(path).value();
+    const EventId last(opened.trace->size());
+    EXPECT_LT((*opened.trace)[last].at, Instant(46s));
+    EXPECT_LT(opened.states->at(last).nodes[1].timers.at(0).due, Instant(46s));
+    const live::testing::TemporaryDirectory directory;
+    ASSERT_TRUE(saveRecording(opened, directory.path / "again.lightcone"));
+    const auto again = openRecording(directory.path / "again.lightcone").value();
+    EXPECT_FALSE(trace::firstDifference(*opened.trace, last, *again.trace, last));
+}
+
 } // namespace
 
 } // namespace lightcone::session

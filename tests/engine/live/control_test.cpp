@@ -276,6 +276,19 @@ TEST(ControlPort, SplitsLargeCheckpoints)
     EXPECT_EQ(visit.connection->entries().size(), 1u);
 }
 
+TEST(ControlPort, SendsAFewWatermarksWhileBusy)
+{
+    FakeNode node;
+    ControlPort port(node);
+    Visit visit(port, Role::Observer);
+    visit.say(Watch{WatchFrom::Now});
+    for (int now = 5; now <= 1000; now += 5) {
+        node.happen(1);
+        port.flush(milliseconds(now));
+    }
+    EXPECT_EQ(visit.connection->all<Watermark>().size(), 4u);
+}
+
 TEST(ControlPort, SendsWatermarksWhileIdle)
 {
     FakeNode node;

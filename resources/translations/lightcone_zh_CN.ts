@@ -79,6 +79,30 @@
         <source>Stopped: %1</source>
         <translation>已停止：%1</translation>
     </message>
+    <message>
+        <source>Waiting for the nodes to answer init</source>
+        <translation>等待节点回答 init</translation>
+    </message>
+    <message>
+        <source>Waiting for the nodes to agree</source>
+        <translation>等待节点达成一致</translation>
+    </message>
+    <message>
+        <source>Judged good</source>
+        <translation>判定通过</translation>
+    </message>
+    <message>
+        <source>Judged not good</source>
+        <translation>判定未通过</translation>
+    </message>
+    <message>
+        <source>Not good, but the repeated nodes had answered differently</source>
+        <translation>未通过，但重放的节点曾作出不同的回答</translation>
+    </message>
+    <message>
+        <source>The run has ended early</source>
+        <translation>运行提前结束</translation>
+    </message>
 </context>
 <context>
     <name>Family</name>
@@ -961,6 +985,18 @@
         <source>Cancelled; nothing was written.</source>
         <translation>已取消，没有写入任何内容。</translation>
     </message>
+    <message>
+        <source>%1 exists. Replace it?</source>
+        <translation>%1 已存在。要替换吗？</translation>
+    </message>
+    <message>
+        <source>There is no event in this range.</source>
+        <translation>此范围内没有事件。</translation>
+    </message>
+    <message>
+        <source>Written, but it has %1 characters, and %2 draws at most %3 by default. A shorter range or a filter writes less.</source>
+        <translation>已写入，但共有 %1 个字符，而 %2 默认最多绘制 %3 个。缩小范围或使用筛选可以减少内容。</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::inspector::CheckModel</name>
@@ -1019,6 +1055,10 @@
     <message>
         <source>not applicable</source>
         <translation>不适用</translation>
+    </message>
+    <message>
+        <source>event %1</source>
+        <translation>事件 %1</translation>
     </message>
 </context>
 <context>
@@ -1923,6 +1963,18 @@
         <source>Click to switch between one lane per client and one shared lane (G)</source>
         <translation>点击：每个客户端一条泳道，或全部共用一条（G）</translation>
     </message>
+    <message>
+        <source>Only routine messages here. Click to unfold</source>
+        <translation>这里只有例行消息。单击展开</translation>
+    </message>
+    <message>
+        <source>Double-click to change</source>
+        <translation>双击修改</translation>
+    </message>
+    <message>
+        <source>Click the name to unfold</source>
+        <translation>单击名称展开</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::timeline::Minimap</name>
@@ -1968,6 +2020,14 @@
     <message>
         <source>searching, %1 %</source>
         <translation>正在搜索，%1 %</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>全部显示</translation>
+    </message>
+    <message>
+        <source>Some messages, nodes or times are hidden or folded</source>
+        <translation>部分消息、节点或时段已隐藏或折叠</translation>
     </message>
 </context>
 <context>
@@ -2432,6 +2492,34 @@
         <source>Show the charts</source>
         <translation>显示图表</translation>
     </message>
+    <message>
+        <source>does not happen</source>
+        <translation>未发生</translation>
+    </message>
+    <message>
+        <source>%1 %2 becomes %3</source>
+        <translation>%1 %2 成为%3</translation>
+    </message>
+    <message>
+        <source>First different leader</source>
+        <translation>第一个不同的领导者</translation>
+    </message>
+    <message>
+        <source>First different answer</source>
+        <translation>第一个不同的应答</translation>
+    </message>
+    <message>
+        <source>First different outcome</source>
+        <translation>第一个不同的结果</translation>
+    </message>
+    <message>
+        <source>First broken promise</source>
+        <translation>第一个被违反的承诺</translation>
+    </message>
+    <message>
+        <source>The left run after event %1, the right run after event %2</source>
+        <translation>左侧运行在事件 %1 之后，右侧运行在事件 %2 之后</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::Desktop</name>
@@ -2822,6 +2910,14 @@
         <source>&amp;Redo</source>
         <translation>重做(&amp;R)</translation>
     </message>
+    <message>
+        <source>&amp;Messages of a type…</source>
+        <translation>某类消息(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>A program has its own clock and disk.</source>
+        <translation>程序有自己的时钟和磁盘。</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::FileCommands</name>
@@ -2925,6 +3021,14 @@
         <source>Save the recording…</source>
         <translation>保存记录…</translation>
     </message>
+    <message>
+        <source>Saved as %1. It causes the same faults at the same times.</source>
+        <translation>已保存为 %1。它会在相同的时刻引发相同的故障。</translation>
+    </message>
+    <message>
+        <source>Your changes to this recording are not saved. Save it?</source>
+        <translation>对此记录的更改尚未保存。要保存吗？</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::LiveCommands</name>
@@ -2999,6 +3103,22 @@
     <message>
         <source>That passphrase is wrong. Try again:</source>
         <translation>口令不正确，请重试：</translation>
+    </message>
+    <message>
+        <source>Flight recorder…</source>
+        <translation>飞行记录器…</translation>
+    </message>
+    <message>
+        <source>Flight recorder</source>
+        <translation>飞行记录器</translation>
+    </message>
+    <message>
+        <source>Lightcone ended unexpectedly at %1, while it watched %2. Open what it had seen?</source>
+        <translation>Lightcone 在观察 %2 时于 %1 意外退出。要打开它已记录的内容吗？</translation>
+    </message>
+    <message>
+        <source>You can also open it later under File, Flight recorder.</source>
+        <translation>也可以稍后在“文件”菜单的“飞行记录器”中打开。</translation>
     </message>
 </context>
 <context>
@@ -3379,6 +3499,22 @@
         <source>Find a run &amp;where…</source>
         <translation>查找满足条件的运行(&amp;W)…</translation>
     </message>
+    <message>
+        <source>Shrinking the run…</source>
+        <translation>正在精简运行…</translation>
+    </message>
+    <message>
+        <source>The run cannot be shrunk</source>
+        <translation>无法精简此运行</translation>
+    </message>
+    <message>
+        <source>Requests and faults come from seed %1</source>
+        <translation>请求和故障由种子 %1 决定</translation>
+    </message>
+    <message>
+        <source>Shrink this failing run</source>
+        <translation>精简这次失败的运行</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::Notice</name>
@@ -3538,6 +3674,10 @@
         <source>No further events are possible: send a request or step back.</source>
         <translation>不会再自行发生什么：请发送请求或后退一步。</translation>
     </message>
+    <message>
+        <source>The run is over: step back and fork, or run it again.</source>
+        <translation>运行已结束：请后退并分叉，或重新运行。</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::UntilDialog</name>
@@ -3596,6 +3736,10 @@
     <message>
         <source>Event %1, at %2</source>
         <translation>事件 %1，时间 %2</translation>
+    </message>
+    <message>
+        <source>&amp;Watch below the timeline</source>
+        <translation>在时间线下方监视(&amp;W)</translation>
     </message>
 </context>
 <context>
@@ -3818,6 +3962,14 @@
     <message>
         <source>The run cannot start</source>
         <translation>运行无法启动</translation>
+    </message>
+    <message>
+        <source>Run my own nodes</source>
+        <translation>运行我自己的节点</translation>
+    </message>
+    <message>
+        <source>A program of yours, in any language</source>
+        <translation>你自己的程序，语言不限</translation>
     </message>
 </context>
 <context>
@@ -4142,6 +4294,461 @@
     <message>
         <source>Runs: %1 · steps: %2 · different states: %3</source>
         <translation>运行：%1 · 步骤：%2 · 不同状态：%3</translation>
+    </message>
+    <message>
+        <source>Instead: where it fails to hold after all faults are repaired, within</source>
+        <translation>改为查找：修复所有故障后，在此时间内仍不成立</translation>
+    </message>
+    <message>
+        <source>Found a run where it still does not hold at %1.</source>
+        <translation>找到一次运行，条件到 %1 仍不成立。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::connecting::RecorderDialog</name>
+    <message>
+        <source>Flight recorder</source>
+        <translation>飞行记录器</translation>
+    </message>
+    <message>
+        <source>Real nodes are recorded in %1 while you watch them. Parts beyond 1 GiB or 7 days are removed. Kept files stay.</source>
+        <translation>观察真实节点时，其运行会记录在 %1 中。超出 1 GiB 或 7 天的片段会被删除，保留的文件不受影响。</translation>
+    </message>
+    <message>
+        <source>Until</source>
+        <translation>截至</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>Recordings</source>
+        <translation>记录</translation>
+    </message>
+    <message>
+        <source>Keep &amp;when</source>
+        <translation>保留条件(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Seconds &amp;before</source>
+        <translation>之前的秒数(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Seconds &amp;after</source>
+        <translation>之后的秒数(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Set the trigger</source>
+        <translation>设置触发条件(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep now</source>
+        <translation>立即保留(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Connect to real nodes to set a trigger.</source>
+        <translation>连接到真实节点后才能设置触发条件。</translation>
+    </message>
+    <message>
+        <source>Keeping the events around: %1</source>
+        <translation>正在保留前后的事件：%1</translation>
+    </message>
+    <message>
+        <source>Events are kept when a check fails.</source>
+        <translation>检查失败时会保留事件。</translation>
+    </message>
+    <message>
+        <source>Events are kept when a check fails, and when: %1</source>
+        <translation>检查失败或满足以下条件时会保留事件：%1</translation>
+    </message>
+    <message>
+        <source>A part of a run</source>
+        <translation>运行的一个片段</translation>
+    </message>
+    <message>
+        <source>Being recorded</source>
+        <translation>正在记录</translation>
+    </message>
+    <message>
+        <source>The last part before a crash</source>
+        <translation>崩溃前的最后一个片段</translation>
+    </message>
+    <message>
+        <source>Kept around a trigger</source>
+        <translation>触发前后保留的事件</translation>
+    </message>
+    <message>
+        <source>Delete the recording that ends at %1?</source>
+        <translation>删除截至 %1 的记录吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Open</source>
+        <translation>打开(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>删除(&amp;D)</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::timeline::WatchRow</name>
+    <message>
+        <source>Watched: %1</source>
+        <translation>监视：%1</translation>
+    </message>
+    <message>
+        <source>Bars show when this holds. A click, ← and → go to where one begins. × or Delete removes the row.</source>
+        <translation>色条表示条件成立的时段。单击或按 ←、→ 可跳到色条的起点。× 或 Delete 移除此行。</translation>
+    </message>
+    <message>
+        <source>never so far</source>
+        <translation>至今从未成立</translation>
+    </message>
+    <message>
+        <source>searching…</source>
+        <translation>正在查找…</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::LongWatch</name>
+    <message>
+        <source>Older events have left the window. They are under File, Flight recorder.</source>
+        <translation>较早的事件已移出窗口，可在“文件”菜单的“飞行记录器”中找到。</translation>
+    </message>
+    <message>
+        <source>The events around the trigger are kept in %1.</source>
+        <translation>触发前后的事件已保留在 %1 中。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::ProgramCommands</name>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Run &amp;my own nodes…</source>
+        <translation>运行我自己的节点(&amp;M)…</translation>
+    </message>
+    <message>
+        <source>Your &amp;first node</source>
+        <translation>你的第一个节点(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>Heal and &amp;judge now</source>
+        <translation>恢复并立即判定(&amp;J)</translation>
+    </message>
+    <message>
+        <source>Starting the run…</source>
+        <translation>正在启动运行…</translation>
+    </message>
+    <message>
+        <source>The run cannot start</source>
+        <translation>运行无法启动</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read.</source>
+        <translation>无法读取 %1。</translation>
+    </message>
+    <message>
+        <source>Your first node</source>
+        <translation>你的第一个节点</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::ConsentDialog</name>
+    <message>
+        <source>What will be started</source>
+        <translation>将要启动的内容</translation>
+    </message>
+    <message>
+        <source>Start a program?</source>
+        <translation>要启动程序吗？</translation>
+    </message>
+    <message>
+        <source>%1 wants to start this program for each of its nodes (%2).</source>
+        <translation>%1 想为它的每个节点（共 %2 个）启动此程序。</translation>
+    </message>
+    <message>
+        <source>It can do everything that you can do on this computer. Start it only if you trust the file.</source>
+        <translation>你在这台计算机上能做的事，它都能做。请只在信任此文件时启动。</translation>
+    </message>
+    <message>
+        <source>Start the program</source>
+        <translation>启动程序</translation>
+    </message>
+    <message>
+        <source>Program: %1</source>
+        <translation>程序：%1</translation>
+    </message>
+    <message>
+        <source>Folder: %1</source>
+        <translation>文件夹：%1</translation>
+    </message>
+    <message>
+        <source>Argument %1 of %2: %3</source>
+        <translation>参数 %1/%2：%3</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::ProgramDialog</name>
+    <message>
+        <source>Run my own nodes</source>
+        <translation>运行我自己的节点</translation>
+    </message>
+    <message>
+        <source>A node is a program in any language that reads and writes Maelstrom&apos;s messages: one JSON object a line.</source>
+        <translation>节点是用任意语言编写、读写 Maelstrom 消息的程序：每行一个 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>Your first node</source>
+        <translation>你的第一个节点</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Started without a shell. Put a word with blanks in quotes.</source>
+        <translation>不经过 shell 启动。含空格的词请加引号。</translation>
+    </message>
+    <message>
+        <source>Choose a file…</source>
+        <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>only those that I send</source>
+        <translation>只有我发送的请求</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>Workload</source>
+        <translation>工作负载</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>每秒请求数</translation>
+    </message>
+    <message>
+        <source>Judge after</source>
+        <translation>多久后判定</translation>
+    </message>
+    <message>
+        <source>Latency</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Seed</source>
+        <translation>种子</translation>
+    </message>
+    <message>
+        <source>The node&apos;s program</source>
+        <translation>节点的程序</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::RuleDialog</name>
+    <message>
+        <source>Messages of a type</source>
+        <translation>某类消息</translation>
+    </message>
+    <message>
+        <source>Add the rule</source>
+        <translation>添加规则</translation>
+    </message>
+    <message>
+        <source>Every type</source>
+        <translation>所有类型</translation>
+    </message>
+    <message>
+        <source>Anybody</source>
+        <translation>任意一方</translation>
+    </message>
+    <message>
+        <source>Lose them</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>Delay them</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Duplicate them</source>
+        <translation>重复</translation>
+    </message>
+    <message>
+        <source>Reorder them: some are late</source>
+        <translation>乱序：部分消息迟到</translation>
+    </message>
+    <message>
+        <source>Hold the next one</source>
+        <translation>扣留下一条</translation>
+    </message>
+    <message>
+        <source>Hold them all</source>
+        <translation>全部扣留</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>从</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>到</translation>
+    </message>
+    <message>
+        <source>Fault</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Late by</source>
+        <translation>迟到时长</translation>
+    </message>
+    <message>
+        <source>Share of them</source>
+        <translation>比例</translation>
+    </message>
+    <message>
+        <source>Rules in force</source>
+        <translation>生效中的规则</translation>
+    </message>
+    <message>
+        <source>End this rule, and let go what it holds</source>
+        <translation>结束此规则，并放行它扣留的消息</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::TextCommands</name>
+    <message>
+        <source>Copy as text</source>
+        <translation>复制为文本</translation>
+    </message>
+    <message>
+        <source>Open the copied text</source>
+        <translation>打开复制的文本</translation>
+    </message>
+    <message>
+        <source>A text opens only within the first two million events. Save the recorded run instead.</source>
+        <translation>文本只能定位到前两百万个事件。请改为保存运行记录。</translation>
+    </message>
+    <message>
+        <source>Copied. File ▸ Open the copied text shows it at event %1.</source>
+        <translation>已复制。“文件 ▸ 打开复制的文本”会定位到事件 %1。</translation>
+    </message>
+    <message>
+        <source>Starting the run…</source>
+        <translation>正在启动运行…</translation>
+    </message>
+    <message>
+        <source>The copied text is not a scenario</source>
+        <translation>复制的文本不是场景</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::TimelineCommands</name>
+    <message>
+        <source>Hide types of messages…</source>
+        <translation>隐藏消息类型…</translation>
+    </message>
+    <message>
+        <source>Fold nodes into one lane…</source>
+        <translation>将节点折叠为一条泳道…</translation>
+    </message>
+    <message>
+        <source>Fold all quiet stretches</source>
+        <translation>折叠所有平静时段</translation>
+    </message>
+    <message>
+        <source>Show everything again</source>
+        <translation>重新显示全部</translation>
+    </message>
+    <message>
+        <source>Write a note at this event…</source>
+        <translation>在此事件处写批注…</translation>
+    </message>
+    <message>
+        <source>Draw an arrow from this event</source>
+        <translation>从此事件画箭头</translation>
+    </message>
+    <message>
+        <source>Change the text…</source>
+        <translation>修改文字…</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Hide all %1</source>
+        <translation>隐藏所有 %1</translation>
+    </message>
+    <message>
+        <source>Fold this quiet stretch</source>
+        <translation>折叠此平静时段</translation>
+    </message>
+    <message>
+        <source>Hide these types of messages:</source>
+        <translation>隐藏这些类型的消息：</translation>
+    </message>
+    <message>
+        <source>Fold these nodes into one lane (select several and press Space):</source>
+        <translation>将这些节点折叠为一条泳道（可多选后按空格键）：</translation>
+    </message>
+    <message>
+        <source>Nothing to fold: a quiet stretch has 60 ms without a request, fault, note or change of role.</source>
+        <translation>没有可折叠的内容：平静时段需要 60 ms 内没有请求、故障、说明或角色变化。</translation>
+    </message>
+    <message>
+        <source>Click the event at which the arrow points, or go there and press Enter. Esc cancels.</source>
+        <translation>单击箭头指向的事件，或移到该事件后按 Enter。按 Esc 取消。</translation>
+    </message>
+    <message>
+        <source>The arrow&apos;s text, if it needs one:</source>
+        <translation>箭头的文字（可不填）：</translation>
+    </message>
+    <message>
+        <source>Your note; an empty one is removed:</source>
+        <translation>你的批注（留空即删除）：</translation>
+    </message>
+    <message>
+        <source>Arrow</source>
+        <translation>箭头</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>批注</translation>
+    </message>
+    <message>
+        <source>A run keeps at most 10,000 notes of 4,000 bytes each:</source>
+        <translation>一次运行最多保留 10,000 条批注，每条最多 4,000 字节：</translation>
     </message>
 </context>
 </TS>

@@ -247,7 +247,8 @@ QVariant EventModel::data(const QModelIndex& index, int role) const
         return cell(id, index.column());
     case Qt::ToolTipRole:
         if (index.column() == Content && event.payload) {
-            return q(describe::toText(event.payload->describe(), m_run.trace()->about().names()));
+            return plainTip(
+                q(describe::toText(event.payload->describe(), m_run.trace()->about().names())));
         }
         return {};
     case Qt::TextAlignmentRole:

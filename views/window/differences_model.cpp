@@ -1,6 +1,7 @@
 #include "views/window/differences_model.h"
 
 #include "views/charts/measure_words.h"
+#include "views/theme/text.h"
 
 #include <array>
 #include <iterator>
@@ -66,8 +67,9 @@ QVariant DifferencesModel::data(const QModelIndex& index, int role) const
     const std::array cells{&row.name, &row.left, &row.right, &row.difference};
     switch (role) {
     case Qt::DisplayRole:
-    case Qt::ToolTipRole:
         return *cells.at(static_cast<std::size_t>(index.column()));
+    case Qt::ToolTipRole:
+        return plainTip(*cells.at(static_cast<std::size_t>(index.column())));
     case Qt::FontRole:
         return m_theme.font(index.column() == 0 ? Typeface::Ui : Typeface::Data, Type::small);
     case Qt::ForegroundRole:

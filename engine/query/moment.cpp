@@ -1,7 +1,7 @@
 #include "engine/query/moment.h"
 
 #include "engine/describe/codec.h"
-#include "engine/query/field_finder.h"
+#include "engine/trace/field_finder.h"
 
 #include <algorithm>
 #include <array>
@@ -101,7 +101,7 @@ private:
         NodeId id;
         trace::Life life = trace::Life::NotStarted;
         describe::ShapePtr shape{};
-        FieldFinder finder{};
+        trace::FieldFinder finder{};
         std::vector<Field> fields{}; ///< those that are wanted, in order
     };
 

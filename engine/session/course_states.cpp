@@ -160,7 +160,9 @@ void CourseStates::visit(std::span<const EventId> events,
 {
     std::unique_ptr<Runner> run;
     for (const auto event : events) {
-        run = m_view.runAt(m_view.momentOf(event), std::move(run));
+        if (!run || run->last() < m_view.momentOf(event)) {
+            run = m_view.runAt(m_view.momentOf(event), std::move(run));
+        }
         if (!see(event, *m_view.stateAt(event, *run))) {
             return;
         }
@@ -174,7 +176,9 @@ void CourseStates::visitFields(
     std::unique_ptr<Runner> run;
     RunFields fields(*m_view.trace);
     for (const auto event : events) {
-        run = m_view.runAt(m_view.momentOf(event), std::move(run));
+        if (!run || run->last() < m_view.momentOf(event)) {
+            run = m_view.runAt(m_view.momentOf(event), std::move(run));
+        }
         fields.follow(*run);
         if (!see(event, fields)) {
             return;

@@ -1,3 +1,5 @@
+#include "engine/describe/to_value.h"
+#include "engine/trace/field_finder.h"
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/index.h"
@@ -39,41 +41,75 @@ struct Curve
 };
 
 /// Finds the changes of epochs and commit indices, without describing the rest of the states.
-class CurveReader
+class CurveReader final : public StateRecorder
 {
 public:
-    explicit CurveReader(const describe::ShapePtr& state)
+    void read(const StateSource& states, EventId first, EventId last)
     {
-        for (const auto facet : {describe::Facet::Epoch, describe::Facet::Committed}) {
-            if (const auto index = state ? state->fieldWith(facet) : std::nullopt) {
-                m_fields.push_back(state->fields[*index].name);
+        changes.clear();
+        states.tell(first, last, *this);
+    }
+
+    void node(EventId event, const NodeState& node, const describe::ShapePtr& shape,
+              BytesView state) override
+    {
+        patched(event, node, shape, state, {});
+    }
+
+    void patched(EventId event, const NodeState& node, const describe::ShapePtr& shape,
+                 BytesView state, describe::Pieces pieces) override
+    {
+        auto& known = knownOf(node.id, shape);
+        if (known.fields.empty()
+            || !known.finder.find(*shape, std::ranges::max(known.fields) + 1, state, pieces)) {
+            return;
+        }
+        for (const auto index : known.fields) {
+            const auto& field = shape->fields[index];
+            if (const auto value =
+                    describe::decodeValue(field.shape, known.finder.field(state, index))) {
+                add(event, node.id, field.name, *value);
             }
         }
     }
 
-    void read(const StateSource& states, EventId first, EventId last)
+    void machine(EventId event, const NodeState& node, const describe::ShapePtr& shape,
+                 describe::Object state) override
     {
-        changes.clear();
-        if (m_fields.empty()) {
-            return;
+        for (const auto index : knownOf(node.id, shape).fields) {
+            const auto& name = shape->fields[index].name;
+            add(event, node.id, name, describe::fieldToValue(*state.layout, state.address, name));
         }
-        std::vector<EventId> events;
-        for (auto id = first.value; id <= last.value; ++id) {
-            events.emplace_back(id);
-        }
-        states.visitFields(events, [this](EventId event, const MemberFields& members) {
-            for (const auto member : members.changed()) {
-                for (const auto& name : m_fields) {
-                    add(event, member, name, members.field(member, name));
-                }
-            }
-            return true;
-        });
     }
+
+    void flight(EventId, EventId, Instant, bool) override { }
+    void links(EventId, const std::vector<LinkState>&) override { }
+    void rules(EventId, const std::vector<std::string>&) override { }
 
     std::vector<Curve> changes;
 
 private:
+    struct Known
+    {
+        describe::ShapePtr shape{};
+        std::vector<std::size_t> fields{};
+        FieldFinder finder{};
+    };
+
+    Known& knownOf(NodeId node, const describe::ShapePtr& shape)
+    {
+        auto& known = m_known[node];
+        if (known.shape != shape) {
+            known = {shape};
+            for (const auto facet : {describe::Facet::Epoch, describe::Facet::Committed}) {
+                if (const auto index = shape ? shape->fieldWith(facet) : std::nullopt) {
+                    known.fields.push_back(*index);
+                }
+            }
+        }
+        return known;
+    }
+
     void add(EventId event, NodeId member, const std::string& name, const describe::Value& value)
     {
         if (!value.exists() || !value.isNumber()) {
@@ -87,12 +123,13 @@ private:
         }
     }
 
-    std::vector<std::string> m_fields;
+    std::map<NodeId, Known> m_known;
     std::map<std::pair<NodeId, std::string>, std::int64_t> m_newest;
 };
 
 constexpr int stepThread = 1;
 constexpr int sendThread = 2;
+constexpr int noteThread = 3; ///< Perfetto hides an instant that begins with a slice of its thread
 
 class ChromeWriter
 {
@@ -102,7 +139,6 @@ public:
         , m_out(&out)
         , m_wording(excerpt.trace->about())
         , m_index(TracePtr(TracePtr{}, excerpt.trace))
-        , m_curves(excerpt.trace->about().card.state)
     {
         m_index.grow();
     }
@@ -157,12 +193,13 @@ private:
             row(fmt::format(R"("ph":"M","name":"process_sort_index","pid":{},)"
                             R"("args":{{"sort_index":{}}})",
                             pid, order++));
-            row(fmt::format(R"("ph":"M","name":"thread_name","pid":{},"tid":{},)"
-                            R"("args":{{"name":"steps"}})",
-                            pid, stepThread));
-            row(fmt::format(R"("ph":"M","name":"thread_name","pid":{},"tid":{},)"
-                            R"("args":{{"name":"sends"}})",
-                            pid, sendThread));
+            for (const auto& [thread, name] :
+                 {std::pair(stepThread, "steps"), std::pair(sendThread, "sends"),
+                  std::pair(noteThread, "notes")}) {
+                row(fmt::format(R"("ph":"M","name":"thread_name","pid":{},"tid":{},)"
+                                R"("args":{{"name":"{}"}})",
+                                pid, thread, name));
+            }
         }
     }
 
@@ -207,7 +244,7 @@ private:
     {
         row(fmt::format(R"("ph":"i","cat":{},"name":{},"pid":{},"tid":{},"ts":{},"s":"{}")",
                         jsonText(kindName(event.kind)), jsonText(m_wording.sentence(event)),
-                        process(event.node), stepThread, microseconds(event.at),
+                        process(event.node), noteThread, microseconds(event.at),
                         event.node ? scope : 'g'));
     }
 
@@ -284,16 +321,14 @@ private:
         if (m_excerpt->states == nullptr) {
             return;
         }
-        constexpr std::uint64_t stretch = 4096;
+        constexpr std::uint64_t stretch = 65536;
         while (m_heard < upTo) {
+            writeCurves(m_heard);
             const auto first = std::max(m_heard.value + 1, m_excerpt->first.value);
             const EventId last(std::min(first + stretch - 1, m_excerpt->last.value));
             m_nextCurve = 0;
             m_curves.read(*m_excerpt->states, EventId(first), last);
             m_heard = last;
-            if (upTo > m_heard) {
-                writeCurves(m_heard);
-            }
         }
         for (; m_nextCurve < m_curves.changes.size() && m_curves.changes[m_nextCurve].event <= upTo;
              ++m_nextCurve) {

@@ -1,10 +1,10 @@
-#include "engine/query/field_finder.h"
+#include "engine/trace/field_finder.h"
 
 #include "engine/describe/skim.h"
 
 #include <algorithm>
 
-namespace lightcone::query {
+namespace lightcone::trace {
 
 namespace {
 
@@ -62,4 +62,4 @@ BytesView FieldFinder::field(BytesView record, std::size_t index) const
     return record.substr(field.begin, end - field.begin);
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::trace

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace lightcone::query {
+namespace lightcone::trace {
 
 /// Finds the fields in one version of a record's bytes after another. It does not read what is
 /// known to be unchanged, so a long log before a field costs only its new entries.
@@ -29,4 +29,4 @@ private:
     std::vector<Field> m_fields;
 };
 
-} // namespace lightcone::query
+} // namespace lightcone::trace

@@ -6,6 +6,7 @@
 #include "engine/describe/shape_of.h"
 #include "engine/measure/comparison.h"
 #include "engine/measure/divergence.h"
+#include "engine/session/late_clock.h"
 #include "engine/trace/formats/wording.h"
 
 #include <boost/program_options/value_semantic.hpp>
@@ -336,6 +337,11 @@ int compare(const Words& arguments)
     auto second = open(given, files[1], "right");
     if (!second) {
         return complain("compare", second.error());
+    }
+    for (auto* recording : {&*first, &*second}) {
+        if (const auto note = session::correctLateClocks(*recording); !note.empty()) {
+            std::cerr << "lightcone-cli compare: " << note << '\n';
+        }
     }
     const Side left{files[0], std::move(*first)};
     const Side right{files[1], std::move(*second)};

@@ -5,6 +5,7 @@
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
 #include "engine/measure/meter.h"
+#include "engine/session/late_clock.h"
 
 #include <boost/program_options/value_semantic.hpp>
 
@@ -231,9 +232,12 @@ int stats(const Words& arguments)
     if (!patience) {
         return complain("stats", patience.error());
     }
-    const auto recording = loadOne(given);
+    auto recording = loadOne(given);
     if (!recording) {
         return complain("stats", recording.error());
+    }
+    if (const auto note = session::correctLateClocks(*recording); !note.empty()) {
+        std::cerr << "lightcone-cli stats: " << note << '\n';
     }
     measure::Meter meter(recording->trace, *patience);
     meter.grow(EventId(recording->trace->size()));

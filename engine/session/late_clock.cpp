@@ -38,12 +38,12 @@ std::map<NodeId, Duration> clockLags(const trace::Trace& trace, const trace::Sta
 
 } // namespace
 
-void correctLateClocks(trace::formats::Opened& file)
+std::string correctLateClocks(Recording& file)
 {
-    auto& trace = *file.trace;
+    const auto& trace = *file.trace;
     if (trace.about().origin != "live" || !file.states || trace.size() == 0
         || trace::beginningOf(trace)) {
-        return;
+        return {};
     }
     auto lags = clockLags(trace, *file.states);
     // Between its boot and its first message, a node's times are those of its own clock.
@@ -63,7 +63,7 @@ void correctLateClocks(trace::formats::Opened& file)
     const auto limit = trace[right].at;
     const auto lag = lags[first.node];
     if (right.value == 1 || limit - trace[EventId(right.value - 1)].at < lag / 2) {
-        return;
+        return {};
     }
     const auto zero = std::min(first.at + lag, limit);
     auto newest = zero;
@@ -74,12 +74,11 @@ void correctLateClocks(trace::formats::Opened& file)
             // Nobody reads the trace yet. The file's states count their times from these events.
             const_cast<trace::Event&>(event).at = Instant(newest - zero);
         });
-    file.hash.reset();
-    trace.annotations().put(
-        trace::Annotation{EventId(1),
-                          {},
-                          fmt::format("The clock of {} was {} behind: its first events were moved",
-                                      trace.about().nameOf(first.node), toText(lag))});
+    file.savedHash.reset();
+    auto note = fmt::format("The clock of {} was {} behind: its first events were moved",
+                            trace.about().nameOf(first.node), toText(lag));
+    trace.annotations().put(trace::Annotation{EventId(1), {}, note});
+    return note;
 }
 
 } // namespace lightcone::session

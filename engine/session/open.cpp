@@ -1,6 +1,7 @@
 #include "engine/session/open.h"
 
 #include "engine/scenario/plan.h"
+#include "engine/session/late_clock.h"
 #include "engine/session/realign.h"
 #include "engine/session/recorded_session.h"
 #include "engine/session/recording.h"
@@ -48,6 +49,7 @@ Result<std::unique_ptr<Session>> openFile(const std::string& path,
         if (!recording) {
             return recording.error();
         }
+        correctLateClocks(*recording);
         return std::unique_ptr<Session>(std::make_unique<RecordedSession>(std::move(*recording)));
     }
     auto plan = planOf(path, overrides);

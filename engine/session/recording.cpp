@@ -3,7 +3,6 @@
 #include "engine/session/course.h"
 #include "engine/session/course_states.h"
 #include "engine/session/flight_file.h"
-#include "engine/session/late_clock.h"
 #include "engine/session/realign.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"
@@ -83,7 +82,6 @@ Result<Recording> openRecording(const std::string& path, const Progress& work)
     if (!opened) {
         return opened.error();
     }
-    correctLateClocks(*opened);
     Recording recording;
     recording.trace = std::move(opened->trace);
     recording.states = std::move(opened->states);

@@ -3890,10 +3890,6 @@
         <translation>请用文本编辑器打开 %1。窗口会随文件更新。</translation>
     </message>
     <message>
-        <source>%1 cannot be written: %2.</source>
-        <translation>无法写入 %1：%2。</translation>
-    </message>
-    <message>
         <source>%1 cannot be read.</source>
         <translation>无法读取 %1。</translation>
     </message>

@@ -1,5 +1,6 @@
 #include "views/window/lesson_writer.h"
 
+#include "engine/core/output_file.h"
 #include "engine/session/recording.h"
 #include "views/theme/text.h"
 #include "views/window/page.h"
@@ -10,7 +11,6 @@
 #include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QSaveFile>
 #include <QTextCursor>
 #include <QUrl>
 
@@ -85,10 +85,8 @@ void LessonWriter::askNew()
 bool LessonWriter::follow(const QString& path)
 {
     if (!QFileInfo::exists(path)) {
-        QSaveFile file(path);
-        const QByteArray text(lessonTemplate);
-        if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size() || !file.commit()) {
-            m_notice.warn(tr("%1 cannot be written: %2.").arg(path, file.errorString()));
+        if (const auto written = writeFile(path.toStdString(), lessonTemplate); !written) {
+            m_notice.warn(QString::fromStdString(written.error().text()));
             return false;
         }
     }

@@ -1,4 +1,5 @@
 #include "engine/core/output_file.h"
+#include "engine/session/late_clock.h"
 #include "engine/session/live_record.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/hash.h"
@@ -208,13 +209,16 @@ TEST(LateClock, IsPutRightInAnOlderFileOnce)
 {
     const auto path =
         std::filesystem::path(LIGHTCONE_SOURCE_DIR) / "tests/engine/session/late_clock.lightcone";
-    const auto opened = openRecording(path).value();
+    auto opened = openRecording(path).value();
     const EventId last(opened.trace->size());
+    EXPECT_GT((*opened.trace)[last].at, Instant(30min));
+    EXPECT_NE(correctLateClocks(opened), "");
     EXPECT_LT((*opened.trace)[last].at, Instant(46s));
     EXPECT_LT(opened.states->at(last).nodes[1].timers.at(0).due, Instant(46s));
     const live::testing::TemporaryDirectory directory;
     ASSERT_TRUE(saveRecording(opened, directory.path / "again.lightcone"));
-    const auto again = openRecording(directory.path / "again.lightcone").value();
+    auto again = openRecording(directory.path / "again.lightcone").value();
+    EXPECT_EQ(correctLateClocks(again), "");
     EXPECT_FALSE(trace::firstDifference(*opened.trace, last, *again.trace, last));
 }
 

@@ -9,6 +9,7 @@
 #include <QFileInfo>
 #include <QHBoxLayout>
 #include <QKeyEvent>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QVBoxLayout>
 
@@ -155,7 +156,8 @@ bool Charts::eventFilter(QObject* watched, QEvent* event)
     const bool pressed =
         event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Space;
     if (watched == m_menu && (released || pressed)) {
-        auto* action = m_menu->activeAction();
+        auto* action = released ? m_menu->actionAt(static_cast<QMouseEvent*>(event)->pos())
+                                : m_menu->activeAction();
         if (action != nullptr && action->isCheckable()) {
             action->trigger();
             return true;

@@ -143,7 +143,9 @@ EventId EventModel::eventAt(int row) const
         return {};
     }
     const auto place = static_cast<std::size_t>(row);
-    return EventId(m_question ? m_matches[place] : place + 1);
+    const auto event = m_question ? m_matches[place] : place + 1;
+    // A view can ask while another run is opened, before restart() was called.
+    return EventId(event <= m_run.events() ? event : 0);
 }
 
 int EventModel::rowOf(EventId event) const

@@ -76,10 +76,11 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Piece& piec
     if (!needs(piece.last, piece.starts)) {
         return; // a repeat that is no longer needed
     }
-    if (m_receiving && m_receiving->last == piece.last && m_receiving->starts != piece.starts) {
+    const bool same = m_receiving && m_receiving->last == piece.last;
+    if (same && m_receiving->starts != piece.starts) {
         m_receiving.reset(); // begun in an older view, from a log that differs from this one
     }
-    if (piece.offset == 0 && (!m_receiving || m_receiving->last != piece.last)) {
+    if (piece.offset == 0 && (!m_receiving || !same)) {
         m_receiving = PartialSnapshot{piece.last, piece.starts, {}};
     }
     const bool fits =

@@ -38,6 +38,10 @@ std::string oneLine(std::string text)
             c = ' ';
         }
     }
+    // ShiViz would read "lets {n5} catch up" as a host and its clock.
+    if (const auto blank = text.find(" {"); blank != std::string::npos && blank == text.find(' ')) {
+        text.insert(blank, " ");
+    }
     return text;
 }
 

@@ -30,10 +30,10 @@ inline std::string needlessLine(const std::string& text, const Breach& breach)
 {
     const auto parsed = scenario::parseScenario(text).value();
     Draft whole{parsed.cluster, parsed.lines};
+    std::erase_if(whole.lines, [](const scenario::Line& line) {
+        return std::holds_alternative<scenario::Say>(line.doing);
+    });
     for (std::size_t i = 0; i < whole.lines.size(); ++i) {
-        if (std::holds_alternative<scenario::Say>(whole.lines[i].doing)) {
-            continue;
-        }
         auto without = whole;
         without.lines.erase(without.lines.begin() + static_cast<std::ptrdiff_t>(i));
         if (shows(textOf(without), breach)) {

@@ -192,8 +192,6 @@ TEST_F(Showing, AComparisonBeginsAtTheFirstDifferentLeader)
     }
 }
 
-} // namespace
-
 TEST_F(Showing, AFailingRunIsShrunkToALesson)
 {
     testing_support::perform(
@@ -205,5 +203,7 @@ TEST_F(Showing, AFailingRunIsShrunkToALesson)
     EXPECT_TRUE(text.starts_with("# How this breaks")) << text;
     EXPECT_EQ(text.find("resume"), std::string::npos) << text;
 }
+
+} // namespace
 
 } // namespace lightcone::window

@@ -2,6 +2,17 @@
 
 include_guard(GLOBAL)
 
+# What is tested is optimized in full; the test itself is compiled more often than it runs. A
+# precompiled header needs the same options as its users.
+function(lightcone_compile_quickly)
+    foreach(target IN LISTS ARGN)
+        if(TARGET ${target})
+            target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>
+                                   $<$<BOOL:${LIGHTCONE_FUZZ}>:-O0 -fno-sanitize=fuzzer-no-link>)
+        endif()
+    endforeach()
+endfunction()
+
 # lightcone_test(NAME <program> FOLDER <folder> [LABEL <label for all>] [SIDE engine|views]
 #                [PROGRAM <target> DEFINE <macro that carries its path>] LIBRARIES …)
 # The test exists as soon as its folder has a .cpp.
@@ -16,8 +27,7 @@ function(lightcone_test)
     endif()
     add_executable(${ARG_NAME} ${sources})
     target_link_libraries(${ARG_NAME} PRIVATE lightcone_test_base ${ARG_LIBRARIES})
-    # What is tested is optimized in full; the test itself is compiled more often than it runs.
-    target_compile_options(${ARG_NAME} PRIVATE $<$<CONFIG:Release>:-O1>)
+    lightcone_compile_quickly(${ARG_NAME})
     if(ARG_PROGRAM)
         target_compile_definitions(${ARG_NAME} PRIVATE
                                    ${ARG_DEFINE}="$<TARGET_FILE:${ARG_PROGRAM}>")

@@ -18,6 +18,8 @@ if(LIGHTCONE_WINDOW)
                       LIBRARIES Boost::headers fmt::fmt Qt6::Widgets GTest::gmock GTest::gtest)
 endif()
 
+lightcone_compile_quickly(lightcone_tests_pch lightcone_view_tests_pch)
+
 # What every test stands on.
 add_library(lightcone_test_base INTERFACE)
 target_include_directories(lightcone_test_base INTERFACE "${PROJECT_SOURCE_DIR}")
@@ -32,6 +34,7 @@ if(supportSources MATCHES "\\.cpp(;|$)")
     add_library(lightcone_test_support STATIC ${supportSources})
     target_link_libraries(lightcone_test_support PUBLIC lightcone_test_base lightcone_sim)
     lightcone_use_pch(lightcone_test_support tests)
+    lightcone_compile_quickly(lightcone_test_support)
 else()
     add_library(lightcone_test_support INTERFACE)
     target_link_libraries(lightcone_test_support INTERFACE lightcone_test_base lightcone_sim)

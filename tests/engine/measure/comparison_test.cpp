@@ -53,7 +53,8 @@ TEST(Comparison, MissingMeasuresAreNotZero)
     EXPECT_EQ(rowOf(comparison, Measure::MessagesOfKind, "Token").left.value, 1);
     EXPECT_FALSE(rowOf(comparison, Measure::MessagesOfKind, "Token").right);
     const auto other = compare({b.meter(), {}}, {a.meter(), {}});
-    const auto row = rowOf(other, Measure::MessagesOfKind, "Token");
+    const std::string kind = "Token";
+    const auto& row = rowOf(other, Measure::MessagesOfKind, kind);
     EXPECT_FALSE(row.left.value);
     EXPECT_EQ(row.right, 1);
     EXPECT_EQ((&row + 1)->left.measure, Measure::MessagesPerOperation) << "beside its kind";

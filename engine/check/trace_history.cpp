@@ -20,6 +20,20 @@ bool is(const describe::ShapePtr& shape)
         && shape->name == describe::shapeOf<T>()->name && describe::fingerprint(*shape) == wanted;
 }
 
+/// Whether the record begins with the fields of T. A protocol may add its own, such as a session.
+template <class T>
+bool extends(const describe::ShapePtr& shape)
+{
+    const auto& fields = describe::shapeOf<T>()->fields;
+    const auto same = [](const describe::FieldShape& a, const describe::FieldShape& b) {
+        return a.name == b.name
+            && (a.shape == b.shape
+                || describe::fingerprint(*a.shape) == describe::fingerprint(*b.shape));
+    };
+    return shape && shape->kind == describe::ShapeKind::Record
+        && std::ranges::mismatch(fields, shape->fields, same).in1 == fields.end();
+}
+
 std::string textOf(const describe::Value& record, std::string_view field)
 {
     const auto* value = record.find(field);
@@ -50,7 +64,7 @@ std::optional<Operation> operationOf(const describe::Value& request)
     const auto& asked = request.held();
     const auto& shape = asked.shape();
     Operation operation;
-    if (is<kv::Get>(shape)) {
+    if (extends<kv::Get>(shape) && shape->name.starts_with("Get")) {
         operation.action = Action::Read;
         operation.name = "get";
     } else if (is<kv::Put>(shape)) {
@@ -75,7 +89,14 @@ std::optional<Operation> operationOf(const describe::Value& request)
 void endAnswered(History& history, std::size_t place, Instant at, const describe::Value& reply)
 {
     const auto& result = reply.held();
-    const auto* outcome = is<kv::Result>(result.shape()) ? result.find("outcome") : nullptr;
+    // An answer with a list may hold several concurrent values.
+    const auto isList = [](const describe::Value& each) {
+        return each.kind() == describe::ShapeKind::List;
+    };
+    const auto* outcome =
+        extends<kv::Result>(result.shape()) && std::ranges::none_of(result.children(), isList)
+        ? result.find("outcome")
+        : nullptr;
     const auto word = outcome != nullptr ? outcome->name() : std::string_view();
     auto value = outcome != nullptr ? optionalOf(result, "value") : Datum();
     const auto action = history.operations()[place].action;

@@ -32,10 +32,10 @@ public:
     }
 
     /// Short for small numbers of either sign.
-    void zigzag(std::int64_t value)
+    void zigzag(std::int64_t value) { varint(folded(value)); }
+    static std::uint64_t folded(std::int64_t value)
     {
-        const auto bits = static_cast<std::uint64_t>(value);
-        varint((bits << 1) ^ (value < 0 ? ~std::uint64_t{0} : 0));
+        return (static_cast<std::uint64_t>(value) << 1) ^ (value < 0 ? ~std::uint64_t{0} : 0);
     }
 
     void fixed32(std::uint32_t value) { fixed(value); }

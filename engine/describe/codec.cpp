@@ -11,18 +11,125 @@ using namespace detail;
 
 namespace {
 
-class PartEncoder final : public PartReader
+/// Collects small pieces, because appending each byte to a string is slow.
+class BufferedWriter
 {
 public:
-    explicit PartEncoder(ByteWriter& writer)
+    explicit BufferedWriter(ByteWriter& writer)
         : m_writer(writer)
     {
     }
 
-    void read(const Layout& layout, const void* part) override { encode(layout, part, m_writer); }
+    void varint(std::uint64_t value)
+    {
+        constexpr std::size_t longest = 10;
+        if (m_size + longest > m_buffer.size()) {
+            flush();
+        }
+        auto size = m_size;
+        for (; value >= 0x80; value >>= 7) {
+            m_buffer[size++] = static_cast<char>(value | 0x80);
+        }
+        m_buffer[size] = static_cast<char>(value);
+        m_size = size + 1;
+    }
+    void zigzag(std::int64_t value) { varint(ByteWriter::folded(value)); }
+    void fixed64(std::uint64_t value)
+    {
+        flush();
+        m_writer.fixed64(value);
+    }
+    void text(BytesView bytes)
+    {
+        varint(bytes.size());
+        if (bytes.size() > m_buffer.size() - m_size) {
+            flush();
+            m_writer.raw(bytes);
+        } else {
+            m_size += bytes.copy(m_buffer.data() + m_size, bytes.size());
+        }
+    }
+    void flush() { m_writer.raw({m_buffer.data(), std::exchange(m_size, 0)}); }
 
 private:
     ByteWriter& m_writer;
+    std::size_t m_size = 0;
+    std::array<char, 256> m_buffer; // filled up to m_size
+};
+
+struct HashWriter
+{
+    Hasher& hasher;
+
+    void varint(std::uint64_t value) const { hasher.add(value); }
+    void zigzag(std::int64_t value) const { hasher.add(ByteWriter::folded(value)); }
+    void fixed64(std::uint64_t value) const { hasher.add(value); }
+    void text(BytesView bytes) const { hasher.add(bytes); }
+};
+
+template <class Writer>
+class PartEncoder final : public PartReader
+{
+public:
+    explicit PartEncoder(Writer& writer)
+        : m_writer(writer)
+    {
+    }
+
+    void read(const Layout& layout, const void* object) override
+    {
+        switch (layout.kind) {
+        case ShapeKind::Bool:
+            m_writer.varint(as<bool>(object) ? 1 : 0);
+            break;
+        case ShapeKind::Int:
+        case ShapeKind::Duration:
+        case ShapeKind::Instant:
+            m_writer.zigzag(loadSigned(layout, object));
+            break;
+        case ShapeKind::UInt:
+        case ShapeKind::Node:
+            m_writer.varint(loadUnsigned(layout, object));
+            break;
+        case ShapeKind::Real:
+            m_writer.fixed64(std::bit_cast<std::uint64_t>(loadReal(layout, object)));
+            break;
+        case ShapeKind::Text:
+            m_writer.text(as<std::string>(object));
+            break;
+        case ShapeKind::Request:
+            m_writer.varint(as<RequestId>(object).client.value);
+            m_writer.varint(as<RequestId>(object).sequence);
+            break;
+        case ShapeKind::Enum:
+            m_writer.varint(loadIndex(layout, object));
+            break;
+        case ShapeKind::Optional:
+        case ShapeKind::List:
+        case ShapeKind::Set:
+        case ShapeKind::Map: {
+            m_writer.varint(layout.count(object));
+            layout.readAll(object, *this);
+            break;
+        }
+        case ShapeKind::Record: {
+            const Places places(layout, object);
+            for (std::size_t i = 0; i < layout.parts.size(); ++i) {
+                read(*layout.parts[i].layout, places[i]);
+            }
+            break;
+        }
+        case ShapeKind::Variant: {
+            const auto index = layout.index(object);
+            m_writer.varint(index);
+            read(*layout.parts[index].layout, layout.held(object));
+            break;
+        }
+        }
+    }
+
+private:
+    Writer& m_writer;
 };
 
 class PartDecoder final : public PartWriter
@@ -94,55 +201,15 @@ void decodeContainer(const Layout& layout, void* object, ByteReader& reader)
 
 void encode(const Layout& layout, const void* object, ByteWriter& writer)
 {
-    switch (layout.kind) {
-    case ShapeKind::Bool:
-        writer.byte(as<bool>(object) ? 1 : 0);
-        break;
-    case ShapeKind::Int:
-    case ShapeKind::Duration:
-    case ShapeKind::Instant:
-        writer.zigzag(loadSigned(layout, object));
-        break;
-    case ShapeKind::UInt:
-    case ShapeKind::Node:
-        writer.varint(loadUnsigned(layout, object));
-        break;
-    case ShapeKind::Real:
-        writer.fixed64(std::bit_cast<std::uint64_t>(loadReal(layout, object)));
-        break;
-    case ShapeKind::Text:
-        writer.text(as<std::string>(object));
-        break;
-    case ShapeKind::Request:
-        writer.varint(as<RequestId>(object).client.value);
-        writer.varint(as<RequestId>(object).sequence);
-        break;
-    case ShapeKind::Enum:
-        writer.varint(loadIndex(layout, object));
-        break;
-    case ShapeKind::Optional:
-    case ShapeKind::List:
-    case ShapeKind::Set:
-    case ShapeKind::Map: {
-        writer.varint(layout.count(object));
-        PartEncoder encoder(writer);
-        layout.readAll(object, encoder);
-        break;
-    }
-    case ShapeKind::Record: {
-        const Places places(layout, object);
-        for (std::size_t i = 0; i < layout.parts.size(); ++i) {
-            encode(*layout.parts[i].layout, places[i], writer);
-        }
-        break;
-    }
-    case ShapeKind::Variant: {
-        const auto index = layout.index(object);
-        writer.varint(index);
-        encode(*layout.parts[index].layout, layout.held(object), writer);
-        break;
-    }
-    }
+    BufferedWriter buffered(writer);
+    PartEncoder(buffered).read(layout, object);
+    buffered.flush();
+}
+
+void addToHash(const Layout& layout, const void* object, Hasher& hasher)
+{
+    HashWriter writer{hasher};
+    PartEncoder(writer).read(layout, object);
 }
 
 void decode(const Layout& layout, void* object, ByteReader& reader)

@@ -2,6 +2,7 @@
 
 #include "engine/core/bytes.h"
 #include "engine/core/error.h"
+#include "engine/core/hash.h"
 #include "engine/describe/shape_of.h"
 
 #include <cstdint>
@@ -67,5 +68,8 @@ std::uint64_t hashOf(const T& value)
 {
     return hashOf(layoutOf<T>(), &value);
 }
+
+/// Adds an object to a hash of several, without making its bytes.
+void addToHash(const Layout&, const void* object, Hasher&);
 
 } // namespace lightcone::describe

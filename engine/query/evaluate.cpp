@@ -25,6 +25,7 @@ struct EvaluationTarget
     const trace::Trace* trace = nullptr;
     EventId event{};
     const std::vector<bool>* pasts = nullptr; ///< strictly before the event, for "preceded by"
+    trace::RecentAnswers* recent = nullptr;
 };
 
 Datum evaluate(const Expression& expression, const EvaluationTarget& place);
@@ -318,7 +319,8 @@ Datum evaluate(const Expression& expression, const EvaluationTarget& place)
         return truthDatum(
             place.trace != nullptr
             && trace::wasMadeFor(*place.trace, place.event,
-                                 {expression.node, static_cast<std::uint32_t>(expression.number)}));
+                                 {expression.node, static_cast<std::uint32_t>(expression.number)},
+                                 place.recent));
     case Operation::HasKey:
         return truthDatum(place.trace != nullptr
                           && hasKey((*place.trace)[place.event], expression.text));
@@ -510,7 +512,8 @@ void EventFilter::learn(EventId id, const Cluster* cluster)
                                  .node = {},
                                  .trace = m_trace.get(),
                                  .event = id,
-                                 .pasts = &m_before};
+                                 .pasts = &m_before,
+                                 .recent = &m_recent};
     auto& last = m_lastOf[event.node];
     for (std::size_t i = 0; i < m_sought.size(); ++i) {
         m_before[i] = m_after[i][event.cause.value] || (event.node && m_after[i][last.value]);
@@ -533,7 +536,8 @@ bool EventFilter::next(const Cluster* cluster)
                                                .node = {},
                                                .trace = m_trace.get(),
                                                .event = id,
-                                               .pasts = &m_before});
+                                               .pasts = &m_before,
+                                               .recent = &m_recent});
     return holds && !m_trouble.now;
 }
 

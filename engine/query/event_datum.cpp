@@ -89,6 +89,9 @@ bool hasKey(const trace::Event& event, std::string_view key)
     }
     Bytes bytes;
     event.payload->encode(bytes);
+    if (bytes.find(key) == Bytes::npos) {
+        return false;
+    }
     ByteReader reader(bytes);
     KeySeeker seeker(key);
     describe::skim(*event.payload->shape(), reader, seeker);

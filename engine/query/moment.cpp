@@ -191,6 +191,7 @@ public:
         }
     }
 
+    [[nodiscard]] bool needsDetails() const override { return false; }
     void flight(EventId, EventId, Instant, bool) override { }
     void links(EventId, const std::vector<trace::LinkState>&) override { }
     void rules(EventId, const std::vector<std::string>&) override { }

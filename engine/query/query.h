@@ -5,6 +5,7 @@
 #include "engine/describe/text.h"
 #include "engine/node/card.h"
 #include "engine/query/cluster.h"
+#include "engine/trace/request_index.h"
 #include "engine/trace/trace.h"
 
 #include <cstdint>
@@ -136,6 +137,7 @@ private:
     trace::TracePtr m_trace;
     std::uint64_t m_judged = 0;
     Trouble m_trouble;
+    trace::RecentAnswers m_recent;
     std::vector<const Expression*> m_sought; ///< for "preceded by": the right sides
     std::vector<bool> m_before; ///< the same: whether they hold in the past of the current event
     std::vector<std::vector<bool>> m_after; ///< the same, by event, including the event itself

@@ -75,13 +75,19 @@ bool carries(const Event& event)
     return event.payload && (event.kind == Kind::Send || event.kind == Kind::Write);
 }
 
-} // namespace
+constexpr std::size_t recentAnswers = 4096;
 
-bool wasMadeFor(const Trace& trace, EventId id, RequestId request)
+bool followCauses(const Trace& trace, EventId id, RequestId request, const RecentAnswers* recent)
 {
     Bytes bytes;
     std::vector<RequestId> found;
     for (; id; id = trace[id].cause) {
+        if (recent != nullptr) {
+            const auto& known = recent->answers[id.value % recentAnswers];
+            if (known.event == id && known.request == request) {
+                return known.holds;
+            }
+        }
         const auto& event = trace[id];
         if (event.request) {
             return event.request == request;
@@ -97,6 +103,31 @@ bool wasMadeFor(const Trace& trace, EventId id, RequestId request)
         }
     }
     return false;
+}
+
+} // namespace
+
+bool wasMadeFor(const Trace& trace, EventId id, RequestId request, RecentAnswers* recent)
+{
+    if (recent == nullptr) {
+        return followCauses(trace, id, request, nullptr);
+    }
+    recent->answers.resize(recentAnswers);
+    const auto& event = trace[id];
+    const auto& cause = recent->answers[event.cause.value % recentAnswers];
+    bool possible = true;
+    if (!event.request && cause.event == event.cause && cause.request == request && !cause.holds) {
+        // Then only its own payload can name the request. Searching is quicker than reading.
+        recent->bytes.clear();
+        if (carries(event)) {
+            event.payload->encode(recent->bytes);
+        }
+        possible =
+            !recent->bytes.empty() && recent->bytes.find(describe::toBytes(request)) != Bytes::npos;
+    }
+    const bool holds = possible && followCauses(trace, id, request, recent);
+    recent->answers[id.value % recentAnswers] = {id, request, holds};
+    return holds;
 }
 
 void RequestIndex::grow(const Trace& trace, EventId last)

@@ -34,11 +34,24 @@ struct AskedRequest
 
 /// Whether an event was made for a client's request.
 ///
+/// The latest answers of wasMadeFor(). They save the walk through an event's causes.
+struct RecentAnswers
+{
+    struct Answer
+    {
+        EventId event{};
+        RequestId request{};
+        bool holds = false;
+    };
+    std::vector<Answer> answers{}; ///< by the event's number, modulo the size
+    Bytes bytes{}; ///< room for an encoded payload
+};
+
 /// An event was made for the requests that it names: those in its message or write, however many
 /// were sent together. If it names none, it was made for the same requests as its cause. So an
 /// acknowledgement belongs to the entries that it acknowledges. What a timer starts (heartbeats,
 /// elections) was made for nobody, unless it names a request.
-bool wasMadeFor(const Trace&, EventId, RequestId);
+bool wasMadeFor(const Trace&, EventId, RequestId, RecentAnswers* = nullptr);
 
 /// The requests of a trace, and which of them each event was made for. For many events, it is
 /// faster than wasMadeFor().

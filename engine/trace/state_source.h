@@ -25,6 +25,9 @@ public:
     StateRecorder& operator=(const StateRecorder&) = delete;
     virtual ~StateRecorder() = default;
 
+    /// If not, a source may leave out clients, timers, clocks and disks.
+    [[nodiscard]] virtual bool needsDetails() const { return true; }
+
     /// The current condition of a node. Its `state` and `lastStep` are ignored: the state is passed
     /// as the bytes of node::Node::encode() with the card's shape (nullptr: it has no state yet).
     virtual void node(EventId, const NodeState&, const describe::ShapePtr&, BytesView state) = 0;

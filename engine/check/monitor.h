@@ -53,6 +53,7 @@ public:
     /// In the order of the protocol's card.
     [[nodiscard]] const std::vector<Verdict>& verdicts() const { return m_verdicts; }
     [[nodiscard]] bool allHold() const;
+    [[nodiscard]] const auto& invariants() const { return m_invariants; }
 
 private:
     std::vector<std::unique_ptr<node::Invariant>> m_invariants;

@@ -2,6 +2,7 @@
 
 #include "engine/core/check.h"
 #include "engine/describe/text.h"
+#include "engine/node/fingerprint.h"
 #include "engine/node/protocol.h"
 
 #include <algorithm>
@@ -137,6 +138,20 @@ ClientState Client::state() const
         state.tries = m_current->tries;
     }
     return state;
+}
+
+void Client::addTo(Hasher& hasher) const
+{
+    const auto add = [&](const Operation& each) {
+        addFingerprint(hasher, each.sequence, each.body, each.only);
+    };
+    addFingerprint(hasher, m_servers, m_believed, m_session, m_sequence, m_due, open());
+    std::ranges::for_each(m_queue, add);
+    if (m_current) {
+        const auto& [operation, asked, wait, begun, askedAt, tries, redirects, pause] = *m_current;
+        add(operation);
+        addFingerprint(hasher, asked, wait, begun, redirects, pause);
+    }
 }
 
 void Client::beginNext(Instant now, Effects& effects)

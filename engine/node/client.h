@@ -123,6 +123,9 @@ public:
 
     [[nodiscard]] ClientState state() const;
 
+    /// Adds all that decides its future to a hash.
+    void addTo(Hasher&) const;
+
 private:
     enum class Wait : std::uint8_t { Answer, Pause };
 

@@ -29,6 +29,11 @@ public:
         return m_checker.observe(observation);
     }
 
+    void addTo(Hasher& hasher) const requires HasFingerprint<Checker>
+    {
+        addFingerprint(hasher, m_checker);
+    }
+
 private:
     Checker m_checker;
     EventId m_judged{};

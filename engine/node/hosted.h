@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/node/fingerprint.h"
 #include "engine/node/out.h"
 #include "engine/node/parameters.h"
 #include "engine/node/protocol.h"
@@ -212,16 +213,23 @@ class HostedInvariant final : public Invariant
 {
 public:
     HostedInvariant(InvariantCard card, Checker checker)
-        : m_card(std::move(card))
-        , m_checker(std::move(checker))
+        : m_checker(std::move(checker))
     {
-        m_card.needsWholeRun = NeedsWholeRun<Checker>;
+        card.needsWholeRun = NeedsWholeRun<Checker>;
+        m_card = std::make_shared<const InvariantCard>(std::move(card));
     }
 
-    [[nodiscard]] const InvariantCard& card() const override { return m_card; }
+    [[nodiscard]] const InvariantCard& card() const override { return *m_card; }
     [[nodiscard]] std::unique_ptr<Invariant> clone() const override
     {
-        return std::make_unique<HostedInvariant>(m_card, m_checker);
+        return std::make_unique<HostedInvariant>(*this);
+    }
+    [[nodiscard]] std::optional<std::uint64_t> fingerprint() const override
+    {
+        if constexpr (HasFingerprint<Checker>) {
+            return fingerprintOf(m_checker);
+        }
+        return std::nullopt;
     }
     [[nodiscard]] std::optional<std::string> observe(const Observation& observation) override
     {
@@ -229,7 +237,7 @@ public:
     }
 
 private:
-    InvariantCard m_card;
+    std::shared_ptr<const InvariantCard> m_card;
     Checker m_checker;
 };
 

@@ -46,6 +46,9 @@ public:
     /// holds.
     [[nodiscard]] virtual std::optional<std::string> observe(const Observation&) = 0;
 
+    /// A hash of all that it remembers; nothing if its memory cannot be compared.
+    [[nodiscard]] virtual std::optional<std::uint64_t> fingerprint() const { return std::nullopt; }
+
     Invariant& operator=(const Invariant&) = delete;
     Invariant& operator=(Invariant&&) = delete;
 

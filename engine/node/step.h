@@ -29,6 +29,8 @@ public:
         return m_each[place];
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_each); }
+
 private:
     std::vector<T> m_each;
 };

@@ -1,6 +1,7 @@
 #include "engine/sim/storage.h"
 
 #include "engine/core/check.h"
+#include "engine/node/fingerprint.h"
 
 #include <algorithm>
 
@@ -94,6 +95,23 @@ void Storage::crash()
     if (m_kept) {
         m_disk = m_kept;
         m_unkept.clear();
+    }
+}
+
+void Storage::addTo(Hasher& hasher) const
+{
+    Bytes bytes;
+    m_disk->encode(bytes);
+    if (m_kept) {
+        m_kept->encode(bytes);
+    }
+    node::addFingerprint(hasher, bytes, m_unkept, m_dice, m_condition, m_pending.size(),
+                         std::max(m_forced, m_durable) - m_durable, syncing());
+    for (const auto& pending : m_pending) {
+        node::addFingerprint(hasher, pending.record);
+    }
+    if (syncing()) {
+        node::addFingerprint(hasher, m_covers - m_durable, m_begin, m_due);
     }
 }
 

@@ -49,6 +49,9 @@ public:
     /// Loses everything that is not durable; a forgetful disk loses more.
     void crash();
 
+    /// Adds all that decides its future to a hash.
+    void addTo(Hasher&) const;
+
     /// The order number of the planned sync's agenda entry.
     std::uint64_t order = 0;
 

@@ -114,6 +114,13 @@ public:
     /// All possible next events, in their expected order, then those that are held or wait.
     [[nodiscard]] std::vector<Pending> pending() const;
 
+    /// The messages under way, oldest first.
+    [[nodiscard]] std::vector<Packet> packets() const;
+    [[nodiscard]] const Network& network() const { return m_network; }
+
+    /// Whether a load may still begin operations.
+    [[nodiscard]] bool hasLoad() const;
+
     [[nodiscard]] trace::ClusterState state() const;
 
     /// The same without `nodes`: messages under way, links and rules.
@@ -124,6 +131,10 @@ public:
 
     /// The part of state() about one member or client, without its protocol's state.
     [[nodiscard]] trace::NodeState conditionOf(NodeId) const;
+    [[nodiscard]] trace::Life lifeOf(NodeId member) const
+    {
+        return m_machines[placeOf(member)].life;
+    }
 
     /// Encodes the state of a member or client and returns its shape; nullptr if it never started.
     describe::ShapePtr encodeState(NodeId, Bytes& out) const;
@@ -138,6 +149,9 @@ public:
     [[nodiscard]] std::size_t openRequests() const;
 
 private:
+    friend class Site;
+    friend class SiteRunner;
+
     struct Plan
     {
         const node::Protocol* protocol;

@@ -184,4 +184,21 @@ std::vector<Pending> World::pending() const
     return result;
 }
 
+std::vector<Packet> World::packets() const
+{
+    auto all = m_packets;
+    std::erase_if(all, [](const Packet& packet) { return !packet.name; });
+    std::ranges::sort(all, {}, &Packet::name);
+    return all;
+}
+
+bool World::hasLoad() const
+{
+    return std::ranges::any_of(
+               m_callers, [](const Caller& each) { return each.drive.bodies.first != nullptr; })
+        || std::ranges::any_of(m_streams, [](const Stream& each) {
+               return each.alarm.armed() || !each.waiting.empty();
+           });
+}
+
 } // namespace lightcone::sim

@@ -48,6 +48,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_standings); }
+
 private:
     static bool isDrained(const Step& step, NodeId backend)
     {
@@ -123,6 +125,8 @@ public:
         }
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_balancers); }
 
 private:
     struct Balancer
@@ -214,6 +218,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_balancers); }
+
 private:
     static constexpr std::size_t window = 64;
     static constexpr std::ptrdiff_t most = 48;
@@ -285,6 +291,8 @@ public:
         }
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_balancers); }
 
 private:
     struct Known
@@ -374,6 +382,8 @@ public:
         }
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_balancers); }
 
 private:
     struct Known

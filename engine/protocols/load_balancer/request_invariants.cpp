@@ -59,6 +59,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_agents); }
+
 private:
     struct Agent
     {
@@ -134,6 +136,8 @@ public:
         return fmt::format("{} has made {} further attempts at {} requests; its budget is {}",
                            step.name(), sent.further, sent.first, allowed);
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_agents); }
 
 private:
     struct Sent
@@ -225,6 +229,8 @@ public:
         }
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_seen, m_versions); }
 
 private:
     struct Seen

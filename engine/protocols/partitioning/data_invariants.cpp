@@ -38,6 +38,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_answers); }
+
 private:
     Answers m_answers;
 };
@@ -64,6 +66,8 @@ public:
         });
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_answers); }
 
 private:
     Verdict judge(const Step& step, const Answers::Asked& asked, const Found& found) const
@@ -128,6 +132,8 @@ public:
         });
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_executed); }
 
 private:
     struct Executed
@@ -216,6 +222,8 @@ public:
         });
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_handed); }
 
 private:
     struct Handed

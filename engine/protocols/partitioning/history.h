@@ -60,6 +60,8 @@ public:
     /// A node was lost together with its writes: from now on the key has this value.
     void beginAgain(Value value, Tick now);
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_versions, m_forgets); }
+
 private:
     static constexpr Tick never = ~Tick{0};
 
@@ -95,6 +97,8 @@ public:
     [[nodiscard]] const Asked* find(RequestId id) const;
     [[nodiscard]] const KeyHistory& history(const std::string& key) const;
     [[nodiscard]] const std::map<std::string, KeyHistory>& keys() const { return m_keys; }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_now, m_asked, m_keys); }
 
 private:
     void noteAsked(const Step& step);

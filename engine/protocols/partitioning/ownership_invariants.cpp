@@ -75,6 +75,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_claims, m_looked); }
+
 private:
     struct Claim
     {
@@ -186,6 +188,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_known); }
+
 private:
     struct Known
     {
@@ -232,6 +236,8 @@ public:
         }
         return std::nullopt;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_version); }
 
 private:
     Epoch m_version = 0;

@@ -37,6 +37,9 @@ public:
         return verdict;
     }
 
+    /// The plan never changes.
+    void addTo(Hasher& hasher) const { node::addFingerprint(hasher, m_news, m_known); }
+
 private:
     Verdict judge(const Step& step, const News::Item& item)
     {
@@ -109,6 +112,8 @@ public:
         m_slots.trim(step);
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_news, m_slots); }
 
 private:
     struct State
@@ -195,6 +200,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_news, m_slots); }
+
 private:
     struct Known
     {
@@ -233,6 +240,8 @@ public:
         m_slots.trim(step);
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_applied, m_slots); }
 
 private:
     /// If a crash of this node could still undo an entry, the check waits until other nodes execute

@@ -56,6 +56,8 @@ public:
         m_trimAt = 2 * m_each.size() + 1024;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_each, m_start, m_trimAt); }
+
 private:
     std::deque<T> m_each;
     Slot m_start = 1;
@@ -107,6 +109,8 @@ public:
         }
         m_waiting = std::move(rest);
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_seen, m_ahead, m_waiting); }
 
 private:
     template <class Learned>

@@ -38,6 +38,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_newest, m_owners); }
+
 private:
     PerPlace<Ballot> m_newest;
     std::map<Ballot, NodeId> m_owners;
@@ -73,6 +75,8 @@ public:
         note(step, machine);
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_given); }
 
 private:
     struct Given
@@ -135,6 +139,8 @@ public:
         });
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_asked, m_forgets); }
 
 private:
     using Requests = std::deque<std::pair<std::uint32_t, Command>>;
@@ -216,6 +222,8 @@ public:
         });
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_proposers); }
 
 private:
     struct Proposer

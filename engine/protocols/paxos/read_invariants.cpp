@@ -55,6 +55,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_places, m_asks, m_newest, m_told); }
+
 private:
     /// An answer that a client received: from that slot on the key had this value, or a newer one.
     struct SeenValue
@@ -221,6 +223,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_places, m_isTold, m_early); }
+
 private:
     struct AnswerProgress
     {
@@ -244,6 +248,8 @@ public:
         return step.machine().parameters().mode == Mode::Single ? m_decisions.observe(step)
                                                                 : m_values.observe(step);
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_values, m_decisions); }
 
 private:
     FreshValues m_values;

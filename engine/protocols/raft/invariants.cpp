@@ -85,6 +85,8 @@ public:
         m_trimAt = 2 * m_entries.size() + 1024;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_entries, m_start, m_trimAt); }
+
 private:
     Entries m_entries;
     Index m_start = 1;
@@ -126,6 +128,8 @@ public:
                            found->second.value);
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_led, m_leaders); }
+
 private:
     PerPlace<Term> m_led;
     std::map<Term, NodeId> m_leaders;
@@ -153,6 +157,8 @@ public:
         before = Seen{machine.term(), machine.lastIndex(), last(machine)};
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_seen); }
 
 private:
     struct Seen
@@ -222,6 +228,8 @@ public:
         trim(step.nodes());
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_known, m_start, m_trimAt); }
 
 private:
     struct Known
@@ -312,6 +320,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_ledger, m_inTerm, m_led, m_newest); }
+
 private:
     Verdict noteCommitted(const Step& step)
     {
@@ -399,6 +409,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_applied, m_ledger); }
+
 private:
     PerPlace<Index> m_applied;
     Ledger m_ledger;
@@ -479,6 +491,8 @@ public:
         m_committed = std::max(m_committed, committed);
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_seen, m_committed); }
 
 private:
     struct Waiting
@@ -572,6 +586,8 @@ public:
         applied = machine.lastApplied();
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_applied); }
 
 private:
     static Verdict judge(const Step& step, Index index)

@@ -39,6 +39,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_applied, m_newest); }
+
 private:
     /// The newest command of a client, and where it was executed first.
     struct Newest
@@ -106,6 +108,8 @@ public:
                            round - waiting.since, step.node().value,
                            describe::brief(describe::toValue(*machine.entryAt(index))), index);
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_waiting); }
 
 private:
     /// Lost messages can delay an entry, but not for this many answered heartbeat rounds.

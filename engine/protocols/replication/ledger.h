@@ -65,6 +65,8 @@ public:
     };
     News observe(const Step& step);
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_asked, m_waiting, m_applied); }
+
 private:
     struct Asked
     {

@@ -32,6 +32,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_known); }
+
 private:
     struct Known
     {
@@ -143,6 +145,11 @@ public:
             m_acknowledged.insert(write.place);
         }
         return verdict;
+    }
+
+    [[nodiscard]] auto remembered() const
+    {
+        return std::tie(m_acknowledgements, m_acknowledged, m_newest);
     }
 
 private:

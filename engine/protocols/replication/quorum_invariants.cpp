@@ -52,6 +52,11 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const
+    {
+        return std::tie(m_now, m_coordinators, m_firsts, m_said, m_writes);
+    }
+
 private:
     struct Begun
     {
@@ -180,6 +185,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_known); }
+
 private:
     PerPlace<Versions> m_known;
 };
@@ -217,6 +224,8 @@ public:
         });
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_known); }
 
 private:
     PerPlace<Hints> m_known;

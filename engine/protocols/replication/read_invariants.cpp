@@ -53,6 +53,11 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const
+    {
+        return std::tie(m_acknowledgements, m_looked, m_newest, m_began);
+    }
+
 private:
     /// The newest acknowledged write of a key, and the key's value since then.
     struct Newest
@@ -162,6 +167,11 @@ public:
             m_writes.pop_front();
         }
         return verdict;
+    }
+
+    [[nodiscard]] auto remembered() const
+    {
+        return std::tie(m_acknowledgements, m_writes, m_epoch);
     }
 
 private:

@@ -51,6 +51,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_acknowledgements, m_newest); }
+
 private:
     Acknowledgements m_acknowledgements;
     View m_newest; ///< the newest view in which a node has answered
@@ -90,6 +92,11 @@ public:
             m_newest = std::max(m_newest, write.place);
         }
         return verdict;
+    }
+
+    [[nodiscard]] auto remembered() const
+    {
+        return std::tie(m_acknowledgements, m_epochs, m_newest, m_view);
     }
 
 private:
@@ -163,6 +170,8 @@ public:
         }
         return std::nullopt;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_front); }
 
 private:
     NodeId m_front;

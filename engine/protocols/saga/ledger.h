@@ -52,6 +52,8 @@ public:
     /// Sagas with at least one completed step, and their types.
     [[nodiscard]] std::map<SagaId, std::string> begun() const;
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_books); }
+
 private:
     struct Book
     {

@@ -39,6 +39,8 @@ public:
         return found == m_ended.end() ? nullptr : &found->second;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_ended); }
+
 private:
     std::map<SagaId, SagaState> m_ended;
 };
@@ -63,6 +65,8 @@ public:
         notePosts(step);
         return finding;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_ledger, m_ends, m_waiting); }
 
 private:
     Finding judge(const Step& step) const
@@ -185,6 +189,8 @@ public:
         }
         return finding;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_ledger, m_ends, m_parked); }
 
 private:
     Finding judge(const Step& step, const SagaEnds& end, const SagaPlan& plan) const

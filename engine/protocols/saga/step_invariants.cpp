@@ -30,6 +30,8 @@ public:
         return finding;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_ledger); }
+
 private:
     Ledger m_ledger;
 };

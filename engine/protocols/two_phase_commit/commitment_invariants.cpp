@@ -43,6 +43,8 @@ public:
         });
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_all); }
+
 private:
     void takeBack(const Step& step)
     {
@@ -89,6 +91,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_decisions); }
+
 private:
     Decisions m_decisions;
 };
@@ -114,6 +118,8 @@ public:
             });
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_decisions); }
 
 private:
     Decisions m_decisions;
@@ -156,6 +162,8 @@ public:
         });
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_votes); }
 
 private:
     template <class Vote>
@@ -212,6 +220,8 @@ public:
         });
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_known); }
 
 private:
     struct Known
@@ -293,6 +303,8 @@ public:
         }
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_places); }
 
 private:
     struct DoubtTimes

@@ -46,6 +46,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_forced); }
+
 private:
     /// The votes from before the first observation.
     static void recollect(const Step& step, std::set<TransactionId>& forced)
@@ -101,6 +103,8 @@ public:
         });
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_known); }
 
 private:
     /// The decisions from before the first observation.
@@ -164,6 +168,8 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_decided); }
+
 private:
     struct Decided
     {
@@ -216,6 +222,8 @@ public:
         });
         return verdict;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_all); }
 
 private:
     struct Known

@@ -72,6 +72,8 @@ public:
         return circle + " (" + whys + ")";
     }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_edges); }
+
 private:
     bool reaches(TransactionId from, TransactionId to, std::vector<TransactionId>& path,
                  std::set<TransactionId>& seen)
@@ -114,6 +116,11 @@ public:
             std::visit([&](const auto& held) { see(step, held); }, said);
         });
         return m_verdict;
+    }
+
+    [[nodiscard]] auto remembered() const
+    {
+        return std::tie(m_versions, m_newest, m_trimAt, m_all, m_graph, m_verdict);
     }
 
 private:

@@ -89,6 +89,8 @@ public:
     [[nodiscard]] auto begin() { return m_each.begin(); }
     [[nodiscard]] auto end() { return m_each.end(); }
 
+    [[nodiscard]] auto remembered() const { return std::tie(m_each); }
+
 private:
     PerTransaction<T> m_each;
 };

@@ -1,0 +1,132 @@
+#include "engine/sim/site.h"
+
+#include "engine/node/fingerprint.h"
+
+#include <utility>
+
+namespace lightcone::sim {
+
+std::uint64_t fingerprintOf(const Packet& packet)
+{
+    return node::fingerprintOf(packet.from, packet.to, packet.channel, packet.answer,
+                               packet.request, packet.payload);
+}
+
+Site::Site(const World& world, Slot place)
+    : m_place(place)
+{
+    if (!world.isMember(place)) {
+        m_caller = world.m_callers[place - world.m_machines.size()];
+        return;
+    }
+    m_machine = world.m_machines[place];
+    m_machine->parked.clear();
+    for (auto& [id, slot] : m_machine->timers) {
+        m_timers.push_back(world.m_timers[slot]);
+        slot = static_cast<std::uint32_t>(m_timers.size() - 1);
+    }
+}
+
+node::Sight Site::sight() const
+{
+    if (!m_machine) {
+        return {};
+    }
+    return {m_machine->id, life() == trace::Life::Up || life() == trace::Life::Paused,
+            m_machine->node.get(), &m_machine->storage.disk()};
+}
+
+std::vector<Site::Wake> Site::wakes() const
+{
+    std::vector<Wake> wakes;
+    if (m_caller && m_caller->alarm.armed()) {
+        wakes.push_back({m_caller->alarm.due, WakeClient{m_caller->client.self(), When::Due}});
+    }
+    if (!m_machine || life() != trace::Life::Up) {
+        return wakes;
+    }
+    if (const auto& storage = m_machine->storage; storage.syncing()) {
+        const bool atOnce =
+            storage.forced() > storage.durable() && storage.condition().kind != DiskKind::Slow;
+        wakes.push_back({atOnce ? Instant{} : storage.syncDue(), FinishSync{m_machine->id}});
+    }
+    for (const auto& timer : m_timers) {
+        wakes.push_back({timer.alarm.due, FireTimer{m_machine->id, timer.id, When::Due}});
+    }
+    return wakes;
+}
+
+std::uint64_t Site::fingerprint() const
+{
+    if (!m_machine) {
+        return node::fingerprintOf(m_place, m_caller->client);
+    }
+    const auto& machine = *m_machine;
+    Hasher hasher;
+    node::addFingerprint(hasher, m_place, machine.life, machine.storage, machine.dice,
+                         machine.clock.condition({}), machine.outbox.size(), m_timers.size());
+    if (machine.node) {
+        const auto state = machine.node->object();
+        describe::addToHash(*state.layout, state.address, hasher);
+    }
+    for (const auto& outgoing : machine.outbox) {
+        node::addFingerprint(hasher, outgoing.barrier - machine.storage.durable(),
+                             fingerprintOf(outgoing.packet));
+    }
+    for (const auto& timer : m_timers) {
+        node::addFingerprint(hasher, timer.id, timer.alarm.due);
+    }
+    return hasher.value();
+}
+
+SiteRunner::SiteRunner(const World& world)
+    : m_world(world)
+{
+    // The caller decides the fate of messages.
+    m_world.m_network = Network(world.placeCount(), {}, Dice());
+}
+
+std::optional<SiteRunner::Outcome> SiteRunner::run(const Site& site, Instant now,
+                                                   const Action& action)
+{
+    install(site, now);
+    return perform(site.m_place, action);
+}
+
+std::optional<SiteRunner::Outcome> SiteRunner::run(const Site& site, Instant now, Packet arriving)
+{
+    install(site, now);
+    const auto name = arriving.name;
+    m_world.m_packets.push_back(std::move(arriving));
+    return perform(site.m_place, DeliverMessage{name});
+}
+
+void SiteRunner::install(const Site& site, Instant now)
+{
+    m_world.m_instant = now;
+    m_world.m_agenda = {};
+    m_world.m_packets.clear();
+    m_world.m_freePackets.clear();
+    m_world.m_timers = site.m_timers;
+    m_world.m_freeTimers.clear();
+    if (site.m_machine) {
+        m_world.m_machines[site.m_place] = *site.m_machine;
+    } else {
+        m_world.m_callers[site.m_place - m_world.m_machines.size()] = *site.m_caller;
+    }
+}
+
+std::optional<SiteRunner::Outcome> SiteRunner::perform(Slot place, const Action& action)
+{
+    if (!m_world.apply(action, {}, nullptr)) {
+        return std::nullopt;
+    }
+    Outcome outcome{Site(m_world, place), m_world.packets()};
+    if (m_world.m_step) {
+        outcome.effects = m_world.m_effects;
+        outcome.restarted = m_world.m_step->boots;
+    }
+    return outcome;
+}
+
+} // namespace lightcone::sim

@@ -1,0 +1,74 @@
+#pragma once
+
+#include "engine/sim/world.h"
+
+#include <optional>
+#include <vector>
+
+namespace lightcone::sim {
+
+/// Equal for messages that their receiver cannot tell apart.
+std::uint64_t fingerprintOf(const Packet&);
+
+/// One member with its disk, clock and timers, or one client, apart from its world. A search keeps
+/// each different site once, however many states of the cluster contain it.
+class Site
+{
+public:
+    /// Something that happens without a message.
+    struct Wake
+    {
+        Instant at{};
+        Action action{};
+    };
+
+    Site(const World&, Slot);
+
+    [[nodiscard]] trace::Life life() const { return m_machine ? m_machine->life : trace::Life::Up; }
+    [[nodiscard]] bool isIdleClient() const { return m_caller && m_caller->client.open() == 0; }
+
+    /// Empty for a client.
+    [[nodiscard]] node::Sight sight() const;
+
+    /// Its timers and the end of its sync. A healthy disk takes no time for forced writes.
+    [[nodiscard]] std::vector<Wake> wakes() const;
+
+    /// Equal for sites with the same future. Event numbers do not count.
+    [[nodiscard]] std::uint64_t fingerprint() const;
+
+private:
+    friend class SiteRunner;
+
+    Slot m_place;
+    std::optional<World::Machine> m_machine; ///< its timers are indexes in m_timers
+    std::vector<World::Timer> m_timers;
+    std::optional<World::Caller> m_caller;
+};
+
+/// Lets a site make one step, by the same code as in a whole world.
+class SiteRunner
+{
+public:
+    struct Outcome
+    {
+        Site site;
+        std::vector<Packet> sent{};
+        std::optional<node::Effects> effects{}; ///< if the protocol made a step
+        bool restarted = false;
+    };
+
+    /// For the sites of this world.
+    explicit SiteRunner(const World&);
+
+    /// The action must concern only this site. Nothing if it is impossible.
+    std::optional<Outcome> run(const Site&, Instant now, const Action&);
+    std::optional<Outcome> run(const Site&, Instant now, Packet arriving);
+
+private:
+    void install(const Site&, Instant now);
+    std::optional<Outcome> perform(Slot, const Action&);
+
+    World m_world;
+};
+
+} // namespace lightcone::sim

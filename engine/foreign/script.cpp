@@ -37,6 +37,10 @@ Result<void> checkLine(const scenario::Line& line, const Settings& settings,
     if (std::holds_alternative<scenario::Ask>(line.doing)) {
         return fail("programs do not wait for an answer: expected say instead of ask");
     }
+    if (const auto* expect = std::get_if<Expect>(&line.doing);
+        expect != nullptr && expect->when == Expect::When::Linearizable) {
+        return fail("the workload judges the history of programs: expected no line for it");
+    }
     // A query may name a field that no program has shown yet.
     if (act != nullptr && toText(*act).find('(') == std::string::npos) {
         if (const auto order = orderOf(line.doing, settings, about); !order) {

@@ -191,9 +191,35 @@ Act pickOrFire(WordReader& words, bool picked)
     return fire;
 }
 
+MessageName messageName(WordReader& words)
+{
+    MessageName name;
+    name.type = words.take("a message's type");
+    words.take("from");
+    name.from = words.who();
+    if (!words.takeIf("to")) {
+        words.expect("to");
+    }
+    name.to = words.who();
+    if (words.takeIf("number")) {
+        const auto where = words.place();
+        const Setting number{"number", std::string(words.take("a number")), where, where};
+        name.number = parseNumber<std::uint32_t>(words, number, "a number");
+        if (name.number == 0) {
+            words.wrong("expected a number from 1", where);
+        }
+    }
+    return name;
+}
+
 Act onMessage(WordReader& words, MessageVerb verb)
 {
-    MessageAction act{verb, words.number("a message's number such as #812"), {}};
+    MessageAction act{verb};
+    if (words.peek(1) == "from" && isName(words.peek())) {
+        act.name = messageName(words);
+    } else {
+        act.message = words.number("a message's number such as #812");
+    }
     if (verb == MessageVerb::Delay) {
         const auto where = words.place();
         act.by = words.duration("a duration such as 20ms");

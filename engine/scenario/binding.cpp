@@ -41,6 +41,7 @@ public:
         , m_card(m_plan.protocol != nullptr ? m_plan.protocol->card() : m_plan.about.card)
         , m_members(m_plan.setup ? m_plan.setup->members : m_plan.about.members)
         , m_cluster(bearings.cluster)
+        , m_world(bearings.world)
     {
     }
 
@@ -107,19 +108,20 @@ public:
 
     sim::Action operator()(const MessageAction& act) const
     {
+        const auto message = act.name ? messageOf(*act.name) : act.message;
         switch (act.verb) {
         case MessageVerb::Deliver:
-            return sim::DeliverMessage{act.message, sim::When::Now};
+            return sim::DeliverMessage{message, sim::When::Now};
         case MessageVerb::Pick:
-            return sim::DeliverMessage{act.message, sim::When::Due};
+            return sim::DeliverMessage{message, sim::When::Due};
         case MessageVerb::Drop:
-            return sim::DropMessage{act.message};
+            return sim::DropMessage{message};
         case MessageVerb::Duplicate:
-            return sim::DuplicateMessage{act.message};
+            return sim::DuplicateMessage{message};
         case MessageVerb::Delay:
             break;
         }
-        return sim::DelayMessage{act.message, act.by};
+        return sim::DelayMessage{message, act.by};
     }
 
     sim::Action operator()(const Fire& act) const
@@ -356,6 +358,28 @@ private:
         return m_cluster->id(*best);
     }
 
+    [[nodiscard]] EventId messageOf(const MessageName& name) const
+    {
+        const auto from = any(name.from);
+        const auto to = any(name.to);
+        if (m_cluster == nullptr) {
+            return {};
+        }
+        if (m_world == nullptr) {
+            wrong({},
+                  "only a simulation names a message by its type: expected a number such as #812");
+        }
+        const auto everyone = m_world->everyone();
+        auto left = name.number;
+        for (const auto& packet : m_world->packets()) {
+            if (everyone[packet.from] == from && everyone[packet.to] == to
+                && packet.payload->name() == name.type && --left == 0) {
+                return packet.name;
+            }
+        }
+        wrong({}, "no such message is under way");
+    }
+
     [[nodiscard]] std::string messageType(const AddRule& act) const
     {
         if (m_plan.protocol == nullptr) {
@@ -417,6 +441,7 @@ private:
     const node::Card& m_card;
     const std::vector<node::Member>& m_members;
     const query::Cluster* m_cluster;
+    const sim::World* m_world;
 };
 
 } // namespace

@@ -20,6 +20,7 @@ struct BindingContext
 {
     const Plan* plan = nullptr;
     const query::Cluster* cluster = nullptr;
+    const sim::World* world = nullptr; ///< for messages that are named by their type
 };
 
 /// The action that a line's act stands for.

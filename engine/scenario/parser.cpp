@@ -205,6 +205,10 @@ Statement expect(WordReader& words)
         expect.when = Expect::When::Never;
     } else if (words.takeIf("eventually")) {
         expect.when = Expect::When::Eventually;
+    } else if (words.peek(1) == "linearizable" && words.takeIf("history")) {
+        words.take("linearizable");
+        words.end();
+        return Expect{Expect::When::Linearizable};
     } else if (words.takeIf("broken")) {
         expect.when = Expect::When::Broken;
         if (!words.atEnd()) {

@@ -147,6 +147,9 @@ Result<query::Query> readQuery(const SourceText& piece, const Plan& plan,
 
 Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine& line)
 {
+    if (expect.when == Expect::When::Linearizable) {
+        return {};
+    }
     if (expect.when != Expect::When::Broken) {
         auto query = readQuery(expect.query, plan);
         if (!query) {

@@ -121,12 +121,23 @@ struct Link
     friend bool operator==(const Link&, const Link&) = default;
 };
 
+/// A message under way, by a name that stays valid when other lines change.
+struct MessageName
+{
+    std::string type;
+    NodeReference from;
+    NodeReference to;
+    std::uint32_t number = 1; ///< among those that fit, oldest first
+    friend bool operator==(const MessageName&, const MessageName&) = default;
+};
+
 enum class MessageVerb : std::uint8_t { Deliver, Drop, Duplicate, Delay, Pick };
 struct MessageAction
 {
     MessageVerb verb;
     EventId message{};
     Duration by{}; ///< for Delay
+    std::optional<MessageName> name{}; ///< instead of `message`
     friend bool operator==(const MessageAction&, const MessageAction&) = default;
 };
 
@@ -255,7 +266,7 @@ struct RunFor
 
 struct Expect
 {
-    enum class When : std::uint8_t { Now, Always, Never, Eventually, Broken };
+    enum class When : std::uint8_t { Now, Always, Never, Eventually, Broken, Linearizable };
     When when = When::Now;
     SourceText query{}; ///< for Broken: the invariant's name
     std::optional<Duration> within{};

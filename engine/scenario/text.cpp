@@ -90,7 +90,13 @@ std::string write(const Link& act)
 
 std::string write(const MessageAction& act)
 {
-    auto text = fmt::format("{} #{}", nameOf(messageVerbs, act.verb), act.message.value);
+    auto text = nameOf(messageVerbs, act.verb);
+    if (const auto& name = act.name) {
+        text += fmt::format(" {} from {} to {}", name->type, toText(name->from), toText(name->to));
+        text += name->number == 1 ? "" : fmt::format(" number {}", name->number);
+    } else {
+        text += fmt::format(" #{}", act.message.value);
+    }
     return act.verb == MessageVerb::Delay ? text + " " + toScenarioText(act.by) : text;
 }
 
@@ -216,6 +222,9 @@ std::string write(const RunFor& line)
 std::string write(const Expect& line)
 {
     static constexpr std::array whens{"", "always ", "never ", "eventually "};
+    if (line.when == Expect::When::Linearizable) {
+        return "expect history linearizable";
+    }
     if (line.when == Expect::When::Broken) {
         return line.query.text.empty() ? "expect broken"
                                        : "expect broken " + describe::quoted(line.query.text);

@@ -80,7 +80,7 @@ Course::Course(const CourseView& from, std::unique_ptr<Runner> at, std::string o
 
 CourseView Course::view() const
 {
-    return {m_trace, m_keyframes, m_run->interventions(), m_run->last().value};
+    return {m_trace, m_keyframes, m_run->interventions(), m_run->last().value, &m_run->plan()};
 }
 
 bool Course::advance()

@@ -41,11 +41,17 @@ private:
     void tell(const Runner& run, EventId shown, EventId last)
     {
         const auto sights = run.world().sights();
+        const bool details = m_recorder->needsDetails();
         for (const auto node : m_touched) {
+            if (!details && isClient(node)) {
+                continue;
+            }
             const auto sight = std::ranges::find(sights, node, &node::Sight::id);
             if (sight != sights.end() && sight->node != nullptr) {
-                m_recorder->machine(shown, run.world().conditionOf(node),
-                                    run.plan().protocol->card().state, sight->node->object());
+                auto condition = details ? run.world().conditionOf(node) : trace::NodeState{node};
+                condition.life = run.world().lifeOf(node);
+                m_recorder->machine(shown, condition, run.plan().protocol->card().state,
+                                    sight->node->object());
                 continue;
             }
             m_bytes.clear();
@@ -190,6 +196,14 @@ void CourseStates::tell(EventId first, EventId last, trace::StateRecorder& recor
 {
     const EventId before(first.value - 1);
     auto run = m_view.runAt(before);
+    bool violated = false;
+    trace::forEach(*m_view.trace, first, std::min(last, EventId(m_view.events)),
+                   [&](EventId, const trace::Event& event) {
+                       violated = violated || event.kind == Kind::Violation;
+                   });
+    if (!violated) {
+        run->dropInvariants();
+    }
     Teller teller(*m_view.trace, recorder);
     teller.everything(*run, before);
     const RunOutput output{nullptr, m_view.trace};

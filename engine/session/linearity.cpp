@@ -54,6 +54,13 @@ Linearity judged(const checking::History& history, const checking::Patience& pat
     switch (judgement->finding) {
     case checking::Finding::Linearizable:
         linearity.state = Linearity::State::Holds;
+        // Any order explains answers that the history does not understand.
+        if (std::ranges::any_of(history.operations(), [](const auto& each) {
+                return std::string_view(each.error) == ":other";
+            })) {
+            linearity.state = Linearity::State::GaveUp;
+            linearity.how = "some answers are not single values, so they cannot be judged";
+        }
         break;
     case checking::Finding::Impossible: {
         const auto* worst = judgement->worst(history);
@@ -84,6 +91,19 @@ LinearityPtr initialOf(const trace::TracePtr& trace)
 }
 
 } // namespace
+
+Linearity linearityOf(const trace::TracePtr& trace, EventId last)
+{
+    if (!checking::hasHistory(trace->about())) {
+        return {.how = "the requests of this protocol are not about keys and values"};
+    }
+    checking::TraceHistory gathered(trace);
+    gathered.grow(last);
+    checking::Patience patience;
+    patience.steps = 100'000'000;
+    patience.memory = LinearityLimits{}.memory;
+    return judged(gathered.history(), patience);
+}
 
 LinearityChecker::LinearityChecker(LinearityLimits limits)
     : m_limits(limits)

@@ -34,6 +34,9 @@ struct Linearity
 };
 using LinearityPtr = std::shared_ptr<const Linearity>;
 
+/// Judges the operations up to an event at once. The result is the same on every machine.
+Linearity linearityOf(const trace::TracePtr&, EventId last);
+
 /// Limits for one judgement.
 struct LinearityLimits
 {

@@ -58,7 +58,8 @@ public:
             when.time = std::min(when.time, *next - lastInstant());
         }
         if (auto* act = std::get_if<scenario::MessageAction>(
-                std::get_if<scenario::Act>(&planned.line.doing))) {
+                std::get_if<scenario::Act>(&planned.line.doing));
+            act != nullptr && !act->name) {
             act->message = messageLike(act->message);
         }
         auto all = *m_course.run().interventions();

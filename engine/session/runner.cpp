@@ -2,6 +2,7 @@
 
 #include "engine/core/check.h"
 #include "engine/scenario/binding.h"
+#include "engine/session/linearity.h"
 #include "engine/session/statement.h"
 
 #include <algorithm>
@@ -362,6 +363,14 @@ void Runner::startExpectation(std::size_t line, const scenario::Expect& expect,
     using When = scenario::Expect::When;
     m_judged[line] = last().value;
     pass(LineState::Is::Waiting);
+    if (expect.when == When::Linearizable) {
+        check(output.history != nullptr, "operations are judged where there is a history");
+        const auto found = linearityOf(output.history, last());
+        const bool holds = found.state == Linearity::State::Holds;
+        const bool judged = holds || found.state == Linearity::State::Broken;
+        conclude(line, holds, "does not hold (" + found.how + ")", output, judged ? "" : found.how);
+        return;
+    }
     if (expect.when == When::Now || expect.when == When::Broken) {
         const bool broken = brokenAsExpected(m_plan->lines[line].invariant);
         const auto truth = expect.when == When::Now ? ask(line, output) : Truth{broken, broken};
@@ -488,7 +497,7 @@ void Runner::performIntervention(const RunOutput& output)
 Result<void> Runner::performAct(const scenario::Act& act, const std::string& text,
                                 const RunOutput& output)
 {
-    auto action = actionOf(act, scenario::BindingContext{m_plan.get(), &cluster()});
+    auto action = actionOf(act, scenario::BindingContext{m_plan.get(), &cluster(), &m_world});
     if (!action) {
         return action.error();
     }
@@ -545,7 +554,8 @@ std::optional<std::string> Runner::whyNot(const scenario::PlannedLine& line) con
     if (act == nullptr) {
         return "only actions on the cluster can be done by hand";
     }
-    const auto action = actionOf(*act, scenario::BindingContext{m_plan.get(), &cluster()});
+    const auto action =
+        actionOf(*act, scenario::BindingContext{m_plan.get(), &cluster(), &m_world});
     return action ? m_world.whyNot(*action) : action.error().message;
 }
 

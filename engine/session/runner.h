@@ -72,6 +72,9 @@ public:
     Runner(scenario::PlanPtr plan, sim::World world, checking::Monitor monitor);
     ~Runner() = default;
 
+    /// Saves time where a run is repeated in which no invariant breaks.
+    void dropInvariants() { m_monitor = {}; }
+
     [[nodiscard]] const scenario::Plan& plan() const { return *m_plan; }
     [[nodiscard]] const scenario::PlanPtr& planPtr() const { return m_plan; }
     [[nodiscard]] const sim::World& world() const { return m_world; }

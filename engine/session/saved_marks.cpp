@@ -126,8 +126,9 @@ SavedMarks marksOf(const trace::Trace& trace,
     };
     for (const auto& each : interventions) {
         markStep(each.line.when->event);
-        if (const auto* act = std::get_if<scenario::MessageAction>(
-                std::get_if<scenario::Act>(&each.line.doing))) {
+        if (const auto* act =
+                std::get_if<scenario::MessageAction>(std::get_if<scenario::Act>(&each.line.doing));
+            act != nullptr && !act->name) {
             markEvent(act->message);
         }
     }

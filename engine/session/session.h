@@ -50,6 +50,7 @@ struct Branch
     std::uint64_t events = 0; ///< the number of published events
     Instant now{}; ///< its current virtual time
     bool whatIf = false; ///< a simulation that continues a live run
+    BranchId story{}; ///< equal for branches of the same scenario; none for the one that was opened
 };
 
 /// The state of one invariant on the current branch.
@@ -185,6 +186,14 @@ public:
 
     /// Creates a branch that shares everything up to that event, and switches to it.
     virtual void fork(EventId at, std::string name) = 0;
+
+    /// Adds a branch that runs another scenario from its start. When it returns, that branch is
+    /// the current one. False if this session cannot have such a branch.
+    virtual bool addBranch(const std::string& /*scenario*/, const std::string& /*name*/)
+    {
+        return false;
+    }
+
     virtual void switchTo(BranchId) = 0;
     virtual void rename(BranchId, std::string name) = 0;
     virtual void remove(BranchId) = 0;

@@ -2,6 +2,7 @@
 #include "engine/session/simulated_session.h"
 
 #include <algorithm>
+#include <future>
 #include <utility>
 
 /// The branches of a simulated session: acts in the past, undo and redo.
@@ -39,11 +40,37 @@ SimulatedSession::Track* SimulatedSession::addTrack(const Track& parent, EventId
     track->id = BranchId(++m_branchIds);
     track->name = name.empty() ? "branch " + std::to_string(track->id.value) : std::move(name);
     track->parent = parent.id;
+    track->story = parent.story;
     track->forkedAt = run->last();
     track->inherited = run->interventionsDone();
     track->course = std::make_unique<Course>(view, std::move(run), "branch of " + parent.name);
     m_tracks.push_back(std::move(track));
     return m_tracks.back().get();
+}
+
+bool SimulatedSession::addBranch(const std::string& text, const std::string& name)
+{
+    auto parsed = scenario::parseScenario(text);
+    const std::array known{m_plan->protocol};
+    const auto plan = parsed ? prepare(std::move(*parsed), {}, known) : parsed.error();
+    if (!plan || m_past.states) {
+        return false;
+    }
+    const auto added = std::make_shared<std::promise<void>>();
+    const auto done = added->get_future();
+    post([&, added] {
+        stop("Paused");
+        auto& track = *m_tracks.emplace_back(std::make_unique<Track>());
+        track.id = track.story = BranchId(++m_branchIds);
+        track.name = name;
+        track.parent = current().id;
+        track.course = std::make_unique<Course>(*plan);
+        setCurrent(track);
+        publish();
+        added->set_value();
+    });
+    done.wait();
+    return true;
 }
 
 /// Executes a line at the end of the current branch, or on a new branch that begins earlier.

@@ -284,6 +284,7 @@ Snapshot SimulatedSession::describe() const
         Branch branch{
             track->id,        track->name, track->parent, track->forkedAt, track->course->trace(),
             its.last().value, its.now()};
+        branch.story = track->story;
         branch.whatIf = m_source != Source::Simulated && !track->sealed;
         if (track.get() == m_current && snapshot.running
             && m_going.pace.kind == Pace::Kind::Scaled) {

@@ -52,7 +52,7 @@ std::optional<Question> SimulatedSession::question() const
     if (!asked) {
         return std::nullopt;
     }
-    const auto& line = m_plan->lines[*asked].line;
+    const auto& line = current().course->run().plan().lines[*asked].line;
     const auto& ask = std::get<scenario::Ask>(line.doing);
     return Question{line.place.line, ask.text, ask.choices};
 }
@@ -62,7 +62,7 @@ LineResult SimulatedSession::questionResult(std::size_t line, const scenario::As
     using State = LineResult::State;
     const auto& run = current().course->run();
     const auto& state = run.lines()[line];
-    LineResult result{m_plan->lines[line].line.place.line, ask.text};
+    LineResult result{current().course->run().plan().lines[line].line.place.line, ask.text};
     result.kind = LineResult::Kind::Ask;
     result.at = state.at;
     result.about = state.about ? *state.about : lesson::Focus{};
@@ -71,7 +71,7 @@ LineResult SimulatedSession::questionResult(std::size_t line, const scenario::As
     result.because = ask.because.value_or("");
     result.judged = ask.when.has_value();
     result.decidedAt = state.decidedAt;
-    if (const auto& query = m_plan->lines[line].query) {
+    if (const auto& query = current().course->run().plan().lines[line].query) {
         result.covered = query->stateFields();
     }
     const auto given = current().answers.find(line);
@@ -98,8 +98,8 @@ std::vector<LineResult> SimulatedSession::lessons() const
     using State = LineResult::State;
     std::vector<LineResult> all;
     const auto& run = current().course->run();
-    for (std::size_t i = 0; i < m_plan->lines.size(); ++i) {
-        const auto& planned = m_plan->lines[i];
+    for (std::size_t i = 0; i < current().course->run().plan().lines.size(); ++i) {
+        const auto& planned = current().course->run().plan().lines[i];
         if (const auto* ask = statementOf<scenario::Ask>(planned)) {
             all.push_back(questionResult(i, *ask));
             continue;

@@ -90,7 +90,7 @@ void SimulatedSession::stateAt(BranchId branch, EventId event, std::function<voi
 
 std::optional<std::string> SimulatedSession::whyNot(std::string_view line) const
 {
-    auto planned = readAct(*m_plan, line);
+    auto planned = readAct(*publishedView().plan, line);
     if (!planned) {
         return planned.error().message;
     }
@@ -132,7 +132,8 @@ void SimulatedSession::step(std::uint64_t steps)
 
 Result<void> SimulatedSession::runUntil(std::string_view query)
 {
-    auto parsed = query::Query::parse(query, query::Context::of(m_plan->about, query::Scope::Both));
+    auto parsed = query::Query::parse(
+        query, query::Context::of(publishedView().plan->about, query::Scope::Both));
     if (!parsed) {
         return parsed.error();
     }
@@ -155,7 +156,7 @@ void SimulatedSession::runFor(Duration time)
 
 Result<void> SimulatedSession::act(std::string_view line, EventId at)
 {
-    auto planned = readAct(*m_plan, line);
+    auto planned = readAct(*publishedView().plan, line);
     if (!planned) {
         return planned.error();
     }
@@ -240,13 +241,17 @@ Result<std::string> SimulatedSession::asScenario() const
     if (m_past.states) {
         return fail("it began as a live run, which no scenario can repeat");
     }
+    const auto view = publishedView();
+    return Result<std::string>(boost::system::in_place_value, scenarioOf(*view.plan, view));
+}
+
+CourseView SimulatedSession::publishedView() const
+{
     const std::lock_guard lock(m_mutex);
-    for (const auto& [branch, view] : m_published->views) {
-        if (branch == m_published->snapshot.current) {
-            return Result<std::string>(boost::system::in_place_value, scenarioOf(*m_plan, view));
-        }
-    }
-    return fail("the branch no longer exists");
+    const auto& views = m_published->views;
+    return std::ranges::find(views, m_published->snapshot.current,
+                             [](const auto& each) { return each.first; })
+        ->second;
 }
 
 std::shared_ptr<const trace::StateSource> SimulatedSession::states(BranchId branch)
@@ -278,7 +283,7 @@ Result<void> SimulatedSession::save(const std::string& path, const Progress& pro
     trace::formats::SaveOptions options;
     options.states = m_past.states ? static_cast<const trace::StateSource*>(&joined) : own.get();
     if (!m_past.states) {
-        options.scenario = scenarioOf(*m_plan, *view);
+        options.scenario = scenarioOf(*view->plan, *view);
     }
     options.progress = {progress.report, progress.cancelled};
     return trace::formats::saveLightcone(path, *view->trace, EventId(view->events), options);

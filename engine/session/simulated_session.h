@@ -56,6 +56,7 @@ public:
 
     Result<void> act(std::string_view line, EventId at) override;
     void fork(EventId at, std::string name) override;
+    bool addBranch(const std::string& scenario, const std::string& name) override;
     void switchTo(BranchId) override;
     void rename(BranchId, std::string name) override;
     void remove(BranchId) override;
@@ -97,6 +98,7 @@ private:
         bool hidden = false; ///< removed by undoing its first act
         std::vector<Redo> redo{};
         Answers answers{};
+        BranchId story{};
     };
 
     enum class Mode : std::uint8_t { Stopped, Play, Steps, Until, Telling };
@@ -164,7 +166,10 @@ private:
 
     [[nodiscard]] std::optional<CourseView> viewOf(BranchId, EventId);
 
-    scenario::PlanPtr m_plan;
+    /// The current branch, for other threads.
+    [[nodiscard]] CourseView publishedView() const;
+
+    scenario::PlanPtr m_plan; ///< of the first branch
     PriorRun m_past;
     Source m_source = Source::Simulated;
 

@@ -49,6 +49,7 @@ void RunView::open(std::unique_ptr<session::Session> session)
     m_timer.stop();
     m_session = std::move(session);
     m_snapshot = {};
+    m_story = {};
     m_trace.reset();
     m_events = 0;
     m_now = {};
@@ -87,6 +88,13 @@ void RunView::open(std::unique_ptr<session::Session> session)
 void RunView::soon()
 {
     QMetaObject::invokeMethod(this, &RunView::poll, Qt::QueuedConnection);
+}
+
+bool RunView::addBranch(const std::string& scenario, const QString& name)
+{
+    const bool added = m_session && m_session->addBranch(scenario, name.toStdString());
+    poll();
+    return added;
 }
 
 void RunView::setSeldom(bool seldom)
@@ -140,6 +148,11 @@ void RunView::take()
         m_before.reset();
         m_wanted = std::min(m_wanted, EventId(m_events));
         m_wantedBefore = std::min(m_wantedBefore, m_wanted);
+        if (std::exchange(m_story, branch.story) != branch.story) {
+            // Another scenario has other nodes and texts.
+            m_state.reset();
+            emit opened();
+        }
         emit branchChanged();
         ask();
     } else if (events > m_events) {

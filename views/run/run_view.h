@@ -98,6 +98,9 @@ public:
     /// Checks for changes now instead of at the next tick.
     void soon();
 
+    /// Shows another scenario as a new branch. False if the session cannot have one.
+    bool addBranch(const std::string& scenario, const QString& name);
+
     /// Checks for changes only twice a second, because nobody seems to look.
     void setSeldom(bool seldom);
 
@@ -130,6 +133,7 @@ private:
 
     std::unique_ptr<session::Session> m_session;
     session::Snapshot m_snapshot;
+    session::BranchId m_story{};
     trace::TracePtr m_trace;
     std::uint64_t m_events = 0;
     Instant m_now{};

@@ -112,6 +112,8 @@ INSTANTIATE_TEST_SUITE_P(
         Typo{"partition {n1 n2}",
              "2:18: expected another group in braces, found the end of the "
              "line"},
+        Typo{"drop Vote from n1 n2", "2:19: expected to, found 'n2'"},
+        Typo{"drop Vote from n1 to n2 number 0", "2:32: expected a number from 1"},
         Typo{"drop 812", "2:6: expected a message's number such as #812, found '812'"},
         Typo{"rule hold Vote form n3",
              "2:16: expected from, to, times, chance or as, found 'form'"},

@@ -32,6 +32,73 @@ void interrupt(int signal)
     std::signal(signal, SIG_DFL); // A second one ends the program.
 }
 
+Result<void> readStrategy(const Options& given, Search& search)
+{
+    constexpr std::array<std::string_view, 4> names{"auto", "random", "orders", "all"};
+    const auto* name = std::ranges::find(names, given.get<std::string>("strategy"));
+    if (name == names.end()) {
+        return fail("--strategy: expected auto, random, orders or all");
+    }
+    search.strategy = static_cast<find::Strategy>(name - names.begin());
+    if (search.strategy == find::Strategy::All) {
+        search.budget = find::noBudget;
+        search.budget.restarts = given.has("crashes") ? given.get<std::uint32_t>("crashes") : 0;
+    }
+    for (const auto& card : find::budgetCards()) {
+        if (const std::string option(card.name); given.has(option)) {
+            search.budget.*card.amount = given.get<std::uint32_t>(option);
+        }
+    }
+    const auto delay = durationOf(given, "delay");
+    if (!delay) {
+        return delay.error();
+    }
+    search.delay = *delay;
+    search.anyNetwork = given.has("any-network");
+    search.reduced = given.has("reduced");
+    if (given.has("deviations")) {
+        if (search.strategy != find::Strategy::Orders) {
+            return fail("--deviations: expected --strategy orders");
+        }
+        search.deviations = given.get<std::uint32_t>("deviations");
+    }
+    return {};
+}
+
+/// What a systematic search has excluded, and within which bounds.
+std::string coverageText(const find::Coverage& coverage, const Search& wish)
+{
+    std::string text = coverage.lackedMemory
+        ? "the systematic search has stopped, because little memory was left\n"
+        : "";
+    if (!coverage.uncompared.empty()) {
+        return text
+            + fmt::format("such a run may still exist: the memory of '{}' cannot be compared\n",
+                          coverage.uncompared);
+    }
+    if (!coverage.whole && !coverage.deviations) {
+        return text + "such a run may still exist\n";
+    }
+    text += coverage.whole
+        ? fmt::format("there is none within these bounds; all {} states were seen\n",
+                      coverage.states)
+        : fmt::format("all orders with up to {} deviations were tried, within these bounds\n",
+                      *coverage.deviations);
+    std::string budget;
+    for (const auto& card : find::budgetCards()) {
+        if (const auto amount = wish.budget.*card.amount; amount > 0) {
+            budget += fmt::format(" --{} {}", card.name, amount);
+        }
+    }
+    return text
+        + fmt::format(
+               "  from {} to {}, with the nodes' random numbers of this seed\n  added:{}\n  {}\n",
+               toText(wish.from), toText(coverage.until),
+               budget.empty() ? " no fault and no request" : budget,
+               wish.anyNetwork ? "a message arrives any number of times, or never"
+                               : "a message that is not late takes at most " + toText(wish.delay));
+}
+
 Result<Search> searchOf(const Options& given)
 {
     Search search;
@@ -50,8 +117,8 @@ Result<Search> searchOf(const Options& given)
         }
         search.within = *within;
     }
-    for (const auto& card : find::budgetCards()) {
-        search.budget.*card.amount = given.get<std::uint32_t>(std::string(card.name));
+    if (const auto read = readStrategy(given, search); !read) {
+        return read.error();
     }
     search.requests = given.list("ask");
     const auto from = durationOf(given, "from");
@@ -118,13 +185,14 @@ void print(const Findings& findings, const std::vector<std::string>& files)
             std::cout << "  " << files[i] << '\n';
         }
     }
-    if (findings.runs == 0 && !findings.list.empty()) {
+    if (findings.steps == 0 && !findings.list.empty()) {
         return; // only shrunk
     }
-    std::cout << fmt::format("{}: {} runs, {} steps, {} states\n",
+    std::cout << fmt::format("{}: {}{} steps, {} states\n",
                              findings.list.empty() ? "nothing found"
                                                    : fmt::format("{} found", findings.list.size()),
-                             findings.runs, findings.steps, findings.states);
+                             findings.runs == 0 ? "" : fmt::format("{} runs, ", findings.runs),
+                             findings.steps, findings.states);
 }
 
 boost::json::object toJson(const scenario::Plan& plan, const Findings& findings,
@@ -146,9 +214,16 @@ boost::json::object toJson(const scenario::Plan& plan, const Findings& findings,
             {"file", files.empty() ? boost::json::value() : boost::json::value(files[i])},
             {"scenario", finding.scenario}});
     }
-    return {{"scenario", plan.scenario.file}, {"protocol", plan.scenario.cluster.protocol},
-            {"found", std::move(list)},       {"runs", findings.runs},
-            {"steps", findings.steps},        {"states", findings.states}};
+    return {{"scenario", plan.scenario.file},
+            {"protocol", plan.scenario.cluster.protocol},
+            {"found", std::move(list)},
+            {"runs", findings.runs},
+            {"steps", findings.steps},
+            {"states", findings.states},
+            {"exhausted", findings.coverage.whole && findings.list.empty()},
+            {"deviations",
+             findings.coverage.deviations ? boost::json::value(*findings.coverage.deviations)
+                                          : boost::json::value()}};
 }
 
 Result<Findings> shrunk(const scenario::PlanPtr& plan, const Progress& work,
@@ -191,11 +266,23 @@ void addFindOptions(Options& given)
         "KEY=VALUE: a parameter of the protocol (mistake=…) or of the simulated world")(
         "threads", options::value<unsigned>()->default_value(0),
         "how many; 0: one for each processor")("json", "as JSON");
+    given.add()("strategy", options::value<std::string>()->default_value("auto"),
+                "random; orders: more and more deviations from the usual order; all: every state, "
+                "with no faults or requests but those given; auto: random and one of the others")(
+        "delay", options::value<std::string>()->default_value("0s"),
+        "for orders and all: how long a message may take without being late")(
+        "deviations", options::value<std::uint32_t>(),
+        "for orders: try all with up to so many, then end")(
+        "reduced",
+        "for all: try steps that commute in one order; quicker, but it proves no invariant")(
+        "any-network",
+        "for all: each message may arrive in any order, any number of times, or never");
     const find::Budget usual;
     for (const auto& card : find::budgetCards()) {
-        given.add()(card.name.data(),
-                    options::value<std::uint32_t>()->default_value(usual.*card.amount),
-                    ("at most so many in one run: " + std::string(card.text)).c_str());
+        given.add()(card.name.data(), options::value<std::uint32_t>(),
+                    fmt::format("{}: at most so many in one run; by default {}", card.text,
+                                usual.*card.amount)
+                        .c_str());
     }
     given.words("scenario");
 }
@@ -271,6 +358,7 @@ int findRuns(const Words& arguments)
         std::cout << readable(toJson(**plan, *findings, written));
     } else {
         print(*findings, written);
+        std::cout << (findings->list.empty() ? coverageText(findings->coverage, *wish) : "");
     }
     return findings->list.empty() ? fine : failed;
 }

@@ -24,6 +24,8 @@ struct Budget
     std::uint32_t requests = 15;
 };
 
+constexpr Budget noBudget{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
+
 struct BudgetCard
 {
     std::string_view name;

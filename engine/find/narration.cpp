@@ -49,13 +49,27 @@ struct Teller
         return "The network now has " + names + " on one side, apart from the rest.";
     }
     std::string operator()(const scenario::Link&) const { return "The network changes."; }
-    std::string operator()(const scenario::MessageAction&) const
+    std::string operator()(const scenario::MessageAction& act) const
     {
-        return "One message has a fate of its own.";
+        const auto message = act.name ? fmt::format("{} from {} to {}", act.name->type,
+                                                    toText(act.name->from), toText(act.name->to))
+                                      : "A message";
+        switch (act.verb) {
+        case scenario::MessageVerb::Drop:
+            return message + " is lost.";
+        case scenario::MessageVerb::Duplicate:
+            return message + " is doubled.";
+        case scenario::MessageVerb::Delay:
+            return message + " is late.";
+        default:
+            return message + " arrives.";
+        }
     }
     std::string operator()(const scenario::Fire& act) const
     {
-        return "A timer of " + toText(act.node) + " fires.";
+        return act.timer == "disk"
+            ? "The writes of " + toText(act.node) + " become durable."
+            : "The timer " + act.timer + " of " + toText(act.node) + " fires.";
     }
     std::string operator()(const scenario::AddRule& act) const
     {

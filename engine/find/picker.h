@@ -38,6 +38,7 @@ public:
     {
     }
 
+    [[nodiscard]] const Requests& requests() const { return m_requests; }
     [[nodiscard]] Taste taste(Dice&) const;
 
     /// Picks an act that is possible now and charges it to the budget. Returns nothing if the

@@ -80,6 +80,8 @@ public:
             return text(value, facet);
         case ShapeKind::UInt:
             return m_dice.chance(0.5) ? value : Value::unsignedInteger(shape, m_dice.below(6));
+        case ShapeKind::Real:
+            return Value::real(shape, value.asReal() * static_cast<double>(m_dice.below(3)));
         case ShapeKind::Int:
             return m_dice.chance(0.5)
                 ? value

@@ -1,13 +1,14 @@
 #include "engine/find/search.h"
 
+#include "engine/find/exploration.h"
+#include "engine/find/parallel.h"
 #include "engine/find/shrink.h"
 #include "engine/find/walk.h"
+#include "engine/session/memory_limit.h"
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
 #include <fmt/format.h>
-#include <thread>
 #include <utility>
 
 namespace lightcone::find {
@@ -21,6 +22,28 @@ constexpr std::size_t runsInRound = 64;
 
 /// The maximum number of snapshots from which later runs can continue.
 constexpr std::size_t mostMoments = 256;
+
+/// The automatic search begins its systematic part after so many random steps.
+constexpr std::uint64_t randomFirst = 500'000;
+
+/// A systematic search stops when less memory is left. Its table doubles when it grows.
+bool lacksMemory(std::uint64_t states)
+{
+    constexpr std::uint64_t mostStates = 4'000'000'000;
+    constexpr std::uint64_t reserve = std::uint64_t{256} << 20;
+    const auto left = session::memoryLeft();
+    return states > mostStates || (left && *left < reserve + 24 * states);
+}
+
+/// Whether the whole space may be small enough.
+bool isSmall(const Budget& budget)
+{
+    std::uint64_t sum = 0;
+    for (const auto& card : budgetCards()) {
+        sum += budget.*card.amount;
+    }
+    return sum <= 4;
+}
 
 /// Adds clients, because concurrent requests need several. A scenario that sets `clients` or has a
 /// load stays unchanged.
@@ -53,55 +76,6 @@ std::vector<scenario::PlannedLine> loadsFor(const scenario::Plan& plan)
         }
     }
     return loads;
-}
-
-Result<SearchContext> groundOf(const scenario::PlanPtr& given, const Search& wish)
-{
-    const auto prepared = prepare(withClients(given->scenario));
-    if (!prepared) {
-        return prepared.error();
-    }
-    const auto& plan = *prepared;
-    auto past = pastOf(plan);
-    if (!past) {
-        return past.error();
-    }
-    auto requests = Requests::make(plan, wish.requests);
-    if (!requests) {
-        return requests.error();
-    }
-    if (wish.question.empty() && wish.within != Duration::zero()) {
-        return fail("expected a query that is to hold after the repairs");
-    }
-    std::optional<query::Query> question;
-    if (!wish.question.empty()) {
-        auto read =
-            query::Query::parse(wish.question, query::Context::of(plan->about, query::Scope::Both));
-        if (!read) {
-            return read.error();
-        }
-        question = std::move(*read);
-    }
-    SearchContext ground{plan,
-                         std::move(*past),
-                         {},
-                         loadsFor(*plan),
-                         std::move(question),
-                         Picker(std::move(*requests)),
-                         StateHash(*plan),
-                         wish.budget,
-                         Instant(wish.from),
-                         {}};
-    for (const auto& act : ground.past.acts) {
-        auto line = readAct(*plan, act.text);
-        if (!line) {
-            return line.error();
-        }
-        ground.own.push_back(std::move(*line));
-    }
-    ground.end = std::max(ground.past.end, ground.from) + wish.settle;
-    ground.within = wish.within;
-    return ground;
 }
 
 /// The scenario that repeats a run.
@@ -156,31 +130,125 @@ public:
 
     Result<Findings> run()
     {
-        for (std::uint64_t round = 0; !isOver(); ++round) {
-            const auto results = walk(round);
-            for (const auto& result : results) {
-                if (isDone()) {
-                    break;
-                }
-                if (!result.problem.empty()) {
-                    return fail("the question cannot be judged: " + result.problem);
-                }
-                ++m_findings.runs;
-                m_findings.steps += result.steps;
-                learn(result);
-                if (result.breach) {
-                    keep(result);
-                }
+        const bool systematic =
+            m_wish.strategy == Strategy::Orders || m_wish.strategy == Strategy::All;
+        if (systematic) {
+            if (auto begun = beginExploring(); !begun) {
+                return begun.error();
+            }
+        }
+        bool mayExplore = m_wish.strategy == Strategy::Automatic;
+        for (std::uint64_t round = 0; !isOver() && (m_exploration || !systematic);) {
+            if (mayExplore && m_findings.steps >= randomFirst) {
+                mayExplore = false;
+                (void)beginExploring(); // some scenarios allow only random runs
+            }
+            // In an automatic search, a sixteenth of the steps is systematic.
+            if (m_exploration && (systematic || 16 * m_exploredSteps < m_findings.steps)) {
+                explore();
+            } else {
+                takeRuns(walk(round++));
             }
             m_work.report(share());
-            m_work.describe(fmt::format("{} runs, {} steps, {} states, {} found", m_findings.runs,
-                                        m_findings.steps, m_known.size(), m_findings.list.size()));
+            m_work.describe(fmt::format("{} steps, {} states, {} found", m_findings.steps, states(),
+                                        m_findings.list.size()));
         }
-        m_findings.states = m_known.size();
+        if (!m_problem.empty()) {
+            return fail("the question cannot be judged: " + m_problem);
+        }
+        m_findings.states = states();
         return std::move(m_findings);
     }
 
 private:
+    [[nodiscard]] std::uint64_t states() const
+    {
+        return m_known.size() + m_findings.coverage.states;
+    }
+
+    void takeRuns(const std::vector<WalkResult>& results)
+    {
+        for (const auto& result : results) {
+            if (isDone()) {
+                break;
+            }
+            ++m_findings.runs;
+            m_findings.steps += result.steps;
+            m_findings.events += result.events;
+            learn(result);
+            keep(result);
+        }
+    }
+
+    Result<void> beginExploring()
+    {
+        auto space = spaceOf(m_ground, m_wish);
+        if (!space) {
+            return space.error();
+        }
+        if (space->early) {
+            keep(*space->early);
+            return {};
+        }
+        if (m_wish.strategy == Strategy::Orders
+            || (m_wish.strategy == Strategy::Automatic && !isSmall(m_wish.budget))) {
+            m_deviations = m_wish.deviations.value_or(0);
+        }
+        m_findings.coverage.until = m_ground.end;
+        m_exploration.emplace(m_space.emplace(std::move(*space)), m_deviations);
+        return {};
+    }
+
+    void explore()
+    {
+        constexpr std::uint64_t betweenLooksAtMemory = 50'000;
+        auto& coverage = m_findings.coverage;
+        const auto before = m_exploration->steps();
+        const auto failed = m_exploration->advance();
+        const auto steps = m_exploration->steps();
+        m_findings.steps += steps - before;
+        m_exploredSteps += steps - before;
+        coverage.states = std::max(coverage.states, m_exploration->states());
+        for (const auto& run : failed) {
+            m_exploredWell = false;
+            if (!hasEnough()) {
+                keep(run);
+            }
+        }
+        if (m_exploration->isOver()) {
+            endExploration();
+        } else if (before / betweenLooksAtMemory != steps / betweenLooksAtMemory
+                   && lacksMemory(coverage.states)) {
+            coverage.lackedMemory = true;
+            m_exploration.reset();
+        }
+    }
+
+    void endExploration()
+    {
+        auto& coverage = m_findings.coverage;
+        for (const auto& invariant : m_space->start.monitor.invariants()) {
+            if (!invariant->fingerprint()) {
+                coverage.uncompared = invariant->card().name;
+            }
+        }
+        if (m_exploredWell && coverage.uncompared.empty()) {
+            coverage.whole = !m_deviations && (!m_wish.reduced || m_ground.question);
+            coverage.deviations = m_deviations;
+        }
+        if (m_exploration->wasBounded() && !m_wish.deviations) {
+            m_exploration.emplace(*m_space, ++*m_deviations);
+        } else {
+            m_exploration.reset();
+        }
+    }
+
+    [[nodiscard]] bool hasEnough() const
+    {
+        return !m_problem.empty()
+            || ((m_wish.endsWithFirst || m_ground.question) && !m_findings.list.empty());
+    }
+
     [[nodiscard]] Duration spent() const { return Clock::now() - m_begin - m_shrinking; }
 
     [[nodiscard]] double share() const
@@ -196,9 +264,7 @@ private:
     /// Whether the runs so far are enough. The answer does not depend on the time.
     [[nodiscard]] bool isDone() const
     {
-        const bool one = m_wish.endsWithFirst || m_ground.question;
-        return (one && !m_findings.list.empty())
-            || (m_wish.steps != 0 && m_findings.steps >= m_wish.steps);
+        return hasEnough() || (m_wish.steps != 0 && m_findings.steps >= m_wish.steps);
     }
 
     [[nodiscard]] bool isOver() const
@@ -213,25 +279,13 @@ private:
         const auto origin = std::make_shared<const Origin>(m_ground, m_seed + round);
         const Moment fresh(m_ground, origin);
         std::vector<WalkResult> results(runsInRound);
-        std::atomic<std::size_t> next{0};
-        const auto work = [&] {
-            for (auto i = next++; i < runsInRound; i = next++) {
-                const bool undisturbed = round == 0 && i == 0;
-                auto dice = Dice(m_seed).fork(round * runsInRound + i + 1);
-                const bool goesOn = !m_moments.empty() && dice.chance(0.5);
-                const auto& start = goesOn ? *m_moments[dice.below(m_moments.size())] : fresh;
-                results[i] = Walk(m_ground, start, dice, m_known).run(undisturbed);
-            }
-        };
-        const auto threads = m_wish.threads != 0
-            ? m_wish.threads
-            : std::max(1U, std::thread::hardware_concurrency());
-        std::vector<std::jthread> others;
-        for (unsigned i = 1; i < threads; ++i) {
-            others.emplace_back(work);
-        }
-        work();
-        others.clear(); // joins
+        inParallel(runsInRound, threadsFor(m_wish.threads), [&](std::size_t i, unsigned) {
+            const bool undisturbed = round == 0 && i == 0;
+            auto dice = Dice(m_seed).fork(round * runsInRound + i + 1);
+            const bool goesOn = !m_moments.empty() && dice.chance(0.5);
+            const auto& start = goesOn ? *m_moments[dice.below(m_moments.size())] : fresh;
+            results[i] = Walk(m_ground, start, dice, m_known).run(undisturbed);
+        });
         return results;
     }
 
@@ -256,7 +310,8 @@ private:
         const auto isKnown = [&](const Finding& each) {
             return each.breach.isLike(*result.breach);
         };
-        if (std::ranges::any_of(m_findings.list, isKnown)) {
+        m_problem = result.problem;
+        if (!result.breach || std::ranges::any_of(m_findings.list, isKnown)) {
             return;
         }
         Finding finding;
@@ -288,16 +343,75 @@ private:
     std::unordered_set<std::uint64_t> m_known;
     std::vector<std::shared_ptr<const Moment>> m_moments;
     std::size_t m_replaced = 0;
+    std::string m_problem;
+    std::optional<Space> m_space;
+    std::optional<Exploration> m_exploration;
+    std::optional<std::uint32_t> m_deviations;
+    std::uint64_t m_exploredSteps = 0;
+    bool m_exploredWell = true;
     Clock::time_point m_begin = Clock::now();
     Clock::duration m_shrinking{};
 };
 
 } // namespace
 
+Result<SearchContext> contextOf(const scenario::PlanPtr& given, const Search& wish)
+{
+    const auto prepared = wish.budget.requests == 0 ? Result<scenario::PlanPtr>(given)
+                                                    : prepare(withClients(given->scenario));
+    if (!prepared) {
+        return prepared.error();
+    }
+    const auto& plan = *prepared;
+    auto past = pastOf(plan);
+    if (!past) {
+        return past.error();
+    }
+    auto requests = Requests::make(plan, wish.requests);
+    if (!requests) {
+        return requests.error();
+    }
+    if (wish.question.empty() && wish.within != Duration::zero()) {
+        return fail("expected a query that is to hold after the repairs");
+    }
+    if (wish.anyNetwork && wish.strategy != Strategy::All) {
+        return fail("a network without bounds needs the search of all states");
+    }
+    std::optional<query::Query> question;
+    if (!wish.question.empty()) {
+        auto read =
+            query::Query::parse(wish.question, query::Context::of(plan->about, query::Scope::Both));
+        if (!read) {
+            return read.error();
+        }
+        question = std::move(*read);
+    }
+    SearchContext ground{plan,
+                         std::move(*past),
+                         {},
+                         loadsFor(*plan),
+                         std::move(question),
+                         Picker(std::move(*requests)),
+                         StateHash(*plan),
+                         wish.budget,
+                         Instant(wish.from),
+                         {}};
+    for (const auto& act : ground.past.acts) {
+        auto line = readAct(*plan, act.text);
+        if (!line) {
+            return line.error();
+        }
+        ground.own.push_back(std::move(*line));
+    }
+    ground.end = std::max(ground.past.end, ground.from) + wish.settle;
+    ground.within = wish.within;
+    return ground;
+}
+
 Result<Findings> search(const scenario::PlanPtr& plan, const Search& wish, const Progress& work,
                         const std::function<void(const Finding&)>& found)
 {
-    const auto ground = groundOf(plan, wish);
+    const auto ground = contextOf(plan, wish);
     return ground ? Searcher(*ground, wish, work, found).run() : ground.error();
 }
 

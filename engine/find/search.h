@@ -9,10 +9,18 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace lightcone::find {
+
+enum class Strategy : std::uint8_t {
+    Automatic, ///< random, and from time to time one of the others
+    Random,
+    Orders, ///< all runs with no deviation from the usual order, then with one, with two, …
+    All, ///< the whole space
+};
 
 /// The goal of a search and its limits.
 struct Search
@@ -30,6 +38,13 @@ struct Search
     bool endsWithFirst = true; ///< otherwise the search continues after a finding
     bool shrinks = true;
     unsigned threads = 0; ///< 0: one for each processor
+    Strategy strategy = Strategy::Automatic;
+
+    // For Orders and All:
+    Duration delay{}; ///< how long a message may take without being late
+    bool anyNetwork = false; ///< each message may arrive at any time, any number of times
+    bool reduced = false; ///< All shows the invariants one order of steps that commute
+    std::optional<std::uint32_t> deviations{}; ///< Orders tries only this bound
 };
 
 struct Finding
@@ -41,14 +56,27 @@ struct Finding
     Duration after{}; ///< the time of the search until then, without shrinking
 };
 
+/// What a systematic search has seen to the end without a finding.
+struct Coverage
+{
+    bool whole = false; ///< there is no such run within the bounds
+    std::optional<std::uint32_t> deviations{}; ///< all runs with up to so many were tried
+    std::string uncompared{}; ///< an invariant whose memory keeps `whole` from being true
+    bool lackedMemory = false;
+    std::uint64_t states = 0;
+    Instant until{};
+};
+
 struct Findings
 {
     std::vector<Finding> list{}; ///< each breach once
     std::uint64_t steps = 0;
     std::uint64_t runs = 0;
-    std::uint64_t states = 0; ///< the number of different states, coarsely
+    std::uint64_t states = 0; ///< the number of different states; coarsely in random runs
     /// Findings dropped because their scenario did not reproduce them.
     std::uint64_t unrepeated = 0;
+    Coverage coverage{};
+    std::uint64_t events = 0; ///< of the random runs
 };
 
 /// Adds random faults and requests to the scenario and searches for a run that fails. The same

@@ -15,6 +15,8 @@ namespace {
 using namespace std::chrono_literals;
 using scenario::When;
 
+const std::string expectsLinearizable = "expect history linearizable";
+
 constexpr std::size_t mostTrials = 4000;
 
 std::optional<Duration> timeOf(const scenario::Line& line)
@@ -88,6 +90,9 @@ public:
             }
         }
         m_most = m_trials + mostTrials; // A new budget, so that the final pass always runs.
+        if (!spreadDeliveries(1ms)) {
+            spreadDeliveries(10us);
+        }
         endSoon();
         while (removeLinesOf(1)) { }
     }
@@ -250,6 +255,22 @@ private:
         }
     }
 
+    /// A systematic search delivers messages in no time. Gaps make them visible on the timeline.
+    bool spreadDeliveries(Duration gap)
+    {
+        auto next = m_best;
+        Duration last{};
+        for (auto& line : next.lines) {
+            const bool delivers =
+                std::get_if<scenario::MessageAction>(std::get_if<scenario::Act>(&line.doing))
+                != nullptr;
+            if (timeOf(line)) {
+                last = line.when->time = std::max(line.when->time, delivers ? last + gap : last);
+            }
+        }
+        return accept(std::move(next));
+    }
+
     bool moveTo(std::size_t line, Duration time)
     {
         return tryWith(line, [&](scenario::Line& each) {
@@ -332,13 +353,14 @@ std::optional<Draft> flatDraftOf(const scenario::PlanPtr& plan, const Breach& br
             draft.lines.push_back(std::move(*line));
         }
     };
-    if (!breach.isInvariant) {
+    const bool judgedLast = breach.what == expectsLinearizable;
+    if (!breach.isInvariant && !judgedLast) {
         add(breach.what, std::nullopt);
     }
     for (const auto& act : past->acts) {
         add(act.text, act.at);
     }
-    add("stop", breach.at + 10ms);
+    add(judgedLast ? breach.what : "stop", std::max(breach.at, past->end) + 10ms);
     return draft;
 }
 
@@ -379,6 +401,12 @@ Result<Lesson> shrink(const scenario::PlanPtr& plan, const Progress& work)
 {
     const auto trial = tryOut(plan);
     if (!trial.breach) {
+        // A protocol need not promise linearizability.
+        const Breach impossible{expectsLinearizable, false};
+        const auto flat = flatDraftOf(plan, impossible);
+        if (auto lesson = flat ? shrink(*flat, impossible, work) : std::nullopt) {
+            return std::move(*lesson);
+        }
         return fail("the scenario does not fail, so there is nothing to shrink");
     }
     if (const auto flat = flatDraftOf(plan, *trial.breach)) {

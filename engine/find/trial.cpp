@@ -14,7 +14,9 @@ bool needsHistory(const scenario::Plan& plan)
 {
     return !plan.interventions.empty()
         || std::ranges::any_of(plan.lines, [](const scenario::PlannedLine& line) {
-               return !line.about.empty() || (line.query && line.query->asksEvents());
+               const auto* expect = std::get_if<scenario::Expect>(&line.line.doing);
+               return (expect != nullptr && expect->when == scenario::Expect::When::Linearizable)
+                   || !line.about.empty() || (line.query && line.query->asksEvents());
            });
 }
 
@@ -45,6 +47,12 @@ bool seesFailedLine(const session::Runner& run, const Breach* wanted, Trial& tri
             return true;
         }
         if (wanted == nullptr || (!wanted->isInvariant && wanted->what == line.text)) {
+            const auto unjudged = [&](const session::Failure& failure) {
+                return failure.text.starts_with("'" + line.text + "' cannot be judged");
+            };
+            if (std::ranges::any_of(run.failures(), unjudged)) {
+                continue;
+            }
             trial.breach = Breach{line.text, false, "it failed", run.now(),
                                   wanted != nullptr && wanted->afterRepairs};
             return true;

@@ -91,6 +91,7 @@ Walk::Walk(const SearchContext& ground, Moment start, Dice dice,
 
 WalkResult Walk::run(bool undisturbed)
 {
+    const auto first = m_at.world.last();
     const auto taste = m_ground.picker.taste(m_dice);
     if (!undisturbed && m_at.acts.empty() && m_ground.from == Instant{} && m_dice.chance(0.25)) {
         beginLoad();
@@ -118,6 +119,40 @@ WalkResult Walk::run(bool undisturbed)
     if (m_ground.within != Duration::zero() && m_result.steps < mostSteps) {
         awaitRecovery();
     }
+    m_result.events = m_at.world.last().value - first.value;
+    return finish();
+}
+
+std::optional<WalkResult> Walk::runUntil(Instant until)
+{
+    const auto& own = m_ground.past.acts;
+    bool found = judge();
+    while (!found && m_at.world.instant() < until) {
+        const auto next = m_at.next < own.size() ? std::min(own[m_at.next].at, until) : until;
+        m_result.steps = 0; // the scenario has run before, so it needs no limit
+        found = passTime(next) || (m_result.steps < mostSteps && next < until && performOwn());
+    }
+    return found ? std::optional(finish()) : std::nullopt;
+}
+
+std::vector<std::pair<TimedAct, sim::Action>> Walk::remainingActs()
+{
+    std::vector<std::pair<TimedAct, sim::Action>> acts;
+    m_at.monitor = {};
+    for (; m_at.next < m_ground.past.acts.size(); ++m_at.next) {
+        const auto& act = m_ground.past.acts[m_at.next];
+        m_at.world.advanceTo(act.at - 1ns, nullptr);
+        m_at.world.waitUntil(act.at);
+        if (const auto action = ownAction(m_at.next)) {
+            acts.emplace_back(act, *action);
+            perform(*action, act.text);
+        }
+    }
+    return acts;
+}
+
+WalkResult Walk::finish()
+{
     m_result.seed = m_at.origin->plan->settings.seed;
     if (m_result.breach) {
         m_result.acts = std::move(m_at.acts);
@@ -205,13 +240,17 @@ bool Walk::passTime(Instant until)
 bool Walk::performOwn()
 {
     const auto place = m_at.next++;
-    const auto& text = m_ground.past.acts[place].text;
+    const auto action = ownAction(place);
+    return action && perform(*action, m_ground.past.acts[place].text);
+}
+
+Result<sim::Action> Walk::ownAction(std::size_t place)
+{
     if (const auto& load = m_at.origin->own[place]) {
-        return perform(*load, text);
+        return *load;
     }
     const auto& act = std::get<scenario::Act>(m_ground.own[place].line.doing);
-    const auto action = actionOf(act, {m_ground.plan.get(), &cluster({})});
-    return action && perform(*action, text);
+    return actionOf(act, {m_ground.plan.get(), &cluster({}), &m_at.world});
 }
 
 void Walk::beginLoad()

@@ -58,6 +58,11 @@ struct SearchContext
     Duration within{}; ///< see Search::within
 };
 
+struct Search;
+
+/// The error says what is wrong with the question or the requests.
+Result<SearchContext> contextOf(const scenario::PlanPtr&, const Search&);
+
 /// What all runs with one seed share. Loads are made once, because that takes long.
 struct Origin
 {
@@ -86,6 +91,7 @@ struct Moment
 struct WalkResult
 {
     std::uint64_t steps = 0;
+    std::uint64_t events = 0;
     std::optional<Breach> breach{};
     std::vector<TimedAct> acts{}; ///< what led to the breach
     std::uint64_t seed = 0;
@@ -103,12 +109,21 @@ public:
     /// undisturbed: only the scenario itself.
     WalkResult run(bool undisturbed);
 
+    /// Runs only the scenario itself, up to that instant. Returns the run if it fails by then.
+    std::optional<WalkResult> runUntil(Instant);
+    [[nodiscard]] const Moment& moment() const { return m_at; }
+
+    /// Runs the rest of the scenario, and returns its acts with the nodes that they have selected.
+    std::vector<std::pair<TimedAct, sim::Action>> remainingActs();
+
 private:
     bool passTime(Instant until);
     bool act(const Taste&);
     void awaitRecovery();
     bool perform(const sim::Action&);
     bool performOwn();
+    Result<sim::Action> ownAction(std::size_t);
+    WalkResult finish();
     bool perform(const sim::Action&, std::string text);
     bool judge();
     bool ask(NodeId stepped);

@@ -3515,6 +3515,10 @@
         <source>Shrink this failing run</source>
         <translation>精简这次失败的运行</translation>
     </message>
+    <message>
+        <source>found run</source>
+        <translation>找到的运行</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::Notice</name>
@@ -4276,10 +4280,6 @@
         <translation>正在搜索…</translation>
     </message>
     <message>
-        <source>Nothing was found. The search is random, so such a run may still exist.</source>
-        <translation>没有找到。搜索是随机的，所以这样的运行仍可能存在。</translation>
-    </message>
-    <message>
         <source>Found a run that breaks “%1”: %2</source>
         <translation>找到一次打破“%1”的运行：%2</translation>
     </message>
@@ -4298,6 +4298,42 @@
     <message>
         <source>Found a run where it still does not hold at %1.</source>
         <translation>找到一次运行，条件到 %1 仍不成立。</translation>
+    </message>
+    <message>
+        <source>Try:</source>
+        <translation>尝试：</translation>
+    </message>
+    <message>
+        <source>Random runs and orders</source>
+        <translation>随机运行和各种顺序</translation>
+    </message>
+    <message>
+        <source>Random runs only</source>
+        <translation>仅随机运行</translation>
+    </message>
+    <message>
+        <source>Orders, the most usual first</source>
+        <translation>各种顺序，常见的优先</translation>
+    </message>
+    <message>
+        <source>All states, of a small cluster</source>
+        <translation>小集群的所有状态</translation>
+    </message>
+    <message>
+        <source>There is none within this budget until %1: all %2 states were seen. This holds for the random time-outs of this seed, and for messages that arrive at once unless they are late.</source>
+        <translation>在此预算内，到 %1 为止不存在这样的运行：已检查全部 %2 个状态。前提是使用此种子的随机超时，且未延迟的消息立即到达。</translation>
+    </message>
+    <message>
+        <source>Nothing was found, but such a run may still exist.</source>
+        <translation>未找到，但这样的运行仍可能存在。</translation>
+    </message>
+    <message>
+        <source>All orders were tried up to this number of deviations: %1.</source>
+        <translation>已尝试偏离不超过 %1 次的所有顺序。</translation>
+    </message>
+    <message>
+        <source>There was too little memory for more states.</source>
+        <translation>内存不足，无法检查更多状态。</translation>
     </message>
 </context>
 <context>

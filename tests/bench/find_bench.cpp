@@ -17,6 +17,7 @@ struct Setting
 {
     std::string cluster{};
     Budget budget{};
+    std::vector<std::string> requests{};
 };
 
 Budget withDisks()
@@ -61,7 +62,8 @@ const std::map<std::string, Setting>& settings()
          {"nodes=5 maxBatch=1 window=1 preVote=false checkQuorum=false", {}}},
         {"forgetsVote", {"nodes=3 preVote=false checkQuorum=false", {}}},
         {"unsafeMembershipChange", {"nodes=3 spares=2", {}}},
-        {"changesMembersTooEarly", {"nodes=4 spares=1 preVote=false checkQuorum=false", {}}},
+        {"changesMembersTooEarly",
+         {"nodes=4 spares=1 preVote=false checkQuorum=false", {}, {"addServer", "removeServer"}}},
         {"countsUnwritten", {"nodes=3 grouped=true", withDisks()}},
         {"heartbeatsWithoutDisk", {"nodes=3", withDisks()}},
         {"disjointQuorums", {"nodes=5 q1=4 q2=2", {}}},
@@ -101,6 +103,7 @@ void measure(const std::string& protocol, const std::string& mistake, Duration m
     Search wish;
     wish.time = most;
     wish.budget = setting.budget;
+    wish.requests = setting.requests;
     const auto findings = search(*plan, wish);
     if (!findings) {
         std::cout << mistake << ": " << findings.error().text() << '\n';

@@ -104,7 +104,9 @@ void MainWindow::askFind()
             return m_shared.services.openText(scenario.toStdString());
         };
         dialog->hide();
-        if (m_files->replaceRun({{}, tr("Starting the run…"), tr("The run cannot start"), open})) {
+        if (m_shared.run.addBranch(scenario.toStdString(), tr("found run"))
+            || m_files->replaceRun(
+                {{}, tr("Starting the run…"), tr("The run cannot start"), open})) {
             dialog->deleteLater();
             emit m_files->opened();
         } else {

@@ -47,6 +47,7 @@ FindDialog::FindDialog(const theme::Theme& theme, run::RunView& run, Instant now
     column->addWidget(m_question);
     column->addLayout(makeRecovery());
     column->addWidget(m_fromNow);
+    column->addLayout(makeStrategy());
     column->addWidget(new QLabel(tr("At most, in one run:"), this));
     column->addLayout(makeBudget());
     column->addWidget(m_bar);
@@ -94,6 +95,53 @@ QLayout* FindDialog::makeRecovery()
     return row;
 }
 
+QLayout* FindDialog::makeStrategy()
+{
+    m_strategy = new QComboBox(this);
+    m_strategy->setAccessibleName(tr("Try:"));
+    m_strategy->addItems({tr("Random runs and orders"), tr("Random runs only"),
+                          tr("Orders, the most usual first"),
+                          tr("All states, of a small cluster")});
+    connect(m_strategy, &QComboBox::currentIndexChanged, this, [this](int index) {
+        // The usual budget has far too many states. Amounts that the user has changed stay.
+        const bool all = static_cast<find::Strategy>(index) == find::Strategy::All;
+        for (std::size_t i = 0; i < m_amounts.size(); ++i) {
+            const auto amount =
+                (all ? find::noBudget : find::Budget{}).*find::budgetCards()[i].amount;
+            if (!m_amounts[i]->property("edited").toBool()) {
+                const QSignalBlocker quiet(m_amounts[i]);
+                m_amounts[i]->setValue(static_cast<int>(amount));
+            }
+        }
+    });
+    auto* row = new QHBoxLayout;
+    row->addWidget(new QLabel(tr("Try:"), this));
+    row->addWidget(m_strategy);
+    row->addStretch();
+    return row;
+}
+
+QString FindDialog::coverageText() const
+{
+    const auto& coverage = m_findings->coverage;
+    if (coverage.whole) {
+        return tr("There is none within this budget until %1: all %2 states were seen. This holds "
+                  "for the random time-outs of this seed, and for messages that arrive at once "
+                  "unless they are late.")
+            .arg(Wording::at(coverage.until), Wording::count(coverage.states));
+    }
+    auto text = tr("Nothing was found, but such a run may still exist.");
+    if (coverage.deviations) {
+        text += u' '
+            + tr("All orders were tried up to this number of deviations: %1.")
+                  .arg(*coverage.deviations);
+    }
+    if (coverage.lackedMemory) {
+        text += u' ' + tr("There was too little memory for more states.");
+    }
+    return text;
+}
+
 QLayout* FindDialog::makeBudget()
 {
     const QHash<QString, QString> labels{{"crashes", tr("Crashes")},
@@ -116,6 +164,7 @@ QLayout* FindDialog::makeBudget()
         box->setRange(0, 999);
         box->setValue(value);
         box->setAccessibleName(label);
+        connect(box, &QSpinBox::valueChanged, box, [box] { box->setProperty("edited", true); });
         grid->addWidget(new QLabel(label, this), cell / columns, cell % columns, Qt::AlignRight);
         grid->addWidget(box, cell / columns, cell % columns + 1);
         return box;
@@ -137,6 +186,7 @@ void FindDialog::startOrStop()
         return;
     }
     find::Search search;
+    search.strategy = static_cast<find::Strategy>(m_strategy->currentIndex());
     search.question = m_question->text().trimmed().toStdString();
     search.from = m_fromNow->isChecked() ? m_now.time_since_epoch() : Duration::zero();
     search.within = std::chrono::milliseconds(m_recovers->isChecked() ? m_within->value() : 0);
@@ -173,7 +223,7 @@ void FindDialog::finish()
         m_outcome->setText(q(m_findings.error().message));
         return;
     }
-    auto verdict = tr("Nothing was found. The search is random, so such a run may still exist.");
+    auto verdict = coverageText();
     if (!m_findings->list.empty()) {
         const auto& breach = m_findings->list.front().breach;
         const auto& about = m_trace->about();

@@ -5,6 +5,7 @@
 #include "views/theme/theme.h"
 
 #include <QCheckBox>
+#include <QComboBox>
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
@@ -38,6 +39,8 @@ signals:
 private:
     QLayout* makeBudget();
     QLayout* makeRecovery();
+    QLayout* makeStrategy();
+    [[nodiscard]] QString coverageText() const;
     void startOrStop();
     void finish();
 
@@ -48,6 +51,7 @@ private:
     QCheckBox* m_fromNow;
     QCheckBox* m_recovers = nullptr;
     QSpinBox* m_within = nullptr;
+    QComboBox* m_strategy = nullptr; ///< in the order of find::Strategy
     std::vector<QSpinBox*> m_amounts; ///< in the order of find::budgetCards()
     QSpinBox* m_seconds = nullptr;
     QProgressBar* m_bar;

@@ -114,7 +114,9 @@ void TimelineCommands::fill(QMenu& menu, QPoint at)
     const auto event = m_canvas.eventAt(at);
     const auto trace = m_shared.run.trace();
     const auto& checks = m_shared.run.snapshot().checks;
-    if (std::ranges::any_of(checks, [](const auto& each) { return bool(each.brokenAt); })) {
+    const auto& linearity = m_shared.run.linearity();
+    if ((linearity && linearity->state == session::Linearity::State::Broken)
+        || std::ranges::any_of(checks, [](const auto& each) { return bool(each.brokenAt); })) {
         menu.addAction(m_actions["shrink"]);
         menu.addSeparator();
     }

@@ -25,6 +25,20 @@ TEST_F(CliTest, TheJobsOfACampaignAreMerged)
     }
 }
 
+TEST_F(CliTest, AWholeSearchNamesItsBounds)
+{
+    put("small.scenario", "cluster raft nodes=2\n");
+    const auto command = "find " + at("small.scenario") + " --broken --settle 400ms --strategy ";
+    const auto all = cli(command + "all --crashes 1");
+    EXPECT_EQ(all.status, 0);
+    EXPECT_THAT(all.out, testing::HasSubstr("there is none within these bounds"));
+    EXPECT_THAT(all.out, testing::HasSubstr("added: --crashes 1 --restarts 1\n"));
+    const auto orders = boost::json::parse(cli(command + "orders --deviations 1 --json").out);
+    EXPECT_EQ(orders.at("exhausted"), false);
+    EXPECT_EQ(orders.at("deviations"), 1);
+    expectComplaint(command + "some", "expected auto, random, orders or all");
+}
+
 TEST_F(CliTest, AFailingScenarioIsShrunk)
 {
     const auto command = "find --shrink " + at("election.scenario");

@@ -185,11 +185,25 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
     search->click(); // stops it
     EXPECT_TRUE(says("Nothing was found"));
     EXPECT_FALSE(watch->isEnabled());
+    dialog->findChild<QComboBox*>()->setCurrentIndex(static_cast<int>(find::Strategy::All));
+    search->click();
+    EXPECT_TRUE(says("There is none within this budget"));
+    dialog->findChild<QComboBox*>()->setCurrentIndex(0);
     question->clear();
     search->click();
     ASSERT_TRUE(says("Found a run that breaks"));
     watch->click();
     EXPECT_NE(run.session().asScenario().value().find("say \""), std::string::npos);
+    ASSERT_EQ(run.snapshot().branches.size(), 2U);
+    run.session().play({session::Pace::Kind::Unbounded, 1});
+    EXPECT_TRUE(waitUntil([&] {
+        return std::ranges::any_of(run.snapshot().checks,
+                                   [](const auto& each) { return bool(each.brokenAt); });
+    }));
+    const auto first = run.snapshot().branches.front();
+    run.session().switchTo(first.id);
+    EXPECT_TRUE(waitUntil([&] { return run.trace() == first.trace && window->settled(); }));
+    EXPECT_EQ(run.session().asScenario().value().find("say \""), std::string::npos);
 }
 
 } // namespace

@@ -166,8 +166,27 @@ Result<bool> Repetition::advance(Duration slice)
             return fail(cluster.problem().value_or("it has taken another course"));
         }
     }
+    if (awaitsNotes()) {
+        m_host->wait(slice);
+        const auto collected = collect();
+        return collected ? Result<bool>(false) : collected.error();
+    }
     finish();
     return true;
+}
+
+/// A node that answers nothing may still be working on old messages. Its notes and states would
+/// then be taken for new ones.
+bool Repetition::awaitsNotes()
+{
+    if (!m_notesUntil) {
+        m_notesUntil = elapsed() + extraTime;
+    }
+    const auto& cluster = m_host->world().cluster();
+    return m_differences == 0 && elapsed() < *m_notesUntil
+        && std::ranges::any_of(cluster.nodes(), [&](NodeId node) {
+               return cluster.lifeOf(node) == trace::Life::Up && outputOf(node).newNotes < 0;
+           });
 }
 
 /// Notes the differences, and passes on what the programs have written beyond the first run.

@@ -6,6 +6,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -60,6 +61,7 @@ private:
     Result<void> collect();
     bool compare(const Input&);
     void differ(NodeId, EventId, const std::string& how);
+    bool awaitsNotes();
     void finish();
     [[nodiscard]] Duration elapsed() const;
 
@@ -69,6 +71,7 @@ private:
     Duration m_startTimeout;
     std::size_t m_next = 0;
     std::chrono::steady_clock::time_point m_begin = std::chrono::steady_clock::now();
+    std::optional<Duration> m_notesUntil;
     Duration m_lag{}; ///< behind the first run
     std::map<NodeId, Output> m_outputs;
     std::vector<Input> m_remarks; ///< the first differences

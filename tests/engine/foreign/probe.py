@@ -3,6 +3,7 @@
 import json
 import os
 import sys
+import time
 
 
 def send(to, body):
@@ -16,6 +17,9 @@ for line in sys.stdin:
     word = body.get("echo")
     if body["type"] == "tell":
         heard.append(body["word"])
+        if body["word"] == "slowly":
+            time.sleep(0.3)
+            print("awake", file=sys.stderr, flush=True)
     state = {"pid": os.getpid(), "heard": " ".join(heard), "padding": "x" * 100_000}
     print("LIGHTCONE_STATE", json.dumps(state), file=sys.stderr, flush=True)
     if word == "exit":

@@ -255,6 +255,22 @@ TEST_F(OwnNodes, GoOnFromThePastInNewProcesses)
     EXPECT_TRUE(hears("a b c e"));
 }
 
+TEST_F(OwnNodes, DoNotShowTheirOldNotesAgain)
+{
+    start();
+    tell("slowly");
+    tell("b");
+    ASSERT_TRUE(hears("slowly b"));
+    const auto notes = all(Kind::Note).size();
+    act("heal");
+    session->undo();
+    session->play({});
+    ASSERT_TRUE(comesTrue([&] { return session->canRedo() && now().doing == "Running"; }));
+    tell("c");
+    ASSERT_TRUE(hears("slowly b c"));
+    EXPECT_EQ(all(Kind::Note).size(), notes + 1);
+}
+
 TEST_F(OwnNodes, SayWhereTheyAnswerDifferently)
 {
     start();

@@ -261,14 +261,15 @@ TEST_F(OwnNodes, DoNotShowTheirOldNotesAgain)
     tell("slowly");
     tell("b");
     ASSERT_TRUE(hears("slowly b"));
-    const auto notes = all(Kind::Note).size();
+    ASSERT_TRUE(comesTrue([&] { return all(Kind::Note).size() == 3; }));
     act("heal");
     session->undo();
     session->play({});
     ASSERT_TRUE(comesTrue([&] { return session->canRedo() && now().doing == "Running"; }));
     tell("c");
     ASSERT_TRUE(hears("slowly b c"));
-    EXPECT_EQ(all(Kind::Note).size(), notes + 1);
+    act("heal"); // all earlier events are published with it
+    EXPECT_EQ(all(Kind::Note).size(), 4U);
 }
 
 TEST_F(OwnNodes, SayWhereTheyAnswerDifferently)

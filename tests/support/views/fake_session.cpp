@@ -241,10 +241,10 @@ FakeSession::FakeSession()
         {2, "Three nodes wait.", session::LineResult::State::Told, EventId(4)});
     m_snapshot.lessons.push_back(
         {4, "count(role == leader) == 1", session::LineResult::State::Held, EventId(11)});
-    addBranch(firstTrace(), "main", {}, {});
+    keepTrace(firstTrace(), "main", {}, {});
 }
 
-void FakeSession::addBranch(std::shared_ptr<trace::Trace> trace, std::string name, BranchId parent,
+void FakeSession::keepTrace(std::shared_ptr<trace::Trace> trace, std::string name, BranchId parent,
                             EventId at)
 {
     session::Branch branch;
@@ -373,7 +373,7 @@ void FakeSession::fork(EventId at, std::string name)
 {
     log.push_back("fork @" + std::to_string(at.value) + " " + name);
     const auto parent = m_snapshot.current;
-    addBranch(m_traces.at(parent.value)->fork(at, "branch"), std::move(name), parent, at);
+    keepTrace(m_traces.at(parent.value)->fork(at, "branch"), std::move(name), parent, at);
 }
 
 void FakeSession::switchTo(BranchId branch)

@@ -58,7 +58,7 @@ public:
     session::BranchId hold{}; ///< requests for states of that branch are never answered
 
 private:
-    void addBranch(std::shared_ptr<trace::Trace> trace, std::string name, session::BranchId parent,
+    void keepTrace(std::shared_ptr<trace::Trace> trace, std::string name, session::BranchId parent,
                    EventId at);
 
     std::map<std::uint32_t, std::shared_ptr<trace::Trace>> m_traces;

@@ -47,7 +47,7 @@ private:
         std::uint8_t stepped = 0; ///< the site whose step has led here; 0 after other moves
     };
 
-    /// What follows from a few states.
+    /// The new states and breaches that one job has found.
     struct Yield
     {
         std::vector<std::unique_ptr<Visit>> visits{};

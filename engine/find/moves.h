@@ -45,7 +45,7 @@ inline bool commutesWithLast(const State& state, const Move& move, std::uint8_t 
         && (move.kind == Move::Kind::Wake || state.flights[move.index].from != stepped);
 }
 
-/// When something happens next without a choice; nothing after the end of the search.
+/// The time of the next timer, deadline or scenario act. Nothing if the search ends earlier.
 std::optional<Instant> nextInstant(const Space&, const State&);
 
 /// Whether the message is late if time passes now.

@@ -123,7 +123,7 @@ public:
 
     [[nodiscard]] ClientState state() const;
 
-    /// Adds all that decides its future to a hash.
+    /// Hashes the state that affects later steps.
     void addTo(Hasher&) const;
 
 private:

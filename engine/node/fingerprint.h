@@ -21,7 +21,7 @@ concept ListsItsMemory = requires(const T& value)
     value.remembered();
 };
 
-/// A class that leaves out members which cannot change its future.
+/// A class that hashes its own members, and omits those that do not affect its behaviour.
 template <class T>
 concept HashesItself = requires(const T& value, Hasher& hasher)
 {

@@ -166,7 +166,7 @@ private:
 
     [[nodiscard]] std::optional<CourseView> viewOf(BranchId, EventId);
 
-    /// The current branch, for other threads.
+    /// The current branch as it was last published. Safe on any thread.
     [[nodiscard]] CourseView publishedView() const;
 
     scenario::PlanPtr m_plan; ///< of the first branch

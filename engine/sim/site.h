@@ -27,13 +27,13 @@ public:
     [[nodiscard]] trace::Life life() const { return m_machine ? m_machine->life : trace::Life::Up; }
     [[nodiscard]] bool isIdleClient() const { return m_caller && m_caller->client.open() == 0; }
 
-    /// Empty for a client.
+    /// The member as invariants see it. Empty for a client.
     [[nodiscard]] node::Sight sight() const;
 
     /// Its timers and the end of its sync. A healthy disk takes no time for forced writes.
     [[nodiscard]] std::vector<Wake> wakes() const;
 
-    /// Equal for sites with the same future. Event numbers do not count.
+    /// Equal for sites that react alike to every input. Event numbers do not count.
     [[nodiscard]] std::uint64_t fingerprint() const;
 
 private:
@@ -60,7 +60,7 @@ public:
     /// For the sites of this world.
     explicit SiteRunner(const World&);
 
-    /// The action must concern only this site. Nothing if it is impossible.
+    /// The action must concern only this site. Returns nothing if the action is impossible.
     std::optional<Outcome> run(const Site&, Instant now, const Action&);
     std::optional<Outcome> run(const Site&, Instant now, Packet arriving);
 

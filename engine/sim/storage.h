@@ -49,7 +49,7 @@ public:
     /// Loses everything that is not durable; a forgetful disk loses more.
     void crash();
 
-    /// Adds all that decides its future to a hash.
+    /// Hashes the state that affects later steps.
     void addTo(Hasher&) const;
 
     /// The order number of the planned sync's agenda entry.

@@ -4,6 +4,7 @@
 #include "app/cli/load.h"
 #include "app/cli/numbers.h"
 #include "engine/core/output_file.h"
+#include "engine/find/reenact.h"
 #include "engine/find/search.h"
 #include "engine/find/shrink.h"
 
@@ -195,8 +196,8 @@ void print(const Findings& findings, const std::vector<std::string>& files)
                              findings.steps, findings.states);
 }
 
-boost::json::object toJson(const scenario::Plan& plan, const Findings& findings,
-                           const std::vector<std::string>& files)
+boost::json::object toJson(const std::string& file, const std::string& protocol,
+                           const Findings& findings, const std::vector<std::string>& files)
 {
     boost::json::array list;
     for (std::size_t i = 0; i < findings.list.size(); ++i) {
@@ -214,8 +215,8 @@ boost::json::object toJson(const scenario::Plan& plan, const Findings& findings,
             {"file", files.empty() ? boost::json::value() : boost::json::value(files[i])},
             {"scenario", finding.scenario}});
     }
-    return {{"scenario", plan.scenario.file},
-            {"protocol", plan.scenario.cluster.protocol},
+    return {{"scenario", file},
+            {"protocol", protocol},
             {"found", std::move(list)},
             {"runs", findings.runs},
             {"steps", findings.steps},
@@ -226,10 +227,48 @@ boost::json::object toJson(const scenario::Plan& plan, const Findings& findings,
                                           : boost::json::value()}};
 }
 
-Result<Findings> shrunk(const scenario::PlanPtr& plan, const Progress& work,
+/// A scenario, or the trace of a recorded run.
+struct SearchedRun
+{
+    scenario::PlanPtr plan;
+    trace::TracePtr trace;
+
+    [[nodiscard]] const std::string& protocol() const
+    {
+        return plan ? plan->scenario.cluster.protocol : trace->about().card.id;
+    }
+};
+
+Result<SearchedRun> subjectOf(const std::string& file, const Options& given)
+{
+    const auto overrides = overridesOf(given);
+    if (!overrides) {
+        return overrides.error();
+    }
+    if (!given.has("shrink") || !file.ends_with(".lightcone")) {
+        const auto plan = session::planOf(file, *overrides);
+        return plan ? Result<SearchedRun>(SearchedRun{*plan, {}}) : plan.error();
+    }
+    if (!overrides->empty()) {
+        return Error{"is a recorded run: expected no --set and no --seed", file};
+    }
+    const auto recording = session::openRecording(file);
+    if (!recording) {
+        return recording.error();
+    }
+    // A simulated run is repeated exactly, unless this build behaves otherwise.
+    const auto parsed = scenario::parseScenario(recording->trace->about().scenario, file);
+    const auto plan = parsed ? prepare(*parsed) : parsed.error();
+    return SearchedRun{plan ? *plan : nullptr, recording->trace};
+}
+
+Result<Findings> shrunk(const SearchedRun& subject, const Progress& work,
                         const std::function<void(const find::Finding&)>& save)
 {
-    const auto lesson = find::shrink(plan, work);
+    auto lesson = subject.plan ? find::shrink(subject.plan, work) : fail({});
+    if (!lesson && subject.trace) {
+        lesson = find::reenact(subject.trace, EventId(subject.trace->size()), work);
+    }
     if (!lesson) {
         return lesson.error();
     }
@@ -247,7 +286,9 @@ void addFindOptions(Options& given)
         "eventually", options::value<std::string>(),
         "QUERY: find a run in which it does not hold in time after all faults were repaired")(
         "within", options::value<std::string>()->default_value("2s"), "that time")(
-        "shrink", "do not search: the scenario fails as it is, and becomes the shortest that does")(
+        "shrink",
+        "do not search: the scenario or the .lightcone run fails as it is, and becomes the "
+        "shortest scenario that does")(
         "merge", "do not search: the files are results of --json, and become one")(
         "time", options::value<std::string>(),
         "search for this time and list everything found; by default until the first, at most 60s")(
@@ -312,13 +353,9 @@ int findRuns(const Words& arguments)
         return complain("find", fail("expected one scenario file"));
     }
     const auto wish = searchOf(given);
-    const auto overrides = overridesOf(given);
-    if (!wish || !overrides) {
-        return complain("find", wish ? overrides.error() : wish.error());
-    }
-    const auto plan = session::planOf(files.front(), *overrides);
-    if (!plan) {
-        return complain("find", plan.error());
+    const auto subject = wish ? subjectOf(files.front(), given) : wish.error();
+    if (!subject) {
+        return complain("find", subject.error());
     }
     std::string output;
     if (given.has("output")) {
@@ -343,8 +380,8 @@ int findRuns(const Words& arguments)
         const ShownWork shown(files.front());
         auto work = shown.work();
         work.cancelled = [&] { return interrupted != 0 || !saved; };
-        findings = given.has("shrink") ? shrunk(*plan, work, save)
-                                       : find::search(*plan, *wish, work, save);
+        findings = given.has("shrink") ? shrunk(*subject, work, save)
+                                       : find::search(subject->plan, *wish, work, save);
     }
     if (!findings || !saved) {
         return complain("find", findings ? saved.error() : findings.error());
@@ -355,7 +392,7 @@ int findRuns(const Words& arguments)
                                  findings->unrepeated);
     }
     if (given.has("json")) {
-        std::cout << readable(toJson(**plan, *findings, written));
+        std::cout << readable(toJson(files.front(), subject->protocol(), *findings, written));
     } else {
         print(*findings, written);
         std::cout << (findings->list.empty() ? coverageText(findings->coverage, *wish) : "");

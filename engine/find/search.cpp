@@ -90,28 +90,19 @@ Draft draftOf(const SearchContext& ground, const WalkResult& run)
     } else {
         draft.cluster.settings.push_back({"seed", seed});
     }
-    const auto add = [&](const std::string& text, std::optional<Instant> at) {
-        auto line = scenario::parseLine(text);
-        if (line) {
-            if (at) {
-                line->when = scenario::When{scenario::When::Kind::At, at->time_since_epoch()};
-            }
-            draft.lines.push_back(std::move(*line));
-        }
-    };
     if (!run.breach->isInvariant && !run.breach->afterRepairs) {
-        add(run.breach->what, std::nullopt);
+        draft.add(run.breach->what, std::nullopt);
     }
     for (const auto& act : run.acts) {
-        add(act.text, act.at);
+        draft.add(act.text, act.at);
     }
     if (run.breach->afterRepairs) {
-        add(run.breach->what, run.breach->at - ground.within);
+        draft.add(run.breach->what, run.breach->at - ground.within);
         return draft;
     }
-    add("stop",
-        std::chrono::floor<std::chrono::milliseconds>(run.breach->at)
-            + std::chrono::milliseconds(1));
+    draft.add("stop",
+              std::chrono::floor<std::chrono::milliseconds>(run.breach->at)
+                  + std::chrono::milliseconds(1));
     return draft;
 }
 
@@ -311,7 +302,8 @@ private:
             return each.breach.isLike(*result.breach);
         };
         m_problem = result.problem;
-        if (!result.breach || std::ranges::any_of(m_findings.list, isKnown)) {
+        if (!result.breach || std::ranges::any_of(m_findings.list, isKnown)
+            || (!m_wish.invariant.empty() && m_wish.invariant != result.breach->what)) {
             return;
         }
         Finding finding;

@@ -26,6 +26,7 @@ enum class Strategy : std::uint8_t {
 struct Search
 {
     std::string question{}; ///< the query to satisfy; empty: any invariant violation
+    std::string invariant{}; ///< if not empty, runs that break another one first do not count
     /// If not zero, the search is for a run in which the query does not come to hold within this
     /// time after all faults were repaired.
     Duration within{};

@@ -15,8 +15,6 @@ namespace {
 using namespace std::chrono_literals;
 using scenario::When;
 
-const std::string expectsLinearizable = "expect history linearizable";
-
 constexpr std::size_t mostTrials = 4000;
 
 std::optional<Duration> timeOf(const scenario::Line& line)
@@ -45,35 +43,19 @@ public:
     /// Lines that can no longer be executed and lines after the breach are removed.
     bool accept(Draft draft)
     {
-        while (m_trials < m_most && !m_work.cancelled()) {
-            ++m_trials;
-            const auto parsed = scenario::parseScenario(textOf(draft));
-            if (!parsed) {
-                return false;
-            }
-            const auto plan = prepare(*parsed);
-            std::optional<std::size_t> useless;
-            Trial trial;
-            if (plan) {
-                trial = tryOut(*plan, &m_wanted);
-                useless = trial.stuck;
-            } else if (plan.error().line >= 2) { // The first line is the cluster.
-                useless = plan.error().line - 2;
-            }
-            if (useless && *useless < draft.lines.size()) {
-                draft.lines.erase(draft.lines.begin() + static_cast<std::ptrdiff_t>(*useless));
-                continue;
-            }
-            if (!trial.breach || !trial.breach->isLike(m_wanted)) {
-                return false;
-            }
-            dropUnreached(draft, trial.reached);
-            m_best = std::move(draft);
-            m_breach = *trial.breach;
-            m_plan = *plan;
-            return true;
+        if (m_trials >= m_most || m_work.cancelled()) {
+            return false;
         }
-        return false;
+        const auto attempt = tryPossibleLines(draft, m_wanted);
+        m_trials += attempt.trials;
+        if (!attempt.shows(m_wanted)) {
+            return false;
+        }
+        dropUnreached(draft, attempt.trial.reached);
+        m_best = std::move(draft);
+        m_breach = *attempt.trial.breach;
+        m_plan = attempt.plan;
+        return true;
     }
 
     void shrink()
@@ -345,22 +327,14 @@ std::optional<Draft> flatDraftOf(const scenario::PlanPtr& plan, const Breach& br
         return std::nullopt;
     }
     Draft draft{plan->scenario.cluster, {}};
-    const auto add = [&](const std::string& text, std::optional<Instant> at) {
-        if (auto line = scenario::parseLine(text)) {
-            if (at) {
-                line->when = When{When::Kind::At, at->time_since_epoch()};
-            }
-            draft.lines.push_back(std::move(*line));
-        }
-    };
     const bool judgedLast = breach.what == expectsLinearizable;
     if (!breach.isInvariant && !judgedLast) {
-        add(breach.what, std::nullopt);
+        draft.add(breach.what, std::nullopt);
     }
     for (const auto& act : past->acts) {
-        add(act.text, act.at);
+        draft.add(act.text, act.at);
     }
-    add(judgedLast ? breach.what : "stop", std::max(breach.at, past->end) + 10ms);
+    draft.add(judgedLast ? breach.what : "stop", std::max(breach.at, past->end) + 10ms);
     return draft;
 }
 
@@ -402,7 +376,7 @@ Result<Lesson> shrink(const scenario::PlanPtr& plan, const Progress& work)
     const auto trial = tryOut(plan);
     if (!trial.breach) {
         // A protocol need not promise linearizability.
-        const Breach impossible{expectsLinearizable, false};
+        const Breach impossible{std::string(expectsLinearizable), false};
         const auto flat = flatDraftOf(plan, impossible);
         if (auto lesson = flat ? shrink(*flat, impossible, work) : std::nullopt) {
             return std::move(*lesson);

@@ -63,6 +63,16 @@ bool seesFailedLine(const session::Runner& run, const Breach* wanted, Trial& tri
 
 } // namespace
 
+void Draft::add(const std::string& text, std::optional<Instant> at)
+{
+    if (auto line = scenario::parseLine(text)) {
+        if (at) {
+            line->when = scenario::When{scenario::When::Kind::At, at->time_since_epoch()};
+        }
+        lines.push_back(std::move(*line));
+    }
+}
+
 std::string textOf(const Draft& draft)
 {
     auto text = toText(draft.cluster) + "\n";
@@ -103,6 +113,27 @@ Trial tryOut(const scenario::PlanPtr& plan, const Breach* wanted)
             return line.is != session::LineState::Is::Ahead;
         }));
     return trial;
+}
+
+Attempt tryPossibleLines(Draft& draft, const Breach& wanted)
+{
+    for (std::size_t trials = 1;; ++trials) {
+        const auto parsed = scenario::parseScenario(textOf(draft));
+        const auto plan = parsed ? prepare(*parsed) : fail({});
+        Attempt attempt{.trials = trials};
+        std::optional<std::size_t> useless;
+        if (plan) {
+            attempt.plan = *plan;
+            attempt.trial = tryOut(*plan, &wanted);
+            useless = attempt.trial.stuck;
+        } else if (plan.error().line >= 2) { // The first line is the cluster.
+            useless = plan.error().line - 2;
+        }
+        if (!useless || *useless >= draft.lines.size()) {
+            return attempt;
+        }
+        draft.lines.erase(draft.lines.begin() + static_cast<std::ptrdiff_t>(*useless));
+    }
 }
 
 } // namespace lightcone::find

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace lightcone::find {
@@ -32,7 +33,12 @@ struct Draft
 {
     scenario::Cluster cluster{};
     std::vector<scenario::Line> lines{};
+
+    /// Adds a line, with its time if it has one. A text that is no line is left out.
+    void add(const std::string& text, std::optional<Instant> at);
 };
+
+constexpr std::string_view expectsLinearizable = "expect history linearizable";
 
 std::string textOf(const Draft&);
 
@@ -47,6 +53,21 @@ struct Trial
 /// Runs a scenario. If the wanted breach is a failing line, other breaches are ignored. If it is an
 /// invariant, the run ends at the first violated invariant.
 Trial tryOut(const scenario::PlanPtr&, const Breach* wanted = nullptr);
+
+struct Attempt
+{
+    scenario::PlanPtr plan{}; ///< nullptr if the draft is no scenario
+    Trial trial{};
+    std::size_t trials = 0;
+
+    [[nodiscard]] bool shows(const Breach& wanted) const
+    {
+        return trial.breach && trial.breach->isLike(wanted);
+    }
+};
+
+/// Runs the draft. Lines that cannot be executed are removed from it, and it runs again.
+Attempt tryPossibleLines(Draft&, const Breach& wanted);
 
 /// A trial ends after this many events.
 constexpr std::uint64_t mostEvents = 3'000'000;

@@ -1,3 +1,4 @@
+#include "engine/find/reenact.h"
 #include "engine/find/shrink.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
@@ -30,7 +31,7 @@ void MainWindow::refreshActions()
     m_actions["runFor"]->setEnabled(acts);
     m_actions["find"]->setEnabled(acts && m_shared.run.snapshot().source != session::Source::Live
                                   && run.snapshot().source != session::Source::Programs);
-    m_actions["shrink"]->setEnabled(m_actions["find"]->isEnabled());
+    m_actions["shrink"]->setEnabled(open && run.snapshot().source != session::Source::Programs);
     for (const auto* id : {"request", "send"}) {
         m_actions.allow(QString::fromLatin1(id), true, m_shared.transport.whyNotRequest());
     }
@@ -120,10 +121,13 @@ void MainWindow::shrinkRun()
 {
     m_shared.transport.pause();
     const auto text = m_shared.run.session().asScenario();
+    const auto trace = m_shared.run.trace();
+    const EventId last(m_shared.run.events());
     const auto open = [&](const Progress& progress) {
         auto parsed = text ? scenario::parseScenario(*text) : text.error();
         const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
-        const auto lesson = plan ? find::shrink(*plan, progress) : plan.error();
+        const auto lesson =
+            plan ? find::shrink(*plan, progress) : find::reenact(trace, last, progress);
         return lesson ? m_shared.services.openText(lesson->scenario) : lesson.error();
     };
     if (m_files->replaceRun({{}, tr("Shrinking the run…"), tr("The run cannot be shrunk"), open})) {

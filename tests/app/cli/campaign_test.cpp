@@ -49,6 +49,18 @@ TEST_F(CliTest, AFailingScenarioIsShrunk)
     EXPECT_EQ(cli("run " + at("short.scenario")).status, 1);
 }
 
+TEST_F(CliTest, ARecordedRunIsShrunk)
+{
+    const auto record = "run " + at("election.scenario") + " --record " + at("run.lightcone");
+    const auto command = "find --shrink " + at("run.lightcone");
+    ASSERT_EQ(cli(record).status, 0);
+    expectComplaint(command, "nothing to shrink");
+    expectComplaint(command + " --seed 3", "expected no --set and no --seed");
+    ASSERT_EQ(cli(record + " --set mistake=acknowledgesBeforeDurable").status, 1);
+    EXPECT_EQ(cli(command + " -o " + at("short.scenario")).status, 1);
+    EXPECT_EQ(cli("run " + at("short.scenario")).status, 1);
+}
+
 } // namespace
 
 } // namespace lightcone::cli

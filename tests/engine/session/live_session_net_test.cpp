@@ -4,10 +4,8 @@
 #include "engine/session/recording.h"
 #include "engine/trace/trace.h"
 #include "tests/engine/live/loopback.h"
+#include "tests/engine/session/real_nodes.h"
 
-#include <boost/asio/executor_work_guard.hpp>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/post.hpp>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -26,56 +24,6 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::UnorderedElementsAre;
 using trace::Kind;
-
-/// Real nodes on loopback, on their own thread.
-class Nodes
-{
-public:
-    explicit Nodes(live::testing::Loopback::Plan plan)
-        : cluster(m_io, std::move(plan))
-        , m_thread([this] { m_io.run(); })
-    {
-    }
-
-    /// Runs on the nodes' thread.
-    template <class Work>
-    auto run(Work work)
-    {
-        std::packaged_task<decltype(work())()> task(std::move(work));
-        auto result = task.get_future();
-        boost::asio::post(m_io, [&] { task(); });
-        return result.get();
-    }
-
-    ~Nodes()
-    {
-        run([&] {
-            cluster.daemons.clear();
-            return 0;
-        });
-        m_guard.reset();
-        m_io.stop();
-        m_thread.join();
-    }
-
-    [[nodiscard]] ConnectPlan plan()
-    {
-        ConnectPlan plan;
-        plan.addresses = {cluster.members.front().control};
-        return plan;
-    }
-
-private:
-    boost::asio::io_context m_io{1};
-    boost::asio::executor_work_guard<boost::asio::io_context::executor_type> m_guard{
-        m_io.get_executor()};
-
-public:
-    live::testing::Loopback cluster;
-
-private:
-    std::thread m_thread;
-};
 
 bool eventually(const std::function<bool()>& holds)
 {

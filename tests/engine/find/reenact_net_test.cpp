@@ -1,0 +1,46 @@
+#include "engine/find/reenact.h"
+#include "engine/session/recording.h"
+#include "tests/engine/find/plans.h"
+#include "tests/engine/session/real_nodes.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace lightcone::find {
+namespace {
+
+TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
+{
+    session::Nodes nodes({"raft", {{"nodes", "3"}, {"mistake", "forgetsClients"}}, true});
+    const auto run = connect(nodes.plan(), {}).value();
+    const auto last = [&] { return EventId(run->snapshot().branch().events); };
+    const auto soon = [](const std::function<bool()>& holds) {
+        return live::testing::eventually(holds, std::chrono::minutes(1));
+    };
+    ASSERT_TRUE(soon([&] { return !run->whyNot("isolate leader"); }));
+    run->fork(last(), "what if");
+    ASSERT_TRUE(soon([&] { return run->snapshot().branch().whatIf; }));
+    ASSERT_TRUE(run->act("rule duplicate Put", last()));
+    ASSERT_TRUE(run->act("request put x 1", last()));
+    run->runFor(std::chrono::seconds(2));
+    ASSERT_TRUE(soon([&] {
+        const auto checks = run->snapshot().checks;
+        return std::ranges::any_of(checks, [](const auto& each) { return bool(each.brokenAt); });
+    }));
+    ASSERT_TRUE(soon([&] { return !run->snapshot().running; }));
+    ASSERT_FALSE(run->asScenario());
+
+    const live::testing::TemporaryDirectory directory;
+    const auto file = (directory.path / "run.lightcone").string();
+    ASSERT_TRUE(run->save(file, {}));
+    for (const auto& trace :
+         {run->snapshot().branch().trace, session::openRecording(file).value().trace}) {
+        const auto lesson = reenact(trace, last()).value();
+        EXPECT_EQ(lesson.breach.what, "once only");
+        EXPECT_THAT(lesson.scenario, testing::HasSubstr("rule duplicate Put"));
+        EXPECT_TRUE(shows(lesson.scenario, lesson.breach)) << lesson.scenario;
+    }
+}
+
+} // namespace
+} // namespace lightcone::find

@@ -117,9 +117,11 @@ MisfitPtr assignRecord(const Value& value, const Layout& layout, void* out)
         return misfit("a " + typeName(*layout.text));
     }
     const Places places(layout, out);
+    const bool sameShape =
+        value.shape() == shapeOf(layout) && value.children().size() == layout.parts.size();
     for (std::size_t i = 0; i < layout.parts.size(); ++i) {
-        const auto name = memberName(layout.parts[i].name);
-        const auto* field = value.find(name);
+        const auto name = withoutPrefix(layout.parts[i].name);
+        const auto* field = sameShape ? &value.children()[i] : value.find(name);
         if (field == nullptr) {
             continue;
         }
@@ -137,11 +139,9 @@ MisfitPtr assignVariant(const Value& value, const Layout& layout, void* out)
         return misfit("one of several kinds");
     }
     const auto name = value.name();
-    for (std::size_t i = 0; i < layout.parts.size(); ++i) {
-        const auto& alternative = *layout.parts[i].layout;
-        if (typeName(*alternative.text) == name) {
-            return assignAny(value.children().front(), alternative, layout.emplace(out, i));
-        }
+    if (const auto index = shapeOf(layout)->fieldIndex(name)) {
+        return assignAny(value.children().front(), *layout.parts[*index].layout,
+                         layout.emplace(out, *index));
     }
     return misfit("a known kind, found '" + std::string(name) + "'");
 }

@@ -1,5 +1,7 @@
 #include "engine/find/picker.h"
 
+#include <boost/container/small_vector.hpp>
+
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -8,6 +10,7 @@ namespace lightcone::find {
 namespace {
 
 using namespace std::chrono_literals;
+using trace::Life;
 
 enum class Kind : std::uint8_t {
     Request,
@@ -55,6 +58,20 @@ constexpr std::array weights{
     Weight{Kind::RepairDisk, 1, nullptr},
 };
 
+const Weight& chooseKind(const Taste& taste, const Budget& left, Dice& dice)
+{
+    std::array<std::uint32_t, weights.size()> ends{};
+    std::uint32_t sum = 0;
+    for (std::size_t i = 0; i < weights.size(); ++i) {
+        const auto amount = weights[i].amount;
+        sum += amount == nullptr || left.*amount > 0 ? taste.weights[i] : 0;
+        ends[i] = sum;
+    }
+    const auto point = dice.below(sum);
+    return weights[static_cast<std::size_t>(
+        std::ranges::count_if(ends, [&](std::uint32_t end) { return end <= point; }))];
+}
+
 /// A scenario names both sides of a partition.
 sim::Action withOtherSide(sim::Partition partition, const sim::World& world)
 {
@@ -81,13 +98,13 @@ public:
     {
     }
 
-    /// The act for one of the members for which it is possible.
-    template <class Act>
+    /// The act for one of the members in one of these conditions.
+    template <class Act, Life... lives>
     std::optional<sim::Action> forAnyMember()
     {
-        std::vector<NodeId> able;
+        boost::container::small_vector<NodeId, 16> able;
         for (const auto& member : members()) {
-            if (!m_world.whyNot(Act{member.id})) {
+            if (const auto life = m_world.lifeOf(member.id); ((life == lives) || ...)) {
                 able.push_back(member.id);
             }
         }
@@ -192,14 +209,15 @@ Taste Picker::taste(Dice& dice) const
     for (auto* chance : {&taste.aimedCrash, &taste.company, &taste.aimedRequest}) {
         *chance = dice.chance(0.6) ? 0 : 0.7;
     }
+    std::array<bool, weights.size()> used{};
     for (std::size_t i = 0; i < weights.size(); ++i) {
-        const bool always = weights[i].kind == Kind::Request || weights[i].kind >= Kind::Restart;
         const auto kind = weights[i].kind;
+        const bool always = kind == Kind::Request || kind >= Kind::Restart;
         // Most runs that aim keep their budget for that, and let their cuts last.
         const bool rare = taste.aims && (kind == Kind::Heal || !always);
-        taste.kinds.push_back(rare ? dice.chance(0.15) : always || dice.chance(0.6));
+        used[i] = rare ? dice.chance(0.15) : always || dice.chance(0.6);
     }
-    taste.kinds.front() = !taste.aims || dice.chance(0.5); // requests at random times
+    used.front() = !taste.aims || dice.chance(0.5); // requests at random times
     const double variety = dice.chance(0.5) ? 0.5 : 0.15;
     for (std::size_t kind = 0; kind < m_requests.size(); ++kind) {
         if (dice.chance(variety)) {
@@ -211,30 +229,20 @@ Taste Picker::taste(Dice& dice) const
     }
     constexpr std::array gaps{5ms, 20ms, 60ms, 150ms};
     taste.gap = gaps[dice.below(gaps.size())];
-    taste.reboots = dice.chance(0.4);
+    used.front() = used.front() && !taste.requests.empty();
+    const bool reboots = dice.chance(0.4); // Crashed nodes come back at once.
+    taste.weights.reserve(weights.size());
+    for (std::size_t i = 0; i < weights.size(); ++i) {
+        const auto hurry = reboots && weights[i].kind == Kind::Restart ? 6U : 1U;
+        taste.weights.push_back(used[i] ? weights[i].weight * hurry : 0);
+    }
     return taste;
 }
 
 std::optional<sim::Action> Picker::pick(const sim::World& world, const Taste& taste, Budget& left,
                                         Dice& dice) const
 {
-    const auto weightOf = [&](std::size_t i) {
-        const auto& each = weights[i];
-        const bool possible = taste.kinds[i] && (each.amount == nullptr || left.*each.amount > 0)
-            && (each.kind != Kind::Request || !taste.requests.empty());
-        const auto hurry = taste.reboots && each.kind == Kind::Restart ? 6U : 1U;
-        return possible ? each.weight * hurry : 0;
-    };
-    std::uint64_t sum = 0;
-    for (std::size_t i = 0; i < weights.size(); ++i) {
-        sum += weightOf(i);
-    }
-    auto point = dice.below(sum);
-    std::size_t choice = 0;
-    while (point >= weightOf(choice)) {
-        point -= weightOf(choice++);
-    }
-    const auto& chosen = weights[choice];
+    const auto& chosen = chooseKind(taste, left, dice);
     Maker make(world, dice);
     std::optional<sim::Action> action;
     std::uint32_t cost = 1;
@@ -248,19 +256,19 @@ std::optional<sim::Action> Picker::pick(const sim::World& world, const Taste& ta
     case Kind::Request:
         return requestTo(dice.chance(0.4) ? make.anyMember() : NodeId{}, world, taste, left, dice);
     case Kind::Crash:
-        action = make.forAnyMember<sim::Crash>();
+        action = make.forAnyMember<sim::Crash, Life::Up, Life::Paused>();
         break;
     case Kind::Restart:
-        action = make.forAnyMember<sim::Restart>();
+        action = make.forAnyMember<sim::Restart, Life::Crashed>();
         break;
     case Kind::Start:
-        action = make.forAnyMember<sim::StartNode>();
+        action = make.forAnyMember<sim::StartNode, Life::NotStarted>();
         break;
     case Kind::Pause:
-        action = make.forAnyMember<sim::Pause>();
+        action = make.forAnyMember<sim::Pause, Life::Up>();
         break;
     case Kind::Resume:
-        action = make.forAnyMember<sim::Resume>();
+        action = make.forAnyMember<sim::Resume, Life::Paused>();
         break;
     case Kind::Cut:
         action = make.cut();
@@ -288,7 +296,7 @@ std::optional<sim::Action> Picker::pick(const sim::World& world, const Taste& ta
         break;
     case Kind::RepairDisk:
         if (const auto node = make.anyMember();
-            world.conditionOf(node).disk != toText(sim::DiskCondition{})) {
+            world.diskOf(node).kind != sim::DiskCondition{}.kind) {
             action = sim::SetDisk{node, {}};
         }
         break;
@@ -308,12 +316,12 @@ std::optional<sim::Action> Picker::pick(const sim::World& world, const Taste& ta
 std::optional<sim::Action> Picker::requestTo(NodeId node, const sim::World& world,
                                              const Taste& taste, Budget& left, Dice& dice) const
 {
-    const auto clients = world.clients();
-    if (left.requests == 0 || taste.requests.empty() || clients.empty()) {
+    const auto clients = world.settings().clients;
+    if (left.requests == 0 || taste.requests.empty() || clients == 0) {
         return std::nullopt;
     }
     const auto kind = taste.requests[dice.below(taste.requests.size())];
-    const sim::Request request{clients[dice.below(clients.size())],
+    const sim::Request request{clientId(static_cast<std::uint32_t>(dice.below(clients)) + 1),
                                m_requests.body(kind, left.requests, dice), node};
     if (!request.body || world.whyNot(request)) {
         return std::nullopt;

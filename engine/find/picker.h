@@ -19,9 +19,8 @@ namespace lightcone::find {
 /// states that a run with all kinds misses.
 struct Taste
 {
-    std::vector<bool> kinds{}; ///< of faults
+    std::vector<std::uint32_t> weights{}; ///< of each kind of act; 0: this run has none
     std::vector<std::size_t> requests{};
-    bool reboots = false; ///< crashed nodes come back at once
     Duration gap{}; ///< the mean time between two acts
     bool aims = false; ///< crashes and cuts wait for a Trigger
     double aimedCrash = 0; ///< the chance that such a fault is a crash

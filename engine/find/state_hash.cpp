@@ -2,6 +2,8 @@
 
 #include "engine/find/scalar_fields.h"
 
+#include <boost/container/small_vector.hpp>
+
 #include <algorithm>
 
 namespace lightcone::find {
@@ -48,11 +50,11 @@ StateHash::StateHash(const scenario::Plan& plan)
 std::uint64_t StateHash::operator()(const sim::World& world) const
 {
     const auto sights = world.sights();
-    auto nodes = m_members;
+    boost::container::small_vector<std::uint64_t, 16> nodes(m_members.begin(), m_members.end());
     for (std::size_t i = 0; i < sights.size(); ++i) {
         nodes[i] = mix(nodes[i], sights[i].up ? 2 : sights[i].node != nullptr ? 1 : 0);
     }
-    std::vector<std::array<std::int64_t, mostFields>> values(sights.size());
+    boost::container::small_vector<std::array<std::int64_t, mostFields>, 16> values(sights.size());
     for (std::size_t i = 0; i < sights.size(); ++i) {
         if (sights[i].node != nullptr) {
             const ScalarFields state(*sights[i].node);

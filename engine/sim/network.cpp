@@ -50,6 +50,11 @@ bool Network::isChanged() const
     return !m_change.empty() || !m_changes.empty();
 }
 
+bool Network::hasCuts() const
+{
+    return std::ranges::any_of(m_links, &Link::cut);
+}
+
 bool Network::isChanged(Slot from, Slot to) const
 {
     return link(from, to).model != 0;

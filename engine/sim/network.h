@@ -98,6 +98,8 @@ public:
     /// Cuts or heals a link. Returns what changed; nothing if the link was already so.
     std::optional<CutChange> setCut(Slot from, Slot to, bool cut, trace::Direction);
 
+    [[nodiscard]] bool hasCuts() const;
+
     /// Whether the link has its own settings.
     [[nodiscard]] bool isChanged(Slot from, Slot to) const;
 

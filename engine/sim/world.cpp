@@ -102,6 +102,7 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
 std::vector<NodeId> World::clients() const
 {
     std::vector<NodeId> ids;
+    ids.reserve(m_callers.size());
     for (const auto& caller : m_callers) {
         ids.push_back(caller.client.self());
     }
@@ -274,6 +275,10 @@ std::optional<Slot> World::findPlace(NodeId id) const
 
 Slot World::placeOf(NodeId id) const
 {
+    if (const auto& places = m_plan->places;
+        id.value < places.size() && places[id.value] != nowhere) {
+        return places[id.value]; // Every message comes here, so members take the short way.
+    }
     const auto place = findPlace(id);
     check(place.has_value(), "a node or client that there is");
     return *place;

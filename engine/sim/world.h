@@ -136,6 +136,11 @@ public:
         return m_machines[placeOf(member)].life;
     }
 
+    [[nodiscard]] const DiskCondition& diskOf(NodeId member) const
+    {
+        return m_machines[placeOf(member)].storage.condition();
+    }
+
     /// Encodes the state of a member or client and returns its shape; nullptr if it never started.
     describe::ShapePtr encodeState(NodeId, Bytes& out) const;
 

@@ -139,6 +139,7 @@ template <class Fault>
 void World::ActionHandler::changeLinks(const Fault& fault) const
 {
     std::vector<NodeId> members;
+    members.reserve(world.m_machines.size());
     for (const auto& machine : world.m_machines) {
         members.push_back(machine.id);
     }
@@ -184,7 +185,9 @@ void World::ActionHandler::operator()(const Rejoin& rejoin) const
 
 void World::ActionHandler::operator()(const HealAll& heal) const
 {
-    changeLinks(heal);
+    if (world.m_network.hasCuts()) {
+        changeLinks(heal);
+    }
 }
 
 void World::ActionHandler::operator()(const ChangeNetwork& change) const

@@ -1,7 +1,8 @@
 #include "engine/protocols/partitioning/history.h"
 
+#include <boost/container/small_vector.hpp>
+
 #include <algorithm>
-#include <set>
 #include <utility>
 
 namespace lightcone::protocols::partitioning {
@@ -67,9 +68,10 @@ std::vector<std::size_t> KeyHistory::candidates(const Claim& claim, Tick begun) 
     for (std::size_t i = 0; i < m_versions.size(); ++i) {
         const auto& version = m_versions[i];
         const auto newest = std::max(version.begun, begun);
+        // A later version usually hides this one, so the newest are tried first.
         const bool fits =
             claim.fits(version.value)
-            && std::ranges::none_of(m_versions, [&](const Version& other) {
+            && std::none_of(m_versions.rbegin(), m_versions.rend(), [&](const Version& other) {
                    return &other != &version && other.ended < newest && version.ended < other.begun;
                });
         if (fits) {
@@ -166,14 +168,15 @@ void Answers::noteAsked(const Step& step)
 
 void Answers::noteExecuted(const Step& step)
 {
-    std::set<RequestId> changed;
+    boost::container::small_vector<RequestId, 4> changed;
     step.forEachSent<Done>([&](NodeId, const Done& done) {
         if (done.result.outcome == kv::Outcome::Done) {
-            changed.insert(done.request);
+            changed.push_back(done.request);
         }
     });
     step.forEachWritten<Execute>([&](const Execute& write) {
-        if (changed.contains(write.request)) { // Otherwise it found nothing, or another value.
+        // Other operations found nothing, or another value.
+        if (std::ranges::find(changed, write.request) != changed.end()) {
             // If a client has given up an operation, its start is unknown.
             const auto* asked = find(write.request);
             m_keys[kv::keyOf(write.operation)].write(write.request, valueAfter(write.operation),

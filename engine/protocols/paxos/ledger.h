@@ -98,16 +98,16 @@ public:
                 take(machine, slot, learned);
             }
         }
-        m_ahead = machine.chosenAhead();
-        std::vector<Item> rest;
-        for (auto& item : m_waiting) {
-            if (isOnDisk(step, item)) {
-                settled(item);
-            } else {
-                rest.push_back(std::move(item));
-            }
+        if (m_ahead != machine.chosenAhead()) {
+            m_ahead = machine.chosenAhead();
         }
-        m_waiting = std::move(rest);
+        std::erase_if(m_waiting, [&](const Item& item) {
+            const bool isSettled = isOnDisk(step, item);
+            if (isSettled) {
+                settled(item);
+            }
+            return isSettled;
+        });
     }
 
     [[nodiscard]] auto remembered() const { return std::tie(m_seen, m_ahead, m_waiting); }

@@ -147,14 +147,19 @@ public:
         const auto& machine = step.machine();
         auto& before = m_seen[step.place()];
         if (machine.role() != Role::Leader) {
-            before = Seen{};
+            if (before.term != 0) {
+                before = Seen{};
+            }
             return std::nullopt;
         }
         Verdict verdict;
         if (before.term == machine.term()) {
             verdict = compare(step, before);
         }
-        before = Seen{machine.term(), machine.lastIndex(), last(machine)};
+        if (verdict || before.term != machine.term() || before.lastIndex != machine.lastIndex()
+            || machine.log().empty() != before.last.empty()) {
+            before = Seen{machine.term(), machine.lastIndex(), last(machine)};
+        }
         return verdict;
     }
 
@@ -214,7 +219,7 @@ public:
         Verdict verdict;
         const auto look = [&](Index index, const Entries& entries, Term before) {
             for (std::size_t i = 0; i < entries.size() && !verdict; ++i) {
-                verdict = compare(step.node(), index + i, entries.slice(i, 1), before);
+                verdict = compare(step.node(), index + i, entries, i, before);
                 before = entries[i].term;
             }
         };
@@ -240,8 +245,9 @@ private:
     };
     using ByTerm = boost::container::small_vector<Known, 1>;
 
-    Verdict compare(NodeId who, Index index, Entries entry, Term before)
+    Verdict compare(NodeId who, Index index, const Entries& entries, std::size_t at, Term before)
     {
+        const auto& entry = entries[at];
         if (m_known.empty()) {
             m_start = index;
         }
@@ -253,21 +259,21 @@ private:
         }
         auto& known = m_known[index - m_start];
         const auto found = std::find_if(known.begin(), known.end(), [&](const Known& each) {
-            return each.entry[0].term == entry[0].term;
+            return each.entry[0].term == entry.term;
         });
         if (found == known.end()) {
-            known.push_back({before, std::move(entry), who});
+            known.push_back({before, entries.slice(at, 1), who});
             return std::nullopt;
         }
-        if (!same(found->entry[0], entry[0])) {
+        if (!same(found->entry[0], entry)) {
             return fmt::format("at index {} n{} has {} and n{} has {}", index, found->seenAt.value,
-                               textOf(found->entry[0]), who.value, textOf(entry[0]));
+                               textOf(found->entry[0]), who.value, textOf(entry));
         }
         const bool comparable = index > 1 && before != 0 && found->termBefore != 0;
         if (comparable && found->termBefore != before) {
             return fmt::format("n{} and n{} have the same entry of term {} at index {}, but before "
                                "it n{} has term {} and n{} term {}",
-                               found->seenAt.value, who.value, entry[0].term, index,
+                               found->seenAt.value, who.value, entry.term, index,
                                found->seenAt.value, found->termBefore, who.value, before);
         }
         return std::nullopt;
@@ -485,7 +491,10 @@ public:
                                           machine.lastApplied(), read.committed);
                 }
             });
-        remember(seen, machine.reads(), isNew ? 0 : m_committed);
+        if (!std::ranges::equal(seen.reads, machine.reads(), {}, &Waiting::read,
+                                &PendingRead::request)) {
+            remember(seen, machine.reads(), isNew ? 0 : m_committed);
+        }
         seen.applied = machine.lastApplied();
         const auto committed = settled(step, machine.commitIndex());
         m_committed = std::max(m_committed, committed);

@@ -1,6 +1,8 @@
 #include "engine/kv/snapshot_interval.h"
 #include "engine/protocols/replication/replication.h"
 
+#include <boost/container/small_vector.hpp>
+
 #include <algorithm>
 #include <utility>
 
@@ -36,7 +38,7 @@ NodeSet Replication::requiredBackups() const
 Index Replication::safeIndex(const Moment&) const
 {
     const bool all = isChain() || parameters().acknowledge == Acknowledge::Sync;
-    std::vector<Index> matches;
+    boost::container::small_vector<Index, 8> matches;
     for (const auto node : requiredBackups()) {
         if (!all && !isMember(node)) {
             continue; // It could not take over yet, so it does not count among the k.

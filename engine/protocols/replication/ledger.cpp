@@ -38,10 +38,14 @@ void Acknowledgements::learnPlaces(const Step& step)
         for (std::size_t i = 0; i < write.entries.size(); ++i) {
             const auto& request = write.entries[i].request;
             const Token place{write.entries[i].epoch, write.first + i};
-            auto& [command, places] = m_asked[request];
+            const auto [asked, isNew] = m_asked.try_emplace(request);
+            auto& [command, places] = asked->second;
             if (std::find(places.begin(), places.end(), place) == places.end()) {
                 command = write.entries[i].command;
                 places.push_back(place);
+            }
+            if (!isNew) {
+                continue;
             }
             const auto first = m_asked.lower_bound({request.client, 0});
             const auto end = m_asked.lower_bound({NodeId(request.client.value + 1), 0});

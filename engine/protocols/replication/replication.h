@@ -5,6 +5,7 @@
 
 #include <boost/describe/class.hpp>
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <map>
@@ -218,7 +219,10 @@ private:
     [[nodiscard]] bool isQuorum() const { return parameters().strategy == Strategy::Quorum; }
     [[nodiscard]] NodeId monitor() const { return NodeId(parameters().nodes + 1); }
     [[nodiscard]] std::vector<NodeId> allReplicas() const;
-    [[nodiscard]] bool isMember(NodeId node) const { return view().has(node); }
+    [[nodiscard]] bool isMember(NodeId node) const
+    {
+        return std::ranges::find(m_members, node) != m_members.end();
+    }
     [[nodiscard]] NodeId front() const { return m_members.empty() ? NodeId{} : m_members.front(); }
     [[nodiscard]] NodeId back() const { return m_members.empty() ? NodeId{} : m_members.back(); }
     [[nodiscard]] LogPlace place() { return {m_log, m_logStart}; }

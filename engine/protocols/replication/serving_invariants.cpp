@@ -20,6 +20,9 @@ public:
             return verdict;
         }
         const auto news = m_acknowledgements.observe(step);
+        if (news.said.empty() && news.reads.empty()) {
+            return verdict;
+        }
         const auto& machine = step.machine();
         const auto view = machine.view();
         const bool asFront = view.front() == step.node();

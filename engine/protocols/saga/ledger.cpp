@@ -5,11 +5,29 @@
 
 namespace lightcone::protocols::saga {
 
-std::vector<std::pair<Fact, Commit>> Ledger::observe(const Step& step)
+void Ledger::Book::add(Fact fact)
+{
+    factsHash = node::fingerprintOf(factsHash, fact);
+    facts.push_back(std::move(fact));
+}
+
+template <class Predicate>
+void Ledger::Book::removeIf(Predicate predicate)
+{
+    if (std::erase_if(facts, predicate) == 0) {
+        return;
+    }
+    factsHash = 0;
+    for (auto& fact : std::exchange(facts, {})) {
+        add(std::move(fact));
+    }
+}
+
+std::vector<std::pair<Fact, const Commit*>> Ledger::observe(const Step& step)
 {
     const auto [place, isNew] = m_books.try_emplace(step.node());
     auto& book = place->second;
-    std::vector<std::pair<Fact, Commit>> news;
+    std::vector<std::pair<Fact, const Commit*>> news;
     if (isNew) {
         std::uint64_t now = 0;
         step.forEachWritten<Commit>([&](const Commit&) { ++now; });
@@ -18,14 +36,14 @@ std::vector<std::pair<Fact, Commit>> Ledger::observe(const Step& step)
     if (step.restarted()) {
         const auto* disk = step.diskOf(step.node());
         book.count = disk != nullptr ? disk->transactions : 0;
-        std::erase_if(book.facts, [&](const Fact& fact) { return fact.index >= book.count; });
+        book.removeIf([&](const Fact& fact) { return fact.index >= book.count; });
     }
     step.forEachWritten<Commit>([&](const Commit& commit) {
         Fact fact{book.count++, commit.entry.saga, commit.entry.type, commit.entry.step,
                   commit.effect};
-        news.emplace_back(fact, commit);
+        news.emplace_back(fact, &commit);
         if (commit.effect != Effect::None) {
-            book.facts.push_back(std::move(fact));
+            book.add(std::move(fact));
         }
     });
     if (book.facts.size() > book.trimAt) {
@@ -37,8 +55,7 @@ std::vector<std::pair<Fact, Commit>> Ledger::observe(const Step& step)
 /// Nobody asks for sagas that are over everywhere.
 void Ledger::trim(const Saga& machine, Book& book)
 {
-    std::erase_if(book.facts,
-                  [&](const Fact& fact) { return fact.saga < machine.below(fact.saga); });
+    book.removeIf([&](const Fact& fact) { return fact.saga < machine.below(fact.saga); });
     book.trimAt = 2 * book.facts.size() + 64;
 }
 

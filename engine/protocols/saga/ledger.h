@@ -4,6 +4,9 @@
 #include "engine/node/step.h"
 #include "engine/protocols/saga/saga.h"
 
+#include <boost/container/flat_map.hpp>
+
+#include <map>
 #include <memory>
 #include <string>
 #include <utility>
@@ -36,8 +39,8 @@ struct Fact
 class Ledger
 {
 public:
-    /// Returns the transactions of this step in order; none for a start.
-    std::vector<std::pair<Fact, Commit>> observe(const Step& step);
+    /// Returns the transactions of this step in order; none for a start. The step owns the commits.
+    std::vector<std::pair<Fact, const Commit*>> observe(const Step& step);
 
     /// How often a step was done and undone, according to a service that still remembers it.
     struct Story
@@ -60,11 +63,17 @@ private:
         std::uint64_t count = 0;
         std::size_t trimAt = 64;
         std::vector<Fact> facts{};
+        std::uint64_t factsHash = 0; ///< kept up to date, because a search asks after each step
+
+        void add(Fact fact);
+        template <class Predicate>
+        void removeIf(Predicate predicate);
+        void addTo(Hasher& hasher) const { node::addFingerprint(hasher, count, trimAt, factsHash); }
     };
 
     static void trim(const Saga& machine, Book& book);
 
-    std::map<NodeId, Book> m_books;
+    boost::container::flat_map<NodeId, Book> m_books;
 };
 
 /// "room of saga 3 on hotels", for messages.

@@ -18,8 +18,11 @@ public:
     void recover(const Step& step)
     {
         const auto* disk = step.restarted() ? step.diskOf(step.node()) : nullptr;
+        if (disk == nullptr) {
+            return;
+        }
         std::erase_if(m_ended, [&](const auto& ended) {
-            if (disk == nullptr || step.plan().originOf(ended.first) != step.node()) {
+            if (step.plan().originOf(ended.first) != step.node()) {
                 return false;
             }
             const auto* run = findRun(disk->runs, ended.first);
@@ -103,6 +106,9 @@ private:
     void notePosts(const Step& step)
     {
         auto& waiting = m_waiting[step.node()];
+        if (waiting.empty() && step.machine().outbox().empty()) {
+            return;
+        }
         std::map<std::uint64_t, std::uint64_t> now;
         bool committed = false;
         step.forEachWritten<Commit>([&](const Commit&) { committed = true; });
@@ -152,7 +158,7 @@ public:
             [&](const SagaParks& parks) { m_parked.emplace(parks.saga, parks.step); });
         for (const auto& [fact, commit] : news) {
             const auto* plan = step.plan().script.find(fact.type);
-            if (commit.entry.state == EntryState::Parked) {
+            if (commit->entry.state == EntryState::Parked) {
                 m_parked.emplace(fact.saga, fact.step);
             }
             const bool isParked = m_parked.contains({fact.saga, fact.step});

@@ -24,7 +24,7 @@ public:
         for (const auto& [fact, commit] : m_ledger.observe(step)) {
             const auto* plan = step.plan().script.find(fact.type);
             if (!finding && plan != nullptr && fact.effect != Effect::None) {
-                finding = Judge::judge(step, m_ledger, fact, commit, *plan);
+                finding = Judge::judge(step, m_ledger, fact, *commit, *plan);
             }
         }
         return finding;

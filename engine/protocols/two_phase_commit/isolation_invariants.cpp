@@ -49,11 +49,16 @@ public:
 class SerializationGraph
 {
 public:
+    /// Initial values come before everything, so they need no edges.
+    static bool isEdge(TransactionId first, TransactionId second)
+    {
+        return first != second && first != 0 && second != 0;
+    }
+
     /// The cycle that the edge closes: "2 → 3 → 2 (2 reads a of p1 before 3 writes it, …)".
     Verdict add(TransactionId first, TransactionId second, std::string why)
     {
-        if (first == second || first == 0 || second == 0
-            || !m_edges[first].emplace(second, std::move(why)).second) {
+        if (!isEdge(first, second) || !m_edges[first].emplace(second, std::move(why)).second) {
             return std::nullopt;
         }
         std::vector<TransactionId> path{second};
@@ -281,6 +286,9 @@ private:
     void edge(const Step& step, TransactionId first, std::string_view does, TransactionId second,
               const KeyAtNode& place)
     {
+        if (!SerializationGraph::isEdge(first, second)) {
+            return;
+        }
         add(first, second,
             fmt::format("{} {} {} of {} before {} writes it", first, does, place.key,
                         step.nameOf(place.node), second));

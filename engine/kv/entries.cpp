@@ -8,6 +8,19 @@ namespace {
 
 constexpr std::size_t mostInLeaf = 64;
 
+/// The order of std::string. Most keys differ in their first bytes, where a loop is quicker than
+/// the call of memcmp.
+constexpr auto isBefore = [](std::string_view a, std::string_view b) {
+    constexpr std::size_t few = 8;
+    const auto common = std::min({a.size(), b.size(), few});
+    for (std::size_t i = 0; i < common; ++i) {
+        if (a[i] != b[i]) {
+            return static_cast<unsigned char>(a[i]) < static_cast<unsigned char>(b[i]);
+        }
+    }
+    return common < few ? a.size() < b.size() : a < b;
+};
+
 } // namespace
 
 Entries::Position Entries::positionOf(std::string_view key) const
@@ -16,14 +29,19 @@ Entries::Position Entries::positionOf(std::string_view key) const
         return {};
     }
     const auto& leaves = m_shared->leaves;
+    // A store that is decoded gets its keys in order.
+    if (const auto& last = leaves.back()->entries; isBefore(last.back().first, key)) {
+        return {leaves.size() - 1, last.size(), false};
+    }
     auto leaf = std::upper_bound(leaves.begin(), leaves.end(), key,
                                  [](std::string_view wanted, const auto& each) {
-                                     return wanted < each->entries.front().first;
+                                     return isBefore(wanted, each->entries.front().first);
                                  });
     leaf -= leaf == leaves.begin() ? 0 : 1;
     const auto& entries = (*leaf)->entries;
-    const auto at = std::ranges::lower_bound(
-        entries, key, {}, [](const value_type& each) { return std::string_view(each.first); });
+    const auto at = std::ranges::lower_bound(entries, key, isBefore, [](const value_type& each) {
+        return std::string_view(each.first);
+    });
     return {static_cast<std::size_t>(leaf - leaves.begin()),
             static_cast<std::size_t>(at - entries.begin()),
             at != entries.end() && at->first == key};
@@ -38,6 +56,7 @@ Entries::Shared& Entries::own()
         if (m_shared) {
             copy->leaves = m_shared->leaves;
             copy->size = m_shared->size;
+            copy->bytes = m_shared->bytes;
         }
         m_shared = std::move(copy);
     }
@@ -65,10 +84,13 @@ void Entries::insert_or_assign(const std::string& key, const std::string& value)
 {
     auto place = positionOf(key);
     if (place.found) {
-        own(place.leaf).entries[place.at].second = value;
+        auto& held = own(place.leaf).entries[place.at].second;
+        m_shared->bytes += value.size() - held.size();
+        held = value;
         return;
     }
     auto& shared = own();
+    shared.bytes += key.size() + value.size();
     if (shared.leaves.empty()) {
         shared.leaves.emplace_back(new Leaf);
     }
@@ -100,6 +122,7 @@ bool Entries::erase(std::string_view key)
         return false;
     }
     auto& entries = own(place.leaf).entries;
+    m_shared->bytes -= key.size() + entries[place.at].second.size();
     entries.erase(entries.begin() + static_cast<std::ptrdiff_t>(place.at));
     if (entries.empty()) {
         auto& leaves = m_shared->leaves;

@@ -35,6 +35,7 @@ private:
     {
         std::vector<boost::intrusive_ptr<Leaf>> leaves;
         std::size_t size = 0;
+        std::size_t bytes = 0;
     };
 
 public:
@@ -86,6 +87,9 @@ public:
     }
     [[nodiscard]] std::size_t size() const { return m_shared ? m_shared->size : 0; }
     [[nodiscard]] bool empty() const { return size() == 0; }
+
+    /// The lengths of all keys and values.
+    [[nodiscard]] std::size_t bytes() const { return m_shared ? m_shared->bytes : 0; }
 
     /// nullptr if the key is missing.
     [[nodiscard]] const std::string* find(std::string_view key) const;

@@ -31,10 +31,11 @@ Result Store::apply(const Operation& operation)
     return compareAndSwap(std::get<Cas>(operation));
 }
 
-Result Store::apply(RequestId id, const Operation& operation)
+template <class Execute>
+Result Store::once(RequestId id, Execute execute)
 {
     if (!id) {
-        return apply(operation);
+        return execute();
     }
     auto place = m_sessions.find(id.client);
     if (place == m_sessions.end()) {
@@ -53,8 +54,18 @@ Result Store::apply(RequestId id, const Operation& operation)
     auto& session = place->second;
     session.sequence = id.sequence;
     session.lastUse = ++m_uses;
-    session.result = apply(operation);
+    session.result = execute();
     return session.result;
+}
+
+Result Store::apply(RequestId id, const Operation& operation)
+{
+    return once(id, [&] { return apply(operation); });
+}
+
+Result Store::apply(RequestId id, const Put& operation)
+{
+    return once(id, [&] { return put(operation); });
 }
 
 Result Store::get(std::string_view key) const

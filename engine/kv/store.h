@@ -45,6 +45,9 @@ public:
     /// the operation is always executed.
     Result apply(RequestId, const Operation&);
 
+    /// The same, without a copy of the value.
+    Result apply(RequestId, const Put&);
+
     /// The result of Get{key} without a session, for reads that bypass the log.
     [[nodiscard]] Result get(std::string_view key) const;
 
@@ -62,6 +65,8 @@ public:
     friend bool operator==(const Store&, const Store&) = default;
 
 private:
+    template <class Execute>
+    Result once(RequestId, Execute);
     Result put(const Put&);
     Result remove(const Delete&);
     Result compareAndSwap(const Cas&);

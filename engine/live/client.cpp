@@ -10,6 +10,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <list>
 #include <utility>
 
 namespace lightcone::live {
@@ -57,7 +58,9 @@ public:
                 connection->close("the client has finished");
             }
         }
-        m_waiting.clear();
+        for (auto& waiting : m_waiting) {
+            waiting.clear();
+        }
     }
 
     [[nodiscard]] const Welcome& welcome() const { return m_welcome; }
@@ -79,16 +82,17 @@ public:
         }
         m_places[id] = m_clients.size();
         m_clients.emplace_back(id, m_order, m_plan.settings, *m_protocol);
+        m_waiting.emplace_back();
         return m_clients.size() - 1;
     }
 
     RequestId submit(std::size_t client, node::PayloadPtr body, OnAnswered onAnswered, NodeId only)
     {
-        node::Client::Effects effects;
+        auto effects = spareEffects();
         const auto request =
             m_clients[client].submit(steadyNow(), std::move(body), only, {}, effects);
-        m_waiting[request] = {std::move(onAnswered), 0};
-        perform(client, effects);
+        m_waiting[client].push_back({request, std::move(onAnswered), 0});
+        perform(client, std::move(effects));
         return request;
     }
 
@@ -108,6 +112,7 @@ private:
 
     struct Waiting
     {
+        RequestId request;
         OnAnswered onAnswered;
         std::uint32_t tries = 0;
     };
@@ -352,9 +357,9 @@ private:
     void unreachable(NodeId id, RequestId request)
     {
         const auto place = m_places.find(request.client);
-        node::Client::Effects effects;
+        auto effects = spareEffects();
         m_clients[place->second].onUnreachable(steadyNow(), id, request, effects);
-        perform(place->second, effects);
+        perform(place->second, std::move(effects));
     }
 
     [[nodiscard]] bool isCurrent(RequestId request) const
@@ -373,17 +378,17 @@ private:
         if (place == m_places.end()) {
             return fail("the reply is for an unknown client");
         }
-        if (!isCurrent(header.request)) {
+        if (m_clients[place->second].current() != header.request) {
             return {}; // a reply to an earlier attempt
         }
         const auto body = bodyOf(header.answer, reply->rest);
         if (!body) {
             return body.error();
         }
-        node::Client::Effects effects;
+        auto effects = spareEffects();
         m_clients[place->second].onReply(steadyNow(), from, header.request, header.answer, *body,
                                          effects);
-        perform(place->second, effects);
+        perform(place->second, std::move(effects));
         return {};
     }
 
@@ -427,39 +432,56 @@ private:
 
     // Operations of the clients
 
-    void perform(std::size_t place, const node::Client::Effects& effects)
+    /// An empty list whose memory was used before. Callbacks submit while effects are performed,
+    /// so several lists can be in use.
+    node::Client::Effects spareEffects()
+    {
+        if (m_spareEffects.empty()) {
+            return {};
+        }
+        auto effects = std::move(m_spareEffects.back());
+        m_spareEffects.pop_back();
+        return effects;
+    }
+
+    void perform(std::size_t place, node::Client::Effects effects)
     {
         for (const auto& effect : effects) {
             if (m_over) {
                 return;
             }
-            std::visit([this](const auto& what) { carryOut(what); }, effect);
+            std::visit([&](const auto& what) { carryOut(place, what); }, effect);
         }
+        effects.clear();
+        m_spareEffects.push_back(std::move(effects));
         if (!m_over) {
             wakeFor(m_clients[place]);
         }
     }
 
-    void carryOut(const node::Client::Begin&) { }
+    void carryOut(std::size_t /*place*/, const node::Client::Begin&) { }
 
-    void carryOut(const node::Client::Transmit& what)
+    void carryOut(std::size_t place, const node::Client::Transmit& what)
     {
-        if (const auto waiting = m_waiting.find(what.request); waiting != m_waiting.end()) {
-            ++waiting->second.tries;
+        auto& open = m_waiting[place];
+        if (const auto waiting = std::ranges::find(open, what.request, &Waiting::request);
+            waiting != open.end()) {
+            ++waiting->tries;
         }
         transmit(what);
     }
 
-    void carryOut(const node::Client::TimedOut&) { ++m_silences; }
+    void carryOut(std::size_t /*place*/, const node::Client::TimedOut&) { ++m_silences; }
 
-    void carryOut(const node::Client::Finish& what)
+    void carryOut(std::size_t place, const node::Client::Finish& what)
     {
-        const auto waiting = m_waiting.find(what.request);
-        if (waiting == m_waiting.end()) {
+        auto& open = m_waiting[place];
+        const auto waiting = std::ranges::find(open, what.request, &Waiting::request);
+        if (waiting == open.end()) {
             return;
         }
-        const auto told = std::move(waiting->second);
-        m_waiting.erase(waiting);
+        const auto told = std::move(*waiting);
+        open.erase(waiting);
         const auto* refusal = node::payloadIf<node::Refusal>(what.body.get());
         const bool mayBeExecuted =
             told.tries > 1 && refusal != nullptr && refusal->reason.starts_with(diskFullRefusal);
@@ -495,9 +517,9 @@ private:
         std::optional<Instant> next;
         for (std::size_t place = 0; place < m_clients.size() && !m_over; ++place) {
             if (const auto due = m_clients[place].due(); due && *due <= now) {
-                node::Client::Effects effects;
+                auto effects = spareEffects();
                 m_clients[place].onDue(now, effects);
-                perform(place, effects);
+                perform(place, std::move(effects));
             }
             if (m_over) {
                 return;
@@ -524,7 +546,8 @@ private:
     std::vector<NodeId> m_order;
     std::vector<node::Client> m_clients;
     std::unordered_map<NodeId, std::size_t> m_places;
-    std::map<RequestId, Waiting> m_waiting;
+    std::vector<std::list<Waiting>> m_waiting; ///< for each client, oldest first
+    std::vector<node::Client::Effects> m_spareEffects;
     Bytes m_head;
     Bytes m_body;
     std::uint64_t m_silences = 0;

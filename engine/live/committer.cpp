@@ -43,6 +43,7 @@ public:
     Work(std::unique_ptr<Storage> storage, boost::asio::any_io_executor executor, OnSynced onSynced,
          OnFailed onFailed, Duration quick)
         : m_storage(std::move(storage))
+        , m_protocol(&m_storage->protocol())
         , m_executor(std::move(executor))
         , m_quick(quick)
         , m_onSynced(std::move(onSynced))
@@ -144,6 +145,7 @@ public:
     [[nodiscard]] std::uint64_t forced() const { return m_forcedNumber; }
     [[nodiscard]] std::uint64_t durable() const { return m_durable; }
     [[nodiscard]] std::uint64_t reserve() const { return m_storage->reserve(); }
+    [[nodiscard]] std::uint64_t checkpointBytes() const { return m_storage->checkpointBytes(); }
 
 private:
     using Batch = std::vector<node::PayloadPtr>;
@@ -380,9 +382,21 @@ private:
     {
         for (auto& records : std::exchange(m_unfolded, {})) {
             for (const auto& record : records) {
-                m_disk->apply(*record);
+                apply(*record);
             }
             giveBack(std::move(records));
+        }
+    }
+
+    /// Freeing what a large compaction replaces takes long, so the maintenance thread does it.
+    void apply(const node::Payload& record)
+    {
+        auto before = m_protocol->isLargeCompaction(record) ? m_disk->clone() : nullptr;
+        m_disk->apply(record);
+        if (before) {
+            const std::lock_guard guard(m_mutex);
+            m_outdated.push_back(std::move(before));
+            m_needed.notify_all();
         }
     }
 
@@ -411,15 +425,22 @@ private:
     {
         while (true) {
             std::optional<Checkpoint> checkpoint;
+            std::vector<std::unique_ptr<node::Disk>> outdated;
             {
                 std::unique_lock lock(m_mutex);
                 m_needed.wait(lock, [this] {
-                    return m_stopping || m_failed || m_checkpoint || m_storage->wantsSegment();
+                    return m_stopping || m_failed || m_checkpoint || !m_outdated.empty()
+                        || m_storage->wantsSegment();
                 });
                 if (m_stopping || m_failed) {
                     return;
                 }
                 checkpoint = std::exchange(m_checkpoint, std::nullopt);
+                outdated.swap(m_outdated);
+            }
+            outdated.clear();
+            if (!checkpoint && !m_storage->wantsSegment()) {
+                continue;
             }
             const auto done = checkpoint
                 ? m_storage->writeCheckpoint(checkpoint->plan, *checkpoint->disk)
@@ -464,6 +485,7 @@ private:
     }
 
     std::unique_ptr<Storage> m_storage;
+    const node::Protocol* m_protocol;
     boost::asio::any_io_executor m_executor;
     const Duration m_quick; ///< commits that are quicker run on the executor
     OnSynced m_onSynced;
@@ -497,6 +519,7 @@ private:
                                            ///< yet
     std::vector<Done> m_done;
     std::optional<Checkpoint> m_checkpoint;
+    std::vector<std::unique_ptr<node::Disk>> m_outdated;
     DiskFault m_fault;
     bool m_stopping = false;
     bool m_failed = false;
@@ -556,6 +579,11 @@ void Committer::setFault(const DiskFault& fault)
 std::uint64_t Committer::durable() const
 {
     return m_work->durable();
+}
+
+std::uint64_t Committer::checkpointBytes() const
+{
+    return m_work->checkpointBytes();
 }
 
 std::uint64_t Committer::reserve() const

@@ -69,6 +69,9 @@ public:
     /// Storage::reserve().
     [[nodiscard]] std::uint64_t reserve() const;
 
+    /// Storage::checkpointBytes().
+    [[nodiscard]] std::uint64_t checkpointBytes() const;
+
     void setFault(const DiskFault& fault);
 
     /// The callback gets the reason when a file for later writes cannot be created. It gets an

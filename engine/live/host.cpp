@@ -42,7 +42,8 @@ Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
     , m_faults(m_plan.self, membersOf(*m_plan.setup), m_dice.fork(faultsPurpose).next())
     , m_roles(m_plan.protocol->card(), m_log)
     , m_feed(
-          storage->incarnation(), [this] { return standing(); }, m_plan.feed)
+          storage->incarnation(), [this] { return standing(); }, m_plan.feed,
+          [this] { return m_committer->checkpointBytes(); })
     , m_timer(executor)
     , m_self(std::make_shared<Host*>(this))
 {
@@ -220,7 +221,7 @@ Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Reque
     }
     m_askers[id.client] = asker;
     forgetAskers();
-    request(id, *payload);
+    request(id, *payload, Bytes(body));
     return {};
 }
 
@@ -259,12 +260,17 @@ Result<void> Host::askAnytime(RequestId id, BytesView body,
 
 void Host::request(RequestId id, const node::PayloadPtr& body)
 {
+    Bytes encoded;
+    body->encode(encoded);
+    request(id, body, std::move(encoded));
+}
+
+void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded)
+{
     if (m_over) {
         return;
     }
-    RequestReceived asked{id, {}};
-    body->encode(asked.body);
-    step(std::move(asked), tick(),
+    step(RequestReceived{id, std::move(encoded)}, tick(),
          [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
              node.onRequest(moment, id, *body, effects);
          });

@@ -187,6 +187,7 @@ private:
     void onDiskFailed(const Error&);
     void flushOutbox();
     void request(RequestId, const node::PayloadPtr&);
+    void request(RequestId, const node::PayloadPtr& body, Bytes encoded);
     [[nodiscard]] std::string whyRefused(const node::Payload& request) const;
     void wakeAt();
     void onWake();

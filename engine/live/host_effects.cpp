@@ -19,12 +19,13 @@ constexpr std::size_t mostDetained = 100'000;
 
 void Host::perform(std::uint64_t step)
 {
-    const auto now = steadyNow();
+    std::optional<Instant> now; // Most steps arm no timer, and need not read the clock.
     // Writes and timers come first. A message that is lost on the way out is recorded in the input
     // log, which must happen after the step.
     for (const auto& effect : m_effects) {
         if (const auto* arm = std::get_if<node::Arm>(&effect)) {
-            m_alarms.arm(arm->timer, now + m_local.real(arm->after));
+            m_alarms.arm(arm->timer,
+                         (now ? *now : now.emplace(steadyNow())) + m_local.real(arm->after));
         } else if (const auto* disarm = std::get_if<node::Disarm>(&effect)) {
             m_alarms.disarm(disarm->timer);
         } else if (const auto* write = std::get_if<node::Write>(&effect)) {

@@ -36,10 +36,12 @@ Result<std::vector<Entry>> entriesOf(const EncodedEntries& stretch)
     return entries;
 }
 
-InputLog::InputLog(std::uint64_t incarnation, Stand stand, InputLogLimits limits)
+InputLog::InputLog(std::uint64_t incarnation, Stand stand, InputLogLimits limits,
+                   StateBytes stateBytes)
     : m_incarnation(incarnation)
     , m_stand(std::move(stand))
     , m_limits(limits)
+    , m_stateBytes(std::move(stateBytes))
 {
 }
 
@@ -63,21 +65,27 @@ std::uint64_t InputLog::append(Input what, HybridTime time, Instant now)
 /// Drops the oldest entries beyond the limit, and keeps a new snapshot when the last one is old.
 void InputLog::beginBlock()
 {
-    if (m_checkpoints.empty() || m_sinceCheckpoint >= m_limits.between) {
+    const bool large = m_last != 0 && m_stateBytes && m_stateBytes() > m_limits.largeState;
+    if (!large && (m_checkpoints.empty() || m_sinceCheckpoint >= m_limits.between)) {
         m_checkpoints.push_back({m_last, m_lastTime, m_stand()});
         m_sinceCheckpoint = 0;
     }
+    Block block;
     // Entries older than the oldest checkpoint still help explorers that return. Entries after the
-    // newest checkpoint must stay, or new explorers could not begin anywhere.
-    while (m_size > m_limits.bytes && m_checkpoints.size() > 1) {
+    // newest checkpoint stay for new explorers, unless the state is large.
+    while (m_size > m_limits.bytes && (large || m_checkpoints.size() > 1)) {
         m_size -= m_blocks.front().bytes.size();
+        if (m_blocks.front().bytes.capacity() <= 2 * m_limits.block) {
+            block = std::move(m_blocks.front()); // Its memory is used again.
+        }
         m_blocks.pop_front();
         const auto oldest = this->oldest();
-        if (m_checkpoints.front().entry + 1 < oldest) {
+        if (!m_checkpoints.empty() && m_checkpoints.front().entry + 1 < oldest) {
             m_checkpoints.pop_front();
         }
     }
-    Block block;
+    block.ends.clear();
+    block.bytes.clear();
     block.first = m_last + 1;
     block.bytes.reserve(m_limits.block + m_limits.block / 8);
     m_blocks.push_back(std::move(block));

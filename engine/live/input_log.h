@@ -43,6 +43,9 @@ struct InputLogLimits
 
     /// Bytes of entries between two checkpoints. Each can come to hold a whole copy of the state.
     std::size_t between = std::size_t{32} << 20;
+
+    /// A node whose disk has more bytes keeps no old states: new explorers begin at the present.
+    std::size_t largeState = std::size_t{8} << 20;
 };
 
 /// Consecutive entries of an input log, encoded one after the other.
@@ -67,7 +70,11 @@ public:
     /// checkpoint(), never during a step: the host appends an input before the node makes the step.
     using Stand = std::function<NodeSnapshot()>;
 
-    InputLog(std::uint64_t incarnation, Stand stand, InputLogLimits limits = {});
+    /// Returns roughly how many bytes that state has.
+    using StateBytes = std::function<std::size_t()>;
+
+    InputLog(std::uint64_t incarnation, Stand stand, InputLogLimits limits = {},
+             StateBytes stateBytes = {});
 
     /// Appends an input before the node makes its step. Returns the entry's number, from 1. Times
     /// never decrease.
@@ -82,7 +89,7 @@ public:
     /// The number of the oldest available entry; last() + 1 when there is none.
     [[nodiscard]] std::uint64_t oldest() const;
 
-    /// The oldest checkpoint from which all later entries are available.
+    /// The oldest checkpoint from which all later entries are available; maybe the present one.
     [[nodiscard]] Checkpoint oldestCheckpoint() const;
 
     /// The node's state right after the newest entry. Not to be called during a step.
@@ -117,10 +124,11 @@ private:
     std::uint64_t m_incarnation;
     Stand m_stand;
     InputLogLimits m_limits;
+    StateBytes m_stateBytes;
     std::uint64_t m_last = 0;
     HybridTime m_lastTime{};
     std::deque<Block> m_blocks;
-    std::deque<Kept> m_checkpoints; ///< never empty after the first entry
+    std::deque<Kept> m_checkpoints; ///< can be empty if the state is large
     std::size_t m_size = 0;
     std::size_t m_sinceCheckpoint = 0;
 };

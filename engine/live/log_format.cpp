@@ -10,6 +10,7 @@
 #include <charconv>
 #include <fmt/format.h>
 #include <limits>
+#include <utility>
 
 namespace lightcone::live {
 
@@ -26,15 +27,21 @@ constexpr std::uint32_t formatVersion = 1;
 constexpr std::size_t frameHeadBytes = 8 + 4 + 8; ///< magic, version, size of the body
 constexpr std::size_t checksumBytes = 4;
 
+Bytes frameHead(BytesView magic, std::size_t bodyBytes)
+{
+    Bytes out(magic);
+    ByteWriter writer(out);
+    writer.fixed32(formatVersion);
+    writer.fixed64(bodyBytes);
+    return out;
+}
+
 /// magic, version, size, body, checksum of all that.
 Bytes framed(BytesView magic, BytesView body)
 {
-    Bytes out;
+    auto out = frameHead(magic, body.size());
     out.reserve(frameHeadBytes + body.size() + checksumBytes);
     ByteWriter writer(out);
-    writer.raw(magic);
-    writer.fixed32(formatVersion);
-    writer.fixed64(body.size());
     writer.raw(body);
     writer.fixed32(crc32c(out));
     return out;
@@ -171,7 +178,7 @@ RecordGap whyGap(BytesView file, std::size_t position, std::uint64_t segment, st
 {
     // A damaged size cannot be trusted, so a later record is searched at every byte. Zeros and old
     // content have smaller numbers and cannot be mistaken for one.
-    constexpr std::uint64_t mostAhead = std::uint64_t{1} << 40;
+    const std::uint64_t mostAhead = file.size() / recordHeadBytes;
     const auto rest = file.substr(std::min(position, file.size()));
     const bool stub =
         rest.size() < recordHeadBytes && rest.find_first_not_of('\0') != BytesView::npos;
@@ -193,7 +200,9 @@ RecordGap whyGap(BytesView file, std::size_t position, std::uint64_t segment, st
         if (at == position && found == number) {
             why = RecordGap::Torn; // its header is there, but its body is damaged
         }
-        const auto record = recordAt(file, at, segment);
+        // Chance bytes can claim a large size. This test spares most of their checksums.
+        const bool plausible = fixedAt(file, at + durableAt, 8) < found;
+        const auto record = plausible ? recordAt(file, at, segment) : std::nullopt;
         if (!record) {
             continue;
         }
@@ -205,9 +214,16 @@ RecordGap whyGap(BytesView file, std::size_t position, std::uint64_t segment, st
     return why;
 }
 
-Bytes encodeCheckpoint(const CheckpointImage& image)
+/// Builds the file around the bytes of the disk, which can be too large to copy.
+Bytes encodeCheckpoint(CheckpointImage image)
 {
-    return framed(checkpointMagic, describe::toBytes(image));
+    auto file = std::exchange(image.disk, {});
+    auto fields = describe::toBytes(image);
+    fields.pop_back(); // The disk is the last field; this was its length.
+    ByteWriter(fields).varint(file.size());
+    file.insert(0, frameHead(checkpointMagic, fields.size() + file.size()) + fields);
+    ByteWriter(file).fixed32(crc32c(file));
+    return file;
 }
 
 Result<CheckpointImage> decodeCheckpoint(BytesView file)

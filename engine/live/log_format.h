@@ -99,7 +99,7 @@ BOOST_DESCRIBE_STRUCT(CheckpointImage, (),
                       (owner, incarnation, segment, firstRecord, shapes, diskShape, writeShape,
                        disk))
 
-Bytes encodeCheckpoint(const CheckpointImage&);
+Bytes encodeCheckpoint(CheckpointImage);
 Result<CheckpointImage> decodeCheckpoint(BytesView file);
 
 /// Records in a separate file how much of the log is durable. The log alone cannot show that it was

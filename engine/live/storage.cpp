@@ -186,10 +186,15 @@ Result<void> Storage::commit(std::span<const node::PayloadPtr> records)
     if (m_broken) {
         return *m_broken;
     }
+    auto number = m_nextRecord;
     const auto encode = [&] {
         m_buffer.clear();
-        auto number = m_nextRecord;
+        number = m_nextRecord;
         for (const auto& record : records) {
+            if (m_protocol->isLargeCompaction(*record)) {
+                m_lacksCompaction = true;
+                continue;
+            }
             const auto begin = beginRecord(m_buffer);
             record->encode(m_buffer);
             endRecord(m_buffer, begin, m_segmentNumber, {RecordKind::Write, number++, m_durable});
@@ -209,7 +214,7 @@ Result<void> Storage::commit(std::span<const node::PayloadPtr> records)
             encode();
         }
     }
-    m_nextRecord += records.size();
+    m_nextRecord = number;
     if (const auto written = m_segment->writeAt(m_position, m_buffer); !written) {
         return refuse(written.error());
     }
@@ -267,9 +272,18 @@ Result<void> Storage::close()
 bool Storage::wantsCheckpoint() const
 {
     const std::lock_guard guard(m_shared);
-    const auto due = m_tight ? std::max(smallSegmentBytes(), m_checkpointBytes) / 2
-                             : std::max(m_limits.checkpointBytes, 2 * m_checkpointBytes);
+    auto due = m_tight ? std::max(smallSegmentBytes(), m_checkpointBytes) / 2
+                       : std::max(m_limits.checkpointBytes, 2 * m_checkpointBytes);
+    if (m_lacksCompaction) {
+        due = std::min(due, m_checkpointBytes / 4);
+    }
     return !m_checkpointing && !m_spares.empty() && m_sinceCheckpoint >= due;
+}
+
+std::uint64_t Storage::checkpointBytes() const
+{
+    const std::lock_guard guard(m_shared);
+    return m_checkpointBytes;
 }
 
 Result<CheckpointPlan> Storage::beginCheckpoint()
@@ -288,6 +302,7 @@ Result<CheckpointPlan> Storage::beginCheckpoint()
     }
     check(m_segmentNumber == before + 1, "a checkpoint is begun where wantsCheckpoint() said so");
     m_sinceCheckpoint = 0;
+    m_lacksCompaction = false;
     return CheckpointPlan{m_segmentNumber, m_nextRecord};
 }
 
@@ -306,8 +321,10 @@ Result<std::uint64_t> Storage::fillCheckpoint(const CheckpointPlan& plan, const 
     image.diskShape = shapes.add(stored.disk);
     image.writeShape = shapes.add(stored.write);
     image.shapes = shapes.encode();
+    // Room for the likely size, so that the bytes are not copied while they grow.
+    image.disk.reserve(2 * checkpointBytes() + m_limits.checkpointBytes);
     disk.encode(image.disk);
-    const auto bytes = encodeCheckpoint(image);
+    const auto bytes = encodeCheckpoint(std::move(image));
     if (const auto free = m_files->available(m_directory); free && *free < bytes.size()) {
         return noSpace(bytes.size());
     }

@@ -83,13 +83,19 @@ public:
     /// How many prepared bytes the current segment has left. For any thread.
     [[nodiscard]] std::uint64_t reserve() const { return m_reserve; }
 
+    /// The size of the newest checkpoint. For any thread.
+    [[nodiscard]] std::uint64_t checkpointBytes() const;
+
+    [[nodiscard]] const node::Protocol& protocol() const { return *m_protocol; }
+
     /// What was dropped when the directory was opened, in one sentence.
     [[nodiscard]] const std::optional<std::string>& notice() const { return m_notice; }
 
     [[nodiscard]] const std::string& directory() const { return m_directory; }
 
     /// Makes the records durable. After a crash, a prefix of them may be durable. After an error
-    /// all later calls fail, because the state of the failed write is unknown.
+    /// all later calls fail, because the state of the failed write is unknown. Large compactions
+    /// become durable only with the next checkpoint.
     Result<void> commit(std::span<const node::PayloadPtr> records);
 
     /// Records that everything before is durable, for recovery after a crash.
@@ -172,6 +178,7 @@ private:
     std::uint64_t m_durable = 0; ///< the number of the newest durable record
     std::atomic<std::uint64_t> m_sinceCheckpoint = 0; ///< bytes
     std::atomic<std::uint64_t> m_reserve = 0;
+    std::atomic<bool> m_lacksCompaction = false; ///< the log and its checkpoint lack one
     Bytes m_buffer;
 
     mutable std::mutex m_shared; ///< guards what both threads use

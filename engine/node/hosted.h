@@ -372,6 +372,14 @@ public:
         return filledPayload(blank(role), bytes);
     }
 
+    [[nodiscard]] bool isLargeCompaction(const Payload& write) const override
+    {
+        if constexpr (requires { &P::Durable::isLargeCompaction; }) {
+            return P::Durable::isLargeCompaction(payloadAs<typename P::Write>(write));
+        }
+        return false;
+    }
+
     [[nodiscard]] PayloadPtr remember(PayloadPtr session, const Payload& request,
                                       const Payload& reply) const override
     {

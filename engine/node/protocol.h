@@ -68,6 +68,11 @@ public:
     /// Decodes a payload that the same build wrote. Payloads of other builds are passed as values.
     [[nodiscard]] virtual Result<PayloadPtr> payload(PayloadRole, BytesView) const = 0;
 
+    /// Whether this write is large and only replaces earlier writes by a shorter form, as a
+    /// snapshot replaces a log. A disk that lacks it but has all later writes must be as correct.
+    /// A real node leaves it out of its log, and writes a checkpoint in the background.
+    [[nodiscard]] virtual bool isLargeCompaction(const Payload& /*write*/) const { return false; }
+
     /// Updates a client's session with one more answer. nullptr while there is nothing to remember.
     [[nodiscard]] virtual PayloadPtr remember(PayloadPtr session, const Payload& /*request*/,
                                               const Payload& /*reply*/) const

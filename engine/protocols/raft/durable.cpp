@@ -68,6 +68,14 @@ void Durable::apply(const Write& write)
     std::visit([this](const auto& held) { perform(*this, held); }, write);
 }
 
+bool Durable::isLargeCompaction(const Write& write)
+{
+    constexpr std::size_t largeBytes = std::size_t{2} << 20;
+    const auto* save = std::get_if<SaveSnapshot>(&write);
+    return save != nullptr && save->snapshot
+        && save->snapshot->store.entries().bytes() > largeBytes;
+}
+
 void replaceBeginning(LogPlace place, Index lastIndex, Term lastTerm)
 {
     const auto last = place.logStart - 1 + place.log.size();

@@ -27,6 +27,9 @@ struct Durable
     [[nodiscard]] bool holds(Index index, Term entryTerm) const;
 
     void apply(const Write& write);
+
+    /// See node::Protocol::isLargeCompaction.
+    static bool isLargeCompaction(const Write& write);
 };
 BOOST_DESCRIBE_STRUCT(Durable, (),
                       (term, votedFor, log, logStart, discardedTerm, snapshot, receiving))

@@ -72,11 +72,11 @@ TEST_F(NodeProgramTest, ABusyPortIsTriedAgain)
 class Processes : public NodeProgramTest
 {
 protected:
-    void begin(int nodes)
+    void begin(int nodes, const std::string& parameter = "grouped=true")
     {
         ports = live::PortRange::reserve(nodes + 1).value();
         ASSERT_EQ(run({"init", "--dir", at("c"), "--nodes", std::to_string(nodes), "--base-port",
-                       std::to_string(ports->base()), "--allow-faults"})
+                       std::to_string(ports->base()), "--allow-faults", "--set", parameter})
                       .status,
                   0);
         file = live::readClusterFile(at("c/client/cluster.toml")).value();
@@ -169,6 +169,30 @@ TEST_F(Processes, KeepsAcknowledgedWritesThroughKills)
         const auto status = process->wait();
         EXPECT_TRUE(status && WIFEXITED(*status) && WEXITSTATUS(*status) == 0) << process->output();
         EXPECT_THAT(process->output(), HasSubstr("boot=2"));
+    }
+}
+
+TEST_F(Processes, KeepsALargeStoreWhoseSnapshotsAreNotInTheLog)
+{
+    begin(3, "snapshotThreshold=16");
+    const auto valueOf = [](int key) { return std::to_string(key) + std::string(50'000, 'v'); };
+    constexpr int keys = 140;
+    for (int key = 0; key < keys; ++key) {
+        ASSERT_EQ(ask(fmt::format("put k{} {}", key, valueOf(key))).answer, node::Answer::Done);
+        if (key % 35 != 34) {
+            continue;
+        }
+        for (auto& [name, process] : processes) {
+            process->send(SIGKILL);
+            ASSERT_TRUE(process->wait());
+        }
+        for (const auto& member : file.members) {
+            start(member.name);
+        }
+    }
+    for (int key = 0; key < keys; ++key) {
+        ASSERT_NE(ask(fmt::format("get k{}", key)).text.find(valueOf(key)), std::string::npos)
+            << key;
     }
 }
 

@@ -264,6 +264,11 @@ TEST(Entries, BehavesLikeAMap)
         }
         const auto isSo = [](const Entries& held, const auto& expected) {
             EXPECT_EQ(held.size(), expected.size());
+            std::size_t bytes = 0;
+            for (const auto& [key, value] : expected) {
+                bytes += key.size() + value.size();
+            }
+            EXPECT_EQ(held.bytes(), bytes);
             EXPECT_TRUE(std::ranges::equal(held, expected, [](const auto& a, const auto& b) {
                 return a.first == b.first && a.second == b.second;
             }));

@@ -102,6 +102,27 @@ TEST(InputLog, DropsTheOldestButKeepsACompleteHistoryFromACheckpoint)
     EXPECT_EQ(read->back().number, 2000u);
 }
 
+TEST(InputLog, KeepsNoOldCopiesOfALargeState)
+{
+    Machine host;
+    std::size_t stateBytes = 1001;
+    InputLog feed(
+        3, [&] { return host.stand(); }, {2000, 100, 500, 1000}, [&] { return stateBytes; });
+    const auto appendUpTo = [&](std::uint64_t last) {
+        while (feed.last() < last) {
+            feed.append(wordy(feed.last()), at(static_cast<std::int64_t>(feed.last())), {});
+            ASSERT_LE(feed.size(), 2000U + 500U + 200U);
+        }
+    };
+    appendUpTo(500);
+    EXPECT_EQ(host.stands, 1U) << "only the state before the boot";
+    EXPECT_EQ(feed.oldestCheckpoint().entry, 500U);
+    EXPECT_LT(feed.oldest(), 470U) << "explorers that come back still find their entries";
+    stateBytes = 1000;
+    appendUpTo(1000);
+    EXPECT_LT(feed.oldestCheckpoint().entry, 990U);
+}
+
 TEST(InputLog, ClonesTheNodeRarely)
 {
     Machine host;

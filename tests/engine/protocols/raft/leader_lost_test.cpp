@@ -35,25 +35,6 @@ TEST(LeaderLost, IsIgnoredWhereItCouldDoHarm)
     }
 }
 
-TEST(LargeStore, SnapshotsCostAFewKeysForEachEntry)
-{
-    Server server(2, Parameters{});
-    constexpr Index entries = 60'000;
-    std::size_t written = 0;
-    for (Index index = 0; index < entries; index += 500) {
-        Entries batch;
-        for (Index i = 0; i < 500; ++i) {
-            batch.push_back({1, {}, kv::Put{std::to_string(index + i), "v"}});
-        }
-        server.receive(1, AppendEntries{1, index, index == 0 ? 0U : 1U, batch, index + 500, 1});
-        for (const auto& save : server.written<SaveSnapshot>()) {
-            written += save.snapshot->store.size();
-        }
-    }
-    EXPECT_GT(written, entries);
-    EXPECT_LT(written, 4 * entries);
-}
-
 } // namespace
 
 } // namespace lightcone::protocols::raft

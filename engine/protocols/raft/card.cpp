@@ -48,6 +48,12 @@ std::vector<node::ParameterCard> parameterCards()
              "Whether a leader sends commands that arrive together in one message while its own "
              "disk writes them. Otherwise each command is sent at once, after its own write.",
          .live = "true"},
+        {.name = "thriftyDelay",
+         .text = "With grouped: a leader sends entries at once only to as many followers as a "
+                 "majority needs. The others get them together, at most this much later; 0 sends "
+                 "to all at once.",
+         .live = "5ms",
+         .range = {0s, 24h}},
         {.name = "snapshotThreshold",
          .text = "The number of executed entries between two snapshots, which shorten the log; 0 "
                  "for never.",

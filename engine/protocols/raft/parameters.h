@@ -55,6 +55,7 @@ struct Parameters
     std::uint32_t maxBatch = 64;
     std::uint32_t window = 8;
     bool grouped = false; ///< many commands in one message, sent while the leader writes (§10.2)
+    Duration thriftyDelay{}; ///< how long entries wait for followers that no majority needs
     std::uint32_t snapshotThreshold = 1000;
     std::uint32_t snapshotChunk = 4096;
     std::string logs{};
@@ -63,7 +64,7 @@ struct Parameters
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (nodes, spares, electionTimeoutLow, electionTimeoutHigh, heartbeat, preVote,
                        checkQuorum, readMode, leaseDriftBound, maxBatch, window, grouped,
-                       snapshotThreshold, snapshotChunk, logs, mistake))
+                       thriftyDelay, snapshotThreshold, snapshotChunk, logs, mistake))
 
 /// The initial logs of the nodes, as the parameter `logs` gives them: "n1: 1 1 4 4:x=1; n2: 1 1". A
 /// word is the term of one entry, which is a no-op or a put of x=1. Checks that these logs are

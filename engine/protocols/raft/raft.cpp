@@ -89,6 +89,9 @@ void Raft::onTimer(const Moment& moment, Timer timer, Out& out)
     case Timer::LeaderLost:
         suspectLeader(out);
         break;
+    case Timer::HeldEntries:
+        sendHeldEntries(out);
+        break;
     case Timer::Transfer:
         endTransfer(moment, out);
         break;

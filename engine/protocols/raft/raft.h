@@ -22,8 +22,9 @@ enum class Timer : std::uint8_t {
     Heartbeat,
     Transfer, ///< cancels a leadership transfer
     LeaderLost, ///< a real node fires it when its connection to the leader closes
+    HeldEntries, ///< sends the entries that a thrifty leader has held back
 };
-BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Transfer, LeaderLost)
+BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Transfer, LeaderLost, HeldEntries)
 
 /// A server of the Raft consensus algorithm (Ongaro, "Consensus: Bridging Theory and Practice",
 /// 2014). Section and figure numbers refer to it; "paper" means Ongaro and Ousterhout 2014. One
@@ -138,10 +139,16 @@ private:
     [[nodiscard]] AppendEntries entriesFrom(Index next) const;
     void broadcastEntries(Out&);
     void sendEntries(NodeId follower, Out&);
+    void fillWindow(NodeId follower, Progress&, Out&);
     void heartbeat(const Moment&, Out&);
     void sendHeartbeats(Out&);
     void sendBareHeartbeats(Out&);
     void checkQuorum(const Moment&, Out&);
+
+    // thrift.cpp
+    [[nodiscard]] bool mayWait(NodeId follower) const;
+    void holdEntries(Out&);
+    void sendHeldEntries(Out&);
 
     // replication.cpp: commitment
     void advanceCommit(const Moment&, Out&);
@@ -226,6 +233,7 @@ private:
     PerNode<Progress> m_progress{};
     Index m_written = 0; ///< leader: the last entry that was handed to its disk
     bool m_gathers = false; ///< leader: a Replicate is on its way
+    bool m_holdsEntries = false; ///< the timer HeldEntries is armed
     std::uint32_t m_quorum = 0; ///< the size of a majority of the voters
     std::vector<PlacedConfiguration> m_configurations{}; ///< the last one is in force (§4.1)
     kv::Store m_store{};
@@ -249,10 +257,10 @@ private:
     BOOST_DESCRIBE_CLASS(Raft, (), (), (),
                          (m_role, m_term, m_votedFor, m_votes, m_log, m_commitIndex, m_lastApplied,
                           m_leader, m_nextIndex, m_matchIndex, m_progress, m_written, m_gathers,
-                          m_quorum, m_configurations, m_store, m_logStart, m_discardedTerm,
-                          m_snapshot, m_receiving, m_change, m_transfer, m_handsOver, m_reads,
-                          m_rounds, m_round, m_confirmedRound, m_leaseUntil, m_heardLeaderAt,
-                          m_preVoteTerm, m_receivingTerm, m_newestRead))
+                          m_holdsEntries, m_quorum, m_configurations, m_store, m_logStart,
+                          m_discardedTerm, m_snapshot, m_receiving, m_change, m_transfer,
+                          m_handsOver, m_reads, m_rounds, m_round, m_confirmedRound, m_leaseUntil,
+                          m_heardLeaderAt, m_preVoteTerm, m_receivingTerm, m_newestRead))
 };
 
 constexpr auto facets(Tag<Raft>)
@@ -269,6 +277,7 @@ constexpr auto facets(Tag<Raft>)
                       FieldFacet{"progress", Facet::Detail},
                       FieldFacet{"written", Facet::Detail},
                       FieldFacet{"gathers", Facet::Detail},
+                      FieldFacet{"holdsEntries", Facet::Detail},
                       FieldFacet{"discardedTerm", Facet::Detail},
                       FieldFacet{"snapshot", Facet::Detail},
                       FieldFacet{"receiving", Facet::Detail},

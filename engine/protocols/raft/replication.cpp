@@ -355,7 +355,7 @@ void Raft::broadcastEntries(Out& out)
         const auto next = m_nextIndex[node];
         const bool ready = progress.flow == Flow::Replicate && next >= m_logStart
             && next <= lastIndex() && lastIndex() - next < parameters().maxBatch
-            && progress.inFlight.size() < parameters().window;
+            && progress.inFlight.size() < parameters().window && !mayWait(node);
         if (ready && (alike.empty() || shared == next)) {
             shared = next;
             alike.push_back(node);
@@ -395,6 +395,16 @@ void Raft::sendEntries(NodeId follower, Out& out)
         }
         return;
     }
+    if (next <= lastIndex() && mayWait(follower)) {
+        holdEntries(out);
+    } else {
+        fillWindow(follower, progress, out);
+    }
+}
+
+void Raft::fillWindow(NodeId follower, Progress& progress, Out& out)
+{
+    auto& next = m_nextIndex[follower];
     while (next <= lastIndex() && progress.inFlight.size() < parameters().window) {
         auto message = entriesFrom(next);
         next += message.entries.size();
@@ -524,7 +534,7 @@ void Raft::applyEntry(const Entry& entry, Out& out)
             using Held = std::remove_cvref_t<decltype(command)>;
             if constexpr (std::is_constructible_v<kv::Operation, const Held&>) {
                 const auto request = makes(Mistake::ForgetsClients) ? RequestId{} : entry.request;
-                result = m_store.apply(request, kv::Operation(command));
+                result = m_store.apply(request, command);
                 return true;
             } else {
                 return false;

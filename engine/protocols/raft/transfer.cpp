@@ -30,6 +30,9 @@ void Raft::beginTransfer(const Moment& moment, RequestId id, NodeId to, Out& out
         // prior leader aborts the transfer and resumes accepting client requests."
         out.arm(Timer::Transfer, parameters().electionTimeoutHigh);
         m_leaseUntil = moment.now;
+        if (m_holdsEntries) {
+            sendHeldEntries(out);
+        }
         continueTransfer(out);
     }
 }

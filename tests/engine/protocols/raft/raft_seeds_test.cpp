@@ -99,6 +99,14 @@ TEST(RaftSeeds, AGroupingLeader)
     test::runSeeds(planOf(parameters), 300, 20'001);
 }
 
+TEST(RaftSeeds, AThriftyLeader)
+{
+    auto parameters = withSpares(1);
+    parameters.grouped = true;
+    parameters.thriftyDelay = 20ms;
+    test::runSeeds(planOf(parameters), 300, 50'001);
+}
+
 TEST(RaftSeeds, MembersComeAndGo)
 {
     auto plan = planOf(withSpares(3));

@@ -1,0 +1,56 @@
+#include "engine/protocols/raft/raft.h"
+
+#include <algorithm>
+#include <utility>
+
+// A thrifty leader sends new entries at once only to the followers that complete its majority. The
+// others get many entries in few messages, and sync their disks less often. Safety does not depend
+// on it: to a follower, a held entry is a late message.
+namespace lightcone::protocols::raft {
+
+/// Whether enough other voters are ahead of this follower. If one of those fails or is slow, this
+/// follower overtakes it with the held entries, and from then on gets entries at once.
+bool Raft::mayWait(NodeId follower) const
+{
+    const auto& settings = parameters();
+    if (settings.thriftyDelay == Duration::zero() || !settings.grouped || m_change || m_transfer
+        || configuration().joint()) {
+        return false;
+    }
+    const auto held = lastIndex() + 1 - m_nextIndex.at(follower);
+    if (2 * held > std::uint64_t{settings.window} * settings.maxBatch) {
+        return false; // A follower that is far behind catches up at full speed.
+    }
+    const auto match = m_matchIndex.at(follower);
+    const auto& voters = configuration().voters;
+    const auto ahead = std::ranges::count_if(m_progress, [&](const auto& each) {
+        const auto& [other, progress] = each;
+        const auto theirs = m_matchIndex.at(other);
+        return progress.flow == Flow::Replicate && voters.contains(other)
+            && (theirs > match || (theirs == match && other < follower));
+    });
+    return std::cmp_greater_equal(ahead + (voters.contains(self()) ? 1 : 0), m_quorum);
+}
+
+void Raft::holdEntries(Out& out)
+{
+    if (!std::exchange(m_holdsEntries, true)) {
+        out.arm(Timer::HeldEntries, parameters().thriftyDelay);
+    }
+}
+
+void Raft::sendHeldEntries(Out& out)
+{
+    m_holdsEntries = false;
+    if (!isLeader()) {
+        return;
+    }
+    writeOwn(out);
+    for (auto& [node, progress] : m_progress) {
+        if (progress.flow == Flow::Replicate && m_nextIndex[node] >= m_logStart) {
+            fillWindow(node, progress, out);
+        }
+    }
+}
+
+} // namespace lightcone::protocols::raft

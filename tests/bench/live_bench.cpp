@@ -5,7 +5,7 @@
 //
 //     bench_live [--clients 1,16,64,256] [--seconds 5] [--value-size 100] [--kills 10]
 //                [--watched 3] [--only lightcone|etcd] [--set KEY=VALUE] [--tls]
-//                [--keys 250000,1000000]
+//                [--keys 250000,1000000] [--rounds 1]
 //
 // All data is in TMPDIR, which should be on the disk that nodes use. Prints Markdown.
 
@@ -25,6 +25,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/program_options.hpp>
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <fstream>
 #include <iostream>
@@ -54,6 +55,7 @@ struct Plan
     std::vector<std::uint32_t> clients;
     Duration lasts{};
     std::size_t valueBytes = 0;
+    int rounds = 1;
     int kills = 0;
     int watched = 0; ///< pairs of runs
     std::string only;
@@ -361,43 +363,67 @@ std::string milliseconds(Duration duration)
     return fmt::format("{:.2f} ms", std::chrono::duration<double, std::milli>(duration).count());
 }
 
-void printRow(std::uint32_t clients, const std::string& who, const Measured& measured)
+/// The results of one program: for each number of clients, one for each round.
+using Rounds = std::map<std::uint32_t, std::vector<Measured>>;
+
+/// The round with the median throughput, as three cells.
+std::string medianCells(std::vector<Measured> rounds)
 {
-    std::cout << fmt::format("| {} | {} | {:.0f} | {} | {} | {} |\n", clients, who,
-                             measured.perSecond, milliseconds(measured.latency.quantile(0.5)),
-                             milliseconds(measured.latency.quantile(0.99)),
-                             milliseconds(measured.latency.most()))
-              << std::flush;
+    if (rounds.empty()) {
+        return "- | - | -";
+    }
+    std::ranges::sort(rounds, {}, &Measured::perSecond);
+    const auto& median = rounds[rounds.size() / 2];
+    return fmt::format("{:.0f} | {} | {}", median.perSecond,
+                       milliseconds(median.latency.quantile(0.5)),
+                       milliseconds(median.latency.quantile(0.99)));
 }
 
-/// One program after the other, because idle members use processor time too.
+std::string ratioCell(const std::vector<Measured>& ours, const std::vector<Measured>& theirs)
+{
+    std::vector<double> ratios;
+    for (std::size_t i = 0; i < std::min(ours.size(), theirs.size()); ++i) {
+        ratios.push_back(ours[i].perSecond / theirs[i].perSecond);
+    }
+    std::ranges::sort(ratios);
+    return ratios.empty() ? "-"
+                          : fmt::format("{:.1f} ({:.1f} to {:.1f})", ratios[ratios.size() / 2],
+                                        ratios.front(), ratios.back());
+}
+
+/// One program after the other, because idle members use processor time too. They take turns,
+/// because the speed of a shared machine changes from minute to minute.
 void measureThroughput(const Plan& plan)
 {
-    std::map<std::uint32_t, double> ours;
-    std::cout << fmt::format("Puts of {} bytes, {} each:\n\n"
-                             "| clients | | a second | median | 99 % | most |\n"
-                             "|---|---|---|---|---|---|\n",
-                             plan.valueBytes, toText(plan.lasts));
-    if (plan.asks("lightcone")) {
-        Lightcone cluster(plan);
-        for (const auto clients : plan.clients) {
-            boost::asio::io_context io(1);
-            const auto result = cluster.load(io, loadOf(plan, clients));
-            ours[clients] = result.perSecond();
-            printRow(clients, "Lightcone", {result.perSecond(), result.latency});
-        }
-    }
-    if (plan.asks("etcd")) {
-        Etcd etcd;
-        for (const auto clients : plan.clients) {
-            boost::asio::io_context io(1);
-            const auto measured = EtcdLoad(io, etcd, plan, clients).measured();
-            printRow(clients, "etcd", measured);
-            if (ours[clients] > 0) {
-                std::cout << fmt::format("| {} | ratio | {:.1f} | | | |\n", clients,
-                                         ours[clients] / measured.perSecond);
+    Rounds ours;
+    Rounds theirs;
+    for (int round = 0; round < plan.rounds; ++round) {
+        if (plan.asks("lightcone")) {
+            Lightcone cluster(plan);
+            for (const auto clients : plan.clients) {
+                boost::asio::io_context io(1);
+                const auto result = cluster.load(io, loadOf(plan, clients));
+                ours[clients].push_back({result.perSecond(), result.latency});
             }
         }
+        if (plan.asks("etcd")) {
+            Etcd etcd;
+            for (const auto clients : plan.clients) {
+                boost::asio::io_context io(1);
+                theirs[clients].push_back(EtcdLoad(io, etcd, plan, clients).measured());
+            }
+        }
+    }
+    std::cout << fmt::format(
+        "Puts of {} bytes, the median of {} rounds of {}:\n\n"
+        "| clients | Lightcone: puts/s | median | 99 % | etcd: puts/s | median | 99 % | ratio |\n"
+        "|---|---|---|---|---|---|---|---|\n",
+        plan.valueBytes, plan.rounds, toText(plan.lasts));
+    for (const auto clients : plan.clients) {
+        std::cout << fmt::format("| {} | {} | {} | {} |\n", clients, medianCells(ours[clients]),
+                                 medianCells(theirs[clients]),
+                                 ratioCell(ours[clients], theirs[clients]))
+                  << std::flush;
     }
 }
 
@@ -639,6 +665,7 @@ int run(int argc, char** argv)
                                                            options::value<int>()->default_value(3))(
         "only", options::value<std::string>()->default_value(""))(
         "set", options::value<std::vector<std::string>>(), "KEY=VALUE: a parameter of our Raft")(
+        "rounds", options::value<int>()->default_value(1), "of throughput, each with new clusters")(
         "tls", "ours with TLS")("keys", options::value<std::string>()->default_value(""),
                                 "N,N: fills stores of so many keys");
     options::variables_map given;
@@ -652,6 +679,7 @@ int run(int argc, char** argv)
     plan.stores = numbersIn(given["keys"].as<std::string>());
     plan.lasts = Duration(static_cast<Duration::rep>(given["seconds"].as<double>() * 1e9));
     plan.valueBytes = given["value-size"].as<std::size_t>();
+    plan.rounds = given["rounds"].as<int>();
     plan.kills = given["kills"].as<int>();
     plan.watched = given["watched"].as<int>();
     plan.only = given["only"].as<std::string>();

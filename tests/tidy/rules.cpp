@@ -249,8 +249,6 @@ void checkNamespace(const Source& source, std::vector<Finding>& findings)
     if (place.room == "protocols" && !place.folder.empty()) {
         expected += "::protocols::" + place.folder;
     } else if (place.room == "check") {
-        expected += "::checking"; // check() is core's
-    } else if (place.room == "check") {
         expected += "::checking"; // lightcone::check is core's assertion
     } else if (place.room != "core") {
         expected += "::" + place.room;

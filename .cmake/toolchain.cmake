@@ -16,6 +16,11 @@ string(REPLACE "-DNDEBUG" "" CMAKE_CXX_FLAGS_RELWITHDEBINFO "${CMAKE_CXX_FLAGS_R
 # where one compiler would and another would not.
 add_compile_options(-Wall -Wextra -Wpedantic -ffp-contract=off)
 
+# GCC 14 reports reads of a std::optional that the code has just tested. Older ones keep the check.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 14)
+    add_compile_options(-Wno-maybe-uninitialized)
+endif()
+
 if(LIGHTCONE_SANITIZE)
     add_compile_options(-fsanitize=${LIGHTCONE_SANITIZE} -fno-omit-frame-pointer
                         -fno-sanitize-recover=all)

@@ -245,7 +245,8 @@ Result<SearchedRun> subjectOf(const std::string& file, const Options& given)
     if (!overrides) {
         return overrides.error();
     }
-    if (!given.has("shrink") || !file.ends_with(".lightcone")) {
+    const bool isRecorded = file.ends_with(".lightcone") || file.ends_with(".flight");
+    if (!given.has("shrink") || !isRecorded) {
         const auto plan = session::planOf(file, *overrides);
         return plan ? Result<SearchedRun>(SearchedRun{*plan, {}}) : plan.error();
     }
@@ -287,7 +288,7 @@ void addFindOptions(Options& given)
         "QUERY: find a run in which it does not hold in time after all faults were repaired")(
         "within", options::value<std::string>()->default_value("2s"), "that time")(
         "shrink",
-        "do not search: the scenario or the .lightcone run fails as it is, and becomes the "
+        "do not search: the scenario or the recorded run fails as it is, and becomes the "
         "shortest scenario that does")(
         "merge", "do not search: the files are results of --json, and become one")(
         "time", options::value<std::string>(),

@@ -75,9 +75,10 @@ void Canvas::begin()
 {
     m_hidden.clear();
     m_groups.clear();
-    if (m_run.isOpen() && m_run.snapshot().source == session::Source::Live) {
-        m_scale.nanosecondsPerPixel = liveScale;
-        m_fitted = true;
+    const bool live = m_run.isOpen() && m_run.snapshot().source == session::Source::Live;
+    if (std::exchange(m_showsLive, live) || live) {
+        m_scale.nanosecondsPerPixel = live ? liveScale : firstScale;
+        m_fitted = live;
     }
     restart();
 }

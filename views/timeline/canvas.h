@@ -138,6 +138,7 @@ private:
     std::vector<std::vector<NodeId>> m_groups;
     bool m_picking = false;
     picture::Clients m_clients = picture::Clients::Together;
+    bool m_showsLive = false; ///< the scale of a live run is too coarse for the next run
     bool m_fitted = false; ///< whether the initial view was chosen
     std::optional<query::Query> m_question;
     std::uint64_t m_questionVersion = 0;

@@ -5,6 +5,7 @@
 #include "views/connect/connect_dialog.h"
 #include "views/connect/health_dialog.h"
 #include "views/connect/recorder_dialog.h"
+#include "views/timeline/canvas.h"
 #include "views/window/long_watch.h"
 
 #include <QKeyEvent>
@@ -79,6 +80,16 @@ TEST_F(RealNodes, TheWindowFollowsARunThatIsShortened)
             && run.state()->event.value == run.events();
     }));
     EXPECT_TRUE(cursor.followsEnd());
+}
+
+TEST_F(RealNodes, ALessonAfterThemHasItsOwnScale)
+{
+    const auto& scale = window.findChild<timeline::Canvas*>()->scale();
+    const auto first = scale.nanosecondsPerPixel;
+    connectWindow();
+    ASSERT_TRUE(testing_support::waitUntil([&] { return scale.nanosecondsPerPixel > first; }));
+    run.open(session::openScenario("cluster raft\n").value());
+    EXPECT_LE(scale.nanosecondsPerPixel, first);
 }
 
 TEST_F(RealNodes, TheWindowRestsUntilAKeyIsPressed)

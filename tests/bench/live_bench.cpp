@@ -19,6 +19,7 @@
 #include "engine/scenario/workload.h"
 #include "tests/app/node/real_cluster.h"
 #include "tests/bench/etcd_client.h"
+#include "tests/bench/etcd_cluster.h"
 #include "tests/bench/listeners.h"
 
 #include <boost/asio/io_context.hpp>
@@ -43,11 +44,6 @@ using namespace std::chrono_literals;
 using live::steadyNow;
 using live::testing::runUntil;
 
-// The same for both. etcd counts in heartbeats and requires five of them in its election timeout.
-// From a timeout T it draws between T / heartbeat and 2 T / heartbeat - 1 heartbeats.
-constexpr auto electionTimeout = 150ms;
-constexpr auto heartbeat = 30ms;
-constexpr auto longestTimeout = 2 * electionTimeout - heartbeat;
 constexpr auto afterRestart = 400ms; ///< for the killed member to catch up
 
 struct Plan
@@ -74,119 +70,6 @@ struct Measured
 {
     double perSecond = 0;
     Histogram latency{};
-};
-
-/// Three etcd members.
-class Etcd
-{
-public:
-    Etcd()
-    {
-        const auto base = m_ports.base();
-        std::string all;
-        for (std::uint32_t i = 0; i < 3; ++i) {
-            m_clients.push_back({"127.0.0.1", static_cast<std::uint16_t>(base + 1 + i)});
-            m_peers.push_back({"127.0.0.1", static_cast<std::uint16_t>(base + 101 + i)});
-            all += fmt::format("{}e{}=http://{}", i == 0 ? "" : ",", i, m_peers[i].text());
-        }
-        m_all = all;
-        m_processes.resize(3);
-        for (std::uint32_t i = 0; i < 3; ++i) {
-            start(i);
-        }
-    }
-
-    void start(std::uint32_t i)
-    {
-        const auto client = "http://" + m_clients[i].text();
-        const auto peer = "http://" + m_peers[i].text();
-        m_processes[i] = std::make_unique<test::Process>(
-            std::vector<std::string>{"/usr/bin/etcd",
-                                     "--name",
-                                     fmt::format("e{}", i),
-                                     "--data-dir",
-                                     (m_directory.path / fmt::format("e{}", i)).string(),
-                                     "--listen-client-urls",
-                                     client,
-                                     "--advertise-client-urls",
-                                     client,
-                                     "--listen-peer-urls",
-                                     peer,
-                                     "--initial-advertise-peer-urls",
-                                     peer,
-                                     "--initial-cluster",
-                                     m_all,
-                                     "--initial-cluster-state",
-                                     "new",
-                                     "--heartbeat-interval",
-                                     std::to_string(heartbeat.count()),
-                                     "--election-timeout",
-                                     std::to_string(electionTimeout.count()),
-                                     "--logger",
-                                     "zap",
-                                     "--log-level",
-                                     "error"},
-            (m_directory.path / "log").string());
-    }
-
-    void kill(std::uint32_t i)
-    {
-        m_processes[i]->send(SIGKILL);
-        m_processes[i]->wait();
-    }
-
-    [[nodiscard]] const std::vector<live::Address>& addresses() const { return m_clients; }
-
-    std::shared_ptr<EtcdConnection> connect(boost::asio::io_context& io, std::uint32_t i)
-    {
-        auto connection = std::make_shared<EtcdConnection>(io);
-        try {
-            connection->open(m_clients[i]);
-        } catch (const std::exception&) {
-            return nullptr;
-        }
-        return connection;
-    }
-
-    /// The leader, as soon as there is one.
-    std::uint32_t leader(boost::asio::io_context& io)
-    {
-        std::optional<std::uint32_t> found;
-        runUntil(
-            io,
-            [&] {
-                for (std::uint32_t i = 0; i < 3 && !found; ++i) {
-                    const auto connection = connect(io, i);
-                    if (!connection) {
-                        continue;
-                    }
-                    bool answered = false;
-                    connection->call("/etcdserverpb.Maintenance/Status", {}, [&](BytesView reply) {
-                        answered = true;
-                        if (EtcdConnection::leads(reply)) {
-                            found = i;
-                        }
-                    });
-                    runUntil(
-                        io, [&] { return answered; }, 500ms);
-                    connection->close();
-                }
-                return found.has_value();
-            },
-            20s);
-        if (!found) {
-            throw std::runtime_error("etcd finds no leader; is etcd installed?");
-        }
-        return *found;
-    }
-
-private:
-    live::PortRange m_ports = live::PortRange::reserve(3).value();
-    live::testing::TemporaryDirectory m_directory;
-    std::vector<live::Address> m_clients;
-    std::vector<live::Address> m_peers;
-    std::string m_all;
-    std::vector<std::unique_ptr<test::Process>> m_processes;
 };
 
 std::string valueOf(std::uint64_t number, std::size_t bytes)

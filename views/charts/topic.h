@@ -17,7 +17,8 @@ namespace lightcone::charts {
 /// or a number in the nodes' states.
 struct Topic
 {
-    enum class Kind : std::uint8_t { Plot, Distribution, Share, Gauge };
+    // With an underlying type here, lupdate 6.8 misses the classes that follow.
+    enum class Kind { Plot, Distribution, Share, Gauge };
     Kind kind = Kind::Plot;
     measure::Chart chart = measure::Chart::Latency; ///< for Plot
     measure::Gauge gauge{}; ///< for Gauge

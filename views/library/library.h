@@ -43,7 +43,8 @@ class LibraryModel final : public QAbstractItemModel
     Q_OBJECT
 
 public:
-    enum class Level : std::uint8_t { Family, Protocol, Item };
+    // With an underlying type here, lupdate 6.8 misses the classes that follow.
+    enum class Level { Family, Protocol, Item };
     enum Role {
         LevelRole = Qt::UserRole, ///< int(Level)
         PathRole, ///< for an item

@@ -8,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
+#include <fmt/format.h>
 #include <fstream>
 #include <sstream>
 #include <thread>
@@ -47,7 +48,7 @@ struct Recording
 
     static std::vector<std::string> rulesAt(EventId id)
     {
-        return {"hold Vote from n" + std::to_string(id.value / 100 % 5)};
+        return {fmt::format("hold Vote from n{}", id.value / 100 % 5)};
     }
 
     void tell(EventId id, NodeId node)

@@ -143,8 +143,15 @@ TEST_F(ChartsTest, SeveralAreChosenWhileTheMenuIsOpen)
     for (const auto chart : {Chart::Bytes, Chart::Work}) {
         for (auto* action : menu->actions()) {
             if (action->text() == TopicWords::title(plot(chart))) {
-                menu->setActiveAction(action);
-                QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(action).center());
+                // Qt 6.8 closes a menu at a click if the pointer has hardly moved since it opened.
+                const auto place = menu->actionGeometry(action).center();
+                for (int left = 10; left >= 0; --left) {
+                    const auto at = place - QPoint(left, 0);
+                    QMouseEvent move(QEvent::MouseMove, at, menu->mapToGlobal(at), Qt::NoButton, {},
+                                     {});
+                    QCoreApplication::sendEvent(menu, &move);
+                }
+                QTest::mouseClick(menu, Qt::LeftButton, {}, place);
                 EXPECT_TRUE(action->isChecked());
                 EXPECT_TRUE(menu->isVisible());
             }

@@ -1,6 +1,5 @@
 #include "engine/find/exploration.h"
 
-#include "engine/find/parallel.h"
 #include "engine/find/script.h"
 
 #include <algorithm>
@@ -22,12 +21,14 @@ constexpr std::size_t partsBetweenSweeps = 100'000;
 
 } // namespace
 
-Exploration::Exploration(const Space& space, std::optional<std::uint32_t> deviations)
+Exploration::Exploration(const Space& space, std::optional<std::uint32_t> deviations,
+                         ThreadPool& pool)
     : m_space(space)
+    , m_pool(pool)
     , m_deviations(deviations)
     , m_trail(1)
 {
-    for (unsigned i = 0; i < threadsFor(space.wish.threads); ++i) {
+    for (unsigned i = 0; i < m_pool.size(); ++i) {
         m_workers.push_back(std::make_unique<Worker>(space, i));
         m_workers.back()->recent.resize(recentHashes);
     }
@@ -42,19 +43,17 @@ std::vector<WalkResult> Exploration::advance()
     std::vector batch(std::move_iterator{first}, std::move_iterator{first + size});
     m_waiting.erase(first, first + size);
     std::vector<Yield> yields((batch.size() + statesInJob - 1) / statesInJob);
-    inParallel(yields.size(), static_cast<unsigned>(m_workers.size()),
-               [&](std::size_t job, unsigned thread) {
-                   auto& worker = *m_workers[thread];
-                   Yield yield; // not in the vector, whose cache lines other threads write
-                   for (auto i = job * statesInJob;
-                        i < std::min(batch.size(), (job + 1) * statesInJob); ++i) {
-                       expand(*batch[i], worker, yield);
-                       if (worker.spare.size() < statesInBatch) {
-                           worker.spare.push_back(std::move(batch[i]));
-                       }
-                   }
-                   yields[job] = std::move(yield);
-               });
+    m_pool.run(yields.size(), [&](std::size_t job, unsigned thread) {
+        auto& worker = *m_workers[thread];
+        Yield yield; // not in the vector, whose cache lines other threads write
+        for (auto i = job * statesInJob; i < std::min(batch.size(), (job + 1) * statesInJob); ++i) {
+            expand(*batch[i], worker, yield);
+            if (worker.spare.size() < statesInBatch) {
+                worker.spare.push_back(std::move(batch[i]));
+            }
+        }
+        yields[job] = std::move(yield);
+    });
     for (const auto& worker : m_workers) {
         if (!worker->stepper.problem.empty()) {
             return {WalkResult{.problem = worker->stepper.problem}};
@@ -171,7 +170,7 @@ void Exploration::sweep()
     for (const auto& visit : m_waiting) {
         visit->state.markUsed();
     }
-    inParallel(m_workers.size(), static_cast<unsigned>(m_workers.size()),
+    m_pool.run(m_workers.size(),
                [this](std::size_t job, unsigned) { m_workers[job]->stepper.parts.sweep(); });
     m_keptParts = parts();
 }

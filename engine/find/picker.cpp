@@ -99,12 +99,12 @@ public:
     }
 
     /// The act for one of the members in one of these conditions.
-    template <class Act, Life... lives>
+    template <class Act, Life... Lives>
     std::optional<sim::Action> forAnyMember()
     {
         boost::container::small_vector<NodeId, 16> able;
         for (const auto& member : members()) {
-            if (const auto life = m_world.lifeOf(member.id); ((life == lives) || ...)) {
+            if (const auto life = m_world.lifeOf(member.id); ((life == Lives) || ...)) {
                 able.push_back(member.id);
             }
         }

@@ -1,8 +1,8 @@
 #include "engine/find/search.h"
 
 #include "engine/find/exploration.h"
-#include "engine/find/parallel.h"
 #include "engine/find/shrink.h"
+#include "engine/find/thread_pool.h"
 #include "engine/find/walk.h"
 #include "engine/session/memory_limit.h"
 
@@ -116,6 +116,7 @@ public:
         , m_work(work)
         , m_found(found)
         , m_seed(ground.plan->settings.seed)
+        , m_pool(wish.threads)
     {
     }
 
@@ -186,7 +187,7 @@ private:
             m_deviations = m_wish.deviations.value_or(0);
         }
         m_findings.coverage.until = m_ground.end;
-        m_exploration.emplace(m_space.emplace(std::move(*space)), m_deviations);
+        m_exploration.emplace(m_space.emplace(std::move(*space)), m_deviations, m_pool);
         return {};
     }
 
@@ -228,7 +229,7 @@ private:
             coverage.deviations = m_deviations;
         }
         if (m_exploration->wasBounded() && !m_wish.deviations) {
-            m_exploration.emplace(*m_space, ++*m_deviations);
+            m_exploration.emplace(*m_space, ++*m_deviations, m_pool);
         } else {
             m_exploration.reset();
         }
@@ -270,7 +271,7 @@ private:
         const auto origin = std::make_shared<const Origin>(m_ground, m_seed + round);
         const Moment fresh(m_ground, origin);
         std::vector<WalkResult> results(runsInRound);
-        inParallel(runsInRound, threadsFor(m_wish.threads), [&](std::size_t i, unsigned) {
+        m_pool.run(runsInRound, [&](std::size_t i, unsigned) {
             const bool undisturbed = round == 0 && i == 0;
             auto dice = Dice(m_seed).fork(round * runsInRound + i + 1);
             const bool goesOn = !m_moments.empty() && dice.chance(0.5);
@@ -331,6 +332,7 @@ private:
     const Progress& m_work;
     const std::function<void(const Finding&)>& m_found;
     std::uint64_t m_seed;
+    ThreadPool m_pool;
     Findings m_findings;
     std::unordered_set<std::uint64_t> m_known;
     std::vector<std::shared_ptr<const Moment>> m_moments;

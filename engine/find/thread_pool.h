@@ -1,0 +1,52 @@
+#pragma once
+
+#include <atomic>
+#include <condition_variable>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <mutex>
+#include <thread>
+#include <vector>
+
+namespace lightcone::find {
+
+/// The threads of a search. They stay from one batch to the next: memory that outlives its thread
+/// is slow to free and to use again.
+class ThreadPool
+{
+public:
+    using Work = std::function<void(std::size_t job, unsigned thread)>;
+
+    /// The caller of run() counts as thread 0. A size of 0 stands for one thread for each
+    /// processor.
+    explicit ThreadPool(unsigned size);
+    ThreadPool(const ThreadPool&) = delete;
+    ThreadPool& operator=(const ThreadPool&) = delete;
+    ~ThreadPool();
+
+    [[nodiscard]] unsigned size() const { return m_size; }
+
+    /// Returns when all jobs are done. A thread takes its jobs in rising order.
+    void run(std::size_t jobs, const Work&);
+
+private:
+    void serve(unsigned thread);
+    void takeJobs(const Work&, std::size_t jobs, unsigned thread);
+    void endBatch();
+
+    unsigned m_size;
+    std::atomic<std::size_t> m_next{0};
+
+    std::mutex m_mutex; ///< guards the members below
+    std::condition_variable m_begun;
+    std::condition_variable m_idle;
+    const Work* m_work = nullptr; ///< nullptr: no thread may join the batch any more
+    std::size_t m_jobs = 0;
+    std::uint64_t m_batch = 0;
+    unsigned m_busy = 0;
+    bool m_stopping = false;
+    std::vector<std::jthread> m_threads; ///< started when a batch has jobs for them
+};
+
+} // namespace lightcone::find

@@ -283,6 +283,9 @@ public:
             if (known.seen && up && !known.up) {
                 known.since = machine.asOf();
             }
+            if (known.since) { // Clocks can be set back.
+                known.since = std::min(*known.since, machine.asOf());
+            }
             if (!up || (known.since && rampOf(machine, *known.since) >= 1)) {
                 known.since.reset();
             }

@@ -152,9 +152,13 @@ public:
         if (view.front() != step.node() && !news.reads.empty()) {
             const auto bound = static_cast<double>(step.parameters().maxStaleness.count())
                 * step.parameters().leaseDriftBound;
+            const auto* primary = step.machineOf(view.front());
             for (const auto& write : m_writes) {
                 const auto age = static_cast<double>(Duration(step.at() - write.at).count());
-                if (write.place.index > machine.applied() && age > bound && !verdict) {
+                // The answer of a deposed primary can leave after the new one has taken over.
+                const bool lost = write.place.epoch < view.epoch && primary != nullptr
+                    && !primary->holds(write.place);
+                if (write.place.index > machine.applied() && age > bound && !lost && !verdict) {
                     verdict = fmt::format("{} answers a read without write {}, which was "
                                           "acknowledged {} before",
                                           nameOf(step.node()), write.place.index,

@@ -88,6 +88,14 @@ public:
         step.forEachWritten<CommitRecord>([&](const CommitRecord& record) {
             known[record.transaction] = node::Sync::Forced; // The peer that told it has a record.
         });
+        step.forEachWritten<EndRecord>([&](const EndRecord& record) {
+            // The coordinator may presume from now on, although this record is not forced. Only a
+            // late question can come, from a participant that has acknowledged the abort.
+            if (step.machine().parameters().variant == Variant::PresumedCommit
+                && known.find(record.transaction) == nullptr) {
+                known[record.transaction] = node::Sync::Forced;
+            }
+        });
         step.forEachSent<Commit>([&](NodeId, const Commit& commit) {
             const auto id = commit.transaction;
             const auto* sync = known.find(id);

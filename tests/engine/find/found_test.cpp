@@ -1,0 +1,73 @@
+// Runs that a search found in the correct protocols. Each broke an invariant that asked too much.
+
+#include "tests/engine/find/plans.h"
+
+#include <gtest/gtest.h>
+
+namespace lightcone::find {
+namespace {
+
+void expectAllHold(const std::string& scenario)
+{
+    const auto plan = planOf(scenario);
+    const auto trial = tryOut(plan);
+    EXPECT_EQ(trial.breach ? trial.breach->how : "", "");
+    EXPECT_FALSE(trial.stuck);
+    EXPECT_EQ(trial.reached, plan->lines.size());
+}
+
+TEST(Found, ALateQuestionAfterAnAbortGetsThePresumedAnswer)
+{
+    expectAllHold(R"(
+cluster two_phase_commit variant=presumedCommit deadlocks=timeout seed=7 clients=3 participants=2
+at 0s load rate=50/s keys=2 mix="transact:1 read:1"
+at 300ms request write c 14
+at 400ms request write c 13 from c3
+at 500ms crash p1
+at 1s request write b 12
+at 1s rule delay 8ms AskDecision times 1
+at 1.5s restart p1
+at 1.57s crash tm1
+at 1.57s crash p2
+at 1.579s restart p2
+at 1.58s restart tm1
+at 1.6s stop
+)");
+}
+
+TEST(Found, AWriteThatADeposedPrimaryAnswersLateIsLostNotStale)
+{
+    expectAllHold(R"(
+cluster replication acknowledge=async reads=any maxStaleness=200ms seed=1668 clients=3
+at 0s request cas x 12 12
+at 0s request get x from c2 to n3
+at 900ms isolate n1
+at 1s request get x
+at 1.1s request cas y 5 5
+at 1.1s heal
+at 1.2s isolate n1
+at 1.23s request cas y 4 4
+at 1.235s pause n1
+at 1.5s resume n1
+at 1.7s request get x from c2
+at 1.8s stop
+)");
+}
+
+TEST(Found, ASlowStartBeginsAgainOnAClockThatWasSetBack)
+{
+    expectAllHold(R"(
+cluster load_balancer balancers=2 algorithm=leastConnections strategy=load seed=1199 clients=3
+at 0s load rate=300/s keys=2 mix=fetch:1
+at 0s partition {b4 a1 lb1 b2} {lb2 b1 b3}
+at 1s heal
+at 1s crash b2
+at 1.2s clock lb1 skew=-400ms
+at 1.3s crash b1
+at 1.4s restart b1
+at 1.5s stop
+)");
+}
+
+} // namespace
+} // namespace lightcone::find

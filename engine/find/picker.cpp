@@ -98,7 +98,7 @@ public:
     {
     }
 
-    /// The act for one of the members in one of these conditions.
+    /// Applies the act to a random member whose state is one of `Lives`.
     template <class Act, Life... Lives>
     std::optional<sim::Action> forAnyMember()
     {

@@ -34,7 +34,7 @@ struct Draft
     scenario::Cluster cluster{};
     std::vector<scenario::Line> lines{};
 
-    /// Adds a line, with its time if it has one. A text that is no line is left out.
+    /// Parses the text and appends it as a line at that time. Ignores a text with a syntax error.
     void add(const std::string& text, std::optional<Instant> at);
 };
 

@@ -83,7 +83,7 @@ public:
     /// How many prepared bytes the current segment has left. For any thread.
     [[nodiscard]] std::uint64_t reserve() const { return m_reserve; }
 
-    /// The size of the newest checkpoint. For any thread.
+    /// The size of the newest checkpoint. Any thread may call it.
     [[nodiscard]] std::uint64_t checkpointBytes() const;
 
     [[nodiscard]] const node::Protocol& protocol() const { return *m_protocol; }

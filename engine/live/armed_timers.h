@@ -60,9 +60,14 @@ class ArmedTimers
 public:
     void arm(node::TimerId timer, Instant due)
     {
-        disarm(timer);
-        m_dues.emplace(timer, due);
-        m_order.emplace(due, timer);
+        const auto [place, isNew] = m_dues.try_emplace(timer, due);
+        if (isNew) {
+            m_order.emplace(due, timer);
+            return;
+        }
+        auto entry = m_order.extract({std::exchange(place->second, due), timer});
+        entry.value().first = due;
+        m_order.insert(std::move(entry));
     }
 
     void disarm(node::TimerId timer)

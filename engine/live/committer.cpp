@@ -1,8 +1,8 @@
 #include "engine/live/committer.h"
 
 #include "engine/core/check.h"
+#include "engine/live/turn.h"
 
-#include <boost/asio/defer.hpp>
 #include <boost/asio/post.hpp>
 
 #include <algorithm>
@@ -45,6 +45,7 @@ public:
         : m_storage(std::move(storage))
         , m_protocol(&m_storage->protocol())
         , m_executor(std::move(executor))
+        , m_turn(Turn::of(m_executor))
         , m_quick(quick)
         , m_onSynced(std::move(onSynced))
         , m_onFailed(std::move(onFailed))
@@ -85,9 +86,8 @@ public:
         m_gatheredForced = m_gatheredForced || forced;
         if (!std::exchange(m_gathering, true)) {
             // Runs after the sends of this turn, which other nodes wait for.
-            boost::asio::defer(m_executor, [self = shared_from_this()] {
-                boost::asio::defer(self->m_executor, [self] { self->endTurn(); });
-            });
+            m_turn->later(
+                [self = shared_from_this()] { self->m_turn->later([self] { self->endTurn(); }); });
         }
         return number;
     }
@@ -374,7 +374,7 @@ private:
         }
         m_onSynced(m_synced);
         // Let the messages that waited for this commit leave first.
-        boost::asio::defer(m_executor, [self = shared_from_this()] { self->fold(); });
+        m_turn->later([self = shared_from_this()] { self->fold(); });
     }
 
     /// Applies the durable writes to m_disk.
@@ -487,6 +487,7 @@ private:
     std::unique_ptr<Storage> m_storage;
     const node::Protocol* m_protocol;
     boost::asio::any_io_executor m_executor;
+    std::shared_ptr<Turn> m_turn;
     const Duration m_quick; ///< commits that are quicker run on the executor
     OnSynced m_onSynced;
     OnFailed m_onFailed;

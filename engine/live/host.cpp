@@ -3,8 +3,6 @@
 #include "engine/describe/naming.h"
 #include "engine/live/clocks.h"
 
-#include <boost/asio/post.hpp>
-
 #include <algorithm>
 #include <utility>
 
@@ -35,7 +33,7 @@ constexpr std::uint64_t electionReserve = std::uint64_t{128} << 10;
 Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
            std::unique_ptr<Storage> storage, MessageSender& outlet, Log log)
     : m_plan(std::move(plan))
-    , m_executor(executor)
+    , m_turn(Turn::of(executor))
     , m_outlet(&outlet)
     , m_log(std::move(log))
     , m_dice(m_plan.seed)
@@ -191,18 +189,23 @@ Result<void> Host::deliver(NodeId from, std::uint64_t incarnation, const Message
         return fail("expected a message of " + m_plan.protocol->card().id + ": "
                     + message.error().message);
     }
-    ++m_counters.messages;
-    const auto time = m_clock.merge(wallNow(), header.time);
-    const MessageName name{from, incarnation, header.step, header.index};
-    if (m_faults.isDeaf(from)) {
-        append(MessageDropped{name, m_plan.self, trace::DropReason::Cut}, time);
-        return {};
-    }
-    step(MessageDelivered{name, Bytes(body)}, time,
-         [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
-             node.onMessage(moment, from, **message, effects);
-         });
+    deliver({from, incarnation, header.step, header.index}, header.time, **message, Bytes(body));
     return {};
+}
+
+void Host::deliver(const MessageName& name, HybridTime sent, const node::Payload& message,
+                   Bytes encoded)
+{
+    ++m_counters.messages;
+    const auto time = m_clock.merge(wallNow(), sent);
+    if (m_faults.isDeaf(name.from)) {
+        append(MessageDropped{name, m_plan.self, trace::DropReason::Cut}, time);
+        return;
+    }
+    step(MessageDelivered{name, std::move(encoded)}, time,
+         [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
+             node.onMessage(moment, name.from, message, effects);
+         });
 }
 
 Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Requester>& asker)

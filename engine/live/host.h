@@ -10,6 +10,7 @@
 #include "engine/live/log.h"
 #include "engine/live/messages.h"
 #include "engine/live/role_watch.h"
+#include "engine/live/turn.h"
 #include "engine/node/node.h"
 #include "engine/node/protocol.h"
 
@@ -167,7 +168,7 @@ private:
     struct ToSelf
     {
         MessageHeader header;
-        Bytes body;
+        node::PayloadPtr body;
     };
 
     [[nodiscard]] NodeSnapshot standing() const;
@@ -181,7 +182,8 @@ private:
     void answer(const Outgoing&);
     void dropped(const Outgoing&, trace::DropReason);
     void detain(Outgoing, const Fate&);
-    void deliverToSelf(const MessageHeader&, const Bytes& body);
+    void deliver(const MessageName&, HybridTime sent, const node::Payload&, Bytes encoded);
+    void deliverToSelf(const MessageHeader&, const node::PayloadPtr&);
     void release(const std::vector<std::uint64_t>& rules);
     void onSynced(std::uint64_t upTo);
     void onDiskFailed(const Error&);
@@ -217,7 +219,7 @@ private:
     [[nodiscard]] Result<void> here(NodeId) const;
 
     HostPlan m_plan;
-    boost::asio::any_io_executor m_executor;
+    std::shared_ptr<Turn> m_turn;
     MessageSender* m_outlet;
     Log m_log;
     HybridClock m_clock;

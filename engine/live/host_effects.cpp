@@ -1,8 +1,6 @@
 #include "engine/live/clocks.h"
 #include "engine/live/host.h"
 
-#include <boost/asio/post.hpp>
-
 #include <algorithm>
 #include <utility>
 
@@ -129,14 +127,11 @@ void Host::transmit(const Outgoing& outgoing)
     auto header = outgoing.header;
     header.time = m_clock.last();
     if (outgoing.to == m_plan.self) {
-        Bytes body;
-        outgoing.payload->encode(body);
-        boost::asio::post(m_executor,
-                          [weak = std::weak_ptr(m_self), header, body = std::move(body)] {
-                              if (const auto self = weak.lock()) {
-                                  (*self)->deliverToSelf(header, body);
-                              }
-                          });
+        m_turn->later([weak = std::weak_ptr(m_self), header, body = outgoing.payload] {
+            if (const auto self = weak.lock()) {
+                (*self)->deliverToSelf(header, body);
+            }
+        });
     } else if (!m_outlet->send(outgoing.to, header, outgoing.payload)) {
         dropped(outgoing, trace::DropReason::Down);
     }
@@ -175,14 +170,16 @@ void Host::answer(const Outgoing& outgoing)
     }
 }
 
-void Host::deliverToSelf(const MessageHeader& header, const Bytes& body)
+void Host::deliverToSelf(const MessageHeader& header, const node::PayloadPtr& body)
 {
     if (m_paused) {
         m_toSelf.push_back({header, body});
-        return;
+    } else if (!m_over) {
+        Bytes encoded;
+        body->encode(encoded);
+        deliver({m_plan.self, incarnation(), header.step, header.index}, header.time, *body,
+                std::move(encoded));
     }
-    // This node encoded the message itself, so decoding cannot fail.
-    (void)deliver(m_plan.self, incarnation(), header, body);
 }
 
 } // namespace lightcone::live

@@ -3,8 +3,8 @@
 #include "engine/core/check.h"
 #include "engine/describe/naming.h"
 #include "engine/live/clocks.h"
+#include "engine/live/turn.h"
 
-#include <boost/asio/defer.hpp>
 #include <boost/asio/steady_timer.hpp>
 
 #include <algorithm>
@@ -234,7 +234,7 @@ private:
     node::PayloadPtr nextBody()
     {
         if (!std::exchange(m_preparing, true)) {
-            boost::asio::defer(m_pace.get_executor(), [self = weak_from_this()] {
+            m_endOfTurn->later([self = weak_from_this()] {
                 if (const auto inside = self.lock()) {
                     inside->prepare();
                 }
@@ -318,6 +318,7 @@ private:
     Dice m_dice;
     boost::asio::steady_timer m_pace;
     boost::asio::steady_timer m_end;
+    std::shared_ptr<Turn> m_endOfTurn = Turn::of(m_pace.get_executor());
     std::function<void(const LoadResult&)> m_onOver;
     std::vector<One> m_clients;
     std::set<std::pair<Instant, std::uint32_t>> m_resting; ///< clients that pause between two

@@ -3,9 +3,9 @@
 #include "engine/live/clocks.h"
 
 #include <boost/asio/buffer.hpp>
-#include <boost/asio/defer.hpp>
 #include <boost/asio/error.hpp>
 #include <boost/asio/execution_context.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/asio/ssl/error.hpp>
 
 #include <utility>
@@ -52,14 +52,14 @@ public:
     {
     }
 
-    const std::shared_ptr<std::set<SocketWire*>> all = std::make_shared<std::set<SocketWire*>>();
+    const std::shared_ptr<Neighbours> wires = std::make_shared<Neighbours>();
 
 private:
     void shutdown() override
     {
         // Destroying one connection may destroy others.
         std::vector<std::shared_ptr<SocketWire>> open;
-        for (auto* wire : *all) {
+        for (auto* wire : wires->all) {
             if (auto held = wire->weak_from_this().lock()) {
                 open.push_back(std::move(held));
             }
@@ -73,8 +73,9 @@ private:
 
 SocketWire::SocketWire(Socket socket, TlsPtr tls, const TransportSettings& settings,
                        std::weak_ptr<Owner> owner)
-    : m_wires(
-        asio::use_service<Wires>(asio::query(socket.get_executor(), asio::execution::context)).all)
+    : m_wires(asio::use_service<Wires>(asio::query(socket.get_executor(), asio::execution::context))
+                  .wires)
+    , m_turn(Turn::of(socket.get_executor()))
     , m_socket(std::move(socket))
     , m_tls(std::move(tls))
     , m_timer(m_socket.get_executor())
@@ -83,14 +84,15 @@ SocketWire::SocketWire(Socket socket, TlsPtr tls, const TransportSettings& setti
 {
     m_visitor.address = remoteAddress(m_socket);
     error_code ignored;
-    m_wires->insert(this);
+    m_wires->all.insert(this);
     // Frames are batched here, so the system need not wait for more data.
     m_socket.set_option(asio::ip::tcp::no_delay(true), ignored);
+    m_socket.non_blocking(true, ignored);
 }
 
 SocketWire::~SocketWire()
 {
-    m_wires->erase(this);
+    m_wires->all.erase(this);
 }
 
 void SocketWire::startAccepted()
@@ -101,6 +103,7 @@ void SocketWire::startAccepted()
 void SocketWire::startDialed(const Hello& hello)
 {
     m_hello = hello;
+    m_purpose = hello.purpose;
     start();
 }
 
@@ -273,6 +276,7 @@ void SocketWire::onHello(const Hello& hello)
         m_link->reject(now, {Rejection::Stopping, "the node is about to stop"});
         return;
     }
+    m_purpose = hello.purpose;
     auto answer = owner->onHello(hello, shared_from_this());
     if (const auto* rejected = std::get_if<Rejected>(&answer)) {
         m_link->reject(now, *rejected);
@@ -354,18 +358,31 @@ void SocketWire::onRead(const error_code& error, std::size_t count)
             m_link->broke(sentenceFor(error));
         }
     }
-    pump();
+    if (readsAlone(count)) {
+        m_turn->finishAfter([this] { pump(); });
+    } else {
+        pump();
+    }
     read();
+}
+
+/// Whether it is unlikely that more input is ready. More is likely after a large read, and when
+/// several connections with the same purpose take turns.
+bool SocketWire::readsAlone(std::size_t count)
+{
+    constexpr std::size_t tlsRecordBytes = 16'384;
+    auto& last = m_wires->lastRead.at(static_cast<std::size_t>(m_purpose));
+    return std::exchange(last, this) == this && count < tlsRecordBytes;
 }
 
 void SocketWire::flushSoon()
 {
-    if (m_writing || m_flushPosted || m_over) {
+    if (m_writing || m_flushPosted || m_pumping || m_over) {
         return;
     }
     m_flushPosted = true;
-    // Deferred: other handlers that are ready may add frames to the same write.
-    asio::defer(m_socket.get_executor(), [self = shared_from_this()] {
+    // Other handlers that are ready may add frames to the same write.
+    m_turn->later([self = shared_from_this()] {
         self->m_flushPosted = false;
         self->pump();
     });
@@ -376,10 +393,10 @@ void SocketWire::flush()
     if (m_writing || m_over || !m_link || m_broken) {
         return;
     }
-    const auto bytes = m_link->toWrite();
-    if (bytes.empty()) {
+    if (m_link->toWrite().empty() || writeAtOnce()) {
         return;
     }
+    const auto bytes = m_link->toWrite();
     m_writing = true;
     const asio::const_buffer buffer(bytes.data(), bytes.size());
     const auto handler = [self = shared_from_this()](const error_code& error, std::size_t count) {
@@ -390,6 +407,25 @@ void SocketWire::flush()
     } else {
         m_socket.async_write_some(buffer, handler);
     }
+}
+
+/// Most writes fit into the socket's buffer and need no handler. Returns whether all is written. An
+/// error repeats itself in the asynchronous write that follows.
+bool SocketWire::writeAtOnce()
+{
+    if (m_stream || m_link->phase() != Link::Phase::Open) {
+        return false;
+    }
+    const auto bytes = m_link->toWrite();
+    error_code error;
+    const auto count = m_socket.write_some(asio::const_buffer(bytes.data(), bytes.size()), error);
+    if (error || !m_link->written(steadyNow(), count)) {
+        return false;
+    }
+    if (const auto receiver = m_receiver) {
+        receiver->onDrained();
+    }
+    return true;
 }
 
 void SocketWire::onWritten(const error_code& error, std::size_t count)

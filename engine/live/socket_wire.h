@@ -5,6 +5,7 @@
 #include "engine/live/log.h"
 #include "engine/live/tls.h"
 #include "engine/live/transport.h"
+#include "engine/live/turn.h"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/stream.hpp>
@@ -77,6 +78,12 @@ private:
     /// those that are still open are released together with the io_context.
     class Wires;
 
+    struct Neighbours
+    {
+        std::set<SocketWire*> all;
+        std::array<const SocketWire*, 3> lastRead{}; ///< for each Purpose; only compared
+    };
+
     void start();
     void handshake();
     void proved();
@@ -88,8 +95,10 @@ private:
     void onEnded(const LinkEnded&);
     void read();
     void onRead(const boost::system::error_code&, std::size_t count);
+    bool readsAlone(std::size_t count);
     void flushSoon();
     void flush();
+    bool writeAtOnce();
     void onWritten(const boost::system::error_code&, std::size_t count);
     void setTimer();
     void linger();
@@ -97,7 +106,8 @@ private:
     void failBeforeLink(const std::string& why);
     [[nodiscard]] std::string sentenceFor(const boost::system::error_code&) const;
 
-    std::shared_ptr<std::set<SocketWire*>> m_wires;
+    std::shared_ptr<Neighbours> m_wires;
+    std::shared_ptr<Turn> m_turn;
     Socket m_socket;
     TlsPtr m_tls;
     std::optional<boost::asio::ssl::stream<Socket&>> m_stream;
@@ -105,6 +115,7 @@ private:
     TransportSettings m_settings;
     std::weak_ptr<Owner> m_owner;
     std::optional<Hello> m_hello; ///< for a dialed connection
+    Purpose m_purpose = Purpose::Control; ///< known after the Hello
     std::optional<Link> m_link;
     RemoteIdentity m_visitor;
     ReceiverPtr m_receiver;

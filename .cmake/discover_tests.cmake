@@ -1,6 +1,6 @@
 # Runs when ctest starts: lists the tests of `program` and registers each under the label its
 # file's name asks for. Instances of one parameterised test stay together in one ctest entry.
-# In: program, name, label (overrides the file's), environment.
+# In: program, name, label (overrides the file's), environment, slowness (a factor for time limits).
 
 cmake_policy(VERSION 3.23)
 
@@ -51,6 +51,7 @@ if(NOT EXISTS "${listing}" OR "${program}" IS_NEWER_THAN "${listing}"
             elseif(kind STREQUAL "net")
                 set(timeout 600)
             endif()
+            math(EXPR timeout "${timeout} * ${slowness}")
             string(REGEX REPLACE "/\\*$" "" shown "${filter}")
             string(REGEX REPLACE "^test_" "" room "${name}")
             string(APPEND script

@@ -74,6 +74,11 @@ function(lightcone_room)
         target_include_directories(${ARG_NAME} PUBLIC "${PROJECT_SOURCE_DIR}")
         target_link_libraries(${ARG_NAME} PUBLIC ${ARG_LIBRARIES})
         lightcone_use_pch(${ARG_NAME} ${ARG_SIDE})
+        # A fuzzer watches comparisons to guess keywords. That slows down rooms that parse nothing.
+        if(LIGHTCONE_FUZZ AND ARG_FOLDER MATCHES "^engine/(protocols/.*|sim|find|kv|node|measure)$")
+            target_compile_options(${ARG_NAME} PRIVATE
+                                   -fno-sanitize-coverage=trace-cmp,indirect-calls,stack-depth)
+        endif()
     else()
         add_library(${ARG_NAME} INTERFACE)
         target_include_directories(${ARG_NAME} INTERFACE "${PROJECT_SOURCE_DIR}")

@@ -8,18 +8,38 @@ namespace {
 
 constexpr std::size_t mostInLeaf = 64;
 
-/// The order of std::string. Most keys differ in their first bytes, where a loop is quicker than
-/// the call of memcmp.
-constexpr auto isBefore = [](std::string_view a, std::string_view b) {
-    constexpr std::size_t few = 8;
-    const auto common = std::min({a.size(), b.size(), few});
-    for (std::size_t i = 0; i < common; ++i) {
-        if (a[i] != b[i]) {
-            return static_cast<unsigned char>(a[i]) < static_cast<unsigned char>(b[i]);
-        }
+/// Shorter keys are filled with zeros, so different keys can have the same prefix.
+std::uint64_t prefixOf(std::string_view key)
+{
+    constexpr std::size_t length = sizeof(std::uint64_t);
+    std::uint64_t prefix = 0;
+    for (std::size_t i = 0; i < std::min(length, key.size()); ++i) {
+        prefix |= std::uint64_t{static_cast<unsigned char>(key[i])} << (8 * (length - 1 - i));
     }
-    return common < few ? a.size() < b.size() : a < b;
-};
+    return prefix;
+}
+
+/// How many of the sorted keys are at most `key`. keyAt(i) is called only for equal prefixes.
+template <class Prefixes, class KeyAt>
+std::size_t countUpTo(std::string_view key, std::uint64_t prefix, const Prefixes& prefixes,
+                      KeyAt keyAt)
+{
+    const auto isUpTo = [&](std::size_t i) {
+        return prefixes[i] == prefix ? std::string_view(keyAt(i)) <= key : prefixes[i] < prefix;
+    };
+    std::size_t count = 0;
+    for (auto left = prefixes.size(); left > 0; left /= 2) {
+        // No branch depends on the order, because the processor could not predict it.
+        count += static_cast<std::size_t>(isUpTo(count + left / 2)) * (left - left / 2);
+    }
+    return count;
+}
+
+template <class Sequence>
+auto iteratorAt(Sequence& sequence, std::size_t index)
+{
+    return sequence.begin() + static_cast<std::ptrdiff_t>(index);
+}
 
 } // namespace
 
@@ -28,23 +48,24 @@ Entries::Position Entries::positionOf(std::string_view key) const
     if (empty()) {
         return {};
     }
+    const auto prefix = prefixOf(key);
     const auto& leaves = m_shared->leaves;
     // A store that is decoded gets its keys in order.
-    if (const auto& last = leaves.back()->entries; isBefore(last.back().first, key)) {
-        return {leaves.size() - 1, last.size(), false};
+    if (const auto& last = *leaves.back();
+        last.prefixes.back() <= prefix && last.entries.back().first < key) {
+        return {leaves.size() - 1, last.entries.size(), false};
     }
-    auto leaf = std::upper_bound(leaves.begin(), leaves.end(), key,
-                                 [](std::string_view wanted, const auto& each) {
-                                     return isBefore(wanted, each->entries.front().first);
-                                 });
-    leaf -= leaf == leaves.begin() ? 0 : 1;
-    const auto& entries = (*leaf)->entries;
-    const auto at = std::ranges::lower_bound(entries, key, isBefore, [](const value_type& each) {
-        return std::string_view(each.first);
+    const auto leavesUpTo = countUpTo(key, prefix, m_shared->prefixes, [&](std::size_t i) {
+        return std::string_view(leaves[i]->entries.front().first);
     });
-    return {static_cast<std::size_t>(leaf - leaves.begin()),
-            static_cast<std::size_t>(at - entries.begin()),
-            at != entries.end() && at->first == key};
+    if (leavesUpTo == 0) {
+        return {};
+    }
+    const auto& leaf = *leaves[leavesUpTo - 1];
+    const auto keyAt = [&](std::size_t i) { return std::string_view(leaf.entries[i].first); };
+    const auto upTo = countUpTo(key, prefix, leaf.prefixes, keyAt);
+    const bool found = leaf.prefixes[upTo - 1] == prefix && keyAt(upTo - 1) == key;
+    return {leavesUpTo - 1, found ? upTo - 1 : upTo, found};
 }
 
 /// Returns the storage for writing, and copies it first if it is shared. The reference count is
@@ -52,13 +73,7 @@ Entries::Position Entries::positionOf(std::string_view key) const
 Entries::Shared& Entries::own()
 {
     if (!m_shared || m_shared->use_count() != 1) {
-        boost::intrusive_ptr<Shared> copy(new Shared);
-        if (m_shared) {
-            copy->leaves = m_shared->leaves;
-            copy->size = m_shared->size;
-            copy->bytes = m_shared->bytes;
-        }
-        m_shared = std::move(copy);
+        m_shared = m_shared ? new Shared(*m_shared) : new Shared;
     }
     return *m_shared;
 }
@@ -67,9 +82,7 @@ Entries::Leaf& Entries::own(std::size_t leaf)
 {
     auto& held = own().leaves[leaf];
     if (held->use_count() != 1) {
-        boost::intrusive_ptr<Leaf> copy(new Leaf);
-        copy->entries = held->entries;
-        held = std::move(copy);
+        held = new Leaf(*held);
     }
     return *held;
 }
@@ -93,26 +106,36 @@ void Entries::insert_or_assign(const std::string& key, const std::string& value)
     shared.bytes += key.size() + value.size();
     if (shared.leaves.empty()) {
         shared.leaves.emplace_back(new Leaf);
+        shared.prefixes.emplace_back();
     }
-    auto* leaf = &own(place.leaf);
-    if (leaf->entries.size() == mostInLeaf) {
-        // Keys that arrive in order fill one leaf after the other.
-        const bool last = place.at == mostInLeaf && place.leaf + 1 == shared.leaves.size();
-        const auto half = last ? mostInLeaf : mostInLeaf / 2;
-        boost::intrusive_ptr<Leaf> rest(new Leaf);
-        const auto from = leaf->entries.begin() + static_cast<std::ptrdiff_t>(half);
-        rest->entries.assign(std::move_iterator(from), std::move_iterator(leaf->entries.end()));
-        leaf->entries.erase(from, leaf->entries.end());
-        if (place.at > half || last) {
-            place.at -= half;
-            leaf = rest.get();
-        }
-        const auto behind = shared.leaves.begin() + static_cast<std::ptrdiff_t>(place.leaf) + 1;
-        shared.leaves.insert(behind, std::move(rest));
+    if (shared.leaves[place.leaf]->entries.size() == mostInLeaf) {
+        place = split(place);
     }
-    leaf->entries.emplace(leaf->entries.begin() + static_cast<std::ptrdiff_t>(place.at), key,
-                          value);
+    auto& leaf = own(place.leaf);
+    leaf.entries.emplace(iteratorAt(leaf.entries, place.at), key, value);
+    leaf.prefixes.insert(iteratorAt(leaf.prefixes, place.at), prefixOf(key));
+    shared.prefixes[place.leaf] = leaf.prefixes.front();
     ++shared.size;
+}
+
+/// Makes room in a full leaf, and returns the new position.
+Entries::Position Entries::split(Position place)
+{
+    auto& leaf = own(place.leaf);
+    auto& shared = *m_shared;
+    // Keys that arrive in order fill one leaf after the other.
+    const bool last = place.at == mostInLeaf && place.leaf + 1 == shared.leaves.size();
+    const auto half = last ? mostInLeaf : mostInLeaf / 2;
+    boost::intrusive_ptr<Leaf> rest(new Leaf);
+    rest->entries.assign(std::move_iterator(iteratorAt(leaf.entries, half)),
+                         std::move_iterator(leaf.entries.end()));
+    rest->prefixes.assign(iteratorAt(leaf.prefixes, half), leaf.prefixes.end());
+    leaf.entries.resize(half);
+    leaf.prefixes.resize(half);
+    shared.prefixes.insert(iteratorAt(shared.prefixes, place.leaf + 1),
+                           last ? 0 : rest->prefixes.front());
+    shared.leaves.insert(iteratorAt(shared.leaves, place.leaf + 1), std::move(rest));
+    return place.at > half || last ? Position{place.leaf + 1, place.at - half} : place;
 }
 
 bool Entries::erase(std::string_view key)
@@ -121,14 +144,18 @@ bool Entries::erase(std::string_view key)
     if (!place.found) {
         return false;
     }
-    auto& entries = own(place.leaf).entries;
-    m_shared->bytes -= key.size() + entries[place.at].second.size();
-    entries.erase(entries.begin() + static_cast<std::ptrdiff_t>(place.at));
-    if (entries.empty()) {
-        auto& leaves = m_shared->leaves;
-        leaves.erase(leaves.begin() + static_cast<std::ptrdiff_t>(place.leaf));
+    auto& leaf = own(place.leaf);
+    auto& shared = *m_shared;
+    shared.bytes -= key.size() + leaf.entries[place.at].second.size();
+    leaf.entries.erase(iteratorAt(leaf.entries, place.at));
+    leaf.prefixes.erase(iteratorAt(leaf.prefixes, place.at));
+    if (leaf.entries.empty()) {
+        shared.leaves.erase(iteratorAt(shared.leaves, place.leaf));
+        shared.prefixes.erase(iteratorAt(shared.prefixes, place.leaf));
+    } else {
+        shared.prefixes[place.leaf] = leaf.prefixes.front();
     }
-    --m_shared->size;
+    --shared.size;
     return true;
 }
 

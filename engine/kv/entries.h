@@ -2,10 +2,12 @@
 
 #include "engine/describe/shared_run.h"
 
+#include <boost/container/small_vector.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 
 #include <cstddef>
+#include <cstdint>
 #include <iterator>
 #include <string>
 #include <string_view>
@@ -25,15 +27,21 @@ public:
     using value_type = std::pair<std::string, std::string>;
 
 private:
+    /// The first eight bytes of a key, in the keys' order. A search compares them first, because
+    /// they lie close together in memory.
+    using Prefix = std::uint64_t;
+
     /// Never empty, and small enough to move or copy quickly.
     struct Leaf : boost::intrusive_ref_counter<Leaf>
     {
         std::vector<value_type> entries;
+        boost::container::small_vector<Prefix, 4> prefixes; ///< of each entry
     };
 
     struct Shared : boost::intrusive_ref_counter<Shared>
     {
         std::vector<boost::intrusive_ptr<Leaf>> leaves;
+        boost::container::small_vector<Prefix, 1> prefixes; ///< of each leaf's first entry
         std::size_t size = 0;
         std::size_t bytes = 0;
     };
@@ -114,6 +122,7 @@ private:
     };
 
     [[nodiscard]] Position positionOf(std::string_view key) const;
+    Position split(Position);
     Shared& own();
     Leaf& own(std::size_t leaf);
 

@@ -203,7 +203,8 @@ private:
         }
         friend void intrusive_ptr_release(const Chunk* chunk)
         {
-            if (chunk->m_references.fetch_sub(1, std::memory_order_acq_rel) == 1) {
+            if (!chunk->isShared()
+                || chunk->m_references.fetch_sub(1, std::memory_order_acq_rel) == 1) {
                 delete chunk;
             }
         }

@@ -6,10 +6,12 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <thread>
 
@@ -296,6 +298,29 @@ TEST(Entries, BehavesLikeAMap)
 }
 
 /// Copying a large store must not delay its node.
+TEST(Entries, OrdersKeysWithTheSameFirstBytes)
+{
+    constexpr std::array<char, 3> letters{'\0', 'a', '\xff'};
+    Dice dice(1);
+    Entries entries;
+    std::set<std::string> truth;
+    for (int i = 0; i < 20'000; ++i) {
+        std::string key(dice.below(9), dice.chance(0.5) ? 'a' : '\0');
+        for (auto more = dice.below(6); more > 0; --more) {
+            key += letters.at(dice.below(letters.size()));
+        }
+        ASSERT_EQ(entries.find(key) != nullptr, truth.contains(key));
+        if (dice.chance(0.4)) {
+            ASSERT_EQ(entries.erase(key), truth.erase(key) == 1);
+        } else {
+            entries.insert_or_assign(key, "1");
+            truth.insert(key);
+        }
+    }
+    EXPECT_GT(truth.size(), 1000U);
+    EXPECT_TRUE(std::ranges::equal(entries, truth, {}, &Entries::value_type::first));
+}
+
 TEST(Entries, AChangeCopiesOnlyOneLeaf)
 {
     Entries entries;

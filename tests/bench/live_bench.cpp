@@ -18,6 +18,7 @@
 #include "engine/node/catalog.h"
 #include "engine/scenario/workload.h"
 #include "tests/app/node/real_cluster.h"
+#include "tests/bench/bare_cluster.h"
 #include "tests/bench/etcd_client.h"
 #include "tests/bench/etcd_cluster.h"
 #include "tests/bench/listeners.h"
@@ -280,6 +281,7 @@ void measureThroughput(const Plan& plan)
 {
     Rounds ours;
     Rounds theirs;
+    std::vector<Measured> bare;
     for (int round = 0; round < plan.rounds; ++round) {
         if (plan.asks("lightcone")) {
             Lightcone cluster(plan);
@@ -288,6 +290,9 @@ void measureThroughput(const Plan& plan)
                 const auto result = cluster.load(io, loadOf(plan, clients));
                 ours[clients].push_back({result.perSecond(), result.latency});
             }
+        }
+        if (plan.only.empty() && std::ranges::count(plan.clients, 1) != 0) {
+            bare.push_back({BareCluster::putsPerSecond(plan.lasts, plan.valueBytes)});
         }
         if (plan.asks("etcd")) {
             Etcd etcd;
@@ -307,6 +312,12 @@ void measureThroughput(const Plan& plan)
                                  medianCells(theirs[clients]),
                                  ratioCell(ours[clients], theirs[clients]))
                   << std::flush;
+    }
+    if (!bare.empty()) {
+        std::cout << fmt::format(
+            "\nOne client, a leader and a follower that only pass bytes on and "
+            "sync them reach {} times etcd.\n",
+            ratioCell(bare, theirs[1]));
     }
 }
 

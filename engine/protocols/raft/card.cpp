@@ -52,7 +52,7 @@ std::vector<node::ParameterCard> parameterCards()
          .text = "With grouped: a leader sends entries at once only to as many followers as a "
                  "majority needs. The others get them together, at most this much later; 0 sends "
                  "to all at once.",
-         .live = "5ms",
+         .live = "20ms",
          .range = {0s, 24h}},
         {.name = "snapshotThreshold",
          .text = "The number of executed entries between two snapshots, which shorten the log; 0 "

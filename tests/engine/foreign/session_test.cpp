@@ -305,9 +305,12 @@ TEST_F(OwnNodes, SayWhatAChangedProgramLeavesOut)
     session->play({});
     EXPECT_TRUE(comesTrue([&] { return !now().problem.empty(); }));
     std::filesystem::remove(path);
-    const auto notes = all(Kind::Note);
-    EXPECT_THAT((*now().branch().trace)[notes.back()].payload->describe().find("text")->asText(),
-                HasSubstr(R"(it did not send {"type":"tell","word":"a"} to n2)"));
+    // The changed program also fails at n2, and its complaints may come before or after.
+    std::string notes;
+    for (const auto note : all(Kind::Note)) {
+        notes += (*now().branch().trace)[note].payload->describe().find("text")->asText() + '\n';
+    }
+    EXPECT_THAT(notes, HasSubstr(R"(it did not send {"type":"tell","word":"a"} to n2)"));
 }
 
 TEST_F(OwnNodes, RepeatAWholeWorkloadWithItsFaults)

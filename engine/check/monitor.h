@@ -4,6 +4,9 @@
 #include "engine/node/invariant.h"
 #include "engine/node/protocol.h"
 
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
+
 #include <cstddef>
 #include <memory>
 #include <string>
@@ -50,14 +53,23 @@ public:
     /// Sets the event that records a violation, or the end of judging.
     void recorded(std::size_t place, EventId event);
 
-    /// In the order of the protocol's card.
-    [[nodiscard]] const std::vector<Verdict>& verdicts() const { return m_verdicts; }
+    /// In the order of the protocol's card. Valid until this monitor changes.
+    [[nodiscard]] const std::vector<Verdict>& verdicts() const;
     [[nodiscard]] bool allHold() const;
     [[nodiscard]] const auto& invariants() const { return m_invariants; }
 
 private:
+    /// Verdicts rarely change, so copies of a monitor share them.
+    struct Verdicts : boost::intrusive_ref_counter<Verdicts>
+    {
+        std::vector<Verdict> list;
+        bool allJudged = true; ///< none is broken or suspended
+    };
+
+    Verdict& toChange(std::size_t place);
+
     std::vector<std::unique_ptr<node::Invariant>> m_invariants;
-    std::vector<Verdict> m_verdicts;
+    boost::intrusive_ptr<Verdicts> m_verdicts;
 };
 
 } // namespace lightcone::checking

@@ -2,6 +2,7 @@
 
 #include "engine/core/check.h"
 
+#include <array>
 #include <bit>
 #include <cmath>
 
@@ -144,8 +145,10 @@ double portableLog(double x)
     const double t = (mantissa - 1) / (mantissa + 1);
     const double square = t * t;
     double sum = 0;
-    for (int n = 21; n >= 1; n -= 2) {
-        sum = sum * square + 1.0 / n;
+    constexpr std::array factors{1.0 / 21, 1.0 / 19, 1.0 / 17, 1.0 / 15, 1.0 / 13, 1.0 / 11,
+                                 1.0 / 9,  1.0 / 7,  1.0 / 5,  1.0 / 3,  1.0};
+    for (const double factor : factors) {
+        sum = sum * square + factor;
     }
     return 2 * t * sum + exponent * ln2;
 }
@@ -157,6 +160,9 @@ double portableExp(double x)
     }
     if (x < -700) {
         return 0;
+    }
+    if (x == 0) {
+        return 1;
     }
     const double scaledBits = x / ln2;
     const auto whole = static_cast<int>(scaledBits < 0 ? scaledBits - 0.5 : scaledBits + 0.5);

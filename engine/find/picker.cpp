@@ -62,14 +62,18 @@ const Weight& chooseKind(const Taste& taste, const Budget& left, Dice& dice)
 {
     std::array<std::uint32_t, weights.size()> ends{};
     std::uint32_t sum = 0;
+#pragma GCC unroll 16
     for (std::size_t i = 0; i < weights.size(); ++i) {
         const auto amount = weights[i].amount;
-        sum += amount == nullptr || left.*amount > 0 ? taste.weights[i] : 0;
+        sum += taste.weights[i] * static_cast<std::uint32_t>(amount == nullptr || left.*amount > 0);
         ends[i] = sum;
     }
-    const auto point = dice.below(sum);
-    return weights[static_cast<std::size_t>(
-        std::ranges::count_if(ends, [&](std::uint32_t end) { return end <= point; }))];
+    const auto point = static_cast<std::uint32_t>(dice.below(sum));
+    std::uint32_t chosen = 0;
+    for (const auto end : ends) {
+        chosen += static_cast<std::uint32_t>(end <= point);
+    }
+    return weights[chosen];
 }
 
 /// A scenario names both sides of a partition.
@@ -135,10 +139,17 @@ public:
     }
 
     /// A rule for the next few messages, at most `most`.
-    sim::AddRule rule(sim::RuleAction action, std::uint32_t most)
+    sim::AddRule rule(sim::RuleAction action, std::uint32_t most, const Traffic& traffic)
     {
         sim::Rule rule;
         rule.action = action;
+        rule.limit = 1 + static_cast<std::uint32_t>(m_dice.below(most));
+        if (const auto flow = m_dice.chance(0.6) ? traffic.any(m_dice) : std::nullopt) {
+            rule.message = nameIn(*m_world.protocol().card().message, flow->tag);
+            rule.from = flow->from;
+            rule.to = flow->to;
+            return {rule, {}};
+        }
         rule.message = anyMessage();
         if (m_dice.chance(0.6)) {
             rule.from = anyMember();
@@ -146,7 +157,6 @@ public:
         if (m_dice.chance(0.6)) {
             rule.to = anyMember();
         }
-        rule.limit = 1 + static_cast<std::uint32_t>(m_dice.below(most));
         return {rule, {}};
     }
 
@@ -190,10 +200,13 @@ private:
     {
         const auto& card = m_world.protocol().card();
         const auto& shape = m_dice.chance(0.15) ? card.reply : card.message;
-        if (shape->kind != describe::ShapeKind::Variant) {
-            return shape->name;
-        }
-        return shape->fields[m_dice.below(shape->fields.size())].name;
+        return nameIn(*shape, m_dice.below(std::max<std::size_t>(shape->fields.size(), 1)));
+    }
+
+    static const std::string& nameIn(const describe::Shape& shape, std::size_t alternative)
+    {
+        return shape.kind == describe::ShapeKind::Variant ? shape.fields[alternative].name
+                                                          : shape.name;
     }
 
     const sim::World& m_world;
@@ -239,15 +252,15 @@ Taste Picker::taste(Dice& dice) const
     return taste;
 }
 
-std::optional<sim::Action> Picker::pick(const sim::World& world, const Taste& taste, Budget& left,
-                                        Dice& dice) const
+std::optional<sim::Action> Picker::pick(const sim::World& world, const Traffic& traffic,
+                                        const Taste& taste, Budget& left, Dice& dice) const
 {
     const auto& chosen = chooseKind(taste, left, dice);
     Maker make(world, dice);
     std::optional<sim::Action> action;
     std::uint32_t cost = 1;
     const auto rule = [&](sim::RuleAction how, Duration delay) {
-        auto added = make.rule(how, left.*chosen.amount);
+        auto added = make.rule(how, left.*chosen.amount, traffic);
         added.rule.delay = delay;
         cost = added.rule.limit;
         action = std::move(added);

@@ -4,6 +4,7 @@
 #include "engine/core/time.h"
 #include "engine/find/budget.h"
 #include "engine/find/requests.h"
+#include "engine/find/traffic.h"
 #include "engine/sim/actions.h"
 #include "engine/sim/world.h"
 
@@ -42,7 +43,8 @@ public:
 
     /// Picks an act that is possible now and charges it to the budget. Returns nothing if the
     /// random choice is impossible.
-    std::optional<sim::Action> pick(const sim::World&, const Taste&, Budget& left, Dice&) const;
+    std::optional<sim::Action> pick(const sim::World&, const Traffic&, const Taste&, Budget& left,
+                                    Dice&) const;
 
     /// A crash of this node, or a cut around it.
     static std::optional<sim::Action> faultAt(NodeId, const sim::World&, const Taste&, Budget& left,

@@ -3,36 +3,41 @@
 #include "engine/describe/scalars.h"
 #include "engine/node/node.h"
 
+#include <cstddef>
 #include <cstdint>
 
 namespace lightcone::find {
 
-/// Reads the flags, enumerators and whole numbers of a node's state without describing them.
-class ScalarFields
+/// Reads a flag, an enumerator or a whole number of a node's state without describing the state.
+class ScalarField
 {
 public:
-    explicit ScalarFields(const node::Node& node)
-        : m_state(node.object())
-        , m_places(*m_state.layout, m_state.address)
+    /// For all nodes with the sample's protocol.
+    ScalarField(const node::Node& sample, std::size_t index)
     {
+        const auto state = sample.object();
+        const describe::detail::Places places(*state.layout, state.address);
+        m_layout = state.layout->parts[index].layout;
+        m_offset = static_cast<const std::byte*>(places[index])
+            - static_cast<const std::byte*>(state.address);
     }
 
     /// An enumerator is given by its position.
-    [[nodiscard]] std::int64_t operator[](std::size_t field) const
+    [[nodiscard]] std::int64_t in(describe::Object state) const
     {
         using namespace describe::detail;
-        const auto& layout = *m_state.layout->parts[field].layout;
-        if (layout.kind == describe::ShapeKind::Int) {
-            return loadSigned(layout, m_places[field]);
+        const auto* address = static_cast<const std::byte*>(state.address) + m_offset;
+        if (m_layout->kind == describe::ShapeKind::Int) {
+            return loadSigned(*m_layout, address);
         }
-        return static_cast<std::int64_t>(layout.kind == describe::ShapeKind::Enum
-                                             ? loadIndex(layout, m_places[field])
-                                             : loadUnsigned(layout, m_places[field]));
+        return static_cast<std::int64_t>(m_layout->kind == describe::ShapeKind::Enum
+                                             ? loadIndex(*m_layout, address)
+                                             : loadUnsigned(*m_layout, address));
     }
 
 private:
-    describe::Object m_state;
-    describe::detail::Places m_places;
+    const describe::Layout* m_layout = nullptr;
+    std::ptrdiff_t m_offset = 0;
 };
 
 } // namespace lightcone::find

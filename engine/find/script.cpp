@@ -10,7 +10,7 @@ namespace lightcone::find {
 Script::Script(const Space& space)
     : m_space(space)
     , m_world(space.start.world)
-    , m_acts(space.start.acts)
+    , m_acts(space.start.lines())
 {
     // The rule does not hold what has left already. A lost message dies half-way.
     const auto rest =

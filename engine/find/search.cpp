@@ -20,6 +20,9 @@ using Clock = std::chrono::steady_clock;
 /// matter which of them run in parallel.
 constexpr std::size_t runsInRound = 64;
 
+/// Rounds share a seed, because making its loads takes as long as several runs.
+constexpr std::uint64_t roundsOfSeed = 4;
+
 /// The maximum number of snapshots from which later runs can continue.
 constexpr std::size_t mostMoments = 256;
 
@@ -268,14 +271,16 @@ private:
     /// The runs of one round, on all threads.
     std::vector<WalkResult> walk(std::uint64_t round)
     {
-        const auto origin = std::make_shared<const Origin>(m_ground, m_seed + round);
-        const Moment fresh(m_ground, origin);
+        if (round % roundsOfSeed == 0) {
+            const auto seed = m_seed + round / roundsOfSeed;
+            m_fresh.emplace(m_ground, std::make_shared<const Origin>(m_ground, seed));
+        }
         std::vector<WalkResult> results(runsInRound);
         m_pool.run(runsInRound, [&](std::size_t i, unsigned) {
             const bool undisturbed = round == 0 && i == 0;
             auto dice = Dice(m_seed).fork(round * runsInRound + i + 1);
             const bool goesOn = !m_moments.empty() && dice.chance(0.5);
-            const auto& start = goesOn ? *m_moments[dice.below(m_moments.size())] : fresh;
+            const auto& start = goesOn ? *m_moments[dice.below(m_moments.size())] : *m_fresh;
             results[i] = Walk(m_ground, start, dice, m_known).run(undisturbed);
         });
         return results;
@@ -335,6 +340,7 @@ private:
     ThreadPool m_pool;
     Findings m_findings;
     std::unordered_set<std::uint64_t> m_known;
+    std::optional<Moment> m_fresh; ///< the start of a run with the current seed
     std::vector<std::shared_ptr<const Moment>> m_moments;
     std::size_t m_replaced = 0;
     std::string m_problem;

@@ -1,7 +1,5 @@
 #include "engine/find/state_hash.h"
 
-#include "engine/find/scalar_fields.h"
-
 #include <boost/container/small_vector.hpp>
 
 #include <algorithm>
@@ -28,18 +26,28 @@ std::uint64_t hashOf(const std::string& text)
     return hash;
 }
 
+/// How many values are smaller. Many nodes have the least one.
+template <class Values>
+std::int64_t rankOf(std::int64_t value, const Values& values, std::int64_t least)
+{
+    return value == least
+        ? 0
+        : std::ranges::count_if(values, [value](std::int64_t other) { return other < value; });
+}
+
 } // namespace
 
 StateHash::StateHash(const scenario::Plan& plan)
 {
     const auto& fields = plan.protocol->card().state->fields;
+    const auto sample = plan.protocol->makeNode(plan.setup->members.front().id, plan.setup);
     for (std::size_t i = 0; i < fields.size(); ++i) {
         const auto& field = fields[i];
         const auto kind = field.shape->kind;
         const bool counts = kind == ShapeKind::Bool || kind == ShapeKind::Enum
             || kind == ShapeKind::UInt || kind == ShapeKind::Int;
         if (counts && field.facet != describe::Facet::Detail && m_fields.size() < mostFields) {
-            m_fields.push_back({i, kind == ShapeKind::UInt || kind == ShapeKind::Int});
+            m_fields.push_back({{*sample, i}, kind == ShapeKind::UInt || kind == ShapeKind::Int});
         }
     }
     for (const auto& member : plan.setup->members) {
@@ -51,24 +59,21 @@ std::uint64_t StateHash::operator()(const sim::World& world) const
 {
     const auto sights = world.sights();
     boost::container::small_vector<std::uint64_t, 16> nodes(m_members.begin(), m_members.end());
+    boost::container::small_vector<describe::Object, 16> states(sights.size());
     for (std::size_t i = 0; i < sights.size(); ++i) {
         nodes[i] = mix(nodes[i], sights[i].up ? 2 : sights[i].node != nullptr ? 1 : 0);
-    }
-    boost::container::small_vector<std::array<std::int64_t, mostFields>, 16> values(sights.size());
-    for (std::size_t i = 0; i < sights.size(); ++i) {
         if (sights[i].node != nullptr) {
-            const ScalarFields state(*sights[i].node);
-            std::ranges::transform(m_fields, values[i].begin(),
-                                   [&](const Field& field) { return state[field.index]; });
+            states[i] = sights[i].node->object();
         }
     }
-    for (std::size_t i = 0; i < sights.size(); ++i) {
-        for (std::size_t field = 0; field < m_fields.size(); ++field) {
-            const auto isBehind = [&](const auto& other) {
-                return other[field] < values[i][field];
-            };
-            const auto seen = m_fields[field].isNumber ? std::ranges::count_if(values, isBehind)
-                                                       : values[i][field];
+    boost::container::small_vector<std::int64_t, 16> values(sights.size());
+    for (const auto& field : m_fields) {
+        std::ranges::transform(states, values.begin(), [&](describe::Object state) {
+            return state.address != nullptr ? field.value.in(state) : 0;
+        });
+        const auto least = std::ranges::min(values);
+        for (std::size_t i = 0; i < values.size(); ++i) {
+            const auto seen = field.isNumber ? rankOf(values[i], values, least) : values[i];
             nodes[i] = mix(nodes[i], static_cast<std::uint64_t>(seen) + 1);
         }
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/find/scalar_fields.h"
 #include "engine/scenario/plan.h"
 #include "engine/sim/world.h"
 
@@ -22,7 +23,7 @@ public:
 private:
     struct Field
     {
-        std::size_t index = 0;
+        ScalarField value;
         bool isNumber = false;
     };
     std::vector<Field> m_fields;

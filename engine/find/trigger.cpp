@@ -1,7 +1,5 @@
 #include "engine/find/trigger.h"
 
-#include "engine/find/scalar_fields.h"
-
 #include <algorithm>
 #include <utility>
 
@@ -29,6 +27,7 @@ void Trigger::chooseField(Dice& dice)
 {
     const bool ofRole = m_numbers.empty() || (m_role && dice.chance(0.55));
     m_field = ofRole ? m_role : m_numbers[dice.below(m_numbers.size())];
+    m_reader.reset();
     m_seen.clear();
 }
 
@@ -38,9 +37,12 @@ bool Trigger::fires(const node::Observation& step, Dice& dice)
         return false;
     }
     const auto sight = std::ranges::find(step.nodes, step.node, &node::Sight::id);
-    const ScalarFields state(*sight->node);
-    m_seen.resize(step.nodes.size());
-    const auto now = state[*m_field];
+    if (!m_reader) {
+        m_reader.emplace(*sight->node, *m_field);
+        m_seen.resize(step.nodes.size());
+    }
+    const auto state = sight->node->object();
+    const auto now = m_reader->in(state);
     const auto before =
         std::exchange(m_seen[static_cast<std::size_t>(sight - step.nodes.begin())], now);
     if (step.restarted || before.value_or(now) == now) {
@@ -48,7 +50,8 @@ bool Trigger::fires(const node::Observation& step, Dice& dice)
     }
     const auto leads = [&] {
         const auto& roles = m_state->fields[*m_role].shape->enumerators;
-        return roles[static_cast<std::size_t>(state[*m_role])].tone == describe::Tone::Strong;
+        return roles[static_cast<std::size_t>(ScalarField(*sight->node, *m_role).in(state))].tone
+            == describe::Tone::Strong;
     };
     if ((m_leadersOnly && !leads()) || !dice.chance(m_chance)) {
         return false;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/core/dice.h"
+#include "engine/find/scalar_fields.h"
 #include "engine/node/card.h"
 #include "engine/node/invariant.h"
 
@@ -28,6 +29,7 @@ private:
     std::optional<std::size_t> m_role;
     std::vector<std::size_t> m_numbers;
     std::optional<std::size_t> m_field; ///< the next fault waits for a change in this one
+    std::optional<ScalarField> m_reader; ///< of m_field, from the first step on
     bool m_leadersOnly = false;
     double m_chance = 0;
     std::vector<std::optional<std::int64_t>> m_seen; ///< the field's value in each member

@@ -26,6 +26,11 @@ std::optional<sim::Action> boundLoad(const scenario::PlannedLine& line, const sc
     return action ? std::optional(std::move(*action)) : std::nullopt;
 }
 
+std::string lineOf(const sim::Action& action, const scenario::Plan& plan)
+{
+    return sim::toLine(action, plan.about.names(), plan.protocol->card().timers);
+}
+
 } // namespace
 
 Result<Past> pastOf(const scenario::PlanPtr& plan)
@@ -75,13 +80,24 @@ Moment::Moment(const SearchContext& ground, std::shared_ptr<const Origin> begin)
     }
 }
 
+std::vector<TimedAct> Moment::lines() const
+{
+    std::vector<TimedAct> lines;
+    for (const auto& act : acts) {
+        const auto* text = std::get_if<std::string>(&act.what);
+        lines.push_back(
+            {act.at,
+             text != nullptr ? *text : lineOf(std::get<sim::Action>(act.what), *origin->plan)});
+    }
+    return lines;
+}
+
 Walk::Walk(const SearchContext& ground, Moment start, Dice dice,
            const std::unordered_set<std::uint64_t>& known)
     : m_ground(ground)
     , m_at(std::move(start))
     , m_dice(dice)
     , m_known(known)
-    , m_names(ground.plan->about.names())
 {
     if (ground.question && ground.question->asksEvents()) {
         m_trace = std::make_shared<trace::Trace>(ground.plan->about);
@@ -155,7 +171,7 @@ WalkResult Walk::finish()
 {
     m_result.seed = m_at.origin->plan->settings.seed;
     if (m_result.breach) {
-        m_result.acts = std::move(m_at.acts);
+        m_result.acts = m_at.lines();
     }
     return std::move(m_result);
 }
@@ -173,7 +189,7 @@ bool Walk::act(const Taste& taste)
         action = Picker::faultAt(std::exchange(m_target, {}), m_at.world, taste, m_at.left, m_dice);
     }
     for (int tries = 0; !action && tries < 4; ++tries) {
-        action = picker.pick(m_at.world, taste, m_at.left, m_dice);
+        action = picker.pick(m_at.world, m_at.traffic, taste, m_at.left, m_dice);
     }
     if (!action) {
         m_nextAct = m_target ? m_nextAct : later(3 * taste.gap);
@@ -209,7 +225,15 @@ void Walk::awaitRecovery()
 
 bool Walk::perform(const sim::Action& action)
 {
-    return perform(action, sim::toLine(action, m_names, m_ground.plan->protocol->card().timers));
+    if (m_trace) {
+        return perform(action, lineOf(action, *m_ground.plan));
+    }
+    if (!m_at.world.apply(action, {}, nullptr)) {
+        return false;
+    }
+    m_at.acts.push_back({m_at.world.instant(), action});
+    notePause(action);
+    return judge();
 }
 
 /// The time of the next act. Whole milliseconds are easy to read.
@@ -266,12 +290,18 @@ void Walk::beginLoad()
 }
 
 /// An act that is impossible now is left out.
-bool Walk::perform(const sim::Action& action, std::string text)
+bool Walk::perform(const sim::Action& action, const std::string& text)
 {
     if (!m_at.world.apply(action, text, m_trace.get())) {
         return false;
     }
-    m_at.acts.push_back({m_at.world.instant(), std::move(text)});
+    m_at.acts.push_back({m_at.world.instant(), text});
+    notePause(action);
+    return judge();
+}
+
+void Walk::notePause(const sim::Action& action)
+{
     const auto setPaused = [&](NodeId node, bool paused) {
         const auto sights = m_at.world.sights();
         const auto place = std::ranges::find(sights, node, &node::Sight::id);
@@ -284,7 +314,6 @@ bool Walk::perform(const sim::Action& action, std::string text)
     } else if (const auto* crash = std::get_if<sim::Crash>(&action)) {
         setPaused(crash->node, false);
     }
-    return judge();
 }
 
 /// Checks the invariants, or evaluates the query, on the newest step.
@@ -294,6 +323,7 @@ bool Walk::judge()
     const bool isNew = seen && seen->event > m_at.observed;
     if (isNew) {
         m_at.observed = seen->event;
+        m_at.traffic.observe(*seen);
         if (m_trigger && m_trigger->fires(*seen, m_dice) && seen->at >= m_ground.from) {
             m_target = seen->node;
             m_nextAct = std::chrono::ceil<std::chrono::milliseconds>(seen->at + 1ns);

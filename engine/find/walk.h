@@ -7,6 +7,7 @@
 #include "engine/find/state_hash.h"
 #include "engine/find/trial.h"
 #include "engine/find/trigger.h"
+#include "engine/kv/log.h"
 #include "engine/query/cluster.h"
 #include "engine/query/query.h"
 #include "engine/scenario/plan.h"
@@ -21,6 +22,7 @@
 #include <optional>
 #include <string>
 #include <unordered_set>
+#include <variant>
 #include <vector>
 
 namespace lightcone::find {
@@ -73,17 +75,28 @@ struct Origin
     std::vector<std::optional<sim::Action>> loads;
 };
 
+/// An executed act. Few runs need the lines of their random acts, so those are written on demand.
+struct DoneAct
+{
+    Instant at{};
+    std::variant<std::string, sim::Action> what{};
+};
+
 /// A snapshot of a run. A copy continues as an independent run.
 struct Moment
 {
     Moment(const SearchContext&, std::shared_ptr<const Origin>);
 
+    /// All that was done so far.
+    [[nodiscard]] std::vector<TimedAct> lines() const;
+
     std::shared_ptr<const Origin> origin;
     sim::World world;
     checking::Monitor monitor;
-    std::vector<TimedAct> acts{}; ///< all that was done so far
+    kv::Log<DoneAct> acts{};
     std::size_t next = 0; ///< the index of the next act in SearchContext::past
     Budget left;
+    Traffic traffic{};
     boost::container::small_vector<bool, 16> paused;
     EventId observed{};
 };
@@ -124,7 +137,8 @@ private:
     bool performOwn();
     Result<sim::Action> ownAction(std::size_t);
     WalkResult finish();
-    bool perform(const sim::Action&, std::string text);
+    bool perform(const sim::Action&, const std::string& text);
+    void notePause(const sim::Action&);
     bool judge();
     bool ask(NodeId stepped);
     void beginLoad();
@@ -141,7 +155,6 @@ private:
     std::optional<Trigger> m_trigger;
     NodeId m_target{}; ///< the next act is aimed at this node
     bool m_repaired = false;
-    describe::NodeNames m_names;
     query::RunningCluster m_cluster;
     std::shared_ptr<trace::Trace> m_trace; ///< only for a question about events
     std::optional<query::EventFilter> m_filter;

@@ -29,9 +29,10 @@ void addReply(Effects& effects, RequestId request, Answer answer, PayloadPtr bod
     effects.emplace_back(Reply{request, answer, std::move(body), leaves});
 }
 
-void addNote(Effects& effects, fmt::string_view format, fmt::format_args arguments)
+void addNote(Effects& effects, Notes notes, fmt::string_view format, fmt::format_args arguments)
 {
-    effects.emplace_back(Note{fmt::vformat(format, arguments)});
+    effects.emplace_back(
+        Note{notes == Notes::Read ? fmt::vformat(format, arguments) : std::string()});
 }
 
 template class TypedPayload<Redirect>;

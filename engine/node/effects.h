@@ -14,11 +14,15 @@
 
 namespace lightcone::node {
 
+/// Whether anybody reads the notes of a step. Unread notes stay empty, which saves formatting.
+enum class Notes : std::uint8_t { Read, Unread };
+
 /// The context of a step: the node's own clock time, which may be wrong, and its random numbers.
 struct Moment
 {
     Instant now;
     Dice& dice;
+    Notes notes = Notes::Read;
 };
 
 /// A timer of one node. `kind` is the protocol's enumerator. `about` distinguishes timers of the
@@ -117,7 +121,7 @@ void addArm(Effects&, TimerId, Duration after);
 void addDisarm(Effects&, TimerId);
 void addWrite(Effects&, PayloadPtr record, Sync);
 void addReply(Effects&, RequestId, Answer, PayloadPtr body, Leaves);
-void addNote(Effects&, fmt::string_view format, fmt::format_args);
+void addNote(Effects&, Notes, fmt::string_view format, fmt::format_args);
 
 extern template class TypedPayload<Redirect>;
 extern template class TypedPayload<Refusal>;

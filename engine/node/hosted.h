@@ -106,7 +106,6 @@ public:
         ByteWriter writer(out);
         describe::encode(m_durable, writer);
     }
-    [[nodiscard]] const void* typeKey() const override { return typeKeyOf<Durable>(); }
 
 private:
     Durable m_durable{};
@@ -133,21 +132,21 @@ public:
 
     void onStart(const Moment& moment, const Disk& disk, Effects& effects) override
     {
-        check(disk.typeKey() == typeKeyOf<typename P::Durable>(), "a disk of this protocol");
-        Out<P> out(effects);
+        check(typeid(disk) == typeid(HostedDisk<P>), "a disk of this protocol");
+        Out<P> out(effects, moment.notes);
         m_machine.onStart(moment, static_cast<const HostedDisk<P>&>(disk).durable(), out);
     }
 
     void onMessage(const Moment& moment, NodeId from, const Payload& message,
                    Effects& effects) override
     {
-        Out<P> out(effects);
+        Out<P> out(effects, moment.notes);
         m_machine.onMessage(moment, from, payloadAs<typename P::Message>(message), out);
     }
 
     void onTimer(const Moment& moment, TimerId timer, Effects& effects) override
     {
-        Out<P> out(effects);
+        Out<P> out(effects, moment.notes);
         const auto kind = describe::enumeratorAt<typename P::Timer>(timer.kind);
         check(kind.has_value(), "a timer of this protocol");
         if constexpr (requires { m_machine.onTimer(moment, *kind, timer.about, out); }) {
@@ -160,7 +159,7 @@ public:
     void onRequest(const Moment& moment, RequestId id, const Payload& request,
                    Effects& effects) override
     {
-        Out<P> out(effects);
+        Out<P> out(effects, moment.notes);
         m_machine.onRequest(moment, id, payloadAs<typename P::Request>(request), out);
     }
 
@@ -178,7 +177,6 @@ public:
     {
         return {&describe::layoutOf<P>(), &m_machine};
     }
-    [[nodiscard]] const void* typeKey() const override { return typeKeyOf<P>(); }
 
 private:
     P m_machine;
@@ -186,16 +184,16 @@ private:
 
 /// The typed state machine of a node, for the protocol's invariants and tests.
 template <class P>
-const P& machineOf(const Node& node)
+inline const P& machineOf(const Node& node)
 {
-    check(node.typeKey() == typeKeyOf<P>(), "a node of the expected protocol");
+    check(typeid(node) == typeid(HostedNode<P>), "a node of the expected protocol");
     return static_cast<const HostedNode<P>&>(node).machine();
 }
 
 template <class P>
 const typename P::Durable& durableOf(const Disk& disk)
 {
-    check(disk.typeKey() == typeKeyOf<typename P::Durable>(), "a disk of the expected protocol");
+    check(typeid(disk) == typeid(HostedDisk<P>), "a disk of the expected protocol");
     return static_cast<const HostedDisk<P>&>(disk).durable();
 }
 

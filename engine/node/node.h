@@ -21,7 +21,6 @@ public:
     virtual void apply(const Payload& write) = 0;
     [[nodiscard]] virtual describe::Value describe() const = 0;
     virtual void encode(Bytes& out) const = 0;
-    [[nodiscard]] virtual const void* typeKey() const = 0;
 
     Disk& operator=(const Disk&) = delete;
     Disk& operator=(Disk&&) = delete;
@@ -57,7 +56,6 @@ public:
 
     /// The record that encode() writes. Valid until the next step.
     [[nodiscard]] virtual describe::Object object() const = 0;
-    [[nodiscard]] virtual const void* typeKey() const = 0;
 
     Node& operator=(const Node&) = delete;
     Node& operator=(Node&&) = delete;

@@ -13,8 +13,9 @@ template <class P>
 class Out
 {
 public:
-    explicit Out(Effects& effects)
+    explicit Out(Effects& effects, Notes notes = Notes::Read)
         : m_effects(&effects)
+        , m_notes(notes)
     {
     }
 
@@ -77,7 +78,7 @@ public:
     template <class... Args>
     void note(fmt::format_string<Args...> format, Args&&... args)
     {
-        addNote(*m_effects, format, fmt::make_format_args(args...));
+        addNote(*m_effects, m_notes, format, fmt::make_format_args(args...));
     }
 
 private:
@@ -87,6 +88,7 @@ private:
     }
 
     Effects* m_effects;
+    Notes m_notes;
 };
 
 } // namespace lightcone::node

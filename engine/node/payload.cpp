@@ -26,7 +26,6 @@ public:
         return describe::decodeValue(m_shape, m_bytes).value();
     }
     void encode(Bytes& out) const override { out += m_bytes; }
-    [[nodiscard]] const void* typeKey() const override { return nullptr; }
 
 private:
     describe::ShapePtr m_shape;

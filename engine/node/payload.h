@@ -12,6 +12,7 @@
 #include <memory>
 #include <string_view>
 #include <type_traits>
+#include <typeinfo>
 #include <utility>
 
 namespace lightcone::node {
@@ -38,8 +39,12 @@ public:
     [[nodiscard]] virtual describe::Value describe() const = 0;
     virtual void encode(Bytes& out) const = 0;
 
-    /// A pointer that identifies the C++ type.
-    [[nodiscard]] virtual const void* typeKey() const = 0;
+protected:
+    /// Begins with the reference of its creator.
+    explicit Payload(std::in_place_t /*referenced*/)
+        : m_references(1)
+    {
+    }
 
 private:
     friend void intrusive_ptr_add_ref(const Payload* payload)
@@ -48,7 +53,9 @@ private:
     }
     friend void intrusive_ptr_release(const Payload* payload)
     {
-        if (payload->m_references.fetch_sub(1, std::memory_order_acq_rel) == 1) {
+        // The only owner needs no atomic write, which is slow.
+        if (payload->m_references.load(std::memory_order_acquire) == 1
+            || payload->m_references.fetch_sub(1, std::memory_order_acq_rel) == 1) {
             delete payload;
         }
     }
@@ -59,21 +66,15 @@ private:
 using PayloadPtr = boost::intrusive_ptr<const Payload>;
 
 template <class T>
-const void* typeKeyOf()
-{
-    static const char key = 0;
-    return &key;
-}
-
-template <class T>
 class TypedPayload final : public Payload
 {
 public:
     TypedPayload() = default;
-    /// From a T, or from one of its alternatives.
+    /// From a T, or from one of its alternatives. For makePayloadOf(), which adopts the reference.
     template <class Value>
     TypedPayload(std::in_place_t, Value&& value)
-        : m_value(std::forward<Value>(value))
+        : Payload(std::in_place)
+        , m_value(std::forward<Value>(value))
     {
     }
 
@@ -109,7 +110,6 @@ public:
         ByteWriter writer(out);
         describe::encode(m_value, writer);
     }
-    [[nodiscard]] const void* typeKey() const override { return typeKeyOf<T>(); }
 
 private:
     T m_value{};
@@ -119,7 +119,7 @@ private:
 template <class T, class Value>
 PayloadPtr makePayloadOf(Value&& value)
 {
-    return PayloadPtr(new TypedPayload<T>(std::in_place, std::forward<Value>(value)));
+    return PayloadPtr(new TypedPayload<T>(std::in_place, std::forward<Value>(value)), false);
 }
 
 template <class T>
@@ -146,14 +146,14 @@ BlankPayload blankPayload()
 
 /// nullptr if the payload has another type.
 template <class T>
-const T* payloadIf(const Payload* payload)
+inline const T* payloadIf(const Payload* payload)
 {
-    const bool same = payload != nullptr && payload->typeKey() == typeKeyOf<T>();
+    const bool same = payload != nullptr && typeid(*payload) == typeid(TypedPayload<T>);
     return same ? &static_cast<const TypedPayload<T>*>(payload)->value() : nullptr;
 }
 
 template <class T>
-const T& payloadAs(const Payload& payload)
+inline const T& payloadAs(const Payload& payload)
 {
     const auto* value = payloadIf<T>(&payload);
     check(value != nullptr, "a payload of the expected type");

@@ -121,9 +121,7 @@ private:
             auto least = first;
             const auto end = first + fan < size ? first + fan : size;
             for (auto child = first + 1; child < end; ++child) {
-                if (before(m_heap[child], m_heap[least])) {
-                    least = child;
-                }
+                least = before(m_heap[child], m_heap[least]) ? child : least;
             }
             if (!before(m_heap[least], due)) {
                 break;

@@ -167,9 +167,9 @@ const Network::ActiveRule* Network::judge(const Packet& packet, NodeId from, Nod
 {
     for (auto& active : m_rules) {
         const auto& rule = active.rule;
-        const bool matches = (!rule.from || *rule.from == from) && (!rule.to || *rule.to == to)
-            && (rule.message.empty() || rule.message == packet.payload->name())
-            && (rule.limit == 0 || active.decided < rule.limit);
+        const bool matches = (rule.limit == 0 || active.decided < rule.limit)
+            && (!rule.from || *rule.from == from) && (!rule.to || *rule.to == to)
+            && (rule.message.empty() || rule.message == packet.payload->name());
         if (matches && link(packet.from, packet.to).dice.chance(rule.chance)) {
             ++active.decided;
             return &active;

@@ -34,11 +34,22 @@ std::vector<Slot> placesOf(const std::vector<node::Member>& members)
     return places;
 }
 
+std::vector<Shared<node::Node>> unstartedNodes(const node::Protocol& protocol,
+                                               const node::SetupPtr& setup)
+{
+    std::vector<Shared<node::Node>> nodes;
+    nodes.reserve(setup->members.size());
+    for (const auto& member : setup->members) {
+        nodes.emplace_back(protocol.makeNode(member.id, setup));
+    }
+    return nodes;
+}
+
 } // namespace
 
 World::World(const node::Protocol& protocol, node::SetupPtr setup, const Settings& settings)
-    : m_plan(
-        std::make_shared<const Plan>(Plan{&protocol, setup, settings, placesOf(setup->members)}))
+    : m_plan(std::make_shared<const Plan>(Plan{&protocol, setup, settings, placesOf(setup->members),
+                                               unstartedNodes(protocol, setup)}))
     , m_network(static_cast<std::uint32_t>(setup->members.size()) + settings.clients,
                 settings.link(), diceFor(settings, Purpose::Network))
 {

@@ -163,6 +163,7 @@ private:
         node::SetupPtr setup;
         Settings settings;
         std::vector<Slot> places; ///< of members, by node number
+        std::vector<Shared<node::Node>> unstarted; ///< copied at each boot, which is quicker
     };
 
     struct Timer

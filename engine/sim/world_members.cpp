@@ -17,7 +17,8 @@ void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, H
     auto& node = machine.node.own();
     m_sights[place].node = &node;
     m_effects.clear();
-    handler(node, node::Moment{machine.clock.local(m_instant), machine.dice});
+    const auto notes = sink != nullptr ? node::Notes::Read : node::Notes::Unread;
+    handler(node, node::Moment{machine.clock.local(m_instant), machine.dice, notes});
     machine.lastStep = event;
     m_step = Step{event, place, boots, m_instant};
     performEffects(place, event, sink);
@@ -30,7 +31,7 @@ void World::boot(Slot place, EventId cause, trace::Sink* sink)
     const auto kind = first ? Kind::Start : Kind::Restart;
     const auto event = record(sink, [&] { return Event{cause, m_instant, machine.id, {}, kind}; });
     machine.life = Life::Up;
-    machine.node = Shared<node::Node>(m_plan->protocol->makeNode(machine.id, m_plan->setup));
+    machine.node = m_plan->unstarted[place];
     m_sights[place].up = true;
     makeStep(place, event, true, sink, [&](node::Node& node, const node::Moment& moment) {
         node.onStart(moment, machine.storage.disk(), m_effects);

@@ -54,7 +54,6 @@ public:
         return std::move(*value);
     }
     void encode(Bytes& out) const override { out += bytes(); }
-    [[nodiscard]] const void* typeKey() const override { return nullptr; }
 
     /// The vault owns the memory, so this only releases a reference to the vault.
     static void operator delete(void*);

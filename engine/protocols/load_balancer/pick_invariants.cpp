@@ -1,5 +1,7 @@
 #include "engine/protocols/load_balancer/ledger.h"
 
+#include <boost/container/small_vector.hpp>
+
 #include <algorithm>
 #include <cmath>
 #include <deque>
@@ -65,7 +67,7 @@ private:
 /// The backends that a balancer chooses from, as its last step left them.
 struct Choices
 {
-    std::vector<std::pair<NodeId, std::uint32_t>> weights{};
+    boost::container::small_vector<std::pair<NodeId, std::uint32_t>, 8> weights{};
     bool steady = false; ///< no backend is in slow start
 
     static Choices of(const LoadBalancer& machine)

@@ -8,6 +8,8 @@
 namespace lightcone::protocols::load_balancer {
 namespace {
 
+using RequestSet = boost::container::small_flat_set<RequestId, 8>;
+
 std::string textOf(RequestId request)
 {
     return fmt::format("request {} of c{}", request.sequence, request.client.value - firstClient);
@@ -31,7 +33,7 @@ public:
         }
         auto& known = m_agents[step.node()];
         Verdict verdict;
-        boost::container::flat_set<RequestId> answered;
+        RequestSet answered;
         step.forEachAnswer([&](RequestId request, node::Answer answer, const Reply* body) {
             const bool ofFetch = answer == node::Answer::Refused
                 || (body != nullptr && std::holds_alternative<Fetched>(*body));
@@ -64,7 +66,7 @@ public:
 private:
     struct Agent
     {
-        boost::container::flat_set<RequestId> open{};
+        RequestSet open{};
         boost::container::flat_map<RequestId, bool> ended{};
     };
 
@@ -77,9 +79,9 @@ private:
         return ended;
     }
 
-    static boost::container::flat_set<RequestId> openAt(const Step& step)
+    static RequestSet openAt(const Step& step)
     {
-        boost::container::flat_set<RequestId> open;
+        RequestSet open;
         for (const auto& [serial, each] : step.machine().open()) {
             open.insert(each.request);
         }
@@ -178,8 +180,10 @@ private:
     {
         const auto& machine = step.machine();
         PerNode<std::uint32_t> open;
-        for (const auto& [ticket, errand] : machine.errands()) {
-            ++open[errand.backend];
+        if (machine.errands().size() > machine.parameters().maxInFlight) {
+            for (const auto& [ticket, errand] : machine.errands()) {
+                ++open[errand.backend];
+            }
         }
         for (const auto& [backend, count] : open) {
             if (count > machine.parameters().maxInFlight) {

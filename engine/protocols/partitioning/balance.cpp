@@ -129,7 +129,9 @@ NodeId Partitioning::leastLoaded(const Stores& stores) const
 
 void Partitioning::considerShape(const Moment& moment, Out& out)
 {
-    const auto places = m_directory.places;
+    const auto& bounds = parameters();
+    const bool reshapes = bounds.splitKeys != 0 || bounds.splitLoad != 0 || bounds.mergeKeys != 0;
+    const auto places = reshapes ? m_directory.places : Places();
     for (std::size_t i = 0; i < places.size(); ++i) {
         considerSplit(moment, places[i], out);
         if (i + 1 < places.size()) {

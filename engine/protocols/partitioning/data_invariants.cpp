@@ -1,6 +1,7 @@
 #include "engine/protocols/partitioning/history.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
@@ -72,18 +73,17 @@ public:
 private:
     Verdict judge(const Step& step, const Answers::Asked& asked, const Found& found) const
     {
-        std::map<std::string, KeyHistory::Value> cells;
-        for (const auto& cell : found.cells) {
-            if (!cells.emplace(cell.key, cell.value).second) {
-                return fmt::format("{}'s scan has {} twice", step.name(), cell.key);
-            }
+        const auto cell =
+            std::ranges::adjacent_find(found.cells, std::greater_equal<>(), &Cell::key);
+        if (cell != found.cells.end()) {
+            return fmt::format("{}'s scan has {} {}", step.name(), cell->key,
+                               cell->key == std::next(cell)->key ? "twice" : "out of order");
         }
         for (const auto& [key, history] : m_answers.keys()) {
             if (!asksFor(*asked.query, key)) {
                 continue;
             }
-            const auto cell = cells.find(key);
-            const Claim claim{false, cell == cells.end() ? std::nullopt : cell->second};
+            const auto claim = claimOf(found, key);
             if (!history.allows(claim, asked.begun)) {
                 return fmt::format("{}'s scan says that {} holds {}, but {} was acknowledged "
                                    "before it began",

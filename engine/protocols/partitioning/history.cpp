@@ -40,6 +40,12 @@ std::optional<Claim> claimOf(const kv::Operation& operation, const kv::Result& r
     }
 }
 
+Claim claimOf(const Found& found, const std::string& key)
+{
+    const auto cell = std::ranges::lower_bound(found.cells, key, {}, &Cell::key);
+    return cell != found.cells.end() && cell->key == key ? Claim{false, cell->value} : Claim{};
+}
+
 void KeyHistory::write(RequestId request, Value value, Tick begun)
 {
     const auto known = std::ranges::find(m_versions, request, &Version::request);
@@ -62,9 +68,9 @@ void KeyHistory::acknowledge(RequestId request, Tick now)
 }
 
 /// The versions that an operation may have seen if it began at `begun`.
-std::vector<std::size_t> KeyHistory::candidates(const Claim& claim, Tick begun) const
+KeyHistory::Indexes KeyHistory::candidates(const Claim& claim, Tick begun) const
 {
-    std::vector<std::size_t> found;
+    Indexes found;
     for (std::size_t i = 0; i < m_versions.size(); ++i) {
         const auto& version = m_versions[i];
         const auto newest = std::max(version.begun, begun);
@@ -203,15 +209,9 @@ void Answers::noteAnswered(const Step& step)
         if (asked == nullptr || !asked->query) {
             return;
         }
-        std::map<std::string, std::optional<std::string>> cells;
-        for (const auto& cell : found.cells) {
-            cells.emplace(cell.key, cell.value);
-        }
         for (auto& [key, history] : m_keys) {
             if (asksFor(*asked->query, key)) {
-                const auto cell = cells.find(key);
-                const Claim claim{false, cell == cells.end() ? std::nullopt : cell->second};
-                history.read(claim, asked->begun, m_now);
+                history.read(claimOf(found, key), asked->begun, m_now);
             }
         }
     });

@@ -2,6 +2,8 @@
 
 #include "engine/protocols/partitioning/ledger.h"
 
+#include <boost/container/small_vector.hpp>
+
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -73,7 +75,8 @@ private:
         Tick begun = 0; ///< when the newest operation on it began
     };
 
-    [[nodiscard]] std::vector<std::size_t> candidates(const Claim& claim, Tick begun) const;
+    using Indexes = boost::container::small_vector<std::size_t, 4>;
+    [[nodiscard]] Indexes candidates(const Claim& claim, Tick begun) const;
 
     std::vector<Version> m_versions{{{}, {}, 0, 0}};
     bool m_forgets = false; ///< the oldest versions were removed
@@ -110,6 +113,9 @@ private:
     std::map<NodeId, Asked> m_asked; ///< by client, the newest
     std::map<std::string, KeyHistory> m_keys;
 };
+
+/// What a scan says about a key. The cells must be sorted by key.
+Claim claimOf(const Found& found, const std::string& key);
 
 /// Whether a scan or a projection includes that key.
 bool asksFor(const Query& query, const std::string& key);

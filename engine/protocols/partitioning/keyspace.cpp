@@ -11,50 +11,59 @@
 
 namespace lightcone::protocols::partitioning {
 
-Span Span::with(const Span& other) const
+SpanView SpanView::with(SpanView other) const
 {
-    Span both{std::max(begin, other.begin), end};
-    if (end.empty() || (!other.end.empty() && other.end < end)) {
-        both.end = other.end;
-    }
-    return both;
+    const bool endsLater = end.empty() || (!other.end.empty() && precedes(other.end, end));
+    return {precedes(begin, other.begin) ? other.begin : begin, endsLater ? other.end : end};
 }
 
-Spans without(const Spans& spans, const Span& taken)
+Span Span::with(const Span& other) const
 {
-    Spans left;
-    for (const auto& span : spans) {
-        if (!span.overlaps(taken)) {
-            left.push_back(span);
+    const auto both = view().with(other.view());
+    return {Point(both.begin), Point(both.end)};
+}
+
+Spans without(Spans spans, SpanView taken)
+{
+    for (auto span = spans.begin(); span != spans.end();) {
+        if (!span->view().overlaps(taken)) {
+            ++span;
             continue;
         }
-        if (span.begin < taken.begin) {
-            left.push_back({span.begin, taken.begin});
-        }
-        if (!taken.end.empty() && (span.end.empty() || taken.end < span.end)) {
-            left.push_back({taken.end, span.end});
+        const bool keepsFront = precedes(span->begin, taken.begin);
+        const bool keepsBack =
+            !taken.end.empty() && (span->end.empty() || precedes(taken.end, span->end));
+        if (keepsFront && keepsBack) {
+            Span front{std::exchange(span->begin, Point(taken.end)), Point(taken.begin)};
+            span = spans.insert(span, std::move(front)) + 2;
+        } else if (keepsFront) {
+            (span++)->end = taken.begin;
+        } else if (keepsBack) {
+            (span++)->begin = taken.end;
+        } else {
+            span = spans.erase(span);
         }
     }
-    return left;
+    return spans;
 }
 
 const Place* find(const Places& places, std::string_view point)
 {
-    const auto after =
-        std::upper_bound(places.begin(), places.end(), point,
-                         [](std::string_view at, const Place& place) { return at < place.begin; });
+    const auto after = std::upper_bound(
+        places.begin(), places.end(), point,
+        [](std::string_view at, const Place& place) { return precedes(at, place.begin); });
     if (after == places.begin()) {
         return nullptr;
     }
     const auto& place = *std::prev(after);
-    return place.span().contains(point) ? &place : nullptr;
+    return place.view().contains(point) ? &place : nullptr;
 }
 
 bool learn(Places& places, const Place& fresh)
 {
     const auto same = std::lower_bound(
         places.begin(), places.end(), fresh.begin,
-        [](const Place& place, const Point& begin) { return place.begin < begin; });
+        [](const Place& place, const Point& begin) { return precedes(place.begin, begin); });
     if (same != places.end() && same->begin == fresh.begin && same->end == fresh.end) {
         const bool newer = same->epoch < fresh.epoch;
         if (newer || (same->epoch == fresh.epoch && same->shard == fresh.shard)) {
@@ -62,16 +71,22 @@ bool learn(Places& places, const Place& fresh)
         }
         return newer;
     }
+    const bool follows =
+        places.empty() || (same == places.end() && !places.back().view().overlaps(fresh.view()));
+    if (follows) {
+        places.push_back(fresh); // A whole map arrives in order.
+        return true;
+    }
     Places next;
     Spans rest{fresh.span()};
     for (const auto& place : places) {
-        if (!place.span().overlaps(fresh.span())) {
+        if (!place.view().overlaps(fresh.view())) {
             next.push_back(place);
         } else if (place.epoch >= fresh.epoch) {
             next.push_back(place);
-            rest = without(rest, place.span());
+            rest = without(std::move(rest), place.view());
         } else {
-            for (const auto& left : without({place.span()}, fresh.span())) {
+            for (const auto& left : without({place.span()}, fresh.view())) {
                 next.push_back(place);
                 next.back().begin = left.begin;
                 next.back().end = left.end;
@@ -109,7 +124,12 @@ std::uint32_t hashOf(std::string_view text)
 
 Point hashPoint(std::uint32_t hash)
 {
-    return fmt::format("{:08x}", hash);
+    constexpr std::string_view digits = "0123456789abcdef";
+    Point point(8, '0');
+    for (auto digit = point.rbegin(); digit != point.rend(); ++digit, hash /= 16) {
+        *digit = digits[hash % 16];
+    }
+    return point;
 }
 
 double shareOf(const Span& span)

@@ -21,20 +21,43 @@ using Epoch = std::uint64_t; ///< the number of a change of the map, from 1; hig
 /// it is the row, for hashes eight hexadecimal digits, for columns "group/row".
 using Point = std::string;
 
+/// The order of texts. Most points differ in their first byte, which saves a call.
+inline bool precedes(std::string_view a, std::string_view b)
+{
+    if (a.empty() || b.empty() || a.front() == b.front()) {
+        return a < b;
+    }
+    return static_cast<unsigned char>(a.front()) < static_cast<unsigned char>(b.front());
+}
+
+/// A Span that does not own its points.
+struct SpanView
+{
+    std::string_view begin{};
+    std::string_view end{};
+
+    [[nodiscard]] bool contains(std::string_view point) const
+    {
+        return !precedes(point, begin) && (end.empty() || precedes(point, end));
+    }
+    [[nodiscard]] bool overlaps(SpanView other) const
+    {
+        return (end.empty() || precedes(other.begin, end))
+            && (other.end.empty() || precedes(begin, other.end));
+    }
+    /// The points that both have.
+    [[nodiscard]] SpanView with(SpanView other) const;
+};
+
 /// An interval of points without its end; an empty end means no end.
 struct Span
 {
     Point begin{};
     Point end{};
 
-    [[nodiscard]] bool contains(std::string_view point) const
-    {
-        return begin <= point && (end.empty() || point < end);
-    }
-    [[nodiscard]] bool overlaps(const Span& other) const
-    {
-        return (end.empty() || other.begin < end) && (other.end.empty() || begin < other.end);
-    }
+    [[nodiscard]] SpanView view() const { return {begin, end}; }
+    [[nodiscard]] bool contains(std::string_view point) const { return view().contains(point); }
+    [[nodiscard]] bool overlaps(const Span& other) const { return view().overlaps(other.view()); }
     [[nodiscard]] Span with(const Span& other) const;
     friend bool operator==(const Span&, const Span&) = default;
 };
@@ -43,7 +66,7 @@ BOOST_DESCRIBE_STRUCT(Span, (), (begin, end))
 using Spans = std::vector<Span>;
 
 /// Removes one span from others.
-Spans without(const Spans& spans, const Span& taken);
+Spans without(Spans spans, SpanView taken);
 
 /// A shard as maps know it: its points, its owner, and the change that made it so.
 struct Place
@@ -57,6 +80,7 @@ struct Place
     double share = 0; ///< of the ring, from 0 to 1; 0 if points have no measure
 
     [[nodiscard]] Span span() const { return {begin, end}; }
+    [[nodiscard]] SpanView view() const { return {begin, end}; }
     friend bool operator==(const Place&, const Place&) = default;
 };
 BOOST_DESCRIBE_STRUCT(Place, (), (begin, end, shard, epoch, owner, movesTo, share))

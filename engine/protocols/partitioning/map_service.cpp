@@ -70,7 +70,8 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Report& ne
 /// Adds up the load of each node and how uneven the loads are.
 void Partitioning::sumLoads()
 {
-    PerNode<StoreLoad> loads;
+    auto loads = std::move(m_loads);
+    loads.clear();
     for (const auto& [node, store] : m_directory.stores) {
         if (store.membership == Membership::Active) {
             loads[node] = {};

@@ -10,6 +10,8 @@ namespace {
 /// After this many attempts the router gives up, and the client times out.
 constexpr std::uint32_t mostTries = 40;
 
+constexpr std::size_t usualShards = 8; ///< of one node in a scan
+
 } // namespace
 
 void Partitioning::askMap(Out& out)
@@ -89,13 +91,15 @@ void Partitioning::sendGathers(RequestId id, Ask& ask, Out& out)
     auto unknown = ask.missing;
     for (const auto& span : ask.missing) {
         for (const auto& place : m_places) {
-            if (place.span().overlaps(span)) {
-                const auto common = place.span().with(span);
+            if (place.view().overlaps(span.view())) {
+                const auto common = place.view().with(span.view());
                 auto& part = parts[place.owner];
-                part.push_back(place);
-                part.back().begin = common.begin;
-                part.back().end = common.end;
-                unknown = without(unknown, common);
+                if (part.empty()) {
+                    part.reserve(usualShards);
+                }
+                part.push_back({Point(common.begin), Point(common.end), place.shard, place.epoch,
+                                place.owner, place.movesTo, place.share});
+                unknown = without(std::move(unknown), common);
             }
         }
     }
@@ -184,7 +188,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Gathered& 
         }
     }
     for (const auto& span : part.covered) {
-        ask.missing = without(ask.missing, span);
+        ask.missing = without(std::move(ask.missing), span.view());
     }
     ask.nodes.insert(from);
     if (!ask.missing.empty()) {

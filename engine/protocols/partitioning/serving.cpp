@@ -64,9 +64,9 @@ bool Partitioning::serves(const Moment& moment, ShardId id, Epoch epoch,
     }
     const auto& shard = found->second;
     if (makes(Mistake::NoVersionCheck)) {
-        return shard.hasData() && shard.span().contains(point);
+        return shard.hasData() && shard.view().contains(point);
     }
-    return shard.standing == Standing::Owned && shard.epoch == epoch && shard.span().contains(point)
+    return shard.standing == Standing::Owned && shard.epoch == epoch && shard.view().contains(point)
         && mayServe(moment);
 }
 
@@ -145,6 +145,7 @@ Cells Partitioning::cellsOf(const Shard& shard, const Span& span, const Gather& 
 void Partitioning::onMessage(const Moment& moment, NodeId from, const Gather& ask, Out& out)
 {
     Gathered part{ask.request, {}, {}};
+    part.covered.reserve(ask.spans.size());
     Spans elsewhere;
     for (const auto& place : ask.spans) {
         if (!serves(moment, place.shard, place.epoch, place.begin)) {
@@ -152,10 +153,10 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Gather& as
             continue;
         }
         const auto& shard = m_holdings.shards.at(place.shard);
-        const auto span = shard.span().with(place.span());
+        const auto common = shard.view().with(place.view());
+        const auto& span = part.covered.emplace_back(Span{Point(common.begin), Point(common.end)});
         auto cells = cellsOf(shard, span, ask);
         std::ranges::move(cells, std::back_inserter(part.cells));
-        part.covered.push_back(span);
         countRequest(place.shard, span.begin);
     }
     if (!part.covered.empty()) {
@@ -170,7 +171,7 @@ std::optional<Place> Partitioning::knowledgeOf(std::string_view point) const
 {
     std::optional<Place> best;
     for (const auto& [id, shard] : m_holdings.shards) {
-        if (!shard.span().contains(point)) {
+        if (!shard.view().contains(point)) {
             continue;
         }
         const bool owned = shard.standing == Standing::Owned;
@@ -215,6 +216,7 @@ void Partitioning::report(const Moment& moment, Out& out)
     Report news;
     news.round = ++m_round;
     news.over = moment.now - m_reportedAt;
+    news.loads.reserve(m_holdings.shards.size());
     for (const auto& [id, shard] : m_holdings.shards) {
         if (shard.standing == Standing::Owned) {
             news.loads.push_back({id, shard.entries.size(), m_asked[id].requests});
@@ -259,7 +261,7 @@ Point Partitioning::middleOf(ShardId id) const
         }
         points.erase(std::unique(points.begin(), points.end()), points.end());
     }
-    std::erase_if(points, [&](const Point& point) { return !shard.span().contains(point); });
+    std::erase_if(points, [&](const Point& point) { return !shard.view().contains(point); });
     std::sort(points.begin(), points.end());
     if (points.empty()) {
         return {};
@@ -288,7 +290,7 @@ void Partitioning::onMessage(const Moment&, NodeId from, const SplitShard& order
         return;
     }
     auto at = order.at.empty() ? middleOf(order.shard) : order.at;
-    if (at <= shard.begin || !shard.span().contains(at)) {
+    if (at <= shard.begin || !shard.view().contains(at)) {
         at.clear();
     }
     CutShard cut{order.shard, order.number, order.into, at, {}};

@@ -54,6 +54,7 @@ struct Shard
     Sessions sessions{};
 
     [[nodiscard]] Span span() const { return {begin, end}; }
+    [[nodiscard]] SpanView view() const { return {begin, end}; }
     [[nodiscard]] bool hasData() const { return standing != Standing::Gone; }
 
     /// The result of a write that this client has already received; nothing for a new write.

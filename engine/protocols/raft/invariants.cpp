@@ -24,13 +24,14 @@ using Step = node::Step<Raft>;
 
 /// A single node is its own majority. Its decisions count when they are on its disk. The step does
 /// not wait for that, but no message leaves earlier.
-bool isAlone(const Raft& machine)
+inline bool isAlone(const Raft& machine)
 {
-    const auto& configurations = machine.configurations();
-    return std::any_of(configurations.begin(), configurations.end(), [&](const auto& placed) {
-        return placed.configuration.voters.size() == 1
+    bool alone = false;
+    for (const auto& placed : machine.configurations()) {
+        alone = alone || placed.configuration.voters.size() == 1
             || placed.configuration.oldVoters.size() == 1;
-    });
+    }
+    return alone;
 }
 
 Index settled(const Step& step, Index index)
@@ -212,12 +213,15 @@ public:
     Verdict observe(const Observation& observation)
     {
         const Step step(observation);
-        if (!step.there() || isAlone(step.machine())) {
+        if (!step.there()) {
             return std::nullopt;
         }
         const auto& machine = step.machine();
         Verdict verdict;
         const auto look = [&](Index index, const Entries& entries, Term before) {
+            if (isAlone(machine)) {
+                return;
+            }
             for (std::size_t i = 0; i < entries.size() && !verdict; ++i) {
                 verdict = compare(step.node(), index + i, entries, i, before);
                 before = entries[i].term;
@@ -333,6 +337,9 @@ private:
     {
         const auto& machine = step.machine();
         const auto known = m_ledger.last();
+        if (machine.commitIndex() <= known) {
+            return std::nullopt;
+        }
         const auto committed = std::min(settled(step, machine.commitIndex()), machine.lastIndex());
         if (committed <= known) {
             return std::nullopt;
@@ -395,7 +402,8 @@ public:
         if (step.restarted()) {
             applied = machine.snapshot() ? machine.snapshot()->lastIndex : 0;
         }
-        const auto now = settled(step, machine.lastApplied());
+        const auto now =
+            machine.lastApplied() <= applied ? applied : settled(step, machine.lastApplied());
         Verdict verdict;
         if (now <= applied) {
             return verdict;
@@ -496,8 +504,9 @@ public:
             remember(seen, machine.reads(), isNew ? 0 : m_committed);
         }
         seen.applied = machine.lastApplied();
-        const auto committed = settled(step, machine.commitIndex());
-        m_committed = std::max(m_committed, committed);
+        if (machine.commitIndex() > m_committed) {
+            m_committed = std::max(m_committed, settled(step, machine.commitIndex()));
+        }
         return verdict;
     }
 
@@ -582,7 +591,7 @@ public:
             applied = 0;
         }
         Verdict verdict;
-        if (!isAlone(machine)) {
+        if (machine.lastApplied() > applied && !isAlone(machine)) {
             Answers().forEach(
                 step, applied,
                 [&](Index index) {

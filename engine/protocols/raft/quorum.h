@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <functional>
 
 namespace lightcone::protocols::raft {
 
@@ -14,12 +13,17 @@ namespace lightcone::protocols::raft {
 template <class Function>
 std::uint64_t agreedAmong(const NodeSet& nodes, const Function& reachedBy)
 {
-    boost::container::small_vector<std::uint64_t, 8> reached;
+    boost::container::small_vector<std::uint64_t, 8> reached(nodes.size() / 2 + 1, 0);
     for (const auto node : nodes) {
-        reached.push_back(reachedBy(node));
+        // Keeps the largest numbers in order, without branches that depend on them.
+        std::uint64_t number = reachedBy(node);
+        for (auto& larger : reached) {
+            const auto smaller = std::min(number, larger);
+            larger = std::max(number, larger);
+            number = smaller;
+        }
     }
-    std::sort(reached.begin(), reached.end(), std::greater<>());
-    return reached.empty() ? 0 : reached[reached.size() / 2];
+    return reached.back();
 }
 
 /// The same for a configuration. In joint consensus both majorities must have reached it (§4.3).

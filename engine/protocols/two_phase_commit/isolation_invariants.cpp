@@ -43,6 +43,23 @@ public:
     }
 };
 
+/// Why one transaction precedes another: both have used this key.
+struct Conflict
+{
+    NodeId node{};
+    std::string key{};
+    bool firstWrites = false;
+    bool secondWrites = false;
+
+    [[nodiscard]] std::string text(const Step& step, TransactionId first,
+                                   TransactionId second) const
+    {
+        return fmt::format("{} {} {} of {} before {} {} it", first,
+                           firstWrites ? "writes" : "reads", key, step.nameOf(node), second,
+                           secondWrites ? "writes" : "reads");
+    }
+};
+
 /// The serialization graph of the committed transactions (Bernstein et al., §2.3). An edge leads
 /// from the transaction that must come first. Each new edge starts a search, which finds nothing
 /// behind it under two-phase locking.
@@ -56,9 +73,12 @@ public:
     }
 
     /// The cycle that the edge closes: "2 → 3 → 2 (2 reads a of p1 before 3 writes it, …)".
-    Verdict add(TransactionId first, TransactionId second, std::string why)
+    Verdict add(const Step& step, TransactionId first, TransactionId second, Conflict why)
     {
         if (!isEdge(first, second) || !m_edges[first].emplace(second, std::move(why)).second) {
+            return std::nullopt;
+        }
+        if (m_edges.find(second) == nullptr) {
             return std::nullopt;
         }
         std::vector<TransactionId> path{second};
@@ -71,7 +91,7 @@ public:
         auto at = first;
         for (const auto next : path) {
             circle += " → " + std::to_string(next);
-            whys += (whys.empty() ? "" : ", ") + (*m_edges.find(at)).at(next);
+            whys += (whys.empty() ? "" : ", ") + (*m_edges.find(at)).at(next).text(step, at, next);
             at = next;
         }
         return circle + " (" + whys + ")";
@@ -100,7 +120,7 @@ private:
         return false;
     }
 
-    Recent<PerTransaction<std::string>> m_edges;
+    Recent<PerTransaction<Conflict>> m_edges;
 };
 
 class ConflictSerializability
@@ -246,9 +266,9 @@ private:
         constexpr std::size_t mostVersions = 16;
         auto& versions = versionsOf(place);
         const auto& newest = versions.back();
-        edge(step, newest.writer, "writes", id, place);
+        add(step, newest.writer, id, {place.node, place.key, true, true});
         for (const auto reader : newest.readers) {
-            edge(step, reader, "reads", id, place);
+            add(step, reader, id, {place.node, place.key, false, true});
         }
         versions.push_back({id, {}});
         if (versions.size() > mostVersions) {
@@ -270,33 +290,20 @@ private:
             if (seen == versions.end()) {
                 continue; // Too long ago: no longer remembered.
             }
-            add(writer, id,
-                fmt::format("{} writes {} of {} before {} reads it", writer, place.key,
-                            step.nameOf(place.node), id));
+            add(step, writer, id, {place.node, place.key, true, false});
             if (seen->readers.size() == mostReaders) {
                 seen->readers.erase(seen->readers.begin());
             }
             seen->readers.push_back(id);
             if (seen + 1 != versions.end()) {
-                edge(step, id, "reads", (seen + 1)->writer, place);
+                add(step, id, (seen + 1)->writer, {place.node, place.key, false, true});
             }
         }
     }
 
-    void edge(const Step& step, TransactionId first, std::string_view does, TransactionId second,
-              const KeyAtNode& place)
+    void add(const Step& step, TransactionId first, TransactionId second, Conflict why)
     {
-        if (!SerializationGraph::isEdge(first, second)) {
-            return;
-        }
-        add(first, second,
-            fmt::format("{} {} {} of {} before {} writes it", first, does, place.key,
-                        step.nameOf(place.node), second));
-    }
-
-    void add(TransactionId first, TransactionId second, std::string why)
-    {
-        if (auto circle = m_graph.add(first, second, std::move(why)); circle && !m_verdict) {
+        if (auto circle = m_graph.add(step, first, second, std::move(why)); circle && !m_verdict) {
             m_verdict = "no serial order has transactions " + *circle;
         }
     }

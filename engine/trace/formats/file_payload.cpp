@@ -39,7 +39,6 @@ public:
     }
 
     void encode(Bytes& out) const override { out += m_pool->bytes(m_index); }
-    [[nodiscard]] const void* typeKey() const override { return nullptr; }
 
     /// The pool owns the memory, so this only releases a reference to the pool.
     static void operator delete(void*);

@@ -219,7 +219,7 @@ TEST(Search, PicksOnlyActsThatAScenarioCanSay)
         Budget left{.disks = 1, .clocks = 1, .forgetful = 1};
         const auto taste = picker.taste(dice);
         const auto act = i % 10 == 0 ? Picker::faultAt(NodeId(1), world, taste, left, dice)
-                                     : picker.pick(world, taste, left, dice);
+                                     : picker.pick(world, {}, taste, left, dice);
         const auto line = act ? sim::toLine(*act, plan->about.names(), {}) : "heal";
         ASSERT_TRUE(readAct(*plan, line)) << line;
     }

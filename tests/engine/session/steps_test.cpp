@@ -22,11 +22,14 @@ const std::string askedToTell = "request add " + std::to_string(KeepsSteps::tell
 /// Compares the steps that the invariant has seen with the existing ones.
 void expectEachOnce(Course& course, const std::string& about)
 {
-    const auto& verdict = course.run().monitor().verdicts().front();
-    ASSERT_FALSE(verdict.brokenBy) << about << ": " << verdict.how;
+    const auto verdict = [&]() -> auto&
+    {
+        return course.run().monitor().verdicts().front();
+    };
+    ASSERT_FALSE(verdict().brokenBy) << about << ": " << verdict().how;
     ASSERT_TRUE(course.intervene(readAct(course.run().plan(), askedToTell).value())) << about;
-    while (!verdict.brokenBy && course.advance()) { }
-    EXPECT_EQ(verdict.how, KeepsSteps::all(*course.trace(), verdict.brokenBy)) << about;
+    while (!verdict().brokenBy && course.advance()) { }
+    EXPECT_EQ(verdict().how, KeepsSteps::all(*course.trace(), verdict().brokenBy)) << about;
 }
 
 std::unique_ptr<Course> played(const std::string& text)

@@ -1,0 +1,53 @@
+#pragma once
+
+#include "engine/core/dice.h"
+#include "engine/node/invariant.h"
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <variant>
+
+namespace lightcone::find {
+
+/// The kinds of messages that members have recently sent to each other. A rule for one of them
+/// will probably meet a message. A rule for a random type between random nodes rarely does.
+class Traffic
+{
+public:
+    struct Flow
+    {
+        NodeId from{};
+        NodeId to{};
+        std::uint16_t tag = 0; ///< the alternative of the protocol's Message
+    };
+
+    void observe(const node::Observation& step)
+    {
+        for (const auto& effect : *step.effects) {
+            if (const auto* send = std::get_if<node::Send>(&effect)) {
+                const Flow flow{step.node, send->to, send->message->tag()};
+                const auto place = flow.from.value * 7 + flow.to.value * 3 + flow.tag * 11U;
+                m_flows[place % m_flows.size()] = flow;
+            }
+        }
+    }
+
+    /// Rare flows are as likely as frequent ones. Nothing before the first message.
+    [[nodiscard]] std::optional<Flow> any(Dice& dice) const
+    {
+        std::optional<Flow> chosen;
+        std::uint64_t seen = 0;
+        for (const auto& flow : m_flows) {
+            if (flow.from && dice.below(++seen) == 0) {
+                chosen = flow;
+            }
+        }
+        return chosen;
+    }
+
+private:
+    std::array<Flow, 32> m_flows{}; ///< a hash table in which newer flows replace older ones
+};
+
+} // namespace lightcone::find

@@ -1,5 +1,7 @@
 #include "engine/protocols/load_balancer/ledger.h"
 
+#include <boost/container/small_vector.hpp>
+
 #include <algorithm>
 #include <fmt/ranges.h>
 

@@ -27,8 +27,8 @@ public:
     using value_type = std::pair<std::string, std::string>;
 
 private:
-    /// The first eight bytes of a key, in the keys' order. A search compares them first, because
-    /// they lie close together in memory.
+    /// The first eight bytes of a key as a number. Prefixes sort like their keys. A search compares
+    /// prefixes first, because they lie close together in memory.
     using Prefix = std::uint64_t;
 
     /// Never empty, and small enough to move or copy quickly.

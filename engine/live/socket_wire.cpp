@@ -366,8 +366,8 @@ void SocketWire::onRead(const error_code& error, std::size_t count)
     read();
 }
 
-/// Whether it is unlikely that more input is ready. More is likely after a large read, and when
-/// several connections with the same purpose take turns.
+/// True if the read was short, and the last read for this purpose came from this connection too.
+/// Then no more input is expected.
 bool SocketWire::readsAlone(std::size_t count)
 {
     constexpr std::size_t tlsRecordBytes = 16'384;

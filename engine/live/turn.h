@@ -17,8 +17,8 @@ class Turn : public std::enable_shared_from_this<Turn>
 public:
     static std::shared_ptr<Turn> of(const boost::asio::any_io_executor&);
 
-    /// Tasks run in the order in which they were added. Between a task and the tasks that it adds,
-    /// the executor reads its sockets again.
+    /// Tasks run in the order in which they were added. If a task adds another, the executor reads
+    /// its sockets before that one runs, except within finishAfter().
     void later(std::function<void()> task);
 
     /// Calls the handler, then runs the tasks without reading sockets in between. That saves system

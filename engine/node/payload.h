@@ -40,7 +40,7 @@ public:
     virtual void encode(Bytes& out) const = 0;
 
 protected:
-    /// Begins with the reference of its creator.
+    /// Starts with a reference count of 1, which the creator takes over.
     explicit Payload(std::in_place_t /*referenced*/)
         : m_references(1)
     {

@@ -27,6 +27,7 @@ public:
     template <class Function>
     void observe(const Step& step, Function decided)
     {
+        m_all.forgetOld(step);
         if (step.restarted()) {
             takeBack(step);
         }
@@ -160,6 +161,7 @@ public:
                 }
             }
         });
+        m_votes.forgetOld(step);
         return verdict;
     }
 
@@ -211,13 +213,14 @@ public:
         });
         step.forEachReply<Aborted>([&](RequestId, const Aborted& reply) {
             const auto* known = m_known.find(reply.transaction);
-            if (known != nullptr && !isSo(step, *known, reply.reason) && !verdict) {
+            if (known != nullptr && known->begun && !isSo(step, *known, reply.reason) && !verdict) {
                 verdict =
                     fmt::format("{} aborts transaction {} ({}), and nothing of the kind has "
                                 "happened",
                                 step.name(), reply.transaction, describe::nameOf(reply.reason));
             }
         });
+        m_known.forgetOld(step);
         return verdict;
     }
 

@@ -1,7 +1,6 @@
 #include "engine/protocols/two_phase_commit/ledger.h"
 
 #include <algorithm>
-#include <set>
 
 // Invariants of the disk: records are written before messages that depend on them, and stay until
 // nobody needs them.
@@ -23,26 +22,24 @@ public:
         const auto [place, isNew] = m_forced.try_emplace(step.node());
         auto& forced = place->second;
         if (step.restarted()) {
-            forced.clear();
+            forced = {};
         } else if (isNew) {
             recollect(step, forced);
         }
         step.forEachWritten<PrepareRecord>([&](const PrepareRecord& record, node::Sync sync) {
             if (sync == node::Sync::Forced) {
-                forced.insert(record.transaction);
+                forced[record.transaction] = true;
             }
         });
         step.forEachSent<VoteYes>([&](NodeId, const VoteYes& vote) {
             const auto id = vote.transaction;
-            if (!forced.contains(id) && !step.disk().prepared.contains(id) && !verdict) {
+            if (forced.find(id) == nullptr && !step.disk().prepared.contains(id) && !verdict) {
                 verdict = fmt::format("{} votes yes on transaction {} before its prepare record is "
                                       "on disk",
                                       step.name(), id);
             }
         });
-        while (forced.size() > Recent<int>::most) {
-            forced.erase(forced.begin());
-        }
+        forced.forgetOld(step);
         return verdict;
     }
 
@@ -50,16 +47,16 @@ public:
 
 private:
     /// The votes from before the first observation.
-    static void recollect(const Step& step, std::set<TransactionId>& forced)
+    static void recollect(const Step& step, Recent<bool>& forced)
     {
         for (const auto& [id, branch] : step.machine().branches()) {
             if (!branch.participants.empty()) {
-                forced.insert(id);
+                forced[id] = true;
             }
         }
     }
 
-    PerNode<std::set<TransactionId>> m_forced;
+    PerNode<Recent<bool>> m_forced;
 };
 
 class LoggedBeforeTold
@@ -79,6 +76,7 @@ public:
         } else if (isNew) {
             recollect(step, known);
         }
+        known.forgetOld(step);
         const bool coordinates = step.machine().coordinates();
         step.forEachWritten<DecisionRecord>([&](const DecisionRecord& record, node::Sync sync) {
             if (record.outcome == Outcome::Committed) {
@@ -156,6 +154,7 @@ public:
         step.forEachWritten<DecisionRecord>([&](const DecisionRecord& record) {
             m_decided[record.transaction] = {record.outcome, record.participants};
         });
+        m_decided.forgetOld(step);
         const bool presumesCommit = step.machine().parameters().variant == Variant::PresumedCommit;
         const auto presumed = presumesCommit ? Outcome::Committed : Outcome::Aborted;
         step.forEachWritten<EndRecord>([&](const EndRecord& end) {
@@ -200,6 +199,7 @@ public:
         if (!step.there()) {
             return verdict;
         }
+        m_all.forgetOld(step);
         if (step.restarted()) {
             verdict = judgeRestart(step);
         }

@@ -97,6 +97,8 @@ public:
         return circle + " (" + whys + ")";
     }
 
+    void forgetOld(const Step& step) { m_edges.forgetOld(step); }
+
     [[nodiscard]] auto remembered() const { return std::tie(m_edges); }
 
 private:
@@ -133,6 +135,8 @@ public:
         if (!step.there()) {
             return m_verdict;
         }
+        m_all.forgetOld(step);
+        m_graph.forgetOld(step);
         if (step.restarted()) {
             forgetUnfinished(step);
         }

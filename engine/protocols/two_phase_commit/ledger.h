@@ -62,37 +62,55 @@ public:
 };
 
 /// One item for each of the newest transactions. Older ones are removed, so that an invariant costs
-/// no more late in a run.
+/// no more late in a run. Numbers do not show the age, because each coordinator counts on its own.
 template <class T>
 class Recent
 {
 public:
-    static constexpr std::size_t most = 512;
-
     T& operator[](TransactionId id)
     {
-        auto& value = m_each[id];
-        if (m_each.size() > most) {
-            const auto oldest = m_each.begin();
-            if (oldest->first != id) {
-                m_each.erase(oldest);
+        const auto [place, isNew] = m_each.try_emplace(id);
+        if (isNew && !m_order.empty()) {
+            m_order.push_back(id);
+        } else if (isNew && m_each.size() == most / 2) {
+            for (const auto& each : m_each) {
+                m_order.push_back(each.first);
             }
         }
-        return value;
+        return place->second;
     }
     [[nodiscard]] T* find(TransactionId id)
     {
         const auto found = m_each.find(id);
         return found != m_each.end() ? &found->second : nullptr;
     }
-    void erase(TransactionId id) { m_each.erase(id); }
     [[nodiscard]] auto begin() { return m_each.begin(); }
     [[nodiscard]] auto end() { return m_each.end(); }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_each); }
+    /// Call this in each step. A transaction stays while its coordinator works on it, because an
+    /// invariant would misjudge it from its later steps alone.
+    void forgetOld(const Step& step)
+    {
+        constexpr int mostAtOnce = 4;
+        for (int i = 0; i < mostAtOnce && m_each.size() > most; ++i) {
+            const auto id = m_order.front();
+            m_order.erase(m_order.begin());
+            const auto* coordinator = step.machineOf(step.machine().placement().coordinatorOf(id));
+            if (coordinator != nullptr && coordinator->transactions().contains(id)) {
+                m_order.push_back(id);
+            } else {
+                m_each.erase(id);
+            }
+        }
+    }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_each, m_order); }
 
 private:
+    static constexpr std::size_t most = 512;
+
     PerTransaction<T> m_each;
+    std::vector<TransactionId> m_order; ///< oldest first; empty while there are few
 };
 
 // These functions add the invariants of atomic commitment, of durability, and of isolation.

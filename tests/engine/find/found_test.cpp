@@ -35,6 +35,17 @@ at 1.6s stop
 )");
 }
 
+TEST(Found, InvariantsRememberTheTransactionsOfASlowCoordinator)
+{
+    expectAllHold(R"(
+cluster two_phase_commit coordinators=2 participants=1 readOnlyVotes=false restarts=0
+  voteTimeout=20ms seed=10090009 clients=3
+at 0s load rate=300/s keys=2 mix="transact:1 read:1"
+at 35ms partition {tm2} {tm1 p1}
+at 3.6s stop
+)");
+}
+
 TEST(Found, AWriteThatADeposedPrimaryAnswersLateIsLostNotStale)
 {
     expectAllHold(R"(

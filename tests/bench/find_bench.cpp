@@ -71,6 +71,7 @@ const std::map<std::string, Setting>& settings()
         {"promotesLaggard", {"acknowledge=async", {}}},
         {"weakQuorums", {"strategy=quorum", {}}},
         {"trustsClocks", {"strategy=quorum versions=lastWriterWins", withClocks()}},
+        {"trustsOldHeartbeats", {"strategy=chain", {}}},
         {"forwardCompensation", {poor, {}}},
         {"compensatesUnrun", {poor, {}}},
         {"noTombstone", {"retries=0 timeout=20ms", {}}},

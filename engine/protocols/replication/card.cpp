@@ -136,6 +136,10 @@ std::vector<node::MistakeCard> mistakeCards()
          "The last writer wins by its coordinator's clock alone, and a clock that is behind loses "
          "writes.",
          "the latest write is seen"},
+        {"trustsOldHeartbeats",
+         "A link of a chain shortens its log to match a heartbeat, although newer messages have "
+         "overtaken it.",
+         "no acknowledged write is lost"},
     };
 }
 

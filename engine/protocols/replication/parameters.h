@@ -56,9 +56,10 @@ enum class Mistake : std::uint8_t {
     PromotesLaggard,
     WeakQuorums,
     TrustsClocks,
+    TrustsOldHeartbeats,
 };
 BOOST_DESCRIBE_ENUM(Mistake, None, NoFencing, AcknowledgesOnReceipt, PromotesLaggard, WeakQuorums,
-                    TrustsClocks)
+                    TrustsClocks, TrustsOldHeartbeats)
 
 struct Parameters
 {

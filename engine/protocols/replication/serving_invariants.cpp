@@ -85,8 +85,8 @@ public:
                                nameOf(step.node()), view.epoch, machine.last(), m_newest.epoch,
                                m_newest.index);
         }
+        auto verdict = all ? judgeDiscards(step) : std::nullopt;
         const auto news = m_acknowledgements.observe(step);
-        Verdict verdict;
         for (const auto& write : news.said) {
             verdict = verdict ? verdict : isSafe(step, write);
             m_view = std::max(m_view, view.epoch);
@@ -103,6 +103,22 @@ public:
     }
 
 private:
+    /// A member of the view that acknowledged a write, or of a later view, must keep the write.
+    [[nodiscard]] Verdict judgeDiscards(const Step& step) const
+    {
+        Verdict verdict;
+        step.forEachWritten<Discard>([&](const Discard& write) {
+            const auto view = step.machine().view();
+            if (view.epoch >= m_view && view.has(step.node()) && write.first <= m_newest.index) {
+                verdict =
+                    fmt::format("{}, a member of view {}, discards write {} of view {}, "
+                                "which was acknowledged",
+                                nameOf(step.node()), view.epoch, m_newest.index, m_newest.epoch);
+            }
+        });
+        return verdict;
+    }
+
     /// The node's own disk has the write before the reply leaves.
     static Verdict isSafe(const Step& step, const Acknowledgements::Write& write)
     {
@@ -191,7 +207,7 @@ void addServingInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
     addInvariant<NothingAcknowledgedIsLost>(
         list, "no acknowledged write is lost",
         "A write is acknowledged only when the promised number of disks have it. With sync and in "
-        "a chain, the next primary has it too.",
+        "a chain, the next primary has it too, and no member discards it.",
         "Alsberg and Day 1976; van Renesse and Schneider 2004, section 3");
     addInvariant<LeastLagIsPromoted>(
         list, "the least lag is promoted",

@@ -157,6 +157,10 @@ bool Replication::take(const Moment& moment, NodeId from, const Ship& ship, Out&
 Index Replication::surplusFrom(const Ship& ship, Index end) const
 {
     const auto none = last() + 1;
+    if (isChain() && makes(Mistake::TrustsOldHeartbeats)) {
+        const auto beyond = std::max(ship.last, end) + 1;
+        return beyond <= last() && epochAt(beyond) < m_epoch ? beyond : none;
+    }
     if (isChain()) {
         const bool isPrefix = isMember(self()) || m_admitting.contains(self());
         return isPrefix ? none : std::min(none, std::max(end, m_commit) + 1);

@@ -51,17 +51,24 @@ TEST(ReplicationInvariants, NoAcknowledgedWriteIsLost)
               "n1 acknowledges write 1 of view 1 when it is on 0 other disks, and 2 were promised: "
               "n3 has not written it down");
 
-    Watched lost("no acknowledged write is lost");
-    lost.lease(1, viewOf(1, {1, 2, 3}));
-    lost.ask(1, kv::Put{"x", "1"});
-    for (const std::uint32_t backup : {2, 3}) {
-        lost.receive(backup, 1, shipOf(viewOf(1, {1, 2, 3}), lost.at(1).log()));
-        lost.receive(1, backup, Ack{1, 1, 0, Instant{}});
-    }
-    EXPECT_EQ(lost.at(1).commit(), 1U);
-    lost.receive(3, 2, shipOf(viewOf(2, {2, 3}), {putOf(2, "other")}));
-    lost.lease(3, viewOf(3, {3}));
-    EXPECT_THAT(lost.problem(), testing::StartsWith("n3 takes over in view 3 with writes up to"));
+    // In view 2, n3 replaces the acknowledged write. In view 3, it is the primary.
+    const auto replaceIn = [](const View& second) {
+        Watched lost("no acknowledged write is lost");
+        lost.lease(1, viewOf(1, {1, 2, 3}));
+        lost.ask(1, kv::Put{"x", "1"});
+        for (const std::uint32_t backup : {2, 3}) {
+            lost.receive(backup, 1, shipOf(viewOf(1, {1, 2, 3}), lost.at(1).log()));
+            lost.receive(1, backup, Ack{1, 1, 0, Instant{}});
+        }
+        EXPECT_EQ(lost.at(1).commit(), 1U);
+        lost.receive(3, 2, shipOf(second, {putOf(2, "other")}));
+        lost.lease(3, viewOf(3, {3}));
+        return lost.problem();
+    };
+    EXPECT_EQ(replaceIn(viewOf(2, {2, 3})),
+              "n3, a member of view 2, discards write 1 of view 1, which was acknowledged");
+    EXPECT_THAT(replaceIn(viewOf(2, {2})),
+                testing::StartsWith("n3 takes over in view 3 with writes up to"));
 }
 
 TEST(ReplicationInvariants, TheLeastLagIsPromoted)

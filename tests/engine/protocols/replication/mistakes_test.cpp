@@ -93,13 +93,41 @@ std::string writeInThePast(Mistake mistake)
     return cluster.problem();
 }
 
+// In a new view, n2 passes a write on to n3. It overtakes a heartbeat from n2's empty log.
+std::string overtakeAHeartbeat(Mistake mistake)
+{
+    Cluster cluster(with(chainOf(3), mistake));
+    EXPECT_TRUE(cluster.begin());
+    cluster.drop("Ship", 1, 2);
+    cluster.ask(kv::Put{"x", "1"});
+    cluster.run(20ms);
+    cluster.crash(3);
+    EXPECT_TRUE(cluster.until([&] { return cluster.at(2).epoch() == 2; }));
+    cluster.restart(3);
+    EXPECT_TRUE(cluster.whole());
+    sim::Rule late;
+    late.action = sim::RuleAction::Delay;
+    late.delay = 300ms;
+    late.message = "Ship";
+    late.from = NodeId(2);
+    late.to = NodeId(3);
+    late.limit = 1;
+    cluster.act(sim::AddRule{late, {}});
+    cluster.run(60ms);
+    cluster.dropNoMore();
+    EXPECT_EQ(cluster.answered().answer, node::Answer::Done);
+    cluster.run(400ms);
+    return cluster.problem();
+}
+
 std::vector<Case> cases()
 {
     return {{"noFencing", serveTwice},
             {"acknowledgesOnReceipt", acknowledgeEarly},
             {"promotesLaggard", promoteOneOfTwo},
             {"weakQuorums", readAlone},
-            {"trustsClocks", writeInThePast}};
+            {"trustsClocks", writeInThePast},
+            {"trustsOldHeartbeats", overtakeAHeartbeat}};
 }
 
 class ReplicationMistakes : public testing::TestWithParam<Case>

@@ -160,6 +160,14 @@ public:
         return {rule, {}};
     }
 
+    /// Short delays are more likely, because the message should arrive before the run ends.
+    Duration longDelay()
+    {
+        constexpr std::array delays{40ms,  60ms,  80ms,  100ms,  150ms,
+                                    200ms, 300ms, 500ms, 1000ms, 2000ms};
+        return delays[m_dice.below(delays.size())];
+    }
+
     sim::SetClock clock()
     {
         if (m_dice.chance(0.5)) {
@@ -296,7 +304,7 @@ std::optional<sim::Action> Picker::pick(const sim::World& world, const Traffic& 
         rule(sim::RuleAction::Duplicate, {});
         break;
     case Kind::Delay:
-        rule(sim::RuleAction::Delay, (1 + dice.below(20)) * 100ms);
+        rule(sim::RuleAction::Delay, make.longDelay());
         break;
     case Kind::Reorder:
         rule(sim::RuleAction::Delay, (1 + dice.below(30)) * 1ms);

@@ -30,6 +30,9 @@ INSTANTIATE_TEST_SUITE_P(
                     Known{"twoPhaseCommit",
                           "two_phase_commit participants=2 mistake=forgetsTooEarly"},
                     Known{"saga", "saga mistake=notIdempotent"},
+                    Known{"chain",
+                          "replication strategy=chain mistake=trustsOldHeartbeats reorder=5% "
+                          "reorderBy=200ms latency=1ms..10ms"},
                     Known{"replication", "replication mistake=acknowledgesOnReceipt sync=5ms"}),
     [](const auto& each) { return each.param.name; });
 
@@ -223,6 +226,35 @@ TEST(Search, PicksOnlyActsThatAScenarioCanSay)
         const auto line = act ? sim::toLine(*act, plan->about.names(), {}) : "heal";
         ASSERT_TRUE(readAct(*plan, line)) << line;
     }
+}
+
+TEST(Search, AimsMostMessageRulesAtTheTraffic)
+{
+    const auto plan = planOf("cluster raft nodes=9\n");
+    const Picker picker(Requests::make(plan, {}).value());
+    sim::World world(*plan->protocol, plan->setup, plan->settings);
+    Dice dice(1);
+    Traffic traffic;
+    NodeId sender; // the first node that sends something
+    while (!traffic.any(dice)) {
+        world.step(nullptr);
+        if (const auto step = world.observation()) {
+            traffic.observe(*step);
+            sender = step->node;
+        }
+    }
+    int rules = 0;
+    int aimed = 0;
+    for (int i = 0; i < 3000; ++i) {
+        Budget left;
+        const auto act = picker.pick(world, traffic, picker.taste(dice), left, dice);
+        if (const auto* added = act ? std::get_if<sim::AddRule>(&*act) : nullptr) {
+            ++rules;
+            aimed += added->rule.from == sender && added->rule.to ? 1 : 0;
+        }
+    }
+    EXPECT_GT(2 * aimed, rules);
+    EXPECT_LT(aimed, rules) << "some rules wait for messages that the run has not shown yet";
 }
 
 } // namespace

@@ -136,7 +136,7 @@ node::Card TwoPhaseCommit::card()
         {"committing", "Has decided to commit; not everybody has acknowledged."},
         {"aborting", "Has decided to abort; not everybody has acknowledged."},
     };
-    card.behaviour = 2;
+    card.behaviour = 3;
     card.layout = node::Layout::Tiers;
     card.parameters = parameterCards();
     card.requests = requestCards();

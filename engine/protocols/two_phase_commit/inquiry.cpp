@@ -106,8 +106,14 @@ void TwoPhaseCommit::answerAsPeer(const Moment& moment, NodeId from, Transaction
         out.send(from, Abort{id});
         return;
     }
-    if (id < m_below[m_placement->coordinatorOf(id)]) {
-        out.send(from, Uncertain{id}); // The transaction is over, and its outcome is forgotten.
+    if (const auto coordinator = m_placement->coordinatorOf(id); id < m_below[coordinator]) {
+        // The transaction is over, and its outcome is forgotten. If the coordinator itself asks, a
+        // crash has taken its end record. It has aborted, because a commit would be on its disk.
+        if (from == coordinator) {
+            out.send(from, Abort{id});
+        } else {
+            out.send(from, Uncertain{id});
+        }
         return;
     }
     // A yes would be on its disk. It has lost its part in a crash and will vote no.

@@ -1,4 +1,5 @@
-// Runs that a search found in the correct protocols. Each broke an invariant that asked too much.
+// Runs that a search found in the correct protocols. Each showed a bug, or an invariant that asked
+// too much.
 
 #include "tests/engine/find/plans.h"
 
@@ -43,6 +44,25 @@ cluster two_phase_commit coordinators=2 participants=1 readOnlyVotes=false resta
 at 0s load rate=300/s keys=2 mix="transact:1 read:1"
 at 35ms partition {tm2} {tm1 p1}
 at 3.6s stop
+)");
+}
+
+TEST(Found, ACoordinatorThatLostItsEndRecordFinishesTheTransaction)
+{
+    expectAllHold(R"(
+cluster two_phase_commit variant=threePhase latency=1ms flush=1s
+run 10ms
+request write c 1
+until kind == send and msg is Worked within 100ms
+crash p3
+restart p3
+until kind == reply and msg is Aborted within 200ms
+request read c
+until kind == send and msg is Worked within 100ms
+crash tm1
+restart tm1
+expect tm1.transactions ~ 1
+expect eventually not tm1.transactions ~ 1 within 1s
 )");
 }
 

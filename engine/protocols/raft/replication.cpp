@@ -193,8 +193,9 @@ void Raft::onAccepted(const Moment& moment, NodeId from, Index index, Out& out)
         }
         break;
     }
+    // Answers to heartbeats count too: in an idle cluster, a round of catching up has no entries.
+    catchUp(moment, from, match, out);
     if (advanced) {
-        catchUp(moment, from, match, out);
         advanceCommit(moment, out);
     }
     if (isLeader()) {

@@ -66,6 +66,33 @@ expect eventually not tm1.transactions ~ 1 within 1s
 )");
 }
 
+TEST(Found, AnIdleClusterAddsAServerThatCaughtUpSlowly)
+{
+    expectAllHold(R"(
+cluster raft nodes=3 spares=1
+until count(role == leader) == 1 within 2s
+run 100ms
+request addServer n4
+run 500ms
+start n4
+expect eventually n4.role == follower within 1s
+)");
+}
+
+TEST(Found, AnIdleClusterAddsALearnerThatAnEarlierLeaderLeft)
+{
+    expectAllHold(R"(
+cluster raft nodes=3 spares=1 clientTimeout=2s
+until count(role == leader) == 1 within 2s
+run 100ms
+request addServer n4
+run 100ms
+crash (role == leader)
+start n4
+expect eventually n4.role == follower within 5s
+)");
+}
+
 TEST(Found, AWriteThatADeposedPrimaryAnswersLateIsLostNotStale)
 {
     expectAllHold(R"(

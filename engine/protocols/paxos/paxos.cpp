@@ -64,8 +64,7 @@ void Paxos::onTimer(const Moment& moment, Timer timer, Out& out)
         if (m_role == Role::Preparing) {
             sendPrepare(out);
         } else if (m_role == Role::Proposing) {
-            resendOpen(m_nextSlot, out);
-            out.arm(Timer::Retry, parameters().retry);
+            repeatProposal(moment, out);
         }
         break;
     case Timer::BackOff:

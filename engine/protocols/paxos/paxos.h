@@ -99,6 +99,7 @@ private:
     void gather(Slot first, const Slots& entries);
     void considerPhase2(const Moment&, Out&);
     void beginSingle(const Moment&, Out&);
+    void repeatProposal(const Moment&, Out&);
     void onMessage(const Moment&, NodeId, const Nack&, Out&);
     void backOff(const Moment&, Out&);
     void tryAgain(const Moment&, Out&);

@@ -158,6 +158,22 @@ void Paxos::beginSingle(const Moment& moment, Out& out)
     }
 }
 
+/// A node counts the votes of one ballot only. If it has heard a vote of a higher one, it can no
+/// longer count its own.
+void Paxos::repeatProposal(const Moment& moment, Out& out)
+{
+    const auto tally = m_tallies.find(1);
+    if (tally != m_tallies.end() && tally->second.ballot > m_ballot) {
+        const auto higher = tally->second.ballot;
+        out.note("gives up ballot {}: n{} has promised {}", m_ballot,
+                 tally->second.acceptors.begin()->value, higher);
+        yield(moment, higher, out);
+        return;
+    }
+    resendOpen(m_nextSlot, out);
+    out.arm(Timer::Retry, parameters().retry);
+}
+
 void Paxos::onMessage(const Moment& moment, NodeId from, const Nack& message, Out& out)
 {
     if (message.promised <= m_ballot) {

@@ -427,6 +427,9 @@ void Raft::heartbeat(const Moment& moment, Out& out)
     m_gathers = false;
     beginRound(moment);
     sendHeartbeats(out);
+    if (!m_reads.empty()) {
+        confirmRounds(moment, out); // A sole voter gets no answers that would confirm the round.
+    }
     abandonSilent(moment, out);
 }
 

@@ -43,7 +43,8 @@ void Replication::sendPiece(NodeId to, const Missing& missing, Out& out)
     if (!m_snapshot || isTooOld) {
         takeSnapshot(out);
     }
-    if (!m_image || (m_image->last != m_snapshot->last && missing.snapshot != m_image->last)) {
+    const bool isInUse = m_image && missing.offset > 0 && missing.snapshot == m_image->last;
+    if (!m_image || (m_image->last != m_snapshot->last && !isInUse)) {
         m_image = std::make_shared<const SnapshotImage>(
             SnapshotImage{m_snapshot->last, m_snapshot->starts, kv::imageOf(m_snapshot->store)});
     }
@@ -74,7 +75,12 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Piece& piec
         m_receiving.reset();
     }
     if (!needs(piece.last, piece.starts)) {
-        return; // a repeat that is no longer needed
+        // This log agrees with the snapshot, but may differ after it. The sender must learn that,
+        // or it offers the same snapshot again and again.
+        if (piece.offset == 0 && m_partsAt == 0) {
+            askFor(moment, from, piece.last + 1, out);
+        }
+        return;
     }
     const bool same = m_receiving && m_receiving->last == piece.last;
     if (same && m_receiving->starts != piece.starts) {
@@ -136,6 +142,7 @@ void Replication::rebuildFrom(const PartialSnapshot& received, Out& out)
         m_freshAsOf = {}; // For a while it may lack entries that it had.
     }
     m_snapshot = snapshot;
+    m_image.reset(); // It may end at the same number, with other writes.
     m_store = snapshot->store;
     m_starts = snapshot->starts;
     m_applied = m_commit = snapshot->last;

@@ -93,6 +93,64 @@ expect eventually n4.role == follower within 5s
 )");
 }
 
+TEST(Found, ASoleVoterAnswersReadsThatWaitedForItsDisk)
+{
+    expectAllHold(R"(
+cluster raft nodes=1 grouped=true
+at 0s request get x
+at 0s disk n1 slow=1s
+at 1s disk n1 ok
+at 2s expect size(n1.reads) == 0
+)");
+}
+
+TEST(Found, AProposerThatHearsAVoteOfAHigherBallotLearnsTheValue)
+{
+    expectAllHold(R"(
+cluster paxos mode=single nodes=4 learning=everyone latency=1ms clients=2
+rule drop Accept from n1 as own
+request propose 1 from c1 to n1
+until n1.role == proposing within 50ms
+partition {n1} {n2 n3 n4}
+rule delay 100ms Accepted from n3 to n1 times 1
+request propose 2 from c2 to n2
+run 50ms
+unrule own
+rule drop Accept from n1 as later
+heal
+run 100ms
+unrule later
+expect eventually n1.chosenIndex == 1 within 300ms
+)");
+}
+
+TEST(Found, ADeposedPrimaryRejoinsWhenItsLogDiffersRightAfterTheSnapshot)
+{
+    expectAllHold(R"(
+cluster replication snapshotThreshold=3 nodes=2
+at 1s request put x 1
+at 1s request put x 2
+at 1s request delete x
+at 1.3s partition {n1} {n2 monitor}
+at 1.3s request put x 3
+at 2s heal
+at 2s expect eventually n1.role == backup and n1.store.x == 3 within 1s
+)");
+}
+
+TEST(Found, APrimaryThatHasSentAnEmptySnapshotSendsANewerOneLater)
+{
+    expectAllHold(R"(
+cluster replication acknowledge=async lease=80ms snapshotThreshold=1
+at 100ms partition {n1} {n2 n3 monitor}
+at 100ms request cas x 13 13
+at 150ms request delete y
+at 400ms partition {n2} {n1 n3 monitor}
+at 2s heal
+at 2s expect eventually n2.applied == n3.applied and n3.applied > 0 within 1s
+)");
+}
+
 TEST(Found, AWriteThatADeposedPrimaryAnswersLateIsLostNotStale)
 {
     expectAllHold(R"(

@@ -82,6 +82,21 @@ TEST(LateMessages, ReturningLinkKeepsCommittedWrites)
     EXPECT_EQ(returning.machine().last(), 2U);
 }
 
+TEST(LateMessages, ARebuiltNodeDoesNotSendItsOldSnapshot)
+{
+    Process node(1, primaryBackup(Acknowledge::Async));
+    node.lease(all);
+    node.ask(kv::Put{"x", "lost"});
+    node.receive(2, Missing{1, 0, 0, 0, 0, Instant{}});
+    ASSERT_EQ(node.sentTo<Piece>(2)->last, 1U);
+    const auto theirs = pieceOf(viewOf(2, {2, 3}), 1, {{2, 1}}, "kept");
+    node.receive(2, theirs);
+    node.lease(viewOf(3, {1, 3}));
+    node.receive(3, Missing{3, 0, 0, 0, 0, Instant{}});
+    EXPECT_EQ(node.sentTo<Piece>(3)->starts, theirs.starts);
+    EXPECT_EQ(node.sentTo<Piece>(3)->data, theirs.data);
+}
+
 TEST(LateMessages, OldHeartbeatOfAPrimaryIsCorrect)
 {
     Process backup(3, primaryBackup(Acknowledge::Async));

@@ -26,7 +26,7 @@ std::uint64_t hashOf(const std::string& text)
     return hash;
 }
 
-/// How many values are smaller. Many nodes have the least one.
+/// Counts the smaller values. The minimum is frequent and needs no counting.
 template <class Values>
 std::int64_t rankOf(std::int64_t value, const Values& values, std::int64_t least)
 {

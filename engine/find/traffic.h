@@ -33,7 +33,7 @@ public:
         }
     }
 
-    /// Rare flows are as likely as frequent ones. Nothing before the first message.
+    /// Rare flows are as likely as frequent ones. Empty until a message was sent.
     [[nodiscard]] std::optional<Flow> any(Dice& dice) const
     {
         std::optional<Flow> chosen;

@@ -87,7 +87,7 @@ struct Moment
 {
     Moment(const SearchContext&, std::shared_ptr<const Origin>);
 
-    /// All that was done so far.
+    /// The acts of this run so far, as lines of a scenario.
     [[nodiscard]] std::vector<TimedAct> lines() const;
 
     std::shared_ptr<const Origin> origin;

@@ -19,8 +19,8 @@
 
 namespace lightcone::bench {
 
-/// The most that this machine allows for one client: a client, a leader and a follower in three
-/// processes. They pass the same bytes on and sync them, and do nothing else.
+/// Measures this machine's upper limit for one client. A client, a leader and a follower run in
+/// three processes. They pass the same bytes on and sync them, and do nothing else.
 class BareCluster
 {
 public:

@@ -21,7 +21,7 @@ using Epoch = std::uint64_t; ///< the number of a change of the map, from 1; hig
 /// it is the row, for hashes eight hexadecimal digits, for columns "group/row".
 using Point = std::string;
 
-/// The order of texts. Most points differ in their first byte, which saves a call.
+/// Compares like strings do. It checks the first byte itself, because most points differ there.
 inline bool precedes(std::string_view a, std::string_view b)
 {
     if (a.empty() || b.empty() || a.front() == b.front()) {
@@ -45,7 +45,7 @@ struct SpanView
         return (end.empty() || precedes(other.begin, end))
             && (other.end.empty() || precedes(begin, other.end));
     }
-    /// The points that both have.
+    /// The intersection of the two spans.
     [[nodiscard]] SpanView with(SpanView other) const;
 };
 

@@ -158,8 +158,8 @@ void Paxos::beginSingle(const Moment& moment, Out& out)
     }
 }
 
-/// A node counts the votes of one ballot only. If it has heard a vote of a higher one, it can no
-/// longer count its own.
+/// Sends the proposal again. A vote of a higher ballot replaces the tally of this node's ballot, so
+/// the node then gives its ballot up.
 void Paxos::repeatProposal(const Moment& moment, Out& out)
 {
     const auto tally = m_tallies.find(1);

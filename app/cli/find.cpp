@@ -196,6 +196,20 @@ void print(const Findings& findings, const std::vector<std::string>& files)
                              findings.steps, findings.states);
 }
 
+void warnOfGaps(const Findings& findings)
+{
+    if (findings.unrepeated > 0) {
+        std::cerr << fmt::format("lightcone-cli find: {} failing runs are left out, because their "
+                                 "scenarios did not repeat them\n",
+                                 findings.unrepeated);
+    }
+    if (findings.unfinished > 0) {
+        std::cerr << fmt::format("lightcone-cli find: {} of {} runs were stopped after {} steps; "
+                                 "their ends were not judged\n",
+                                 findings.unfinished, findings.runs, find::mostStepsOfRun);
+    }
+}
+
 boost::json::object toJson(const std::string& file, const std::string& protocol,
                            const Findings& findings, const std::vector<std::string>& files)
 {
@@ -219,6 +233,7 @@ boost::json::object toJson(const std::string& file, const std::string& protocol,
             {"protocol", protocol},
             {"found", std::move(list)},
             {"runs", findings.runs},
+            {"unfinished", findings.unfinished},
             {"steps", findings.steps},
             {"states", findings.states},
             {"exhausted", findings.coverage.whole && findings.list.empty()},
@@ -387,11 +402,7 @@ int findRuns(const Words& arguments)
     if (!findings || !saved) {
         return complain("find", findings ? saved.error() : findings.error());
     }
-    if (findings->unrepeated > 0) {
-        std::cerr << fmt::format("lightcone-cli find: {} failing runs are left out, because their "
-                                 "scenarios did not repeat them\n",
-                                 findings->unrepeated);
-    }
+    warnOfGaps(*findings);
     if (given.has("json")) {
         std::cout << readable(toJson(files.front(), subject->protocol(), *findings, written));
     } else {

@@ -7,6 +7,7 @@
 #include "engine/session/memory_limit.h"
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <fmt/format.h>
 #include <utility>
@@ -161,17 +162,18 @@ private:
         return m_known.size() + m_findings.coverage.states;
     }
 
-    void takeRuns(const std::vector<WalkResult>& results)
+    void takeRuns(const std::vector<std::optional<WalkResult>>& results)
     {
         for (const auto& result : results) {
-            if (isDone()) {
+            if (!result || isDone()) {
                 break;
             }
             ++m_findings.runs;
-            m_findings.steps += result.steps;
-            m_findings.events += result.events;
-            learn(result);
-            keep(result);
+            m_findings.unfinished += result->steps >= mostStepsOfRun ? 1 : 0;
+            m_findings.steps += result->steps;
+            m_findings.events += result->events;
+            learn(*result);
+            keep(*result);
         }
     }
 
@@ -268,20 +270,28 @@ private:
             || (m_wish.time != Duration::zero() && spent() >= m_wish.time);
     }
 
-    /// The runs of one round, on all threads.
-    std::vector<WalkResult> walk(std::uint64_t round)
+    /// The runs of one round, on all threads. If the search ends meanwhile, the last are missing.
+    std::vector<std::optional<WalkResult>> walk(std::uint64_t round)
     {
         if (round % roundsOfSeed == 0) {
             const auto seed = m_seed + round / roundsOfSeed;
             m_fresh.emplace(m_ground, std::make_shared<const Origin>(m_ground, seed));
         }
-        std::vector<WalkResult> results(runsInRound);
-        m_pool.run(runsInRound, [&](std::size_t i, unsigned) {
+        std::vector<std::optional<WalkResult>> results(runsInRound);
+        std::atomic<bool> over{false};
+        m_pool.run(runsInRound, [&](std::size_t i, unsigned thread) {
+            if (over) {
+                return;
+            }
             const bool undisturbed = round == 0 && i == 0;
             auto dice = Dice(m_seed).fork(round * runsInRound + i + 1);
             const bool goesOn = !m_moments.empty() && dice.chance(0.5);
             const auto& start = goesOn ? *m_moments[dice.below(m_moments.size())] : *m_fresh;
             results[i] = Walk(m_ground, start, dice, m_known).run(undisturbed);
+            // Only the caller's thread may use `m_work`.
+            if (thread == 0 && isOver()) {
+                over = true;
+            }
         });
         return results;
     }

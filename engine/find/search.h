@@ -22,6 +22,9 @@ enum class Strategy : std::uint8_t {
     All, ///< the whole space
 };
 
+/// The step limit of a random run. It is needed because messages can keep causing new messages.
+constexpr std::uint64_t mostStepsOfRun = 500'000;
+
 /// The goal of a search and its limits.
 struct Search
 {
@@ -78,6 +81,7 @@ struct Findings
     std::uint64_t unrepeated = 0;
     Coverage coverage{};
     std::uint64_t events = 0; ///< of the random runs
+    std::uint64_t unfinished = 0; ///< runs that were stopped at `mostStepsOfRun`
 };
 
 /// Adds random faults and requests to the scenario and searches for a run that fails. The same

@@ -1,5 +1,6 @@
 #include "engine/find/walk.h"
 
+#include "engine/find/search.h"
 #include "engine/scenario/binding.h"
 #include "engine/session/runner.h"
 #include "engine/sim/lines.h"
@@ -12,9 +13,6 @@ namespace lightcone::find {
 namespace {
 
 using namespace std::chrono_literals;
-
-/// The step limit of a run. It is needed because messages can keep causing new messages.
-constexpr std::uint64_t mostSteps = 500'000;
 
 std::optional<sim::Action> boundLoad(const scenario::PlannedLine& line, const scenario::Plan& plan)
 {
@@ -119,7 +117,7 @@ WalkResult Walk::run(bool undisturbed)
         m_trigger.emplace(m_ground.plan->protocol->card(), m_dice);
     }
     bool found = judge();
-    while (!found && m_at.world.instant() < m_ground.end && m_result.steps < mostSteps) {
+    while (!found && m_at.world.instant() < m_ground.end && m_result.steps < mostStepsOfRun) {
         const auto& own = m_ground.past.acts;
         const auto ownAt = m_at.next < own.size() ? own[m_at.next].at : Instant::max();
         if (passTime(std::min(ownAt, m_ground.end))) {
@@ -132,7 +130,7 @@ WalkResult Walk::run(bool undisturbed)
             found = act(taste);
         }
     }
-    if (m_ground.within != Duration::zero() && m_result.steps < mostSteps) {
+    if (m_ground.within != Duration::zero() && m_result.steps < mostStepsOfRun) {
         awaitRecovery();
     }
     m_result.events = m_at.world.last().value - first.value;
@@ -146,7 +144,7 @@ std::optional<WalkResult> Walk::runUntil(Instant until)
     while (!found && m_at.world.instant() < until) {
         const auto next = m_at.next < own.size() ? std::min(own[m_at.next].at, until) : until;
         m_result.steps = 0; // the scenario has run before, so it needs no limit
-        found = passTime(next) || (m_result.steps < mostSteps && next < until && performOwn());
+        found = passTime(next) || (m_result.steps < mostStepsOfRun && next < until && performOwn());
     }
     return found ? std::optional(finish()) : std::nullopt;
 }
@@ -213,7 +211,7 @@ void Walk::awaitRecovery()
     m_repaired = true;
     const auto deadline = m_at.world.instant() + m_ground.within;
     const bool recovers = ask({}) || passTime(deadline + 1ns);
-    if (!recovers && m_result.steps < mostSteps) {
+    if (!recovers && m_result.steps < mostStepsOfRun) {
         m_result.breach = Breach{"expect eventually " + m_ground.question->text() + " within "
                                      + toScenarioText(m_ground.within),
                                  false,
@@ -253,7 +251,7 @@ bool Walk::passTime(Instant until)
         if (judge()) {
             return true;
         }
-        if (++m_result.steps >= mostSteps) {
+        if (++m_result.steps >= mostStepsOfRun) {
             return false;
         }
     }

@@ -4332,6 +4332,10 @@
         <translation>已尝试偏离不超过 %1 次的所有顺序。</translation>
     </message>
     <message>
+        <source>Runs that were stopped after %1 steps, before their end: %2.</source>
+        <translation>在 %1 步后被提前停止的运行数：%2。</translation>
+    </message>
+    <message>
         <source>There was too little memory for more states.</source>
         <translation>内存不足，无法检查更多状态。</translation>
     </message>

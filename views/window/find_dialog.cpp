@@ -136,6 +136,12 @@ QString FindDialog::coverageText() const
             + tr("All orders were tried up to this number of deviations: %1.")
                   .arg(*coverage.deviations);
     }
+    if (m_findings->unfinished > 0) {
+        text += u' '
+            + tr("Runs that were stopped after %1 steps, before their end: %2.")
+                  .arg(Wording::count(find::mostStepsOfRun),
+                       Wording::count(m_findings->unfinished));
+    }
     if (coverage.lackedMemory) {
         text += u' ' + tr("There was too little memory for more states.");
     }

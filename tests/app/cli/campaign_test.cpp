@@ -39,6 +39,17 @@ TEST_F(CliTest, AWholeSearchNamesItsBounds)
     expectComplaint(command + "some", "expected auto, random, orders or all");
 }
 
+TEST_F(CliTest, ASearchCountsTheRunsThatItCouldNotFinish)
+{
+    put("small.scenario", "cluster raft nodes=3\n");
+    const auto command = "find " + at("small.scenario") + " --broken --json";
+    const auto endless = cli(command + " --settle 10000s --time 1s");
+    EXPECT_EQ(endless.status, 0);
+    EXPECT_GE(boost::json::parse(endless.out).at("unfinished").as_int64(), 1);
+    EXPECT_THAT(endless.err, testing::HasSubstr("runs were stopped after 500000 steps"));
+    EXPECT_EQ(boost::json::parse(cli(command + " --steps 1").out).at("unfinished"), 0);
+}
+
 TEST_F(CliTest, AFailingScenarioIsShrunk)
 {
     const auto command = "find --shrink " + at("election.scenario");

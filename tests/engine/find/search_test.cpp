@@ -152,6 +152,17 @@ TEST(Search, IsCancelled)
     EXPECT_EQ(findings.runs, 0U);
 }
 
+// A round of long runs can take a minute.
+TEST(Search, IsCancelledBetweenTwoRuns)
+{
+    int asked = 0;
+    Progress work;
+    work.cancelled = [&] { return ++asked > 3; };
+    Search wish;
+    wish.threads = 1;
+    EXPECT_EQ(search(planOf("cluster raft nodes=3\n"), wish, work).value().runs, 3U);
+}
+
 TEST(Search, FindsFigure8)
 {
     Search wish;

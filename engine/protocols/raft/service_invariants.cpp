@@ -100,12 +100,17 @@ public:
         if (waiting.term != machine.term() || waiting.index != index) {
             waiting = {machine.term(), index, newestRound(step)};
         }
-        if (round <= waiting.since + mostRounds) {
+        // An answer counts once, also if its sender has missed the rounds before it.
+        if (round > waiting.round) {
+            waiting.round = round;
+            ++waiting.answered;
+        }
+        if (waiting.answered <= mostRounds) {
             return std::nullopt;
         }
         return fmt::format("a majority has answered {} rounds of heartbeats of n{}, but its entry "
                            "{} at index {} is on no disk",
-                           round - waiting.since, step.node().value,
+                           waiting.answered, step.node().value,
                            describe::brief(describe::toValue(*machine.entryAt(index))), index);
     }
 
@@ -118,12 +123,13 @@ private:
     /// A leader has answered all of its own rounds.
     static constexpr auto everyRound = std::numeric_limits<std::uint64_t>::max();
 
-    /// The first entry that is not committed, and the newest round when it was noticed.
+    /// The first entry that is not committed, and the rounds that were begun and answered since.
     struct Waiting
     {
         Term term = 0;
         Index index = 0;
-        std::uint64_t since = 0;
+        std::uint64_t round = 0; ///< later rounds are not counted yet
+        std::uint64_t answered = 0;
     };
 
     static bool isStored(const node::Step<Raft>& step, Index index)

@@ -66,6 +66,18 @@ expect eventually not tm1.transactions ~ 1 within 1s
 )");
 }
 
+TEST(Found, RoundsThatAFollowerMissedDoNotCountAsAnswered)
+{
+    expectAllHold(R"(
+cluster raft nodes=2 grouped=true heartbeat=15ms
+at 500ms isolate n1
+at 500ms disk n1 slow=1s
+at 500ms request removeServer n1
+at 650ms heal
+at 700ms stop
+)");
+}
+
 TEST(Found, AnIdleClusterAddsAServerThatCaughtUpSlowly)
 {
     expectAllHold(R"(

@@ -141,6 +141,7 @@ void Paxos::beginSingle(const Moment& moment, Out& out)
             m_role = idleRole();
             m_votes.clear();
             answerDecision(out);
+            armCatchUp(out); // This node may miss the news of a later ballot.
             tryAgain(moment, out);
             return;
         }

@@ -78,6 +78,20 @@ at 700ms stop
 )");
 }
 
+TEST(Found, AProposerThatOnlyInquiredLearnsALaterValue)
+{
+    expectAllHold(R"(
+cluster paxos mode=single nodes=3
+request inquire to n1
+run 100ms
+isolate n1
+request propose blue to n2
+run 100ms
+heal
+expect eventually n1.chosenIndex == 1 within 1s
+)");
+}
+
 TEST(Found, AnIdleClusterAddsAServerThatCaughtUpSlowly)
 {
     expectAllHold(R"(

@@ -113,12 +113,18 @@ public:
             forgetUnsynced(step);
         }
         step.forEachWritten<TakeOver>([&](const TakeOver& write) {
-            std::erase_if(m_executed,
-                          [&](const auto& each) { return each.second.shard == write.grant.shard; });
+            // The sessions of these keys may be lost. Splits and merges may have changed their
+            // shard.
+            const SpanView lost{write.grant.begin, write.grant.end};
+            std::erase_if(m_executed, [&](const auto& each) {
+                const auto point = step.machine().placement().pointOf(each.second.key);
+                return point && lost.contains(*point);
+            });
         });
         step.forEachWritten<Execute>([&](const Execute& write) {
             const Executed now{step.node(), write.shard,
-                               step.machine().holdings().shards.at(write.shard).epoch};
+                               step.machine().holdings().shards.at(write.shard).epoch,
+                               kv::keyOf(write.operation)};
             const auto [known, isNew] = m_executed.emplace(write.request, now);
             if (!isNew && !verdict) {
                 const auto& before = known->second;
@@ -141,6 +147,7 @@ private:
         NodeId node{};
         ShardId shard = 0;
         Epoch epoch = 0; ///< of the shard
+        std::string key{};
     };
 
     static constexpr std::uint32_t mostKept = 64; ///< of each client's operations

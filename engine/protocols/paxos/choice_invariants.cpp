@@ -89,6 +89,9 @@ public:
         if (!step.there()) {
             return verdict;
         }
+        if (step.restarted()) {
+            forgetUnsent(step);
+        }
         m_news[step.place()].observe(
             step, [](const News::Item&) {},
             [&](const News::Item& item) {
@@ -142,6 +145,16 @@ private:
             known->second = entry; // A crash lost the first one together with its ballot.
         }
         return std::nullopt;
+    }
+
+    /// Later votes on the disk would make lost proposals look as if they had been sent.
+    void forgetUnsent(const Step& step)
+    {
+        m_slots.forEach([&](Slot slot, State& state) {
+            std::erase_if(state.issued, [&](const auto& each) {
+                return each.first == step.node() && !hasLeft(step, each.first, slot, each.second);
+            });
+        });
     }
 
     /// An acceptor's own proposal waits for its disk, so a crash can undo it.

@@ -39,6 +39,15 @@ public:
         return &m_each[slot - m_start];
     }
 
+    /// Calls function(slot, item).
+    template <class Function>
+    void forEach(Function function)
+    {
+        for (std::size_t i = 0; i < m_each.size(); ++i) {
+            function(m_start + i, m_each[i]);
+        }
+    }
+
     void trim(const Step& step)
     {
         if (m_each.size() < m_trimAt) {

@@ -207,6 +207,11 @@ public:
             m_all[record.transaction].writers.insert(step.node());
         });
         step.forEachReply<Committed>([&](RequestId request, const Committed& reply) {
+            const auto& sessions = step.machine().sessions();
+            const auto session = sessions.find(request.client);
+            if (session != sessions.end() && session->second.sequence > request.sequence) {
+                return; // The client has sent a newer request and ignores this answer.
+            }
             auto& known = m_all[reply.transaction];
             known.acknowledged = request;
             for (const auto node : known.writers) {

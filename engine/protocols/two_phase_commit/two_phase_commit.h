@@ -65,6 +65,7 @@ public:
 
     /// On a coordinator: the transactions that it has not forgotten.
     [[nodiscard]] const PerTransaction<Transaction>& transactions() const { return m_transactions; }
+    [[nodiscard]] const auto& sessions() const { return m_sessions; }
     [[nodiscard]] const PerTransaction<Rerun>& reruns() const { return m_reruns; }
 
     /// On a participant: its parts of transactions whose outcome it does not know.

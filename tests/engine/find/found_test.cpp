@@ -92,6 +92,66 @@ expect eventually n1.chosenIndex == 1 within 1s
 )");
 }
 
+TEST(Found, ALostProposalDoesNotCountAfterLaterVotes)
+{
+    expectAllHold(R"(
+cluster paxos q1=1 learning=everyone electionTimeoutLow=60ms electionTimeoutHigh=170ms clients=3
+  seed=2260030000 nodes=3
+at 0s load rate=200/s keys=10 mix=put:1 duration=600ms
+at 0s partition {n3} {n1 n2}
+at 1s disk n3 slow=1s
+at 2s crash n3
+at 2s restart n3
+at 2s heal
+at 3s disk n3 ok
+at 3.2s stop
+)");
+}
+
+TEST(Found, AnAnswerToAnOutdatedRequestAcknowledgesNothing)
+{
+    expectAllHold(R"(
+cluster two_phase_commit variant=presumedNothing coordinators=2 inquiry=40ms deadlocks=timeout
+  lockTimeout=10ms restarts=0 clientTimeout=30ms clients=3 latency=1ms loss=2% duplicate=10%
+  reorder=5% reorderBy=200ms sync=100us..5ms seed=2210030007
+at 0s load rate=50/s keys=2 mix="transact:1 read:1"
+at 0s load rate=100/s keys=6 mix="transact:2 transfer:1 read:1 write:1" duration=600ms
+at 0s rule duplicate Worked from p2 to tm1 times 2
+at 0s request read b from c2 to tm1
+at 0s request read b from c2 to tm1
+at 0s request read a to tm1
+at 17ms crash tm1
+at 20ms restart tm1
+at 100ms cut p1 -> tm2
+at 250ms request transact [Read{key b}, Write{key c, value 36}]
+at 260ms crash tm1
+at 260ms restart tm1
+at 370ms crash tm1
+at 500ms restart tm1
+at 600ms stop
+)");
+}
+
+TEST(Found, AWriteMayBeRepeatedAfterItsSplitShardWasLost)
+{
+    expectAllHold(R"(
+cluster partitioning strategy=range nodes=2 spares=0 routers=1 retry=10ms lease=200ms bounds=y
+  clientTimeout=30ms clients=3 latency=1ms loss=2% duplicate=10% reorder=20% reorderBy=600ms
+  sync=100us..5ms seed=2290080000
+at 0s load rate=300/s keys=2 mix="put:1 get:1 scan:1 project:1"
+at 0s load rate=300/s keys=5 mix="put:4 get:2 cas:1 delete:1 scan:1" duration=600ms
+at 20ms rule drop Gathered from s1 to r1 times 1
+at 50ms crash s1
+at 50ms restart s1
+at 50ms request split 1 g
+at 150ms request project y {name, price} to map
+at 300ms request rebalance
+at 300ms request scan a n {} to r1
+at 500ms request lose s2
+at 800ms stop
+)");
+}
+
 TEST(Found, AnIdleClusterAddsAServerThatCaughtUpSlowly)
 {
     expectAllHold(R"(

@@ -3,8 +3,10 @@
 #include "engine/describe/naming.h"
 #include "engine/scenario/binding.h"
 #include "engine/scenario/suggestion.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace lightcone::find {
@@ -25,6 +27,67 @@ Value withoutSample(const node::Card& card, const node::RequestCard& request)
     });
     return Value::alternative(card.request, static_cast<std::size_t>(kind - kinds.begin()),
                               request.byDefault);
+}
+
+/// Whether the request has a text that may name something, such as a saga of the script.
+bool hasName(const node::RequestCard& request)
+{
+    return std::ranges::any_of(request.byDefault.shape()->fields, [](const auto& field) {
+        return field.shape->kind == ShapeKind::Text && field.facet == Facet::None;
+    });
+}
+
+std::vector<Value> requestsOf(const scenario::Load& load, const scenario::Plan& plan)
+{
+    std::vector<Value> requests;
+    const auto given = std::ranges::find(load.settings, "mix", &scenario::Setting::key);
+    if (given == load.settings.end()) {
+        return requests;
+    }
+    if (const auto mix = scenario::parseMix(given->value, *plan.protocol, plan.about.names())) {
+        for (const auto& share : *mix) {
+            requests.push_back(share.sample);
+        }
+    }
+    return requests;
+}
+
+/// The requests of the scenario's `request` and `load` lines.
+std::vector<Value> requestsOf(const scenario::Plan& plan)
+{
+    std::vector<Value> requests;
+    for (const auto& line : plan.lines) {
+        const auto* act = std::get_if<scenario::Act>(&line.line.doing);
+        if (const auto* load = std::get_if<scenario::Load>(act)) {
+            std::ranges::move(requestsOf(*load, plan), std::back_inserter(requests));
+        } else if (const auto* request = std::get_if<scenario::Request>(act)) {
+            if (const auto body = scenario::requestOf(request->words, plan)) {
+                requests.push_back((*body)->describe());
+            }
+        }
+    }
+    return requests;
+}
+
+/// The samples of one kind of request, each once.
+std::vector<Value> samplesOf(const node::RequestCard& request, const scenario::Plan& plan,
+                             const std::vector<Value>& own)
+{
+    constexpr std::size_t mostSamples = 16;
+    const auto plain = withoutSample(plan.protocol->card(), request);
+    const auto sample = scenario::requestOf(scenario::SourceText{request.sample}, plan);
+    std::vector<Value> samples{sample ? (*sample)->describe() : plain};
+    const auto add = [&](const Value& value) {
+        if (value.alternativeIndex() == plain.alternativeIndex() && samples.size() < mostSamples
+            && std::ranges::find(samples, value) == samples.end()) {
+            samples.push_back(value);
+        }
+    };
+    if (hasName(request)) {
+        add(plain); // This cluster may not know the sample's name.
+    }
+    std::ranges::for_each(own, add);
+    return samples;
 }
 
 void collectKeys(const Value& value, Facet facet, std::vector<std::string>& keys)
@@ -168,24 +231,26 @@ Result<Requests> Requests::make(const scenario::PlanPtr& plan,
     }
     Requests requests;
     requests.m_plan = plan;
+    const auto own = requestsOf(*plan);
     for (const auto& request : card.requests) {
         const bool wanted = names.empty() ? !request.name.starts_with("heuristic")
                                           : std::ranges::find(names, request.name) != names.end();
         if (!wanted) {
             continue;
         }
-        const auto sample = scenario::requestOf(scenario::SourceText{request.sample}, *plan);
-        requests.m_samples.push_back(sample ? (*sample)->describe() : withoutSample(card, request));
-        collectKeys(requests.m_samples.back(), Facet::None, requests.m_keys);
+        for (const auto& sample : requests.m_samples.emplace_back(samplesOf(request, *plan, own))) {
+            collectKeys(sample, Facet::None, requests.m_keys);
+        }
     }
     return requests;
 }
 
 node::PayloadPtr Requests::body(std::size_t kind, std::uint32_t number, Dice& dice) const
 {
-    auto body =
-        m_plan->protocol->payload(node::PayloadRole::Request,
-                                  Variation(*this, number, dice).of(m_samples[kind], Facet::None));
+    const auto& samples = m_samples[kind];
+    const auto& sample = samples[samples.size() == 1 ? 0 : dice.below(samples.size())];
+    auto body = m_plan->protocol->payload(node::PayloadRole::Request,
+                                          Variation(*this, number, dice).of(sample, Facet::None));
     return body ? std::move(*body) : nullptr;
 }
 

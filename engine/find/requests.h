@@ -13,7 +13,7 @@
 
 namespace lightcone::find {
 
-/// Random requests, made from the samples on a protocol's card.
+/// Random requests, made from the samples on a protocol's card and from the scenario's requests.
 class Requests
 {
 public:
@@ -32,7 +32,7 @@ private:
     class Variation;
 
     scenario::PlanPtr m_plan;
-    std::vector<describe::Value> m_samples;
+    std::vector<std::vector<describe::Value>> m_samples; ///< of each kind
     std::vector<std::string> m_keys; ///< the keys of the samples
 };
 

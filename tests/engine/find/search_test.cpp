@@ -163,6 +163,32 @@ TEST(Search, IsCancelledBetweenTwoRuns)
     EXPECT_EQ(search(planOf("cluster raft nodes=3\n"), wish, work).value().runs, 3U);
 }
 
+bool reaches(const std::string& scenario, const std::string& question)
+{
+    Search wish;
+    wish.question = question;
+    wish.steps = 200'000;
+    wish.shrinks = false;
+    return !search(planOf(scenario), wish).value().list.empty();
+}
+
+TEST(Search, StartsTheSagasOfAnOwnScript)
+{
+    const std::string cluster = "cluster saga script=\"service bank in=0 out=0 "
+                                "saga deposit step a on bank: add in 1 pivot "
+                                "saga payout step b on bank: add out 1 pivot\"\n";
+    EXPECT_TRUE(reaches(cluster, "bank.data.in == 1"));
+    EXPECT_FALSE(reaches(cluster, "bank.data.out == 1"));
+    EXPECT_TRUE(reaches(cluster + "request start payout\n", "bank.data.out == 2"));
+    EXPECT_TRUE(reaches(cluster + "load mix=\"{start payout}\" rate=1/s duration=1ms\n",
+                        "bank.data.out == 2"));
+}
+
+TEST(Search, UsesTheKeysOfTheScenario)
+{
+    EXPECT_TRUE(reaches("cluster raft nodes=1\nrequest get owner\n", "n1.store.owner > 0"));
+}
+
 TEST(Search, FindsFigure8)
 {
     Search wish;

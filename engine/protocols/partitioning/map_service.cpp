@@ -25,7 +25,6 @@ void Partitioning::foundMap(const Moment& moment, Out& out)
         m_leases[each.first] = leaseEnd(moment);
     }
     driveAll(moment, out);
-    pump(out);
 }
 
 /// The latest time, on this node's clock, at which a lease ends if it is renewed now.
@@ -227,6 +226,7 @@ void Partitioning::driveAll(const Moment& moment, Out& out)
     if (!m_directory.changes.empty() || waitsForLeases) {
         out.arm(Timer::Drive, parameters().retry);
     }
+    pump(out); // Planned changes may have waited for those of a lost node.
 }
 
 /// The new owner has the shard.

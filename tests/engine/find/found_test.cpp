@@ -152,6 +152,17 @@ at 800ms stop
 )");
 }
 
+TEST(Found, AMergeContinuesAfterTheLossOfANodeThatItWaitedFor)
+{
+    expectAllHold(R"(
+cluster partitioning strategy=range lease=200ms bounds=y spares=0 nodes=2 routers=1
+rule drop Release
+request merge 1
+request lose s2
+expect eventually map.loads.s1.shards == 1 and s1.holdings.shards.2.standing == gone within 2s
+)");
+}
+
 TEST(Found, AnIdleClusterAddsAServerThatCaughtUpSlowly)
 {
     expectAllHold(R"(

@@ -221,6 +221,11 @@ void Answers::noteAnswered(const Step& step)
 void Answers::forgetLost(const Step& step)
 {
     step.forEachWritten<TakeOver>([&](const TakeOver& write) {
+        auto& newest = m_granted[write.grant.shard];
+        if (write.grant.number < newest) {
+            return; // A lost node received an old order late. Without a lease it does not serve.
+        }
+        newest = write.grant.number;
         const auto& machine = step.machine();
         const Span span{write.grant.begin, write.grant.end};
         const auto& shard = machine.holdings().shards.at(write.grant.shard);

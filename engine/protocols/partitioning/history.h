@@ -101,7 +101,7 @@ public:
     [[nodiscard]] const KeyHistory& history(const std::string& key) const;
     [[nodiscard]] const std::map<std::string, KeyHistory>& keys() const { return m_keys; }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_now, m_asked, m_keys); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_now, m_asked, m_keys, m_granted); }
 
 private:
     void noteAsked(const Step& step);
@@ -112,6 +112,7 @@ private:
     Tick m_now = 0;
     std::map<NodeId, Asked> m_asked; ///< by client, the newest
     std::map<std::string, KeyHistory> m_keys;
+    std::map<ShardId, Epoch> m_granted; ///< the newest change that replaced a lost owner
 };
 
 /// What a scan says about a key. The cells must be sorted by key.

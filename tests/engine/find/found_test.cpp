@@ -163,6 +163,22 @@ expect eventually map.loads.s1.shards == 1 and s1.holdings.shards.2.standing == 
 )");
 }
 
+TEST(Found, ALateGrantToALostNodeVoidsNoData)
+{
+    expectAllHold(R"(
+cluster partitioning strategy=rendezvous spares=0 slots=4 retry=10ms lease=200ms clients=3
+  latency=1ms loss=2% duplicate=10% reorder=5% reorderBy=600ms seed=12
+at 0s request lose s3
+at 100ms disk s1 slow=1s
+at 100ms request lose s1 from c2
+at 1s request put y 21
+at 1s crash s1
+at 1s restart s1
+at 2s request scan "" "" {}
+at 2.1s stop
+)");
+}
+
 TEST(Found, AnIdleClusterAddsAServerThatCaughtUpSlowly)
 {
     expectAllHold(R"(

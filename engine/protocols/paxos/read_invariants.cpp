@@ -44,7 +44,9 @@ public:
         Verdict verdict;
         step.forEachReply<kv::Result>([&](RequestId request, const kv::Result& result) {
             const auto command = m_newest.find(request.client);
-            if (command != m_newest.end() && command->second.sequence == request.sequence) {
+            // Another learner may have executed a read whose retry this leader answers alone.
+            if (command != m_newest.end() && command->second.sequence == request.sequence
+                && command->second.told.slot <= machine.lastApplied()) {
                 place.waiting.push_back({machine.lastApplied(), command->second.told});
             } else if (isAnsweredAlone(machine, request, result) && isWaitedFor(request)) {
                 verdict = verdict ? verdict : judge(step, request, result.value);

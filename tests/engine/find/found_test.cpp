@@ -179,6 +179,29 @@ at 2.1s stop
 )");
 }
 
+TEST(Found, ALeaderMayAnswerAReadThatOnlyALearnerHasExecuted)
+{
+    expectAllHold(R"(
+cluster paxos nodes=4 learning=everyone reads=lease proposers=n1 electionTimeoutLow=60ms
+  electionTimeoutHigh=170ms clientTimeout=30ms clients=3 latency=1ms loss=10% duplicate=2%
+  reorder=5% reorderBy=600ms sync=100us..5ms seed=3820040005
+at 0s load rate=200/s keys=10 mix="put:3 get:3 cas:1 delete:1" duration=100ms
+at 0s cut n1 -> n2
+at 141ms pause n3
+at 200ms disk n4 slow=100ms
+at 200ms request put x 13
+at 200ms resume n3
+at 250ms request put y 11 from c2
+at 300ms crash n3
+at 400ms restart n3
+at 400ms partition {n4} {n1 n2 n3}
+at 500ms request get x from c2
+at 730ms request get x from c2
+at 750ms request get x from c2
+at 800ms stop
+)");
+}
+
 TEST(Found, AnIdleClusterAddsAServerThatCaughtUpSlowly)
 {
     expectAllHold(R"(

@@ -69,7 +69,7 @@ std::vector<Value> requestsOf(const scenario::Plan& plan)
     return requests;
 }
 
-/// The samples of one kind of request, each once.
+/// The different samples for one kind of request.
 std::vector<Value> samplesOf(const node::RequestCard& request, const scenario::Plan& plan,
                              const std::vector<Value>& own)
 {

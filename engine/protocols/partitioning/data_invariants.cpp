@@ -113,8 +113,7 @@ public:
             forgetUnsynced(step);
         }
         step.forEachWritten<TakeOver>([&](const TakeOver& write) {
-            // The sessions of these keys may be lost. Splits and merges may have changed their
-            // shard.
+            // Forget the lost writes by key: splits and merges change the shard of a key.
             const SpanView lost{write.grant.begin, write.grant.end};
             std::erase_if(m_executed, [&](const auto& each) {
                 const auto point = step.machine().placement().pointOf(each.second.key);

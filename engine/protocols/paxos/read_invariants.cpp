@@ -44,7 +44,7 @@ public:
         Verdict verdict;
         step.forEachReply<kv::Result>([&](RequestId request, const kv::Result& result) {
             const auto command = m_newest.find(request.client);
-            // Another learner may have executed a read whose retry this leader answers alone.
+            // The answer comes from the log only if this node has executed that slot.
             if (command != m_newest.end() && command->second.sequence == request.sequence
                 && command->second.told.slot <= machine.lastApplied()) {
                 place.waiting.push_back({machine.lastApplied(), command->second.told});

@@ -123,7 +123,7 @@ private:
     /// A leader has answered all of its own rounds.
     static constexpr auto everyRound = std::numeric_limits<std::uint64_t>::max();
 
-    /// The first entry that is not committed, and the rounds that were begun and answered since.
+    /// The first uncommitted entry, and how many heartbeat rounds were answered while it waited.
     struct Waiting
     {
         Term term = 0;

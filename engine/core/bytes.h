@@ -1,5 +1,7 @@
 #pragma once
 
+#include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -53,9 +55,11 @@ private:
     template <class T>
     void fixed(T value)
     {
-        for (std::size_t i = 0; i < sizeof value; ++i) {
-            byte(static_cast<std::uint8_t>(value >> (8 * i)));
+        std::array<char, sizeof value> bytes{};
+        for (std::size_t i = 0; i < bytes.size(); ++i) {
+            bytes[i] = static_cast<char>(value >> (8 * i));
         }
+        raw({bytes.data(), bytes.size()});
     }
 
     Bytes* m_out;
@@ -91,19 +95,10 @@ public:
 
     std::uint64_t varint()
     {
-        std::uint64_t value = 0;
-        for (unsigned shift = 0; shift < 64; shift += 7) {
-            const auto next = byte();
-            if (shift == 63 && next > 1) {
-                break;
-            }
-            value |= static_cast<std::uint64_t>(next & 0x7F) << shift;
-            if ((next & 0x80) == 0) {
-                return m_ok ? value : 0;
-            }
+        if (m_ok && !m_rest.empty() && static_cast<std::uint8_t>(m_rest.front()) < 0x80) {
+            return byte();
         }
-        m_ok = false;
-        return 0;
+        return longVarint();
     }
 
     std::int64_t zigzag()
@@ -144,6 +139,24 @@ public:
     }
 
 private:
+    std::uint64_t longVarint()
+    {
+        constexpr std::size_t longest = 10;
+        const auto most = m_ok ? std::min(longest, m_rest.size()) : 0;
+        std::uint64_t value = 0;
+        for (std::size_t i = 0; i < most; ++i) {
+            const auto next = static_cast<std::uint8_t>(m_rest[i]);
+            value |= static_cast<std::uint64_t>(next & 0x7F) << (7 * i);
+            if (next < (i + 1 < longest ? 0x80 : 2)) { // The last byte holds one bit.
+                m_rest.remove_prefix(i + 1);
+                return value;
+            }
+        }
+        m_rest.remove_prefix(most);
+        m_ok = false;
+        return 0;
+    }
+
     template <class T>
     T fixed()
     {

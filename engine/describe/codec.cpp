@@ -1,6 +1,7 @@
 #include "engine/describe/codec.h"
 
 #include "engine/core/hash.h"
+#include "engine/describe/buffered_writer.h"
 #include "engine/describe/scalars.h"
 
 #include <bit>
@@ -10,52 +11,6 @@ namespace lightcone::describe {
 using namespace detail;
 
 namespace {
-
-/// Collects small pieces, because appending each byte to a string is slow.
-class BufferedWriter
-{
-public:
-    explicit BufferedWriter(ByteWriter& writer)
-        : m_writer(writer)
-    {
-    }
-
-    void varint(std::uint64_t value)
-    {
-        constexpr std::size_t longest = 10;
-        if (m_size + longest > m_buffer.size()) {
-            flush();
-        }
-        auto size = m_size;
-        for (; value >= 0x80; value >>= 7) {
-            m_buffer[size++] = static_cast<char>(value | 0x80);
-        }
-        m_buffer[size] = static_cast<char>(value);
-        m_size = size + 1;
-    }
-    void zigzag(std::int64_t value) { varint(ByteWriter::folded(value)); }
-    void fixed64(std::uint64_t value)
-    {
-        flush();
-        m_writer.fixed64(value);
-    }
-    void text(BytesView bytes)
-    {
-        varint(bytes.size());
-        if (bytes.size() > m_buffer.size() - m_size) {
-            flush();
-            m_writer.raw(bytes);
-        } else {
-            m_size += bytes.copy(m_buffer.data() + m_size, bytes.size());
-        }
-    }
-    void flush() { m_writer.raw({m_buffer.data(), std::exchange(m_size, 0)}); }
-
-private:
-    ByteWriter& m_writer;
-    std::size_t m_size = 0;
-    std::array<char, 256> m_buffer; // filled up to m_size
-};
 
 struct HashWriter
 {
@@ -132,6 +87,8 @@ private:
     Writer& m_writer;
 };
 
+void decodePart(const Layout&, void* object, ByteReader&);
+
 class PartDecoder final : public PartWriter
 {
 public:
@@ -142,7 +99,7 @@ public:
 
     bool write(const Layout& layout, void* part) override
     {
-        decode(layout, part, m_reader);
+        decodePart(layout, part, m_reader);
         return m_reader.ok();
     }
 
@@ -182,7 +139,7 @@ void decodeVariant(const Layout& layout, void* object, ByteReader& reader)
 {
     const auto index = upTo(layout.parts.size() - 1, reader.varint(), reader);
     if (reader.ok()) {
-        decode(*layout.parts[index].layout, layout.emplace(object, index), reader);
+        decodePart(*layout.parts[index].layout, layout.emplace(object, index), reader);
     }
 }
 
@@ -197,22 +154,7 @@ void decodeContainer(const Layout& layout, void* object, ByteReader& reader)
     }
 }
 
-} // namespace
-
-void encode(const Layout& layout, const void* object, ByteWriter& writer)
-{
-    BufferedWriter buffered(writer);
-    PartEncoder(buffered).read(layout, object);
-    buffered.flush();
-}
-
-void addToHash(const Layout& layout, const void* object, Hasher& hasher)
-{
-    HashWriter writer{hasher};
-    PartEncoder(writer).read(layout, object);
-}
-
-void decode(const Layout& layout, void* object, ByteReader& reader)
+void decodePart(const Layout& layout, void* object, ByteReader& reader)
 {
     switch (layout.kind) {
     case ShapeKind::Bool:
@@ -254,13 +196,41 @@ void decode(const Layout& layout, void* object, ByteReader& reader)
     case ShapeKind::Record: {
         const Places places(layout, object);
         for (std::size_t i = 0; i < layout.parts.size(); ++i) {
-            decode(*layout.parts[i].layout, places.in(object, i), reader);
+            decodePart(*layout.parts[i].layout, places.in(object, i), reader);
         }
         break;
     }
     case ShapeKind::Variant:
         decodeVariant(layout, object, reader);
         break;
+    }
+}
+
+} // namespace
+
+void encode(const Layout& layout, const void* object, ByteWriter& writer)
+{
+    if (layout.encode != nullptr) {
+        layout.encode(object, writer);
+        return;
+    }
+    BufferedWriter buffered(writer);
+    PartEncoder(buffered).read(layout, object);
+    buffered.flush();
+}
+
+void addToHash(const Layout& layout, const void* object, Hasher& hasher)
+{
+    HashWriter writer{hasher};
+    PartEncoder(writer).read(layout, object);
+}
+
+void decode(const Layout& layout, void* object, ByteReader& reader)
+{
+    if (layout.decode != nullptr) {
+        layout.decode(object, reader);
+    } else {
+        decodePart(layout, object, reader);
     }
 }
 

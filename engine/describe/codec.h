@@ -17,7 +17,11 @@ void decode(const Layout&, void* object, ByteReader&);
 template <class T>
 void encode(const T& value, ByteWriter& writer)
 {
-    encode(layoutOf<T>(), &value, writer);
+    if constexpr (HasCompiledCodec<T>) {
+        CompiledCodec<T>::encode(&value, writer);
+    } else {
+        encode(layoutOf<T>(), &value, writer);
+    }
 }
 
 template <class T>
@@ -35,7 +39,11 @@ template <class T>
 T decode(ByteReader& reader)
 {
     T out{};
-    decode(layoutOf<T>(), &out, reader);
+    if constexpr (HasCompiledCodec<T>) {
+        CompiledCodec<T>::decode(&out, reader);
+    } else {
+        decode(layoutOf<T>(), &out, reader);
+    }
     return out;
 }
 

@@ -130,6 +130,13 @@ concept HasHelp = requires
         } -> std::same_as<CommandHelp>;
 };
 
+/// A type opts in with `constexpr bool hasCompiledCodec(Tag<T>)`. See compiled_codec.h.
+template <class T>
+concept HasCompiledCodec = requires
+{
+    requires hasCompiledCodec(Tag<T>{});
+};
+
 namespace detail {
 
 template <>

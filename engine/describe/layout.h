@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/core/bytes.h"
 #include "engine/describe/kinds.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/shape.h"
@@ -93,6 +94,10 @@ struct Layout
     const void* (*held)(const void* variant) = nullptr;
     void* (*emplace)(void* variant, std::size_t index) = nullptr; ///< gives the new alternative
 
+    /// Of a record or a variant that HasCompiledCodec. Used when it is not part of another value.
+    void (*encode)(const void* object, ByteWriter& writer) = nullptr;
+    void (*decode)(void* object, ByteReader& reader) = nullptr;
+
     mutable std::atomic<const ShapePtr*> shape{nullptr}; ///< made when first asked for
 };
 
@@ -103,7 +108,27 @@ struct Object
     const void* address = nullptr;
 };
 
+/// Defined in compiled_codec.h.
+template <class T>
+struct CompiledCodec
+{
+    static void encode(const void* object, ByteWriter& writer);
+    static void decode(void* object, ByteReader& reader);
+};
+
 namespace detail {
+
+template <class T>
+struct CodecTable
+{
+    static constexpr std::nullptr_t encode{};
+    static constexpr std::nullptr_t decode{};
+};
+
+template <HasCompiledCodec T>
+struct CodecTable<T> : CompiledCodec<T>
+{
+};
 
 template <class T>
 struct LayoutOf
@@ -430,7 +455,9 @@ constexpr Layout recordLayout()
             .facets = facetsOf<T>(),
             .tone = toneOf<T>(),
             .help = helpOf<T>(),
-            .places = &Table::places};
+            .places = &Table::places,
+            .encode = CodecTable<T>::encode,
+            .decode = CodecTable<T>::decode};
 }
 
 template <AnyVariant T>
@@ -442,7 +469,9 @@ constexpr Layout variantLayout()
             .parts = Table::parts,
             .index = &Table::index,
             .held = &Table::held,
-            .emplace = &Table::emplace};
+            .emplace = &Table::emplace,
+            .encode = CodecTable<T>::encode,
+            .decode = CodecTable<T>::decode};
 }
 
 template <AnyPair T>

@@ -133,6 +133,11 @@ struct Entry
 };
 BOOST_DESCRIBE_STRUCT(Entry, (), (number, time, now, what))
 
+constexpr bool hasCompiledCodec(describe::Tag<Entry>)
+{
+    return true;
+}
+
 /// Dice in transit: Dice::state() and Dice::seed().
 struct DiceState
 {

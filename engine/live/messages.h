@@ -9,6 +9,7 @@
 
 #include <boost/describe.hpp>
 
+#include <concepts>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -191,6 +192,15 @@ struct ReplyHeader
     std::string address{}; ///< for Redirected: the peer port of the node to ask, if it is known
 };
 BOOST_DESCRIBE_STRUCT(ReplyHeader, (), (request, answer, address))
+
+/// Each request passes through these types.
+template <class T>
+constexpr bool hasCompiledCodec(describe::Tag<T>)
+{
+    return std::same_as<
+               T,
+               PeerReport> || std::same_as<T, MessageHeader> || std::same_as<T, RequestHeader> || std::same_as<T, ReplyHeader>;
+}
 
 /// The fingerprint of messages, requests and replies alone.
 std::uint64_t messageShapes(const node::Card&);

@@ -7,6 +7,7 @@
 #include <boost/describe/class.hpp>
 
 #include <array>
+#include <concepts>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -111,6 +112,7 @@ struct TimeoutNow
 BOOST_DESCRIBE_STRUCT(TimeoutNow, (), (term))
 
 /// A leader sends it to itself: entries that arrived in the meantime go out together (§10.2.2).
+/// A follower sends it to itself after an answer, and then executes the committed commands.
 struct Replicate
 {
 };
@@ -229,6 +231,15 @@ using describe::Facet;
 using describe::FieldFacet;
 using describe::Tag;
 using describe::Tone;
+
+/// Each request of a real cluster passes through these types.
+template <class T>
+constexpr bool hasCompiledCodec(Tag<T>)
+{
+    return std::same_as<
+               T,
+               Message> || std::same_as<T, Request> || std::same_as<T, Reply> || std::same_as<T, Write>;
+}
 
 constexpr Tone tone(Tag<RequestPreVote>)
 {

@@ -107,7 +107,8 @@ public:
     [[nodiscard]] const_iterator begin() const { return {this, 0}; }
     [[nodiscard]] const_iterator end() const { return {this, m_size}; }
 
-    void push_back(Entry entry);
+    void push_back(Entry&& entry);
+    void push_back(const Entry& entry) { push_back(Entry(entry)); }
 
     /// Replaces an entry.
     void set(std::size_t at, Entry entry);
@@ -233,7 +234,7 @@ private:
 };
 
 template <class Entry>
-void Log<Entry>::push_back(Entry entry)
+void Log<Entry>::push_back(Entry&& entry)
 {
     const auto place = m_offset + m_size;
     const auto at = place % chunkSize;

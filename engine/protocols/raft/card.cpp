@@ -155,7 +155,7 @@ node::Card Raft::card()
         {"learner", "Receives the log without a vote."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 4;
+    card.behaviour = 5;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

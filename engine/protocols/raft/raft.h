@@ -115,6 +115,7 @@ private:
 
     // replication.cpp: the follower's side
     void onMessage(const Moment&, NodeId, const AppendEntries&, Out&);
+    [[nodiscard]] bool mayExecuteLater(Index committed) const;
     void followLeader(const Moment&, NodeId, Out&);
     [[nodiscard]] bool matches(const AppendEntries&) const;
     void rejectEntries(NodeId leader, const AppendEntries&, Out&);
@@ -127,7 +128,7 @@ private:
     void onRejected(NodeId, const Appended&, Out&);
     void becomeProbed(NodeId follower);
     void becomeReplicated(NodeId follower);
-    void appendOwn(const Moment&, Entry, Out&);
+    void appendOwn(const Moment&, Entry&&, Out&);
     void gather(Out&);
     bool writeOwn(Out&);
     void hearOfOwnDisk(Out&);
@@ -209,7 +210,7 @@ private:
     void request(const Moment&, RequestId, const ChangeMembers&, Out&);
     void request(const Moment&, RequestId, const TransferLeadership&, Out&);
     void request(const Moment&, RequestId, const Campaign&, Out&);
-    void propose(const Moment&, RequestId, Command, Out&);
+    void propose(const Moment&, RequestId, Command&&, Out&);
     [[nodiscard]] bool leads(const Moment&, RequestId, Out&) const;
     void redirectWaiting(NodeId leader, Out&);
 

@@ -28,13 +28,28 @@ void Raft::onMessage(const Moment& moment, NodeId from, const AppendEntries& mes
     } else {
         storeEntries(message, out);
         const auto last = message.prevLogIndex + message.entries.size();
-        if (message.leaderCommit > m_commitIndex && last > m_commitIndex) {
-            commitTo(moment, std::min(message.leaderCommit, last), out);
+        const auto committed = std::max(m_commitIndex, std::min(message.leaderCommit, last));
+        const bool answersFirst = !message.entries.empty() && mayExecuteLater(committed);
+        if (!answersFirst && committed > m_lastApplied) {
+            commitTo(moment, committed, out);
         }
         out.send(from, Appended{m_term, true, last, 0, 0, message.round});
+        if (answersFirst) {
+            m_commitIndex = committed;
+            out.send(self(), Replicate{});
+        }
     }
     m_role = idleRole();
     armElection(moment, out);
+}
+
+/// The leader waits for the follower's disk, not for its state machine. A few commands cost less
+/// than the step that would execute them later.
+bool Raft::mayExecuteLater(Index committed) const
+{
+    constexpr Index leastCommands = 4;
+    return parameters().grouped && m_lastApplied == m_commitIndex
+        && committed >= m_lastApplied + leastCommands;
 }
 
 void Raft::followLeader(const Moment& moment, NodeId leader, Out& out)
@@ -246,7 +261,7 @@ void Raft::becomeReplicated(NodeId follower)
     m_nextIndex[follower] = m_matchIndex[follower] + 1;
 }
 
-void Raft::appendOwn(const Moment& moment, Entry entry, Out& out)
+void Raft::appendOwn(const Moment& moment, Entry&& entry, Out& out)
 {
     m_log.push_back(std::move(entry));
     const auto index = lastIndex();
@@ -269,9 +284,12 @@ void Raft::gather(Out& out)
     }
 }
 
-void Raft::onMessage(const Moment&, NodeId, const Replicate&, Out& out)
+void Raft::onMessage(const Moment& moment, NodeId, const Replicate&, Out& out)
 {
     m_gathers = false;
+    if (m_lastApplied < m_commitIndex) {
+        commitTo(moment, m_commitIndex, out);
+    }
     // Messages that leave at once must not overtake those that still wait, so the start of a term
     // is slow.
     if (isLeader() && termIsDurable()) {

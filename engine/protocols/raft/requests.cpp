@@ -19,7 +19,7 @@ bool Raft::leads(const Moment& moment, RequestId id, Out& out) const
     return false;
 }
 
-void Raft::propose(const Moment& moment, RequestId id, Command command, Out& out)
+void Raft::propose(const Moment& moment, RequestId id, Command&& command, Out& out)
 {
     if (m_transfer) {
         // §3.10: "The prior leader stops accepting new client requests."

@@ -74,6 +74,35 @@ TEST(Thrift, NoMoreThanHalfAWindowIsHeld)
     EXPECT_THAT(receiversOfAPut(leader), ElementsAre(2, 3));
 }
 
+/// A grouping follower that holds five entries, and has just heard that they are committed.
+Server followerAfterACommit()
+{
+    auto parameters = Server::quiet();
+    parameters.grouped = true;
+    Server follower(2, parameters);
+    follower.receive(1, AppendEntries{1, 0, 0, logOf({1, 1, 1, 1, 1}), 0, 0});
+    follower.receive(1, AppendEntries{1, 5, 1, logOf({1}), 5, 0});
+    return follower;
+}
+
+TEST(Grouping, AFollowerAnswersBeforeItExecutesManyCommands)
+{
+    auto follower = followerAfterACommit();
+    EXPECT_EQ(follower.sentTo<Appended>(1).value_or(Appended{}).index, 6U);
+    EXPECT_EQ(follower.machine().commitIndex(), 5U);
+    EXPECT_EQ(follower.machine().lastApplied(), 0U);
+    ASSERT_TRUE(follower.sentTo<Replicate>(2));
+    follower.receive(2, Replicate{});
+    EXPECT_EQ(follower.machine().lastApplied(), 5U);
+}
+
+TEST(Grouping, AHeartbeatReplacesALostMessageOfAFollowerToItself)
+{
+    auto follower = followerAfterACommit();
+    follower.receive(1, AppendEntries{1, 6, 1, {}, 5, 1});
+    EXPECT_EQ(follower.machine().lastApplied(), 5U);
+}
+
 TEST(Thrift, TheTargetOfATransferDoesNotWait)
 {
     auto leader = thriftyLeader(3);

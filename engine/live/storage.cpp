@@ -415,8 +415,9 @@ Result<void> Storage::recycle(const std::vector<std::string>& names)
 bool Storage::wantsSegment() const
 {
     const std::lock_guard guard(m_shared);
-    // On a nearly full disk the checkpoint comes first, because it frees the old segments.
-    return m_spares.empty() && !(m_tight && m_checkpointing);
+    // A checkpoint frees the old segments. It comes first if it is quick, or the disk nearly full.
+    const bool checkpointFirst = m_tight || m_checkpointBytes < m_limits.segmentBytes / 2;
+    return m_spares.empty() && !(checkpointFirst && m_checkpointing);
 }
 
 std::uint64_t Storage::smallSegmentBytes() const

@@ -376,6 +376,31 @@ TEST_F(StorageTest, GrowingLogIsCheckpointedAndFilesAreReused)
     EXPECT_FALSE(storage->notice());
 }
 
+/// Filling a file with zeros slows commits down, so it should end soon after a boot.
+TEST_F(StorageTest, ASmallStateTakesTurnsInTwoSegments)
+{
+    constexpr StorageLimits usual;
+    constexpr StorageLimits scaled{usual.segmentBytes >> 6U, 8 << 10, usual.checkpointBytes >> 6U};
+    const auto storage =
+        Storage::open(home, notebook(), {"library", NodeId(1)}, scaled, files).value();
+    int prepared = 0;
+    for (int round = 0; round < 300; ++round) {
+        commit(*storage, {std::string(4000, 'x')});
+        const auto plan = storage->wantsCheckpoint()
+            ? std::optional(storage->beginCheckpoint().value())
+            : std::nullopt;
+        if (storage->wantsSegment()) {
+            ASSERT_TRUE(storage->prepareSegment());
+            ++prepared;
+        }
+        if (plan) {
+            ASSERT_TRUE(
+                storage->writeCheckpoint(*plan, node::HostedDisk<test::Notebook>(test::Lines{})));
+        }
+    }
+    EXPECT_EQ(prepared, 2);
+}
+
 /// Without prepared segments the log is slower, but correct.
 TEST_F(StorageTest, SegmentGrowsIfNoneIsPrepared)
 {

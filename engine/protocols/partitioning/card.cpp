@@ -148,7 +148,7 @@ node::Card Partitioning::card()
          "told to."},
     };
     card.layout = node::Layout::Tiers;
-    card.behaviour = 2;
+    card.behaviour = 3;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

@@ -1,3 +1,4 @@
+#include "engine/kv/batch.h"
 #include "engine/protocols/partitioning/partitioning.h"
 
 #include <algorithm>
@@ -10,6 +11,24 @@ namespace {
 /// If writes arrive faster than they can be copied, the shard is handed over after this many
 /// rounds.
 constexpr std::uint32_t mostRounds = 4;
+
+/// Removes as many of the first keys as fit into one message, and returns them with their values.
+template <class Keys>
+Cells takeCells(Keys& keys, const kv::Entries& entries, std::size_t mostKeys)
+{
+    Cells cells;
+    kv::Batch batch(mostKeys);
+    auto key = keys.begin();
+    for (; key != keys.end(); ++key) {
+        const auto* value = entries.find(*key);
+        if (!batch.add(key->size() + (value == nullptr ? 0 : value->size()))) {
+            break;
+        }
+        cells.push_back({*key, value == nullptr ? std::nullopt : std::optional(*value)});
+    }
+    keys.erase(keys.begin(), key);
+    return cells;
+}
 
 } // namespace
 
@@ -54,37 +73,29 @@ void Partitioning::beginAttempt(ShardId id, Epoch number, NodeId to, Out& out)
 void Partitioning::nextPiece(ShardId id, Out& out)
 {
     auto& going = m_outgoing.at(id);
+    const auto& entries = m_holdings.shards.at(id).entries;
     going.cells.clear();
-    const auto add = [&](const std::string& key) {
-        const auto* value = m_holdings.shards.at(id).entries.find(key);
-        going.cells.push_back({key, value == nullptr ? std::nullopt : std::optional(*value)});
-    };
-    const std::size_t chunk = parameters().chunk;
     if (going.phase == Phase::Copying) {
-        const auto count = std::min(chunk, going.rest.size());
-        const auto end = going.rest.begin() + static_cast<std::ptrdiff_t>(count);
-        std::for_each(going.rest.begin(), end, add);
-        going.rest.erase(going.rest.begin(), end);
-        if (count == 0) {
+        going.cells = takeCells(going.rest, entries, parameters().chunk);
+        if (going.cells.empty()) {
             going.phase = Phase::CatchingUp;
         }
     }
-    const bool closes = going.dirty.size() <= chunk || going.rounds >= mostRounds;
+    const bool closes = going.dirty.size() <= parameters().chunk || going.rounds >= mostRounds;
     if (going.phase == Phase::CatchingUp && closes) {
-        going.phase = Phase::HandingOver;
-        std::ranges::for_each(going.dirty, add);
-        going.dirty.clear();
+        going.cells = takeCells(going.dirty, entries, going.dirty.size());
         if (!makes(Mistake::OldOwnerServes)
             && m_holdings.shards.at(id).standing == Standing::Owned) {
             commit(Freeze{id, going.number, going.to}, out);
         }
-        out.note("hands shard {} over to {}", id, nameOf(going.to));
+        // Large values can need several pieces, while the shard is frozen.
+        if (going.dirty.empty()) {
+            going.phase = Phase::HandingOver;
+            out.note("hands shard {} over to {}", id, nameOf(going.to));
+        }
     } else if (going.phase == Phase::CatchingUp) {
         ++going.rounds;
-        auto end = going.dirty.begin();
-        std::advance(end, chunk);
-        std::for_each(going.dirty.begin(), end, add);
-        going.dirty.erase(going.dirty.begin(), end);
+        going.cells = takeCells(going.dirty, entries, parameters().chunk);
     }
     sendPiece(id, out);
 }

@@ -6,6 +6,7 @@
 #include <boost/describe/enum.hpp>
 
 #include <array>
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -101,7 +102,7 @@ struct Outgoing
     Phase phase = Phase::Copying;
     std::uint64_t piece = 0; ///< the current piece
     Cells cells{}; ///< its cells
-    std::vector<std::string> rest{}; ///< keys that were not sent yet, ascending
+    std::deque<std::string> rest{}; ///< keys that were not sent yet, ascending
     std::set<std::string> dirty{}; ///< keys that were written after they were sent
     std::uint32_t rounds = 0; ///< rounds of catching up
 };

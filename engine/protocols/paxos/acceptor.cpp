@@ -34,9 +34,9 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
         pledge(message.ballot, out);
     }
     auto first = std::max(message.from, m_logStart);
-    if (m_chosenIndex >= first + parameters().maxBatch) {
-        first =
-            m_chosenIndex + 1; // Too much for one answer: the proposer has to learn the rest first.
+    if (first <= m_chosenIndex && first + chosenBatch(first) <= m_chosenIndex) {
+        // Too much for one answer: the proposer has to learn the rest first.
+        first = m_chosenIndex + 1;
     }
     auto entries =
         first <= lastSlot() ? m_log.slice(first - m_logStart, lastSlot() + 1 - first) : Slots();

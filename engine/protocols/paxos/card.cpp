@@ -155,7 +155,7 @@ node::Card Paxos::card()
         {"proposing", "Gathers acceptances of a single decree: phase 2."},
         {"leader", "Did phase 1 once for all slots, and proposes each command in the next one."},
     };
-    card.behaviour = 5;
+    card.behaviour = 6;
     card.layout = node::Layout::Ring;
     card.parameters = parameterCards();
     card.requests = requestCards();

@@ -1,3 +1,4 @@
+#include "engine/kv/batch.h"
 #include "engine/protocols/paxos/paxos.h"
 
 #include <algorithm>
@@ -83,15 +84,26 @@ void Paxos::finishOpenSlots(const Moment& moment, Slot last, Out& out)
 
 /// §3: "suppose a leader can get α commands ahead—that is, it can propose commands i + 1 through i
 /// + α after commands 1 through i are chosen." α is the window.
+/// Open slots hold at most the bytes of one batch, because a promise reports them in one message.
 void Paxos::proposeWants(const Moment& moment, Out& out)
 {
     while (m_role == Role::Leader) {
         auto next = std::find_if(m_wants.begin(), m_wants.end(),
                                  [](const Want& want) { return want.slot == 0; });
         const auto first = m_nextSlot;
+        if (next == m_wants.end() || first - m_chosenIndex > parameters().window) {
+            return;
+        }
+        kv::Batch open(parameters().window);
+        for (auto slot = m_chosenIndex + 1; slot < first; ++slot) {
+            const auto* entry = entryAt(slot);
+            if (!open.add(entry == nullptr ? 0 : kv::bytesOf(entry->command))) {
+                return;
+            }
+        }
         Slots batch;
-        while (next != m_wants.end() && m_nextSlot - m_chosenIndex <= parameters().window
-               && batch.size() < parameters().maxBatch) {
+        while (next != m_wants.end() && batch.size() < parameters().maxBatch
+               && open.add(kv::bytesOf(next->command))) {
             next->slot = m_nextSlot++;
             batch.push_back(Entry{m_ballot, next->request, next->command});
             ++next;
@@ -128,6 +140,7 @@ void Paxos::resendOpen(Slot upTo, Out& out)
 {
     for (const auto acceptor : otherAcceptors()) {
         Slots batch;
+        kv::Batch room(parameters().maxBatch);
         Slot begin = 0;
         const auto flush = [&] {
             if (!batch.empty()) {
@@ -142,12 +155,12 @@ void Paxos::resendOpen(Slot upTo, Out& out)
             if (!lacks) {
                 continue;
             }
-            if (!batch.empty()
-                && (slot != begin + batch.size() || batch.size() >= parameters().maxBatch)) {
+            const auto bytes = kv::bytesOf(entry->command);
+            if (batch.empty() || slot != begin + batch.size() || !room.add(bytes)) {
                 flush();
-            }
-            if (batch.empty()) {
                 begin = slot;
+                room = kv::Batch(parameters().maxBatch);
+                room.add(bytes);
             }
             batch.push_back(*entry);
         }

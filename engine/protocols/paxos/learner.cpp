@@ -1,3 +1,4 @@
+#include "engine/kv/batch.h"
 #include "engine/protocols/paxos/paxos.h"
 
 #include <algorithm>
@@ -198,6 +199,13 @@ Learn Paxos::question() const
                        : Learn{m_chosenIndex + 1, 0, 0};
 }
 
+/// How many chosen slots of the log fit into one message.
+std::size_t Paxos::chosenBatch(Slot first) const
+{
+    return kv::batchLength(m_log, first - m_logStart,
+                           std::min<Slot>(m_chosenIndex + 1 - first, parameters().maxBatch));
+}
+
 void Paxos::onMessage(const Moment&, NodeId from, const Learn& message, Out& out)
 {
     if (message.from > m_chosenIndex || message.from == 0) {
@@ -207,9 +215,8 @@ void Paxos::onMessage(const Moment&, NodeId from, const Learn& message, Out& out
         sendPiece(from, message, out);
         return;
     }
-    const auto last = std::min<Slot>(m_chosenIndex, message.from - 1 + parameters().maxBatch);
     out.send(from,
-             Chosen{message.from, m_log.slice(message.from - m_logStart, last + 1 - message.from),
+             Chosen{message.from, m_log.slice(message.from - m_logStart, chosenBatch(message.from)),
                     m_chosenIndex});
 }
 

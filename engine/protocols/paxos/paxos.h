@@ -138,6 +138,7 @@ private:
     void execute(Slot slot, Out&);
     void answerDecision(Out&);
     void tellLearners(Out&);
+    [[nodiscard]] std::size_t chosenBatch(Slot first) const;
     void onMessage(const Moment&, NodeId, const Learn&, Out&);
     void onMessage(const Moment&, NodeId, const Chosen&, Out&);
     void adopt(const Moment&, Slot first, const Slots& entries, Slot upTo, Out&);

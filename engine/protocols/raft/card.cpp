@@ -39,6 +39,7 @@ std::vector<node::ParameterCard> parameterCards()
          .range = {1, 10}},
         {.name = "maxBatch",
          .text = "The maximum number of entries in one AppendEntries.",
+         .live = "512",
          .range = {1, 100'000}},
         {.name = "window",
          .text = "The maximum number of unanswered AppendEntries to one follower.",

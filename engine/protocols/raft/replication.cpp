@@ -1,3 +1,4 @@
+#include "engine/kv/batch.h"
 #include "engine/protocols/raft/quorum.h"
 #include "engine/protocols/raft/raft.h"
 
@@ -359,7 +360,7 @@ node::Leaves Raft::leavesOfAnswers() const
 
 AppendEntries Raft::entriesFrom(Index next) const
 {
-    const auto count = std::min<std::size_t>(parameters().maxBatch, lastIndex() + 1 - next);
+    const auto count = kv::batchLength(m_log, next - m_logStart, parameters().maxBatch);
     return {m_term,        next - 1, termAt(next - 1), m_log.slice(next - m_logStart, count),
             m_commitIndex, m_round};
 }
@@ -380,14 +381,17 @@ void Raft::broadcastEntries(Out& out)
             alike.push_back(node);
         }
     }
+    auto sent = lastIndex();
     if (!alike.empty()) {
-        out.broadcast(alike, entriesFrom(shared), leavesOfEntries());
+        auto message = entriesFrom(shared);
+        sent = message.prevLogIndex + message.entries.size();
+        out.broadcast(alike, std::move(message), leavesOfEntries());
     }
     for (const auto node : alike) {
-        m_nextIndex[node] = lastIndex() + 1;
-        m_progress[node].inFlight.push_back(lastIndex());
+        m_nextIndex[node] = sent + 1;
+        m_progress[node].inFlight.push_back(sent);
     }
-    if (alike.size() < m_progress.size()) {
+    if (alike.size() < m_progress.size() || sent < lastIndex()) {
         for (const auto& [node, progress] : m_progress) {
             sendEntries(node, out);
         }

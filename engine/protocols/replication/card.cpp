@@ -176,7 +176,7 @@ node::Card Replication::card()
         {"replica", "A replica in a quorum store, which has no leader."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 4;
+    card.behaviour = 5;
     card.parameters = logParameterCards();
     for (auto& each : quorumParameterCards()) {
         card.parameters.push_back(std::move(each));

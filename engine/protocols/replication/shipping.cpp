@@ -1,3 +1,4 @@
+#include "engine/kv/batch.h"
 #include "engine/protocols/replication/replication.h"
 
 #include <algorithm>
@@ -21,7 +22,8 @@ void Replication::ship(const Moment& moment, NodeId to, Follower& follower, Out&
     const auto after = follower.next - 1;
     const auto ahead = after > follower.match ? after - follower.match : 0;
     const auto room = parameters().window > ahead ? parameters().window - ahead : 0;
-    const auto count = std::min({last() - after, Index{parameters().maxBatch}, room});
+    const auto count = kv::batchLength(m_log, after + 1 - m_logStart,
+                                       std::min(Index{parameters().maxBatch}, room));
     Ship message;
     message.view = view();
     message.after = after;
@@ -258,19 +260,27 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Missing& mi
         // This node has no entry of that view: continue where the view of its own entry begins.
         index = m_starts.find(epochAt(index - 1))->second;
     }
-    if (missing.from == 0 || index < m_logStart) {
+    const bool needsSnapshot = missing.from == 0 || index < m_logStart;
+    if (needsSnapshot && m_image && missing.offset > 0 && missing.snapshot == m_image->last) {
         sendPiece(from, missing, out);
         return;
     }
-    // Several complaints about the same gap may be on their way.
-    if (follower.resentFrom == index
-        && moment.now - follower.resentAt < parameters().heartbeat / 2) {
+    // Several complaints about the same gap may be on their way. Each answer can cause the next
+    // complaint, so only one of them gets an answer.
+    const auto gap = needsSnapshot ? m_logStart - 1 : index;
+    const auto since = moment.now - follower.resentAt;
+    if (gap != 0 && follower.resentFrom == gap && since >= Duration::zero()
+        && since < parameters().heartbeat / 2) {
         return;
     }
-    follower.resentFrom = index;
+    follower.resentFrom = gap;
     follower.resentAt = moment.now;
-    follower.next = index;
-    ship(moment, from, follower, out);
+    if (needsSnapshot) {
+        sendPiece(from, missing, out);
+    } else {
+        follower.next = index;
+        ship(moment, from, follower, out);
+    }
 }
 
 /// How far this node is behind: in writes, and in the time since the oldest of them was accepted,

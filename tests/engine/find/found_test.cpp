@@ -36,6 +36,20 @@ at 1.6s stop
 )");
 }
 
+TEST(Found, ABackupBehindTheSnapshotCausesNoStormOfMessages)
+{
+    expectAllHold(R"(
+cluster replication lease=80ms suspectAfter=100ms window=2 snapshotThreshold=8 clients=8
+  seed=5730040000
+expect never event > 60000
+at 0s load rate=2000/s keys=3
+at 0s partition {n2} {n1 n3 monitor}
+at 400ms crash n3
+at 510ms restart n3
+at 2s stop
+)");
+}
+
 TEST(Found, InvariantsRememberTheTransactionsOfASlowCoordinator)
 {
     expectAllHold(R"(

@@ -45,6 +45,11 @@ void conclude(ClusterHealth& health)
         if (member.votes && !member.whyDown.empty()) {
             health.problems.push_back(member.name + " is not reached: " + member.whyDown);
         }
+        // An election takes less than a second.
+        if (!health.leader.empty() && member.votes && status.roleSeconds >= 2
+            && (status.role == "candidate" || status.role == "preCandidate")) {
+            health.problems.push_back(member.name + " does not hear the leader " + health.leader);
+        }
         if (member.whyDown.empty() && status.upSeconds < 0) {
             health.problems.push_back(member.name + " answers, but its build reports no status");
         }

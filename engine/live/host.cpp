@@ -2,6 +2,7 @@
 
 #include "engine/describe/naming.h"
 #include "engine/live/clocks.h"
+#include "engine/live/link.h"
 
 #include <algorithm>
 #include <utility>
@@ -24,6 +25,9 @@ std::vector<NodeId> membersOf(const node::Setup& setup)
 constexpr std::uint64_t faultsPurpose = 1;
 constexpr std::size_t mostParked = 1024;
 constexpr std::size_t mostAnswered = 4096;
+
+// A protocol passes a request on to other nodes, and its message must fit into a frame.
+constexpr std::size_t mostRequestBytes = LinkSettings{}.mostFrame - 4096;
 
 // The last free bytes of the log are reserved for elections.
 constexpr std::uint64_t electionReserve = std::uint64_t{128} << 10;
@@ -80,8 +84,12 @@ void Host::setPeerReport(NodeId peer, const PeerReport& report)
     }
 }
 
-std::string Host::whyRefused(const node::Payload& request) const
+std::string Host::whyRefused(const node::Payload& request, std::size_t bytes) const
 {
+    if (bytes > mostRequestBytes) {
+        return fmt::format("the request has {} bytes, expected at most {}", bytes,
+                           mostRequestBytes);
+    }
     if (m_alarm.empty() && m_fullPeers.empty()) {
         return {};
     }
@@ -216,7 +224,7 @@ Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Reque
                     + payload.error().message);
     }
     ++m_counters.requests;
-    if (auto why = whyRefused(**payload); !why.empty()) {
+    if (auto why = whyRefused(**payload, body.size()); !why.empty()) {
         ++m_counters.refused;
         asker->onAnswer(id, node::Answer::Refused,
                         node::makePayload(node::Refusal{std::move(why)}));
@@ -237,7 +245,7 @@ Result<void> Host::askAnytime(RequestId id, BytesView body,
                     + payload.error().message);
     }
     ++m_counters.requests;
-    if (auto why = whyRefused(**payload); !why.empty()) {
+    if (auto why = whyRefused(**payload, body.size()); !why.empty()) {
         ++m_counters.refused;
         return fail(std::move(why));
     }

@@ -190,7 +190,7 @@ private:
     void flushOutbox();
     void request(RequestId, const node::PayloadPtr&);
     void request(RequestId, const node::PayloadPtr& body, Bytes encoded);
-    [[nodiscard]] std::string whyRefused(const node::Payload& request) const;
+    [[nodiscard]] std::string whyRefused(const node::Payload& request, std::size_t bytes) const;
     void wakeAt();
     void onWake();
     void resume();

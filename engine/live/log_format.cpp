@@ -24,7 +24,7 @@ constexpr BytesView peerMagic{"LCPER\r\n\x1A", 8};
 constexpr BytesView rosterMagic{"LCMEM\r\n\x1A", 8};
 constexpr BytesView snapshotMagic{"LCSNP\r\n\x1A", 8};
 constexpr std::uint32_t formatVersion = 1;
-constexpr std::size_t frameHeadBytes = 8 + 4 + 8; ///< magic, version, size of the body
+constexpr std::size_t fileHeadBytes = 8 + 4 + 8; ///< magic, version, size of the body
 constexpr std::size_t checksumBytes = 4;
 
 Bytes frameHead(BytesView magic, std::size_t bodyBytes)
@@ -40,7 +40,7 @@ Bytes frameHead(BytesView magic, std::size_t bodyBytes)
 Bytes framed(BytesView magic, BytesView body)
 {
     auto out = frameHead(magic, body.size());
-    out.reserve(frameHeadBytes + body.size() + checksumBytes);
+    out.reserve(fileHeadBytes + body.size() + checksumBytes);
     ByteWriter writer(out);
     writer.raw(body);
     writer.fixed32(crc32c(out));
@@ -64,7 +64,7 @@ Result<BytesView> unframed(BytesView magic, BytesView file)
     if (!reader.ok()) {
         return fail("it ends too early");
     }
-    if (crc32c(file.substr(0, frameHeadBytes + body.size())) != sum) {
+    if (crc32c(file.substr(0, fileHeadBytes + body.size())) != sum) {
         return fail("its checksum does not match");
     }
     return body;

@@ -1,6 +1,7 @@
 #include "engine/live/peers.h"
 
 #include "engine/describe/described.h"
+#include "engine/live/clocks.h"
 
 #include <utility>
 
@@ -178,7 +179,26 @@ bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr&
     // Header and message are encoded separately and sent as one frame.
     m_header.clear();
     append(header, m_header);
+    if (frameHeadBytes + m_header.size() + m_body.size() > m_plan.transport.link.mostFrame) {
+        logTooLarge(found->second->peer.name, *message);
+        return false;
+    }
     return found->second->connection->send(FrameKind::Message, m_header, m_body);
+}
+
+/// A protocol would repeat such a message for ever, so each type is logged once a minute.
+void Peers::logTooLarge(const std::string& peer, const node::Payload& message)
+{
+    const auto now = steadyNow();
+    const auto [last, isNew] = m_tooLarge.try_emplace(message.tag(), now);
+    if (isNew || now - last->second >= std::chrono::minutes(1)) {
+        last->second = now;
+        m_log(LogLevel::Error, "a message is too large to be sent",
+              {{"peer", peer},
+               {"type", std::string(message.name())},
+               {"bytes", std::to_string(m_body.size())},
+               {"limit", std::to_string(m_plan.transport.link.mostFrame)}});
+    }
 }
 
 void Peers::dial(Outbound& outbound)

@@ -73,6 +73,7 @@ private:
     void opened(Outbound&, const ConnectionPtr&, std::uint32_t wire);
     void sendRoster(Outbound&) const;
     void closed(Outbound&, const std::string& why);
+    void logTooLarge(const std::string& peer, const node::Payload& message);
 
     boost::asio::any_io_executor m_executor;
     Plan m_plan;
@@ -84,6 +85,7 @@ private:
     Bytes m_header; ///< kept to reuse its memory
     Bytes m_body;
     node::PayloadPtr m_encoded; ///< the message that m_body contains: a broadcast is encoded once
+    std::map<std::uint16_t, Instant> m_tooLarge; ///< when each type of message was last logged
     bool m_stopped = false;
     std::shared_ptr<Peers*> m_self; ///< for late callbacks
 };

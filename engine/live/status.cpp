@@ -86,7 +86,8 @@ std::string metricsText(const NodeStatus& status, const std::string& software)
     add("applied_index", status.applied, "The last applied entry of the log.");
     add("peers_unreached", std::ssize(status.unreached), "Peers without a connection.");
     add("requests_total", status.requests, "Requests of clients.");
-    add("requests_refused_total", status.refused, "Requests refused because of a full disk.");
+    add("requests_refused_total", status.refused,
+        "Requests refused because of a full disk or their size.");
     add("messages_received_total", status.messages, "Messages of the protocol.");
     add("disk_commits_total", status.commits, "Groups of writes that became durable.");
     add("data_bytes", status.dataBytes, "The size of the data directory.");

@@ -32,7 +32,7 @@ struct NodeStatus
     // Since the node's start:
     std::int64_t leaderChanges = -1;
     std::int64_t requests = -1;
-    std::int64_t refused = -1; ///< because of a full disk
+    std::int64_t refused = -1; ///< because of a full disk, or their size
     std::int64_t messages = -1;
     std::int64_t commits = -1;
 };

@@ -49,6 +49,32 @@ INSTANTIATE_TEST_SUITE_P(Sizes, Cluster,
                              return each.param.protocol + std::to_string(each.param.nodes);
                          });
 
+TEST(Peers, LogAMessageThatIsTooLargeOnce)
+{
+    constexpr std::size_t limit = 4096;
+    boost::asio::io_context io;
+    Loopback cluster(io, {"raft", {{"nodes", "2"}}, false, [](DaemonPlan& plan) {
+                              plan.transport.link.mostFrame = limit;
+                          }});
+    ASSERT_TRUE(cluster.runUntil([&] { return cluster.leaders().size() == 1; }));
+    const auto leader = cluster.leaders().front();
+    const auto put =
+        describe::parse(cluster.protocol->card().request, "put x " + std::string(limit, 'v'));
+    Bytes body;
+    describe::encode(put.value(), body);
+    auto& host = cluster.daemons.at(leader)->host();
+    ASSERT_TRUE(host.askAnytime({clientId(1), 1}, body, [](node::Answer, const Bytes&) {}));
+    const auto& journal = cluster.journals[leader];
+    const std::string error = "a message is too large to be sent";
+    ASSERT_TRUE(cluster.runUntil([&] { return journal.text().find(error) != std::string::npos; }));
+    // Heartbeats repeat the message meanwhile.
+    testing::runUntil(
+        io, [] { return false; }, std::chrono::milliseconds(200));
+    const auto text = journal.text();
+    EXPECT_EQ(text.find(error), text.rfind(error)) << text;
+    EXPECT_THAT(text, HasSubstr("type='AppendEntries'"));
+}
+
 class Daemons : public ::testing::TestWithParam<std::string>
 {
 };

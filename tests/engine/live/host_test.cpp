@@ -140,6 +140,13 @@ protected:
     std::unique_ptr<Host> host;
 };
 
+TEST_F(HostTest, RefusesARequestThatNoMessageCouldPassOn)
+{
+    ask(std::string((std::size_t{32} << 20) - 100, 'x'));
+    EXPECT_THAT(answers->heard, ElementsAre(HasSubstr("the request has 33554337")));
+    EXPECT_THAT(log(), ElementsAre("Booted"));
+}
+
 TEST_F(HostTest, MessagesWaitForTheDisk)
 {
     disk.shut();

@@ -25,13 +25,11 @@ public:
         const std::uint64_t at = std::exchange(seen.looked, true) ? m_now : 0;
         for (const auto& [number, operation] : step.machine().operations()) {
             open.emplace(operation.request, Begun{at, operation.key});
-            auto& first = m_firsts[operation.request.client];
-            if (first.first < operation.request.sequence) {
-                first = {operation.request.sequence, at};
-            }
+            noteAttempt(operation.request, at);
         }
         Verdict verdict;
         step.forEachDone([&](RequestId request, const Reply& reply) {
+            noteAttempt(request, at); // An operation can begin and end in one step.
             const auto* found = std::get_if<Found>(&reply);
             const auto begun = open.find(request);
             if (found == nullptr || begun == open.end()) {
@@ -74,6 +72,14 @@ private:
         std::uint64_t begun = 0;
         std::uint64_t done = 0;
     };
+
+    void noteAttempt(RequestId request, std::uint64_t at)
+    {
+        auto& first = m_firsts[request.client];
+        if (first.first < request.sequence) {
+            first = {request.sequence, at};
+        }
+    }
 
     /// A reply leaves when its writes are on the coordinator's own disk. A crash before that undoes
     /// it.

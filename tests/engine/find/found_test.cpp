@@ -50,6 +50,24 @@ at 2s stop
 )");
 }
 
+TEST(Found, AQuorumWriteBeginsWithAnAttemptThatTookOneStep)
+{
+    expectAllHold(R"(
+cluster replication strategy=quorum n=1 r=1 w=1 versions=lastWriterWins giveUpAfter=100ms
+  clientTimeout=30ms clients=3 latency=1ms loss=2% duplicate=10% reorder=5% reorderBy=200ms
+  seed=10740040000
+at 50ms isolate n2
+at 100ms request get x from c2
+at 200ms request putOver y 12 Clock{upTo {}, beyond {}} from c2
+at 300ms request get x from c2
+at 500ms request deleteOver x Clock{upTo {}, beyond {}} from c2
+at 630ms request putOver x 4 Clock{upTo {}, beyond {}} from c2
+at 650ms request deleteOver x Clock{upTo {}, beyond {}} from c3 to n1
+at 700ms request get x
+at 800ms stop
+)");
+}
+
 TEST(Found, InvariantsRememberTheTransactionsOfASlowCoordinator)
 {
     expectAllHold(R"(

@@ -94,7 +94,7 @@ struct Layout
     const void* (*held)(const void* variant) = nullptr;
     void* (*emplace)(void* variant, std::size_t index) = nullptr; ///< gives the new alternative
 
-    /// Of a record or a variant that HasCompiledCodec. Used when it is not part of another value.
+    /// Set if the type has a compiled codec. A value inside another value does not use them.
     void (*encode)(const void* object, ByteWriter& writer) = nullptr;
     void (*decode)(void* object, ByteReader& reader) = nullptr;
 

@@ -8,8 +8,8 @@
 #include "engine/node/effects.h"
 
 #include <boost/describe.hpp>
+#include <boost/mp11/algorithm.hpp>
 
-#include <concepts>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -197,9 +197,8 @@ BOOST_DESCRIBE_STRUCT(ReplyHeader, (), (request, answer, address))
 template <class T>
 constexpr bool hasCompiledCodec(describe::Tag<T>)
 {
-    return std::same_as<
-               T,
-               PeerReport> || std::same_as<T, MessageHeader> || std::same_as<T, RequestHeader> || std::same_as<T, ReplyHeader>;
+    using Types = boost::mp11::mp_list<PeerReport, MessageHeader, RequestHeader, ReplyHeader>;
+    return boost::mp11::mp_contains<Types, T>::value;
 }
 
 /// The fingerprint of messages, requests and replies alone.

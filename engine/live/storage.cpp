@@ -415,7 +415,8 @@ Result<void> Storage::recycle(const std::vector<std::string>& names)
 bool Storage::wantsSegment() const
 {
     const std::lock_guard guard(m_shared);
-    // A checkpoint frees the old segments. It comes first if it is quick, or the disk nearly full.
+    // A checkpoint frees old segments for reuse. So a new segment waits for a small checkpoint. On
+    // a nearly full disk it waits for any checkpoint.
     const bool checkpointFirst = m_tight || m_checkpointBytes < m_limits.segmentBytes / 2;
     return m_spares.empty() && !(checkpointFirst && m_checkpointing);
 }

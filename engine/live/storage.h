@@ -39,7 +39,8 @@ struct StorageLimits
     std::uint64_t firstSegmentBytes = std::uint64_t{1} << 20;
 
     /// A checkpoint is due when the log since the last one exceeds both this size and twice the
-    /// last checkpoint's size. Less than a segment, so that a small state needs only two of them.
+    /// last checkpoint's size. This size is below segmentBytes, so a node with little data needs
+    /// only two segments.
     std::uint64_t checkpointBytes = std::uint64_t{15} << 20;
 };
 

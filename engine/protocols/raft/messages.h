@@ -5,9 +5,9 @@
 #include "engine/protocols/raft/state.h"
 
 #include <boost/describe/class.hpp>
+#include <boost/mp11/algorithm.hpp>
 
 #include <array>
-#include <concepts>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -112,7 +112,8 @@ struct TimeoutNow
 BOOST_DESCRIBE_STRUCT(TimeoutNow, (), (term))
 
 /// A leader sends it to itself: entries that arrived in the meantime go out together (§10.2.2).
-/// A follower sends it to itself after an answer, and then executes the committed commands.
+/// A follower that has put off committed commands sends it to itself, and executes them when it
+/// arrives.
 struct Replicate
 {
 };
@@ -236,9 +237,8 @@ using describe::Tone;
 template <class T>
 constexpr bool hasCompiledCodec(Tag<T>)
 {
-    return std::same_as<
-               T,
-               Message> || std::same_as<T, Request> || std::same_as<T, Reply> || std::same_as<T, Write>;
+    using Types = boost::mp11::mp_list<Message, Request, Reply, Write>;
+    return boost::mp11::mp_contains<Types, T>::value;
 }
 
 constexpr Tone tone(Tag<RequestPreVote>)

@@ -44,8 +44,8 @@ void Raft::onMessage(const Moment& moment, NodeId from, const AppendEntries& mes
     armElection(moment, out);
 }
 
-/// The leader waits for the follower's disk, not for its state machine. A few commands cost less
-/// than the step that would execute them later.
+/// The leader waits for the follower's disk, not for its state machine. So a follower answers
+/// first, unless it has too few commands to be worth an extra step.
 bool Raft::mayExecuteLater(Index committed) const
 {
     constexpr Index leastCommands = 4;

@@ -7,7 +7,7 @@
 namespace lightcone::describe::samples {
 namespace {
 
-/// A record adds no bytes to those of its member.
+/// Has the same bytes as Everything, but uses the compiled codec.
 struct Quick
 {
     Everything everything;

@@ -376,7 +376,7 @@ TEST_F(StorageTest, GrowingLogIsCheckpointedAndFilesAreReused)
     EXPECT_FALSE(storage->notice());
 }
 
-/// Filling a file with zeros slows commits down, so it should end soon after a boot.
+/// Preparing a segment slows commits down, so a node should reuse the first two.
 TEST_F(StorageTest, ASmallStateTakesTurnsInTwoSegments)
 {
     constexpr StorageLimits usual;

@@ -16,7 +16,7 @@
 namespace lightcone::session {
 namespace {
 
-/// Runs the scenario, whose lines must all hold.
+/// Expects that the scenario passes, and that no message is larger than one batch.
 void expectSmallMessages(const std::string& text)
 {
     const auto plan = prepare(scenario::parseScenario(text).value()).value();

@@ -105,6 +105,22 @@ void collectKeys(const Value& value, Facet facet, std::vector<std::string>& keys
 
 } // namespace
 
+std::string mixFor(const scenario::Plan& plan)
+{
+    std::string mix;
+    for (const auto& request : plan.protocol->card().requests) {
+        if (mix.empty()) {
+            // This cluster may not know the sample's name. In braces, a request has its defaults.
+            const bool plain =
+                hasName(request) && scenario::requestOf(scenario::SourceText{request.name}, plan);
+            mix = (plain ? "{" + request.name + "}" : request.name) + ":1";
+        } else if (request.readOnly) {
+            mix += " " + request.name + ":1";
+        }
+    }
+    return mix;
+}
+
 /// Changes one sample.
 class Requests::Variation
 {

@@ -36,4 +36,7 @@ private:
     std::vector<std::string> m_keys; ///< the keys of the samples
 };
 
+/// The mix for a load that a search adds: the card's first request, and all that only read.
+std::string mixFor(const scenario::Plan&);
+
 } // namespace lightcone::find

@@ -67,12 +67,7 @@ scenario::Scenario withClients(scenario::Scenario scenario)
 
 std::vector<scenario::PlannedLine> loadsFor(const scenario::Plan& plan)
 {
-    std::string mix;
-    for (const auto& request : plan.protocol->card().requests) {
-        if (mix.empty() || request.readOnly) {
-            mix += (mix.empty() ? "" : " ") + request.name + ":1";
-        }
-    }
+    const auto mix = mixFor(plan);
     std::vector<scenario::PlannedLine> loads;
     for (const auto* rate : {"50/s", "300/s"}) {
         if (auto load = readAct(plan, fmt::format("load rate={} keys=2 mix=\"{}\"", rate, mix))) {

@@ -184,6 +184,19 @@ TEST(Search, StartsTheSagasOfAnOwnScript)
                         "bank.data.out == 2"));
 }
 
+TEST(Search, AddsALoadThatStartsAnOwnSaga)
+{
+    Search wish;
+    wish.question = "bank.data.in == 10";
+    wish.budget = noBudget;
+    wish.budget.requests = 1; // only a load can start ten sagas
+    wish.steps = 200'000;
+    wish.shrinks = false;
+    const auto plan = planOf(
+        "cluster saga script=\"service bank in=0 saga deposit step a on bank: add in 1 pivot\"\n");
+    EXPECT_FALSE(search(plan, wish).value().list.empty());
+}
+
 TEST(Search, UsesTheKeysOfTheScenario)
 {
     EXPECT_TRUE(reaches("cluster raft nodes=1\nrequest get owner\n", "n1.store.owner > 0"));

@@ -10,6 +10,7 @@
 #include <QFile>
 #include <QMenuBar>
 #include <QPushButton>
+#include <QSpinBox>
 #include <QTest>
 
 namespace lightcone::window {
@@ -204,6 +205,21 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
     run.session().switchTo(first.id);
     EXPECT_TRUE(waitUntil([&] { return run.trace() == first.trace && window->settled(); }));
     EXPECT_EQ(run.session().asScenario().value().find("say \""), std::string::npos);
+}
+
+TEST_F(StartWindow, ASearchSaysThatItStoppedLongRuns)
+{
+    testing_support::perform(run, "cluster raft nodes=3 heartbeat=1ms\nrun 120s");
+    window->actions()["find"]->trigger();
+    auto* dialog = window->findChild<FindDialog*>();
+    for (auto* box : dialog->findChildren<QSpinBox*>()) {
+        box->setValue(box->minimum()); // no faults, and one second to search
+    }
+    dialog->findChild<QPushButton*>("search")->click();
+    const auto* outcome = dialog->findChild<QLabel*>("outcome");
+    ASSERT_TRUE(waitUntil([&] { return outcome->text().contains("Nothing was found"); }));
+    EXPECT_TRUE(outcome->text().contains("Runs that were stopped after 500"))
+        << outcome->text().toStdString();
 }
 
 } // namespace

@@ -2,12 +2,22 @@
 
 #include "engine/describe/described.h"
 
+#include <boost/describe/members.hpp>
+#include <boost/mp11.hpp>
+
+#include <algorithm>
+#include <bit>
+#include <iterator>
+#include <utility>
+#include <vector>
+
 namespace lightcone::kv {
 
-std::string imageOf(const Store& store)
+namespace {
+
+std::string digitsOf(std::string_view bytes)
 {
     constexpr std::string_view digits = "0123456789abcdef";
-    const auto bytes = describe::toBytes(store);
     std::string image;
     image.reserve(2 * bytes.size());
     for (const char c : bytes) {
@@ -16,6 +26,104 @@ std::string imageOf(const Store& store)
         image.push_back(digits[byte & 15]);
     }
     return image;
+}
+
+/// The bytes of an encoded text: its length as a varint, and its content.
+std::size_t encodedSize(const std::string& text)
+{
+    return (std::bit_width(text.size() | 1U) + 6) / 7 + text.size();
+}
+
+/// The encoded members of a store, without the first one.
+Bytes bytesAfterEntries(const Store& store)
+{
+    using Members = boost::describe::describe_members<Store, boost::describe::mod_any_access>;
+    Bytes bytes;
+    boost::mp11::mp_for_each<boost::mp11::mp_pop_front<Members>>(
+        [&](auto member) { bytes += describe::toBytes(store.*member.pointer); });
+    return bytes;
+}
+
+} // namespace
+
+std::string imageOf(const Store& store)
+{
+    return digitsOf(describe::toBytes(store));
+}
+
+bool isLarge(const Store& store)
+{
+    return store.entries().bytes() > (std::size_t{2} << 20);
+}
+
+std::string smallImageOf(const Store& store)
+{
+    return isLarge(store) ? std::string() : imageOf(store);
+}
+
+/// An encoded store is the number of its entries, the entries, and then its other members.
+struct ImageReader::Index
+{
+    struct Mark
+    {
+        std::size_t byte = 0;
+        Entries::const_iterator entry{};
+    };
+
+    explicit Index(Store indexed)
+        : store(std::move(indexed))
+        , head(describe::toBytes(std::uint64_t{store.size()}))
+        , tail(bytesAfterEntries(store))
+        , marks{{head.size(), store.entries().begin()}}
+        , size(head.size())
+    {
+        constexpr std::size_t betweenMarks = std::size_t{16} << 10;
+        for (auto each = store.entries().begin(); each != store.entries().end(); ++each) {
+            if (size - marks.back().byte >= betweenMarks) {
+                marks.push_back({size, each});
+            }
+            size += encodedSize(each->first) + encodedSize(each->second);
+        }
+        size += tail.size();
+    }
+
+    [[nodiscard]] Bytes bytes(std::size_t begin, std::size_t end) const
+    {
+        const auto mark = std::prev(
+            std::ranges::upper_bound(marks.begin() + 1, marks.end(), begin, {}, &Mark::byte));
+        auto out = mark == marks.begin() ? head : Bytes();
+        const auto first = mark->byte - out.size();
+        for (auto each = mark->entry; first + out.size() < end; ++each) {
+            if (each == store.entries().end()) {
+                out += tail;
+                break;
+            }
+            out += describe::toBytes(each->first);
+            out += describe::toBytes(each->second);
+        }
+        return out.substr(begin - first, end - begin);
+    }
+
+    Store store;
+    Bytes head;
+    Bytes tail;
+    std::vector<Mark> marks;
+    std::size_t size; ///< in bytes
+};
+
+ImagePart ImageReader::read(std::string_view small, const Store& store, std::size_t offset,
+                            std::size_t mostDigits)
+{
+    if (small.empty() && (!m_index || m_index->store != store)) {
+        m_index = std::make_shared<const Index>(store);
+    }
+    const auto size = small.empty() ? 2 * m_index->size : small.size();
+    const auto begin = std::min(offset, size);
+    const auto length = std::min(mostDigits, size - begin);
+    auto data = small.empty()
+        ? digitsOf(m_index->bytes(begin / 2, (begin + length + 1) / 2)).substr(begin % 2, length)
+        : std::string(small.substr(begin, length));
+    return {begin, std::move(data), begin + length == size};
 }
 
 lightcone::Result<Store> storeFrom(std::string_view image)

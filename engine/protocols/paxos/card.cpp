@@ -71,6 +71,7 @@ std::vector<node::ParameterCard> parameterCards()
                  "for never."},
         {.name = "snapshotChunk",
          .text = "The maximum part of a snapshot in one message, in characters (two for a byte).",
+         .live = "262144",
          .range = {1, 1 << 24}},
         {.name = "mistake", .text = "Enables a mistake that people really make."},
     };
@@ -155,7 +156,7 @@ node::Card Paxos::card()
         {"proposing", "Gathers acceptances of a single decree: phase 2."},
         {"leader", "Did phase 1 once for all slots, and proposes each command in the next one."},
     };
-    card.behaviour = 6;
+    card.behaviour = 7;
     card.layout = node::Layout::Ring;
     card.parameters = parameterCards();
     card.requests = requestCards();

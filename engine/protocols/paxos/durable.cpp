@@ -1,5 +1,7 @@
 #include "engine/protocols/paxos/durable.h"
 
+#include "engine/kv/image.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -42,6 +44,14 @@ void perform(Durable& disk, const SaveSnapshot& write)
 void Durable::apply(const Write& write)
 {
     std::visit([this](const auto& held) { perform(*this, held); }, write);
+}
+
+bool Durable::isLargeCompaction(const Write& write)
+{
+    const auto* save = std::get_if<SaveSnapshot>(&write);
+    // A snapshot from another node keeps no slots. It is needed, because this log lacks them.
+    return save != nullptr && save->snapshot && save->keepAfter < save->snapshot->last
+        && kv::isLarge(save->snapshot->store);
 }
 
 void LogPlace::put(Slot slot, const Entry& entry) const

@@ -48,6 +48,9 @@ struct Durable
     }
 
     void apply(const Write& write);
+
+    /// See node::Protocol::isLargeCompaction.
+    static bool isLargeCompaction(const Write& write);
 };
 BOOST_DESCRIBE_STRUCT(Durable, (), (ballot, log, logStart, chosen, snapshot))
 constexpr auto facets(Tag<Durable>)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/kv/image.h"
 #include "engine/node/hosted.h"
 #include "engine/protocols/paxos/durable.h"
 #include "engine/protocols/paxos/plan.h"
@@ -180,6 +181,7 @@ private:
     [[nodiscard]] LogPlace place() { return {m_log, m_logStart}; }
 
     node::Seat<Paxos> m_seat;
+    kv::ImageReader m_imageReader{};
     std::shared_ptr<const Plan> m_plan;
 
     Role m_role = Role::Follower;

@@ -36,13 +36,13 @@ void Paxos::sendPiece(NodeId to, const Learn& question, Out& out)
     const bool helps = m_image && m_image->last >= question.from;
     const bool goesOn = helps && m_image->last == question.snapshot;
     if (!helps) {
+        auto data = kv::smallImageOf(m_snapshot->store);
+        auto store = data.empty() ? m_snapshot->store : kv::Store();
         m_image = std::make_shared<const SnapshotImage>(
-            SnapshotImage{m_snapshot->last, kv::imageOf(m_snapshot->store)});
+            SnapshotImage{m_snapshot->last, std::move(data), std::move(store)});
     }
-    const auto& data = m_image->data;
-    const auto offset = goesOn ? std::min<std::size_t>(question.offset, data.size()) : 0;
-    auto piece = data.substr(offset, parameters().snapshotChunk);
-    const bool done = offset + piece.size() == data.size();
+    auto [offset, piece, done] = m_imageReader.read(
+        m_image->data, m_image->store, goesOn ? question.offset : 0, parameters().snapshotChunk);
     if (offset == 0) {
         out.note("sends n{} its snapshot up to slot {}", to.value, m_image->last);
     }

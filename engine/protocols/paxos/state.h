@@ -63,9 +63,10 @@ constexpr auto facets(describe::Tag<PartialSnapshot>)
 struct SnapshotImage
 {
     Slot last = 0;
-    std::string data{};
+    std::string data{}; ///< see kv::smallImageOf
+    kv::Store store{}; ///< only if it is too large for `data`
 };
-BOOST_DESCRIBE_STRUCT(SnapshotImage, (), (last, data))
+BOOST_DESCRIBE_STRUCT(SnapshotImage, (), (last, data, store))
 using SnapshotImagePtr = std::shared_ptr<const SnapshotImage>;
 
 /// A client request that this proposer has not answered yet.

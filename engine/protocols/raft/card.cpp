@@ -62,6 +62,7 @@ std::vector<node::ParameterCard> parameterCards()
         {.name = "snapshotChunk",
          .text = "The maximum part of a snapshot in one InstallSnapshot, in characters (two for a "
                  "byte).",
+         .live = "262144",
          .range = {1, 1 << 24}},
         {.name = "logs",
          .text = "The initial logs: a term for each entry and what it puts, if anything: \"n1: 1 1 "
@@ -156,7 +157,7 @@ node::Card Raft::card()
         {"learner", "Receives the log without a vote."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 5;
+    card.behaviour = 6;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

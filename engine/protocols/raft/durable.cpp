@@ -70,10 +70,8 @@ void Durable::apply(const Write& write)
 
 bool Durable::isLargeCompaction(const Write& write)
 {
-    constexpr std::size_t largeBytes = std::size_t{2} << 20;
     const auto* save = std::get_if<SaveSnapshot>(&write);
-    return save != nullptr && save->snapshot
-        && save->snapshot->store.entries().bytes() > largeBytes;
+    return save != nullptr && save->snapshot && kv::isLarge(save->snapshot->store);
 }
 
 void replaceBeginning(LogPlace place, Index lastIndex, Term lastTerm)

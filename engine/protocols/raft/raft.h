@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/kv/image.h"
 #include "engine/node/hosted.h"
 #include "engine/protocols/raft/durable.h"
 #include "engine/protocols/raft/parameters.h"
@@ -220,6 +221,7 @@ private:
     [[nodiscard]] node::Sync syncOfLog() const;
 
     node::Seat<Raft> m_seat;
+    kv::ImageReader m_imageReader{};
 
     Role m_role = Role::Follower;
     Term m_term = 0;

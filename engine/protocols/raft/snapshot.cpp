@@ -32,6 +32,7 @@ void Raft::takeSnapshot(Out& out)
     }
     m_snapshot = std::make_shared<const Snapshot>(
         Snapshot{m_lastApplied, termAt(m_lastApplied), std::move(configuration), m_store});
+    m_imageReader = {}; // It would keep the old snapshot in memory.
     // A quarter of the entries stays, so that a follower that is only slightly behind does not need
     // the whole snapshot.
     const auto keepAfter = m_lastApplied - parameters().snapshotThreshold / 4;
@@ -57,7 +58,8 @@ void Raft::becomeSnapshotted(NodeId follower, Out& out)
     progress.inFlight.clear();
     progress.snapshotIndex = m_snapshot->lastIndex;
     progress.snapshotOffset = 0;
-    progress.snapshotData = std::make_shared<const std::string>(kv::imageOf(m_snapshot->store));
+    progress.snapshotData =
+        std::make_shared<const std::string>(kv::smallImageOf(m_snapshot->store));
     out.note("sends n{} its snapshot up to {}", follower.value, m_snapshot->lastIndex);
     sendChunk(follower, out);
 }
@@ -69,10 +71,9 @@ void Raft::sendChunk(NodeId follower, Out& out)
         becomeSnapshotted(follower, out);
         return;
     }
-    const auto& data = *progress.snapshotData;
-    const auto offset = std::min<std::size_t>(progress.snapshotOffset, data.size());
-    auto chunk = data.substr(offset, parameters().snapshotChunk);
-    const bool done = offset + chunk.size() == data.size();
+    auto [offset, chunk, done] =
+        m_imageReader.read(*progress.snapshotData, m_snapshot->store, progress.snapshotOffset,
+                           parameters().snapshotChunk);
     out.send(follower,
              InstallSnapshot{m_term, m_snapshot->lastIndex, m_snapshot->lastTerm,
                              m_snapshot->configuration, offset, std::move(chunk), done, m_round});

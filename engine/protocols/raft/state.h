@@ -91,7 +91,7 @@ struct Progress
     std::uint64_t round = 0; ///< the newest heartbeat round that it has answered
     Index snapshotIndex = 0; ///< Snapshot: which one
     std::uint64_t snapshotOffset = 0;
-    std::shared_ptr<const std::string> snapshotData{};
+    std::shared_ptr<const std::string> snapshotData{}; ///< see kv::smallImageOf
 };
 BOOST_DESCRIBE_STRUCT(Progress, (),
                       (flow, waiting, inFlight, heardAt, round, snapshotIndex, snapshotOffset,

@@ -52,6 +52,7 @@ std::vector<node::ParameterCard> logParameterCards()
          .text = "The number of writes between two snapshots, which shorten the log; 0 for never."},
         {.name = "snapshotChunk",
          .text = "The maximum part of a snapshot in one message, in characters (two for a byte).",
+         .live = "262144",
          .range = {1, 1 << 24}},
     };
 }
@@ -86,6 +87,7 @@ std::vector<node::ParameterCard> quorumParameterCards()
          .range = {1us, 24h}},
         {.name = "merkleDepth",
          .text = "The depth of the trees for this comparison (quorum).",
+         .live = "16",
          .range = {0, 16}},
         {.name = "giveUpAfter",
          .text = "The time limit of an operation without enough answers (quorum).",
@@ -176,7 +178,7 @@ node::Card Replication::card()
         {"replica", "A replica in a quorum store, which has no leader."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 5;
+    card.behaviour = 6;
     card.parameters = logParameterCards();
     for (auto& each : quorumParameterCards()) {
         card.parameters.push_back(std::move(each));

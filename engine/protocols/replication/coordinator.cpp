@@ -315,9 +315,9 @@ Siblings Replication::versionsOf(const std::string& key) const
     if (const auto own = m_versions.find(key); own != m_versions.end()) {
         versions = own->second;
     }
-    for (const auto& [hint, held] : m_hints) {
-        if (hint.key == key) {
-            mergeInto(versions, held, parameters().versions);
+    for (std::uint32_t owner = 1; !m_hints.empty() && owner <= parameters().nodes; ++owner) {
+        if (const auto held = m_hints.find({NodeId(owner), key}); held != m_hints.end()) {
+            mergeInto(versions, held->second, parameters().versions);
         }
     }
     return versions;
@@ -326,11 +326,15 @@ Siblings Replication::versionsOf(const std::string& key) const
 bool Replication::keep(const std::string& key, const Siblings& versions, Out& out)
 {
     hearOf(versions);
+    if (versions.empty()) {
+        return false;
+    }
     auto& mine = m_versions[key];
     const bool conflicted = mine.size() > 1;
     if (!mergeInto(mine, versions, parameters().versions)) {
         return false;
     }
+    m_trees.noteChange(key);
     m_conflicts += (mine.size() > 1 ? 1 : 0) - (conflicted ? 1 : 0);
     if (mine.size() > 1) {
         out.note("{} has {} versions that had not seen each other", key, mine.size());

@@ -1,5 +1,7 @@
 #include "engine/protocols/replication/durable.h"
 
+#include "engine/kv/image.h"
+
 #include <algorithm>
 
 namespace lightcone::protocols::replication {
@@ -112,6 +114,12 @@ void LogPlace::restartAfter(Index index) const
 void Durable::apply(const Write& write)
 {
     std::visit([this](const auto& held) { perform(*this, held); }, write);
+}
+
+bool Durable::isLargeCompaction(const Write& write)
+{
+    const auto* save = std::get_if<SaveSnapshot>(&write);
+    return save != nullptr && save->snapshot && kv::isLarge(save->snapshot->store);
 }
 
 } // namespace lightcone::protocols::replication

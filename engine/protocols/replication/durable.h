@@ -45,6 +45,9 @@ struct Durable
     }
 
     void apply(const Write& write);
+
+    /// See node::Protocol::isLargeCompaction.
+    static bool isLargeCompaction(const Write& write);
 };
 BOOST_DESCRIBE_STRUCT(Durable, (),
                       (view, promised, log, logStart, snapshot, required, lost, versions, hints,

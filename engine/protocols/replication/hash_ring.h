@@ -1,7 +1,8 @@
 #pragma once
 
-#include "engine/protocols/replication/versions.h"
+#include "engine/core/ids.h"
 
+#include <cstdint>
 #include <string_view>
 #include <vector>
 
@@ -37,29 +38,5 @@ private:
 
 /// The hash that gives a key its position on the ring; the same on all platforms.
 std::uint64_t placeOf(std::string_view key);
-
-/// A tree of hashes over the keys of one range. Two replicas find their differences by comparing
-/// the roots, and then only the children that differ (Merkle 1987; Dynamo §4.7). Nodes are numbered
-/// as in a heap; the root is 1.
-class MerkleTree
-{
-public:
-    MerkleTree(const Versions& versions, const HashRing& ring, std::uint32_t range,
-               std::uint32_t depth);
-
-    [[nodiscard]] std::uint64_t hashAt(std::uint64_t place) const;
-    [[nodiscard]] bool isLeaf(std::uint64_t place) const { return place >> m_depth != 0; }
-    [[nodiscard]] bool has(std::uint64_t place) const
-    {
-        return place > 0 && place < m_hashes.size();
-    }
-
-    /// The leaf that a key belongs to.
-    static std::uint64_t leafOf(std::string_view key, std::uint32_t depth);
-
-private:
-    std::uint32_t m_depth;
-    std::vector<std::uint64_t> m_hashes; ///< by node number; 0 if empty
-};
 
 } // namespace lightcone::protocols::replication

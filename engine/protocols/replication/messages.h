@@ -183,7 +183,7 @@ struct Compare
 };
 BOOST_DESCRIBE_STRUCT(Compare, (), (range, place, hash))
 
-/// All keys of a leaf whose hashes differ.
+/// The keys of a leaf whose hashes differ: all of them, or a part of a large leaf.
 struct Exchange
 {
     std::uint32_t range = 0;

@@ -1,12 +1,28 @@
 #include "engine/describe/text.h"
+#include "engine/kv/batch.h"
 #include "engine/protocols/replication/replication.h"
 
 #include <algorithm>
+#include <iterator>
+#include <limits>
 #include <utility>
 
 // How the replicas of a quorum store converge: read repair, hinted handoff, and comparison of
 // Merkle trees (Dynamo §4.6 and §4.7).
 namespace lightcone::protocols::replication {
+
+namespace {
+
+std::size_t bytesOfKey(const std::string& key, const Siblings& versions)
+{
+    auto bytes = key.size();
+    for (const auto& version : versions) {
+        bytes += version.value ? version.value->size() : 0;
+    }
+    return bytes;
+}
+
+} // namespace
 
 /// All nodes have answered the read, or it has timed out. Nodes that lacked versions get them now.
 /// It is also known now whether the client got the newest version.
@@ -66,10 +82,23 @@ void Replication::holdFor(const HintKey& hint, const Siblings& versions, Out& ou
     }
 }
 
+/// The first hints for a node, as many as may be unanswered. The node may be down for a long time.
+std::pair<Hints::const_iterator, Hints::const_iterator> Replication::dueHints(NodeId owner) const
+{
+    kv::Batch batch(parameters().window);
+    const auto first = m_hints.lower_bound({owner, {}});
+    const auto end = std::find_if(first, m_hints.end(), [&](const auto& each) {
+        return each.first.owner != owner || !batch.add(bytesOfKey(each.first.key, each.second));
+    });
+    return {first, end};
+}
+
 void Replication::handOff(Out& out)
 {
-    for (const auto& [hint, versions] : m_hints) {
-        out.send(hint.owner, HandOff{hint.key, versions});
+    for (std::uint32_t owner = 1; !m_hints.empty() && owner <= parameters().nodes; ++owner) {
+        for (auto [each, end] = dueHints(NodeId(owner)); each != end; ++each) {
+            out.send(NodeId(owner), HandOff{each->first.key, each->second});
+        }
     }
     out.arm(Timer::Handoff, parameters().handoff);
 }
@@ -99,7 +128,15 @@ void Replication::onMessage(const Moment&, NodeId from, const HandedOff& handed,
     }
     ++m_repaired;
     out.note("has handed {} over to n{}", handed.key, from.value);
+    const auto waiting = dueHints(from).second;
+    const bool makesRoom = rest.empty() && waiting != m_hints.end() && waiting->first.owner == from
+        && held->first < waiting->first;
     hold({from, handed.key}, rest, out);
+    if (makesRoom) {
+        for (auto each = waiting, end = dueHints(from).second; each != end; ++each) {
+            out.send(from, HandOff{each->first.key, each->second});
+        }
+    }
 }
 
 /// Compares one range with one of the other nodes that keep it. The next call continues with the
@@ -119,41 +156,44 @@ void Replication::compareNext(Out& out)
     }
     if (!pairs.empty()) {
         const auto [node, range] = pairs[m_compared++ % pairs.size()];
-        const MerkleTree tree(m_versions, m_ring, range, parameters().merkleDepth);
-        out.send(node, Compare{range, 1, tree.hashAt(1)});
+        out.send(node, Compare{range, 1, m_trees.hashAt(m_versions, range, 1)});
     }
     out.arm(Timer::AntiEntropy, parameters().antiEntropy);
 }
 
 void Replication::onMessage(const Moment&, NodeId from, const Compare& compare, Out& out)
 {
-    if (compare.range >= m_ring.ranges()) {
+    const auto [range, place, hash] = compare;
+    if (range >= m_ring.ranges() || !m_trees.has(place)
+        || m_trees.hashAt(m_versions, range, place) == hash) {
         return;
     }
-    const MerkleTree tree(m_versions, m_ring, compare.range, parameters().merkleDepth);
-    if (!tree.has(compare.place) || tree.hashAt(compare.place) == compare.hash) {
-        return;
-    }
-    if (!tree.isLeaf(compare.place)) {
-        for (const auto child : {2 * compare.place, 2 * compare.place + 1}) {
-            out.send(from, Compare{compare.range, child, tree.hashAt(child)});
+    if (!m_trees.isLeaf(place)) {
+        for (const auto child : {2 * place, 2 * place + 1}) {
+            out.send(from, Compare{range, child, m_trees.hashAt(m_versions, range, child)});
         }
         return;
     }
-    out.send(from,
-             Exchange{compare.range, compare.place, keysOf(compare.range, compare.place), true});
+    sendInParts(from, Exchange{range, place, m_trees.keysOf(m_versions, range, place), true}, out);
 }
 
-Versions Replication::keysOf(std::uint32_t range, std::uint64_t leaf) const
+/// A part of a leaf asks for no reply, because the receiver would return the other parts. This node
+/// gets the receiver's keys in the comparison that the other of the two begins.
+void Replication::sendInParts(NodeId to, Exchange whole, Out& out)
 {
-    Versions keys;
-    for (const auto& [key, versions] : m_versions) {
-        if (m_ring.rangeOf(key) == range
-            && MerkleTree::leafOf(key, parameters().merkleDepth) == leaf) {
-            keys.emplace(key, versions);
+    while (true) {
+        kv::Batch batch(std::numeric_limits<std::size_t>::max());
+        const auto end = std::find_if(whole.keys.begin(), whole.keys.end(), [&](const auto& each) {
+            return !batch.add(bytesOfKey(each.first, each.second));
+        });
+        if (end == whole.keys.end()) {
+            out.send(to, std::move(whole));
+            return;
         }
+        whole.reply = false;
+        out.send(to, Exchange{whole.range, whole.place, {whole.keys.begin(), end}, false});
+        whole.keys.erase(whole.keys.begin(), end);
     }
-    return keys;
 }
 
 void Replication::onMessage(const Moment&, NodeId from, const Exchange& exchange, Out& out)
@@ -161,7 +201,7 @@ void Replication::onMessage(const Moment&, NodeId from, const Exchange& exchange
     if (exchange.range >= m_ring.ranges() || !m_ring.keeps(self(), exchange.range)) {
         return;
     }
-    auto mine = keysOf(exchange.range, exchange.place);
+    auto mine = m_trees.keysOf(m_versions, exchange.range, exchange.place);
     std::string changed;
     for (const auto& [key, versions] : exchange.keys) {
         if (m_ring.rangeOf(key) == exchange.range && keep(key, versions, out)) {
@@ -182,7 +222,7 @@ void Replication::onMessage(const Moment&, NodeId from, const Exchange& exchange
     }
     if (!mine.empty()) {
         m_repaired += mine.size();
-        out.send(from, Exchange{exchange.range, exchange.place, std::move(mine), false});
+        sendInParts(from, Exchange{exchange.range, exchange.place, std::move(mine), false}, out);
     }
 }
 

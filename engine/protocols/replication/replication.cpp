@@ -8,6 +8,7 @@ namespace lightcone::protocols::replication {
 Replication::Replication(node::Seat<Replication> seat)
     : m_seat(std::move(seat))
     , m_ring(m_seat.parameters().nodes, std::min(m_seat.parameters().n, m_seat.parameters().nodes))
+    , m_trees(m_ring, m_seat.parameters().merkleDepth)
 {
 }
 
@@ -23,6 +24,10 @@ void Replication::onStart(const Moment& moment, const Durable& disk, Out& out)
         }
         for (const auto& [hint, versions] : m_hints) {
             hearOf(versions);
+        }
+        // Building large trees takes seconds, which should pass before the node serves.
+        for (std::uint32_t range = 0; range < m_ring.ranges(); ++range) {
+            static_cast<void>(m_trees.hashAt(m_versions, range, 1));
         }
         m_lagEntries = m_hints.size();
         m_conflicts = static_cast<std::uint64_t>(std::ranges::count_if(

@@ -1,7 +1,9 @@
 #pragma once
 
+#include "engine/kv/image.h"
 #include "engine/node/hosted.h"
 #include "engine/protocols/replication/durable.h"
+#include "engine/protocols/replication/merkle_trees.h"
 
 #include <boost/describe/class.hpp>
 
@@ -11,6 +13,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace lightcone::protocols::replication {
@@ -207,8 +210,9 @@ private:
     void hold(const HintKey& hint, const Siblings& versions, Out&);
     void holdFor(const HintKey& hint, const Siblings& versions, Out&);
     void handOff(Out&);
+    [[nodiscard]] std::pair<Hints::const_iterator, Hints::const_iterator> dueHints(NodeId) const;
     void compareNext(Out&);
-    [[nodiscard]] Versions keysOf(std::uint32_t range, std::uint64_t leaf) const;
+    static void sendInParts(NodeId to, Exchange, Out&);
     void onMessage(const Moment&, NodeId, const HandOff&, Out&);
     void onMessage(const Moment&, NodeId, const HandedOff&, Out&);
     void onMessage(const Moment&, NodeId, const Compare&, Out&);
@@ -228,7 +232,9 @@ private:
     [[nodiscard]] LogPlace place() { return {m_log, m_logStart}; }
 
     node::Seat<Replication> m_seat;
+    kv::ImageReader m_imageReader{};
     HashRing m_ring;
+    MerkleTrees m_trees; ///< derived from m_versions
 
     Role m_role = Role::Joining;
     Epoch m_epoch = 1;

@@ -45,18 +45,27 @@ void Replication::sendPiece(NodeId to, const Missing& missing, Out& out)
     }
     const bool isInUse = m_image && missing.offset > 0 && missing.snapshot == m_image->last;
     if (!m_image || (m_image->last != m_snapshot->last && !isInUse)) {
+        auto data = kv::smallImageOf(m_snapshot->store);
+        auto store = data.empty() ? m_snapshot->store : kv::Store();
         m_image = std::make_shared<const SnapshotImage>(
-            SnapshotImage{m_snapshot->last, m_snapshot->starts, kv::imageOf(m_snapshot->store)});
+            SnapshotImage{m_snapshot->last, m_snapshot->starts, std::move(data), std::move(store)});
     }
     const auto& image = *m_image;
-    const bool goesOn = missing.snapshot == image.last && missing.offset <= image.data.size();
+    const auto partAt = [&](std::size_t offset) {
+        return m_imageReader.read(image.data, image.store, offset, parameters().snapshotChunk);
+    };
+    const auto wanted = missing.snapshot == image.last ? missing.offset : 0;
+    auto part = partAt(wanted);
+    if (part.offset != wanted) {
+        part = partAt(0);
+    }
     Piece piece;
     piece.view = view();
     piece.last = image.last;
     piece.starts = image.starts;
-    piece.offset = goesOn ? missing.offset : 0;
-    piece.data = image.data.substr(piece.offset, parameters().snapshotChunk);
-    piece.done = piece.offset + piece.data.size() == image.data.size();
+    piece.offset = part.offset;
+    piece.data = std::move(part.data);
+    piece.done = part.done;
     if (piece.offset == 0) {
         out.note("sends n{} a snapshot up to number {}", to.value, image.last);
     }

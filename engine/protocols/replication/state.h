@@ -67,9 +67,10 @@ struct SnapshotImage
 {
     Index last = 0;
     ViewStarts starts{};
-    std::string data{};
+    std::string data{}; ///< see kv::smallImageOf
+    kv::Store store{}; ///< only if it is too large for `data`
 };
-BOOST_DESCRIBE_STRUCT(SnapshotImage, (), (last, starts, data))
+BOOST_DESCRIBE_STRUCT(SnapshotImage, (), (last, starts, data, store))
 using SnapshotImagePtr = std::shared_ptr<const SnapshotImage>;
 
 /// What a node knows about a follower.

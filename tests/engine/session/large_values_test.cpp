@@ -86,6 +86,41 @@ expect eventually n3.applied == n1.applied and n3.role == backup within 3s
 )");
 }
 
+TEST(LargeValues, ALargeSnapshotIsSentInParts)
+{
+    for (const std::string protocol : {"raft", "paxos", "replication"}) {
+        SCOPED_TRACE(protocol);
+        expectSmallMessages("cluster " + protocol
+                            + R"( nodes=3 snapshotThreshold=2 snapshotChunk=700001
+run 10ms
+crash n3
+run 1s
+load rate=50/s keys=100 length=300000 duration=400ms
+run 1s
+expect size(n1.snapshot.store) > 7
+restart n3
+expect eventually size(n3.store) > 7 and n3.store == n1.store within 3s
+)");
+    }
+}
+
+TEST(LargeValues, ReplicasExchangeALargeLeaf)
+{
+    // Each node takes writes that the other one lacks.
+    expectSmallMessages(R"(
+cluster replication strategy=quorum nodes=2 n=2 r=1 w=1 merkleDepth=0 clients=8 latency=1ms
+run 10ms
+partition {n1} {n2}
+load rate=max keys=30 length=300000 duration=20ms
+run 1s
+request put y 1 to n2
+run 1s
+expect size(n1.versions) > 8 and size(n2.versions) == 1
+heal
+expect eventually n1.versions == n2.versions within 3s
+)");
+}
+
 TEST(LargeValues, AShardMovesWhileItIsWritten)
 {
     expectSmallMessages(R"(

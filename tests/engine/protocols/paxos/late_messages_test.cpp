@@ -83,6 +83,18 @@ TEST(PaxosLateMessages, ALeaderTakesNoSnapshotThatItAskedForBefore)
     EXPECT_EQ(follower.machine().chosenIndex(), 9U);
 }
 
+TEST(PaxosLargeStore, OnlyAnOwnSnapshotMayBeLeftOutOfTheLog)
+{
+    const std::string value(std::size_t{3} << 20, 'v');
+    Process own(3, Parameters{.snapshotThreshold = 4});
+    own.receive(
+        1, Chosen{1, {putOf(1, "a"), putOf(1, "b", 2), putOf(1, "c", 3), putOf(1, value, 4)}, 4});
+    EXPECT_TRUE(Durable::isLargeCompaction(own.written<SaveSnapshot>().at(0).first));
+    Process other(2);
+    other.receive(3, SnapshotPiece{4, 0, kv::imageOf(own.machine().store()), true});
+    EXPECT_FALSE(Durable::isLargeCompaction(other.written<SaveSnapshot>().at(0).first));
+}
+
 TEST(PaxosLateMessages, APieceOfAnOlderSnapshotDoesNotThrowAwayTheNewerOne)
 {
     Process pupil(3);

@@ -125,19 +125,88 @@ TEST(ReplicationMerkleTree, OnlyThePathToADifferenceDiffers)
     }
     auto theirs = mine;
     theirs["17"] = {versionOf(1, 2, "w")};
-    const MerkleTree a(mine, ring, 0, 4);
-    const MerkleTree b(theirs, ring, 0, 4);
-    const auto leaf = MerkleTree::leafOf("17", 4);
+    MerkleTrees a(ring, 4);
+    MerkleTrees b(ring, 4);
+    const auto leaf = a.leafOf("17");
     for (std::uint64_t place = 1; place < 32; ++place) {
         bool above = false;
         for (auto up = leaf; up > 0; up /= 2) {
             above = above || up == place;
         }
-        EXPECT_EQ(a.hashAt(place) != b.hashAt(place), above) << place;
+        EXPECT_EQ(a.hashAt(mine, 0, place) != b.hashAt(theirs, 0, place), above) << place;
         EXPECT_EQ(a.isLeaf(place), place >= 16);
     }
     EXPECT_FALSE(a.has(0));
     EXPECT_FALSE(a.has(32));
+}
+
+TEST(ReplicationMerkleTree, ATreeThatFollowsChangesEqualsANewOne)
+{
+    const HashRing ring(3, 3);
+    Dice dice(1);
+    for (const std::uint32_t depth : {0, 1, 5}) {
+        Versions versions;
+        MerkleTrees kept(ring, depth);
+        for (std::uint64_t i = 1; i <= 500; ++i) {
+            const auto key = std::to_string(dice.below(60));
+            versions[key] = {versionOf(1, i, "v")};
+            kept.noteChange(key);
+            const auto range = static_cast<std::uint32_t>(dice.below(3));
+            const auto place = 1 + dice.below(std::uint64_t{1} << dice.below(depth + 2));
+            ASSERT_EQ(kept.hashAt(versions, range, place),
+                      MerkleTrees(ring, depth).hashAt(versions, range, place));
+            ASSERT_TRUE(kept.keysOf(versions, ring.rangeOf(key), kept.leafOf(key)).contains(key));
+        }
+    }
+}
+
+TEST(ReplicationMerkleTree, ReadsOnlyTheLeafThatChanged)
+{
+    Versions versions;
+    for (int i = 0; i < 1000; ++i) {
+        versions[std::to_string(i)] = {versionOf(1, 1, "v")};
+    }
+    MerkleTrees trees(HashRing(1, 1), 8);
+    const auto root = trees.hashAt(versions, 0, 1);
+    const auto leaf = trees.keysOf(versions, 0, trees.leafOf("17"));
+    ASSERT_LT(leaf.size(), 20U);
+    trees.noteChange("17");
+    EXPECT_EQ(trees.hashAt(leaf, 0, 1), root) << "it needs no other keys";
+}
+
+TEST(ReplicationHints, OnlyAWindowOfThemIsOnItsWay)
+{
+    auto parameters = quorumOf(4);
+    parameters.window = 2;
+    Process process(4, parameters);
+    const Siblings versions{versionOf(1, 1, "v")};
+    for (const auto* key : {"a", "b", "c", "d"}) {
+        process.receive(1, StoreVersions{1, key, versions, NodeId(3)});
+    }
+    const auto sent = [&] {
+        std::string keys;
+        for (const auto& [to, hint] : process.sent<HandOff>()) {
+            keys += hint.key;
+        }
+        return keys;
+    };
+    process.fire(Timer::Handoff);
+    EXPECT_EQ(sent(), "ab");
+    for (const auto& [answered, next] :
+         {std::pair("b", "c"), {"b", ""}, {"a", "d"}, {"c", ""}, {"d", ""}}) {
+        process.receive(3, HandedOff{answered, contextOf(versions)});
+        EXPECT_EQ(sent(), next) << "after " << answered;
+    }
+    EXPECT_TRUE(process.machine().hints().empty());
+}
+
+TEST(ReplicationDisk, OnlyAnOwnLargeSnapshotMayBeLeftOutOfTheLog)
+{
+    auto snapshot = std::make_shared<Snapshot>();
+    EXPECT_FALSE(Durable::isLargeCompaction(SaveSnapshot{snapshot, 0}));
+    snapshot->store.apply(kv::Put{"x", std::string(std::size_t{3} << 20, 'v')});
+    EXPECT_TRUE(Durable::isLargeCompaction(SaveSnapshot{snapshot, 0}));
+    EXPECT_FALSE(Durable::isLargeCompaction(Rebuild{snapshot, {}}));
 }
 
 TEST(ReplicationParameters, SayWhatIsExpected)

@@ -1,0 +1,91 @@
+#include "engine/protocols/replication/merkle_trees.h"
+
+#include "engine/core/hash.h"
+#include "engine/describe/described.h"
+
+#include <bit>
+#include <utility>
+
+namespace lightcone::protocols::replication {
+
+std::uint64_t MerkleTrees::leafOf(std::string_view key) const
+{
+    // Uses other bits of the hash than the ones that chose the range.
+    const auto bits = placeOf(key) >> 32U;
+    return (std::uint64_t{1} << m_depth) + (bits & ((std::uint64_t{1} << m_depth) - 1));
+}
+
+void MerkleTrees::noteChange(const std::string& key)
+{
+    if (m_vertices.empty()) {
+        return;
+    }
+    const auto leaf = leafOf(key);
+    auto index = 1 + m_ring.rangeOf(key);
+    for (auto level = m_depth; level > 0; --level) {
+        m_vertices[index].hash.reset();
+        const auto side = (leaf >> (level - 1)) & 1U;
+        if (m_vertices[index].children.at(side) == 0) {
+            m_vertices[index].children.at(side) = static_cast<std::uint32_t>(m_vertices.size());
+            m_vertices.emplace_back();
+        }
+        index = m_vertices[index].children.at(side);
+    }
+    m_vertices[index].hash.reset();
+    m_vertices[index].keys.insert(key);
+}
+
+std::uint32_t MerkleTrees::vertexAt(const Versions& versions, std::uint32_t range,
+                                    std::uint64_t place)
+{
+    if (m_vertices.empty()) {
+        m_vertices.assign(1 + m_ring.ranges(), Vertex{.hash = 0});
+        for (const auto& [key, siblings] : versions) {
+            noteChange(key);
+        }
+    }
+    if (range >= m_ring.ranges() || !has(place)) {
+        return 0;
+    }
+    auto index = 1 + range;
+    for (auto level = std::bit_width(place) - 1; level > 0; --level) {
+        index = m_vertices[index].children.at((place >> (level - 1)) & 1U);
+    }
+    return index;
+}
+
+std::uint64_t MerkleTrees::hashOf(const Versions& versions, std::uint32_t index)
+{
+    auto& vertex = m_vertices[index];
+    if (vertex.hash) {
+        return *vertex.hash;
+    }
+    if (vertex.keys.empty()) {
+        const auto [left, right] = vertex.children;
+        return vertex.hash.emplace(
+            describe::hashOf(std::pair(hashOf(versions, left), hashOf(versions, right))));
+    }
+    Hasher hasher;
+    for (const auto& key : vertex.keys) {
+        hasher.add(describe::toBytes(std::pair(key, versions.at(key))));
+    }
+    return vertex.hash.emplace(hasher.value());
+}
+
+std::uint64_t MerkleTrees::hashAt(const Versions& versions, std::uint32_t range,
+                                  std::uint64_t place)
+{
+    return hashOf(versions, vertexAt(versions, range, place));
+}
+
+Versions MerkleTrees::keysOf(const Versions& versions, std::uint32_t range, std::uint64_t leaf)
+{
+    const auto index = vertexAt(versions, range, leaf);
+    Versions keys;
+    for (const auto& key : m_vertices[index].keys) {
+        keys.emplace_hint(keys.end(), key, versions.at(key));
+    }
+    return keys;
+}
+
+} // namespace lightcone::protocols::replication

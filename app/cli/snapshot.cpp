@@ -6,38 +6,103 @@
 #include "engine/live/log_format.h"
 #include "engine/node/catalog.h"
 
+#include <algorithm>
+#include <chrono>
 #include <fmt/format.h>
 #include <functional>
 #include <iostream>
+#include <optional>
+#include <thread>
+#include <utility>
 
 namespace lightcone::cli {
 
 namespace {
 
-Result<describe::Value> stateOfMember(OperatorLink& link, const node::Card& card, NodeId id)
+Result<describe::Value> stateOfMember(OperatorLink& link, const node::Card& card,
+                                      const live::MemberAddress& member)
 {
-    const auto& members = link.admin().known().welcome.members;
-    const auto member = std::ranges::find(members, id, &live::MemberAddress::id);
-    if (member == members.end()) {
-        return fail("the cluster's members have just changed: try again");
-    }
-    const auto answers = link.admin().ask({member->control}, live::Inspect{1, live::Topic::State},
+    const auto answers = link.admin().ask({member.control}, live::Inspect{1, live::Topic::State},
                                           std::chrono::minutes(5));
     const auto& answer = answers.front();
     if (!answer.whyNot.empty()) {
-        return fail(member->name + " does not send its state: " + answer.whyNot);
+        return fail(member.name + " does not send its state: " + answer.whyNot);
     }
     if (answer.welcome.shapes != live::watchedShapes(card)) {
-        return fail(member->name + " runs another build of " + card.id
+        return fail(member.name + " runs another build of " + card.id
                     + ", whose state this one cannot read");
     }
     const auto checkpoint = describe::fromBytes<live::Checkpoint>(answer.body);
     return checkpoint ? describe::decodeValue(card.state, checkpoint->state) : checkpoint.error();
 }
 
-/// The node that answers a read has applied every write that was acknowledged before. Its store is
-/// copied between two steps.
-Result<live::StoreSnapshot> readStore(OperatorLink& link)
+/// The applied index of this member, if it has led since before the last refresh.
+std::optional<std::int64_t> appliedByLeader(OperatorLink& link, const std::string& name)
+{
+    const auto before = link.health();
+    if (before.leader != name || !link.refresh() || link.health().leader != name) {
+        return std::nullopt;
+    }
+    const auto& status = link.health().member(name)->status;
+    return status.term == before.member(name)->status.term ? std::optional(status.applied)
+                                                           : std::nullopt;
+}
+
+/// The name of a follower that has applied this index. Empty if none has within 2 s.
+std::string followerAt(OperatorLink& link, std::int64_t index)
+{
+    const auto deadline = live::steadyNow() + std::chrono::seconds(2);
+    while (true) {
+        bool mayCome = false;
+        for (const auto& member : link.health().members) {
+            if (member.votes && member.whyDown.empty() && !member.status.leads) {
+                if (member.status.applied >= index) {
+                    return member.name;
+                }
+                mayCome = true;
+            }
+        }
+        if (!mayCome || live::steadyNow() >= deadline) {
+            return {};
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+        static_cast<void>(link.refresh()); // the next round tries again
+    }
+}
+
+/// A state with all writes that the answering node has applied. A node pauses while it encodes its
+/// state, and a leader that pauses is replaced. So the state comes from a follower if possible.
+Result<describe::Value> stateAfterRead(OperatorLink& link, const node::Card& card, NodeId answerer,
+                                       std::string& source)
+{
+    const auto members = link.admin().known().welcome.members;
+    const auto leader = std::ranges::find(members, answerer, &live::MemberAddress::id);
+    if (leader == members.end()) {
+        return fail("the cluster's members have just changed: try again");
+    }
+    const auto index = appliedByLeader(link, leader->name);
+    source = index ? followerAt(link, *index) : "";
+    if (const auto follower = std::ranges::find(members, source, &live::MemberAddress::name);
+        follower != members.end()) {
+        auto state = stateOfMember(link, card, *follower);
+        // It may have restarted meanwhile.
+        const auto* applied = state ? state->findFacet(describe::Facet::Applied) : nullptr;
+        if (applied != nullptr && std::cmp_greater_equal(applied->asUInt(), index.value_or(0))) {
+            return state;
+        }
+    }
+    source = leader->name;
+    return stateOfMember(link, card, *leader);
+}
+
+struct ReadStore
+{
+    live::StoreSnapshot snapshot;
+    std::string source; ///< the member that it comes from
+};
+
+/// The node that answers a read has applied every write that was acknowledged before.
+Result<ReadStore> readStore(OperatorLink& link)
 {
     const auto& health = link.health();
     const auto* protocol = node::findProtocol(health.protocol);
@@ -48,7 +113,9 @@ Result<live::StoreSnapshot> readStore(OperatorLink& link)
         return unsuited;
     }
     const auto read = link.request("get snapshot");
-    const auto state = read ? stateOfMember(link, protocol->card(), read->by) : read.error();
+    std::string source;
+    const auto state =
+        read ? stateAfterRead(link, protocol->card(), read->by, source) : read.error();
     if (!state) {
         return state.error();
     }
@@ -62,7 +129,7 @@ Result<live::StoreSnapshot> readStore(OperatorLink& link)
         snapshot.entries.emplace_hint(snapshot.entries.end(), pairs[i].asText(),
                                       pairs[i + 1].asText());
     }
-    return snapshot;
+    return ReadStore{std::move(snapshot), std::move(source)};
 }
 
 /// Many clients at once, so that they share commits.
@@ -111,11 +178,12 @@ Result<void> saveSnapshot(const Options& given, const std::string& where, const 
         return Error{"is the cluster file: expected another file for the snapshot", file};
     }
     const auto link = OperatorLink::open(given, where);
-    const auto snapshot = link ? readStore(**link) : link.error();
-    auto written = snapshot ? writeFile(file, live::encodeSnapshot(*snapshot)) : snapshot.error();
+    const auto read = link ? readStore(**link) : link.error();
+    auto written = read ? writeFile(file, live::encodeSnapshot(read->snapshot)) : read.error();
     if (written) {
-        std::cout << fmt::format("saved {} keys of cluster {} in {}\n", snapshot->entries.size(),
-                                 snapshot->cluster, file);
+        std::cout << fmt::format("saved {} keys of cluster {} from {} in {}\n",
+                                 read->snapshot.entries.size(), read->snapshot.cluster,
+                                 read->source, file);
     }
     return written;
 }
@@ -136,13 +204,14 @@ Result<void> loadSnapshot(const Options& given, const std::string& where, const 
         return present.error();
     }
     // An interrupted restore leaves a part of the snapshot, and nothing else.
-    if (!std::ranges::includes(snapshot->entries, present->entries)) {
-        return fail("cluster " + present->cluster + " has data of its own: expected a new cluster");
+    if (!std::ranges::includes(snapshot->entries, present->snapshot.entries)) {
+        return fail("cluster " + present->snapshot.cluster
+                    + " has data of its own: expected a new cluster");
     }
     auto done = putAll(**link, snapshot->entries);
     if (done) {
         std::cout << fmt::format("restored {} keys into cluster {}\n", snapshot->entries.size(),
-                                 present->cluster);
+                                 present->snapshot.cluster);
     }
     return done;
 }

@@ -180,7 +180,13 @@ TEST_F(Operator, RestoresASnapshotIntoANewCluster)
     cluster.startAll();
     ask(file, "put x 1");
     ask(file, R"(put "a \"key\"" "two\nlines \xff")");
-    EXPECT_THAT(succeed({"snapshot", file, at("backup")}), HasSubstr("saved 2 keys"));
+    // A leader would pause. It is only asked if it has just changed, or the followers are slow.
+    EXPECT_TRUE(eventually([&] {
+        const std::string leader(untilHealthy().at("leader").as_string());
+        const auto said = succeed({"snapshot", file, at("backup")});
+        EXPECT_THAT(said, HasSubstr("saved 2 keys"));
+        return said.find(" from " + leader + " in ") == std::string::npos;
+    }));
     ask(file, "put x 2");
     EXPECT_THAT(cli({"restore", file, at("backup")}).output, HasSubstr("has data of its own"));
     test::RealCluster fresh(1);

@@ -112,7 +112,7 @@ std::string Host::whyRefused(const node::Payload& request, std::size_t bytes) co
 Result<void> Host::grow(node::SetupPtr setup)
 {
     if (m_node) {
-        auto grown = m_plan.protocol->restoreNode(m_plan.self, setup, m_node->describe());
+        auto grown = m_plan.protocol->reseat(m_plan.self, setup, *m_node);
         if (!grown) {
             return grown.error();
         }

@@ -5,11 +5,15 @@
 #include "engine/node/parameters.h"
 #include "engine/node/protocol.h"
 
+#include <boost/describe/members.hpp>
+#include <boost/mp11/algorithm.hpp>
+
 #include <concepts>
 #include <memory>
 #include <optional>
 #include <span>
 #include <string>
+#include <type_traits>
 #include <utility>
 
 namespace lightcone::node {
@@ -338,6 +342,22 @@ public:
             return std::move(*wrong);
         }
         return std::unique_ptr<Node>(std::move(node));
+    }
+
+    /// Copies the described members. They share large data, which would take seconds to describe.
+    [[nodiscard]] Result<std::unique_ptr<Node>> reseat(NodeId self, const SetupPtr& setup,
+                                                       const Node& node) const override
+    {
+        if constexpr (std::is_copy_assignable_v<P>) {
+            using Members = boost::describe::describe_members<P, boost::describe::mod_any_access>;
+            P machine(Seat<P>{self, setup});
+            const auto& old = machineOf<P>(node);
+            boost::mp11::mp_for_each<Members>(
+                [&](auto member) { machine.*member.pointer = old.*member.pointer; });
+            return std::unique_ptr<Node>(std::make_unique<HostedNode<P>>(std::move(machine)));
+        } else {
+            return Protocol::reseat(self, setup, node);
+        }
     }
 
     [[nodiscard]] Result<std::unique_ptr<Disk>>

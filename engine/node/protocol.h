@@ -59,6 +59,13 @@ public:
     [[nodiscard]] virtual Result<std::unique_ptr<Disk>>
     restoreDisk(const describe::Value&) const = 0;
 
+    /// Creates a node with the state of this one and another setup, such as one with more members.
+    [[nodiscard]] virtual Result<std::unique_ptr<Node>> reseat(NodeId self, const SetupPtr& setup,
+                                                               const Node& node) const
+    {
+        return restoreNode(self, setup, node.describe());
+    }
+
     /// Decodes a disk that Disk::encode() of the same build wrote.
     [[nodiscard]] virtual Result<std::unique_ptr<Disk>> disk(BytesView) const = 0;
 

@@ -1,3 +1,4 @@
+#include "engine/node/catalog.h"
 #include "tests/engine/protocols/raft/server.h"
 
 #include <gmock/gmock.h>
@@ -34,6 +35,20 @@ TEST(LargeStore, ADiskWithoutItsSnapshotsGivesTheSameStore)
     server.receive(1, heartbeat);
     EXPECT_EQ(restarted.store().size(), entries);
     EXPECT_TRUE(restarted.store() == server.machine().store());
+}
+
+TEST(LargeStore, ANodeWithMoreMembersSharesItsStore)
+{
+    Server server(2, Parameters{});
+    server.receive(1, AppendEntries{1, 0, 0, {{1, {}, kv::Put{"x", "1"}}}, 1, 1});
+    const node::HostedNode<Raft> old(server.machine());
+    const auto setup = Server::setupOf(Parameters{.spares = 1});
+    const auto grown = node::findProtocol("raft")->reseat(NodeId(2), setup, old).value();
+    EXPECT_EQ(grown->describe(), old.describe());
+    const auto& raft = node::machineOf<Raft>(*grown);
+    EXPECT_GT(setup.use_count(), 1) << "the node has the new setup";
+    ASSERT_EQ(raft.store().size(), 1U);
+    EXPECT_EQ(raft.store().entries().find("x"), old.machine().store().entries().find("x"));
 }
 
 TEST(LargeStore, SnapshotsCostAFewKeysForEachEntry)

@@ -60,8 +60,9 @@ int print(const TimedAnswer& asked, const describe::NodeNames& names, bool asJso
         std::cout << word << (by.empty() ? "" : " by " + by) << " in " << toText(asked.took)
                   << (value.exists() ? ": " + describe::toText(value, names) : "") << '\n';
         if (answered.answer == node::Answer::Unknown) {
-            std::cerr << "lightcone-cli request: no node answered in time: the request may or may "
-                         "not be executed\n";
+            std::cerr << "lightcone-cli request: "
+                      << (value.exists() ? "" : "no node answered in time: ")
+                      << "the request may or may not be executed\n";
         }
     }
     return answered.answer == node::Answer::Done ? fine : failed;

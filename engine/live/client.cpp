@@ -483,8 +483,9 @@ private:
         const auto told = std::move(*waiting);
         open.erase(waiting);
         const auto* refusal = node::payloadIf<node::Refusal>(what.body.get());
-        const bool mayBeExecuted =
-            told.tries > 1 && refusal != nullptr && refusal->reason.starts_with(diskFullRefusal);
+        const bool mayBeExecuted = refusal != nullptr
+            && (refusal->reason.starts_with(largeAnswerRefusal)
+                || (told.tries > 1 && refusal->reason.starts_with(diskFullRefusal)));
         if (told.onAnswered) {
             told.onAnswered({what.request, mayBeExecuted ? node::Answer::Unknown : what.answer,
                              what.by, what.body, told.tries});

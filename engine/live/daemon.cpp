@@ -16,6 +16,7 @@
 #include <boost/json.hpp>
 
 #include <algorithm>
+#include <deque>
 #include <utility>
 
 namespace lightcone::live {
@@ -26,27 +27,31 @@ namespace {
 constexpr auto betweenFlushes = std::chrono::milliseconds(5);
 
 constexpr auto betweenReports = std::chrono::milliseconds(250);
+constexpr std::size_t reportsInStall = std::chrono::seconds(stallSeconds) / betweenReports;
+
+/// The number in a field of the state, or -1.
+std::int64_t numberIn(const describe::Value& value)
+{
+    // A ballot begins with its round.
+    const auto& first =
+        value.exists() && !value.children().empty() ? value.children().front() : value;
+    return first.exists() && first.isNumber() ? static_cast<std::int64_t>(first.asReal()) : -1;
+}
 
 /// Fills in the status from the facets of the protocol's state.
 void describeProtocol(const node::Card& card, const node::Setup& setup, const node::Node& node,
                       NodeStatus& status)
 {
     using describe::Facet;
-    const auto number = [](const describe::Value& value) {
-        // A ballot begins with its round.
-        const auto& first =
-            value.exists() && !value.children().empty() ? value.children().front() : value;
-        return first.exists() && first.isNumber() ? static_cast<std::int64_t>(first.asReal()) : -1;
-    };
     if (const auto role = fieldWith(card, node, Facet::Role); role.exists()) {
         status.role = describe::toText(role);
     }
-    status.committed = number(fieldWith(card, node, Facet::Committed));
-    status.applied = number(fieldWith(card, node, Facet::Applied));
+    status.committed = numberIn(fieldWith(card, node, Facet::Committed));
+    status.applied = numberIn(fieldWith(card, node, Facet::Applied));
     if (const auto term = fieldWith(card, node, Facet::Epoch);
         term.exists() && status.committed >= 0) {
         status.term = describe::brief(term);
-        status.termNumber = number(term);
+        status.termNumber = numberIn(term);
     }
     const auto configurations = node.field("configurations");
     if (!changesMembers(card) || !configurations.exists() || configurations.children().empty()) {
@@ -326,6 +331,11 @@ private:
     {
         m_peers->reportToAll();
         static_cast<void>(m_records->flush()); // the next round tries again
+        if (m_recentCommits.size() > reportsInStall) {
+            m_recentCommits.pop_front();
+        }
+        m_recentCommits.push_back(numberIn(
+            fieldWith(m_plan.protocol->card(), m_host->node(), describe::Facet::Committed)));
         // The text counts days, so it is logged once a day.
         if (auto warning = m_plan.tls ? expiryWarning(*m_plan.tls) : "";
             warning != m_expiryWarning) {
@@ -412,6 +422,7 @@ private:
     boost::asio::steady_timer m_flushing;
     boost::asio::steady_timer m_reporting;
     Instant m_begun = steadyNow();
+    std::deque<std::int64_t> m_recentCommits; ///< the committed index at each of the last reports
     std::string m_expiryWarning; ///< the last one in the log
     std::unique_ptr<MetricsPort> m_metrics;
     ControlPort m_control;
@@ -472,6 +483,9 @@ NodeStatus Daemon::Inside::status() const
     NodeStatus status;
     describeProtocol(m_plan.protocol->card(), *m_plan.setup, m_host->node(), status);
     describeDisk(filesystem(), m_plan.directory, status);
+    if (m_recentCommits.size() > reportsInStall) {
+        status.committedBefore = m_recentCommits.front();
+    }
     status.leads = m_host->roles().leads(m_host->node());
     status.roleSeconds = secondsSince(m_host->roles().since());
     status.leaderChanges = m_host->roles().leaderChanges();

@@ -157,14 +157,13 @@ public:
         if (!m_connection) {
             return;
         }
-        ReplyHeader header{request, answer, {}};
+        m_body.clear();
+        ReplyHeader header{request, encodeAnswer(answer, *body, m_body), {}};
         if (const auto* redirect = node::payloadIf<node::Redirect>(body.get())) {
             header.address = addressOf(redirect->to);
         }
         m_head.clear();
-        m_body.clear();
         append(header, m_head);
-        body->encode(m_body);
         if (!m_connection->send(FrameKind::Reply, m_head, m_body)) {
             std::exchange(m_connection, nullptr)->close("too many replies are waiting to be read");
         }

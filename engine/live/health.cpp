@@ -6,6 +6,19 @@
 
 namespace lightcone::live {
 
+namespace {
+
+/// Whether a member stands still at an index that others passed `stallSeconds` ago or earlier.
+bool isStalled(const NodeStatus& status, std::int64_t othersBefore)
+{
+    // Some roles, such as a monitor, keep no log and stay at 0.
+    const bool follows = status.committed > 0 || status.role == "follower"
+        || status.role == "learner" || status.role == "joining";
+    return follows && status.committed == status.committedBefore && status.committed < othersBefore;
+}
+
+} // namespace
+
 const MemberHealth* ClusterHealth::member(const std::string& name) const
 {
     const auto found = std::ranges::find(members, name, &MemberHealth::name);
@@ -23,9 +36,11 @@ void conclude(ClusterHealth& health)
     });
     health.leader = best.status.leads ? best.name : "";
     std::int64_t committed = -1;
+    std::int64_t committedBefore = -1;
     bool allReport = true;
     for (auto& member : health.members) {
         committed = std::max(committed, member.status.committed);
+        committedBefore = std::max(committedBefore, member.status.committedBefore);
         allReport = allReport && (!member.whyDown.empty() || member.status.upSeconds >= 0);
         member.removed = std::ranges::any_of(health.members, [&](const MemberHealth& other) {
             return std::ranges::count(other.status.removed, member.name) != 0;
@@ -34,8 +49,11 @@ void conclude(ClusterHealth& health)
             && (best.status.voters.empty()
                 || std::ranges::count(best.status.voters, member.name) != 0);
     }
-    // Leaderless strategies commit no log.
-    if (health.leader.empty() && allReport && (committed > 0 || !best.status.voters.empty())) {
+    // Leaderless strategies commit no log, and Paxos needs no leader for a single value.
+    const bool isSingle = std::ranges::any_of(
+        health.members, [](const MemberHealth& each) { return each.status.role == "proposer"; });
+    if (health.leader.empty() && allReport && !isSingle
+        && (committed > 0 || !best.status.voters.empty())) {
         health.problems.emplace_back("no member leads");
     }
     for (auto& member : health.members) {
@@ -49,6 +67,10 @@ void conclude(ClusterHealth& health)
         if (!health.leader.empty() && member.votes && status.roleSeconds >= 2
             && (status.role == "candidate" || status.role == "preCandidate")) {
             health.problems.push_back(member.name + " does not hear the leader " + health.leader);
+        } else if (member.votes && isStalled(status, committedBefore)) {
+            health.problems.push_back(
+                fmt::format("{} has stayed at entry {} of {} for at least {} s", member.name,
+                            status.committed, committed, stallSeconds));
         }
         if (member.whyDown.empty() && status.upSeconds < 0) {
             health.problems.push_back(member.name + " answers, but its build reports no status");

@@ -54,6 +54,10 @@ public:
     virtual void onAnswer(RequestId, node::Answer, const node::PayloadPtr& body) = 0;
 };
 
+/// Encodes an answer into the empty `out`. If no frame could carry it, `out` gets a refusal that
+/// says so. Returns the kind of answer that `out` holds.
+node::Answer encodeAnswer(node::Answer, const node::Payload& body, Bytes& out);
+
 struct HostPlan
 {
     const node::Protocol* protocol = nullptr;

@@ -1,7 +1,10 @@
+#include "engine/describe/described.h"
 #include "engine/live/clocks.h"
 #include "engine/live/host.h"
+#include "engine/live/link.h"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <utility>
 
 /// Performs the effects of a step: writes and timers first, then messages and replies as soon as
@@ -13,7 +16,20 @@ namespace {
 // Limits the memory for messages that faults hold or delay.
 constexpr std::size_t mostDetained = 100'000;
 
+constexpr std::size_t mostAnswerBytes = LinkSettings{}.mostFrame - 1024;
+
 } // namespace
+
+node::Answer encodeAnswer(node::Answer answer, const node::Payload& body, Bytes& out)
+{
+    body.encode(out);
+    if (out.size() <= mostAnswerBytes) {
+        return answer;
+    }
+    out = describe::toBytes(node::Refusal{fmt::format(
+        "{}expected at most {} bytes, found {}", largeAnswerRefusal, mostAnswerBytes, out.size())});
+    return node::Answer::Refused;
+}
 
 void Host::perform(std::uint64_t step)
 {
@@ -155,8 +171,8 @@ void Host::answer(const Outgoing& outgoing)
         const auto answered = std::move(once->second);
         m_answered.erase(once);
         Bytes body;
-        outgoing.payload->encode(body);
-        answered(outgoing.answer, std::move(body));
+        const auto answer = encodeAnswer(outgoing.answer, *outgoing.payload, body);
+        answered(answer, std::move(body));
         return;
     }
     const auto found = m_askers.find(outgoing.request.client);

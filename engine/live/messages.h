@@ -167,6 +167,9 @@ BOOST_DESCRIBE_STRUCT(Roster, (), (added, removed))
 /// nothing about earlier attempts of the same request.
 constexpr std::string_view diskFullRefusal = "no disk space: ";
 
+/// The prefix of a refusal that replaces an answer. The request was executed.
+constexpr std::string_view largeAnswerRefusal = "the answer is too large: ";
+
 /// Precedes a message. The connection's Hello gives the sender and its incarnation.
 struct MessageHeader
 {

@@ -9,6 +9,9 @@
 
 namespace lightcone::live {
 
+/// A member that is behind and commits nothing for so long is reported.
+constexpr std::int64_t stallSeconds = 5;
+
 /// The status that a node reports on its control port and in its metrics. Numbers are -1 where they
 /// do not apply or are not known.
 struct NodeStatus
@@ -19,6 +22,7 @@ struct NodeStatus
     std::string term{}; ///< or ballot, or epoch
     std::int64_t termNumber = -1;
     std::int64_t committed = -1; ///< an index of the replicated log
+    std::int64_t committedBefore = -1; ///< that index `stallSeconds` ago
     std::int64_t applied = -1;
     std::vector<std::string> voters{}; ///< empty if the protocol has fixed members
     std::vector<std::string> removed{};
@@ -37,9 +41,10 @@ struct NodeStatus
     std::int64_t commits = -1;
 };
 BOOST_DESCRIBE_STRUCT(NodeStatus, (),
-                      (role, leads, roleSeconds, term, termNumber, committed, applied, voters,
-                       removed, unreached, dataBytes, freeBytes, diskFull, certificateExpires,
-                       alarms, upSeconds, leaderChanges, requests, refused, messages, commits))
+                      (role, leads, roleSeconds, term, termNumber, committed, committedBefore,
+                       applied, voters, removed, unreached, dataBytes, freeBytes, diskFull,
+                       certificateExpires, alarms, upSeconds, leaderChanges, requests, refused,
+                       messages, commits))
 
 boost::json::object statusJson(const NodeStatus&);
 

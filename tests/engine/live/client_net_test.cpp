@@ -1,3 +1,5 @@
+#include "engine/describe/described.h"
+#include "engine/kv/operation.h"
 #include "engine/live/certificates.h"
 #include "engine/live/client.h"
 #include "engine/live/load.h"
@@ -66,11 +68,16 @@ protected:
 
     Answered ask(ClusterClient& client, const std::string& words, NodeId only = {})
     {
+        SCOPED_TRACE(words);
+        return ask(client, request(words), only);
+    }
+
+    Answered ask(ClusterClient& client, const node::PayloadPtr& body, NodeId only = {})
+    {
         std::optional<Answered> answered;
         client.submit(
-            client.addClient(), request(words), [&](const Answered& given) { answered = given; },
-            only);
-        EXPECT_TRUE(cluster.runUntil([&] { return answered.has_value(); })) << words;
+            client.addClient(), body, [&](const Answered& given) { answered = given; }, only);
+        EXPECT_TRUE(cluster.runUntil([&] { return answered.has_value(); }));
         return answered.value_or(Answered{});
     }
 
@@ -320,6 +327,33 @@ TEST_F(TransactionLoadTest, SupportsEveryProtocol)
     EXPECT_EQ(begun["Transfer"] + begun["Read"] + begun["Write"], 80U);
     EXPECT_GT(begun["Transfer"], 5U);
     EXPECT_GT(keys.size(), 20U);
+}
+
+struct ScanTest : ClientTest
+{
+    ScanTest()
+        : ClientTest({"partitioning",
+                      {{"strategy", "range"}, {"nodes", "3"}, {"bounds", "h p"}, {"retry", "20s"}},
+                      false,
+                      {}})
+    {
+    }
+};
+
+TEST_F(ScanTest, AnAnswerThatIsTooLargeIsExplained)
+{
+    auto patient = plan();
+    patient.settings.timeout = patient.settings.patience = std::chrono::seconds(25);
+    auto client = opened(patient);
+    const std::string value(std::size_t{11} << 20, 'v');
+    for (const std::string key : {"a", "k", "x"}) {
+        const auto put = describe::toValue(kv::Operation(kv::Put{key, value}));
+        const auto body = cluster.protocol->payload(node::PayloadRole::Request, put).value();
+        ASSERT_EQ(ask(*client, body).answer, node::Answer::Done);
+    }
+    const auto scan = ask(*client, "scan a z {}");
+    EXPECT_EQ(scan.answer, node::Answer::Unknown) << "the node has executed the request";
+    EXPECT_THAT(textOf(scan), HasSubstr("the answer is too large: expected at most"));
 }
 
 TEST(ClientOrder, InTiersTheFirstAddressIsAskedFirstEvenIfAnotherWasQuicker)

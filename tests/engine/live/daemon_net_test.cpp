@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <fmt/format.h>
+
 /// Complete nodes on loopback in this process, with real sockets and disks.
 namespace lightcone::live {
 namespace {
@@ -141,6 +143,37 @@ INSTANTIATE_TEST_SUITE_P(Catalog, EveryProtocol,
                          ::testing::ValuesIn(node::catalog().begin(), node::catalog().end()),
                          [](const auto& tested) { return tested.param->card().id; });
 
+class LargeStore : public ::testing::TestWithParam<std::string>
+{
+};
+
+INSTANTIATE_TEST_SUITE_P(All, LargeStore, ::testing::Values("raft", "paxos", "replication"),
+                         [](const auto& each) { return each.param; });
+
+// The nodes leave its snapshots out of their logs.
+TEST_P(LargeStore, SurvivesARestartOfAllNodes)
+{
+    boost::asio::io_context io;
+    Loopback cluster(io, {GetParam(), {{"nodes", "3"}, {"snapshotThreshold", "4"}}});
+    AskingClient client(io, *cluster.protocol);
+    const std::vector addresses{cluster.members[0].peer, cluster.members[1].peer,
+                                cluster.members[2].peer};
+    constexpr char keys = 18;
+    const auto valueOf = [](char key) { return std::string(250'000, key); };
+    for (char key = 'a'; key < 'a' + keys; ++key) {
+        const auto put = client.ask(addresses, fmt::format("put {} {}", key, valueOf(key)));
+        ASSERT_EQ(put.answer, node::Answer::Done) << put.text;
+    }
+    cluster.daemons.clear();
+    for (const auto& member : cluster.members) {
+        cluster.start(member.id);
+    }
+    for (char key = 'a'; key < 'a' + keys; ++key) {
+        const auto get = client.ask(addresses, fmt::format("get {}", key));
+        EXPECT_NE(get.text.find(valueOf(key)), std::string::npos) << key;
+    }
+}
+
 class Faulty : public ::testing::Test
 {
 protected:
@@ -186,6 +219,15 @@ TEST_F(Faulty, IsolatedLeaderReturnsAsAFollower)
     ASSERT_EQ(client.ask(addressesBut(old), "put x 1").answer, node::Answer::Done);
     everybody(faults::HealAll{});
     EXPECT_TRUE(cluster.runUntil([&] { return cluster.isLevelWithLeader(old); }));
+}
+
+TEST_F(Faulty, StatusHasAnEarlierCommittedIndex)
+{
+    const auto& daemon = *cluster.daemons.begin()->second;
+    ASSERT_TRUE(cluster.runUntil([&] { return daemon.status().committedBefore >= 0; }));
+    EXPECT_GE(daemon.status().upSeconds, stallSeconds);
+    EXPECT_EQ(daemon.status().committedBefore, 0) << "the index at the node's start";
+    EXPECT_TRUE(cluster.runUntil([&] { return daemon.status().committedBefore > 0; }));
 }
 
 TEST_F(Faulty, PausedLeaderIsReplaced)

@@ -36,7 +36,7 @@ Result<describe::Value> stateOfMember(OperatorLink& link, const node::Card& card
     return checkpoint ? describe::decodeValue(card.state, checkpoint->state) : checkpoint.error();
 }
 
-/// The applied index of this member, if it has led since before the last refresh.
+/// Refreshes the health. Returns the member's applied index if it still leads in the same term.
 std::optional<std::int64_t> appliedByLeader(OperatorLink& link, const std::string& name)
 {
     const auto before = link.health();
@@ -85,7 +85,7 @@ Result<describe::Value> stateAfterRead(OperatorLink& link, const node::Card& car
     if (const auto follower = std::ranges::find(members, source, &live::MemberAddress::name);
         follower != members.end()) {
         auto state = stateOfMember(link, card, *follower);
-        // It may have restarted meanwhile.
+        // The follower may have restarted meanwhile, with a lower index.
         const auto* applied = state ? state->findFacet(describe::Facet::Applied) : nullptr;
         if (applied != nullptr && std::cmp_greater_equal(applied->asUInt(), index.value_or(0))) {
             return state;

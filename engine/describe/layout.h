@@ -94,7 +94,7 @@ struct Layout
     const void* (*held)(const void* variant) = nullptr;
     void* (*emplace)(void* variant, std::size_t index) = nullptr; ///< gives the new alternative
 
-    /// Set if the type has a compiled codec. A value inside another value does not use them.
+    /// The compiled codec, if the type has one. It is not used for nested values.
     void (*encode)(const void* object, ByteWriter& writer) = nullptr;
     void (*decode)(void* object, ByteReader& reader) = nullptr;
 

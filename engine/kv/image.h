@@ -31,8 +31,8 @@ struct ImagePart
     bool done = false; ///< it reaches the image's end
 };
 
-/// Cuts parts from an image. Of a large store it encodes only the entries of each part. It keeps an
-/// index of the last such store, which follows from that store and is not part of a node's state.
+/// Reads an image part by part. For a large store, it encodes only the requested entries.
+/// It caches an index of the last large store. That cache is not part of a node's state.
 class ImageReader
 {
 public:

@@ -8,7 +8,7 @@ namespace lightcone::live {
 
 namespace {
 
-/// Whether a member stands still at an index that others passed `stallSeconds` ago or earlier.
+/// Whether a member has been behind for `stallSeconds` without any progress.
 bool isStalled(const NodeStatus& status, std::int64_t othersBefore)
 {
     // Some roles, such as a monitor, keep no log and stay at 0.

@@ -54,8 +54,8 @@ public:
     virtual void onAnswer(RequestId, node::Answer, const node::PayloadPtr& body) = 0;
 };
 
-/// Encodes an answer into the empty `out`. If no frame could carry it, `out` gets a refusal that
-/// says so. Returns the kind of answer that `out` holds.
+/// Encodes an answer into the empty `out`. An answer that is too large for a frame becomes a
+/// refusal. Returns Refused in that case, and otherwise the given kind.
 node::Answer encodeAnswer(node::Answer, const node::Payload& body, Bytes& out);
 
 struct HostPlan

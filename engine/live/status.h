@@ -9,7 +9,7 @@
 
 namespace lightcone::live {
 
-/// A member that is behind and commits nothing for so long is reported.
+/// The health reports a member that is behind and commits nothing for this long.
 constexpr std::int64_t stallSeconds = 5;
 
 /// The status that a node reports on its control port and in its metrics. Numbers are -1 where they

@@ -112,8 +112,7 @@ struct TimeoutNow
 BOOST_DESCRIBE_STRUCT(TimeoutNow, (), (term))
 
 /// A leader sends it to itself: entries that arrived in the meantime go out together (§10.2.2).
-/// A follower that has put off committed commands sends it to itself, and executes them when it
-/// arrives.
+/// A follower also sends it to itself, to execute committed commands after it has answered.
 struct Replicate
 {
 };

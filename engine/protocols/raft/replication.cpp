@@ -45,7 +45,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const AppendEntries& mes
 }
 
 /// The leader waits for the follower's disk, not for its state machine. So a follower answers
-/// first, unless it has too few commands to be worth an extra step.
+/// first and executes later. It executes a few commands at once, because that saves a step.
 bool Raft::mayExecuteLater(Index committed) const
 {
     constexpr Index leastCommands = 4;

@@ -82,7 +82,7 @@ void Replication::holdFor(const HintKey& hint, const Siblings& versions, Out& ou
     }
 }
 
-/// The first hints for a node, as many as may be unanswered. The node may be down for a long time.
+/// The hints to send to a node now. Their number is limited, because the node may be down for long.
 std::pair<Hints::const_iterator, Hints::const_iterator> Replication::dueHints(NodeId owner) const
 {
     kv::Batch batch(parameters().window);
@@ -177,8 +177,8 @@ void Replication::onMessage(const Moment&, NodeId from, const Compare& compare, 
     sendInParts(from, Exchange{range, place, m_trees.keysOf(m_versions, range, place), true}, out);
 }
 
-/// A part of a leaf asks for no reply, because the receiver would return the other parts. This node
-/// gets the receiver's keys in the comparison that the other of the two begins.
+/// Splits a large leaf into several messages. These ask for no reply, because each reply would
+/// repeat the other parts. The receiver's keys come in a comparison in the opposite direction.
 void Replication::sendInParts(NodeId to, Exchange whole, Out& out)
 {
     while (true) {

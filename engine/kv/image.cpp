@@ -6,7 +6,9 @@
 #include <boost/mp11.hpp>
 
 #include <algorithm>
+#include <array>
 #include <bit>
+#include <cstdint>
 #include <iterator>
 #include <utility>
 #include <vector>
@@ -15,15 +17,26 @@ namespace lightcone::kv {
 
 namespace {
 
+constexpr std::string_view digits = "0123456789abcdef";
+
+/// The value of each character as a digit, or -1. Comparisons would be mispredicted too often.
+constexpr auto digitValues = [] {
+    std::array<std::int16_t, 256> values{};
+    values.fill(-1);
+    for (std::size_t i = 0; i < digits.size(); ++i) {
+        values[static_cast<unsigned char>(digits[i])] = static_cast<std::int16_t>(i);
+    }
+    return values;
+}();
+
 std::string digitsOf(std::string_view bytes)
 {
-    constexpr std::string_view digits = "0123456789abcdef";
-    std::string image;
-    image.reserve(2 * bytes.size());
+    std::string image(2 * bytes.size(), '0');
+    auto next = image.begin();
     for (const char c : bytes) {
         const auto byte = static_cast<unsigned char>(c);
-        image.push_back(digits[byte >> 4]);
-        image.push_back(digits[byte & 15]);
+        *next++ = digits[byte >> 4];
+        *next++ = digits[byte & 15];
     }
     return image;
 }
@@ -128,23 +141,19 @@ ImagePart ImageReader::read(std::string_view small, const Store& store, std::siz
 
 lightcone::Result<Store> storeFrom(std::string_view image)
 {
-    const auto valueOf = [](char digit) {
-        return digit >= '0' && digit <= '9' ? digit - '0'
-            : digit >= 'a' && digit <= 'f'  ? digit - 'a' + 10
-                                            : -1;
-    };
+    const auto valueOf = [](char digit) { return digitValues[static_cast<unsigned char>(digit)]; };
     if (image.size() % 2 != 0) {
         return fail("a snapshot's data has an odd number of digits");
     }
-    Bytes bytes;
-    bytes.reserve(image.size() / 2);
+    Bytes bytes(image.size() / 2, '\0');
+    auto next = bytes.begin();
     for (std::size_t i = 0; i < image.size(); i += 2) {
         const auto high = valueOf(image[i]);
         const auto low = valueOf(image[i + 1]);
         if (high < 0 || low < 0) {
             return fail("a snapshot's data holds something else than hexadecimal digits");
         }
-        bytes.push_back(static_cast<char>(high * 16 + low));
+        *next++ = static_cast<char>(high * 16 + low);
     }
     return describe::fromBytes<Store>(bytes);
 }

@@ -17,7 +17,9 @@ TEST(Image, IsReadBackAndGarbageIsAnError)
     EXPECT_EQ(storeFrom(imageOf(Store())).value(), Store());
     EXPECT_FALSE(storeFrom("").has_value());
     EXPECT_FALSE(storeFrom("0").has_value());
-    EXPECT_FALSE(storeFrom("zz").has_value());
+    for (const char wrong : {'/', ':', '`', 'g', 'A', '\xb0'}) {
+        EXPECT_FALSE(storeFrom(image.substr(0, image.size() - 1) + wrong).has_value()) << wrong;
+    }
     EXPECT_FALSE(storeFrom(image + "00").has_value());
     EXPECT_FALSE(storeFrom(image.substr(2)).has_value());
 }

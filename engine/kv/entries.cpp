@@ -93,6 +93,17 @@ const std::string* Entries::find(std::string_view key) const
     return place.found ? &m_shared->leaves[place.leaf]->entries[place.at].second : nullptr;
 }
 
+Entries::const_iterator Entries::from(std::string_view key) const
+{
+    const auto place = positionOf(key);
+    if (empty() || place.at == m_shared->leaves[place.leaf]->entries.size()) {
+        return {m_shared.get(), empty() ? 0 : place.leaf + 1};
+    }
+    const_iterator found(m_shared.get(), place.leaf);
+    found.m_at = place.at;
+    return found;
+}
+
 void Entries::insert_or_assign(const std::string& key, const std::string& value)
 {
     auto place = positionOf(key);

@@ -102,6 +102,9 @@ public:
     /// nullptr if the key is missing.
     [[nodiscard]] const std::string* find(std::string_view key) const;
 
+    /// The first entry whose key is not before this one.
+    [[nodiscard]] const_iterator from(std::string_view key) const;
+
     // The standard name, because describe fills maps through it.
     void insert_or_assign(const std::string& key, const std::string& value);
     bool erase(std::string_view key);

@@ -38,6 +38,7 @@ std::vector<node::ParameterCard> parameterCards()
                  "text\". A key is row.column. The first group also takes keys without a column."},
         {.name = "chunk",
          .text = "The number of keys in one message when a shard moves.",
+         .live = "1024",
          .range = {1, 100'000}},
         {.name = "concurrentMoves",
          .text = "The maximum number of shards that move at once.",
@@ -148,7 +149,7 @@ node::Card Partitioning::card()
          "told to."},
     };
     card.layout = node::Layout::Tiers;
-    card.behaviour = 3;
+    card.behaviour = 4;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

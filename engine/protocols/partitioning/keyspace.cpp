@@ -109,6 +109,13 @@ std::string_view rowOf(std::string_view key)
     return key.substr(0, key.find('.'));
 }
 
+std::string keyBoundOf(std::string_view row)
+{
+    const auto low =
+        std::ranges::find_if(row, [](char c) { return static_cast<unsigned char>(c) <= '.'; });
+    return std::string(row.begin(), low) + (low == row.end() ? "" : "/"); // '/' follows '.'
+}
+
 std::string_view columnOf(std::string_view key)
 {
     const auto dot = key.find('.');

@@ -98,6 +98,10 @@ bool learn(Places& places, const Place& fresh);
 std::string_view rowOf(std::string_view key);
 std::string_view columnOf(std::string_view key);
 
+/// A bound above all keys of the rows before this one. Keys do not sort like their rows: "a.x"
+/// follows "a-", but its row "a" does not.
+std::string keyBoundOf(std::string_view row);
+
 /// A hash as a point, and the share of the ring between two such points.
 std::uint32_t hashOf(std::string_view text);
 Point hashPoint(std::uint32_t hash);

@@ -68,10 +68,19 @@ BOOST_DESCRIBE_STRUCT(Gather, (), (request, spans, from, to, columns))
 struct Gathered
 {
     RequestId request{};
-    Spans covered{};
+    Spans covered{}; ///< none: the cells exceed mostScanBytes
     Cells cells{};
 };
 BOOST_DESCRIBE_STRUCT(Gathered, (), (request, covered, cells))
+
+/// The result of a scan must fit into one message of real nodes.
+constexpr std::size_t mostScanBytes = std::size_t{30} << 20;
+
+/// What a cell counts towards mostScanBytes. Its lengths are encoded too.
+inline std::size_t scanBytesOf(const std::string& key, const std::string& value)
+{
+    return key.size() + value.size() + 4;
+}
 
 /// Wrong node: the sender used another version of the map. Contains what this node knows.
 struct Moved

@@ -93,7 +93,7 @@ private:
     void serveHeld(const Moment&, ShardId, Out&);
     [[nodiscard]] bool mayServe(const Moment&) const;
     [[nodiscard]] bool serves(const Moment&, ShardId, Epoch, std::string_view point) const;
-    [[nodiscard]] Cells cellsOf(const Shard&, const Span&, const Gather&) const;
+    void collect(const Shard&, const Span&, const Gather&, Cells&, std::size_t& bytes) const;
     void sayMoved(NodeId router, RequestId, const Spans&, Out&);
     [[nodiscard]] std::optional<Place> knowledgeOf(std::string_view point) const;
     void countRequest(ShardId, const Point&);

@@ -10,6 +10,11 @@ namespace {
 /// After this many attempts the router gives up, and the client times out.
 constexpr std::uint32_t mostTries = 40;
 
+/// A large scan can take longer than `retry`, and each attempt makes the stores read it again. So
+/// the wait doubles after each of the first attempts, and there are fewer of them.
+constexpr std::uint32_t mostScanTries = 8;
+constexpr std::uint32_t mostDoublings = 4;
+
 constexpr std::size_t usualShards = 8; ///< of one node in a scan
 
 } // namespace
@@ -69,7 +74,8 @@ void Partitioning::gather(const Moment& moment, RequestId id, Query query, Spans
 void Partitioning::dispatch(RequestId id, Ask& ask, Out& out)
 {
     ask.waits = false;
-    out.arm(Timer::Again, parameters().retry, ask.number);
+    const auto doublings = ask.query ? std::min(ask.tries, mostDoublings) : 0;
+    out.arm(Timer::Again, parameters().retry * (1U << doublings), ask.number);
     if (ask.query) {
         sendGathers(id, ask, out);
         return;
@@ -121,7 +127,7 @@ void Partitioning::tryAgain(std::uint64_t number, Out& out)
         return;
     }
     auto& [id, ask] = *found;
-    if (++ask.tries >= mostTries) {
+    if (++ask.tries >= (ask.query ? mostScanTries : mostTries)) {
         out.note("gives up: nobody has answered {} times", ask.tries);
         m_asks.erase(found);
         m_load = m_asks.size();
@@ -184,28 +190,37 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Gathered& 
                                    return span.contains(*point);
                                });
         if (isMissing) {
-            ask.found[cell.key] = cell.value.value_or("");
+            ask.found.insert_or_assign(ask.found.end(), cell.key, cell.value.value_or(""));
         }
     }
     for (const auto& span : part.covered) {
         ask.missing = without(std::move(ask.missing), span.view());
     }
     ask.nodes.insert(from);
-    if (!ask.missing.empty()) {
+    const bool isTooLarge = part.covered.empty();
+    if (!ask.missing.empty() && !isTooLarge) {
         return;
     }
-    Found whole;
-    for (const auto& [key, value] : ask.found) {
-        whole.cells.push_back({key, value});
+    Found whole{{}, ask.nodes};
+    whole.cells.reserve(ask.found.size());
+    std::size_t bytes = 0;
+    for (auto& [key, value] : ask.found) {
+        bytes += scanBytesOf(key, value);
+        whole.cells.push_back({key, std::move(value)});
     }
-    whole.nodes = ask.nodes;
     count(moment, from, ask);
     if (ask.nodes.size() > 1) {
         out.note("has asked {} nodes; {} was the last to answer, after {}", ask.nodes.size(),
                  nameOf(from), toText(moment.now - ask.begun));
     }
     out.disarm(Timer::Again, ask.number);
-    out.reply(part.request, std::move(whole));
+    if (isTooLarge || bytes > mostScanBytes) {
+        out.refuse(part.request,
+                   fmt::format("the result exceeds {} MiB: expected fewer rows or columns",
+                               mostScanBytes >> 20));
+    } else {
+        out.reply(part.request, std::move(whole));
+    }
     m_asks.erase(found);
     m_load = m_asks.size();
 }

@@ -125,21 +125,27 @@ void Partitioning::serveHeld(const Moment& moment, ShardId id, Out& out)
     }
 }
 
-Cells Partitioning::cellsOf(const Shard& shard, const Span& span, const Gather& wanted) const
+/// Appends the wanted cells of a span and adds up their bytes. Stops above mostScanBytes.
+void Partitioning::collect(const Shard& shard, const Span& span, const Gather& wanted, Cells& cells,
+                           std::size_t& bytes) const
 {
-    Cells cells;
-    for (const auto& [key, value] : shard.entries) {
+    const auto to = wanted.to ? *wanted.to : wanted.from + '\0';
+    const auto bound = keyBoundOf(to);
+    for (auto each = shard.entries.from(wanted.from);
+         each != shard.entries.end() && bytes <= mostScanBytes; ++each) {
+        const auto& [key, value] = *each;
+        if (!to.empty() && key >= bound) {
+            break;
+        }
         const auto row = rowOf(key);
-        const bool inside = wanted.to
-            ? row >= wanted.from && (wanted.to->empty() || row < *wanted.to)
-            : row == wanted.from;
+        const bool inside = row >= wanted.from && (to.empty() || row < to);
         const bool column =
             wanted.columns.empty() || wanted.columns.contains(std::string(columnOf(key)));
         if (inside && column && span.contains(*m_placement->pointOf(key))) {
             cells.push_back({key, value});
+            bytes += scanBytesOf(key, value);
         }
     }
-    return cells;
 }
 
 void Partitioning::onMessage(const Moment& moment, NodeId from, const Gather& ask, Out& out)
@@ -147,6 +153,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Gather& as
     Gathered part{ask.request, {}, {}};
     part.covered.reserve(ask.spans.size());
     Spans elsewhere;
+    std::size_t bytes = 0;
     for (const auto& place : ask.spans) {
         if (!serves(moment, place.shard, place.epoch, place.begin)) {
             elsewhere.push_back(place.span());
@@ -155,9 +162,12 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Gather& as
         const auto& shard = m_holdings.shards.at(place.shard);
         const auto common = shard.view().with(place.view());
         const auto& span = part.covered.emplace_back(Span{Point(common.begin), Point(common.end)});
-        auto cells = cellsOf(shard, span, ask);
-        std::ranges::move(cells, std::back_inserter(part.cells));
+        collect(shard, span, ask, part.cells, bytes);
         countRequest(place.shard, span.begin);
+    }
+    if (bytes > mostScanBytes) {
+        out.send(from, Gathered{ask.request, {}, {}});
+        return;
     }
     if (!part.covered.empty()) {
         out.send(from, std::move(part));

@@ -310,6 +310,9 @@ TEST(Entries, OrdersKeysWithTheSameFirstBytes)
             key += letters.at(dice.below(letters.size()));
         }
         ASSERT_EQ(entries.find(key) != nullptr, truth.contains(key));
+        const auto next = truth.lower_bound(key);
+        ASSERT_EQ(entries.from(key) == entries.end(), next == truth.end());
+        ASSERT_TRUE(next == truth.end() || entries.from(key)->first == *next);
         if (dice.chance(0.4)) {
             ASSERT_EQ(entries.erase(key), truth.erase(key) == 1);
         } else {

@@ -1,5 +1,4 @@
-#include "engine/describe/described.h"
-#include "engine/kv/operation.h"
+#include "engine/describe/text.h"
 #include "engine/live/certificates.h"
 #include "engine/live/client.h"
 #include "engine/live/load.h"
@@ -329,31 +328,35 @@ TEST_F(TransactionLoadTest, SupportsEveryProtocol)
     EXPECT_GT(keys.size(), 20U);
 }
 
-struct ScanTest : ClientTest
+struct LargeAnswerTest : ClientTest
 {
-    ScanTest()
-        : ClientTest({"partitioning",
-                      {{"strategy", "range"}, {"nodes", "3"}, {"bounds", "h p"}, {"retry", "20s"}},
+    LargeAnswerTest()
+        : ClientTest({"two_phase_commit",
+                      {{"participants", "3"},
+                       {"data", "p1: a=1; p2: b=1; p3: c=1"},
+                       {"retry", "20s"},
+                       {"inquiry", "20s"},
+                       {"lockTimeout", "20s"},
+                       {"voteTimeout", "20s"},
+                       {"workTimeout", "20s"}},
                       false,
                       {}})
     {
     }
 };
 
-TEST_F(ScanTest, AnAnswerThatIsTooLargeIsExplained)
+TEST_F(LargeAnswerTest, AnAnswerThatIsTooLargeIsExplained)
 {
     auto patient = plan();
     patient.settings.timeout = patient.settings.patience = std::chrono::seconds(25);
     auto client = opened(patient);
     const std::string value(std::size_t{11} << 20, 'v');
-    for (const std::string key : {"a", "k", "x"}) {
-        const auto put = describe::toValue(kv::Operation(kv::Put{key, value}));
-        const auto body = cluster.protocol->payload(node::PayloadRole::Request, put).value();
-        ASSERT_EQ(ask(*client, body).answer, node::Answer::Done);
+    for (const std::string write : {"write a ", "write b ", "write c "}) {
+        ASSERT_EQ(ask(*client, write + value).answer, node::Answer::Done);
     }
-    const auto scan = ask(*client, "scan a z {}");
-    EXPECT_EQ(scan.answer, node::Answer::Unknown) << "the node has executed the request";
-    EXPECT_THAT(textOf(scan), HasSubstr("the answer is too large: expected at most"));
+    const auto all = ask(*client, "transact [read a, read b, read c]");
+    ASSERT_EQ(all.answer, node::Answer::Unknown) << "the node has executed the request";
+    EXPECT_THAT(textOf(all), HasSubstr("the answer is too large: expected at most"));
 }
 
 TEST(ClientOrder, InTiersTheFirstAddressIsAskedFirstEvenIfAnotherWasQuicker)

@@ -190,6 +190,73 @@ TEST(Projections, OfOtherStrategiesTakeOneNode)
     }
 }
 
+TEST(Scans, FindRowsWhoseKeysSortDifferently)
+{
+    const std::vector<std::string> rows{"a", "a!", "a-", "a-b", "a/", "a0", "ab", "a\xff", "b"};
+    for (const auto strategy : {Strategy::Range, Strategy::Modulo}) {
+        Cluster cluster(with(strategy));
+        std::set<std::string> keys;
+        for (const auto& row : rows) {
+            keys.insert({row, row + ".x"});
+            cluster.put(row, "1");
+            cluster.put(row + ".x", "1");
+        }
+        for (auto from = rows.begin(); from != rows.end(); ++from) {
+            EXPECT_EQ(scanned(cluster, Project{*from, {}}).cells,
+                      (Cells{{*from, "1"}, {*from + ".x", "1"}}));
+            for (auto to = from + 1; to != rows.end(); ++to) {
+                Cells expected;
+                for (const auto& key : keys) {
+                    if (rowOf(key) >= *from && rowOf(key) < *to) {
+                        expected.push_back({key, "1"});
+                    }
+                }
+                EXPECT_EQ(scanned(cluster, Scan{*from, *to, {}}).cells, expected) << *from << *to;
+            }
+        }
+    }
+}
+
+TEST(Scans, AreRepeatedLessAndLessOften)
+{
+    Cluster cluster(twoRanges());
+    cluster.put("a", "1");
+    cluster.drop("Gathered", first, 1);
+    cluster.ask(Scan{"a", "c", {}});
+    cluster.run(8 * twoRanges().retry);
+    EXPECT_EQ(cluster.sent("Gather"), 4U) << "after 0, 1, 3 and 7 times `retry`";
+}
+
+constexpr auto tooLarge = "the result exceeds 30 MiB: expected fewer rows or columns";
+
+TEST(Scans, AStoreDoesNotSendMoreThanTheLimit)
+{
+    const std::string half(mostScanBytes / 2, 'v');
+    Process store(first, twoRanges());
+    store.receive(1, Do{{clientId(1), 1}, NodeId(1), 1, 1, kv::Put{"a", half}});
+    store.receive(1, Do{{clientId(1), 2}, NodeId(1), 1, 1, kv::Put{"b", half}});
+    auto router = routerWith(twoRanges());
+    const auto relay = [&](const std::string& to) {
+        const auto id = router.ask(Scan{"a", to, {}});
+        store.receive(1, router.sentTo<Gather>(first).value());
+        router.receive(first, store.sentTo<Gathered>(1).value());
+        return id;
+    };
+    EXPECT_TRUE(router.answer<Found>(relay("b")));
+    EXPECT_EQ(router.refusal(relay("z")), tooLarge) << "without waiting for the other store";
+    EXPECT_TRUE(store.sentTo<Gathered>(1).value().cells.empty());
+}
+
+TEST(Scans, ARouterAddsUpTheStoresParts)
+{
+    const std::string half(mostScanBytes / 2, 'v');
+    auto router = routerWith(twoRanges());
+    const auto id = router.ask(Scan{"", "", {}});
+    router.receive(first, Gathered{id, {{"", "m"}}, {{"a", half}}});
+    router.receive(second, Gathered{id, {{"m", ""}}, {{"x", half}}});
+    EXPECT_EQ(router.refusal(id), tooLarge);
+}
+
 TEST(Scans, GoOnWhileTheirShardsMove)
 {
     auto parameters = twoRanges();

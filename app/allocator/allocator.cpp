@@ -1,9 +1,21 @@
 // The command line and the node allocate with mimalloc: searches and Raft's leader make many small
 // objects. Debian builds it as C, where a failed `new` ends the program. These operators throw.
 
+#include "engine/core/free_pacer.h"
+
 #include <cstddef>
 #include <mimalloc.h>
 #include <new>
+
+namespace {
+
+void release(void* memory)
+{
+    lightcone::FreePacer::countFree();
+    mi_free(memory);
+}
+
+} // namespace
 
 void* operator new(std::size_t size)
 {
@@ -20,20 +32,20 @@ void* operator new[](std::size_t size)
 
 void operator delete(void* memory) noexcept
 {
-    mi_free(memory);
+    release(memory);
 }
 
 void operator delete(void* memory, std::size_t /*size*/) noexcept
 {
-    mi_free(memory);
+    release(memory);
 }
 
 void operator delete[](void* memory) noexcept
 {
-    mi_free(memory);
+    release(memory);
 }
 
 void operator delete[](void* memory, std::size_t /*size*/) noexcept
 {
-    mi_free(memory);
+    release(memory);
 }

@@ -1,6 +1,7 @@
 #include "engine/live/committer.h"
 
 #include "engine/core/check.h"
+#include "engine/live/discarder.h"
 #include "engine/live/turn.h"
 
 #include <boost/asio/post.hpp>
@@ -388,15 +389,13 @@ private:
         }
     }
 
-    /// Freeing what a large compaction replaces takes long, so the maintenance thread does it.
+    /// Freeing what a large compaction replaces takes long, so another thread does it.
     void apply(const node::Payload& record)
     {
         auto before = m_protocol->isLargeCompaction(record) ? m_disk->clone() : nullptr;
         m_disk->apply(record);
         if (before) {
-            const std::lock_guard guard(m_mutex);
-            m_outdated.push_back(std::move(before));
-            m_needed.notify_all();
+            m_discarder.discard(std::move(before));
         }
     }
 
@@ -425,20 +424,16 @@ private:
     {
         while (true) {
             std::optional<Checkpoint> checkpoint;
-            std::vector<std::unique_ptr<node::Disk>> outdated;
             {
                 std::unique_lock lock(m_mutex);
                 m_needed.wait(lock, [this] {
-                    return m_stopping || m_failed || m_checkpoint || !m_outdated.empty()
-                        || m_storage->wantsSegment();
+                    return m_stopping || m_failed || m_checkpoint || m_storage->wantsSegment();
                 });
                 if (m_stopping || m_failed) {
                     return;
                 }
                 checkpoint = std::exchange(m_checkpoint, std::nullopt);
-                outdated.swap(m_outdated);
             }
-            outdated.clear();
             if (!checkpoint && !m_storage->wantsSegment()) {
                 continue;
             }
@@ -496,6 +491,7 @@ private:
 
     // Used by the executor only.
     std::unique_ptr<node::Disk> m_disk;
+    Discarder m_discarder;
     std::uint64_t m_durable;
     std::uint64_t m_written = 0;
     std::uint64_t m_synced = 0;
@@ -520,7 +516,6 @@ private:
                                            ///< yet
     std::vector<Done> m_done;
     std::optional<Checkpoint> m_checkpoint;
-    std::vector<std::unique_ptr<node::Disk>> m_outdated;
     DiskFault m_fault;
     bool m_stopping = false;
     bool m_failed = false;

@@ -1,0 +1,43 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <utility>
+
+namespace lightcone {
+
+/// While it exists, its thread pauses after each portion of freed blocks. It takes effect only in
+/// programs whose `operator delete` calls countFree().
+///
+/// mimalloc returns a block to the thread that allocated it, which then has to visit the block. If
+/// another thread frees a million blocks at once, that thread does nothing else for 0.1 s or more.
+class FreePacer
+{
+public:
+    static constexpr std::uint32_t portion = 2048;
+
+    explicit FreePacer(std::function<void()> pause)
+        : m_pause(std::move(pause))
+        , m_outer(std::exchange(current, this))
+    {
+    }
+    FreePacer(const FreePacer&) = delete;
+    FreePacer& operator=(const FreePacer&) = delete;
+    ~FreePacer() { current = m_outer; }
+
+    static void countFree()
+    {
+        if (current != nullptr && ++current->m_frees % portion == 0) [[unlikely]] {
+            current->m_pause();
+        }
+    }
+
+private:
+    static inline thread_local constinit FreePacer* current = nullptr;
+
+    std::function<void()> m_pause;
+    FreePacer* m_outer;
+    std::uint32_t m_frees = 0;
+};
+
+} // namespace lightcone

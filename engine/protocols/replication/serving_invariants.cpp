@@ -32,33 +32,44 @@ public:
         }
         if (m_newest.epoch < view.epoch) {
             m_newest = view;
+        }
+        if (reads && m_newestRead.epoch < view.epoch) {
+            m_newestRead = view;
+        }
+        const auto tooLate = [&](std::string_view what, const View& newer, NodeId successor) {
+            return fmt::format("{} answers a {} as if view {} were not over: in view {} that "
+                               "is for {}, which has answered already",
+                               nameOf(step.node()), what, view.epoch, newer.epoch,
+                               nameOf(successor));
+        };
+        if ((!news.said.empty() || !chain) && m_newest.front() != step.node()) {
+            return tooLate(news.said.empty() ? "read" : "write", m_newest, m_newest.front());
+        }
+        if (!chain || !reads) {
             return verdict;
         }
-        const auto answers = [&](NodeId node, bool write) {
-            if (!chain || write) {
-                return m_newest.front() == node;
-            }
-            return machine.parameters().reads == Reads::Any ? m_newest.has(node)
-                                                            : m_newest.back() == node;
-        };
-        for (const bool write : {true, false}) {
-            const bool did = write ? !news.said.empty() : reads;
-            if (did && !answers(step.node(), write)) {
-                return fmt::format("{} answers a {} as if view {} were not over: in view {} that "
-                                   "is for {}, which has answered already",
-                                   nameOf(step.node()), write ? "write" : "read", view.epoch,
-                                   m_newest.epoch,
-                                   nameOf(chain && !write ? m_newest.back() : m_newest.front()));
-            }
+        if (!m_newest.has(step.node())) {
+            return fmt::format("{} answers a read in view {}, but a node has answered in view {}, "
+                               "which has removed it",
+                               nameOf(step.node()), view.epoch, m_newest.epoch);
+        }
+        // The head can answer in a longer chain before the old tail knows of it. Newer writes must
+        // pass the old tail, so its reads are fresh until the new tail takes over.
+        if (machine.parameters().reads != Reads::Any && m_newestRead.back() != step.node()) {
+            return tooLate("read", m_newestRead, m_newestRead.back());
         }
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_acknowledgements, m_newest); }
+    [[nodiscard]] auto remembered() const
+    {
+        return std::tie(m_acknowledgements, m_newest, m_newestRead);
+    }
 
 private:
     Acknowledgements m_acknowledgements;
     View m_newest; ///< the newest view in which a node has answered
+    View m_newestRead; ///< the same for reads
 };
 
 /// With synchronous backups, and in a chain, no failover loses an acknowledged write.
@@ -202,7 +213,8 @@ void addServingInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<OneUnfencedPrimary>(
         list, "one unfenced primary",
-        "After a node has answered in a new view, no node answers in a role that it has lost.",
+        "After a node has answered in a new view, no node answers in a role that it has lost. "
+        "When a chain grows, its old tail may answer reads until the new tail does.",
         "Gray and Cheriton, Leases, SOSP 1989; van Renesse and Schneider 2004, section 2");
     addInvariant<NothingAcknowledgedIsLost>(
         list, "no acknowledged write is lost",

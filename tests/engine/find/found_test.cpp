@@ -338,6 +338,32 @@ at 1.8s stop
 )");
 }
 
+TEST(Found, AnOldTailMayReadAfterTheHeadAnswersInALongerChain)
+{
+    expectAllHold(R"(
+cluster replication strategy=chain nodes=4 lease=80ms suspectAfter=100ms window=1 clients=3
+  latency=1ms..10ms loss=10% reorder=20% reorderBy=200ms sync=100us..5ms seed=50230040000
+at 0s load rate=200/s keys=1 mix="put:3 get:3 cas:1 delete:1" duration=100ms
+at 0s request put y 14 from c3
+at 100ms request put y 13 from c2
+at 500ms request delete y from c3 to n2
+at 500ms request getAfter x Token{epoch 1, index 3} Token{epoch 4, index 2} from c3 to n2
+at 500ms request getAfter x Token{epoch 3, index 1} Token{epoch 5, index 3} from c2
+at 700ms partition {n1} {n2 n3 n4 monitor}
+at 700ms request put x 8 from c3
+at 810ms crash n3
+at 825ms restart n3
+at 840ms crash n3
+at 856ms restart n3
+at 864ms crash n3
+at 880ms restart n3
+at 1s heal
+at 1s request deleteOver x Clock{upTo {}, beyond {}} from c3
+at 2s request put y 3 from c3
+at 3.6s stop
+)");
+}
+
 TEST(Found, ASlowStartBeginsAgainOnAClockThatWasSetBack)
 {
     expectAllHold(R"(

@@ -39,6 +39,48 @@ TEST(ReplicationInvariants, OneUnfencedPrimary)
               "answered already");
 }
 
+/// n2 is the tail of view 2, and has answered a read of write 1.
+void beginChain(Watched& watched)
+{
+    const auto view = viewOf(2, {1, 2});
+    watched.lease(1, view);
+    watched.lease(2, view);
+    watched.ask(1, kv::Put{"x", "1"});
+    watched.receive(2, 1, shipOf(view, {putOf(2, "1")}));
+    watched.ask(2, kv::Get{"x"}, 2);
+}
+
+TEST(ReplicationInvariants, AnOldTailReadsOnlyUntilTheNewOneDoes)
+{
+    Watched watched("one unfenced primary", chainOf(3));
+    beginChain(watched);
+    const auto longer = viewOf(3, {1, 2, 3});
+    watched.lease(1, longer);
+    watched.receive(1, 2, Ack{3, 1, 1, Instant{}});
+    watched.ask(2, kv::Get{"x"}, 2);
+    EXPECT_EQ(watched.problem(), "");
+    watched.lease(3, longer);
+    watched.receive(3, 2, shipOf(longer, {putOf(2, "1")}));
+    watched.ask(3, kv::Get{"x"}, 3);
+    watched.ask(2, kv::Get{"x"}, 2);
+    EXPECT_EQ(watched.problem(),
+              "n2 answers a read as if view 2 were not over: in view 3 that is for n3, which has "
+              "answered already");
+}
+
+TEST(ReplicationInvariants, ARemovedTailReadsOnlyUntilTheNewViewAnswers)
+{
+    Watched watched("one unfenced primary", chainOf(3));
+    beginChain(watched);
+    watched.lease(1, viewOf(3, {1}));
+    watched.ask(1, kv::Put{"x", "2"}, 3);
+    EXPECT_EQ(watched.problem(), "");
+    watched.ask(2, kv::Get{"x"}, 2);
+    EXPECT_EQ(
+        watched.problem(),
+        "n2 answers a read in view 2, but a node has answered in view 3, which has removed it");
+}
+
 TEST(ReplicationInvariants, NoAcknowledgedWriteIsLost)
 {
     Watched early("no acknowledged write is lost");

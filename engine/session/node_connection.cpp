@@ -64,7 +64,6 @@ Result<live::ExplorerMessage> LiveSession::NodeConnection::onOpened(const live::
         return fail("it runs an incompatible build of " + card.id + " (" + welcome.software
                     + "), whose steps this build cannot repeat");
     }
-    turn(LiveNode::State::Connected, {});
     m_wasHeard = true;
     m_lastHeard = m_session->now();
     return live::ExplorerMessage(m_subscription.begin(m_session->now()));
@@ -73,7 +72,8 @@ Result<live::ExplorerMessage> LiveSession::NodeConnection::onOpened(const live::
 Result<void> LiveSession::NodeConnection::onNodeMessage(live::NodeMessage& word)
 {
     m_lastHeard = m_session->now();
-    if (m_status.state == LiveNode::State::Silent) {
+    // A node counts as connected from its first message, whose terms say which commands it takes.
+    if (m_status.state != LiveNode::State::Connected) {
         turn(LiveNode::State::Connected, {});
     }
     if (const auto* terms = std::get_if<live::Terms>(&word)) {
@@ -129,12 +129,13 @@ void LiveSession::NodeConnection::onFailed(const std::string& why, bool absent, 
 void LiveSession::NodeConnection::checkFollowed()
 {
     const auto now = m_session->now();
-    if (m_status.state == LiveNode::State::Connected && now - m_lastHeard > silentAfter) {
+    const bool open = m_explorer && m_explorer->isOpen();
+    if (open && m_status.state != LiveNode::State::Silent && now - m_lastHeard > silentAfter) {
         turn(LiveNode::State::Silent, "it is connected but sends nothing");
     }
     const auto& world = m_session->m_record.course().world();
-    const bool lost = m_explorer && m_explorer->isOpen() && m_session->m_merge.waiting() == 0
-        && bool(world.entry(m_status.id)) && !world.follows(m_status.id);
+    const bool lost = open && m_session->m_merge.waiting() == 0 && bool(world.entry(m_status.id))
+        && !world.follows(m_status.id);
     if (lost && now - m_beganAnew > betweenNewBeginnings) {
         m_beganAnew = now;
         m_subscription.startOver();

@@ -1,7 +1,7 @@
 // The command line and the node allocate with mimalloc: searches and Raft's leader make many small
 // objects. Debian builds it as C, where a failed `new` ends the program. These operators throw.
 
-#include "engine/core/free_pacer.h"
+#include "engine/live/free_pacer.h"
 
 #include <cstddef>
 #include <mimalloc.h>
@@ -11,7 +11,7 @@ namespace {
 
 void release(void* memory)
 {
-    lightcone::FreePacer::countFree();
+    lightcone::live::FreePacer::countFree();
     mi_free(memory);
 }
 

@@ -1,6 +1,6 @@
 #include "engine/live/discarder.h"
 
-#include "engine/core/free_pacer.h"
+#include "engine/live/free_pacer.h"
 
 #include <chrono>
 #include <utility>

@@ -1,5 +1,5 @@
-#include "engine/core/free_pacer.h"
 #include "engine/live/discarder.h"
+#include "engine/live/free_pacer.h"
 
 #include <gtest/gtest.h>
 

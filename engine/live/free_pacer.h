@@ -4,7 +4,7 @@
 #include <functional>
 #include <utility>
 
-namespace lightcone {
+namespace lightcone::live {
 
 /// While it exists, its thread pauses after each portion of freed blocks. It takes effect only in
 /// programs whose `operator delete` calls countFree().
@@ -40,4 +40,4 @@ private:
     std::uint32_t m_frees = 0;
 };
 
-} // namespace lightcone
+} // namespace lightcone::live

@@ -32,12 +32,16 @@ public:
         const auto& answered = step.machine().answeredRead();
         Verdict verdict;
         for (const auto& read : news.reads) {
-            if (!verdict && answered && answered->request == read) {
-                const auto began = m_began.find(read);
-                const auto newest = isNew ? Newest{} : newestOf(answered->key);
-                verdict = judge(step, *answered, began == m_began.end() ? newest : began->second);
+            if (verdict || !answered || answered->request != read) {
+                continue;
             }
-            m_began.erase(read);
+            const auto began = m_began.find(read.client);
+            if (began == m_began.end() || began->second.sequence < read.sequence) {
+                verdict = judge(step, *answered, isNew ? Newest{} : newestOf(answered->key));
+            } else if (began->second.sequence == read.sequence) {
+                began->second.answered = true;
+                verdict = judge(step, *answered, began->second.newest);
+            }
         }
         for (const auto& write : news.settled) {
             auto& newest = m_newest[write.key];
@@ -46,9 +50,7 @@ public:
             }
         }
         for (const auto& [client, read] : step.machine().pendingReads()) {
-            if (m_began.size() < mostPending) {
-                m_began.emplace(read.request, isNew ? Newest{} : newestOf(read.key));
-            }
+            noteWaiting(read, isNew);
         }
         return verdict;
     }
@@ -65,6 +67,31 @@ private:
         Token place{};
         std::optional<std::string> value{};
     };
+
+    /// A client's newest read that had to wait. It stays after an answer, because a retry of it can
+    /// wait at another node. The client ignores answers to its older reads.
+    struct Began
+    {
+        std::uint32_t sequence = 0;
+        Newest newest{}; ///< of its key, when it first waited
+        bool answered = false;
+    };
+
+    void noteWaiting(const PendingRead& read, bool isNew)
+    {
+        const auto known = m_began.find(read.request.client);
+        if (known != m_began.end() && known->second.sequence >= read.request.sequence) {
+            return;
+        }
+        if (known == m_began.end() && m_began.size() >= mostPending) {
+            std::erase_if(m_began, [](const auto& each) { return each.second.answered; });
+            if (m_began.size() >= mostPending) {
+                return;
+            }
+        }
+        m_began[read.request.client] = {read.request.sequence,
+                                        isNew ? Newest{} : newestOf(read.key), false};
+    }
 
     static Verdict judge(const Step& step, const PendingRead& read, const Newest& newest)
     {
@@ -91,7 +118,7 @@ private:
     Acknowledgements m_acknowledgements;
     std::map<std::size_t, bool> m_looked; ///< at the node in that place
     std::map<std::string, Newest> m_newest; ///< by key
-    std::map<RequestId, Newest> m_began; ///< the key's newest write when a waiting read began
+    std::map<NodeId, Began> m_began; ///< by client
 };
 
 /// A backup that answers a session has the writes that the session relies on.

@@ -364,6 +364,20 @@ at 3.6s stop
 )");
 }
 
+TEST(Found, TwoLinksMayAnswerOneReadWithDifferentValues)
+{
+    expectAllHold(R"(
+cluster replication strategy=chain reads=any window=2 maxBatch=1 snapshotThreshold=3
+  clientTimeout=30ms latency=1ms..40ms duplicate=10% reorder=20% reorderBy=200ms
+  seed=60800020001 clients=3
+at 0s load rate=50/s keys=2 mix="put:1 get:1 getAfter:1"
+at 500ms request deleteOver x Clock{upTo {}, beyond {}} from c3 to n1
+at 550ms request put y 39 to n1
+at 565ms request put x 38 from c2 to n1
+at 1.4s stop
+)");
+}
+
 TEST(Found, ASlowStartBeginsAgainOnAClockThatWasSetBack)
 {
     expectAllHold(R"(

@@ -45,7 +45,7 @@ void Discarder::run()
     }
 }
 
-/// Does not pause while further objects wait, so that they cannot fill the memory.
+/// Skips the pause if more objects are queued. Otherwise the queue could grow without limit.
 void Discarder::pause()
 {
     constexpr auto betweenFrees = std::chrono::milliseconds(1);

@@ -9,8 +9,8 @@ namespace lightcone::live {
 /// While it exists, its thread pauses after each portion of freed blocks. It takes effect only in
 /// programs whose `operator delete` calls countFree().
 ///
-/// mimalloc returns a block to the thread that allocated it, which then has to visit the block. If
-/// another thread frees a million blocks at once, that thread does nothing else for 0.1 s or more.
+/// With mimalloc, the allocating thread must collect each block that another thread frees.
+/// Collecting a million blocks at once stalls it for 0.1 s or more.
 class FreePacer
 {
 public:

@@ -98,8 +98,8 @@ bool learn(Places& places, const Place& fresh);
 std::string_view rowOf(std::string_view key);
 std::string_view columnOf(std::string_view key);
 
-/// A bound above all keys of the rows before this one. Keys do not sort like their rows: "a.x"
-/// follows "a-", but its row "a" does not.
+/// Where a scan up to `row` can stop: all keys of earlier rows are less than the result. The row
+/// itself is not enough. For example, row "a" is before row "a-", but its key "a.x" is after it.
 std::string keyBoundOf(std::string_view row);
 
 /// A hash as a point, and the share of the ring between two such points.

@@ -11,7 +11,7 @@ namespace {
 constexpr std::uint32_t mostTries = 40;
 
 /// A large scan can take longer than `retry`, and each attempt makes the stores read it again. So
-/// the wait doubles after each of the first attempts, and there are fewer of them.
+/// a scan gets fewer attempts than other operations, and the wait between them doubles.
 constexpr std::uint32_t mostScanTries = 8;
 constexpr std::uint32_t mostDoublings = 4;
 

@@ -118,7 +118,7 @@ void SocketWire::start()
 
 void SocketWire::handshake()
 {
-    m_stream.emplace(m_socket, m_tls->context);
+    m_stream.emplace(m_input, m_tls->context);
     m_timer.expires_after(m_settings.handshake);
     m_timer.async_wait([self = shared_from_this()](const error_code& error) {
         if (!error && !self->m_link) {
@@ -284,6 +284,9 @@ void SocketWire::onHello(const Hello& hello)
     }
     auto& entrance = std::get<Gatekeeper::Entrance>(answer);
     m_receiver = std::move(entrance.receiver);
+    if (m_purpose == Purpose::Peer) {
+        m_input.beginPeeking(); // Answers to a peer take another connection.
+    }
     m_link->welcome(now, std::move(entrance.welcome));
 }
 
@@ -337,7 +340,7 @@ void SocketWire::read()
     if (m_stream) {
         m_stream->async_read_some(buffer, handler);
     } else {
-        m_socket.async_read_some(buffer, handler);
+        m_input.async_read_some(buffer, handler);
     }
 }
 

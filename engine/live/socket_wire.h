@@ -3,6 +3,7 @@
 #include "engine/live/connection.h"
 #include "engine/live/link.h"
 #include "engine/live/log.h"
+#include "engine/live/peeking_socket.h"
 #include "engine/live/tls.h"
 #include "engine/live/transport.h"
 #include "engine/live/turn.h"
@@ -109,8 +110,9 @@ private:
     std::shared_ptr<Neighbours> m_wires;
     std::shared_ptr<Turn> m_turn;
     Socket m_socket;
+    PeekingSocket m_input{m_socket};
     TlsPtr m_tls;
-    std::optional<boost::asio::ssl::stream<Socket&>> m_stream;
+    std::optional<boost::asio::ssl::stream<PeekingSocket&>> m_stream;
     boost::asio::steady_timer m_timer;
     TransportSettings m_settings;
     std::weak_ptr<Owner> m_owner;

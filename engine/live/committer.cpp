@@ -128,6 +128,20 @@ public:
         }
     }
 
+    void witness()
+    {
+        if (!std::exchange(m_unwitnessed, false) || m_over) {
+            return;
+        }
+        std::unique_lock lock(m_mutex);
+        // If the committing thread has the storage, it renews the witness itself.
+        const auto renewed = m_storageTaken ? Result<void>{} : m_storage->witness();
+        lock.unlock();
+        if (!renewed) {
+            failed(renewed.error());
+        }
+    }
+
     void setFault(const DiskFault& fault)
     {
         const std::lock_guard guard(m_mutex);
@@ -194,6 +208,7 @@ private:
             }
         }
         if (done) {
+            m_unwitnessed = true;
             finish();
         } else {
             failed(done.error());
@@ -206,8 +221,9 @@ private:
     {
         while (auto batch = nextBatch()) {
             auto done = commit(std::move(*batch));
-            if (!done) {
-                failed(done.error());
+            const auto witnessed = done ? m_storage->witness() : done.error();
+            if (!witnessed) {
+                failed(witnessed.error());
                 return;
             }
             tell(std::move(*done));
@@ -257,7 +273,8 @@ private:
         m_marked = true;
         m_storageTaken = true;
         lock.unlock();
-        if (const auto marked = m_storage->mark(); !marked) {
+        const auto witnessed = m_storage->witness();
+        if (const auto marked = witnessed ? m_storage->mark() : witnessed; !marked) {
             failed(marked.error());
         }
         lock.lock();
@@ -273,16 +290,18 @@ private:
             return fail("cannot write to " + m_storage->directory()
                         + ": the disk is full (an injected fault)");
         }
-        if (const auto done = m_storage->commit(batch); !done) {
+        if (const auto done = m_storage->commitUnwitnessed(batch); !done) {
             return done.error();
         }
         slowDown(SteadyClock::now() - begin);
         bool wasMarked = false;
+        bool keeperWaits = false;
         {
             const std::lock_guard guard(m_mutex);
             m_lastCommit = SteadyClock::now();
             m_lastTook = m_lastCommit - begin;
             wasMarked = std::exchange(m_marked, false);
+            keeperWaits = m_keeperWaits;
         }
         if (wasMarked) {
             m_queued.notify_one(); // wake the thread so that it can write a mark
@@ -295,7 +314,7 @@ private:
             }
             checkpoint = *plan;
         }
-        if (m_storage->wantsSegment()) {
+        if (keeperWaits && m_storage->wantsSegment()) {
             m_needed.notify_one();
         }
         return Done{std::move(batch), checkpoint, m_storage->durable()};
@@ -375,7 +394,10 @@ private:
         }
         m_onSynced(m_synced);
         // Let the messages that waited for this commit leave first.
-        m_turn->later([self = shared_from_this()] { self->fold(); });
+        m_turn->later([self = shared_from_this()] {
+            self->witness();
+            self->fold();
+        });
     }
 
     /// Applies the durable writes to m_disk.
@@ -426,9 +448,11 @@ private:
             std::optional<Checkpoint> checkpoint;
             {
                 std::unique_lock lock(m_mutex);
+                m_keeperWaits = true;
                 m_needed.wait(lock, [this] {
                     return m_stopping || m_failed || m_checkpoint || m_storage->wantsSegment();
                 });
+                m_keeperWaits = false;
                 if (m_stopping || m_failed) {
                     return;
                 }
@@ -500,6 +524,7 @@ private:
     Batch m_gathered; ///< written in this turn
     bool m_gatheredForced = false;
     bool m_gathering = false;
+    bool m_unwitnessed = false; ///< the witness lacks the executor's last commit
     bool m_over = false;
 
     std::mutex m_mutex; ///< guards all members below
@@ -509,6 +534,7 @@ private:
     Batch m_spareBatch;
     bool m_forced = false; ///< the queue contains a forced write
     bool m_waits = false; ///< the committing thread is idle
+    bool m_keeperWaits = false; ///< the maintenance thread is idle
     bool m_storageTaken = false; ///< a thread is writing to the log
     bool m_marked = true; ///< a new log needs no mark
     SteadyClock::time_point m_lastCommit{};
@@ -565,6 +591,11 @@ std::uint64_t Committer::forced() const
 void Committer::watchRoom(std::function<void(const std::string& whyNone)> onRoom)
 {
     m_work->watchRoom(std::move(onRoom));
+}
+
+void Committer::witness()
+{
+    m_work->witness();
 }
 
 void Committer::setFault(const DiskFault& fault)

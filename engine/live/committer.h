@@ -72,6 +72,10 @@ public:
     /// Storage::checkpointBytes().
     [[nodiscard]] std::uint64_t checkpointBytes() const;
 
+    /// After a commit on the executor, Storage::witness() waits until the messages of this turn
+    /// have left. This call does it now.
+    void witness();
+
     void setFault(const DiskFault& fault);
 
     /// The callback gets the reason when a file for later writes cannot be created. It gets an

@@ -87,6 +87,11 @@ public:
                 return ::pwrite(m_descriptor.number(), bytes.data(), bytes.size(),
                                 static_cast<off_t>(position));
             });
+            // Some file systems accept direct I/O, but then refuse the writes.
+            if (written == -1 && errno == EINVAL && std::exchange(m_direct, false)) {
+                setDirect(false);
+                continue;
+            }
             // When a disk fills up, the first call writes only a part. The next call returns the
             // error.
             if (written <= 0) {
@@ -113,9 +118,25 @@ public:
         return {};
     }
 
+    void bypassCache() override
+    {
+        m_direct = setDirect(true);
+    }
+
 private:
+    /// Returns whether the system has accepted the change.
+    bool setDirect([[maybe_unused]] bool direct)
+    {
+#if defined(O_DIRECT)
+        return ::fcntl(m_descriptor.number(), F_SETFL, direct ? O_DIRECT : 0) == 0;
+#else
+        return false;
+#endif
+    }
+
     std::string m_path;
     Descriptor m_descriptor;
+    bool m_direct = false;
 };
 
 class PosixLock final : public DirectoryLock

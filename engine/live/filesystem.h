@@ -3,6 +3,7 @@
 #include "engine/core/bytes.h"
 #include "engine/core/error.h"
 
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -15,6 +16,8 @@ namespace lightcone::live {
 class File
 {
 public:
+    static constexpr std::size_t blockBytes = 4096;
+
     File() = default;
     virtual ~File() = default;
     File(const File&) = delete;
@@ -25,6 +28,10 @@ public:
 
     /// Makes the written data durable, and the file size as far as reading needs it (fdatasync).
     virtual Result<void> sync() = 0;
+
+    /// Later writes go to the disk without a copy in the system's cache, if the file system allows
+    /// it. Their position, size and address in memory should be multiples of blockBytes.
+    virtual void bypassCache() { }
 };
 
 /// An exclusive lock on a directory while this object lives.

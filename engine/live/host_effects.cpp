@@ -166,6 +166,8 @@ void Host::dropped(const Outgoing& outgoing, trace::DropReason reason)
 
 void Host::answer(const Outgoing& outgoing)
 {
+    // Peers remember how much of the log is durable. Clients do not, so the witness comes first.
+    m_committer->witness();
     const auto once = m_answered.find(outgoing.request);
     if (once != m_answered.end()) {
         const auto answered = std::move(once->second);

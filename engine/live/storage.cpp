@@ -1,6 +1,7 @@
 #include "engine/live/storage.h"
 
 #include "engine/core/check.h"
+#include "engine/live/block_writer.h"
 #include "engine/live/recovery.h"
 
 #include <algorithm>
@@ -15,15 +16,15 @@ namespace {
 // The number of segments that the log fills between two checkpoints, so that in the long run no new
 // files are needed.
 constexpr std::size_t mostSpares = 4;
-constexpr std::size_t blockBytes = std::size_t{256} << 10;
+constexpr std::size_t portionBytes = std::size_t{256} << 10;
 
 /// Writes and syncs the file's first bytes in small portions, so that a parallel commit does not
 /// wait long. Returns false when `goOn` asks it to stop.
 template <class Portion>
 Result<bool> fill(File& file, std::uint64_t bytes, const Storage::GoOn& goOn, Portion portion)
 {
-    for (std::uint64_t at = 0; at < bytes; at += blockBytes) {
-        const auto size = std::min<std::uint64_t>(blockBytes, bytes - at);
+    for (std::uint64_t at = 0; at < bytes; at += portionBytes) {
+        const auto size = std::min<std::uint64_t>(portionBytes, bytes - at);
         if (const auto written = file.writeAt(at, portion(at, size)); !written) {
             return written.error();
         }
@@ -183,6 +184,21 @@ Result<void> Storage::refuse(const Error& error)
 
 Result<void> Storage::commit(std::span<const node::PayloadPtr> records)
 {
+    const auto committed = commitUnwitnessed(records);
+    return committed ? witness() : committed;
+}
+
+Result<void> Storage::witness()
+{
+    if (m_broken) {
+        return *m_broken;
+    }
+    const auto renewed = renewWitness();
+    return renewed ? renewed : refuse(renewed.error());
+}
+
+Result<void> Storage::commitUnwitnessed(std::span<const node::PayloadPtr> records)
+{
     if (m_broken) {
         return *m_broken;
     }
@@ -225,9 +241,6 @@ Result<void> Storage::commit(std::span<const node::PayloadPtr> records)
     m_position += m_buffer.size();
     m_sinceCheckpoint += m_buffer.size();
     m_reserve = m_capacity - std::min(m_position, m_capacity);
-    if (const auto renewed = renewWitness(); !renewed) {
-        return refuse(renewed.error());
-    }
     return {};
 }
 
@@ -260,7 +273,7 @@ Result<void> Storage::append(RecordKind kind, bool durable)
 
 Result<void> Storage::mark()
 {
-    // No sync: the mark only repeats a fact, and the system writes it out later.
+    // No sync: the mark only repeats a fact.
     return append(RecordKind::Mark, false);
 }
 
@@ -475,15 +488,16 @@ Result<std::optional<Storage::Spare>> Storage::makeSpare(std::uint64_t bytes, co
         name = fmt::format("spare-{:010}", ++m_spareNumber);
     }
     const auto unfinished = path(name + ".new");
-    const auto file = m_files->create(unfinished);
+    auto file = m_files->create(unfinished);
     if (!file) {
         return file.error();
     }
-    const Bytes zeros(blockBytes, '\0');
+    BlockWriter writer(std::move(*file));
+    const Bytes zeros(portionBytes, '\0');
     const auto portion = [&](std::uint64_t, std::uint64_t size) {
         return BytesView(zeros).substr(0, size);
     };
-    const auto filled = fill(**file, bytes, goOn, portion);
+    const auto filled = fill(writer, bytes, goOn, portion);
     if (!filled || !*filled) {
         // An unfinished file would only keep a full disk full.
         static_cast<void>(m_files->remove(unfinished));
@@ -516,12 +530,13 @@ Result<void> Storage::goOnIn(const Spare& spare)
     if (!file) {
         return file.error();
     }
+    auto writer = std::make_unique<BlockWriter>(std::move(*file));
     const SegmentHead head{m_owner, m_segmentNumber + 1, m_nextRecord, m_incarnation,
                            fingerprint(*m_protocol->card().write)};
-    if (const auto written = (*file)->writeAt(0, encodeSegmentHead(head)); !written) {
+    if (const auto written = writer->writeAt(0, encodeSegmentHead(head)); !written) {
         return written.error();
     }
-    if (const auto synced = (*file)->sync(); !synced) {
+    if (const auto synced = writer->sync(); !synced) {
         return synced.error();
     }
     const auto name = segmentName(head.segment);
@@ -531,7 +546,7 @@ Result<void> Storage::goOnIn(const Spare& spare)
     if (const auto synced = m_files->syncDirectory(m_directory); !synced) {
         return synced.error();
     }
-    m_segment = std::move(*file);
+    m_segment = std::move(writer);
     m_segmentNumber = head.segment;
     m_position = segmentHeadBytes;
     m_capacity = spare.bytes;

@@ -99,6 +99,11 @@ public:
     /// become durable only with the next checkpoint.
     Result<void> commit(std::span<const node::PayloadPtr> records);
 
+    /// The two parts of commit(). The records are durable after the first. After the second, the
+    /// next boot notices if the log has lost them.
+    Result<void> commitUnwitnessed(std::span<const node::PayloadPtr> records);
+    Result<void> witness();
+
     /// Records that everything before is durable, for recovery after a crash.
     Result<void> mark();
 

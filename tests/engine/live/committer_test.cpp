@@ -327,6 +327,17 @@ TEST_P(CommitterTest, SyncsAQuickDiskOnTheExecutor)
     EXPECT_EQ(gate.logSyncs(), syncsAtStart + 2);
 }
 
+TEST_P(CommitterTest, TheWitnessFollowsEachCommit)
+{
+    start();
+    for (int i = 0; i < 5; ++i) {
+        untilSynced(committer->write(line("x"), Sync::Forced));
+        context.restart();
+        context.poll();
+        EXPECT_GE(gate.witnessed(directory), committer->durable());
+    }
+}
+
 TEST_P(CommitterTest, SyncsASlowDiskOnItsThread)
 {
     start();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/live/filesystem.h"
+#include "engine/live/log_format.h"
 
 #include <atomic>
 #include <condition_variable>
@@ -35,6 +36,14 @@ public:
             left -= gone ? 0 : std::min(left, bytes);
         }
         return left;
+    }
+
+    /// The number of the newest record that the witness in this directory names.
+    std::uint64_t witnessed(const std::string& directory)
+    {
+        return live::decodeWitness(read(directory + "/" + live::witnessName).value())
+            .value()
+            .durable;
     }
 
     void shut()
@@ -105,6 +114,7 @@ private:
             return m_file->writeAt(position, bytes);
         }
         Result<void> sync() override { return m_gate->pass() ? m_file->sync() : fail("refused"); }
+        void bypassCache() override { m_file->bypassCache(); }
 
     private:
         Gate* m_gate;

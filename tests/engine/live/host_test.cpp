@@ -52,7 +52,9 @@ public:
     void onAnswer(RequestId, node::Answer answer, const node::PayloadPtr& body) override
     {
         heard.push_back(describe::nameOf(answer) + " " + describe::brief(body->describe()));
+        onHeard();
     }
+    std::function<void()> onHeard = [] {};
     std::vector<std::string> heard;
 };
 
@@ -65,7 +67,8 @@ public:
     HostTest& operator=(const HostTest&) = delete;
 
 protected:
-    void boot()
+    /// By default a thread commits, because tests stop the disk.
+    void boot(Duration quick = {})
     {
         StorageLimits limits;
         limits.segmentBytes = limits.firstSegmentBytes = 64 << 10;
@@ -73,14 +76,9 @@ protected:
         auto storage = Storage::open((directory.path / "n1").string(), test::puppet::protocol(),
                                      {"test", self}, limits, disk)
                            .value();
-        host = std::make_unique<Host>(io.get_executor(),
-                                      HostPlan{&test::puppet::protocol(),
-                                               setup,
-                                               self,
-                                               7,
-                                               {},
-                                               Duration::zero()}, // tests stop the disk
-                                      std::move(storage), notes, Log());
+        host = std::make_unique<Host>(
+            io.get_executor(), HostPlan{&test::puppet::protocol(), setup, self, 7, {}, quick},
+            std::move(storage), notes, Log());
         host->onFailed = [this](const Error& error) { failure = error.message; };
         host->start();
     }
@@ -161,6 +159,18 @@ TEST_F(HostTest, MessagesWaitForTheDisk)
     ASSERT_TRUE(until([&] { return answers->heard.size() == 2; }));
     EXPECT_THAT(notes.said, ElementsAre("2: before", "2: after", "3: later"));
     EXPECT_THAT(log(), ElementsAre("Booted", "RequestReceived", "RequestReceived", "WritesSynced"));
+}
+
+TEST_F(HostTest, TheWitnessComesBeforeAReply)
+{
+    boot(1h);
+    answers->onHeard = [this] {
+        EXPECT_GE(disk.witnessed((directory.path / "n1").string()), host->report().durable);
+    };
+    for (std::size_t count = 1; count <= 5; ++count) {
+        ask("write x; reply done");
+        ASSERT_TRUE(until([&] { return answers->heard.size() == count; }));
+    }
 }
 
 TEST_F(HostTest, MessagesWithoutWritesLeaveAtOnce)

@@ -36,6 +36,7 @@
 #include <optional>
 #include <sstream>
 #include <string>
+#include <unistd.h>
 #include <vector>
 
 namespace lightcone::bench {
@@ -275,6 +276,20 @@ std::string ratioCell(const std::vector<Measured>& ours, const std::vector<Measu
                                         ratios.front(), ratios.back());
 }
 
+/// How long other guests of this machine's host have kept its processors from running, in total.
+Duration stolenTime()
+{
+    std::ifstream counters("/proc/stat");
+    std::string name;
+    counters >> name;
+    constexpr int stealColumn = 8;
+    std::int64_t ticks = 0;
+    for (int column = 0; column < stealColumn; ++column) {
+        counters >> ticks;
+    }
+    return Duration(1s) * ticks / ::sysconf(_SC_CLK_TCK);
+}
+
 /// One program after the other, because idle members use processor time too. They take turns,
 /// because the speed of a shared machine changes from minute to minute.
 void measureThroughput(const Plan& plan)
@@ -282,6 +297,8 @@ void measureThroughput(const Plan& plan)
     Rounds ours;
     Rounds theirs;
     std::vector<Measured> bare;
+    const auto begin = steadyNow();
+    const auto stolenBefore = stolenTime();
     for (int round = 0; round < plan.rounds; ++round) {
         if (plan.asks("lightcone")) {
             Lightcone cluster(plan);
@@ -319,6 +336,8 @@ void measureThroughput(const Plan& plan)
             "sync them reach {} times etcd.\n",
             ratioCell(bare, theirs[1]));
     }
+    std::cout << fmt::format("\nSteal time: {} % of one processor.\n",
+                             100 * (stolenTime() - stolenBefore) / (steadyNow() - begin));
 }
 
 /// The same load, alternately without and with an explorer that watches all three nodes.

@@ -134,7 +134,7 @@ public:
             return;
         }
         std::unique_lock lock(m_mutex);
-        // If the committing thread has the storage, it renews the witness itself.
+        // If the committing thread is writing to the log, that thread updates the witness.
         const auto renewed = m_storageTaken ? Result<void>{} : m_storage->witness();
         lock.unlock();
         if (!renewed) {

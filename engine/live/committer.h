@@ -72,8 +72,8 @@ public:
     /// Storage::checkpointBytes().
     [[nodiscard]] std::uint64_t checkpointBytes() const;
 
-    /// After a commit on the executor, Storage::witness() waits until the messages of this turn
-    /// have left. This call does it now.
+    /// Updates the witness file now if it lacks the last commit. Without this call, the update
+    /// follows after this turn's messages have been sent.
     void witness();
 
     void setFault(const DiskFault& fault);

@@ -166,7 +166,7 @@ void Host::dropped(const Outgoing& outgoing, trace::DropReason reason)
 
 void Host::answer(const Outgoing& outgoing)
 {
-    // Peers remember how much of the log is durable. Clients do not, so the witness comes first.
+    // Update the witness first, so that the next boot notices if an acknowledged write is lost.
     m_committer->witness();
     const auto once = m_answered.find(outgoing.request);
     if (once != m_answered.end()) {

@@ -9,12 +9,11 @@
 
 namespace lightcone::live {
 
-/// An Asio stream on a non-blocking socket, which can leave the bytes of a read in the socket until
-/// the next read.
+/// An Asio stream that can read a non-blocking socket with MSG_PEEK. The next read removes the
+/// peeked bytes from the socket.
 ///
-/// If data flows in one direction only, the system sends an acknowledgement of its own within the
-/// call that empties the socket. That delays the message just read. So this stream peeks, and
-/// empties the socket after the message has been handled.
+/// On a one-way connection, Linux sends the TCP acknowledgement during the call that empties the
+/// socket. With peeking, the caller handles the message first and pays for that call later.
 class PeekingSocket
 {
 public:

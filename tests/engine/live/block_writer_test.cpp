@@ -12,7 +12,7 @@
 namespace lightcone::live {
 namespace {
 
-/// Keeps the bytes, and checks what direct I/O requires.
+/// A file in memory. It checks that each write is aligned as direct I/O requires.
 class StrictFile final : public File
 {
 public:
@@ -90,7 +90,7 @@ TEST(BlockWriter, ReadersOfARealFileSeeEachWrite)
     EXPECT_TRUE(writer.sync());
 }
 
-/// The system refuses these unaligned bytes, as a disk with larger blocks would refuse ours.
+/// Direct I/O refuses unaligned writes. This stands in for a disk that needs larger blocks.
 TEST(PosixFile, ARefusedDirectWriteUsesTheCache)
 {
     const testing::TemporaryDirectory directory;

@@ -62,6 +62,12 @@ struct MistakeCard
     std::string name; ///< the value of `mistake`: "forgetsVote"
     std::string text;
     std::string caughtBy; ///< the name of the invariant that catches it
+
+    // What the mistake needs to show itself. Files do not store this.
+    std::string settings{}; ///< without these it cannot act: "strategy=quorum"
+    std::string helpfulSettings{}; ///< with these a search finds it sooner: "preVote=false"
+    std::vector<std::string> faults{}; ///< that a search does not try by default: "disks", "clocks"
+    std::vector<std::string> requests{}; ///< the names of the requests to try; empty: all
 };
 
 struct RoleCard

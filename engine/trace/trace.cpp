@@ -127,6 +127,7 @@ void Trace::record(EventId id, Event event)
 
 std::span<const Event> Trace::run(EventId first, EventId last) const
 {
+    check(first.value >= 1 && first <= last && last.value <= size(), "events that the trace has");
     const auto index = first.value - 1;
     const auto* chunk = m_chunks[index / chunkSize].load(std::memory_order_acquire);
     const auto begin = index % chunkSize;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/core/check.h"
 #include "engine/core/ids.h"
 #include "engine/describe/text.h"
 #include "engine/node/card.h"
@@ -60,10 +61,11 @@ public:
     /// The published events are 1 … size().
     [[nodiscard]] std::uint64_t size() const { return m_size.load(std::memory_order_acquire); }
 
-    /// 1 ≤ id ≤ size().
+    /// Checks that 1 ≤ id ≤ size().
     [[nodiscard]] const Event& operator[](EventId id) const
     {
         const auto index = id.value - 1;
+        check(index < size(), "an event that the trace has");
         return m_chunks[index / chunkSize]
             .load(std::memory_order_acquire)
             ->events[index % chunkSize];

@@ -11,11 +11,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <fstream>
+#include <new>
 #include <set>
 
 namespace lightcone::trace::formats {
 
 namespace {
+
+/// Far above what the longest trace takes.
+constexpr std::uint64_t largestFile = std::uint64_t{16} << 30U;
 
 /// A position where the expected block is missing.
 struct Hole
@@ -424,11 +428,26 @@ Result<Opened> openLightcone(const std::string& path, const Progress& progress)
     if (!source) {
         return source.error();
     }
-    auto bytes = readBytes(source->in, 0, source->size);
-    if (!bytes) {
-        return Error{"cannot be read", path};
+    // The header comes first: any other file may be larger than the memory.
+    const auto begin =
+        readBytes(source->in, 0, std::min<std::uint64_t>(source->size, preambleSize));
+    if (const auto why = begin ? refusal(*begin) : std::optional<std::string>("cannot be read")) {
+        return Error{*why, path};
     }
-    return readLightcone(std::move(*bytes), path, progress);
+    if (source->size > largestFile) {
+        return Error{fmt::format("has {} bytes, but a recorded run has at most {} GiB",
+                                 grouped(source->size), largestFile >> 30U),
+                     path};
+    }
+    try {
+        auto bytes = readBytes(source->in, 0, source->size);
+        if (!bytes) {
+            return Error{"cannot be read", path};
+        }
+        return readLightcone(std::move(*bytes), path, progress);
+    } catch (const std::bad_alloc&) {
+        return Error{"does not fit into the memory", path};
+    }
 }
 
 Result<Glance> glanceAt(const std::string& path)

@@ -81,24 +81,61 @@ private:
         const auto home = m_trace[arrival].node;
         charge(&Spent::network, sent);
         charge(m_trace[sent].node == home ? &Spent::disk : &Spent::others, step);
-        inCluster(home, step, arrival);
+        inCluster(home, sent, arrival);
         charge(&Spent::queue, arrival);
         if (const auto asking = sendOf(arrival)) {
             charge(&Spent::network, asking);
         }
     }
 
-    /// Steps for other requests count as queueing time of this request.
-    void inCluster(NodeId home, EventId step, EventId arrival)
+    /// The first message for this request that a step of `home` sent to another node.
+    [[nodiscard]] EventId sentIn(NodeId home, EventId step) const
     {
-        while (step > arrival && m_index.isFor(step, m_asked.id)) {
-            const auto left = leftFrom(home, step, arrival);
-            if (!left) {
+        constexpr std::uint64_t near = 256; // messages that wait for the disk leave later
+        const auto last = std::min(EventId(step.value + near), m_index.size());
+        for (EventId id(step.value + 1); id <= last; ++id.value) {
+            const auto& event = m_trace[id];
+            if (event.kind == Kind::Send && event.cause == step && event.peer != home
+                && m_index.isFor(id, m_asked.id)) {
+                return id;
+            }
+        }
+        return {};
+    }
+
+    /// The message of the try that had failed when a timer of `home` sent `next`. None if the timer
+    /// only ended a wait, such as that for a batch.
+    [[nodiscard]] EventId failedBefore(NodeId home, EventId next, EventId arrival) const
+    {
+        const auto armed = m_trace[m_trace[next].cause].cause;
+        if (armed < arrival || !m_index.isFor(armed, m_asked.id)) {
+            return sentIn(home, arrival); // one timer serves all requests
+        }
+        if (const auto timedOut = sentIn(home, armed)) {
+            return timedOut;
+        }
+        // After a bad answer and a pause, the same type of message leaves again.
+        const auto refused = leftFrom(home, armed, arrival);
+        return refused && m_trace[refused].tag == m_trace[next].tag ? refused : EventId{};
+    }
+
+    /// Goes back from a message to the request's arrival. Steps for other requests count as
+    /// queueing time of this request.
+    void inCluster(NodeId home, EventId sent, EventId arrival)
+    {
+        for (auto step = m_trace[sent].cause; step > arrival;) {
+            auto part = &Spent::lost;
+            if (m_trace[step].kind == Kind::Timer && m_trace[step].node == home) {
+                sent = failedBefore(home, sent, arrival);
+            } else {
+                sent = m_index.isFor(step, m_asked.id) ? leftFrom(home, step, arrival) : EventId{};
+                part = sent && m_trace[sent].peer == home ? &Spent::queue : &Spent::others;
+            }
+            if (!sent || sent > step) {
                 return;
             }
-            const bool toItself = m_trace[left].peer == home;
-            charge(toItself ? &Spent::queue : &Spent::others, left);
-            step = m_trace[left].cause;
+            charge(part, sent);
+            step = m_trace[sent].cause;
             if (step) {
                 charge(&Spent::disk, step);
             }

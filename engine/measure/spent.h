@@ -18,7 +18,7 @@ namespace lightcone::measure {
 struct Spent
 {
     Duration queue{}; ///< it waited for a free client, or for its turn at the node that received it
-    Duration lost{}; ///< tries that brought no answer, and the pauses after them
+    Duration lost{}; ///< failed tries of the client or of that node, and the pauses after them
     Duration network{}; ///< between the client and the cluster
     Duration disk{}; ///< the receiving node's writes had to be durable
     Duration others{}; ///< the receiving node waited for other nodes: a quorum, a backup, a backend

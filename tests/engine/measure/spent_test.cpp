@@ -103,6 +103,42 @@ TEST_F(SpentTest, WhatIsUnderWayHasTakenTimeUntilNow)
     EXPECT_EQ(row().node, NodeId{});
 }
 
+TEST_F(SpentTest, ATimeOutOfTheReceivingNodeIsLostTime)
+{
+    const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
+    const auto arrived = asked(0ms, 1ms, request);
+    event(1ms, Kind::Send, n1, n2, arrived);
+    const auto timer = event(201ms, Kind::Timer, n1, {}, arrived);
+    const auto again = event(201ms, Kind::Send, n1, n2, timer, first);
+    const auto there = event(202ms, Kind::Deliver, n2, n1, again);
+    const auto back = event(205ms, Kind::Send, n2, n1, there);
+    answered(206ms, 207ms, event(206ms, Kind::Deliver, n1, n2, back), request);
+    EXPECT_EQ(row().spent, (Spent{.lost = 200ms, .network = 2ms, .others = 5ms}));
+}
+
+TEST_F(SpentTest, ABalancersTimeOutAndThePauseAfterItAreLostTime)
+{
+    const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
+    const auto out = event(1ms, Kind::Send, n1, n2, asked(0ms, 1ms, request));
+    const auto waits = event(2ms, Kind::Deliver, n2, n1, out);
+    const auto late = event(202ms, Kind::Timer, n2, {}, waits);
+    const auto sorry = event(202ms, Kind::Send, n2, n1, late, first);
+    const auto pause =
+        event(210ms, Kind::Timer, n1, {}, event(203ms, Kind::Deliver, n1, n2, sorry));
+    const auto again = event(210ms, Kind::Send, n1, n2, pause, first);
+    const auto back = event(214ms, Kind::Send, n2, n1, event(211ms, Kind::Deliver, n2, n1, again));
+    answered(215ms, 216ms, event(215ms, Kind::Deliver, n1, n2, back), request);
+    EXPECT_EQ(row().spent, (Spent{.lost = 209ms, .network = 2ms, .others = 5ms}));
+}
+
+TEST_F(SpentTest, WaitingForABatchIsQueueing)
+{
+    const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
+    const auto timer = event(6ms, Kind::Timer, n1, {}, asked(0ms, 1ms, request));
+    answered(6ms, 7ms, timer, request);
+    EXPECT_EQ(row().spent, (Spent{.queue = 5ms, .network = 2ms}));
+}
+
 } // namespace
 
 } // namespace lightcone::measure

@@ -5,6 +5,7 @@
 #include "engine/session/realign.h"
 #include "engine/session/recorded_session.h"
 #include "engine/session/recording.h"
+#include "engine/session/saved_marks.h"
 #include "engine/session/simulated_session.h"
 
 #include <cerrno>
@@ -13,10 +14,31 @@
 #include <utility>
 
 namespace lightcone::session {
+namespace {
+
+Result<std::unique_ptr<Session>> openSaved(std::string_view text, const std::string& file,
+                                           const Progress& progress)
+{
+    auto branches = restoreBranches(text, file, progress);
+    if (!branches) {
+        return branches.error();
+    }
+    return std::unique_ptr<Session>(std::make_unique<SimulatedSession>(std::move(*branches)));
+}
+
+bool namesBranches(std::string_view text)
+{
+    return text.find("\n#: branch ") != std::string_view::npos;
+}
+
+} // namespace
 
 Result<std::unique_ptr<Session>> openScenario(std::string_view text, std::string file,
                                               const std::vector<scenario::Setting>& overrides)
 {
+    if (overrides.empty() && namesBranches(text)) {
+        return openSaved(text, file, {});
+    }
     auto scenario = scenario::parseScenario(text, std::move(file));
     if (!scenario) {
         return scenario.error();
@@ -29,7 +51,8 @@ Result<std::unique_ptr<Session>> openScenario(std::string_view text, std::string
 }
 
 Result<std::unique_ptr<Session>> openFile(const std::string& path,
-                                          const std::vector<scenario::Setting>& overrides)
+                                          const std::vector<scenario::Setting>& overrides,
+                                          const Progress& progress)
 {
     std::ifstream in(path, std::ios::binary);
     if (!in) {
@@ -45,18 +68,21 @@ Result<std::unique_ptr<Session>> openFile(const std::string& path,
     in.close();
     if (path.ends_with(".lightcone")
         || (!path.ends_with(".scenario") && head.find('\0') != std::string::npos)) {
-        auto recording = openRecording(path);
+        auto recording = openRecording(path, progress);
         if (!recording) {
             return recording.error();
         }
         correctLateClocks(*recording);
         return std::unique_ptr<Session>(std::make_unique<RecordedSession>(std::move(*recording)));
     }
-    auto plan = planOf(path, overrides);
-    if (!plan) {
-        return plan.error();
+    const auto text = scenarioTextOf(path);
+    if (!text) {
+        return text.error();
     }
-    return std::unique_ptr<Session>(std::make_unique<SimulatedSession>(std::move(*plan)));
+    if (overrides.empty() && (namesBranches(*text) || !readMarks(*text).fingerprints.empty())) {
+        return openSaved(*text, path, progress);
+    }
+    return openScenario(*text, path, overrides);
 }
 
 } // namespace lightcone::session

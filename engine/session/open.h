@@ -16,8 +16,10 @@ namespace lightcone::session {
 Result<std::unique_ptr<Session>> openScenario(std::string_view text, std::string file = {},
                                               const std::vector<scenario::Setting>& overrides = {});
 
-/// Opens a file. Its content decides whether it is a scenario or a recorded run.
+/// Opens a file. Its content decides whether it is a scenario or a recorded run. A saved session
+/// runs to where it was left, with all its branches.
 Result<std::unique_ptr<Session>> openFile(const std::string& path,
-                                          const std::vector<scenario::Setting>& overrides = {});
+                                          const std::vector<scenario::Setting>& overrides = {},
+                                          const Progress& = {});
 
 } // namespace lightcone::session

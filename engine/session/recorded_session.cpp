@@ -380,6 +380,19 @@ Result<std::string> RecordedSession::asScenario() const
                                withMarks(trace.about().scenario, marks));
 }
 
+Result<std::string> RecordedSession::asSession(EventId shown) const
+{
+    if (const auto session = going()) {
+        return session->asSession(shown);
+    }
+    const auto text = asScenario();
+    if (!text) {
+        return text.error();
+    }
+    return Result<std::string>(boost::system::in_place_value,
+                               openingAt(*text, *m_recording.trace, shown));
+}
+
 std::shared_ptr<const trace::StateSource> RecordedSession::states(BranchId branch)
 {
     const auto session = going();

@@ -15,10 +15,11 @@ namespace lightcone::session {
 
 namespace {
 
-constexpr std::uint64_t mostScenarioBytes = 1 << 20;
 constexpr std::uint64_t betweenReports = 8192;
 
-Result<std::string> textOf(const std::string& path)
+} // namespace
+
+Result<std::string> scenarioTextOf(const std::string& path)
 {
     std::ifstream in(path, std::ios::binary);
     if (!in) {
@@ -34,12 +35,10 @@ Result<std::string> textOf(const std::string& path)
     return Result<std::string>(boost::system::in_place_value, std::move(text));
 }
 
-} // namespace
-
 Result<scenario::PlanPtr> planOf(const std::string& path,
                                  const std::vector<scenario::Setting>& overrides)
 {
-    const auto text = textOf(path);
+    const auto text = scenarioTextOf(path);
     if (!text) {
         return text.error();
     }

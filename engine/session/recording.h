@@ -28,6 +28,11 @@ struct Recording
 /// was cancelled.
 Result<Recording> recordScenario(const scenario::PlanPtr&, const Progress& = {});
 
+constexpr std::uint64_t mostScenarioBytes = 1 << 20;
+
+/// The text of a scenario file.
+Result<std::string> scenarioTextOf(const std::string& path);
+
 /// Reads and prepares a scenario file.
 Result<scenario::PlanPtr> planOf(const std::string& path,
                                  const std::vector<scenario::Setting>& overrides = {});

@@ -41,6 +41,12 @@ void readMark(std::string_view words, SavedMarks& marks)
 {
     constexpr auto latest = std::chrono::years(10);
     const auto verb = takeUpTo(words, ' ');
+    if (verb == "answer") {
+        if (const auto line = numberOfMark<std::size_t>(takeUpTo(words, ' '), 10)) {
+            marks.answers[*line] = words;
+        }
+        return;
+    }
     auto event = takeEvent(words);
     if (verb == "open") {
         marks.opensAt = event;
@@ -84,7 +90,8 @@ std::string withMarks(std::string_view scenario, const SavedMarks& marks)
         const auto line = takeUpTo(scenario, '\n');
         const auto own = readMarks(line);
         if (own.annotations.empty() && !own.opensAt && own.steps.empty() && own.events.empty()
-            && own.fingerprints.empty()) {
+            && own.fingerprints.empty() && own.answers.empty() && !line.starts_with("#: branch ")
+            && !line.starts_with("#: |")) {
             text.append(line).append("\n");
         }
     }
@@ -92,6 +99,11 @@ std::string withMarks(std::string_view scenario, const SavedMarks& marks)
         text += each.to
             ? fmt::format("#: arrow #{} #{} {}\n", each.event.value, each.to.value, each.text)
             : fmt::format("#: note #{} {}\n", each.event.value, each.text);
+    }
+    for (const auto& [line, choice] : marks.answers) {
+        if (choice.find('\n') == std::string::npos) {
+            text += fmt::format("#: answer {} {}\n", line, choice);
+        }
     }
     if (marks.opensAt) {
         text += fmt::format("#: open #{}\n", marks.opensAt.value);
@@ -108,6 +120,16 @@ std::string withMarks(std::string_view scenario, const SavedMarks& marks)
         prints += fmt::format(" #{} {:x}", event.value, print);
     }
     return prints.empty() ? text : text + "#: trace" + prints + "\n";
+}
+
+std::string openingAt(std::string_view scenario, const trace::Trace& trace, EventId event)
+{
+    auto marks = readMarks(scenario);
+    marks.opensAt = event;
+    if (event) {
+        marks.events[event] = {trace[event].at, signatureOf(trace[event])};
+    }
+    return withMarks(scenario, marks);
 }
 
 SavedMarks marksOf(const trace::Trace& trace,

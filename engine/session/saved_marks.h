@@ -26,6 +26,7 @@ struct SavedMarks
     std::map<EventId, Anchor> steps{}; ///< by their last event
     std::map<EventId, Anchor> events{};
     std::map<EventId, std::uint32_t> fingerprints{}; ///< see fingerprintOf()
+    std::map<std::size_t, std::string> answers{}; ///< by the question's index in Plan::lines
 };
 
 /// A saved session is compared and opened up to this event, which keeps opening quick.
@@ -34,8 +35,11 @@ constexpr EventId lastMarkedEvent(2'000'000);
 /// Lines that it cannot read count as plain comments.
 SavedMarks readMarks(std::string_view scenario);
 
-/// The scenario with these marks in the place of its own.
+/// The scenario with these marks in the place of its own, and without other branches.
 std::string withMarks(std::string_view scenario, const SavedMarks&);
+
+/// The scenario, marked to open at this event of its run.
+std::string openingAt(std::string_view scenario, const trace::Trace&, EventId);
 
 /// The marks for a run up to `end`.
 SavedMarks marksOf(const trace::Trace&, const std::vector<scenario::PlannedLine>& interventions,

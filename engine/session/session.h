@@ -6,6 +6,7 @@
 #include "engine/core/time.h"
 #include "engine/lesson/focus.h"
 #include "engine/node/card.h"
+#include "engine/session/remark.h"
 #include "engine/trace/state.h"
 #include "engine/trace/state_source.h"
 #include "engine/trace/trace.h"
@@ -133,6 +134,8 @@ struct Snapshot
     std::vector<Branch> branches{};
     std::vector<Check> checks{};
     std::vector<LineResult> lessons{};
+    std::vector<Remark> remarks{};
+    EventId opensAt{}; ///< where a saved session was left; none for any other run
     std::vector<LiveNode> nodes{}; ///< for Source::Live
     std::optional<Question> question{};
     std::string doing{}; ///< for the status bar: "Running in virtual time", "Stopped: breakpoint …"
@@ -209,6 +212,13 @@ public:
     /// The current branch as a scenario that replays the identical trace; an error if there is
     /// none.
     [[nodiscard]] virtual Result<std::string> asScenario() const = 0;
+
+    /// The same with all other branches in comments, as far as scenarios can repeat them. It opens
+    /// at that event.
+    [[nodiscard]] virtual Result<std::string> asSession(EventId /*shown*/) const
+    {
+        return asScenario();
+    }
 
     /// The states of a branch at any event, for callers that need many; nullptr if unknown. Thread-
     /// safe.

@@ -60,6 +60,7 @@ bool SimulatedSession::addBranch(const std::string& text, const std::string& nam
     const auto done = added->get_future();
     post([&, added] {
         stop("Paused");
+        m_opensAt = {};
         auto& track = *m_tracks.emplace_back(std::make_unique<Track>());
         track.id = track.story = BranchId(++m_branchIds);
         track.name = name;

@@ -1,5 +1,4 @@
 #include "engine/session/checks.h"
-#include "engine/session/memory_limit.h"
 #include "engine/session/simulated_session.h"
 
 #include <algorithm>
@@ -16,19 +15,6 @@ using std::chrono::milliseconds;
 constexpr auto sliceTime = milliseconds(8);
 constexpr auto frameTime = milliseconds(16);
 constexpr auto momentTime = milliseconds(250);
-
-/// The run stops at this number of events, because its trace fills the memory.
-constexpr std::uint64_t mostEvents = 40'000'000;
-
-/// Whether the run must stop so that enough memory stays to look at it and to save it. Asks the
-/// system only every few thousand events.
-bool fillsTheMemory(EventId before, EventId now)
-{
-    constexpr std::uint64_t between = 1 << 15;
-    const auto kept = (std::uint64_t{256} << 20) + 32 * now.value; // indexes of the views grow too
-    return now.value >= mostEvents
-        || (before.value / between != now.value / between && memoryLeft().value_or(kept) < kept);
-}
 
 /// Larger runs are not copied while they play; the copies only serve to disable buttons.
 constexpr std::size_t largeRun = std::size_t{16} << 20;
@@ -297,6 +283,7 @@ Snapshot SimulatedSession::describe() const
         snapshot.checks.push_back(checkOf(verdict, run.last()));
     }
     snapshot.lessons = lessons();
+    snapshot.opensAt = m_opensAt;
     snapshot.question = question();
     snapshot.doing = m_doing;
     snapshot.problem = m_problem;
@@ -315,6 +302,7 @@ void SimulatedSession::publish()
     for (const auto& track : m_tracks) {
         if (!track->hidden) {
             next->views.emplace_back(track->id, track->course->view());
+            next->answers.push_back(track->answers);
         }
     }
     next->canUndo = course.run().interventionsDone() > current().inherited;

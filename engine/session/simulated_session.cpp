@@ -3,6 +3,7 @@
 #include "engine/core/check.h"
 #include "engine/session/course_states.h"
 #include "engine/session/joined_states.h"
+#include "engine/session/saved_marks.h"
 #include "engine/trace/formats/lightcone_file.h"
 
 #include <algorithm>
@@ -28,11 +29,54 @@ SimulatedSession::SimulatedSession(scenario::PlanPtr plan, std::unique_ptr<Cours
     track->sealed = source != Source::Simulated;
     track->course = std::move(course);
     m_current = track.get();
+    m_tracks.push_back(std::move(track));
+    m_problem = m_plan->notice;
+    if (source == Source::Simulated) {
+        m_opensAt = readMarks(m_plan->scenario.text).opensAt;
+    }
+    begin();
+}
+
+SimulatedSession::SimulatedSession(std::vector<RestoredBranch> branches)
+    : m_plan(branches.front().plan)
+{
+    for (auto& branch : branches) {
+        auto& track = *m_tracks.emplace_back(std::make_unique<Track>());
+        const auto& saved = branch.saved;
+        const auto& run = branch.course->run();
+        const auto& acts = *run.interventions();
+        track.id = BranchId(++m_branchIds);
+        track.name = saved.name;
+        track.parent = BranchId(static_cast<std::uint32_t>(saved.parent));
+        track.forkedAt = std::min(saved.forkedAt, run.last());
+        track.story = branch.ownStory ? track.id
+            : track.parent            ? find(track.parent)->story
+                                      : BranchId{};
+        track.inherited = static_cast<std::size_t>(std::ranges::count_if(
+            acts, [&](const auto& each) { return each.line.when->event < track.forkedAt; }));
+        track.byAct = track.inherited < acts.size() && acts[track.inherited].text == track.name;
+        track.answers = readMarks(saved.scenario).answers;
+        if (run.asked() && track.answers.contains(*run.asked())) {
+            branch.course->answered();
+        }
+        if (saved.current) {
+            m_current = &track;
+            const auto marked = readMarks(branch.plan->scenario.text).opensAt;
+            m_opensAt = marked ? std::min(marked, run.last()) : run.last();
+        }
+        if (!branch.notice.empty() && (saved.current || m_problem.empty())) {
+            m_problem = branch.notice;
+        }
+        track.course = std::move(branch.course);
+    }
+    begin();
+}
+
+void SimulatedSession::begin()
+{
     // without lines, the end of the scenario is not reported
     m_toldEnd = m_current->course->run().over();
-    m_tracks.push_back(std::move(track));
     m_doing = "Ready";
-    m_problem = m_plan->notice;
     publish();
     m_thread = std::thread([this] { work(); });
 }
@@ -243,6 +287,37 @@ Result<std::string> SimulatedSession::asScenario() const
     }
     const auto view = publishedView();
     return Result<std::string>(boost::system::in_place_value, scenarioOf(*view.plan, view));
+}
+
+Result<std::string> SimulatedSession::asSession(EventId shown) const
+{
+    if (m_past.states) {
+        return asScenario();
+    }
+    std::shared_ptr<const Published> published;
+    {
+        const std::lock_guard lock(m_mutex);
+        published = m_published;
+    }
+    const auto& branches = published->snapshot.branches;
+    std::vector<SavedBranch> saved;
+    for (std::size_t i = 0; i < branches.size(); ++i) {
+        const auto& branch = branches[i];
+        const auto& view = published->views[i].second;
+        const auto parent = std::ranges::find(branches, branch.parent, &Branch::id);
+        const bool isCurrent = branch.id == published->snapshot.current;
+        auto text = scenarioOf(*view.plan, view);
+        auto marks = readMarks(text);
+        marks.answers = published->answers[i];
+        text = withMarks(text, marks);
+        saved.push_back(
+            {branch.name,
+             parent == branches.end() ? 0 : static_cast<std::size_t>(parent - branches.begin()) + 1,
+             branch.forkedAt, isCurrent,
+             isCurrent ? openingAt(text, *view.trace, std::min(shown, EventId(view.events)))
+                       : text});
+    }
+    return Result<std::string>(boost::system::in_place_value, sessionText(saved));
 }
 
 CourseView SimulatedSession::publishedView() const

@@ -3,6 +3,7 @@
 #include "engine/scenario/plan.h"
 #include "engine/session/breakpoint.h"
 #include "engine/session/course.h"
+#include "engine/session/saved_branches.h"
 #include "engine/session/session.h"
 #include "engine/session/state_finder.h"
 #include "engine/trace/state_source.h"
@@ -41,6 +42,9 @@ public:
     /// Continues a finished run. If it was not simulated, it stays unchanged and new events go to a
     /// branch.
     SimulatedSession(scenario::PlanPtr, std::unique_ptr<Course>, Source, PriorRun past = {});
+
+    /// Continues a saved session.
+    explicit SimulatedSession(std::vector<RestoredBranch>);
     ~SimulatedSession() override;
 
     [[nodiscard]] Snapshot snapshot() const override;
@@ -67,6 +71,7 @@ public:
     void answer(std::string choice) override;
 
     [[nodiscard]] Result<std::string> asScenario() const override;
+    [[nodiscard]] Result<std::string> asSession(EventId shown) const override;
     [[nodiscard]] std::shared_ptr<const trace::StateSource> states(BranchId) override;
     Result<void> save(const std::string& path, const Progress&) override;
 
@@ -121,12 +126,14 @@ private:
     {
         Snapshot snapshot{};
         std::vector<std::pair<BranchId, CourseView>> views{};
+        std::vector<Answers> answers{}; ///< for each view
         std::shared_ptr<Runner> moment{}; ///< a slightly older copy of the current run
         bool canUndo = false;
         bool canRedo = false;
     };
 
     // On the session's thread: simulated_engine.cpp
+    void begin();
     void work();
     void post(std::function<void()>);
     bool runQueue();
@@ -172,6 +179,7 @@ private:
     scenario::PlanPtr m_plan; ///< of the first branch
     PriorRun m_past;
     Source m_source = Source::Simulated;
+    EventId m_opensAt{};
 
     // Used by the session's thread only:
     std::vector<std::unique_ptr<Track>> m_tracks;

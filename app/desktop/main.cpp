@@ -6,7 +6,9 @@
 #include "engine/session/connect.h"
 #include "engine/session/library.h"
 #include "engine/session/open.h"
+#include "engine/session/recording.h"
 #include "engine/session/resources.h"
+#include "engine/session/saved_marks.h"
 #include "views/run/glossary.h"
 #include "views/window/desktop.h"
 #include "views/window/narration.h"
@@ -19,8 +21,6 @@
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
-#include <fstream>
-#include <iterator>
 
 namespace {
 
@@ -110,19 +110,20 @@ std::vector<library::ProtocolGroup> shelves(const QString& language)
 // For a picture, the run ends with the scenario's last line, although its cluster could continue.
 Result<std::unique_ptr<session::Session>> openToEnd(const std::string& path)
 {
-    std::ifstream in(path, std::ios::binary);
-    const std::string text{std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
-    if (!in || !path.ends_with(".scenario")) {
-        return session::openFile(path);
+    if (path.ends_with(".scenario")) {
+        const auto text = session::scenarioTextOf(path);
+        if (text && session::readMarks(*text).fingerprints.empty()) {
+            return session::openScenario(*text + "\nstop\n", path);
+        }
     }
-    return session::openScenario(text + "\nstop\n", path);
+    return session::openFile(path);
 }
 
 window::Services makeServices()
 {
     window::Services services;
-    services.open = [](const std::string& path, const Progress&) {
-        return session::openFile(path);
+    services.open = [](const std::string& path, const Progress& progress) {
+        return session::openFile(path, {}, progress);
     };
     services.openToEnd = openToEnd;
     services.openText = [](const std::string& text) { return session::openScenario(text); };

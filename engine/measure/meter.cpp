@@ -13,6 +13,25 @@ using trace::Kind;
 
 namespace {
 
+int weightOf(Kind kind)
+{
+    switch (kind) {
+    case Kind::Violation:
+        return 4;
+    case Kind::Crash:
+        return 3;
+    case Kind::Pause:
+    case Kind::Cut:
+        return 2;
+    case Kind::Restart:
+    case Kind::Resume:
+    case Kind::Heal:
+        return 0;
+    default:
+        return 1;
+    }
+}
+
 bool isFault(Kind kind)
 {
     switch (kind) {
@@ -90,12 +109,13 @@ void Meter::mark(EventId id, const Event& event)
             m_markedAct = event.cause;
             m_marks.push_back({event.cause, act->at, textOf(*act)});
         }
+        m_marks.back().weight = std::max(m_marks.back().weight, weightOf(event.kind));
         return;
     }
     auto text = event.kind == Kind::Violation
         ? textOf(event)
         : trace::formats::kindName(event.kind) + " " + m_trace->about().nameOf(event.node);
-    m_marks.push_back({id, event.at, std::move(text)});
+    m_marks.push_back({id, event.at, std::move(text), weightOf(event.kind)});
 }
 
 double Totals::throughput() const

@@ -18,6 +18,7 @@ struct Mark
     EventId event{};
     Instant at{};
     std::string text{}; ///< a scenario's line, or a failure: "crash n2"
+    int weight = 0; ///< how grave it is; repairs have the least
 };
 
 /// Computes numbers from a growing trace, for any interval of it. Use it on one thread; the trace

@@ -11,17 +11,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 · %n nodes · live</source>
+        <source>%1 · %n nodes · %2</source>
         <translation>
-            <numerusform>%1 · %n node · live</numerusform>
-            <numerusform>%1 · %n nodes · live</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 · %n nodes · seed %2</source>
-        <translation>
-            <numerusform>%1 · %n node · seed %2</numerusform>
-            <numerusform>%1 · %n nodes · seed %2</numerusform>
+            <numerusform>%1 · %n node · %2</numerusform>
+            <numerusform>%1 · %n nodes · %2</numerusform>
         </translation>
     </message>
 </context>

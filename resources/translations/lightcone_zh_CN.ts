@@ -1060,6 +1060,14 @@
         <source>event %1</source>
         <translation>事件 %1</translation>
     </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>remark</source>
+        <translation>提示</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::inspector::Checks</name>
@@ -1335,6 +1343,14 @@
     <message>
         <source>Answer the question first: the answer stands here.</source>
         <translation>请先回答问题：答案就在这里。</translation>
+    </message>
+    <message>
+        <source>at this moment</source>
+        <translation>就在此刻</translation>
+    </message>
+    <message>
+        <source>%1 before this moment</source>
+        <translation>在此刻之前 %1</translation>
     </message>
 </context>
 <context>
@@ -1864,6 +1880,14 @@
     <message>
         <source>refused: {}</source>
         <translation>拒绝：{}</translation>
+    </message>
+    <message>
+        <source>its disk is full</source>
+        <translation>它的磁盘已满</translation>
+    </message>
+    <message>
+        <source>somebody ran “%1”</source>
+        <translation>有人执行了“%1”</translation>
     </message>
 </context>
 <context>
@@ -2602,21 +2626,31 @@
         <source>Choose one from the library, or drop a file here.</source>
         <translation>从资料库中选择一个，或把文件拖到这里。</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 · %n nodes · live</source>
-        <translation>
-            <numerusform>%1 · %n 个节点 · 实时</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 · %n nodes · seed %2</source>
-        <translation>
-            <numerusform>%1 · %n 个节点 · 种子 %2</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1, at %2</source>
         <translation>%1，时刻 %2</translation>
+    </message>
+    <message>
+        <source>live</source>
+        <translation>实时</translation>
+    </message>
+    <message>
+        <source>simulated</source>
+        <translation>模拟</translation>
+    </message>
+    <message>
+        <source>recorded</source>
+        <translation>记录</translation>
+    </message>
+    <message>
+        <source>seed %1</source>
+        <translation>种子 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 · %n nodes · %2</source>
+        <translation>
+            <numerusform>%1 · %n 个节点 · %2</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -2918,6 +2952,10 @@
         <source>A program has its own clock and disk.</source>
         <translation>程序有自己的时钟和磁盘。</translation>
     </message>
+    <message>
+        <source>Crash %1: this ends its process</source>
+        <translation>使 %1 崩溃：这会结束它的进程</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::FileCommands</name>
@@ -2936,10 +2974,6 @@
     <message>
         <source>Cannot open %1</source>
         <translation>无法打开 %1</translation>
-    </message>
-    <message>
-        <source>Save as scenario</source>
-        <translation>另存为场景</translation>
     </message>
     <message>
         <source>Scenarios (*.scenario)</source>
@@ -2970,14 +3004,6 @@
         <translation>未保存的更改</translation>
     </message>
     <message>
-        <source>Your actions in this run are not saved. Save them as a scenario?</source>
-        <translation>您在这次运行中所做的操作尚未保存。要保存为场景吗？</translation>
-    </message>
-    <message>
-        <source>Save as scenario…</source>
-        <translation>另存为场景…</translation>
-    </message>
-    <message>
         <source>Discard</source>
         <translation>放弃</translation>
     </message>
@@ -2996,10 +3022,6 @@
     <message>
         <source>Run it from the star&amp;t again</source>
         <translation>从头再运行一次(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Save as scenario…</source>
-        <translation>另存为场景(&amp;S)…</translation>
     </message>
     <message>
         <source>Save the recor&amp;ded run…</source>
@@ -3028,6 +3050,38 @@
     <message>
         <source>Your changes to this recording are not saved. Save it?</source>
         <translation>对此记录的更改尚未保存。要保存吗？</translation>
+    </message>
+    <message>
+        <source>&amp;Save the session</source>
+        <translation>保存会话(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Save the session &amp;as…</source>
+        <translation>会话另存为(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Save the session</source>
+        <translation>保存会话</translation>
+    </message>
+    <message>
+        <source>This session needs more than the 1 MiB that a scenario can have: remove a branch, or save each as a recorded run.</source>
+        <translation>此会话超过了场景的上限 1 MiB：请删除一个分支，或把每个分支另存为运行记录。</translation>
+    </message>
+    <message>
+        <source>Saved as %1, with all branches.</source>
+        <translation>已保存为 %1，包含所有分支。</translation>
+    </message>
+    <message>
+        <source>Saved as %1. It causes the faults of this branch at the same times. Other branches can only be saved as recorded runs.</source>
+        <translation>已保存为 %1。它会在相同的时刻引发此分支的故障。其他分支只能保存为运行记录。</translation>
+    </message>
+    <message>
+        <source>Save the recorded run of the branch %1</source>
+        <translation>保存分支 %1 的运行记录</translation>
+    </message>
+    <message>
+        <source>Your actions, branches or notes are not saved. Save the session?</source>
+        <translation>你的操作、分支或笔记尚未保存。要保存会话吗？</translation>
     </message>
 </context>
 <context>
@@ -3518,6 +3572,22 @@
     <message>
         <source>found run</source>
         <translation>找到的运行</translation>
+    </message>
+    <message>
+        <source>%1, simulated — Lightcone</source>
+        <translation>%1，模拟 — Lightcone</translation>
+    </message>
+    <message>
+        <source>Live: faults act on the real nodes</source>
+        <translation>实时：故障会作用于真实节点</translation>
+    </message>
+    <message>
+        <source>A recording: nothing is running</source>
+        <translation>这是记录：没有任何节点在运行</translation>
+    </message>
+    <message>
+        <source>A simulation: the real nodes are not touched</source>
+        <translation>这是模拟：不会影响真实节点</translation>
     </message>
 </context>
 <context>
@@ -4130,10 +4200,6 @@
         <translation>等待空闲的客户端，或在节点上排队</translation>
     </message>
     <message>
-        <source>Tries without an answer, and the pauses after them</source>
-        <translation>没有得到应答的尝试，以及随后的等待</translation>
-    </message>
-    <message>
         <source>Between the client and the cluster</source>
         <translation>客户端与集群之间的传输</translation>
     </message>
@@ -4144,6 +4210,10 @@
     <message>
         <source>Waiting for a quorum, a backup or a backend</source>
         <translation>等待法定人数、备份节点或后端</translation>
+    </message>
+    <message>
+        <source>Failed tries of the client or the node, and the pauses after them</source>
+        <translation>客户端或节点失败的尝试，以及其后的停顿</translation>
     </message>
 </context>
 <context>

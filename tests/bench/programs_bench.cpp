@@ -34,13 +34,12 @@ int main(int argc, char** argv)
     const QTemporaryDir folder;
     theme::Theme theme;
     theme.applyTo(application);
-    theme::Cursor cursor;
     run::RunView run;
+    theme::Cursor& cursor = run.cursor();
     window::Transport transport(cursor, run);
     window::Settings settings(folder.filePath("settings.ini"));
     window::Services services;
     services.shelves = [](const QString&) { return std::vector<library::ProtocolGroup>(); };
-    QObject::connect(&cursor, &theme::Cursor::changed, &run, [&] { run.lookAt(cursor.event()); });
     window::MainWindow window({theme, cursor, run, transport, settings, services});
     window.show();
     QApplication::processEvents();

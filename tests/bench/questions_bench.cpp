@@ -80,8 +80,8 @@ void askEverything()
 {
     const QTemporaryDir folder;
     theme::Theme theme;
-    theme::Cursor cursor;
     run::RunView run;
+    theme::Cursor& cursor = run.cursor();
     Transport transport{cursor, run};
     Settings settings{folder.filePath(QStringLiteral("settings.ini"))};
     Services services{
@@ -96,7 +96,7 @@ void askEverything()
     askForEvents(window);
     askForMoments(window);
     const auto plan = prepare(scenario::parseScenario(longRun).value(), {{"preVote", "false"}});
-    const ComparedRun left{"left", {}, {run.trace(), run.session().states(cursor.branch())}};
+    const ComparedRun left{"left", {}, {run.trace(), run.session().states(run.snapshot().current)}};
     const ComparedRun right{"right", {}, session::recordScenario(plan.value()).value()};
     std::optional<CompareWindow> both;
     timed(

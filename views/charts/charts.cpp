@@ -3,6 +3,7 @@
 #include "engine/core/output_file.h"
 #include "views/run/wording.h"
 #include "views/theme/picture_file.h"
+#include "views/theme/text.h"
 
 #include <QDir>
 #include <QFileDialog>
@@ -275,7 +276,7 @@ void Charts::fillMenu()
             m_menu->addAction(TopicWords::title(topic), this, [this, topic] { toggle(topic); });
         action->setCheckable(true);
         action->setChecked(open.contains(topic.key()));
-        action->setToolTip(TopicWords::hint(topic));
+        action->setToolTip(plainTip(TopicWords::hint(topic)));
     }
     m_menu->addSeparator();
     m_menu->addAction(tr("The protocol's suggestions"), this, [this] {

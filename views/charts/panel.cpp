@@ -2,6 +2,7 @@
 
 #include "engine/core/output_file.h"
 #include "views/theme/picture_file.h"
+#include "views/theme/text.h"
 
 #include <QClipboard>
 #include <QContextMenuEvent>
@@ -39,7 +40,8 @@ Panel::Panel(const theme::Theme& theme, Topic topic, QWidget* parent)
     m_more = new QToolButton(this); // created after the plot, so that Tab reaches it next
     setObjectName(QStringLiteral("chart"));
     setAutoFillBackground(true);
-    m_title->setToolTip(TopicWords::hint(m_topic)); // the plot itself shows values as its tooltip
+    m_title->setToolTip(
+        plainTip(TopicWords::hint(m_topic))); // the plot itself shows values as its tooltip
     m_unit->setProperty("kind", "muted");
     m_unit->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     // the title takes precedence

@@ -1,3 +1,4 @@
+#include "views/charts/mark_labels.h"
 #include "views/charts/plot_view.h"
 
 #include <QChart>
@@ -141,7 +142,8 @@ std::vector<PlotView::ShownMark> PlotView::marksIn(const QRectF& area) const
             const bool known =
                 survey == m_right && m_left && std::ranges::any_of(m_left->marks, same);
             if (x >= area.left() - 0.5 && x <= area.right() + 0.5 && !known) {
-                shown.push_back({x, QString::fromStdString(mark.text), survey == m_left});
+                shown.push_back(
+                    {x, QString::fromStdString(mark.text), survey == m_left, mark.weight});
             }
         }
     }
@@ -154,24 +156,32 @@ void PlotView::paintMarks(QPainter& painter, const QRectF& area) const
 {
     painter.setFont(m_theme.font(Typeface::Ui, Type::tiny));
     const auto metrics = painter.fontMetrics();
-    double last = area.left() - 1;
-    double free = area.left();
-    for (const auto& mark : marksIn(area)) {
-        const auto words = metrics.elidedText(mark.text, Qt::ElideRight, 120);
-        const QRectF box(mark.x + 3, area.top() - marksRoom, metrics.horizontalAdvance(words) + 1.0,
-                         marksRoom);
-        const bool named = box.left() >= free && box.right() <= area.right();
-        if (mark.x - last < 1 && !named) {
-            continue; // it overlaps the previous one
+    auto marks = marksIn(area);
+    std::vector<MarkLabel> labels;
+    std::size_t kept = 0;
+    for (auto& mark : marks) { // the gravest stands for all that share a pixel
+        if (kept == 0 || mark.x - marks[kept - 1].x >= 1) {
+            std::swap(marks[kept++], mark);
+        } else if (mark.weight > marks[kept - 1].weight) {
+            std::swap(marks[kept - 1], mark);
         }
-        last = mark.x;
+    }
+    marks.resize(kept);
+    for (auto& mark : marks) {
+        mark.text = metrics.elidedText(mark.text, Qt::ElideRight, 120);
+        labels.push_back({mark.x, metrics.horizontalAdvance(mark.text) + 1.0, mark.weight});
+    }
+    const auto places = placeLabels(labels, area.left(), area.right());
+    const double top = area.top() - marksRoom;
+    for (std::size_t i = 0; i < marks.size(); ++i) {
+        const auto& mark = marks[i];
         painter.setPen(QPen(m_theme.colour(Ink::Bad, mark.left ? 0.8 : 0.4), 1, Qt::DashLine));
-        painter.drawLine(QPointF(mark.x, named ? box.top() : area.top()),
+        painter.drawLine(QPointF(mark.x, places[i] ? top : area.top()),
                          QPointF(mark.x, area.bottom()));
-        if (named) {
+        if (const auto left = places[i]) {
             painter.setPen(m_theme.colour(Ink::Bad));
-            painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter, words);
-            free = box.right() + 6;
+            painter.drawText(QRectF(*left, top, labels[i].width, marksRoom),
+                             Qt::AlignLeft | Qt::AlignVCenter, mark.text);
         }
     }
     if (m_moment && xOf(*m_moment) >= area.left() - 0.5 && xOf(*m_moment) <= area.right() + 0.5) {

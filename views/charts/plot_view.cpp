@@ -417,6 +417,12 @@ QStringList PlotView::readout(double x) const
     }
     const auto at = instantAt(x);
     QStringList lines{QString::fromStdString(toText(at))};
+    constexpr qsizetype mostLines = 5; // some faults have no room for their labels
+    for (const auto& mark : marksIn(chart()->plotArea())) {
+        if (std::abs(mark.x - x) <= 4 && lines.size() < mostLines) {
+            lines << mark.text.left(40);
+        }
+    }
     for (const auto& survey : {m_left, m_right}) {
         if (!survey || survey->cut.count == 0) {
             continue;

@@ -89,6 +89,7 @@ private:
         double x = 0;
         QString text;
         bool left = true; ///< belongs to the left run
+        int weight = 0;
     };
 
     void dress();

@@ -103,7 +103,7 @@ QVariant NodeModel::data(const QModelIndex& index, int role) const
     }
     const auto& node = m_nodes[static_cast<std::size_t>(index.row())];
     if (role == Qt::ToolTipRole) {
-        return tip(node);
+        return plainTip(tip(node));
     }
     if (role == Qt::ForegroundRole && index.column() == State) {
         return m_theme.colour(inkOf(node.state));

@@ -70,6 +70,14 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
         row.expectation = true;
         rows.push_back(std::move(row));
     }
+    for (const auto& remark : m_run.snapshot().remarks) {
+        const auto text = Wording::said(m_run.trace()->about(), remark.text);
+        rows.push_back({text,
+                        remark.line == 0 ? text : tr("Line %1: %2").arg(remark.line).arg(text),
+                        State::Remark,
+                        remark.at,
+                        {}});
+    }
     return rows;
 }
 
@@ -170,6 +178,8 @@ QIcon CheckModel::icon(const theme::Theme& theme, State state)
         return theme.icon(QStringLiteral("broken"), Ink::Bad);
     case State::NotJudged:
         return theme.icon(QStringLiteral("not-judged"), Ink::Muted);
+    case State::Remark:
+        return theme.icon(QStringLiteral("not-judged"), Ink::Cursor);
     case State::Finding:
         return theme.icon(QStringLiteral("step"), Ink::Muted);
     default:
@@ -191,6 +201,8 @@ QString CheckModel::outcome(const Row& row) const
         return tr("not yet judged");
     case State::Finding:
         return tr("event %1").arg(Wording::count(row.at.value));
+    case State::Remark:
+        return tr("remark");
     case State::GaveUp:
         return tr("gave up");
     case State::NotApplicable:

@@ -25,6 +25,7 @@ public:
         GaveUp, ///< no result within the limits
         NotApplicable,
         Finding, ///< one of the places where the check above it broke
+        Remark, ///< nothing has failed, but people should know
     };
     enum Role {
         EventRole = Qt::UserRole, ///< the event that decided it; 0 if there is none

@@ -40,6 +40,21 @@ QString shortened(const QString& cause)
         : cause.left(longestCause - end) + QStringLiteral(" … ") + cause.right(end);
 }
 
+/// The event that crashed or paused the node; none if it is up, or if that is not known.
+EventId stoppedAt(const trace::Trace& trace, const trace::NodeState& node, EventId now)
+{
+    const auto& lanes = trace.lanes();
+    const auto kind = node.life == trace::Life::Crashed ? trace::Kind::Crash : trace::Kind::Pause;
+    for (auto index = lanes.after(now); index > 0 && lanes[index - 1].event > node.lastStep;
+         --index) {
+        const auto event = lanes[index - 1].event;
+        if (lanes[index - 1].node == node.id && trace[event].kind == kind) {
+            return event;
+        }
+    }
+    return {};
+}
+
 bool linkIsCut(const trace::ClusterState& state, NodeId from, NodeId to)
 {
     return std::ranges::any_of(state.links, [&](const trace::LinkState& link) {
@@ -251,11 +266,17 @@ void Inspector::refreshHeader()
     m_when->setText(Wording::at(m_run.state()->now));
     if (!last) {
         m_because->setText(tr("It has done nothing yet."));
+        m_because->show();
         m_stale->setVisible(false);
         return;
     }
+    const auto& trace = *m_run.trace();
+    // The last step of a node that is down is not why it is down.
+    const bool stopped = node.life == trace::Life::Crashed || node.life == trace::Life::Paused;
+    const auto reason = stopped ? stoppedAt(trace, node, m_run.state()->event) : last;
     const auto data = m_theme.font(Typeface::Data, Type::small);
-    const auto because = Wording::because(*m_run.trace(), last);
+    const auto because = reason ? Wording::because(trace, reason) : QString();
+    m_because->setVisible(!because.isEmpty());
     m_because->setText(QStringLiteral("<span style=\"color:%1\">%2</span> "
                                       "<span style=\"font-family:'%3';font-size:%4pt\">%5</span>")
                            .arg(m_theme.colour(Ink::Muted).name(), tr("because").toHtmlEscaped(),
@@ -264,9 +285,14 @@ void Inspector::refreshHeader()
     m_because->setToolTip(because.size() > longestCause
                               ? QStringLiteral("<p>%1</p>").arg(because.toHtmlEscaped())
                               : QString());
-    const auto when = (*m_run.trace())[last].at;
-    m_stale->setVisible(!here);
-    const auto since = m_run.state()->now - when;
+    m_stale->setVisible(stopped ? bool(reason) : !here);
+    const auto since = m_run.state()->now - trace[reason ? reason : last].at;
+    if (stopped) {
+        m_stale->setText(since == Duration{}
+                             ? tr("at this moment")
+                             : tr("%1 before this moment").arg(Wording::time(since)));
+        return;
+    }
     m_stale->setText(since == Duration{}
                          ? tr("its last step, at this moment")
                          : tr("its last step, %1 before this moment").arg(Wording::time(since)));

@@ -1,5 +1,7 @@
 #include "views/lesson/heading.h"
 
+#include "views/theme/text.h"
+
 #include <QHBoxLayout>
 #include <QHelpEvent>
 #include <QMouseEvent>
@@ -119,8 +121,8 @@ bool Dots::event(QEvent* event)
         const auto& texts = m_player.story().texts();
         if (index >= 0 && index < m_told) {
             const auto line = texts[static_cast<std::size_t>(index)];
-            QToolTip::showText(help->globalPos(), m_player.translated(m_player.lines()[line].text),
-                               this);
+            QToolTip::showText(help->globalPos(),
+                               plainTip(m_player.translated(m_player.lines()[line].text)), this);
         } else {
             QToolTip::hideText();
         }
@@ -173,7 +175,7 @@ void Heading::setLesson(const LessonCard& lesson)
     m_place->setVisible(!lesson.protocol.isEmpty());
     m_place->setText(tr("%1 · %2 of %3").arg(lesson.protocol).arg(lesson.number).arg(lesson.count));
     m_title->setText(lesson.title);
-    m_title->setToolTip(lesson.title);
+    m_title->setToolTip(plainTip(lesson.title));
     refresh();
 }
 

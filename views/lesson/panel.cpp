@@ -3,6 +3,7 @@
 #include "views/lesson/load_chart.h"
 #include "views/lesson/styled.h"
 #include "views/run/wording.h"
+#include "views/theme/text.h"
 
 #include <QAccessible>
 #include <QHBoxLayout>
@@ -221,7 +222,7 @@ void Panel::refreshButtons()
     m_continue->setText(!over                             ? tr("Continue  ⏎")
                             : m_lesson.nextPath.isEmpty() ? tr("Explore freely")
                                                           : tr("Next lesson  ⏎"));
-    m_continue->setToolTip(over ? m_lesson.nextTitle
+    m_continue->setToolTip(over ? plainTip(m_lesson.nextTitle)
                                 : tr("Space or Enter. While the picture moves, it jumps to the "
                                      "next text."));
     m_back->setText(over ? tr("Start again") : tr("Back  ←"));
@@ -406,7 +407,7 @@ QString Panel::emphasised(const QString& text) const
     }
     const auto colour = m_theme.colour(Ink::Cursor).name();
     for (const auto node : m_player.focus().nodes) {
-        const auto name = QString::fromStdString(m_run.trace()->about().nameOf(node));
+        const auto name = q(m_run.trace()->about().nameOf(node)).toHtmlEscaped();
         const QRegularExpression word(
             QStringLiteral("\\b%1\\b(?![^<]*>)").arg(QRegularExpression::escape(name)));
         shown.replace(word, QStringLiteral("<b style=\"color:%1\">%2</b>").arg(colour, name));

@@ -1,5 +1,7 @@
 #include "views/library/library.h"
 
+#include "views/theme/text.h"
+
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QGuiApplication>
@@ -209,7 +211,7 @@ QVariant LibraryModel::data(const QModelIndex& index, int role) const
     case Qt::DisplayRole:
         return row.title;
     case Qt::ToolTipRole:
-        return row.summary;
+        return plainTip(row.summary);
     case LevelRole:
         return static_cast<int>(row.level);
     case PathRole:

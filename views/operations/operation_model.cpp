@@ -185,7 +185,7 @@ QVariant OperationModel::headerData(int section, Qt::Orientation orientation, in
             .value(section);
     case Qt::ToolTipRole:
         return QStringList{tr("Waiting for a free client, or for its turn at the node"),
-                           tr("Tries without an answer, and the pauses after them"),
+                           tr("Failed tries of the client or the node, and the pauses after them"),
                            tr("Between the client and the cluster"),
                            tr("Waiting for the node's own disk"),
                            tr("Waiting for a quorum, a backup or a backend")}

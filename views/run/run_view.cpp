@@ -18,6 +18,7 @@ RunView::RunView(QObject* parent)
 {
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &RunView::poll);
+    connect(&m_cursor, &theme::Cursor::changed, this, [this] { lookAt(m_cursor.event()); });
 }
 
 RunView::~RunView()
@@ -34,8 +35,13 @@ bool RunView::takesActs() const
 
 bool RunView::showsRealNodes() const
 {
-    return isOpen() && m_trace && m_snapshot.source == session::Source::Live
+    return isOpen() && m_shown.trace && m_snapshot.source == session::Source::Live
         && !m_snapshot.branch().whatIf;
+}
+
+bool RunView::hasProcesses() const
+{
+    return showsRealNodes() || m_snapshot.source == session::Source::Programs;
 }
 
 bool RunView::isRecorded() const
@@ -48,41 +54,63 @@ void RunView::open(std::unique_ptr<session::Session> session)
 {
     m_timer.stop();
     m_session = std::move(session);
-    m_snapshot = {};
-    m_story = {};
-    m_trace.reset();
-    m_events = 0;
-    m_now = {};
+    m_snapshot = m_session ? m_session->snapshot() : session::Snapshot{};
+    m_desk = m_session ? std::make_unique<session::LinearityChecker>() : nullptr;
     m_limit.reset();
-    m_wanted = {};
-    m_wantedBefore = {};
-    m_haveState = false;
-    m_haveBefore = true;
-    m_asking = false;
     m_fetches.clear();
-    ++m_generation;
-    m_state.reset();
-    m_before.reset();
+    Shown next;
+    if (!m_snapshot.branches.empty()) {
+        const auto& branch = m_snapshot.branch();
+        next = {branch.story, branch.trace, branch.events, branch.now};
+    }
     if (m_session) {
-        m_snapshot = m_session->snapshot();
-        if (!m_snapshot.branches.empty()) {
-            const auto& branch = m_snapshot.branch();
-            m_trace = branch.trace;
-            m_events = branch.events;
-            m_now = branch.now;
-        }
         m_timer.start(movingInterval);
     }
-    m_linearity.reset();
-    m_desk.reset();
-    if (m_session) {
-        m_desk = std::make_unique<session::LinearityChecker>();
-    }
-    emit opened();
-    emit branchChanged();
-    judge();
+    show(std::move(next), true);
     emit changed();
+}
+
+void RunView::show(Shown next, bool anotherRun)
+{
+    if (m_desk) {
+        m_desk->look(next.trace, next.events);
+        next.linearity = m_desk->newest();
+    }
+    m_shown = std::move(next);
+    ++m_generation;
+    m_asking = false;
+    if (anotherRun) {
+        m_cursor.m_event = {};
+        m_cursor.m_instant = {};
+        m_cursor.m_node = {};
+    }
+    keepCursorWithin();
+    m_shown.wanted = m_cursor.event();
+    if (anotherRun) {
+        emit opened();
+    }
+    emit branchChanged();
+    emit linearityChanged();
+    emit m_cursor.changed();
+    emit stateChanged();
     ask();
+}
+
+/// The cursor keeps its event's number if the trace has it. Otherwise it goes to the end.
+void RunView::keepCursorWithin()
+{
+    const auto event = m_cursor.m_event;
+    if (event.value > events()) {
+        m_cursor.m_event = EventId(events());
+        m_cursor.m_instant = now();
+        m_cursor.m_followsEnd = true;
+        return;
+    }
+    const auto from = event ? (*trace())[event].at : Instant{};
+    const auto to = event.value < events() ? (*trace())[EventId(event.value + 1)].at : now();
+    if (m_cursor.m_instant < from || m_cursor.m_instant > to) {
+        m_cursor.m_instant = from;
+    }
 }
 
 void RunView::soon()
@@ -133,32 +161,23 @@ void RunView::poll()
 void RunView::take()
 {
     const auto& branch = m_snapshot.branch();
-    if (branch.trace != m_trace) {
+    if (branch.trace != m_shown.trace) {
         m_limit.reset();
     }
     const auto events = m_limit ? std::min(branch.events, m_limit->first.value) : branch.events;
-    m_now = m_limit ? std::min(branch.now, m_limit->second) : branch.now;
-    if (branch.trace != m_trace || events < m_events) {
-        m_trace = branch.trace;
-        m_events = events;
-        ++m_generation;
-        m_haveState = false;
-        m_haveBefore = false;
-        m_asking = false;
-        m_before.reset();
-        m_wanted = std::min(m_wanted, EventId(m_events));
-        m_wantedBefore = std::min(m_wantedBefore, m_wanted);
-        if (std::exchange(m_story, branch.story) != branch.story) {
-            // Another scenario has other nodes and texts.
-            m_state.reset();
-            emit opened();
+    const auto now = m_limit ? std::min(branch.now, m_limit->second) : branch.now;
+    if (branch.trace != trace() || events < m_shown.events) {
+        Shown next{branch.story, branch.trace, events, now};
+        if (branch.trace == trace() && state() && state()->event.value <= events) {
+            next.state = state();
         }
-        emit branchChanged();
-        ask();
-    } else if (events > m_events) {
-        const auto from = m_events + 1;
-        m_events = events;
-        emit grew(from, m_events);
+        // Another scenario has other nodes and texts.
+        show(std::move(next), branch.story != m_shown.story);
+    } else {
+        m_shown.now = now;
+        if (const auto before = std::exchange(m_shown.events, events); events > before) {
+            emit grew(before + 1, events);
+        }
     }
     judge();
     emit changed();
@@ -186,56 +205,61 @@ void RunView::judge()
     if (!m_desk) {
         return;
     }
-    m_desk->look(m_trace, m_events);
+    m_desk->look(m_shown.trace, m_shown.events);
     auto newest = m_desk->newest();
-    if (newest != m_linearity) {
-        m_linearity = std::move(newest);
+    if (newest != m_shown.linearity) {
+        m_shown.linearity = std::move(newest);
         emit linearityChanged();
     }
 }
 
 bool RunView::judged() const
 {
-    return !m_desk || (m_desk->settled() && m_linearity == m_desk->newest());
+    return !m_desk || (m_desk->settled() && m_shown.linearity == m_desk->newest());
 }
 
 void RunView::lookAt(EventId event)
 {
-    event = std::min(event, EventId(m_events));
-    if (event == m_wanted && (m_haveState || m_asking)) {
+    event = std::min(event, EventId(m_shown.events));
+    if (event == m_shown.wanted && (m_shown.haveState || m_asking)) {
         return;
     }
-    m_wanted = event;
-    m_haveState = false;
+    m_shown.wanted = event;
+    m_shown.haveState = false;
     ask();
 }
 
 void RunView::compareWith(EventId event)
 {
-    if (event == m_wantedBefore && (m_haveBefore || m_asking)) {
+    if (event == m_shown.wantedBefore && (m_shown.haveBefore || m_asking)) {
         return;
     }
-    m_wantedBefore = event;
-    m_haveBefore = false;
-    m_before.reset();
+    m_shown.wantedBefore = event;
+    m_shown.haveBefore = false;
+    m_shown.before.reset();
     ask();
 }
 
 // Asks for one state at a time, because the session drops an older request for a newer one.
 void RunView::ask()
 {
-    const bool mine = !m_haveState || !m_haveBefore;
+    const bool mine = !m_shown.haveState || !m_shown.haveBefore;
     if (!m_session || m_asking || m_snapshot.branches.empty() || (!mine && m_fetches.empty())) {
         return;
     }
     m_asking = true;
-    const auto event = !mine ? m_fetches.front().event : m_haveState ? m_wantedBefore : m_wanted;
+    const auto event = !mine ? m_fetches.front().event
+        : m_shown.haveState  ? m_shown.wantedBefore
+                             : m_shown.wanted;
     const auto branch = mine ? m_snapshot.current : m_fetches.front().branch;
     const auto generation = m_generation;
     m_session->stateAt(branch, event, [this, mine, event, generation](session::StatePtr state) {
         QMetaObject::invokeMethod(
             this,
             [this, mine, event, generation, state = std::move(state)] {
+                if (!m_snapshot.running && generation == m_generation) {
+                    poll(); // after an undo, the answer may be about another trace already
+                }
                 if (generation == m_generation) {
                     answered(mine, event, state);
                 }
@@ -261,14 +285,14 @@ void RunView::answered(bool mine, EventId event, const session::StatePtr& state)
         const auto fetch = std::move(m_fetches.front());
         m_fetches.pop_front();
         fetch.done(state);
-    } else if (!m_haveState) {
+    } else if (!m_shown.haveState) {
         // While the user drags the cursor, outdated states are shown too.
-        m_haveState = event == m_wanted;
-        m_state = state;
+        m_shown.haveState = event == m_shown.wanted;
+        m_shown.state = state;
         emit stateChanged();
-    } else if (event == m_wantedBefore) {
-        m_haveBefore = true;
-        m_before = state;
+    } else if (event == m_shown.wantedBefore) {
+        m_shown.haveBefore = true;
+        m_shown.before = state;
         emit beforeChanged();
     }
     ask();
@@ -280,7 +304,7 @@ std::optional<std::string> RunView::whyNot(const std::string& line, EventId at) 
         return std::nullopt;
     }
     // The session judges a line by the nodes' newest state.
-    return m_session->whyNot(at.value < m_events ? "heal" : line);
+    return m_session->whyNot(at.value < m_shown.events ? "heal" : line);
 }
 
 void RunView::act(const std::string& line, EventId at)
@@ -298,7 +322,7 @@ void RunView::act(const std::string& line, EventId at)
 
 void RunView::act(const std::string& line)
 {
-    act(line, EventId(m_events));
+    act(line, EventId(m_shown.events));
 }
 
 } // namespace lightcone::run

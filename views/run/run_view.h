@@ -2,6 +2,7 @@
 
 #include "engine/session/linearity.h"
 #include "engine/session/session.h"
+#include "views/theme/cursor.h"
 
 #include <QObject>
 #include <QTimer>
@@ -17,6 +18,9 @@ namespace lightcone::run {
 
 /// The open run for all views. It is the only object that polls the session, at most 60 times per
 /// second, and that requests states. The window never waits for the engine.
+///
+/// The trace, the states and the cursor always belong together: when the branch or its past
+/// changes, all of them change before the first signal.
 class RunView final : public QObject
 {
     Q_OBJECT
@@ -30,6 +34,10 @@ public:
 
     [[nodiscard]] bool isOpen() const { return m_session != nullptr; }
 
+    /// The position that all views share. state() follows it.
+    [[nodiscard]] theme::Cursor& cursor() { return m_cursor; }
+    [[nodiscard]] const theme::Cursor& cursor() const { return m_cursor; }
+
     /// Whether the user can act on the cluster. False for a recording that cannot continue.
     [[nodiscard]] bool takesActs() const;
 
@@ -40,6 +48,9 @@ public:
     /// Whether the current branch shows real nodes, not a simulation that continues from them.
     [[nodiscard]] bool showsRealNodes() const;
 
+    /// Whether the current branch's nodes are processes, real nodes or a person's programs.
+    [[nodiscard]] bool hasProcesses() const;
+
     /// Only allowed while isOpen(). Call soon() after an act.
     [[nodiscard]] session::Session& session() const { return *m_session; }
 
@@ -47,13 +58,13 @@ public:
     [[nodiscard]] const session::Snapshot& snapshot() const { return m_snapshot; }
 
     /// The current branch's trace; nullptr while no run is open.
-    [[nodiscard]] const trace::TracePtr& trace() const { return m_trace; }
+    [[nodiscard]] const trace::TracePtr& trace() const { return m_shown.trace; }
 
     /// How many events of the current branch views may read.
-    [[nodiscard]] std::uint64_t events() const { return m_events; }
+    [[nodiscard]] std::uint64_t events() const { return m_shown.events; }
 
     /// The current branch's virtual time.
-    [[nodiscard]] Instant now() const { return m_now; }
+    [[nodiscard]] Instant now() const { return m_shown.now; }
 
     /// Shows the current branch only up to this event and instant, although it has more: the rest
     /// has not been told yet. Another branch is shown whole.
@@ -71,16 +82,17 @@ public:
     void fetch(session::BranchId branch, EventId event,
                std::function<void(const session::StatePtr&)> done);
 
-    /// The state for lookAt(); while it is being found, an older one or nullptr.
-    [[nodiscard]] const session::StatePtr& state() const { return m_state; }
+    /// The state for lookAt(); while it is being found, another one of this trace or
+    /// nullptr.
+    [[nodiscard]] const session::StatePtr& state() const { return m_shown.state; }
 
     /// The state for compareWith(); nullptr while it is being found.
-    [[nodiscard]] const session::StatePtr& before() const { return m_before; }
-    [[nodiscard]] EventId beforeEvent() const { return m_wantedBefore; }
+    [[nodiscard]] const session::StatePtr& before() const { return m_shown.before; }
+    [[nodiscard]] EventId beforeEvent() const { return m_shown.wantedBefore; }
 
     /// Whether the current branch's client operations are linearizable; nullptr while no run is
     /// open.
-    [[nodiscard]] const session::LinearityPtr& linearity() const { return m_linearity; }
+    [[nodiscard]] const session::LinearityPtr& linearity() const { return m_shown.linearity; }
 
     /// Whether linearity() covers all events.
     [[nodiscard]] bool judged() const;
@@ -125,26 +137,38 @@ signals:
     void failed(const QString& sentence);
 
 private:
+    /// One trace, and everything that names its events.
+    struct Shown
+    {
+        session::BranchId story{};
+        trace::TracePtr trace{};
+        std::uint64_t events = 0;
+        Instant now{};
+        session::StatePtr state{};
+        session::StatePtr before{};
+        session::LinearityPtr linearity{};
+        EventId wanted{};
+        EventId wantedBefore{};
+        bool haveState = false;
+        bool haveBefore = true;
+    };
+
     void poll();
     void take();
+    void show(Shown next, bool anotherRun);
+    void keepCursorWithin();
     void ask();
     void judge();
     void answered(bool mine, EventId event, const session::StatePtr& state);
 
     std::unique_ptr<session::Session> m_session;
     session::Snapshot m_snapshot;
-    session::BranchId m_story{};
-    trace::TracePtr m_trace;
-    std::uint64_t m_events = 0;
-    Instant m_now{};
+    Shown m_shown;
+    theme::Cursor m_cursor;
     std::optional<std::pair<EventId, Instant>> m_limit; ///< of hideAfter()
     QTimer m_timer;
     bool m_seldom = false;
 
-    EventId m_wanted{};
-    EventId m_wantedBefore{};
-    bool m_haveState = false;
-    bool m_haveBefore = true;
     bool m_asking = false;
     struct Fetch
     {
@@ -155,9 +179,6 @@ private:
     std::deque<Fetch> m_fetches;
     std::uint64_t m_generation = 0; ///< increases with each change of branch, to ignore outdated
                                     ///< answers
-    session::StatePtr m_state;
-    session::StatePtr m_before;
-    session::LinearityPtr m_linearity;
     std::unique_ptr<session::LinearityChecker> m_desk; ///< exists while a run is open
 };
 

@@ -264,6 +264,13 @@ QString Wording::because(const trace::Trace& trace, EventId step)
     case Kind::Restart:
         return tr("it restarted from its disk");
     default:
+        if (event.kind == Kind::Crash
+            && event.detail == static_cast<std::uint8_t>(trace::CrashReason::DiskFull)) {
+            return tr("its disk is full");
+        }
+        if (event.cause && trace[event.cause].kind == Kind::Act) {
+            return tr("somebody ran “%1”").arg(content(about, trace[event.cause]));
+        }
         return event.cause ? sentence(trace, event.cause) : QString();
     }
 }

@@ -36,7 +36,8 @@ public:
     /// A complete sentence: "n4 becomes leader of term 3", "n1 → n3: AppendEntries".
     static QString sentence(const trace::Trace& trace, EventId id);
 
-    /// The reason of a step: "Vote{term 3, granted} from n5", "the election timer ran out".
+    /// The reason of a step, a crash or a pause: "Vote{term 3, granted} from n5", "the election
+    /// timer ran out".
     static QString because(const trace::Trace& trace, EventId step);
 
     static QString at(Instant instant) { return QString::fromStdString(toText(instant)); }

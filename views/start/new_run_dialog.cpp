@@ -1,5 +1,7 @@
 #include "views/start/new_run_dialog.h"
 
+#include "views/theme/text.h"
+
 #include <QDialogButtonBox>
 #include <QFormLayout>
 #include <QHeaderView>
@@ -94,7 +96,7 @@ void NewRunDialog::showProtocol()
     const auto& protocol = m_protocols[static_cast<std::size_t>(index)];
     for (const auto& mistake : protocol.mistakes) {
         m_mistake->addItem(mistake.name, mistake.name);
-        m_mistake->setItemData(m_mistake->count() - 1, mistake.meaning, Qt::ToolTipRole);
+        m_mistake->setItemData(m_mistake->count() - 1, plainTip(mistake.meaning), Qt::ToolTipRole);
     }
     m_mistake->setEnabled(!protocol.mistakes.empty());
     m_settings->setRowCount(static_cast<int>(protocol.settings.size()));
@@ -103,13 +105,13 @@ void NewRunDialog::showProtocol()
         auto* name = new QTableWidgetItem(setting.name);
         name->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
         auto* value = new QTableWidgetItem(setting.value);
-        value->setToolTip(setting.allowed);
+        value->setToolTip(plainTip(setting.allowed));
         const auto text = setting.allowed.isEmpty()
             ? setting.meaning
             : QStringLiteral("%1 (%2)").arg(setting.meaning, setting.allowed);
         auto* meaning = new QTableWidgetItem(text);
         meaning->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
-        meaning->setToolTip(text);
+        meaning->setToolTip(plainTip(text));
         m_settings->setItem(row, 0, name);
         m_settings->setItem(row, 1, value);
         m_settings->setItem(row, 2, meaning);

@@ -1,5 +1,7 @@
 #include "views/start/path_card.h"
 
+#include "views/theme/text.h"
+
 #include <QPainter>
 
 #include <algorithm>
@@ -26,7 +28,7 @@ PathCard::PathCard(const theme::Theme& theme, Path path, QWidget* parent)
     setCursor(Qt::PointingHandCursor);
     setAttribute(Qt::WA_Hover);
     setText(m_path.title);
-    setToolTip(m_path.summary);
+    setToolTip(plainTip(m_path.summary));
     setAccessibleName(m_path.title);
     setAccessibleDescription(tr("%1 %2 of %3 lessons finished.")
                                  .arg(m_path.summary)

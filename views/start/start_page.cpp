@@ -1,5 +1,7 @@
 #include "views/start/start_page.h"
 
+#include "views/theme/text.h"
+
 #include <QFileInfo>
 #include <QGridLayout>
 #include <QHBoxLayout>
@@ -166,7 +168,7 @@ void StartPage::setRecent(const QStringList& files)
     for (const auto& file : files.mid(0, mostRecent)) {
         auto* button = new QPushButton(QFileInfo(file).fileName(), this);
         button->setProperty("link", true);
-        button->setToolTip(file);
+        button->setToolTip(plainTip(file));
         // Postponed, because opening a file replaces these buttons.
         connect(
             button, &QPushButton::clicked, this, [this, file] { emit fileWanted(file); },
@@ -242,7 +244,7 @@ void StartPage::showLessons()
         item->setFont(1, bold);
         item->setForeground(2, m_theme.colour(Ink::Muted));
         item->setForeground(3, m_theme.colour(Ink::Muted));
-        item->setToolTip(2, lesson.question);
+        item->setToolTip(2, plainTip(lesson.question));
         item->setSizeHint(0, {0, 32});
         if (isNext || number == 0) {
             m_lessons->setCurrentItem(item);

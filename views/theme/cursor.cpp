@@ -23,14 +23,6 @@ void Cursor::setInstant(EventId lastEvent, Instant now)
     emit changed();
 }
 
-void Cursor::setBranch(session::BranchId branch)
-{
-    if (m_branch != branch) {
-        m_branch = branch;
-        emit changed();
-    }
-}
-
 void Cursor::setNode(NodeId node)
 {
     if (m_node != node) {

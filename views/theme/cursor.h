@@ -2,14 +2,17 @@
 
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
-#include "engine/session/session.h"
 
 #include <QObject>
 
+namespace lightcone::run {
+class RunView;
+}
+
 namespace lightcone::theme {
 
-/// The user's position in the run, which all views share. The window creates it. Views read it,
-/// move it, and redraw on changed().
+/// The user's position in the run, which all views share. run::RunView owns it, and keeps it within
+/// its trace. Views read it, move it, and redraw on changed().
 class Cursor final : public QObject
 {
     Q_OBJECT
@@ -19,8 +22,6 @@ public:
         : QObject(parent)
     {
     }
-
-    [[nodiscard]] session::BranchId branch() const { return m_branch; }
 
     /// The event whose result is shown; none before the first.
     using QObject::event;
@@ -44,7 +45,6 @@ public:
     /// Sets an instant between two events, while time passes. Does not change followsEnd().
     void setInstant(EventId lastEvent, Instant now);
 
-    void setBranch(session::BranchId branch);
     void setNode(NodeId node);
     void setFollowsEnd(bool follows);
     void setCone(bool cone);
@@ -60,7 +60,8 @@ signals:
     void shown(Instant first, Instant last);
 
 private:
-    session::BranchId m_branch{};
+    friend class run::RunView; // moves it together with the trace, before anybody hears of either
+
     EventId m_event{};
     Instant m_instant{};
     NodeId m_node{};

@@ -19,4 +19,10 @@ inline QString plainTip(const QString& text)
     return Qt::mightBeRichText(text) ? Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal) : text;
 }
 
+/// The text of a menu entry or a button. Qt would take an ampersand for a mnemonic.
+inline QString plainEntry(QString text)
+{
+    return text.replace(u'&', QStringLiteral("&&"));
+}
+
 } // namespace lightcone

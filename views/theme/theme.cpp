@@ -8,9 +8,10 @@
 #include <QFontDatabase>
 #include <QFontMetricsF>
 #include <QGuiApplication>
+#include <QLabel>
+#include <QProxyStyle>
 #include <QRegularExpression>
 #include <QScreen>
-#include <QStyleFactory>
 
 #include <unordered_map>
 
@@ -18,6 +19,28 @@ namespace lightcone::theme {
 namespace {
 
 using picture::Ink;
+
+/// Qt guesses whether a label's text is HTML, also in its own dialogs. People's text stays text, so
+/// a label shows HTML only if it asks for that. Tooltips have plainTip().
+class PlainLabelStyle final : public QProxyStyle
+{
+public:
+    PlainLabelStyle()
+        : QProxyStyle(QStringLiteral("Fusion"))
+    {
+    }
+
+    using QProxyStyle::polish;
+    void polish(QWidget* widget) override
+    {
+        auto* label = qobject_cast<QLabel*>(widget);
+        if (label != nullptr && label->textFormat() == Qt::AutoText
+            && label->windowType() != Qt::ToolTip) {
+            label->setTextFormat(Qt::PlainText);
+        }
+        QProxyStyle::polish(widget);
+    }
+};
 using picture::Typeface;
 
 QByteArray resource(const QString& path)
@@ -209,7 +232,7 @@ QString Theme::styleSheet() const
 void Theme::applyTo(QApplication& application)
 {
     m_application = &application;
-    QApplication::setStyle(QStyleFactory::create(QStringLiteral("Fusion")));
+    QApplication::setStyle(new PlainLabelStyle);
     dress();
 }
 

@@ -343,7 +343,8 @@ void Canvas::resizeEvent(QResizeEvent* /*event*/)
 
 Subject Canvas::subjectAt(QPointF at) const
 {
-    if (!m_prepared || !(m_prepared->scale == m_scale)) {
+    // The picture of another trace stays until the next one is ready, but names other events.
+    if (!m_prepared || m_prepared->version != m_version || !(m_prepared->scale == m_scale)) {
         return {};
     }
     return m_prepared->drawing.hit({at.x(), at.y()}, 5);

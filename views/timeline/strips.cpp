@@ -1,5 +1,7 @@
 #include "views/timeline/strips.h"
 
+#include "views/theme/text.h"
+
 #include <QContextMenuEvent>
 #include <QHelpEvent>
 #include <QInputDialog>
@@ -210,7 +212,7 @@ bool Branches::event(QEvent* event)
         QString text;
         for (const auto& each : m_run.snapshot().branches) {
             if (branch && each.id == branch) {
-                text = QString::fromStdString(each.name).toHtmlEscaped();
+                text = plainTip(q(each.name));
             }
         }
         QToolTip::showText(help->globalPos(), text, this);

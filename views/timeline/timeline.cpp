@@ -3,6 +3,7 @@
 #include "views/run/examples.h"
 #include "views/run/word_completer.h"
 #include "views/run/wording.h"
+#include "views/theme/text.h"
 #include "views/timeline/watch_row.h"
 
 #include <QHBoxLayout>
@@ -201,7 +202,7 @@ void Timeline::showCounts()
     m_counts->style()->polish(m_counts);
     if (!m_wrong.isEmpty()) {
         m_counts->setText(m_wrong);
-        m_counts->setToolTip(m_wrong);
+        m_counts->setToolTip(plainTip(m_wrong));
         return;
     }
     m_counts->setToolTip({});
@@ -222,7 +223,7 @@ void Timeline::showCounts()
         }
         if (!shown->problem.empty()) {
             text += QStringLiteral(" · ") + QString::fromStdString(shown->problem);
-            m_counts->setToolTip(text);
+            m_counts->setToolTip(plainTip(text));
         }
     }
     m_counts->setText(text);

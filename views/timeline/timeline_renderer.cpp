@@ -66,6 +66,7 @@ public:
         made->events = size;
         made->kinds = m_kinds.count();
         made->serial = order.serial;
+        made->version = order.version;
         if (order.question) {
             made->judged = m_filter->judged();
             made->matches = m_matches->size();

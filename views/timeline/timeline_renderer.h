@@ -53,6 +53,7 @@ struct RenderedTimeline
     std::uint64_t matches = 0;
     std::size_t kinds = 0;
     std::uint64_t serial = 0;
+    std::uint64_t version = 0; ///< of its request
     std::shared_ptr<const std::vector<std::uint32_t>> found{};
     std::string problem{}; ///< the error from evaluating the query for an event
 };

@@ -1,5 +1,6 @@
 #include "engine/describe/text.h"
 #include "views/run/wording.h"
+#include "views/theme/text.h"
 #include "views/topology/topology.h"
 
 #include <QContextMenuEvent>
@@ -17,9 +18,9 @@ void Topology::offer(QMenu& menu, const QString& text, const std::string& line)
     action->setData(QString::fromStdString(line));
     if (const auto reason = m_run.whyNot(line, m_cursor.event())) {
         action->setEnabled(false);
-        action->setToolTip(Wording::said(m_run.trace()->about(), *reason));
+        action->setToolTip(plainTip(Wording::said(m_run.trace()->about(), *reason)));
     } else {
-        action->setToolTip(QString::fromStdString(line));
+        action->setToolTip(plainTip(q(line)));
     }
     connect(action, &QAction::triggered, this, [this, line] { act(line); });
 }

@@ -1,6 +1,7 @@
 #include "views/window/actions.h"
 
 #include "engine/core/check.h"
+#include "views/theme/text.h"
 
 #include <QRegularExpression>
 
@@ -58,7 +59,7 @@ void Actions::allow(const QString& id, bool can, const QString& whyNot)
     if (whyNot.isEmpty()) {
         explain(*action);
     } else {
-        action->setToolTip(whyNot);
+        action->setToolTip(plainTip(whyNot));
     }
 }
 

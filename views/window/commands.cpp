@@ -190,7 +190,7 @@ void MainWindow::fork()
 
 void MainWindow::renameBranch()
 {
-    const auto& branch = m_shared.run.snapshot().branch();
+    const auto branch = m_shared.run.snapshot().branch(); // a copy: the run goes on meanwhile
     bool accepted = false;
     const auto name = QInputDialog::getText(this, tr("Rename the branch"), tr("Its new name:"),
                                             QLineEdit::Normal, q(branch.name), &accepted);
@@ -203,7 +203,7 @@ void MainWindow::renameBranch()
 
 void MainWindow::removeBranch()
 {
-    const auto& branch = m_shared.run.snapshot().branch();
+    const auto branch = m_shared.run.snapshot().branch();
     const auto answer = QMessageBox::question(
         this, tr("Remove the branch"),
         tr("Remove the branch %1 and all events that only it has?").arg(q(branch.name)));
@@ -288,12 +288,15 @@ void MainWindow::showQuestions()
 
 void MainWindow::showAbout()
 {
-    QMessageBox::about(
-        this, tr("About Lightcone"),
+    QMessageBox box(QMessageBox::NoIcon, tr("About Lightcone"), {}, QMessageBox::Ok, this);
+    box.setIconPixmap(windowIcon().pixmap(64, 64));
+    box.setTextFormat(Qt::RichText);
+    box.setText(
         tr("<b>Lightcone %1</b><p>An explorer for distributed protocols: click through a run, "
            "crash nodes, cut links, step back, branch, compare.</p>"
            "<p>GPL-3.0-or-later</p>")
             .arg(m_shared.services.version.toHtmlEscaped()));
+    box.exec();
 }
 
 } // namespace lightcone::window

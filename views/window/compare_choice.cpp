@@ -1,5 +1,7 @@
 #include "views/window/compare_choice.h"
 
+#include "views/theme/text.h"
+
 #include <QCoreApplication>
 #include <QFileDialog>
 #include <QFileInfo>
@@ -92,7 +94,7 @@ CompareChoice::CompareChoice(const theme::Theme& theme, const run::RunView& run,
 void CompareChoice::add(const QString& text, const QString& hint, const Choice& choice)
 {
     auto* item = new QListWidgetItem(text, m_list);
-    item->setToolTip(hint);
+    item->setToolTip(plainTip(hint));
     item->setData(choiceRole, static_cast<int>(m_choices.size()));
     m_choices.push_back(choice);
 }

@@ -33,11 +33,9 @@ CompareSide::CompareSide(const theme::Theme& theme, ComparedRun contender, QWidg
     , m_topology(new topology::Topology(theme, m_cursor, m_run, this))
 {
     m_cursor.setFollowsEnd(false);
-    connect(&m_cursor, &theme::Cursor::changed, &m_run, [this] { m_run.lookAt(m_cursor.event()); });
     // The session gets no protocols, because this run never needs to continue.
     m_run.open(
         std::make_unique<session::RecordedSession>(m_contender.recording, scenario::Protocols{}));
-    m_cursor.setBranch(m_run.snapshot().current);
     m_title->setTextFormat(Qt::PlainText);
     m_title->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_subtitle->setTextFormat(Qt::PlainText);

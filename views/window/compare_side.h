@@ -77,8 +77,8 @@ private:
 
     const theme::Theme& m_theme;
     ComparedRun m_contender;
-    theme::Cursor m_cursor;
     run::RunView m_run;
+    theme::Cursor& m_cursor = m_run.cursor();
     QLabel* m_title;
     QLabel* m_subtitle;
     topology::Topology* m_topology;

@@ -48,7 +48,6 @@ Desktop::Desktop(Services services, CommandLine commandLine, QObject* parent)
     , m_settings(m_commandLine.settings)
     , m_transport(m_cursor, m_run)
 {
-    connect(&m_cursor, &theme::Cursor::changed, &m_run, [this] { m_run.lookAt(m_cursor.event()); });
     m_theme.setMode(m_commandLine.mode.value_or(m_settings.mode()));
     m_theme.setReducedMotion(m_settings.reducedMotion());
     m_theme.applyTo(*qApp);
@@ -59,6 +58,7 @@ Desktop::Desktop(Services services, CommandLine commandLine, QObject* parent)
     speak(!m_commandLine.language.isEmpty() ? m_commandLine.language
               : !remembered.isEmpty()       ? remembered
                                             : QLocale::system().name());
+    connect(&m_languageChange, &QTimer::timeout, this, &Desktop::changeLanguage);
     makeWindow();
 }
 
@@ -88,32 +88,27 @@ void Desktop::speak(const QString& language)
 
 void Desktop::makeWindow()
 {
-    const auto path = m_window ? m_window->path() : QString();
-    const bool telling = m_window && m_window->lesson().isTelling();
-    const bool starting = m_window && m_window->startPage().isShown();
-    const auto geometry = m_window ? m_window->saveGeometry() : QByteArray();
-    auto* old = m_window.release();
     m_window = std::make_unique<MainWindow>(
         WindowContext{m_theme, m_cursor, m_run, m_transport, m_settings, m_services});
-    m_window->setPath(path);
     connect(m_window.get(), &MainWindow::languageChosen, this, [this](const QString& language) {
         m_settings.setLanguage(language);
-        speak(language);
-        // Postponed, because the menu that triggered this is still closing.
-        QTimer::singleShot(0, this, [this] { makeWindow(); });
+        m_languageChange.start(0);
     });
-    if (old != nullptr) {
-        m_window->restoreGeometry(geometry);
-        m_window->show();
-        if (telling) {
-            m_window->tellLesson();
-        }
-        if (starting) {
-            m_window->startPage().show();
-        }
-        old->hide();
-        old->deleteLater();
+}
+
+/// Replaces the window, but not while one of its commands waits for a dialog or for long work.
+void Desktop::changeLanguage()
+{
+    if (thread()->loopLevel() > 1 || QApplication::activeModalWidget() != nullptr
+        || QApplication::activePopupWidget() != nullptr) {
+        m_languageChange.start(interruptLook);
+        return;
     }
+    m_languageChange.stop();
+    speak(m_settings.language());
+    const auto old = std::move(m_window);
+    makeWindow();
+    m_window->takeOver(*old);
 }
 
 QString Desktop::fileToOpen() const
@@ -177,7 +172,9 @@ int Desktop::drawPicture()
     m_window->resetLayout();
     m_run.open(std::move(*opened));
     m_window->setPath(file);
-    m_run.session().play({session::Pace::Kind::Unbounded, 1});
+    if (!m_run.snapshot().opensAt) { // a saved session is at its end already
+        m_run.session().play({session::Pace::Kind::Unbounded, 1});
+    }
     const auto wait = [](int milliseconds, const auto& done) {
         const QDeadlineTimer deadline(milliseconds);
         while (!deadline.hasExpired() && !done()) {

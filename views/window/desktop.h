@@ -9,6 +9,7 @@
 #include "views/window/transport.h"
 
 #include <QObject>
+#include <QTimer>
 #include <QTranslator>
 
 #include <memory>
@@ -41,10 +42,12 @@ public:
     int run();
 
     [[nodiscard]] MainWindow& window() const { return *m_window; }
+    [[nodiscard]] run::RunView& runView() { return m_run; }
 
 private:
     void speak(const QString& language);
     void makeWindow();
+    void changeLanguage();
     int drawPicture();
     [[nodiscard]] QString fileToOpen() const;
 
@@ -52,11 +55,12 @@ private:
     CommandLine m_commandLine;
     Settings m_settings;
     theme::Theme m_theme;
-    theme::Cursor m_cursor;
     run::RunView m_run;
+    theme::Cursor& m_cursor = m_run.cursor();
     Transport m_transport;
     QTranslator m_own;
     QTranslator m_qt;
+    QTimer m_languageChange; ///< runs until the window can be replaced
     std::unique_ptr<MainWindow> m_window;
 };
 

@@ -144,7 +144,10 @@ void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
         const auto refused = m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event());
         auto* action = m_actions[QString::fromLatin1(id)];
         action->setEnabled(!refused);
-        action->setToolTip(refused ? translated(*refused) : sentenceOf(verb, name));
+        const bool kills = verb == QStringLiteral("crash") && m_shared.run.hasProcesses();
+        action->setToolTip(plainTip(refused     ? translated(*refused)
+                                        : kills ? tr("Crash %1: this ends its process").arg(name)
+                                                : sentenceOf(verb, name)));
     };
     offer("crash", m_crashes);
     offer("pauseNode", m_pauses);
@@ -200,7 +203,8 @@ void FaultCommands::onSelected(const QString& verb)
 
 void FaultCommands::askPartition()
 {
-    PartitionDialog dialog(m_shared.run.trace()->about(), m_shared.cursor.node(), &m_window);
+    const auto trace = m_shared.run.trace(); // the window may show another one meanwhile
+    PartitionDialog dialog(trace->about(), m_shared.cursor.node(), &m_window);
     if (dialog.exec() == QDialog::Accepted) {
         act(q(dialog.line()));
     }
@@ -213,7 +217,8 @@ void FaultCommands::askLink()
 
 void FaultCommands::askLinkBetween(NodeId from, NodeId to)
 {
-    LinkDialog dialog(m_shared.run.trace()->about(), from, to, &m_window);
+    const auto trace = m_shared.run.trace();
+    LinkDialog dialog(trace->about(), from, to, &m_window);
     if (dialog.exec() == QDialog::Accepted) {
         act(q(dialog.line()));
     }
@@ -289,7 +294,7 @@ void FaultCommands::fillNodes(QMenu& menu, const QString& verb)
         const auto refused = m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event());
         auto* action = menu.addAction(sentenceOf(now, name), this, [this, line] { act(line); });
         action->setEnabled(!refused);
-        action->setToolTip(refused ? translated(*refused) : QString());
+        action->setToolTip(refused ? plainTip(translated(*refused)) : QString());
     }
 }
 

@@ -1,7 +1,9 @@
 #include "views/window/file_commands.h"
 
 #include "engine/core/output_file.h"
+#include "engine/session/recording.h"
 #include "engine/session/saved_marks.h"
+#include "engine/trace/formats/lightcone_file.h"
 #include "views/theme/text.h"
 #include "views/window/program_dialogs.h"
 #include "views/window/progress_task.h"
@@ -11,6 +13,7 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QMessageBox>
+#include <QScopedValueRollback>
 
 #include <algorithm>
 
@@ -19,23 +22,20 @@ namespace {
 
 /// Asks for a file name; empty if the user cancels. Adds a missing extension before asking whether
 /// to overwrite.
-QString askWhere(QWidget* parent, const QString& title, const QString& path, const QString& ending,
+QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
                  const QString& filter)
 {
     QFileDialog dialog(parent, title, QDir::homePath(), filter);
     dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(ending);
-    dialog.selectFile(suggestedFile(path) + QLatin1Char('.') + ending);
+    dialog.setDefaultSuffix(QFileInfo(suggested).suffix());
+    dialog.selectFile(suggested);
     return dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().value(0) : QString();
 }
 
-/// A scenario without its last line, which only says how far the run has come.
-QString linesOf(const std::string& scenario)
+bool isSavedSession(const QString& path)
 {
-    const auto text = q(session::withMarks(scenario, {}));
-    return text.endsWith(QStringLiteral(" stop\n"))
-        ? text.left(text.lastIndexOf(QStringLiteral("at #")))
-        : text;
+    const auto text = session::scenarioTextOf(path.toStdString());
+    return text && !session::readMarks(*text).fingerprints.empty();
 }
 
 } // namespace
@@ -55,11 +55,12 @@ FileCommands::FileCommands(const WindowContext& shared, Actions& actions, QWidge
     actions.begin(tr("File"));
     actions.add("open", tr("&Open…"), {QKeySequence::Open}, [this] { askOpen(); });
     actions.add("reload", tr("Run it from the star&t again"), {Qt::CTRL | Qt::Key_R},
-                [this] { open(m_path); });
-    actions.add("saveScenario", tr("&Save as scenario…"), {QKeySequence::Save},
-                [this] { saveScenario(); });
+                [this] { reload(); });
+    actions.add("saveScenario", tr("&Save the session"), {QKeySequence::Save},
+                [this] { saveSession(false); });
+    actions.add("saveScenarioAs", tr("Save the session &as…"), {}, [this] { saveSession(true); });
     actions.add("saveRun", tr("Save the recor&ded run…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_S},
-                [this] { saveRun(); });
+                [this] { saveBranch(session::Branch(m_shared.run.snapshot().branch())); });
 }
 
 void FileCommands::askOpen()
@@ -94,15 +95,36 @@ void FileCommands::open(const QString& wanted)
         return m_shared.services.open(path.toStdString(), progress);
     };
     if (replaceRun({path, tr("Opening %1…").arg(name), tr("Cannot open %1").arg(name), read})) {
+        // A scenario that somebody wrote by hand is never replaced without a question.
+        if (m_shared.run.snapshot().opensAt && !isLesson(path) && QFileInfo(path).isWritable()
+            && isSavedSession(path)) {
+            m_sessionPath = path;
+        }
         m_shared.settings.opened(path);
         emit recentChanged();
         emit opened();
     }
 }
 
+void FileCommands::reload()
+{
+    const auto before = m_shared.run.trace();
+    open(m_path);
+    if (m_shared.run.trace() != before && m_shared.run.snapshot().opensAt) {
+        m_shared.transport.toStart();
+    }
+}
+
+void FileCommands::takeOver(const FileCommands& old)
+{
+    m_sessionPath = old.m_sessionPath;
+    m_unsaved = old.m_unsaved;
+    setPath(old.m_path);
+}
+
 bool FileCommands::replaceRun(const Source& source)
 {
-    if (m_opening || !mayLeave()) {
+    if (m_opening || m_saving || !mayLeave()) {
         return false;
     }
     setOpening(true);
@@ -124,10 +146,8 @@ bool FileCommands::replaceRun(const Source& source)
     }
     emit replacing();
     m_shared.run.open(std::move(*result));
-    m_savedLines = currentLines();
-    m_savedAnnotations = annotations();
-    m_keeps = false;
-    m_savedEvents = 0;
+    m_unsaved.begin(m_shared.run);
+    m_sessionPath.clear();
     setPath(source.path);
     return true;
 }
@@ -171,9 +191,9 @@ void FileCommands::fillRecent(QMenu& menu)
     menu.clear();
     const auto recent = m_shared.settings.recent();
     for (const auto& path : recent) {
-        auto* action =
-            menu.addAction(QFileInfo(path).fileName(), this, [this, path] { open(path); });
-        action->setToolTip(path);
+        auto* action = menu.addAction(plainEntry(QFileInfo(path).fileName()), this,
+                                      [this, path] { open(path); });
+        action->setToolTip(plainTip(path));
     }
     if (recent.isEmpty()) {
         menu.addAction(tr("None yet"))->setEnabled(false);
@@ -192,77 +212,105 @@ void FileCommands::refresh()
     const bool open = run.isOpen() && run.trace();
     const bool live = isLive();
     m_actions["reload"]->setEnabled(open && !live);
-    m_actions["saveScenario"]->setEnabled(run.takesActs() && !live);
+    for (const auto* id : {"saveScenario", "saveScenarioAs"}) {
+        m_actions[id]->setEnabled(run.takesActs() && !live);
+    }
     m_actions["saveRun"]->setEnabled(open);
 }
 
-bool FileCommands::saveScenario()
+bool FileCommands::saveSession(bool askName)
 {
-    const auto text = m_shared.run.session().asScenario();
-    if (!text) {
-        QMessageBox::warning(&m_window, tr("Save as scenario"), q(text.error().text()));
+    const auto title = tr("Save the session");
+    auto text = m_shared.run.session().asSession(m_shared.cursor.event());
+    if (text && text->size() > session::mostScenarioBytes) {
+        text = fail(tr("This session needs more than the 1 MiB that a scenario can have: remove a "
+                       "branch, or save each as a recorded run.")
+                        .toStdString());
+    }
+    auto path = m_sessionPath;
+    if (text && (askName || path.isEmpty())) {
+        path =
+            askWhere(&m_window, title,
+                     m_sessionPath.isEmpty() ? suggestedFile(m_path) + ".scenario" : m_sessionPath,
+                     tr("Scenarios (*.scenario)"));
+        if (path.isEmpty()) {
+            return false;
+        }
+    }
+    const auto written = text ? writeFile(path.toStdString(), *text) : text.error();
+    if (!written) {
+        QMessageBox::warning(&m_window, title, q(written.error().text()));
         return false;
     }
-    const auto path = askWhere(&m_window, tr("Save as scenario"), m_path,
-                               QStringLiteral("scenario"), tr("Scenarios (*.scenario)"));
-    if (path.isEmpty()) {
-        return false;
+    m_unsaved.savedScenario(*text);
+    m_sessionPath = path;
+    const bool several = m_shared.run.snapshot().branches.size() > 1;
+    if (!runsPrograms()) {
+        announce(path,
+                 several ? tr("Saved as %1, with all branches.")
+                         : tr("Saved as %1. It replays exactly this run."));
+    } else {
+        announce(path,
+                 several ? tr("Saved as %1. It causes the faults of this branch at the same times. "
+                              "Other branches can only be saved as recorded runs.")
+                         : tr("Saved as %1. It causes the same faults at the same times."));
     }
-    if (const auto written = writeFile(path.toStdString(), *text); !written) {
-        QMessageBox::warning(&m_window, tr("Save as scenario"), q(written.error().text()));
-        return false;
-    }
-    m_savedLines = linesOf(*text);
-    m_savedAnnotations = annotations();
-    keep();
-    m_shared.settings.opened(path);
-    emit recentChanged();
-    emit told(runsPrograms()
-                  ? tr("Saved as %1. It causes the same faults at the same times.").arg(path)
-                  : tr("Saved as %1. It replays exactly this run.").arg(path));
     return true;
 }
 
-bool FileCommands::saveRun()
+bool FileCommands::saveBranch(const session::Branch& branch)
 {
-    const auto path = askWhere(&m_window, tr("Save the recorded run"), m_path,
-                               QStringLiteral("lightcone"), tr("Recorded runs (*.lightcone)"));
+    auto& run = m_shared.run;
+    const auto title = run.snapshot().branches.size() > 1
+        ? tr("Save the recorded run of the branch %1").arg(q(branch.name))
+        : tr("Save the recorded run");
+    const bool isCurrent = branch.id == run.snapshot().current;
+    const auto name = suggestedFile(m_path)
+        + (isCurrent ? QString() : QStringLiteral("-%1").arg(branch.id.value));
+    const auto path =
+        askWhere(&m_window, title, name + ".lightcone", tr("Recorded runs (*.lightcone)"));
     if (path.isEmpty()) {
         return false;
     }
-    const auto events = m_shared.run.events();
+    const auto notes = UnsavedWork::notesOf(branch);
     Result<void> done;
+    const QScopedValueRollback saving(m_saving, true);
     ProgressTask work(&m_window, tr("Saving %1…").arg(QFileInfo(path).fileName()));
     work.run([&](const Progress& progress) {
-        done = m_shared.run.session().save(path.toStdString(), progress);
+        if (isCurrent) {
+            done = run.session().save(path.toStdString(), progress);
+            return;
+        }
+        const auto states = run.session().states(branch.id);
+        trace::formats::SaveOptions options;
+        options.states = states.get();
+        options.progress = progress;
+        done = trace::formats::saveLightcone(path.toStdString(), *branch.trace,
+                                             EventId(branch.events), options);
     });
     if (work.cancelled()) {
         return false;
     }
     if (!done) {
-        QMessageBox::warning(&m_window, tr("Save the recorded run"), q(done.error().text()));
+        QMessageBox::warning(&m_window, title, q(done.error().text()));
         return false;
     }
-    m_savedLines = currentLines();
-    m_savedAnnotations = annotations();
-    m_savedEvents = events;
-    keep();
-    m_shared.settings.opened(path);
-    emit recentChanged();
-    emit told(tr("Saved as %1.").arg(path));
+    m_unsaved.savedRecording(run, branch, notes);
+    announce(path, tr("Saved as %1."));
     return true;
+}
+
+void FileCommands::announce(const QString& path, const QString& sentence)
+{
+    m_shared.settings.opened(path);
+    emit saved();
+    emit recentChanged();
+    emit told(sentence.arg(path));
 }
 
 bool FileCommands::isLive() const
 {
     return m_shared.run.isOpen() && m_shared.run.snapshot().source == session::Source::Live;
-}
-
-std::vector<trace::Annotation> FileCommands::annotations() const
-{
-    const auto& trace = m_shared.run.trace();
-    return trace ? trace->annotations().upTo(EventId(trace::Trace::mostEvents))
-                 : std::vector<trace::Annotation>();
 }
 
 bool FileCommands::runsPrograms() const
@@ -272,23 +320,7 @@ bool FileCommands::runsPrograms() const
 
 bool FileCommands::hasUnsavedWork() const
 {
-    if (const auto notes = annotations(); !notes.empty() && notes != m_savedAnnotations) {
-        return true;
-    }
-    if (isLive()) {
-        return m_shared.run.events() != m_savedEvents;
-    }
-    if (!m_shared.run.isOpen() || !m_shared.run.session().canUndo()) {
-        return false;
-    }
-    return currentLines() != m_savedLines && (m_keeps || !isLesson(m_path));
-}
-
-/// Empty if no scenario can repeat the run.
-QString FileCommands::currentLines() const
-{
-    const auto text = m_shared.run.session().asScenario();
-    return text ? linesOf(*text) : QString();
+    return m_unsaved.any(m_shared.run, isLesson(m_path));
 }
 
 bool FileCommands::mayLeave()
@@ -296,21 +328,23 @@ bool FileCommands::mayLeave()
     if (!hasUnsavedWork()) {
         return true;
     }
-    const bool real = isLive() || runsPrograms();
-    const bool records = real || m_shared.run.isRecorded();
+    const bool records = !UnsavedWork::fitsInAScenario(m_shared.run);
     QMessageBox box(QMessageBox::Question, tr("Unsaved changes"),
-                    real ? tr("A run of real nodes cannot be repeated. Save its recording?")
+                    isLive() || runsPrograms()
+                        ? tr("A run of real nodes cannot be repeated. Save its recording?")
                         : records
                         ? tr("Your changes to this recording are not saved. Save it?")
-                        : tr("Your actions in this run are not saved. Save them as a scenario?"),
+                        : tr("Your actions, branches or notes are not saved. Save the session?"),
                     QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_window);
     box.button(QMessageBox::Save)
-        ->setText(records ? tr("Save the recording…") : tr("Save as scenario…"));
+        ->setText(records ? tr("Save the recording…") : tr("Save the session"));
     box.button(QMessageBox::Discard)->setText(tr("Discard"));
     box.button(QMessageBox::Cancel)->setText(tr("Cancel"));
     switch (box.exec()) {
     case QMessageBox::Save:
-        return records ? saveRun() : saveScenario();
+        return records ? std::ranges::all_of(m_unsaved.branches(m_shared.run),
+                                             [this](const auto& each) { return saveBranch(each); })
+                       : saveSession(false);
     case QMessageBox::Discard:
         return true;
     default:

@@ -4,6 +4,7 @@
 #include "engine/core/progress.h"
 #include "engine/session/session.h"
 #include "views/window/actions.h"
+#include "views/window/unsaved_work.h"
 #include "views/window/window_context.h"
 
 #include <QMenu>
@@ -34,6 +35,15 @@ public:
     [[nodiscard]] const QString& path() const { return m_path; }
     void setPath(const QString& path);
 
+    /// The file to which the session was saved; before that, path().
+    [[nodiscard]] const QString& shownPath() const
+    {
+        return m_sessionPath.isEmpty() ? m_path : m_sessionPath;
+    }
+
+    /// Continues with the files and the unsaved work of another window.
+    void takeOver(const FileCommands& old);
+
     /// The title of a file in the library, or its name.
     [[nodiscard]] QString titleOf(const QString& path) const;
 
@@ -47,11 +57,11 @@ public:
     [[nodiscard]] bool mayLeave();
 
     /// Whether leaving the run loses actions that the user wants to keep. Experiments in a lesson
-    /// count only if the user has saved the run before or named a branch.
+    /// count only if the user has saved the run before, named a branch or written a note.
     [[nodiscard]] bool hasUnsavedWork() const;
 
     /// Marks this run as containing work that the user wants to keep.
-    void keep() { m_keeps = true; }
+    void keep() { m_unsaved.keep(); }
 
     struct Source
     {
@@ -77,16 +87,17 @@ signals:
     void replacing();
     /// A file was opened by the user.
     void opened();
+    void saved();
     void recentChanged();
     void told(const QString& message);
 
 private:
     void askOpen();
-    bool saveScenario();
-    [[nodiscard]] QString currentLines() const;
-    bool saveRun();
+    void reload();
+    bool saveSession(bool askName);
+    bool saveBranch(const session::Branch& branch);
+    void announce(const QString& path, const QString& sentence);
     [[nodiscard]] bool isLive() const;
-    [[nodiscard]] std::vector<trace::Annotation> annotations() const;
     [[nodiscard]] bool runsPrograms() const;
     void setOpening(bool opening);
 
@@ -94,11 +105,10 @@ private:
     Actions& m_actions;
     QWidget& m_window;
     QString m_path;
-    QString m_savedLines; ///< currentLines() when the run was last opened or saved
-    std::vector<trace::Annotation> m_savedAnnotations;
-    bool m_keeps = false; ///< the user wants to keep what happens in this run
-    std::uint64_t m_savedEvents = 0; ///< of a live run
+    QString m_sessionPath; ///< where Save writes without asking
+    UnsavedWork m_unsaved;
     bool m_opening = false;
+    bool m_saving = false; ///< another thread uses the session
 };
 
 } // namespace lightcone::window

@@ -20,7 +20,6 @@ LiveCluster::LiveCluster(const theme::Theme& theme, const Services& services, QW
     , m_transport(m_cursor, m_run)
 {
     setAccessibleName(tr("Three servers that run"));
-    connect(&m_cursor, &theme::Cursor::changed, &m_run, [this] { m_run.lookAt(m_cursor.event()); });
     auto* topology = new topology::Topology(theme, m_cursor, m_run, this);
     topology->setAttribute(Qt::WA_TransparentForMouseEvents);
     topology->setFocusPolicy(Qt::NoFocus);

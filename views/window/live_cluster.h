@@ -29,8 +29,8 @@ private:
     void play();
 
     const theme::Theme& m_theme;
-    theme::Cursor m_cursor;
     run::RunView m_run;
+    theme::Cursor& m_cursor = m_run.cursor();
     Transport m_transport;
 };
 

@@ -11,7 +11,6 @@
 
 #include <QInputDialog>
 #include <QMessageBox>
-#include <QTextDocument>
 
 namespace lightcone::window {
 
@@ -99,10 +98,9 @@ bool LiveCommands::unlock(session::ConnectPlan& plan)
     auto question = tr("The key %1 is encrypted. Its passphrase:").arg(q(plan.key));
     bool accepted = true;
     while (accepted && session::needsPassphrase(plan)) {
-        plan.passphrase =
-            QInputDialog::getText(&m_window, tr("Passphrase"), Qt::convertFromPlainText(question),
-                                  QLineEdit::Password, {}, &accepted)
-                .toStdString();
+        plan.passphrase = QInputDialog::getText(&m_window, tr("Passphrase"), question,
+                                                QLineEdit::Password, {}, &accepted)
+                              .toStdString();
         question = tr("That passphrase is wrong. Try again:");
     }
     return accepted;

@@ -78,6 +78,25 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
 
 MainWindow::~MainWindow() = default;
 
+void MainWindow::takeOver(MainWindow& old)
+{
+    const bool telling = old.lesson().isTelling();
+    old.rememberLayout();
+    m_cluster = old.m_cluster;
+    m_files->takeOver(*old.m_files);
+    restoreGeometry(m_shared.settings.geometry());
+    m_fresh = !restoreState(m_shared.settings.layout(), layoutVersion);
+    m_nodesDock->setVisible(false);
+    showNodes();
+    show();
+    if (telling) {
+        tellLesson();
+    }
+    if (old.startPage().isShown()) {
+        startPage().show();
+    }
+}
+
 /// A comfortable size, or the whole screen if it is smaller.
 void MainWindow::takeFirstSize()
 {
@@ -177,23 +196,29 @@ void MainWindow::addCommands()
     m_compare = new CompareCommands(m_shared, m_actions, *m_files, *this);
     m_lesson->offer(*m_actions["breakIt"]);
     connect(m_files, &FileCommands::pathChanged, this, &MainWindow::showPath);
-    connect(m_files, &FileCommands::replacing, this, [this] { m_lastProblem.clear(); });
+    connect(m_files, &FileCommands::saved, this, &MainWindow::showTitle);
+    connect(m_files, &FileCommands::replacing, this, [this] {
+        m_lastProblem.clear();
+        m_remarks = 0;
+        m_cluster.clear();
+    });
     connect(m_files, &FileCommands::openingChanged, this, &MainWindow::refreshStatus);
     connect(m_files, &FileCommands::recentChanged, this, &MainWindow::showLibrary);
     connect(m_files, &FileCommands::told, this, &MainWindow::tell);
     connect(m_files, &FileCommands::opened, this, [this] {
         m_timeline->setFocus(); // so that Space starts playing
-        if (const auto event = TextCommands::openingEvent(m_shared.run)) {
-            m_shared.transport.goTo(event);
-        } else {
+        const auto event = m_shared.run.snapshot().opensAt;
+        if (!event) {
             m_lesson->begin();
+        } else if (event.value < m_shared.run.events()) {
+            m_shared.transport.goTo(event);
         }
         refreshStatus();
     });
     connect(m_live, &LiveCommands::told, this, &MainWindow::tell);
     connect(m_live, &LiveCommands::warned, this, &MainWindow::warn);
     connect(m_live, &LiveCommands::connected, this, [this](const QString& title) {
-        setWindowTitle(tr("%1, live — Lightcone").arg(title));
+        m_cluster = title;
         m_nodesDock->show();
         m_nodesDock->raise();
         refreshStatus();
@@ -312,6 +337,11 @@ void MainWindow::connectRun()
             m_lastProblem = problem;
             m_notice->warn(problem);
         }
+        const auto& remarks = m_shared.run.snapshot().remarks;
+        if (std::exchange(m_remarks, remarks.size()) < remarks.size() && trace
+            && !m_lesson->player().isTelling()) {
+            tell(Wording::said(trace->about(), remarks.back().text));
+        }
         showNodes();
         refreshStatus();
         refreshActions();
@@ -401,11 +431,22 @@ void MainWindow::showOperations()
 void MainWindow::showPath(const QString& path)
 {
     m_library->mark(path);
-    setWindowTitle(path.isEmpty()
-                       ? QStringLiteral("Lightcone")
-                       : QStringLiteral("%1 — Lightcone").arg(QFileInfo(path).fileName()));
+    showTitle();
     m_lesson->setPath(path);
     refreshActions();
+}
+
+void MainWindow::showTitle()
+{
+    const auto name = QFileInfo(m_files->shownPath()).fileName();
+    if (!m_cluster.isEmpty()) {
+        setWindowTitle(m_shared.run.showsRealNodes()
+                           ? tr("%1, live — Lightcone").arg(m_cluster)
+                           : tr("%1, simulated — Lightcone").arg(m_cluster));
+    } else {
+        setWindowTitle(name.isEmpty() ? QStringLiteral("Lightcone")
+                                      : QStringLiteral("%1 — Lightcone").arg(name));
+    }
 }
 
 /// A lesson needs the picture and the timeline only.
@@ -474,6 +515,7 @@ void MainWindow::refreshStatus()
     style(m_doing,
           QStringLiteral("color: %1;")
               .arg(m_shared.theme.colour(playing ? Ink::Good : Ink::Text).name()));
+    showTitle();
     m_event->setVisible(open);
     m_instant->setVisible(open);
     if (!open) {
@@ -484,12 +526,26 @@ void MainWindow::refreshStatus()
         tr("event %1 of %2")
             .arg(Wording::count(m_shared.cursor.event().value), Wording::count(run.events())));
     m_instant->setText(run::bothTimes(*run.trace(), m_shared.cursor.instant()));
-    m_promise->setText(
-        snapshot.source == session::Source::Simulated
-            ? tr("Every run replays exactly from seed %1").arg(run.trace()->about().seed)
-            : snapshot.source == session::Source::Programs
-            ? tr("Requests and faults come from seed %1").arg(run.trace()->about().seed)
-            : q(run.trace()->about().origin));
+    m_promise->setText(originText());
+}
+
+/// Says whether a fault touches anything real.
+QString MainWindow::originText() const
+{
+    const auto& run = m_shared.run;
+    const auto seed = run.trace()->about().seed;
+    if (run.showsRealNodes()) {
+        return tr("Live: faults act on the real nodes");
+    }
+    if (run.hasProcesses()) {
+        return tr("Requests and faults come from seed %1").arg(seed);
+    }
+    if (run.isRecorded()) {
+        return tr("A recording: nothing is running");
+    }
+    return run.snapshot().source == session::Source::Live
+        ? tr("A simulation: the real nodes are not touched")
+        : tr("Every run replays exactly from seed %1").arg(seed);
 }
 
 void MainWindow::frame()

@@ -55,6 +55,9 @@ public:
     [[nodiscard]] const QString& path() const { return m_files->path(); }
     void setPath(const QString& path) { m_files->setPath(path); }
 
+    /// Appears in the place of another window on the same run, and goes on where that one is.
+    void takeOver(MainWindow& old);
+
     /// Restores the default layout.
     void resetLayout();
     void rememberLayout();
@@ -109,6 +112,8 @@ private:
     void connectFilters();
     void showOperations();
     void showPath(const QString& path);
+    void showTitle();
+    [[nodiscard]] QString originText() const;
     void showLibrary();
     void showNodes();
     void arrangeForLesson(bool telling);
@@ -192,6 +197,8 @@ private:
     QMenu* m_recent = nullptr;
     QMenu* m_branches = nullptr;
     QString m_lastProblem;
+    std::size_t m_remarks = 0; ///< how many were told
+    QString m_cluster; ///< the name of the real nodes that were connected last
     bool m_watchesNodes = false; ///< whether the run is one of real nodes
 };
 

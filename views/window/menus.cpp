@@ -1,4 +1,5 @@
 #include "views/run/wording.h"
+#include "views/theme/text.h"
 #include "views/window/main_window.h"
 
 #include <QActionGroup>
@@ -173,8 +174,8 @@ void MainWindow::buildMenus()
         file->addAction(m_actions[QString::fromLatin1(id)]);
     }
     connect(m_recent, &QMenu::aboutToShow, this, [this] { m_files->fillRecent(*m_recent); });
-    for (const auto* id :
-         {"reload", "", "saveScenario", "saveRun", "export", "copyText", "pasteText", "", "quit"}) {
+    for (const auto* id : {"reload", "", "saveScenario", "saveScenarioAs", "saveRun", "export",
+                           "copyText", "pasteText", "", "quit"}) {
         if (*id == '\0') {
             file->addSeparator();
         } else {
@@ -248,8 +249,7 @@ void MainWindow::fillBranches()
     const auto& snapshot = m_shared.run.snapshot();
     for (const auto& branch : snapshot.branches) {
         auto* action = m_branches->addAction(
-            tr("%1, %2 events")
-                .arg(QString::fromStdString(branch.name), Wording::count(branch.events)),
+            tr("%1, %2 events").arg(plainEntry(q(branch.name)), Wording::count(branch.events)),
             this, [this, id = branch.id] {
                 m_shared.run.session().switchTo(id);
                 m_shared.run.soon();

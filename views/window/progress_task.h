@@ -12,6 +12,7 @@
 #include <atomic>
 #include <functional>
 #include <memory>
+#include <utility>
 
 namespace lightcone::window {
 
@@ -19,43 +20,64 @@ namespace lightcone::window {
 class ProgressTask final
 {
 public:
-    ProgressTask(QWidget* parent, const QString& text)
-        : m_dialog(text, QMessageBox::tr("Cancel"), 0, 1000, parent)
+    ProgressTask(QWidget* parent, QString text)
+        : m_parent(parent)
+        , m_text(std::move(text))
     {
-        auto* bar = new QProgressBar(&m_dialog);
-        bar->setTextVisible(false); // the bar is too thin for a text
-        m_dialog.setBar(bar);
-        m_dialog.setWindowTitle(QStringLiteral("Lightcone"));
-        m_dialog.setWindowModality(Qt::WindowModal);
-        m_dialog.setMinimumDuration(400);
-        m_dialog.setAutoClose(false);
-        m_dialog.setAutoReset(false);
-        QObject::connect(&m_dialog, &QProgressDialog::canceled, &m_dialog,
-                         [this] { m_cancelled = true; });
     }
 
-    /// Returns when the work is done. The window keeps redrawing meanwhile.
+    /// Returns when the work is done and the dialog is gone. The window keeps redrawing meanwhile,
+    /// but takes no command: that could end the run which the work uses.
     void run(const std::function<void(const Progress&)>& work)
     {
+        constexpr int untilShown = 400; // milliseconds
         Progress progress;
         progress.report = [this](double share) { m_share = static_cast<int>(share * 1000); };
         progress.cancelled = [this] { return m_cancelled.load(); };
         std::unique_ptr<QThread> thread(QThread::create([&] { work(progress); }));
-        QTimer tick;
-        QObject::connect(&tick, &QTimer::timeout, &m_dialog,
-                         [this] { m_dialog.setValue(m_share); });
-        tick.start(50);
         QEventLoop loop;
-        QObject::connect(thread.get(), &QThread::finished, &loop, &QEventLoop::quit);
+        bool done = false;
+        QObject::connect(thread.get(), &QThread::finished, &loop, [&] {
+            done = true;
+            loop.quit();
+        });
+        QTimer::singleShot(untilShown, &loop, &QEventLoop::quit);
         thread->start();
-        loop.exec();
+        loop.exec(QEventLoop::ExcludeUserInputEvents);
+        if (!done) {
+            showUntil(done, loop);
+        }
         thread->wait();
     }
 
     [[nodiscard]] bool cancelled() const { return m_cancelled; }
 
 private:
-    QProgressDialog m_dialog;
+    void showUntil(const bool& done, QEventLoop& loop)
+    {
+        QProgressDialog dialog(m_text, QMessageBox::tr("Cancel"), 0, 1000, m_parent);
+        auto* bar = new QProgressBar(&dialog);
+        bar->setRange(0, 1000);
+        bar->setTextVisible(false); // the bar is too thin for a text
+        dialog.setBar(bar);
+        dialog.setWindowTitle(QStringLiteral("Lightcone"));
+        dialog.setWindowModality(Qt::ApplicationModal);
+        QObject::connect(&dialog, &QProgressDialog::canceled, &dialog, [&] {
+            m_cancelled = true;
+            loop.quit();
+        });
+        QTimer tick;
+        QObject::connect(&tick, &QTimer::timeout, bar, [&] { bar->setValue(m_share); });
+        tick.start(50);
+        dialog.show();
+        loop.exec();
+        if (!done && m_cancelled) {
+            loop.exec(QEventLoop::ExcludeUserInputEvents);
+        }
+    }
+
+    QWidget* m_parent;
+    QString m_text;
     std::atomic<bool> m_cancelled = false;
     std::atomic<int> m_share = 0;
 };

@@ -27,12 +27,6 @@ TextCommands::TextCommands(const WindowContext& shared, Actions& actions, FileCo
     refresh();
 }
 
-EventId TextCommands::openingEvent(const run::RunView& run)
-{
-    const bool simulated = run.trace() && run.snapshot().source == session::Source::Simulated;
-    return simulated ? session::readMarks(run.trace()->about().scenario).opensAt : EventId{};
-}
-
 void TextCommands::copy()
 {
     auto& run = m_shared.run;
@@ -44,13 +38,7 @@ void TextCommands::copy()
                                  : q(scenario.error().message));
         return;
     }
-    auto marks = session::readMarks(*scenario);
-    marks.opensAt = here;
-    if (here) {
-        const auto& event = (*run.trace())[here];
-        marks.events[here] = {event.at, session::signatureOf(event)};
-    }
-    QGuiApplication::clipboard()->setText(q(withMarks(*scenario, marks)));
+    QGuiApplication::clipboard()->setText(q(session::openingAt(*scenario, *run.trace(), here)));
     emit m_files.told(tr("Copied. File ▸ Open the copied text shows it at event %1.")
                           .arg(run::Wording::count(here.value)));
 }

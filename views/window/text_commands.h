@@ -14,9 +14,6 @@ class TextCommands final : public QObject
 public:
     TextCommands(const WindowContext& shared, Actions& actions, FileCommands& files);
 
-    /// The event at which the open scenario wants to be shown; none if it names none.
-    static EventId openingEvent(const run::RunView& run);
-
 private:
     void copy();
     void paste();

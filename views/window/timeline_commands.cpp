@@ -134,12 +134,11 @@ void TimelineCommands::fill(QMenu& menu, QPoint at)
     menu.addSeparator();
     if (subject.kind == Kind::Message && event && (*trace)[subject.event].payload) {
         const std::string type((*trace)[subject.event].payload->name());
-        menu.addAction(tr("Hide all %1").arg(q(type).replace(u'&', QStringLiteral("&&"))), this,
-                       [this, type] {
-                           auto hidden = m_canvas.hidden();
-                           hidden.insert(type);
-                           m_canvas.hideTypes(std::move(hidden));
-                       });
+        menu.addAction(tr("Hide all %1").arg(plainEntry(q(type))), this, [this, type] {
+            auto hidden = m_canvas.hidden();
+            hidden.insert(type);
+            m_canvas.hideTypes(std::move(hidden));
+        });
     }
     menu.addActions({m_actions["hideTypes"], m_actions["foldNodes"]});
     menu.addAction(tr("Fold this quiet stretch"), this,
@@ -213,6 +212,9 @@ void TimelineCommands::beginArrow(EventId from)
 void TimelineCommands::askText(EventId event, EventId to)
 {
     const auto trace = m_shared.run.trace();
+    if (std::max(event, to).value > m_shared.run.events()) {
+        return; // the branch has changed while a menu was open
+    }
     auto& all = trace->annotations();
     QString text;
     for (const auto& each : all.upTo(EventId(trace->size()))) {

@@ -41,17 +41,13 @@ Transport::Transport(theme::Cursor& cursor, run::RunView& run, QObject* parent)
         m_replay.stop();
         m_byHand = false;
         m_acted = false;
-        m_cursor.setNode({});
         m_cursor.setFollowsEnd(true);
         follow();
         emit changed();
     });
     connect(&run, &run::RunView::branchChanged, this, [this] {
         m_replay.stop();
-        if (m_run.isOpen() && !m_run.snapshot().branches.empty()) {
-            m_cursor.setBranch(m_run.snapshot().current);
-        }
-        if (m_acted || m_cursor.event().value > m_run.events()) {
+        if (m_acted) {
             m_acted = false;
             m_cursor.setFollowsEnd(true);
         }

@@ -1,5 +1,6 @@
 #include "tests/views/real_run.h"
 #include "views/charts/charts.h"
+#include "views/charts/mark_labels.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
@@ -67,8 +68,8 @@ protected:
     }
 
     theme::Theme itsTheme;
-    theme::Cursor itsCursor;
     run::RunView itsRun;
+    theme::Cursor& itsCursor = itsRun.cursor();
     Charts itsCharts{itsTheme, itsCursor, itsRun};
 };
 
@@ -463,6 +464,16 @@ TEST(Measurer, MeasuresInTwoRunsSideBySide)
     bars.show(survey, std::make_shared<const Measurements>(*survey));
     ASSERT_EQ(bars.bars()->texts().size(), 3);
     EXPECT_TRUE(bars.bars()->texts().front().contains(QStringLiteral(" → ")));
+}
+
+TEST(MarkLabels, AnEarlierFaultIsNotWrittenOverALaterCrash)
+{
+    using Places = std::vector<std::optional<double>>;
+    EXPECT_EQ(placeLabels({{100, 60, 1}, {110, 40, 3}}, 0, 400), (Places{37, 113}));
+    EXPECT_EQ(placeLabels({{100, 60, 3}, {110, 40, 3}}, 50, 400), (Places{std::nullopt, 113}));
+    EXPECT_EQ(placeLabels({{100, 40, 3}, {110, 60, 0}}, 0, 400), (Places{103, std::nullopt}))
+        << "a repair gives way";
+    EXPECT_EQ(placeLabels({{390, 40, 3}}, 0, 400), (Places{347}));
 }
 
 } // namespace

@@ -34,8 +34,8 @@ protected:
     }
 
     theme::Theme theme;
-    theme::Cursor cursor;
     run::RunView run;
+    theme::Cursor& cursor = run.cursor();
     FakeSession* session = nullptr;
 };
 

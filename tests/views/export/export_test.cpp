@@ -35,7 +35,6 @@ protected:
         run.open(std::move(*opened));
         run.session().play({session::Pace::Kind::Unbounded, 1});
         ASSERT_TRUE(soon([this] { return !run.snapshot().running && run.events() > 20; }));
-        cursor.setBranch(run.snapshot().current);
         cursor.setEvent(EventId(10), (*run.trace())[EventId(10)].at);
         View view{QStringLiteral("Timeline"), [] {
                       picture::Drawing drawing;
@@ -118,8 +117,8 @@ protected:
 
     QTemporaryDir folder;
     theme::Theme theme;
-    theme::Cursor cursor;
     run::RunView run;
+    theme::Cursor& cursor = run.cursor();
     std::unique_ptr<ExportDialog> dialog;
 };
 

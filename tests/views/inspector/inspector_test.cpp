@@ -25,8 +25,6 @@ protected:
         auto made = std::make_unique<FakeSession>();
         session = made.get();
         run.open(std::move(made));
-        QObject::connect(&cursor, &theme::Cursor::changed, &run,
-                         [this] { run.lookAt(cursor.event()); });
     }
 
     void look(std::uint64_t event, NodeId node)
@@ -55,8 +53,8 @@ protected:
     }
 
     theme::Theme theme;
-    theme::Cursor cursor;
     run::RunView run;
+    theme::Cursor& cursor = run.cursor();
     FakeSession* session = nullptr;
 };
 

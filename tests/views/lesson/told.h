@@ -57,8 +57,6 @@ protected:
             }
         };
         QObject::connect(&run, &run::RunView::changed, &cursor, follow);
-        QObject::connect(&cursor, &theme::Cursor::changed, &run,
-                         [this] { run.lookAt(cursor.event()); });
         run.open(std::move(made));
         settle();
     }
@@ -120,8 +118,8 @@ protected:
     }
 
     theme::Theme theme;
-    theme::Cursor cursor;
     run::RunView run;
+    theme::Cursor& cursor = run.cursor();
     Player player{theme, cursor, run};
     testing_support::FakeSession* session = nullptr;
 };

@@ -31,8 +31,6 @@ protected:
         view = std::make_unique<Topology>(theme, cursor, run);
         view->resize(900, 420);
         view->show();
-        QObject::connect(&cursor, &theme::Cursor::changed, &run,
-                         [this] { run.lookAt(cursor.event()); });
         run.open(std::move(made));
         look(7);
     }
@@ -87,8 +85,8 @@ protected:
     }
 
     theme::Theme theme;
-    theme::Cursor cursor;
     run::RunView run;
+    theme::Cursor& cursor = run.cursor();
     FakeSession* session = nullptr;
     std::unique_ptr<Topology> view;
 };

@@ -24,8 +24,6 @@ protected:
     {
         auto made = std::make_unique<FakeSession>();
         session = made.get();
-        QObject::connect(&cursor, &theme::Cursor::changed, &run,
-                         [this] { run.lookAt(cursor.event()); });
         run.open(std::move(made));
         settle();
     }
@@ -45,8 +43,8 @@ protected:
 
     QTemporaryDir folder;
     theme::Theme theme;
-    theme::Cursor cursor;
     run::RunView run;
+    theme::Cursor& cursor = run.cursor();
     Transport transport{cursor, run};
     Settings settings{folder.filePath(QStringLiteral("settings.ini"))};
     Services services{

@@ -1,0 +1,83 @@
+#pragma once
+
+#include "engine/core/output_file.h"
+#include "tests/views/real_run.h"
+#include "views/window/desktop.h"
+
+#include <QAbstractButton>
+#include <QApplication>
+#include <QFileDialog>
+#include <QLineEdit>
+#include <QTemporaryDir>
+
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <string>
+
+namespace lightcone::window {
+
+/// The whole program, with real simulations and a folder for its files.
+class RealWindow : public testing::Test
+{
+public:
+    RealWindow(const RealWindow&) = delete;
+    RealWindow& operator=(const RealWindow&) = delete;
+
+protected:
+    RealWindow()
+    {
+        Services services;
+        services.open = [](const std::string& path, const Progress& progress) {
+            return session::openFile(path, {}, progress);
+        };
+        services.openText = [](const std::string& text) { return session::openScenario(text); };
+        services.shelves = [](const QString&) { return std::vector<library::ProtocolGroup>(); };
+        for (const auto* id : {"raft", "paxos", "load_balancer", "two_phase_commit"}) {
+            services.protocols.push_back({id, id, {}, {}});
+        }
+        CommandLine line;
+        line.language = QStringLiteral("en");
+        line.settings = folder.filePath(QStringLiteral("settings.ini"));
+        desktop = std::make_unique<Desktop>(std::move(services), line);
+        window().show();
+    }
+
+    ~RealWindow() override
+    {
+        desktop.reset();
+        QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
+    }
+
+    [[nodiscard]] MainWindow& window() const { return desktop->window(); }
+    [[nodiscard]] run::RunView& run() const { return desktop->runView(); }
+    [[nodiscard]] FileCommands& files() const { return *window().findChild<FileCommands*>(); }
+
+    QString write(const QString& name, const std::string& text) const
+    {
+        auto path = folder.filePath(name);
+        EXPECT_TRUE(writeFile(path.toStdString(), text));
+        return path;
+    }
+
+    void runFor(Duration time) const
+    {
+        const auto until = run().now() + time;
+        run().session().runFor(time);
+        ASSERT_TRUE(testing_support::waitUntil(
+            [&] { return run().now() >= until && !run().snapshot().running; }));
+    }
+
+    /// Types a name into a dialog for files, and presses Enter.
+    static void chooseFile(QFileDialog& dialog, const QString& path)
+    {
+        dialog.setOption(QFileDialog::DontConfirmOverwrite);
+        dialog.findChild<QLineEdit*>(QStringLiteral("fileNameEdit"))->setText(path);
+        static_cast<QDialog&>(dialog).accept();
+    }
+
+    QTemporaryDir folder;
+    std::unique_ptr<Desktop> desktop;
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,22 @@
+#pragma once
+
+#include <optional>
+#include <vector>
+
+namespace lightcone::charts {
+
+/// The line of a fault in a chart, and the width of its label.
+struct MarkLabel
+{
+    double x = 0;
+    double width = 0;
+    int weight = 0; ///< see measure::Mark
+};
+
+/// The left edge of each label; nothing where there is no room. The marks are ordered from left to
+/// right. A label stands beside its own line and never crosses that of a fault which is as grave,
+/// so that nobody takes it for the cause of what that fault did.
+std::vector<std::optional<double>> placeLabels(const std::vector<MarkLabel>&, double left,
+                                               double right);
+
+} // namespace lightcone::charts

@@ -1,0 +1,91 @@
+#include "views/window/unsaved_work.h"
+
+#include "engine/session/saved_branches.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::window {
+
+using session::Source;
+
+namespace {
+
+/// Empty if no scenario can repeat the run.
+std::string workOf(const run::RunView& run)
+{
+    const auto text = run.session().asSession({});
+    return text ? session::workIn(*text) : std::string();
+}
+
+} // namespace
+
+std::vector<trace::Annotation> UnsavedWork::notesOf(const session::Branch& branch)
+{
+    return branch.trace->annotations().upTo(EventId(trace::Trace::mostEvents));
+}
+
+void UnsavedWork::begin(const run::RunView& run)
+{
+    *this = {};
+    m_work = workOf(run);
+    for (const auto& branch : run.snapshot().branches) {
+        m_recorded[branch.id] = {run.snapshot().source == Source::Live ? 0 : branch.events,
+                                 notesOf(branch)};
+    }
+}
+
+bool UnsavedWork::fitsInAScenario(const run::RunView& run)
+{
+    const auto& snapshot = run.snapshot();
+    return snapshot.source == Source::Simulated
+        || (snapshot.source == Source::Recorded && snapshot.branches.size() > 1);
+}
+
+bool UnsavedWork::any(const run::RunView& run, bool isLesson) const
+{
+    if (!run.trace()) {
+        return false;
+    }
+    if (!fitsInAScenario(run)) {
+        return !branches(run).empty();
+    }
+    const bool hasNotes = std::ranges::any_of(
+        run.snapshot().branches, [](const auto& branch) { return !notesOf(branch).empty(); });
+    return (m_keeps || hasNotes || !isLesson) && workOf(run) != m_work;
+}
+
+std::vector<session::Branch> UnsavedWork::branches(const run::RunView& run) const
+{
+    const auto& snapshot = run.snapshot();
+    // Programs that only ran their scenario can run it again.
+    const bool onlyRan = snapshot.source == Source::Programs && snapshot.branches.size() == 1
+        && (!run.session().canUndo() || workOf(run) == m_work);
+    auto unsaved = snapshot.branches;
+    std::erase_if(unsaved, [&](const session::Branch& branch) {
+        const auto found = m_recorded.find(branch.id);
+        return found != m_recorded.end() && found->second.notes == notesOf(branch)
+            && (onlyRan || found->second.events == branch.events);
+    });
+    std::ranges::stable_partition(unsaved,
+                                  [&](const auto& each) { return each.id == snapshot.current; });
+    return unsaved;
+}
+
+void UnsavedWork::savedScenario(const std::string& text)
+{
+    m_work = session::workIn(text);
+    keep();
+}
+
+void UnsavedWork::savedRecording(const run::RunView& run, const session::Branch& branch,
+                                 std::vector<trace::Annotation> notes)
+{
+    m_recorded[branch.id] = {branch.events, std::move(notes)};
+    if (run.snapshot().branches.size() == 1) {
+        m_work = workOf(run);
+    }
+    keep();
+}
+
+} // namespace lightcone::window

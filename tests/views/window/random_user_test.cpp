@@ -1,0 +1,266 @@
+// A user who clicks at random. LIGHTCONE_SEEDS=10 lets ten users try, LIGHTCONE_SEED=7 only that
+// one. The seed decides what the user does. What the run has done by then depends on the machine.
+
+#include "engine/core/dice.h"
+#include "tests/support/seeds.h"
+#include "tests/views/window/real_window.h"
+#include "views/start/new_run_dialog.h"
+#include "views/window/find_dialog.h"
+#include "views/window/until_dialog.h"
+
+#include <QAbstractItemView>
+#include <QInputDialog>
+#include <QMessageBox>
+#include <QTest>
+#include <QThread>
+
+#include <map>
+
+namespace lightcone::window {
+namespace {
+
+constexpr std::uint64_t longRun = 10'000;
+
+const std::string busyCluster = R"(# <h1>Title</h1>
+cluster raft nodes=3 seed=5 clients=4
+say "<h1>Three servers</h1>"
+load m_loop=open rate=50/s
+run 200ms
+ask "<h1>Who leads?</h1>" choices "<h1>one</h1>" | "two" answer "two"
+run 100ms
+say "The end."
+)";
+
+class RandomUser : public RealWindow
+{
+protected:
+    RandomUser()
+    {
+        for (const auto signal : {&run::RunView::opened, &run::RunView::branchChanged,
+                                  &run::RunView::changed, &run::RunView::stateChanged}) {
+            QObject::connect(&run(), signal, &m_loop, [this] { checkShown(); });
+        }
+        QObject::connect(&run().cursor(), &theme::Cursor::changed, &m_loop,
+                         [this] { checkShown(); });
+        QObject::connect(&run(), &run::RunView::changed, &m_loop, [this] { count(); });
+    }
+
+    /// Goes on until the user has done enough of everything that matters.
+    void play(std::uint64_t seed)
+    {
+        m_dice = Dice(seed);
+        m_done.clear();
+        QTimer::singleShot(0, &m_loop, [this] { step(); });
+        m_loop.exec();
+        EXPECT_TRUE(hasDoneEnough()) << testing::PrintToString(m_done);
+    }
+
+private:
+    bool hasDoneEnough()
+    {
+        return m_done["step"] >= 500 && m_done["shortened"] >= 4 && m_done["undo"] >= 4
+            && m_done["branch"] >= 3 && m_done["search"] >= 2 && m_done["language"] >= 2;
+    }
+
+    void checkShown() const
+    {
+        const auto& trace = run().trace();
+        const auto& cursor = run().cursor();
+        ASSERT_LE(cursor.event().value, run().events()) << "the cursor is beyond the trace";
+        for (const auto& state : {run().state(), run().before()}) {
+            if (state && state->event) {
+                ASSERT_LE(state->event.value, trace->size()) << "the state of another trace";
+                ASSERT_EQ(state->now, (*trace)[state->event].at) << "the state of another trace";
+            }
+        }
+    }
+
+    void count()
+    {
+        m_done["shortened"] += m_events > longRun && run().events() < m_events ? 1 : 0;
+        m_done["branch"] += run().snapshot().branches.size() > m_branches ? 1 : 0;
+        m_events = run().events();
+        m_branches = run().snapshot().branches.size();
+        if (m_events > 5 * longRun && run().snapshot().running) {
+            run().session().pause(); // keeps the test quick
+        }
+    }
+
+    template <class Items>
+    auto anyOf(const Items& items)
+    {
+        return *std::next(std::begin(items), static_cast<int>(m_dice.below(std::size(items))));
+    }
+
+    void step()
+    {
+        constexpr int mostSteps = 20'000;
+        const bool waits = QThread::currentThread()->loopLevel() > 1;
+        if (!waits && (hasDoneEnough() || HasFailure() || m_done["step"] > mostSteps)) {
+            m_loop.quit();
+            return;
+        }
+        // First, because a command may open a dialog and wait for the next step.
+        QTimer::singleShot(static_cast<int>(m_dice.below(12)), &m_loop, [this] { step(); });
+        if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
+            pick(*menu);
+        } else if (auto* popup = QApplication::activePopupWidget()) {
+            popup->close();
+        } else if (auto* modal = qobject_cast<QDialog*>(QApplication::activeModalWidget())) {
+            answer(*modal);
+        } else if (!waits) { // otherwise the window takes no input
+            ++m_done["step"];
+            act();
+        }
+    }
+
+    void act()
+    {
+        auto dialogs = window().findChildren<QWidget*>();
+        dialogs.removeIf([](QWidget* each) { return !each->isWindow() || !each->isVisible(); });
+        const auto choice = m_dice.below(100);
+        if (!dialogs.isEmpty() && choice < 40) {
+            use(*anyOf(dialogs));
+        } else if (!run().isOpen()) {
+            window().open(write(QStringLiteral("busy.scenario"), busyCluster));
+        } else if (run().snapshot().question) {
+            run().session().answer(anyOf(run().snapshot().question->choices));
+        } else if (run().events() < longRun && choice < 50) {
+            run().session().runFor(std::chrono::seconds(10));
+        } else if (choice < 55) {
+            trigger(anyOf(std::array{"undo", "undo", "undo", "redo", "send", "send", "crash",
+                                     "fork", "runFor", "runFor", "toEnd", "goTo", "until"}));
+        } else if (choice < 57) {
+            trigger(QLocale().language() == QLocale::Chinese ? "english" : "chinese");
+            ++m_done["language"];
+            trigger("runFor"); // a quick hand opens a dialog before the window is replaced
+        } else if (choice < 62) {
+            run().session().switchTo(anyOf(run().snapshot().branches).id);
+        } else if (choice < 80) {
+            point();
+        } else {
+            trigger(anyCommand());
+        }
+    }
+
+    /// None that leaves the program, or starts processes or an editor.
+    QString anyCommand()
+    {
+        static const QStringList avoided{"quit",      "connect", "startCluster", "ownNodes",
+                                         "newLesson", "open",    "shrink",       "fastest"};
+        QStringList ids;
+        for (const auto& group : window().actions().groups()) {
+            for (const auto* action : group.actions) {
+                ids << action->objectName();
+            }
+        }
+        ids.removeIf([](const QString& id) { return avoided.contains(id); });
+        return anyOf(ids);
+    }
+
+    void trigger(const QString& id)
+    {
+        auto* action = window().actions()[id];
+        if (action->isEnabled()) {
+            m_done["undo"] += id == QStringLiteral("undo") && run().events() > longRun ? 1 : 0;
+            action->trigger();
+        }
+    }
+
+    /// Points at a picture or a list, and clicks.
+    void point()
+    {
+        QList<QWidget*> targets{window().findChild<timeline::Canvas*>(),
+                                window().findChild<topology::Topology*>()};
+        auto* target = anyOf(targets);
+        if (m_dice.chance(0.4)) {
+            auto* dock = anyOf(window().findChildren<Dock*>());
+            dock->show();
+            dock->raise();
+            const auto* list = dock->findChild<QAbstractItemView*>();
+            target = list != nullptr ? list->viewport() : target;
+        }
+        const QPoint at(static_cast<int>(m_dice.unit() * target->width()),
+                        static_cast<int>(m_dice.unit() * target->height()));
+        QHelpEvent help(QEvent::ToolTip, at, target->mapToGlobal(at));
+        QApplication::sendEvent(target, &help);
+        if (m_dice.chance(0.25)) {
+            QContextMenuEvent menu(QContextMenuEvent::Mouse, at, target->mapToGlobal(at));
+            QApplication::sendEvent(target, &menu);
+        } else {
+            QTest::mouseClick(target, Qt::LeftButton, {}, at);
+        }
+    }
+
+    void pick(QMenu& menu)
+    {
+        const QPointer action = menu.actions().isEmpty() ? nullptr : anyOf(menu.actions());
+        menu.close();
+        if (action && action->isEnabled() && action->objectName() != QStringLiteral("shrink")) {
+            action->trigger();
+        }
+    }
+
+    void answer(QDialog& dialog)
+    {
+        if (auto* input = qobject_cast<QInputDialog*>(&dialog)) {
+            if (input->inputMode() == QInputDialog::IntInput) {
+                input->setIntValue(static_cast<int>(m_dice.below(run().events() + 1)));
+            } else if (m_dice.chance(0.5)) {
+                input->setTextValue(anyOf(std::array{"3s", "300ms", "<h1>a & b</h1>", "heal"}));
+            }
+            input->accept();
+        } else if (auto* chooser = qobject_cast<QFileDialog*>(&dialog)) {
+            chooseFile(*chooser, folder.filePath(QStringLiteral("saved")));
+        } else if (auto* box = qobject_cast<QMessageBox*>(&dialog)) {
+            anyOf(box->buttons())->click();
+        } else if (m_dice.chance(0.7) && !dialog.inherits("QProgressDialog")) {
+            dialog.accept();
+        } else {
+            dialog.reject();
+        }
+    }
+
+    /// A window that does not block the main one.
+    void use(QWidget& other)
+    {
+        const auto click = [&other](const char* name) {
+            other.findChild<QAbstractButton*>(QLatin1String(name))->click();
+        };
+        if (m_dice.chance(0.3)) {
+            other.close();
+        } else if (qobject_cast<UntilDialog*>(&other) != nullptr) {
+            other.findChild<QComboBox*>()->setEditText(
+                anyOf(std::array{"kind == crash", "count(up) < 3", "kind == reply"}));
+            ++m_done["search"];
+            click(anyOf(std::array{"first", "next", "previous", "watch"}));
+        } else if (qobject_cast<FindDialog*>(&other) != nullptr) {
+            other.findChild<QLineEdit*>("question")->setText("kind == drop");
+            ++m_done["search"];
+            click(anyOf(std::array{"search", "watch"}));
+        } else if (auto* start = qobject_cast<start::NewRunDialog*>(&other)) {
+            start->choose(anyOf(std::array{"raft", "paxos", "load_balancer"}));
+            emit start->wanted(start->scenario());
+        }
+    }
+
+    QEventLoop m_loop;
+    Dice m_dice;
+    std::map<std::string, int> m_done;
+    std::uint64_t m_events = 0;
+    std::size_t m_branches = 1;
+};
+
+TEST_F(RandomUser, CannotCrashTheWindowOrMixTwoTraces)
+{
+    const auto only = qEnvironmentVariableIntValue("LIGHTCONE_SEED");
+    const auto first = static_cast<std::uint64_t>(std::max(only, 1));
+    const auto last = only > 0 ? first : test::scaledSeeds(1);
+    for (auto seed = first; seed <= last && !HasFailure(); ++seed) {
+        SCOPED_TRACE(test::replayCommand(seed));
+        play(seed);
+    }
+}
+
+} // namespace
+} // namespace lightcone::window

@@ -42,6 +42,7 @@ Player::Player(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
         m_asked.reset();
         m_again.clear();
         m_touched = false;
+        m_story = Story(lines(), m_run.events());
         m_place = 0;
         m_focus = {};
         m_stepped = {};
@@ -640,7 +641,7 @@ void Player::takeBranch()
 /// Shows the text of the moment that the person looks at.
 void Player::settleOnCursor()
 {
-    // A new run moves the cursor before this class hears of it.
+    // New events move the cursor before this class hears of them.
     m_story = Story(lines(), m_run.events());
     const auto place = m_story.placeAt(m_cursor.event());
     const bool same =

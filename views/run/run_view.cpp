@@ -86,10 +86,14 @@ void RunView::show(Shown next, bool anotherRun)
     }
     keepCursorWithin();
     m_shown.wanted = m_cursor.event();
-    if (anotherRun) {
-        emit opened();
+    {
+        // A view may move the cursor now. The others hear of it when all have started over.
+        const QSignalBlocker later(m_cursor);
+        if (anotherRun) {
+            emit opened();
+        }
+        emit branchChanged();
     }
-    emit branchChanged();
     emit linearityChanged();
     emit m_cursor.changed();
     emit stateChanged();

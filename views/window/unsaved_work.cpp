@@ -52,7 +52,8 @@ bool UnsavedWork::any(const run::RunView& run, bool isLesson) const
     }
     const bool hasNotes = std::ranges::any_of(
         run.snapshot().branches, [](const auto& branch) { return !notesOf(branch).empty(); });
-    return (m_keeps || hasNotes || !isLesson) && workOf(run) != m_work;
+    const bool hasActs = run.session().canUndo() || run.snapshot().branches.size() > 1;
+    return (hasNotes || (hasActs && (m_keeps || !isLesson))) && workOf(run) != m_work;
 }
 
 std::vector<session::Branch> UnsavedWork::branches(const run::RunView& run) const

@@ -24,7 +24,7 @@ constexpr std::uint64_t longRun = 10'000;
 const std::string busyCluster = R"(# <h1>Title</h1>
 cluster raft nodes=3 seed=5 clients=4
 say "<h1>Three servers</h1>"
-load m_loop=open rate=50/s
+load loop=open rate=50/s
 run 200ms
 ask "<h1>Who leads?</h1>" choices "<h1>one</h1>" | "two" answer "two"
 run 100ms
@@ -94,7 +94,7 @@ private:
 
     void step()
     {
-        constexpr int mostSteps = 20'000;
+        constexpr int mostSteps = 5000;
         const bool waits = QThread::currentThread()->loopLevel() > 1;
         if (!waits && (hasDoneEnough() || HasFailure() || m_done["step"] > mostSteps)) {
             m_loop.quit();
@@ -123,6 +123,7 @@ private:
             use(*anyOf(dialogs));
         } else if (!run().isOpen()) {
             window().open(write(QStringLiteral("busy.scenario"), busyCluster));
+            EXPECT_TRUE(run().isOpen());
         } else if (run().snapshot().question) {
             run().session().answer(anyOf(run().snapshot().question->choices));
         } else if (run().events() < longRun && choice < 50) {

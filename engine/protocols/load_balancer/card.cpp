@@ -188,13 +188,15 @@ std::vector<node::MistakeCard> mistakeCards()
         {"failuresLookIdle",
          "A failed request counts as finished, so a backend that fails at once looks idle and "
          "fast.",
-         "failures attract no load"},
+         "failures attract no load", "",
+         "algorithm=leastConnections ejectAfter=0 unhealthyAfter=0 attempts=1 clients=50 "
+         "serviceTime=80ms"},
         {"noSlowStart",
          "A backend that has returned gets its full share at once, although it is still cold.",
-         "slow start"},
+         "slow start", "slowStart!=0s", "algorithm=leastConnections warmUp=2s coldTimes=8"},
         {"weightsOneByOne",
          "New weights are set one backend after the other, with requests in between.",
-         "one version, one set of weights"},
+         "one version, one set of weights", "", "algorithm=smoothWeighted"},
         {"shallowHealthChecks",
          "A health check passes while the process lives, and the balancer trusts it more than "
          "failed requests.",

@@ -108,15 +108,15 @@ std::vector<node::MistakeCard> mistakeCards()
         {"noVersionCheck",
          "Routers do not send their version of the map, and storage nodes answer from outdated "
          "copies.",
-         "fresh reads"},
+         "fresh reads", "", "strategy=range bounds=\"n\""},
         {"oldOwnerServes",
          "The old owner goes on serving a shard that it has handed over, until it hears that the "
          "new one has it.",
-         "one owner"},
+         "one owner", "", "strategy=range bounds=\"n\""},
         {"moduloSoldAsCheap",
          "The map service promises that a change of nodes moves only the new node's keys, while "
          "the hash is taken modulo their number.",
-         "monotone resizing"},
+         "monotone resizing", "strategy=modulo"},
     };
 }
 

@@ -108,15 +108,15 @@ std::vector<node::MistakeCard> mistakeCards()
          "ballots are unique"},
         {"disjointQuorums",
          "A quorum of phase 1 is one acceptor too small: it need not meet those of phase 2.",
-         "a chosen value stays chosen"},
+         "a chosen value stays chosen", "", "nodes=5 q1=4 q2=2"},
         {"skipsOpenSlots", "A new leader treats open slots as empty, instead of finishing them.",
-         "learned means chosen"},
+         "learned means chosen", "mode=multi"},
         {"acceptsBeforeDurable",
          "An acceptor answers before the accepted value is on its disk, and a crash loses the "
          "value.",
          "learned means chosen"},
         {"staleReads", "A leader answers reads at once, without making sure that it still leads.",
-         "fresh reads"},
+         "fresh reads", "mode=multi"},
     };
 }
 

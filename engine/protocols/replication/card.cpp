@@ -125,23 +125,26 @@ std::vector<node::MistakeCard> mistakeCards()
         {"noFencing",
          "The monitor does not wait for the old primary's lease, and the old primary ignores its "
          "end. So two primaries serve.",
-         "one unfenced primary"},
+         "one unfenced primary", "strategy!=quorum", "acknowledge=async"},
         {"acknowledgesOnReceipt",
          "A backup answers before the write is on its disk, and a crash takes it back.",
-         "no acknowledged write is lost"},
+         "no acknowledged write is lost", "strategy!=quorum"},
         {"promotesLaggard", "The monitor promotes the backup that is furthest behind.",
-         "the least lag is promoted"},
+         "the least lag is promoted", "strategy!=quorum", "acknowledge=async"},
         {"weakQuorums",
          "R + W equals N, so a read can miss a write. The store still claims strong consistency.",
-         "the latest write is seen"},
+         "the latest write is seen", "strategy=quorum"},
         {"trustsClocks",
          "The last writer wins by its coordinator's clock alone, and a clock that is behind loses "
          "writes.",
-         "the latest write is seen"},
+         "the latest write is seen",
+         "strategy=quorum versions=lastWriterWins",
+         "",
+         {"clocks"}},
         {"trustsOldHeartbeats",
          "A link of a chain shortens its log to match a heartbeat, although newer messages have "
          "overtaken it.",
-         "no acknowledged write is lost"},
+         "no acknowledged write is lost", "strategy=chain", "reorder=5% reorderBy=200ms"},
     };
 }
 

@@ -65,6 +65,26 @@ std::vector<node::RequestCard> requestCards()
     };
 }
 
+/// Too little money for the last step.
+constexpr const char* poor =
+    "script=\"service flights seats=5 service hotels rooms=5 service cards balance=100 "
+    "saga trip(price=120) step seat on flights: take seats 1 undo add seats 1 "
+    "step room on hotels: take rooms 1 undo add rooms 1 "
+    "step pay on cards: take balance price undo add balance price\"";
+
+/// The step after the pivot fails more often than it is tried.
+constexpr const char* failing =
+    "script=\"service flights seats=5 service cards balance=1000 service mail sent=0 "
+    "saga trip(price=10) step seat on flights: take seats 1 undo add seats 1 "
+    "step pay on cards: take balance price pivot "
+    "step ticket on mail: add sent 1 retriable fails 1 2 3 4\"";
+
+/// Each saga reads what others may still undo.
+constexpr const char* reading = "script=\"service cards balance=1000 service shop stock=50 "
+                                "saga trip(price=10) step look on cards: read balance as seen "
+                                "step pay on cards: take balance price undo add balance price "
+                                "step ship on shop: take stock 1 pivot fails 1\"";
+
 std::vector<node::MistakeCard> mistakeCards()
 {
     return {
@@ -73,23 +93,23 @@ std::vector<node::MistakeCard> mistakeCards()
          "with their events.",
          "sagas are remembered"},
         {"forwardCompensation", "Compensations run from the first step on.",
-         "compensations in reverse"},
+         "compensations in reverse", "", poor},
         {"notIdempotent", "A service that is asked twice does it twice.", "effects exactly once"},
         {"compensatesUnrun",
          "The step that was declined is undone like those before it, whether it ran or not.",
-         "only what ran is undone"},
+         "only what ran is undone", "", poor},
         {"noTombstone",
          "A service forgets a compensation that arrives before its step, although the step may "
          "still arrive.",
-         "steps in order"},
+         "steps in order", "", "retries=0 timeout=20ms"},
         {"compensatesAfterPivot",
          "The whole saga is undone when a step after the pivot keeps failing.",
-         "no return after the pivot"},
+         "no return after the pivot", "", failing},
         {"answersBeforeDurable", "A service says done before its disk has it.", "steps in order"},
         {"readsPastLocks",
          "Semantic locks keep out steps that change numbers, not those that only "
          "read them.",
-         "locked numbers are left alone"},
+         "locked numbers are left alone", "semanticLock=true", reading},
     };
 }
 

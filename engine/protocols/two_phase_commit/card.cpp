@@ -95,7 +95,7 @@ std::vector<node::MistakeCard> mistakeCards()
         {"forgetsTooEarly",
          "The coordinator forgets a commitment before everybody has acknowledged it, and presumes "
          "abort when it is asked.",
-         "nothing is forgotten too early"},
+         "nothing is forgotten too early", "variant!=presumedCommit"},
         {"releasesAtPrepare",
          "A participant releases its locks when it votes instead of when it knows the decision.",
          "conflict serializability"},

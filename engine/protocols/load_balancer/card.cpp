@@ -47,6 +47,9 @@ std::vector<node::ParameterCard> balancerCards()
                  "latency), load (reports of backends) or geography."},
         {.name = "weights",
          .text = "The weights of the backends, such as \"5 1 1\", each from 0 to 1000; empty: 1."},
+        {.name = "keepsTurns",
+         .text = "Whether roundRobin and smoothWeighted remember whose turn it is when other "
+                 "backends come and go. Otherwise a healthy backend can starve."},
         {.name = "tolerance",
          .text = "With strategy performance or load: algorithms that ignore the cost leave out "
                  "backends that cost more than this many times the median.",
@@ -101,6 +104,10 @@ std::vector<node::ParameterCard> balancerCards()
          .text =
              "The duration of the first ejection. Each further one is longer, up to five times.",
          .range = {1us, 24h}},
+        {.name = "forgiveEvery",
+         .text = "The healthy time after which a backend's next ejection is one step shorter; 0 "
+                 "for never.",
+         .range = {0ns, 24h}},
         {.name = "mostEjected", .text = "The maximum share of ejected backends.", .range = {0, 1}},
         {.name = "slowStart",
          .text = "The time until a backend that is back gets its full share; 0 for at once.",
@@ -239,6 +246,7 @@ node::Card LoadBalancer::card()
         {"full", "A backend whose queue is full."},
     };
     card.layout = node::Layout::Tiers;
+    card.behaviour = 2;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

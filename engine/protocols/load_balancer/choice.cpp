@@ -81,17 +81,20 @@ const Candidate* find(CandidateView candidates, NodeId backend)
 
 } // namespace
 
-NodeId chooseSmoothly(std::span<const Candidate> candidates, Turn& turn)
+NodeId chooseSmoothly(std::span<const Candidate> candidates, Turn& turn, Credit credit)
 {
     check(!candidates.empty(), "a backend to choose");
+    constexpr std::int64_t oneRequest = 1'000'000'000'000;
+    const auto total = static_cast<std::int64_t>(totalWeight(candidates));
+    const auto unit = credit == Credit::Requests ? oneRequest / total : 1;
     const auto* best = &candidates.front();
     for (const auto& each : candidates) {
-        turn.current[each.backend] += each.weight;
+        turn.current[each.backend] += each.weight * unit;
         if (turn.current[each.backend] > turn.current[best->backend]) {
             best = &each;
         }
     }
-    turn.current[best->backend] -= static_cast<std::int64_t>(totalWeight(candidates));
+    turn.current[best->backend] -= total * unit;
     return best->backend;
 }
 

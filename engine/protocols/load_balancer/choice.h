@@ -31,8 +31,15 @@ struct Tables
 NodeId choose(Algorithm, std::span<const Candidate>, std::string_view key, Turn&, const Tables&,
               double boundFactor, Dice&);
 
-/// nginx's smooth weighted round robin: weights 5, 1, 1 give a a b a c a a.
-NodeId chooseSmoothly(std::span<const Candidate>, Turn&);
+/// What a backend's credit is counted in.
+enum class Credit : std::uint8_t {
+    Weights, ///< as in nginx: a request costs the total weight of the candidates
+    Requests, ///< a request always costs the same, so credit keeps its worth when candidates change
+};
+
+/// nginx's smooth weighted round robin: weights 5, 1, 1 give a a b a c a a. Both kinds of credit
+/// give the same choices while the candidates stay the same.
+NodeId chooseSmoothly(std::span<const Candidate>, Turn&, Credit = Credit::Requests);
 
 /// The maximum number of open requests of a backend, including one more: its weight's share of all
 /// requests times the factor, rounded up (Mirrokni, Thorup, Zadimoghaddam 2018).

@@ -24,6 +24,7 @@ void LoadBalancer::probe(const Moment& moment, Out& out)
         if (m_round != roundsBegin() && m_backends[backend].probe != m_round) {
             judgeProbe(moment, backend, false, out);
         }
+        forgive(moment, backend);
     }
     ++m_round;
     out.broadcast(m_plan->backends, Probe{m_round});
@@ -89,6 +90,7 @@ void LoadBalancer::judgeOutcome(const Moment& moment, const Errand& errand, Outc
         // It was sent before the backend was ejected, so it says nothing about the current state.
         return;
     }
+    forgive(moment, backend);
     if (outcome == Outcome::Served) {
         upstream.failuresInRow = 0;
     } else if (isFailure(outcome)) {
@@ -140,7 +142,33 @@ std::size_t LoadBalancer::mostEjected() const
 void LoadBalancer::readmit(const Moment& moment, NodeId backend, Out& out)
 {
     m_backends[backend].ejected = false;
+    if (parameters().forgiveEvery > Duration::zero()) {
+        m_silent[backend] = moment.now;
+    }
     changeStanding(moment, backend, out);
+}
+
+/// As in Envoy, each interval in which a backend is healthy takes one ejection off its count. A
+/// backend whose newest request failed has to serve one first.
+void LoadBalancer::forgive(const Moment& moment, NodeId backend)
+{
+    const auto found = m_silent.find(backend);
+    if (found == m_silent.end()) {
+        return;
+    }
+    auto& since = found->second;
+    auto& upstream = m_backends[backend];
+    if (upstream.ejected || upstream.down || since > moment.now) {
+        since = moment.now;
+    }
+    const auto every = parameters().forgiveEvery;
+    while (upstream.ejections > 0 && upstream.failuresInRow == 0 && moment.now - since >= every) {
+        --upstream.ejections;
+        since += every;
+    }
+    if (upstream.ejections == 0) {
+        m_silent.erase(found);
+    }
 }
 
 /// Called after every change that affects a backend's standing.
@@ -162,7 +190,9 @@ void LoadBalancer::changeStanding(const Moment& moment, NodeId backend, Out& out
     if (upstream.standing == before) {
         return;
     }
-    m_turn.current.clear(); // Otherwise it would compensate for turns of another set of backends.
+    if (!parameters().keepsTurns) {
+        m_turn.current.clear();
+    }
     const auto name = m_plan->nameOf(backend);
     switch (upstream.standing) {
     case Standing::Up:
@@ -199,7 +229,9 @@ void LoadBalancer::endSlowStarts(const Moment& moment)
         if (upstream.startedSlowlyAt && rampOf(upstream, moment.now) >= 1) {
             upstream.startedSlowlyAt.reset();
             upstream.standing = Standing::Up;
-            m_turn.current.clear();
+            if (!parameters().keepsTurns) {
+                m_turn.current.clear();
+            }
         }
     }
 }

@@ -145,6 +145,9 @@ private:
     void leaveOutCostly(std::vector<Candidate>&) const;
     [[nodiscard]] double costOf(const Upstream&, Instant now) const;
     [[nodiscard]] const MaglevTable& maglev();
+    [[nodiscard]] NodeId pickInRegion(const std::vector<Candidate>&, Dice&);
+    void restartTurns();
+    [[nodiscard]] std::uint64_t picks() const;
     void countPick(NodeId backend);
 
     // health.cpp
@@ -156,6 +159,7 @@ private:
     void measure(const Moment&, Upstream&, Outcome, Duration took);
     void considerEjection(const Moment&, NodeId backend, Out&);
     void readmit(const Moment&, NodeId backend, Out&);
+    void forgive(const Moment&, NodeId backend);
     void changeStanding(const Moment&, NodeId backend, Out&);
     void startSlowly(const Moment&, Upstream&) const;
     void endSlowStarts(const Moment&);
@@ -219,7 +223,9 @@ private:
     std::deque<Ended> m_ended{};
     std::uint64_t m_tokens = 0; ///< thousandths of a retry
     NodeSet m_strays{}; ///< clients of other agents that were redirected once
-    PerNode<Instant> m_silent{}; ///< balancers that did not answer, and since when
+    /// Balancers that did not answer, and since when. On a balancer: backends that were ejected,
+    /// and since when their healthy time counts.
+    PerNode<Instant> m_silent{};
     NodeId m_lastBalancer{};
 
     Configuration m_configuration{};

@@ -138,7 +138,7 @@ void LoadBalancer::request(const Moment& moment, RequestId id, const Undrain& un
 void LoadBalancer::change(const Moment& moment, Configuration configuration, Out& out)
 {
     m_configuration = std::move(configuration);
-    m_turn = {};
+    restartTurns();
     out.write(m_configuration);
     out.note("works by version {}", m_configuration.version);
     for (const auto backend : m_plan->backends) {

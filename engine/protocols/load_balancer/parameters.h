@@ -83,6 +83,7 @@ struct Parameters
     Duration upstreamTimeout = std::chrono::milliseconds(200);
     Duration probeEvery = std::chrono::milliseconds(100);
     Duration ejectFor = std::chrono::seconds(1);
+    Duration forgiveEvery = std::chrono::seconds(5);
     Duration slowStart = std::chrono::seconds(1);
     Duration serviceTime = std::chrono::milliseconds(10);
     Duration warmUp{};
@@ -112,6 +113,7 @@ struct Parameters
     Strategy strategy = Strategy::None;
     Reports reports = Reports::Responses;
     bool cancels = true;
+    bool keepsTurns = true;
     Service service = Service::Exponential;
     Mistake mistake = Mistake::None;
 };
@@ -122,7 +124,7 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        retryBudget, retryReserve, hedgeAfter, cancels, upstreamTimeout, maxInFlight,
                        probeEvery, unhealthyAfter, healthyAfter, ejectAfter, ejectFor, mostEjected,
                        slowStart, service, serviceTime, spread, slowShare, slowTimes, concurrency,
-                       queueLimit, warmUp, coldTimes, mistake))
+                       queueLimit, warmUp, coldTimes, mistake, keepsTurns, forgiveEvery))
 
 /// The weights of that many backends from "5 1 1"; all 1 if the text is empty. The error says what
 /// was expected.

@@ -13,6 +13,9 @@ constexpr std::uint64_t sharesOf = 64;
 /// A backend in slow start takes part in at least this share of the choices.
 constexpr double leastPart = 0.1;
 
+/// Round robin makes at least this many whole rounds between two that are cut short.
+constexpr std::uint64_t wholeRounds = 10;
+
 using Candidates = std::vector<Candidate>;
 
 template <class Keeps>
@@ -52,12 +55,51 @@ NodeId LoadBalancer::pick(const Moment& moment, NodeId agent, const Ask& ask)
     if (!goesByCost(algorithm)) {
         leaveOutCostly(list);
     }
+    if (algorithm == Algorithm::SmoothWeighted && !parameters().keepsTurns) {
+        return chooseSmoothly(list, m_turn, Credit::Weights);
+    }
+    if (algorithm == Algorithm::RoundRobin && parameters().strategy == Strategy::Geography
+        && parameters().keepsTurns) {
+        return pickInRegion(list, moment.dice);
+    }
     Tables tables;
     tables.ring = &m_plan->ring;
     if (algorithm == Algorithm::Maglev) {
         tables.maglev = &maglev();
     }
     return choose(algorithm, list, ask.key, m_turn, tables, parameters().boundFactor, moment.dice);
+}
+
+/// Each region has a round of its own. With one round for all, requests for two regions that
+/// alternate would always get the first backend of each.
+NodeId LoadBalancer::pickInRegion(const Candidates& list, Dice& dice)
+{
+    const auto region = m_plan->regionOf(list.front().backend);
+    const auto first = *std::ranges::find_if(
+        m_plan->backends, [&](NodeId each) { return m_plan->regionOf(each) == region; });
+    auto& last = m_turn.current[first];
+    m_turn.last = NodeId(static_cast<std::uint32_t>(last));
+    last = choose(Algorithm::RoundRobin, list, {}, m_turn, {}, 0, dice).value;
+    return m_turn.last;
+}
+
+/// A new configuration begins a new round of round robin. Changes in quick succession do not, or
+/// the last backends would never have their turn.
+void LoadBalancer::restartTurns()
+{
+    if (!parameters().keepsTurns) {
+        m_turn = {};
+        return;
+    }
+    if (parameters().algorithm != Algorithm::RoundRobin) {
+        return;
+    }
+    const auto notBefore = static_cast<std::uint64_t>(m_turn.current[self()]);
+    if (m_turn.last && picks() >= notBefore) {
+        m_turn = {};
+        m_turn.current[self()] =
+            static_cast<std::int64_t>(picks() + wholeRounds * m_backends.size());
+    }
 }
 
 /// The backends that are up, have a weight, and have room for one more request.
@@ -194,13 +236,18 @@ const MaglevTable& LoadBalancer::maglev()
     return m_maglev->second;
 }
 
+std::uint64_t LoadBalancer::picks() const
+{
+    std::uint64_t all = 0;
+    for (const auto& [each, upstream] : m_backends) {
+        all += upstream.chosen;
+    }
+    return all;
+}
+
 void LoadBalancer::countPick(NodeId backend)
 {
-    std::uint64_t picks = 0;
-    for (auto& [each, upstream] : m_backends) {
-        picks += upstream.chosen;
-    }
-    const auto part = 1.0 / static_cast<double>(std::min(picks + 1, sharesOf));
+    const auto part = 1.0 / static_cast<double>(std::min(picks() + 1, sharesOf));
     for (auto& [each, upstream] : m_backends) {
         upstream.share += ((each == backend ? 1.0 : 0.0) - upstream.share) * part;
     }

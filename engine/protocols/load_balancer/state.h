@@ -98,7 +98,7 @@ struct Upstream
     Report report{}; ///< the newest
     std::uint32_t sinceReport = 0; ///< requests sent there since the report
     std::uint32_t failuresInRow = 0;
-    std::uint32_t ejections = 0;
+    std::uint32_t ejections = 0; ///< the factor of the newest ejection, less what was forgiven
     bool ejected = false;
     bool down = false;
     std::uint32_t probesFailed = 0; ///< consecutive
@@ -133,7 +133,10 @@ BOOST_DESCRIBE_STRUCT(Errand, (), (agent, request, attempt, backend, sentAt, tur
 struct Turn
 {
     NodeId last{}; ///< RoundRobin
-    PerNode<std::int64_t> current{}; ///< SmoothWeighted: nginx's current weights
+    /// SmoothWeighted: the credit of each backend. RoundRobin: `last` of each region, under its
+    /// first backend; and under the balancer, the number of choices before which no round is cut
+    /// short.
+    PerNode<std::int64_t> current{};
 };
 BOOST_DESCRIBE_STRUCT(Turn, (), (last, current))
 

@@ -58,10 +58,20 @@ TEST(SmoothWeightedPaper, CurrentWeightsAreTheirs)
     const std::vector<std::vector<std::int64_t>> expected{
         {-2, 1, 1}, {-4, 2, 2}, {1, -4, 3}, {-1, -3, 4}, {4, -2, -2}, {2, -1, -1}, {0, 0, 0}};
     for (const auto& current : expected) {
-        chooseSmoothly(from, turn);
+        chooseSmoothly(from, turn, Credit::Weights);
         for (std::uint32_t i = 0; i < 3; ++i) {
             EXPECT_EQ(turn.current[NodeId(i + 1)], current[i]);
         }
+    }
+}
+
+TEST(SmoothWeightedPaper, CreditInRequestsGivesTheSameChoices)
+{
+    const auto from = candidates({7, 3, 3, 1, 1000, 14});
+    Turn ours;
+    Turn theirs;
+    for (int i = 0; i < 2100; ++i) {
+        ASSERT_EQ(chooseSmoothly(from, ours), chooseSmoothly(from, theirs, Credit::Weights)) << i;
     }
 }
 

@@ -147,6 +147,65 @@ TEST(Ejection, EndsAndIsLongerTheNextTime)
     EXPECT_EQ(balancer.upstream(3).ejections, 5U);
 }
 
+/// b1 has been ejected three times in a row, and is back.
+Driven ejectedThrice(Duration forgiveEvery = 5s)
+{
+    auto parameters = checked();
+    parameters.slowStart = 0s;
+    parameters.forgiveEvery = forgiveEvery;
+    Driven balancer(balancerNode, parameters);
+    for (int times = 1; times <= 3; ++times) {
+        failing(balancer, 5);
+        balancer.wait(20s);
+        balancer.probe({3, 4, 5});
+        balancer.fire(Timer::Readmit, 3);
+    }
+    return balancer;
+}
+
+TEST(Ejection, IsOneStepShorterForEachHealthyInterval)
+{
+    for (const auto& [healthy, lasts] :
+         {std::pair(4s, 4s), std::pair(5s, 3s), std::pair(11s, 2s), std::pair(600s, 1s)}) {
+        auto balancer = ejectedThrice();
+        balancer.wait(healthy);
+        failing(balancer, 5);
+        EXPECT_EQ(balancer.armed(Timer::Readmit), lasts) << healthy.count();
+    }
+}
+
+TEST(Ejection, IsForgivenWithoutRequestsToo)
+{
+    auto balancer = ejectedThrice();
+    balancer.wait(5s);
+    balancer.probe({3, 4, 5});
+    EXPECT_EQ(balancer.upstream(3).ejections, 2U);
+}
+
+TEST(Ejection, IsNotForgivenWhileTheBackendFailsOrIsDown)
+{
+    auto failed = ejectedThrice();
+    failing(failed, 1);
+    failed.wait(60s);
+    failed.probe({3, 4, 5});
+    EXPECT_EQ(failed.upstream(3).ejections, 3U);
+
+    auto down = ejectedThrice();
+    for (int i = 0; i < 60; ++i) {
+        down.probe({4, 5});
+        down.wait(1s);
+    }
+    EXPECT_EQ(down.upstream(3).ejections, 3U);
+}
+
+TEST(Ejection, MayNeverBeForgiven)
+{
+    auto balancer = ejectedThrice(0s);
+    balancer.wait(600s);
+    failing(balancer, 5);
+    EXPECT_EQ(balancer.armed(Timer::Readmit), 4s);
+}
+
 TEST(Ejection, LeavesEnoughOfThem)
 {
     auto parameters = checked();

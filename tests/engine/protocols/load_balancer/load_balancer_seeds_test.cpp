@@ -106,6 +106,7 @@ void varyAll(SeedPlan& plan, Dice& dice)
     p.ejectAfter = static_cast<std::uint32_t>(dice.below(6));
     p.unhealthyAfter = static_cast<std::uint32_t>(dice.below(4));
     p.ejectFor = 300ms;
+    p.forgiveEvery = 200ms;
     plan.setup = setupOf(p);
 }
 

@@ -18,6 +18,9 @@ std::vector<node::ParameterCard> logParameterCards()
          .text = "When a primary acknowledges a write: sync when all backups have it, semiSync "
                  "when k have it, async at once."},
         {.name = "k", .text = "How many backups are enough with semiSync.", .range = {1, 98}},
+        {.name = "fallBack",
+         .text = "Whether semiSync acknowledges writes while its view has fewer than k backups, "
+                 "which can lose them. Otherwise they wait."},
         {.name = "reads",
          .text = "Who answers reads: single is the primary or the tail, any includes backups (CRAQ "
                  "on a chain)."},
@@ -42,6 +45,10 @@ std::vector<node::ParameterCard> logParameterCards()
          .text = "The factor by which one node's clock may be faster than another's before a lease "
                  "becomes unsafe.",
          .range = {1, 10}},
+        {.name = "dropAfter",
+         .text = "How long a write waits for a member that only the monitor hears, before the view "
+                 "changes; 0 for ever.",
+         .range = {0ns, 24h}},
         {.name = "window",
          .text = "The maximum number of shipped writes without an answer.",
          .range = {1, 100'000}},
@@ -181,7 +188,7 @@ node::Card Replication::card()
         {"replica", "A replica in a quorum store, which has no leader."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 6;
+    card.behaviour = 7;
     card.parameters = logParameterCards();
     for (auto& each : quorumParameterCards()) {
         card.parameters.push_back(std::move(each));

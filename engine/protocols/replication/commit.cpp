@@ -34,9 +34,18 @@ NodeSet Replication::requiredBackups() const
     return required;
 }
 
+/// Whether the view has fewer than the k backups of semiSync.
+bool Replication::lacksBackups() const
+{
+    return isSemiSync(parameters()) && m_members.size() <= parameters().k;
+}
+
 /// The last write that is committed, as the primary or the tail sees it.
 Index Replication::safeIndex(const Moment&) const
 {
+    if (waitsForMembers()) {
+        return m_commit;
+    }
     const bool all = isChain() || parameters().acknowledge == Acknowledge::Sync;
     boost::container::small_vector<Index, 8> matches;
     for (const auto node : requiredBackups()) {
@@ -74,9 +83,14 @@ void Replication::advance(const Moment& moment, Out& out)
         m_waitsFor.insert(successor());
         return;
     }
-    for (const auto node : judges ? requiredBackups() : NodeSet{}) {
+    if (!judges) {
+        return;
+    }
+    const bool wantsMore = waitsForMembers();
+    for (const auto node : wantsMore ? followersNow() : requiredBackups()) {
         const auto follower = m_followers.find(node);
-        if (follower == m_followers.end() || follower->second.match <= m_commit) {
+        if (follower == m_followers.end() || follower->second.match <= m_commit
+            || (wantsMore && !isMember(node))) {
             m_waitsFor.insert(node);
         }
     }

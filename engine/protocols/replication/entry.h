@@ -63,6 +63,16 @@ struct View
 };
 BOOST_DESCRIBE_STRUCT(View, (), (epoch, members))
 
+/// "n1 n3", for notes.
+inline std::string namesOf(const std::vector<NodeId>& nodes)
+{
+    std::string text;
+    for (const auto node : nodes) {
+        text += (text.empty() ? "n" : " n") + std::to_string(node.value);
+    }
+    return text;
+}
+
 /// A position in the log that a session has seen: the write with this number, accepted in that
 /// view.
 struct Token

@@ -7,15 +7,6 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-std::string textOf(const std::vector<NodeId>& nodes)
-{
-    std::string text;
-    for (const auto node : nodes) {
-        text += fmt::format("{}n{}", text.empty() ? "" : " ", node.value);
-    }
-    return text;
-}
-
 std::string_view wordOf(Role role)
 {
     switch (role) {
@@ -80,14 +71,43 @@ void Replication::updateRole(const Moment& moment, Out& out)
     const auto role = roleNow(moment);
     if (role != m_role) {
         m_role = role;
-        out.note("{}, view {}: {}", wordOf(role), m_epoch, textOf(m_members));
+        noteRole(out);
+    }
+}
+
+void Replication::noteRole(Out& out) const
+{
+    if (m_role != Role::Primary || !lacksBackups()) {
+        out.note("{}, view {}: {}", wordOf(m_role), m_epoch, namesOf(m_members));
+    } else if (parameters().fallBack) {
+        out.note("is the primary, view {}: {}; falls back, and acknowledges writes with {} of {} "
+                 "backups",
+                 m_epoch, namesOf(m_members), m_members.size() - 1, parameters().k);
+    } else {
+        out.note("is the primary, view {}: {}; writes wait, because it has {} of {} backups",
+                 m_epoch, namesOf(m_members), m_members.size() - 1, parameters().k);
+    }
+}
+
+void Replication::beginShipping(const Moment& moment)
+{
+    m_followers.clear();
+    for (const auto node : followersNow()) {
+        auto& follower = m_followers[node];
+        follower.next = last() + 1;
+        follower.resentAt = moment.now;
     }
 }
 
 void Replication::heartbeat(const Moment& moment, Out& out)
 {
-    out.send(monitor(),
-             Alive{m_epoch, moment.now, last(), epochAt(last()), serves(moment), m_lost});
+    const auto wanted = viewAfterStall(moment);
+    out.send(
+        monitor(),
+        Alive{m_epoch, moment.now, last(), epochAt(last()), serves(moment) && !wanted, m_lost});
+    if (wanted) {
+        out.send(monitor(), Lease{*wanted, std::nullopt});
+    }
     advance(moment, out);
     admitWhoCaughtUp(moment, out);
     shipToAll(moment, out);
@@ -106,6 +126,10 @@ void Replication::heartbeat(const Moment& moment, Out& out)
 
 void Replication::onMessage(const Moment& moment, NodeId from, const Lease& lease, Out& out)
 {
+    if (m_watch) {
+        hearOfStall(moment, from, lease.view, out);
+        return;
+    }
     if (from != monitor() || lease.view.epoch < std::max(m_epoch, m_promised)) {
         return;
     }
@@ -138,10 +162,7 @@ void Replication::takeView(const Moment& moment, const View& view, Out& out)
     m_agreed = 0;
     m_partsAt = 0;
     m_confirmed = !predecessor();
-    m_followers.clear();
-    for (const auto follower : followersNow()) {
-        m_followers[follower].next = last() + 1;
-    }
+    beginShipping(moment);
     const bool newFront = front() == self() && oldFront != self();
     const bool newBack = isChain() && back() == self() && oldBack != self();
     if (newFront || newBack) {
@@ -151,7 +172,7 @@ void Replication::takeView(const Moment& moment, const View& view, Out& out)
         m_writes.clear(); // The clients retry on another node.
     }
     m_role = roleNow(moment);
-    out.note("{}, view {}: {}", wordOf(m_role), m_epoch, textOf(m_members));
+    noteRole(out);
     advance(moment, out);
     shipToAll(moment, out);
 }
@@ -209,7 +230,9 @@ void Replication::admitWhoCaughtUp(const Moment& moment, Out& out)
                                   : std::max(m_commit, m_readyAt);
         const bool heard =
             follower.heardAt && moment.now - *follower.heardAt < parameters().suspectAfter;
-        const bool caughtUp = heard && follower.match >= needed && (m_commit >= m_readyAt || async);
+        // A primary with too few backups can commit nothing before it has admitted more.
+        const bool isReady = m_commit >= m_readyAt || async || waitsForMembers();
+        const bool caughtUp = heard && follower.match >= needed && isReady;
         const bool alone = !isChain() || m_admitting.empty();
         if (caughtUp && alone && m_admitting.insert(node).second) {
             out.write(Require{m_epoch, node});

@@ -27,6 +27,9 @@ BOOST_DESCRIBE_STRUCT(Alive, (), (epoch, at, last, lastEpoch, serves, lost))
 
 /// The monitor's answer: the current view. A member may rely on its membership until its lease
 /// ends. The lease began when the member asked.
+///
+/// Sent to the monitor, it says that writes are stalled, and which members should keep their
+/// leases.
 struct Lease
 {
     View view{};

@@ -6,20 +6,13 @@
 // each server in the chain of its new predecessor or successor, and informs clients". It makes one
 // change at a time, each with its own number, and removes no node before its lease has ended.
 namespace lightcone::protocols::replication {
-namespace {
-
-Duration times(Duration duration, double factor)
-{
-    return Duration(static_cast<std::int64_t>(static_cast<double>(duration.count()) * factor));
-}
-
-} // namespace
 
 void Replication::startMonitor(const Moment& moment, Out& out)
 {
     m_role = Role::Monitor;
     m_watch.emplace();
     m_watch->upAt = moment.now;
+    m_freshAsOf = moment.now;
     for (const auto replica : allReplicas()) {
         // It may have granted a lease just before it crashed.
         m_watch->leasedAt[replica] = moment.now;
@@ -38,9 +31,7 @@ Epoch Replication::nextEpoch() const
 
 bool Replication::isGone(const Moment& moment, NodeId node) const
 {
-    const auto lease = makes(Mistake::NoFencing)
-        ? Duration{}
-        : times(parameters().lease, parameters().leaseDriftBound);
+    const auto lease = makes(Mistake::NoFencing) ? Duration{} : longestLease(parameters());
     const auto leased = m_watch->leasedAt.find(node);
     return leased == m_watch->leasedAt.end()
         || moment.now - leased->second > std::max(parameters().suspectAfter, lease);
@@ -76,7 +67,8 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Alive& aliv
 void Replication::measureService(const Moment& moment, NodeId from, const Alive& alive, Out& out)
 {
     auto& watch = *m_watch;
-    if (alive.serves && alive.epoch == m_epoch) {
+    const bool isStalled = watch.sealing && watch.sealing->epoch == 0;
+    if (alive.serves && alive.epoch == m_epoch && !isStalled) {
         watch.reports[from].servedAt = moment.now;
     } else if (from == front() || (isChain() && from == back())) {
         watch.reports[from].servedAt.reset();
@@ -94,12 +86,21 @@ void Replication::measureService(const Moment& moment, NodeId from, const Alive&
         return;
     }
     const auto gap = *until - watch.upAt;
-    watch.upAt = *until;
     if (gap > parameters().suspectAfter) {
-        watch.unavailable += gap;
+        countOutage(*until);
         watch.recovery = gap;
         out.note("the service is back in view {} after {}", m_epoch, toText(gap));
+    } else if (m_freshAsOf > watch.upAt) {
+        countOutage(watch.upAt); // It was no outage after all.
     }
+    watch.upAt = *until;
+}
+
+/// Counts the present outage as lasting until then, in place of what was counted of it before.
+void Replication::countOutage(Instant until)
+{
+    m_watch->unavailable += until - std::max(m_watch->upAt, m_freshAsOf);
+    m_freshAsOf = until;
 }
 
 void Replication::onMessage(const Moment& moment, NodeId from, const Admit& admit, Out& out)
@@ -135,17 +136,19 @@ void Replication::decide(const Moment& moment, View next, Out& out)
     m_members = std::move(next.members);
     watch.sealing.reset();
     out.write(TakeView{view()});
-    std::string names;
-    for (const auto node : m_members) {
-        names += fmt::format(" n{}", node.value);
-    }
-    out.note("decides on view {}:{}", m_epoch, names);
+    out.note("decides on view {}: {}", m_epoch, namesOf(m_members));
     out.broadcast(allReplicas(), Lease{view(), std::nullopt});
 }
 
 void Replication::look(const Moment& moment, Out& out)
 {
     out.arm(Timer::Watch, parameters().heartbeat);
+    if (moment.now - m_watch->upAt > parameters().suspectAfter) {
+        countOutage(moment.now);
+    }
+    if (m_watch->sealing && m_watch->sealing->epoch == 0 && !finishParting(moment)) {
+        return;
+    }
     if (m_watch->sealing) {
         if (moment.now >= m_watch->sealing->deadline) {
             finishSealing(moment, out);
@@ -185,8 +188,8 @@ void Replication::beginSealing(const Moment& moment, const NodeSet& candidates, 
 
 void Replication::onMessage(const Moment& moment, NodeId from, const Sealed& sealed, Out& out)
 {
-    if (!m_watch || !m_watch->sealing || m_watch->sealing->epoch != sealed.epoch
-        || !m_watch->sealing->asked.contains(from)) {
+    if (!m_watch || !m_watch->sealing || sealed.epoch == 0
+        || m_watch->sealing->epoch != sealed.epoch || !m_watch->sealing->asked.contains(from)) {
         return;
     }
     auto& sealing = *m_watch->sealing;

@@ -29,7 +29,31 @@ Result<void> validate(const Parameters& parameters)
         return fail(fmt::format("n: expected a number from 1 to nodes ({}), found {}",
                                 parameters.nodes, parameters.n));
     }
+    if (isSemiSync(parameters) && !parameters.fallBack && parameters.k >= parameters.nodes) {
+        return fail(fmt::format("k: expected at most the number of backups ({}) or fallBack=true, "
+                                "found {}, so no write would ever be acknowledged",
+                                parameters.nodes - 1, parameters.k));
+    }
     return validateTimes(parameters);
+}
+
+bool isSemiSync(const Parameters& parameters)
+{
+    return parameters.strategy == Strategy::PrimaryBackup
+        && parameters.acknowledge == Acknowledge::SemiSync;
+}
+
+Duration longestLease(const Parameters& parameters)
+{
+    return Duration(static_cast<std::int64_t>(static_cast<double>(parameters.lease.count())
+                                              * parameters.leaseDriftBound));
+}
+
+Duration stallTime(const Parameters& parameters)
+{
+    const auto noticed =
+        std::max(parameters.suspectAfter, longestLease(parameters)) + 3 * parameters.heartbeat;
+    return std::max(parameters.dropAfter, noticed);
 }
 
 std::uint32_t readQuorum(const Parameters& parameters)

@@ -67,6 +67,7 @@ struct Parameters
     std::uint32_t nodes = 3;
     Acknowledge acknowledge = Acknowledge::Sync;
     std::uint32_t k = 1;
+    bool fallBack = false;
     Reads reads = Reads::Single;
     Guarantees guarantees = Guarantees::Both;
     Duration maxStaleness{};
@@ -74,6 +75,7 @@ struct Parameters
     Duration suspectAfter = std::chrono::milliseconds(250);
     Duration lease = std::chrono::milliseconds(200);
     double leaseDriftBound = 1.1;
+    Duration dropAfter = std::chrono::milliseconds(600);
     std::uint32_t window = 256;
     std::uint32_t maxBatch = 64;
     std::uint32_t snapshotThreshold = 1000;
@@ -95,10 +97,20 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (strategy, nodes, acknowledge, k, reads, guarantees, maxStaleness, heartbeat,
                        suspectAfter, lease, leaseDriftBound, window, maxBatch, snapshotThreshold,
                        snapshotChunk, n, r, w, versions, sloppy, readRepair, hintAfter, handoff,
-                       antiEntropy, merkleDepth, giveUpAfter, mistake))
+                       antiEntropy, merkleDepth, giveUpAfter, mistake, fallBack, dropAfter))
 
 /// Returns one sentence about the first parameter that is out of range.
 Result<void> validate(const Parameters&);
+
+/// Whether a primary waits for k backups.
+bool isSemiSync(const Parameters&);
+
+/// How long a lease can last on the monitor's clock.
+Duration longestLease(const Parameters&);
+
+/// How long a node waits for a member before it tells the monitor: dropAfter, but longer than the
+/// monitor needs to remove a node that has failed.
+Duration stallTime(const Parameters&);
 
 /// How many answers a read waits for: r, or fewer with a mistake.
 std::uint32_t readQuorum(const Parameters&);

@@ -58,9 +58,7 @@ void Replication::onStart(const Moment& moment, const Durable& disk, Out& out)
     m_lost = disk.lost;
     m_readyAt = last();
     m_confirmed = !predecessor();
-    for (const auto follower : followersNow()) {
-        m_followers[follower].next = last() + 1;
-    }
+    beginShipping(moment);
     m_role = roleNow(moment);
     advance(moment, out);
     heartbeat(moment, out);

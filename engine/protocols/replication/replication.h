@@ -113,8 +113,17 @@ private:
     void finishSealing(const Moment&, Out&);
     void decide(const Moment&, View, Out&);
     void measureService(const Moment&, NodeId from, const Alive&, Out&);
+    void countOutage(Instant until);
     [[nodiscard]] bool isGone(const Moment&, NodeId) const;
     [[nodiscard]] Epoch nextEpoch() const;
+
+    // stalls.cpp
+    [[nodiscard]] std::optional<View> viewAfterStall(const Moment&) const;
+    [[nodiscard]] NodeSet silentMembers(const Moment&) const;
+    [[nodiscard]] bool hasWaitedLong(const Moment&) const;
+    [[nodiscard]] bool mayStepDown() const;
+    void hearOfStall(const Moment&, NodeId from, const View& wanted, Out&);
+    [[nodiscard]] bool finishParting(const Moment&);
 
     // membership.cpp
     void onMessage(const Moment&, NodeId, const Lease&, Out&);
@@ -123,6 +132,8 @@ private:
     void takeView(const Moment&, const View&, Out&);
     void takeOver(const Moment&, Out&);
     void updateRole(const Moment&, Out&);
+    void noteRole(Out&) const;
+    void beginShipping(const Moment&);
     void heartbeat(const Moment&, Out&);
     void admitWhoCaughtUp(const Moment&, Out&);
     [[nodiscard]] Role roleNow(const Moment&) const;
@@ -161,6 +172,8 @@ private:
     void answer(const Moment&, RequestId, kv::Result, Out&);
     [[nodiscard]] Index safeIndex(const Moment&) const;
     [[nodiscard]] NodeSet requiredBackups() const;
+    [[nodiscard]] bool lacksBackups() const;
+    [[nodiscard]] bool waitsForMembers() const { return lacksBackups() && !parameters().fallBack; }
     [[nodiscard]] NodeId predecessor() const;
     [[nodiscard]] NodeId successor() const;
     [[nodiscard]] NodeSet followersNow() const;
@@ -261,7 +274,9 @@ private:
     SnapshotImagePtr m_image{};
     NodeId m_feeder{}; ///< the node that shipped last
     Instant m_feederEcho{}; ///< the newest time of this node that it returned
-    Instant m_freshAsOf{}; ///< all writes committed by then, on this clock, are applied
+    /// All writes committed by then, on this clock, are applied. On the monitor: outages are
+    /// counted up to then.
+    Instant m_freshAsOf{};
     std::vector<PastRead> m_pastReads{};
     std::uint64_t m_staleReads = 0; ///< reads that missed an acknowledged write
     Duration m_worstStaleness{}; ///< the worst of them

@@ -151,19 +151,21 @@ private:
             lacking = has ? lacking : node;
         }
         auto needed = others;
-        if (parameters.strategy == Strategy::PrimaryBackup) {
-            needed = parameters.acknowledge == Acknowledge::Async ? 0
-                : parameters.acknowledge == Acknowledge::SemiSync
-                ? std::min<std::size_t>(others, parameters.k)
-                : others;
+        if (isSemiSync(parameters)) {
+            needed =
+                parameters.fallBack ? std::min<std::size_t>(others, parameters.k) : parameters.k;
+        } else if (parameters.strategy == Strategy::PrimaryBackup
+                   && parameters.acknowledge == Acknowledge::Async) {
+            needed = 0;
         }
         if (have >= needed) {
             return std::nullopt;
         }
         return fmt::format("{} acknowledges write {} of view {} when it is on {} other disks, and "
-                           "{} were promised: {} has not written it down",
+                           "{} were promised: {}",
                            nameOf(step.node()), write.place.index, write.place.epoch, have, needed,
-                           nameOf(lacking));
+                           lacking ? nameOf(lacking) + " has not written it down"
+                                   : "its view has too few backups");
     }
 
     Acknowledgements m_acknowledgements;

@@ -81,7 +81,7 @@ struct Follower
     std::optional<Instant> heardAt{}; ///< when it last answered in this view
     Instant echo{}; ///< the newest time that it has reported
     Index resentFrom = 0; ///< the entry that was last sent again
-    Instant resentAt{};
+    Instant resentAt{}; ///< when; at first, when shipping to it began
 };
 BOOST_DESCRIBE_STRUCT(Follower, (), (next, match, heardAt, echo, resentFrom, resentAt))
 
@@ -124,10 +124,10 @@ struct Report
 };
 BOOST_DESCRIBE_STRUCT(Report, (), (epoch, last, lastEpoch, heardAt, servedAt))
 
-/// The monitor: a change of the primary that is in progress.
+/// The monitor: a change of the view that is in progress. Only the nodes in `asked` get leases.
 struct Sealing
 {
-    Epoch epoch = 0; ///< the epoch of the next view
+    Epoch epoch = 0; ///< the epoch of the next view; 0: it waits for the leases of the others
     NodeSet asked{};
     PerNode<Token> answers{}; ///< the ends of the sealed logs
     Instant deadline{};
@@ -143,7 +143,7 @@ struct Watch
     PerNode<Token> candidates{}; ///< the candidates for the newest primary
     Instant upAt{}; ///< when the service was last known to be available
     std::uint32_t failovers = 0;
-    Duration unavailable{}; ///< the time without service, over all outages
+    Duration unavailable{}; ///< the time without service, over all outages and the present one
     Duration recovery{}; ///< the duration of the newest outage: the RTO
     LostRanges lost{}; ///< the writes that nodes had to discard, as they reported
     std::uint64_t lostEntries = 0; ///< their number: the RPO

@@ -81,6 +81,20 @@ TEST(ReplicationInvariants, ARemovedTailReadsOnlyUntilTheNewViewAnswers)
         "n2 answers a read in view 2, but a node has answered in view 3, which has removed it");
 }
 
+TEST(ReplicationInvariants, KBackupsAreNeededEvenIfTheViewHasFewer)
+{
+    Watched alone("no acknowledged write is lost", primaryBackup(Acknowledge::SemiSync));
+    alone.lease(1, viewOf(2, {1}));
+    alone.ask(1, kv::Put{"x", "1"});
+    EXPECT_EQ(alone.problem(), "");
+    auto committed = shipOf(viewOf(2, {1}), {}, 1, 2);
+    committed.commit = 1;
+    alone.receive(1, 1, committed);
+    EXPECT_EQ(alone.problem(),
+              "n1 acknowledges write 1 of view 2 when it is on 0 other disks, and 1 were promised: "
+              "its view has too few backups");
+}
+
 TEST(ReplicationInvariants, NoAcknowledgedWriteIsLost)
 {
     Watched early("no acknowledged write is lost");

@@ -179,6 +179,8 @@ void varyLog(SeedPlan& plan, Dice& dice)
         dice.chance(0.5) ? 1 + static_cast<std::uint32_t>(dice.below(30)) : 0;
     parameters.snapshotChunk = 8 + static_cast<std::uint32_t>(dice.below(300));
     parameters.k = 1 + static_cast<std::uint32_t>(dice.below(parameters.nodes));
+    parameters.fallBack = parameters.k == parameters.nodes || dice.chance(0.3);
+    parameters.dropAfter = dice.chance(0.7) ? 1ms : 600ms;
     plan.setup = setupOf(parameters);
 }
 

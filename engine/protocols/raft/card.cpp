@@ -143,6 +143,10 @@ std::vector<node::MistakeCard> mistakeCards()
          "",
          "nodes=3",
          {"disks"}},
+        {"leaseGuardsOnlyHigherTerms",
+         "A follower that has renewed a lease ignores only candidates of a higher term. A late "
+         "answer raises its term, and then it votes.",
+         "fresh reads", "readMode=lease", "nodes=3"},
     };
 }
 
@@ -168,7 +172,7 @@ node::Card Raft::card()
         {"learner", "Receives the log without a vote."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 6;
+    card.behaviour = 7;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

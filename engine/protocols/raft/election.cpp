@@ -184,6 +184,10 @@ void Raft::onMessage(const Moment& moment, NodeId from, const RequestVote& messa
     } else if (message.term == m_term && (!m_votedFor || m_votedFor == from)) {
         granted = upToDate && !isLeader();
         if (granted && !m_votedFor) {
+            if (isBoundByEarlierLease(moment) && !message.transfer) {
+                out.note("ignores n{}: {}", from.value, "it has just heard from a leader");
+                return;
+            }
             m_votedFor = from;
             writeHardState(out);
         }
@@ -242,6 +246,13 @@ bool Raft::hearsLeader(const Moment& moment) const
 bool Raft::isBoundByLease(const Moment& moment) const
 {
     return parameters().readMode == ReadMode::Lease && hearsLeader(moment);
+}
+
+/// A late answer can raise this node's term after it has renewed a lease. The promise outlasts the
+/// term. Once the new term has a leader, a vote in it cannot elect anybody.
+bool Raft::isBoundByEarlierLease(const Moment& moment) const
+{
+    return isBoundByLease(moment) && !m_leader && !makes(Mistake::LeaseGuardsOnlyHigherTerms);
 }
 
 bool Raft::isUpToDate(Term lastLogTerm, Index lastLogIndex) const

@@ -36,10 +36,12 @@ enum class Mistake : std::uint8_t {
     ForgetsClients,
     ChangesMembersTooEarly,
     HeartbeatsWithoutDisk,
+    LeaseGuardsOnlyHigherTerms,
 };
 BOOST_DESCRIBE_ENUM(Mistake, None, CommitOldTermByCounting, ForgetsVote, ReadsFromDeposedLeader,
                     UnsafeMembershipChange, AcknowledgesBeforeDurable, NoConsistencyCheck,
-                    CountsUnwritten, ForgetsClients, ChangesMembersTooEarly, HeartbeatsWithoutDisk)
+                    CountsUnwritten, ForgetsClients, ChangesMembersTooEarly, HeartbeatsWithoutDisk,
+                    LeaseGuardsOnlyHigherTerms)
 
 struct Parameters
 {

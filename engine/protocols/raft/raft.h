@@ -110,6 +110,7 @@ private:
     void writeHardState(Out&);
     [[nodiscard]] bool hearsLeader(const Moment&) const;
     [[nodiscard]] bool isBoundByLease(const Moment&) const;
+    [[nodiscard]] bool isBoundByEarlierLease(const Moment&) const;
     [[nodiscard]] bool isUpToDate(Term lastLogTerm, Index lastLogIndex) const;
     [[nodiscard]] bool mayCampaign() const;
     [[nodiscard]] Role idleRole() const;

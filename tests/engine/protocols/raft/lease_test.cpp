@@ -57,6 +57,57 @@ TEST(Lease, ARestartedFollowerKeepsAPromiseThatItHasForgotten)
     EXPECT_EQ(follower.refusal(follower.ask(Campaign{})), "");
 }
 
+/// A follower that has renewed the lease of n1 in term 1. Then a late message tells it of term 2.
+Server raisedBy(const Message& late, const Parameters& parameters = leasing())
+{
+    Server follower(2, parameters);
+    follower.receive(1, AppendEntries{1, 0, 0, {}, 0, 1});
+    follower.receive(3, late);
+    EXPECT_EQ(follower.machine().term(), 2U);
+    return follower;
+}
+
+bool votesFor(Server& follower, std::uint32_t candidate, bool transfer = false)
+{
+    follower.receive(candidate, RequestVote{2, 0, 0, transfer});
+    const auto vote = follower.sentTo<Vote>(candidate);
+    return vote && vote->granted;
+}
+
+TEST(Lease, ThePromiseOutlastsTheTermWhateverAnswerRaisesIt)
+{
+    for (const auto& late :
+         std::vector<Message>{PreVote{2, false}, Vote{2, false}, Appended{2, false, 0, 0, 0, 0},
+                              SnapshotStored{2, 0, 0, false, 0}}) {
+        auto follower = raisedBy(late);
+        follower.wait(149ms);
+        EXPECT_FALSE(votesFor(follower, 3)) << late.index();
+        EXPECT_TRUE(follower.noted("ignores n3"));
+        follower.wait(1ms);
+        EXPECT_TRUE(votesFor(follower, 3)) << late.index();
+    }
+}
+
+TEST(Lease, ThePromiseOutlastsTheTermAndARestart)
+{
+    auto follower = raisedBy(Vote{2, false});
+    follower.start();
+    EXPECT_FALSE(votesFor(follower, 3));
+}
+
+TEST(Lease, AVoteThatBreaksNoLeaseIsGrantedInTheOwnTerm)
+{
+    auto withoutLeases = raisedBy(Vote{2, false}, Server::quiet());
+    EXPECT_TRUE(votesFor(withoutLeases, 3));
+
+    auto handedOver = raisedBy(Vote{2, false});
+    EXPECT_TRUE(votesFor(handedOver, 3, true));
+    EXPECT_TRUE(votesFor(handedOver, 3)) << "it has voted already";
+
+    auto decided = raisedBy(AppendEntries{2, 0, 0, {}, 0, 1});
+    EXPECT_TRUE(votesFor(decided, 4)) << "n3 leads this term already";
+}
+
 // The timer normally fires after the promise has ended, but a user can fire it earlier.
 TEST(Lease, AnElectionTimerThatIsFiredTooEarlyBeginsNoElection)
 {

@@ -225,13 +225,58 @@ std::string hang(Mistake mistake)
     return cluster.problem();
 }
 
+// n2 renews the lease of n1. Then a late refusal raises its term to that of the candidate n3.
+std::string voteBesideALease(Mistake mistake)
+{
+    auto parameters = plainWith(mistake);
+    parameters.nodes = 3;
+    parameters.preVote = parameters.checkQuorum = true;
+    parameters.readMode = ReadMode::Lease;
+    parameters.electionTimeoutLow = 1s;
+    Cluster cluster(parameters);
+    EXPECT_TRUE(cluster.elect(1));
+    cluster.run(100ms);
+    const auto hold = [&](const std::string& message, std::uint32_t from) {
+        cluster.act(sim::AddRule{{.message = message, .from = NodeId(from)}, message});
+    };
+    hold("RequestPreVote", 2);
+    hold("RequestVote", 3);
+    cluster.split({{1}, {2, 3}});
+    cluster.run(1100ms);
+    for (const auto number : {2U, 3U}) {
+        cluster.campaign(number);
+        cluster.run(20ms);
+    }
+    cluster.act(sim::HealAll{});
+    cluster.act(sim::Cut{NodeId(1), NodeId(3), trace::Direction::Both});
+    EXPECT_TRUE(cluster.until([&] { return cluster.at(2).leader() == NodeId(1); }));
+    cluster.run(10ms);
+    cluster.act(sim::Cut{NodeId(1), NodeId(2), trace::Direction::Both});
+    for (const auto* message : {"RequestPreVote", "RequestVote"}) {
+        cluster.act(sim::RemoveRule{message});
+        cluster.run(20ms);
+    }
+    EXPECT_EQ(cluster.at(2).term(), 2U);
+    cluster.ask(kv::Put{"x", "1"}, 3, 2);
+    cluster.run(20ms);
+    cluster.ask(kv::Get{"x"}, 1);
+    cluster.run(20ms);
+    return cluster.problem();
+}
+
 std::vector<Case> cases()
 {
-    return {{"commitOldTermByCounting", figure8},      {"forgetsVote", voteTwice},
-            {"readsFromDeposedLeader", askTheDeposed}, {"unsafeMembershipChange", joinAtOnce},
-            {"acknowledgesBeforeDurable", ackEarly},   {"noConsistencyCheck", missOne},
-            {"countsUnwritten", countEarly},           {"forgetsClients", askTheNext},
-            {"changesMembersTooEarly", changeTwice},   {"heartbeatsWithoutDisk", hang}};
+    return {{"commitOldTermByCounting", figure8},
+            {"forgetsVote", voteTwice},
+            {"readsFromDeposedLeader", askTheDeposed},
+            {"unsafeMembershipChange", joinAtOnce},
+            {"acknowledgesBeforeDurable", ackEarly},
+            {"noConsistencyCheck", missOne},
+            {"countsUnwritten", countEarly},
+            {"forgetsClients", askTheNext},
+            {"changesMembersTooEarly", changeTwice},
+            {"heartbeatsWithoutDisk", hang},
+            {"leaseGuardsOnlyHigherTerms", voteBesideALease}};
 }
 
 class Mistakes : public testing::TestWithParam<Case>

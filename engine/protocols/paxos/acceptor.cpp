@@ -17,7 +17,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
         out.send(from, Nack{message.ballot, m_ballot});
         return;
     }
-    if (keepsFaith(moment, from)) {
+    if (keepsFaith(moment, from) || (message.ballot > m_ballot && hasForgottenLease(moment))) {
         return; // A promise now would break a leader's lease.
     }
     if (message.ballot > m_ballot) {
@@ -114,6 +114,14 @@ bool Paxos::keepsFaith(const Moment& moment, NodeId proposer) const
     return parameters().reads == ReadMode::Lease && m_heardLeaderAt && proposer != m_leader
         && moment.now >= *m_heardLeaderAt
         && moment.now < *m_heardLeaderAt + parameters().electionTimeoutLow;
+}
+
+/// A restarted acceptor does not know which leader relies on it. A late heartbeat can make it
+/// follow an earlier one, so it makes no exception for the leader that it follows.
+bool Paxos::hasForgottenLease(const Moment& moment) const
+{
+    return parameters().reads == ReadMode::Lease && m_leaseUntil != Instant{}
+    && moment.now < m_leaseUntil && moment.now >= m_leaseUntil - parameters().electionTimeoutLow;
 }
 
 } // namespace lightcone::protocols::paxos

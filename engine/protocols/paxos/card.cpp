@@ -156,7 +156,7 @@ node::Card Paxos::card()
         {"proposing", "Gathers acceptances of a single decree: phase 2."},
         {"leader", "Did phase 1 once for all slots, and proposes each command in the next one."},
     };
-    card.behaviour = 7;
+    card.behaviour = 8;
     card.layout = node::Layout::Ring;
     card.parameters = parameterCards();
     card.requests = requestCards();

@@ -33,6 +33,9 @@ void Paxos::onStart(const Moment& moment, const Durable& disk, Out& out)
         // Before its restart, this node may have let a leader rely on it for a while. Without this
         // line a lease would not survive a restart.
         m_heardLeaderAt = moment.now;
+        if (parameters().reads == ReadMode::Lease) {
+            m_leaseUntil = moment.now + parameters().electionTimeoutLow;
+        }
     }
     armElection(moment, out);
     if (isSingle() && (m_ballot != 0 || m_role == Role::Learner)) {

@@ -112,6 +112,7 @@ private:
     void onMessage(const Moment&, NodeId, const Accept&, Out&);
     void accept(Slot first, const Slots& entries, Out&);
     [[nodiscard]] node::Sync syncOfVotes() const;
+    [[nodiscard]] bool hasForgottenLease(const Moment&) const;
     [[nodiscard]] bool keepsFaith(const Moment&, NodeId proposer) const;
     void pledge(Ballot, Out&);
 
@@ -211,7 +212,9 @@ private:
     PerNode<Peer> m_peers{};
     std::vector<Round> m_rounds{};
     std::uint64_t m_round = 0;
-    Instant m_leaseUntil{}; ///< leader: no other node leads before this
+    /// Leader: no other node leads before this. After a restart: the end of any lease that relies
+    /// on this node.
+    Instant m_leaseUntil{};
     std::optional<Instant> m_heardLeaderAt{};
 
     /// Whether the disk shows that this node has taken part. Only then must it wait after a

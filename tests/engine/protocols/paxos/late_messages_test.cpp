@@ -177,6 +177,26 @@ TEST(PaxosLeases, AnAcceptorThatWasOnlyToldOfTheLeaderKeepsItsPromiseOverARestar
     EXPECT_EQ(acceptor.sent<Promise>().size(), 1U);
 }
 
+// n3 has not written the ballot of n2, whose lease it renewed. After its restart, a late heartbeat
+// makes it follow the earlier leader n1 again.
+TEST(PaxosLeases, ALateHeartbeatAfterARestartDoesNotBreakThePromise)
+{
+    Process acceptor(3, leased());
+    acceptor.receive(1, Heartbeat{1, 0, 1});
+    acceptor.receive(2, Heartbeat{2, 0, 1});
+    ASSERT_TRUE(acceptor.sentTo<Alive>(2).has_value());
+    acceptor.start();
+    acceptor.receive(1, Heartbeat{1, 0, 2});
+    acceptor.receive(1, Prepare{1, 1});
+    EXPECT_EQ(acceptor.sent<Promise>().size(), 1U) << "it has promised that ballot before";
+    acceptor.wait(149ms);
+    acceptor.receive(1, Prepare{6, 1});
+    EXPECT_TRUE(acceptor.sent<Promise>().empty());
+    acceptor.wait(1ms);
+    acceptor.receive(1, Prepare{6, 1});
+    EXPECT_EQ(acceptor.sent<Promise>().size(), 1U);
+}
+
 TEST(PaxosLeases, AClockThatShowsATimeBeforeTheFirstMakesNoLease)
 {
     Process leader(1, leased());

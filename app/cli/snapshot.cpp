@@ -4,6 +4,7 @@
 #include "engine/live/clocks.h"
 #include "engine/live/filesystem.h"
 #include "engine/live/log_format.h"
+#include "engine/live/released.h"
 #include "engine/node/catalog.h"
 
 #include <algorithm>
@@ -28,7 +29,7 @@ Result<describe::Value> stateOfMember(OperatorLink& link, const node::Card& card
     if (!answer.whyNot.empty()) {
         return fail(member.name + " does not send its state: " + answer.whyNot);
     }
-    if (answer.welcome.shapes != live::watchedShapes(card)) {
+    if (!live::hasOurTypes(card, answer.welcome.shapes)) {
         return fail(member.name + " runs another build of " + card.id
                     + ", whose state this one cannot read");
     }

@@ -9,6 +9,7 @@
 #include "engine/live/metrics_port.h"
 #include "engine/live/peer_records.h"
 #include "engine/live/random_seed.h"
+#include "engine/live/released.h"
 #include "engine/live/roster.h"
 
 #include <boost/asio/post.hpp>
@@ -299,7 +300,7 @@ private:
     {
         auto identity = ownIdentity();
         m_peerGatekeeper->open(identity);
-        identity.shapes = watchedShapes(m_plan.protocol->card());
+        identity.shapes = announcedShapes(m_plan.protocol->card(), m_plan.setup->parameters);
         m_controlGatekeeper.open(identity);
     }
 

@@ -60,6 +60,54 @@ std::shared_ptr<const Keyframe> nearestBefore(const CourseView& view, EventId ev
     return nearest;
 }
 
+/// Marks the lanes at the events that the input has made after `before`.
+void markLanes(trace::LaneRecorder& lanes, const trace::Trace& trace, const World& world,
+               const Input& input, EventId before)
+{
+    for (auto number = before.value + 1; number <= world.last().value; ++number) {
+        const auto& event = trace[EventId(number)];
+        lanes.lived(EventId(number), event.node, event.kind);
+        const bool joined = std::holds_alternative<NodeJoined>(input.what)
+            || (std::holds_alternative<PartBegan>(input.what) && event.kind == Kind::Note);
+        const auto* node = joined || trace::isStep(event) ? world.nodeOf(event.node) : nullptr;
+        if (node != nullptr) {
+            lanes.stepped(EventId(number), event.node, node->field(lanes.roleField()),
+                          node->field(lanes.epochField()));
+        }
+    }
+}
+
+/// Reports what the input has changed with the events from `next` to `end`.
+void tellChanges(trace::StateRecorder& recorder, const trace::Trace& trace, const World& world,
+                 const Input& input, EventId next, EventId end)
+{
+    bool network = std::holds_alternative<PartBegan>(input.what);
+    std::set<NodeId> touched;
+    trace::forEach(trace, next, end, [&](EventId, const trace::Event& event) {
+        network = network || event.kind == Kind::Act;
+        if (event.node && !isClient(event.node)) {
+            touched.insert(event.node);
+        }
+    });
+    for (const auto node : touched) {
+        const auto sights = world.sights();
+        const auto sight = std::ranges::find(sights, node, &node::Sight::id);
+        if (sight != sights.end() && sight->node != nullptr) {
+            recorder.machine(next, world.conditionOf(node), trace.about().card.state,
+                             sight->node->object());
+            continue;
+        }
+        Bytes bytes;
+        const auto shape = world.encodeState(node, bytes);
+        recorder.node(next, world.conditionOf(node), shape, bytes);
+    }
+    if (network) {
+        const auto state = world.state();
+        recorder.links(next, state.links);
+        recorder.rules(next, state.rules);
+    }
+}
+
 } // namespace
 
 std::unique_ptr<Keyframe> CourseView::frameAt(EventId event,
@@ -146,17 +194,7 @@ void Course::take(const Input& input)
     const auto before = m_world.last();
     m_log->append(input);
     m_world.take(input, m_trace.get());
-    for (auto number = before.value + 1; number <= m_world.last().value; ++number) {
-        const auto& event = (*m_trace)[EventId(number)];
-        m_lanes.lived(EventId(number), event.node, event.kind);
-        const bool joined = std::holds_alternative<NodeJoined>(input.what)
-            || (std::holds_alternative<PartBegan>(input.what) && event.kind == Kind::Note);
-        const auto* node = joined || trace::isStep(event) ? m_world.nodeOf(event.node) : nullptr;
-        if (node != nullptr) {
-            m_lanes.stepped(EventId(number), event.node, node->field(m_lanes.roleField()),
-                            node->field(m_lanes.epochField()));
-        }
-    }
+    markLanes(m_lanes, *m_trace, m_world, input, before);
     if (m_world.last() != before) {
         keepFrames();
     }
@@ -172,6 +210,26 @@ void Course::keepFrames()
     m_recent = {std::make_shared<const Keyframe>(Keyframe{m_world, m_log->size()}), m_recent[0]};
     if (lasting) {
         m_frames->add(last, m_recent[0], memoryPerEncodedByte * encodedSize(m_world.sights()));
+    }
+}
+
+Transcript::Transcript(const scenario::PlanPtr& plan)
+    : m_trace(plan->about, trace::Vault::open())
+    , m_lanes(m_trace.lanes(), plan->protocol->card().state)
+    , m_world(plan)
+{
+}
+
+void Transcript::take(const Input& input, trace::StateRecorder& states)
+{
+    const auto before = m_world.last();
+    if (!before) {
+        states.cluster(m_world.state());
+    }
+    m_world.take(input, &m_trace);
+    markLanes(m_lanes, m_trace, m_world, input, before);
+    if (m_world.last() != before) {
+        tellChanges(states, m_trace, m_world, input, EventId(before.value + 1), m_world.last());
     }
 }
 
@@ -226,8 +284,6 @@ void CourseStates::tell(EventId first, EventId last, trace::StateRecorder& recor
     auto frame = m_view.frameAt(before);
     auto& world = frame->world;
     recorder.cluster(m_view.stateOf(before, world));
-    std::set<NodeId> touched;
-    Bytes bytes;
     m_view.log->forEach(frame->inputs, [&](const Input& input) {
         const EventId next(world.last().value + 1);
         world.take(input, nullptr);
@@ -237,32 +293,7 @@ void CourseStates::tell(EventId first, EventId last, trace::StateRecorder& recor
         if (next > last) {
             return false;
         }
-        const auto end = std::min(world.last(), last);
-        bool network = std::holds_alternative<PartBegan>(input.what);
-        touched.clear();
-        trace::forEach(*m_view.trace, next, end, [&](EventId, const trace::Event& event) {
-            network = network || event.kind == Kind::Act;
-            if (event.node && !isClient(event.node)) {
-                touched.insert(event.node);
-            }
-        });
-        for (const auto node : touched) {
-            const auto sights = world.sights();
-            const auto sight = std::ranges::find(sights, node, &node::Sight::id);
-            if (sight != sights.end() && sight->node != nullptr) {
-                recorder.machine(next, world.conditionOf(node), m_view.trace->about().card.state,
-                                 sight->node->object());
-                continue;
-            }
-            bytes.clear();
-            const auto shape = world.encodeState(node, bytes);
-            recorder.node(next, world.conditionOf(node), shape, bytes);
-        }
-        if (network) {
-            const auto state = world.state();
-            recorder.links(next, state.links);
-            recorder.rules(next, state.rules);
-        }
+        tellChanges(recorder, *m_view.trace, world, input, next, std::min(world.last(), last));
         return world.last() < last;
     });
 }

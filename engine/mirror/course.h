@@ -86,6 +86,23 @@ private:
     decltype(CourseView::recent) m_recent;
 };
 
+/// A live run that is written down as it goes. It keeps no inputs and no keyframes.
+class Transcript
+{
+public:
+    explicit Transcript(const scenario::PlanPtr&);
+
+    /// Appends the input's events to the trace and reports the states that it changes.
+    void take(const Input&, trace::StateRecorder&);
+
+    [[nodiscard]] const trace::Trace& trace() const { return m_trace; }
+
+private:
+    trace::Trace m_trace;
+    trace::LaneRecorder m_lanes;
+    World m_world;
+};
+
 /// The states of a live run, for files and charts.
 class CourseStates final : public trace::StateSource
 {

@@ -43,12 +43,16 @@ public:
     void take(const Input&, trace::Sink*);
 
     [[nodiscard]] const scenario::Plan& plan() const { return *m_plan; }
+    [[nodiscard]] const scenario::PlanPtr& sharedPlan() const { return m_plan; }
     [[nodiscard]] EventId last() const { return m_last; }
     [[nodiscard]] Instant now() const { return m_now; }
 
     /// All members in the plan's order. Valid until the next change.
     [[nodiscard]] std::span<const node::Sight> sights() const { return m_sights; }
     [[nodiscard]] const checking::Monitor& monitor() const { return m_monitor; }
+
+    /// What the newest step did.
+    [[nodiscard]] const node::Effects& effects() const { return m_effects; }
 
     /// Whether the known states of all nodes existed at one moment. If a node's input log is behind
     /// its messages, invariants cannot be judged.

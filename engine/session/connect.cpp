@@ -5,6 +5,7 @@
 #include "engine/live/cluster_file.h"
 #include "engine/live/cluster_folders.h"
 #include "engine/live/explorer.h"
+#include "engine/live/released.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/suggestion.h"
 #include "engine/session/live_plan.h"
@@ -125,6 +126,12 @@ Result<Found> findCluster(const ConnectPlan& plan, const live::TlsPtr& tls,
     return fail(why);
 }
 
+Error notRepeatable(const std::string& protocolId, const std::string& software)
+{
+    return Error{otherBuild + protocolId + " (" + software
+                 + "), whose steps this build cannot repeat"};
+}
+
 /// The cluster line for these parameters; defaults are left out.
 scenario::Scenario scenarioOf(const node::Card& card, const describe::Value& parameters)
 {
@@ -138,44 +145,30 @@ scenario::Scenario scenarioOf(const node::Card& card, const describe::Value& par
 
 } // namespace
 
-Result<scenario::PlanPtr> livePlan(const std::string& protocolId, std::uint64_t shapes,
-                                   const std::string& software, BytesView encodedParameters)
+Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
+                          const std::string& software, BytesView encodedParameters)
 {
     const auto* protocol = node::findProtocol(protocolId);
     if (protocol == nullptr) {
         return fail("its nodes run '" + protocolId + "', which this build does not know");
     }
     const auto& card = protocol->card();
-    if (shapes != live::watchedShapes(card)) {
-        return fail(otherBuild + card.id + " (" + software
-                    + "), whose steps this build cannot repeat");
+    if (!live::hasOurTypes(card, shapes)) {
+        return notRepeatable(card.id, software);
     }
-    describe::Value::List values;
-    auto shape = std::make_shared<describe::Shape>();
-    shape->kind = describe::ShapeKind::Record;
-    shape->name = "Parameters";
-    for (const auto& parameter : card.parameters) {
-        shape->fields.push_back({parameter.name, parameter.byDefault.shape()});
-        values.push_back(parameter.byDefault);
+    const auto repetition = live::repetitionOf(*protocol, shapes, encodedParameters);
+    if (!repetition) {
+        return repetition.error();
     }
-    const auto defaults = protocol->setup(describe::Value::list(shape, std::move(values)));
-    if (!defaults) {
-        return defaults.error();
-    }
-    const auto parameters =
-        describe::decodeValue((*defaults)->parameters.shape(), encodedParameters);
-    if (!parameters) {
-        return fail("its parameters cannot be read: " + parameters.error().message);
-    }
-    auto plan = prepare(scenarioOf(card, *parameters));
+    const auto plan = prepare(scenarioOf(card, repetition->parameters));
     if (!plan) {
-        return plan;
+        return plan.error();
     }
     auto live = std::make_shared<scenario::Plan>(**plan);
     live->about.origin = "live";
     live->about.scenario.clear();
     live->about.clients.clear();
-    return scenario::PlanPtr(std::move(live));
+    return LivePlan{std::move(live), repetition->exact};
 }
 
 Result<ConnectPlan> readConnectPlan(const std::string& path)
@@ -222,7 +215,10 @@ Result<std::unique_ptr<Session>> connect(const ConnectPlan& plan, const Progress
     if (!made) {
         return made.error();
     }
-    cluster.plan = std::move(*made);
+    if (!made->exact) {
+        return notRepeatable(found->welcome.protocol, found->welcome.software);
+    }
+    cluster.plan = std::move(made->plan);
     cluster.name = found->welcome.cluster;
     cluster.members = found->welcome.members;
     for (const auto& member : cluster.plan->setup->members) {

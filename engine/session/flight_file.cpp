@@ -1,15 +1,18 @@
 #include "engine/session/flight_file.h"
 
 #include "engine/describe/described.h"
-#include "engine/live/messages.h"
+#include "engine/live/released.h"
+#include "engine/mirror/audit.h"
 #include "engine/mirror/course.h"
 #include "engine/mirror/run_clock.h"
 #include "engine/session/live_plan.h"
 #include "engine/trace/formats/blocks.h"
+#include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/formats/xxh64.h"
 
 #include <charconv>
 #include <fmt/format.h>
+#include <sstream>
 
 namespace lightcone::session {
 
@@ -17,7 +20,7 @@ struct FlightHead
 {
     std::uint64_t inputShape = 0; ///< the fingerprint of mirror::Input
     std::string protocol{};
-    std::uint64_t shapes = 0; ///< live::watchedShapes()
+    std::uint64_t shapes = 0; ///< live::announcedShapes()
     Bytes parameters{};
     bool continues = false;
 };
@@ -50,6 +53,12 @@ bool hasBelievableTimes(const mirror::Input& input)
             || std::ranges::all_of(part->members, near, &mirror::MemberImage::offset));
 }
 
+/// The blocks of a .lightcone file stand between those of the inputs. Its events have a count.
+bool holdsInputs(const formats::BlockHeader& header)
+{
+    return header.kind == formats::BlockKind::Events && header.count == 0;
+}
+
 class FlightReader
 {
 public:
@@ -63,11 +72,13 @@ public:
         reader.m_bytes = std::move(*bytes);
         const auto block =
             reader.m_bytes.starts_with(flightMark) ? reader.nextBlock() : std::nullopt;
-        auto head = describe::fromBytes<FlightHead>(block.value_or(Bytes()));
+        const auto raw = block ? formats::unpack(*block) : std::nullopt;
+        auto head = describe::fromBytes<FlightHead>(raw.value_or(Bytes()));
         if (!head) {
             return Error{"expected the beginning of a flight recording", path.string()};
         }
         reader.m_head = std::move(*head);
+        reader.m_begin = reader.m_position;
         return reader;
     }
 
@@ -81,21 +92,36 @@ public:
         return describe::toBytes(same) == describe::toBytes(m_head);
     }
 
-    /// Returns whether it came to the end of the file.
-    bool repeat(mirror::Course& course, const Progress& progress)
+    /// The events and states as a .lightcone file; empty if the part has only inputs.
+    Bytes transcript()
     {
-        while (m_position < m_bytes.size()) {
+        Bytes blocks;
+        m_position = m_begin;
+        while (const auto block = nextBlock()) {
+            if (!holdsInputs(block->header)) {
+                blocks.append(m_bytes, block->offset, m_position - block->offset);
+            }
+        }
+        return blocks.empty() ? blocks : formats::preamble() + blocks;
+    }
+
+    /// Gives the inputs to take() while it returns true. Returns whether it came to the end.
+    bool forEachInput(const Progress& progress,
+                      const std::function<bool(const mirror::Input&)>& take)
+    {
+        for (m_position = m_begin; m_position < m_bytes.size();) {
             const auto block = nextBlock();
-            if (!block || progress.cancelled()) {
+            const auto raw = !block          ? std::nullopt
+                : holdsInputs(block->header) ? formats::unpack(*block)
+                                             : Bytes();
+            if (!raw || progress.cancelled()) {
                 return false;
             }
-            for (ByteReader reader(*block); !reader.atEnd();) {
+            for (ByteReader reader(*raw); !reader.atEnd();) {
                 const auto input = describe::decode<mirror::Input>(reader);
-                if (!reader.ok() || !hasBelievableTimes(input)
-                    || course.world().last().value > mostFlightEvents) {
+                if (!reader.ok() || !hasBelievableTimes(input) || !take(input)) {
                     return false;
                 }
-                course.take(input);
             }
             progress.report(static_cast<double>(m_position) / static_cast<double>(m_bytes.size()));
         }
@@ -103,7 +129,7 @@ public:
     }
 
 private:
-    std::optional<Bytes> nextBlock()
+    std::optional<formats::Block> nextBlock()
     {
         const auto rest = BytesView(m_bytes).substr(m_position);
         const auto header = formats::readHeader(rest);
@@ -114,14 +140,57 @@ private:
         if (stored.size() != header->stored || formats::xxh64(stored) != header->check) {
             return std::nullopt;
         }
-        m_position += formats::blockHeaderSize + stored.size();
-        return formats::unpack({*header, 0, stored});
+        const auto end = m_position + formats::blockHeaderSize + stored.size();
+        return formats::Block{*header, std::exchange(m_position, end), stored};
     }
 
     Bytes m_bytes;
+    std::size_t m_begin = 0; ///< of the first block after the head
     std::size_t m_position = flightMark.size();
     FlightHead m_head;
 };
+
+/// Repeats at most so many inputs of a part, after those of the part before it, if that is given.
+Recording repeatFlight(const LivePlan& plan, FlightReader* before, FlightReader& part,
+                       const Progress& progress, std::optional<std::uint64_t> most = {})
+{
+    mirror::Course course(plan.plan);
+    mirror::Audit audit;
+    const auto take = [&](const mirror::Input& input) {
+        if (course.inputs() == most || course.world().last().value > mostFlightEvents) {
+            return false;
+        }
+        plan.exact || most ? course.take(input) : audit.take(input, course);
+        return !audit.difference();
+    };
+    if (before != nullptr && !before->forEachInput({.cancelled = progress.cancelled}, take)) {
+        return repeatFlight(plan, nullptr, part, progress);
+    }
+    const bool whole = part.forEachInput(progress, take);
+    if (audit.difference()) {
+        return repeatFlight(plan, before, part, progress, audit.difference());
+    }
+    Recording recording{course.trace(), std::make_shared<mirror::CourseStates>(course.view())};
+    if (course.inputs() == most) {
+        recording.damage =
+            fmt::format("this build takes another step than the recorded nodes after "
+                        "event {}; release 0.2 opens the rest",
+                        course.trace()->size());
+    } else if (!whole) {
+        recording.damage =
+            fmt::format("the file cannot be read after byte {}, so the run ends with event {}",
+                        part.position(), course.trace()->size());
+    }
+    return recording;
+}
+
+Result<LivePlan> planOfFlight(const FlightHead& head)
+{
+    if (head.inputShape != inputShape()) {
+        return fail("its inputs have another format");
+    }
+    return livePlan(head.protocol, head.shapes, "as recorded", head.parameters);
+}
 
 std::filesystem::path partBefore(const std::filesystem::path& path)
 {
@@ -138,6 +207,47 @@ std::string flightPartName(std::uint64_t number)
     return fmt::format("{:06}.flight", number);
 }
 
+/// Turns inputs into the blocks of a .lightcone file. It has a world of its own, which begins with
+/// the part, so that the events are those that a reader gets from the part's inputs.
+class FlightFile::Transcriber
+{
+public:
+    explicit Transcriber(const scenario::PlanPtr& plan)
+        : m_transcript(plan)
+        , m_writer(m_out, m_transcript.trace())
+    {
+    }
+
+    Bytes take(BytesView inputs)
+    {
+        for (ByteReader reader(inputs); reader.ok() && !reader.atEnd();) {
+            m_transcript.take(describe::decode<mirror::Input>(reader), m_writer.states());
+        }
+        m_writer.flush(EventId(m_transcript.trace().size()));
+        return written();
+    }
+
+    Bytes finish()
+    {
+        (void)m_writer.finish(EventId(m_transcript.trace().size()));
+        auto bytes = written();
+        bytes.resize(bytes.size() - std::min(bytes.size(), formats::trailerSize));
+        return bytes;
+    }
+
+    Bytes written()
+    {
+        auto bytes = m_out.str();
+        m_out.str({});
+        return bytes;
+    }
+
+private:
+    std::ostringstream m_out;
+    mirror::Transcript m_transcript;
+    formats::LightconeWriter m_writer;
+};
+
 Result<FlightFile> FlightFile::create(live::Filesystem& files, const std::filesystem::path& path,
                                       const mirror::World& world, bool continues)
 {
@@ -146,21 +256,26 @@ Result<FlightFile> FlightFile::create(live::Filesystem& files, const std::filesy
         return file.error();
     }
     const auto& card = world.plan().protocol->card();
-    FlightHead head{inputShape(), card.id, live::watchedShapes(card), {}, continues};
-    describe::encode(world.plan().setup->parameters, head.parameters);
+    const auto& parameters = world.plan().setup->parameters;
+    FlightHead head{inputShape(), card.id, live::announcedShapes(card, parameters), {}, continues};
+    describe::encode(parameters, head.parameters);
+    FlightFile made;
+    made.m_file = std::move(*file);
+    made.m_transcriber = std::make_shared<Transcriber>(world.sharedPlan());
     auto bytes = Bytes(flightMark)
-        + formats::makeBlock(formats::BlockKind::About, {}, 0, describe::toBytes(head));
+        + formats::makeBlock(formats::BlockKind::About, {}, 0, describe::toBytes(head))
+        + made.m_transcriber->written().substr(formats::preambleSize);
     if (world.last()) {
-        bytes +=
-            formats::makeBlock(formats::BlockKind::Events, {}, 0, describe::toBytes(world.image()));
+        auto image = describe::toBytes(world.image());
+        const auto block = formats::makeBlock(formats::BlockKind::Events, {}, 0, image);
+        made.m_head = block.size();
+        bytes += block;
+        made.transcribe(std::move(image));
     }
-    if (const auto written = (*file)->writeAt(0, bytes); !written) {
+    if (const auto written = made.write(bytes); !written) {
         (void)files.remove(path.string());
         return written.error();
     }
-    FlightFile made;
-    made.m_file = std::move(*file);
-    made.m_head = made.m_size = bytes.size();
     return made;
 }
 
@@ -172,12 +287,37 @@ void FlightFile::append(const mirror::Input& input)
 
 Result<void> FlightFile::flush()
 {
-    if (m_waiting.empty()) {
-        return {};
+    auto bytes = m_transcribed.valid() ? m_transcribed.get() : Bytes();
+    if (!m_waiting.empty()) {
+        const auto block = formats::makeBlock(formats::BlockKind::Events, {}, 0, m_waiting);
+        m_inputs += block.size();
+        bytes += block;
+        transcribe(std::exchange(m_waiting, {}));
     }
-    const auto block =
-        formats::makeBlock(formats::BlockKind::Events, {}, 0, std::exchange(m_waiting, {}));
-    return m_file->writeAt(std::exchange(m_size, m_size + block.size()), block);
+    return write(bytes);
+}
+
+Result<void> FlightFile::finish()
+{
+    if (auto flushed = flush(); !flushed) {
+        return flushed;
+    }
+    const auto rest = m_transcribed.valid() ? m_transcribed.get() : Bytes();
+    return write(rest + m_transcriber->finish());
+}
+
+Result<void> FlightFile::write(BytesView bytes)
+{
+    return bytes.empty() ? Result<void>()
+                         : m_file->writeAt(std::exchange(m_size, m_size + bytes.size()), bytes);
+}
+
+void FlightFile::transcribe(Bytes inputs)
+{
+    constexpr std::size_t leastForAThread = 4096;
+    const auto launch =
+        inputs.size() < leastForAThread ? std::launch::deferred : std::launch::async;
+    m_transcribed = std::async(launch, &Transcriber::take, m_transcriber, std::move(inputs));
 }
 
 Result<Recording> openFlight(const std::filesystem::path& path, const Progress& progress)
@@ -186,31 +326,28 @@ Result<Recording> openFlight(const std::filesystem::path& path, const Progress& 
     if (!part) {
         return part.error();
     }
-    const auto& head = part->head();
-    if (head.inputShape != inputShape()) {
-        return Error{"another version of Lightcone wrote this flight recording: open it with that "
-                     "version and save it as a .lightcone file",
-                     path.string()};
-    }
-    const auto plan = livePlan(head.protocol, head.shapes, "as recorded", head.parameters);
-    if (!plan) {
-        return Error{plan.error().message, path.string()};
-    }
-    mirror::Course course(*plan);
+    const auto plan = planOfFlight(part->head());
     auto before = FlightReader::open(partBefore(path));
-    if (before && part->continues(*before)
-        && !before->repeat(course, {.cancelled = progress.cancelled})) {
-        course = mirror::Course(*plan);
+    const bool joins = before && part->continues(*before);
+    const bool exact = plan && plan->exact;
+    if (auto transcript = exact && joins ? Bytes() : part->transcript(); !transcript.empty()) {
+        auto opened = formats::readLightcone(std::move(transcript), path.string(), progress);
+        // Without an orderly end, the inputs reach further than the events.
+        if (opened && !(exact && opened->damage)) {
+            return Recording{.trace = std::move(opened->trace),
+                             .states = std::move(opened->states),
+                             .damage = std::move(opened->damage)};
+        }
     }
-    const bool whole = part->repeat(course, progress);
+    if (!plan) {
+        return Error{
+            plan.error().message
+                + ": open it with the release that recorded it, and save it as a .lightcone file",
+            path.string()};
+    }
+    auto recording = repeatFlight(*plan, joins ? &*before : nullptr, *part, progress);
     if (progress.cancelled()) {
         return fail("cancelled");
-    }
-    Recording recording{course.trace(), std::make_shared<mirror::CourseStates>(course.view())};
-    if (!whole) {
-        recording.damage =
-            fmt::format("the file cannot be read after byte {}, so the run ends with event {}",
-                        part->position(), course.trace()->size());
     }
     return recording;
 }

@@ -110,7 +110,7 @@ FlightRecorder::FlightRecorder(WatchSettings settings, const std::string& cluste
 
 FlightRecorder::~FlightRecorder()
 {
-    flush();
+    finishPart();
     if (m_lock) {
         (void)m_files->remove((m_folder / unfinishedName).string());
     }
@@ -126,7 +126,7 @@ void FlightRecorder::record(const mirror::Input& input, const mirror::World& wor
     bool due = !m_part && m_now >= m_nextTry;
     if (m_part) {
         // Each part begins with all states. If they are large, parts are longer.
-        const auto inputBytes = m_part->bytes() - m_part->headBytes();
+        const auto inputBytes = m_part->inputBytes();
         const auto mostEvents = m_settings.partEvents * (inputBytes < m_part->headBytes() ? 4 : 1);
         due = events - m_partBegan >= mostEvents || inputBytes > m_settings.mostBytes / 8;
     }
@@ -151,6 +151,13 @@ void FlightRecorder::flush()
     }
 }
 
+void FlightRecorder::finishPart()
+{
+    if (const auto written = m_part ? m_part->finish() : Result<void>(); !written) {
+        failed(written.error());
+    }
+}
+
 Result<void> FlightRecorder::claimFolder()
 {
     if (auto made = m_files->makeDirectory(m_folder.string()); !made) {
@@ -169,7 +176,7 @@ Result<void> FlightRecorder::claimFolder()
 
 Result<void> FlightRecorder::beginPart(const mirror::World& world)
 {
-    flush();
+    finishPart();
     removeOldest();
     if (!m_part) {
         m_lock.reset(); // somebody may have removed the folder

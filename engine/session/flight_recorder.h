@@ -7,7 +7,7 @@
 
 namespace lightcone::session {
 
-/// Writes the inputs of a live run to a folder of its own, part after part. After an error it tries
+/// Writes a live run to a folder of its own, part after part. After an error it tries
 /// again with a new part. For one thread.
 class FlightRecorder
 {
@@ -30,6 +30,7 @@ public:
 
 private:
     Result<void> beginPart(const mirror::World&);
+    void finishPart();
     Result<void> claimFolder();
     void failed(const Error&);
     void removeOldest() const;

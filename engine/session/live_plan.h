@@ -8,9 +8,15 @@
 
 namespace lightcone::session {
 
+struct LivePlan
+{
+    scenario::PlanPtr plan;
+    bool exact = true; ///< see live::Repetition
+};
+
 /// The plan that repeats real nodes, from what they say about themselves. shapes:
-/// live::watchedShapes() of their build.
-Result<scenario::PlanPtr> livePlan(const std::string& protocolId, std::uint64_t shapes,
-                                   const std::string& software, BytesView encodedParameters);
+/// live::announcedShapes() of their build.
+Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
+                          const std::string& software, BytesView encodedParameters);
 
 } // namespace lightcone::session

@@ -2,6 +2,7 @@
 
 #include "engine/describe/described.h"
 #include "engine/live/clocks.h"
+#include "engine/live/released.h"
 
 #include <utility>
 
@@ -60,10 +61,11 @@ Result<live::ExplorerMessage> LiveSession::NodeConnection::onOpened(const live::
                     + " at that address, found node " + std::to_string(welcome.node.value) + " of "
                     + welcome.protocol);
     }
-    if (welcome.shapes != live::watchedShapes(card)) {
+    if (!live::hasOurTypes(card, welcome.shapes)) {
         return fail("it runs an incompatible build of " + card.id + " (" + welcome.software
                     + "), whose steps this build cannot repeat");
     }
+    m_shapes = welcome.shapes;
     m_wasHeard = true;
     m_lastHeard = m_session->now();
     return live::ExplorerMessage(m_subscription.begin(m_session->now()));
@@ -77,11 +79,15 @@ Result<void> LiveSession::NodeConnection::onNodeMessage(live::NodeMessage& word)
         turn(LiveNode::State::Connected, {});
     }
     if (const auto* terms = std::get_if<live::Terms>(&word)) {
-        Bytes ours;
-        describe::encode(m_session->m_plan->setup->parameters, ours);
-        if (terms->parameters != ours) {
-            return fail("its parameters differ from those of this run; if a member was added, "
-                        "connect again");
+        const auto& plan = *m_session->m_plan;
+        const auto theirs = live::repetitionOf(*plan.protocol, m_shapes, terms->parameters);
+        if (theirs && !theirs->exact) {
+            return fail(
+                "it runs release 0.2, whose steps this build cannot repeat with these parameters");
+        }
+        if (!theirs || theirs->parameters != plan.setup->parameters) {
+            return fail("its parameters differ from those of this run; if a member was added or "
+                        "upgraded, connect again");
         }
         m_status.whyNoFaults = terms->whyNoFaults;
         m_status.whyNoRequests = terms->whyNoRequests;

@@ -30,6 +30,7 @@ private:
     LiveSession* m_session;
     LiveNode m_status;
     mirror::NodeSubscription m_subscription;
+    std::uint64_t m_shapes = 0; ///< what the node has announced
     bool m_wasHeard = false; ///< connected at least once since its process last ended
     Duration m_lastHeard{};
     Duration m_beganAnew{};

@@ -56,6 +56,9 @@ public:
     /// Writes the events up to that one, except for the last few, which wait for more.
     void advance(EventId last);
 
+    /// Writes all events up to that one. Their states follow when their block is full.
+    void flush(EventId last);
+
     /// Writes the rest and completes the file. The error is the stream's.
     Result<void> finish(EventId last);
 

@@ -48,10 +48,15 @@ public:
         });
     }
 
-    Result<void> finish(EventId last)
+    void flush(EventId last)
     {
         advance(last);
         flush();
+    }
+
+    Result<void> finish(EventId last)
+    {
+        flush(last);
         m_states.finish(last);
         putStates();
         if (m_trace->lanes().size() > 0) {
@@ -171,6 +176,11 @@ StateRecorder& LightconeWriter::states()
 void LightconeWriter::advance(EventId last)
 {
     m_work->advance(last);
+}
+
+void LightconeWriter::flush(EventId last)
+{
+    m_work->flush(last);
 }
 
 Result<void> LightconeWriter::finish(EventId last)

@@ -160,7 +160,11 @@ Recording repeatFlight(const LivePlan& plan, FlightReader* before, FlightReader&
         if (course.inputs() == most || course.world().last().value > mostFlightEvents) {
             return false;
         }
-        plan.exact || most ? course.take(input) : audit.take(input, course);
+        if (plan.exact || most) {
+            course.take(input);
+        } else {
+            audit.take(input, course);
+        }
         return !audit.difference();
     };
     if (before != nullptr && !before->forEachInput({.cancelled = progress.cancelled}, take)) {

@@ -1,9 +1,13 @@
 #include "engine/core/output_file.h"
 
+#include "engine/core/held_signals.h"
+
+#include <atomic>
 #include <cerrno>
-#include <cstdlib>
+#include <charconv>
 #include <fcntl.h>
 #include <optional>
+#include <poll.h>
 #include <streambuf>
 #include <sys/stat.h>
 #include <system_error>
@@ -31,6 +35,11 @@ int writeAll(int descriptor, const char* bytes, std::size_t count)
     while (count > 0) {
         const auto written = ::write(descriptor, bytes, count);
         if (written < 0) {
+            if (errno == EAGAIN) { // another program made the descriptor non-blocking
+                pollfd ready{descriptor, POLLOUT, 0};
+                ::poll(&ready, 1, -1);
+                continue;
+            }
             if (errno == EINTR) {
                 continue;
             }
@@ -123,15 +132,49 @@ private:
 
 namespace {
 
-/// Resolves the symbolic links of a path, even if the target does not exist yet. Returns nothing if
-/// the links form a cycle.
+fs::path folderOf(const fs::path& path)
+{
+    return path.has_parent_path() ? path.parent_path() : fs::path(".");
+}
+
+/// Whether the path names an open file of a process: /proc/self/fd/1, /dev/fd/63. The text of such
+/// a link is no path to follow.
+bool namesDescriptor(const fs::path& path)
+{
+    std::error_code error;
+    const auto folder = fs::canonical(folderOf(path), error);
+    return folder.filename() == "fd"
+        && (folder.string().starts_with("/proc/") || folder == "/dev/fd");
+}
+
+/// Opens what such a path names. This process' descriptor is duplicated, which keeps its position
+/// and also works for a socket.
+int openDescriptor(const fs::path& path)
+{
+    std::error_code error;
+    const auto name = path.filename().string();
+    int number = -1;
+    std::from_chars(name.data(), name.data() + name.size(), number);
+    if (!fs::equivalent(folderOf(path), "/proc/self/fd", error)) {
+        return ::open(path.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC);
+    }
+    // A descriptor that closes on exec was not inherited: it is one of the program's own files.
+    if (::fcntl(number, F_GETFD) != 0 || (::fcntl(number, F_GETFL) & O_ACCMODE) == O_RDONLY) {
+        errno = EBADF;
+        return -1;
+    }
+    return ::fcntl(number, F_DUPFD_CLOEXEC, 0);
+}
+
+/// Resolves the symbolic links of a path up to a descriptor, even if the target does not exist yet.
+/// Returns nothing if the links form a cycle.
 std::optional<fs::path> endOfLinks(fs::path path)
 {
     constexpr int mostLinks = 40; // as Linux
     for (int i = 0; i < mostLinks; ++i) {
         std::error_code error;
         const auto next = fs::read_symlink(path, error);
-        if (error) {
+        if (error || namesDescriptor(path)) {
             return path;
         }
         path = next.is_absolute() ? next : path.parent_path() / next;
@@ -167,9 +210,6 @@ public:
         , m_stream(&m_buffer)
     {
     }
-    Inside(const Inside&) = delete;
-    Inside& operator=(const Inside&) = delete;
-    ~Inside() { discard(); }
 
     Result<void> open()
     {
@@ -178,22 +218,23 @@ public:
             return failed("is a symbolic link that leads nowhere");
         }
         m_target = std::move(*target);
-        struct stat old
-        {
-        };
+        Status old{};
         const bool exists = ::stat(m_target.c_str(), &old) == 0;
         if (exists && S_ISDIR(old.st_mode)) {
             return failed("is a folder: expected a file");
         }
-        if (exists && !S_ISREG(old.st_mode)) {
-            m_out.take(::open(m_target.c_str(), O_WRONLY | O_CLOEXEC));
+        m_isDirect = isWrittenDirectly(m_target);
+        if (m_isDirect) {
+            m_out.take(namesDescriptor(m_target) ? openDescriptor(m_target)
+                                                 : ::open(m_target.c_str(), O_WRONLY | O_CLOEXEC));
             return m_out.isOpen() ? Result<void>() : cannotWrite(errno);
         }
         if (exists && ::access(m_target.c_str(), W_OK) != 0) {
             return cannotWrite(errno);
         }
-        m_hasOtherNames = exists && old.st_nlink > 1;
-        return create(exists ? &old : nullptr);
+        m_old = exists ? std::optional(old) : std::nullopt;
+        const auto error = createWithoutName();
+        return error == 0 ? Result<void>() : cannotWrite(error);
     }
 
     std::ostream& stream() { return m_stream; }
@@ -209,86 +250,150 @@ public:
             discard();
             return failed("could not be written");
         }
-        if (m_part.empty()) {
+        if (m_isDirect) {
             const auto error = m_out.close();
             return error == 0 ? Result<void>() : unfinished(error);
         }
-        if (::fsync(m_out.number()) != 0) {
+        Status whole{};
+        if (::fsync(m_out.number()) != 0 || ::fstat(m_out.number(), &whole) != 0) {
             return unfinished(errno);
         }
-        return m_hasOtherNames ? fillOld() : replaceOld();
+        const HeldSignals held;
+        return m_old && m_old->st_nlink > 1 ? fillOld(whole.st_size) : replaceOld(whole.st_size);
     }
 
     void discard()
     {
         m_out.close();
-        if (!m_part.empty()) {
-            ::unlink(m_part.c_str());
-            m_part.clear();
-        }
+        removeHiddenName();
     }
 
 private:
-    Result<void> create(const struct stat* old)
+    using Status = struct stat;
+
+    // The functions that return an int return an errno or 0.
+
+    /// The system removes a file without a name, however the process ends.
+    int createWithoutName()
     {
-        const auto folder = m_target.has_parent_path() ? m_target.parent_path() : fs::path(".");
-        auto name =
-            (folder / ("." + m_target.filename().string().substr(0, 200) + ".XXXXXX")).string();
-        m_out.take(::mkostemp(name.data(), O_CLOEXEC));
-        if (!m_out.isOpen()) {
-            return cannotWrite(errno);
+#ifdef O_TMPFILE
+        m_out.take(::open(folderOf(m_target).c_str(), O_TMPFILE | O_RDWR | O_CLOEXEC, firstMode()));
+        if (m_out.isOpen()) {
+            return inheritRights(m_out);
         }
-        m_part = name;
-        auto mode = old != nullptr ? old->st_mode & 07777 : mode_t{0666};
-        if (old == nullptr) {
-            const auto mask = ::umask(0);
-            ::umask(mask);
-            mode &= ~mask;
-        } else if (::fchown(m_out.number(), old->st_uid, old->st_gid) != 0) {
-            mode &= 0777; // the new owner must not get the old one's special bits
-        }
-        return ::fchmod(m_out.number(), mode) == 0 ? Result<void>() : cannotWrite(errno);
+#endif
+        const HeldSignals held;
+        const auto error = createHidden(m_out);
+        removeHiddenName();
+        return error;
     }
 
-    Result<void> replaceOld()
+    /// Gives the new file a hidden name beside the target. Some file systems can only copy it.
+    int giveHiddenName(off_t size)
     {
-        if (const auto error = m_out.close(); error != 0) {
+        const auto self = "/proc/self/fd/" + std::to_string(m_out.number());
+        const auto link = [&](const char* name) {
+            return ::linkat(AT_FDCWD, self.c_str(), AT_FDCWD, name, AT_SYMLINK_FOLLOW) == 0;
+        };
+        if (takeHiddenName(link) == 0) {
+            return 0;
+        }
+        detail::Descriptor copy;
+        auto error = createHidden(copy);
+        error = error != 0 ? error : copyAll(m_out.number(), copy.number(), size);
+        return error != 0 ? error : copy.close();
+    }
+
+    int createHidden(detail::Descriptor& file)
+    {
+        const auto error = takeHiddenName([&](const char* name) {
+            file.take(::open(name, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, firstMode()));
+            return file.isOpen();
+        });
+        return error != 0 ? error : inheritRights(file);
+    }
+
+    /// Calls make(name) with other names until one is free.
+    template <class Make>
+    int takeHiddenName(Make make)
+    {
+        static std::atomic<unsigned> count{0};
+        const auto stem = "." + m_target.filename().string().substr(0, 200) + "."
+            + std::to_string(::getpid()) + ".";
+        while (true) {
+            auto name = folderOf(m_target) / (stem + std::to_string(count++));
+            if (make(name.c_str())) {
+                m_hidden = std::move(name);
+                return 0;
+            }
+            if (errno != EEXIST) {
+                return errno;
+            }
+        }
+    }
+
+    void removeHiddenName()
+    {
+        if (!m_hidden.empty()) {
+            ::unlink(std::exchange(m_hidden, {}).c_str());
+        }
+    }
+
+    [[nodiscard]] mode_t firstMode() const
+    {
+        return m_old ? 0600 : 0666;
+    }
+
+    [[nodiscard]] int inheritRights(const detail::Descriptor& file) const
+    {
+        if (!m_old) {
+            return 0;
+        }
+        // A new owner must not get the old one's special bits.
+        const mode_t kept =
+            ::fchown(file.number(), m_old->st_uid, m_old->st_gid) == 0 ? 07777 : 0777;
+        return ::fchmod(file.number(), m_old->st_mode & kept) == 0 ? 0 : errno;
+    }
+
+    Result<void> replaceOld(off_t size)
+    {
+        auto error = giveHiddenName(size);
+        error = error != 0 ? error : m_out.close();
+        if (error != 0) {
             return unfinished(error);
         }
-        if (::rename(m_part.c_str(), m_target.c_str()) != 0) {
+        if (::rename(m_hidden.c_str(), m_target.c_str()) != 0) {
             return unfinished(errno);
         }
-        m_part.clear();
+        m_hidden.clear();
         // The rename is durable only after the folder is synced.
-        const auto folder = m_target.has_parent_path() ? m_target.parent_path() : fs::path(".");
-        const detail::Descriptor opened(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+        const detail::Descriptor opened(
+            ::open(folderOf(m_target).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
         if (opened.isOpen()) {
             ::fsync(opened.number());
         }
         return {};
     }
 
-    /// Replacing a file would leave its other hard links with the old content.
-    Result<void> fillOld()
+    /// Replacing a file would leave its other hard links with the old content. The hidden name
+    /// keeps the new content if the copy fails.
+    Result<void> fillOld(off_t size)
     {
-        const detail::Descriptor from(::open(m_part.c_str(), O_RDONLY | O_CLOEXEC));
-        detail::Descriptor to(::open(m_target.c_str(), O_WRONLY | O_CLOEXEC));
-        struct stat whole
-        {
-        };
-        if (!from.isOpen() || !to.isOpen() || ::fstat(from.number(), &whole) != 0) {
+        if (const auto error = giveHiddenName(size); error != 0) {
+            return unfinished(error);
+        }
+        const detail::Descriptor to(::open(m_target.c_str(), O_WRONLY | O_CLOEXEC));
+        if (!to.isOpen()) {
             return unfinished(errno);
         }
         // Reserves the room first, so that a full disk is noticed before the old content changes.
-        const auto reserved = whole.st_size == 0
-                || ::fallocate(to.number(), FALLOC_FL_KEEP_SIZE, 0, whole.st_size) == 0
-            ? 0
-            : errno;
+        const auto reserved =
+            size == 0 || ::fallocate(to.number(), FALLOC_FL_KEEP_SIZE, 0, size) == 0 ? 0 : errno;
         if (reserved != 0 && reserved != EOPNOTSUPP) {
             return unfinished(reserved);
         }
-        if (const auto error = copyAll(from.number(), to.number(), whole.st_size); error != 0) {
-            const auto whereItIs = std::exchange(m_part, {});
+        if (const auto error = copyAll(m_out.number(), to.number(), size); error != 0) {
+            const auto whereItIs = std::exchange(m_hidden, {});
             return failed("could not be written: " + reason(error) + "; the complete new file is "
                           + whereItIs.string());
         }
@@ -308,18 +413,16 @@ private:
 
     Error unfinished(int error)
     {
-        const bool replaces = !m_part.empty();
         discard();
-        std::error_code ignored;
-        return failed(
-            "could not be written: " + reason(error)
-            + (replaces && fs::exists(m_target, ignored) ? "; the old file is unchanged" : ""));
+        return failed("could not be written: " + reason(error)
+                      + (m_old ? "; the old file is unchanged" : ""));
     }
 
     fs::path m_shown; ///< as the caller names it
     fs::path m_target; ///< at the end of its links
-    fs::path m_part; ///< the new file; empty if the target is written directly
-    bool m_hasOtherNames = false;
+    fs::path m_hidden; ///< of the new file, only while signals are held
+    std::optional<Status> m_old; ///< of the file that is replaced
+    bool m_isDirect = false;
     detail::Descriptor m_out;
     detail::DescriptorBuffer m_buffer;
     std::ostream m_stream;
@@ -378,7 +481,14 @@ Result<void> writeFile(const fs::path& path, std::string_view bytes)
 bool isSameFile(const fs::path& a, const fs::path& b)
 {
     std::error_code error;
-    return fs::equivalent(a, b, error) && !error;
+    return fs::is_regular_file(a, error) && fs::equivalent(a, b, error);
+}
+
+bool isWrittenDirectly(const fs::path& path)
+{
+    std::error_code error;
+    const auto target = endOfLinks(path);
+    return target && (namesDescriptor(*target) || fs::is_other(*target, error));
 }
 
 } // namespace lightcone

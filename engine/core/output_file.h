@@ -11,10 +11,10 @@ namespace lightcone {
 
 /// A file that is written completely or not at all.
 ///
-/// The bytes go to a new file in the same folder. finish() writes them to the disk and only then
-/// replaces the old file, whose permissions stay. Until then, and after any error, the old file is
-/// unchanged. A symbolic link stays a link, and all names of a file with several names show the new
-/// content. What is no regular file (a device, a pipe) is written directly.
+/// The bytes go to a new file without a name in the same folder, so that a process that is ended
+/// leaves nothing behind. finish() writes them to the disk and only then replaces the old file,
+/// whose permissions stay. Until then, and after any error, the old file is unchanged. A symbolic
+/// link stays a link, and all names of a file with several names show the new content.
 class OutputFile
 {
 public:
@@ -45,7 +45,11 @@ private:
 /// Writes a whole file in this way.
 Result<void> writeFile(const std::filesystem::path&, std::string_view bytes);
 
-/// Whether both paths lead to one existing file.
+/// Whether both paths lead to one existing regular file.
 bool isSameFile(const std::filesystem::path&, const std::filesystem::path&);
+
+/// Whether the path leads to a pipe, a device or a descriptor (`/proc/self/fd/1`). OutputFile
+/// writes through these, and replaces nothing.
+bool isWrittenDirectly(const std::filesystem::path&);
 
 } // namespace lightcone

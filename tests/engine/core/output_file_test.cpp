@@ -1,13 +1,17 @@
+#include "engine/core/held_signals.h"
 #include "engine/core/output_file.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <array>
 #include <csignal>
+#include <fcntl.h>
 #include <fstream>
 #include <iostream>
 #include <sstream>
 #include <sys/resource.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <thread>
 #include <unistd.h>
@@ -159,6 +163,83 @@ TEST_F(OutputFileTest, KnowsOneFileByTwoNames)
     EXPECT_TRUE(isSameFile(folder / "a", folder / "c"));
     EXPECT_FALSE(isSameFile(folder / "a", folder / "b"));
     EXPECT_FALSE(isSameFile(folder / "a", folder / "none"));
+}
+
+std::string descriptorPath(int number)
+{
+    return "/proc/self/fd/" + std::to_string(number);
+}
+
+TEST_F(OutputFileTest, WritesThroughTheDescriptorOfAPipeOrSocket)
+{
+    for (const bool socket : {false, true}) {
+        std::array<int, 2> ends{};
+        ASSERT_EQ(socket ? ::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()) : ::pipe(ends.data()),
+                  0);
+        EXPECT_TRUE(isWrittenDirectly(descriptorPath(ends[1])));
+        EXPECT_TRUE(writeFile(descriptorPath(ends[1]), "through"));
+        ::close(ends[1]);
+        std::string read(20, ' ');
+        EXPECT_EQ(::read(ends[0], read.data(), read.size()), 7);
+        EXPECT_THAT(read, testing::StartsWith("through"));
+        ::close(ends[0]);
+    }
+}
+
+TEST_F(OutputFileTest, ContinuesTheFileBehindADescriptor)
+{
+    const auto path = folder / "log";
+    const int number = ::open(path.c_str(), O_WRONLY | O_CREAT, 0600);
+    fs::create_symlink(descriptorPath(number), folder / "link");
+    ASSERT_EQ(::write(number, "1", 1), 1);
+    EXPECT_TRUE(writeFile(folder / "link", "2"));
+    ASSERT_EQ(::write(number, "3", 1), 1);
+    ::close(number);
+    EXPECT_EQ(contentOf(path), "123");
+    EXPECT_FALSE(isWrittenDirectly(path));
+    for (const int flags : {O_RDONLY, O_WRONLY | O_CLOEXEC}) {
+        const int own = ::open(path.c_str(), flags);
+        EXPECT_FALSE(writeFile(descriptorPath(own), "4"));
+        ::close(own);
+    }
+    EXPECT_EQ(contentOf(path), "123");
+}
+
+void endWhileWriting(const fs::path& path, int signal)
+{
+    std::signal(signal, SIG_DFL);
+    auto file = OutputFile::open(path);
+    file->stream() << std::string(1 << 20, 'x');
+    std::raise(signal);
+}
+
+TEST_F(OutputFileTest, ASignalLeavesOnlyTheOldFile)
+{
+    ASSERT_TRUE(writeFile(folder / "old", "old"));
+    for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGKILL}) {
+        EXPECT_EXIT(endWhileWriting(folder / "old", signal), testing::KilledBySignal(signal), "");
+        EXPECT_EXIT(endWhileWriting(folder / "new", signal), testing::KilledBySignal(signal), "");
+        EXPECT_EQ(contentOf(folder / "old"), "old");
+        EXPECT_EQ(entries(), 1U);
+    }
+}
+
+void signalAnotherThreadWhileHeld()
+{
+    std::signal(SIGTERM, SIG_DFL);
+    std::signal(SIGHUP, SIG_IGN);
+    const HeldSignals outer;
+    {
+        const HeldSignals inner;
+        std::thread([] { std::raise(SIGTERM); }).join();
+        std::raise(SIGHUP);
+    }
+    std::cerr << "went on";
+}
+
+TEST(HeldSignals, EndTheProcessAfterTheLastHolder)
+{
+    EXPECT_EXIT(signalAnotherThreadWhileHeld(), testing::KilledBySignal(SIGTERM), "went on");
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "engine/picture/svg.h"
 
+#include "engine/describe/printable.h"
 #include "engine/picture/marks.h"
 
 #include <algorithm>
@@ -30,12 +31,12 @@ std::string number(double value)
     return text == "-0" ? "0" : text;
 }
 
-/// Escapes a text for XML. Control characters that XML 1.0 does not allow are replaced.
+/// Escapes a text for XML. Control characters and all else that XML 1.0 forbids become U+FFFD.
 std::string escaped(std::string_view text)
 {
     std::string out;
-    for (const char each : text) {
-        switch (each) {
+    describe::forEachCharacter(text, [&](char32_t point, std::string_view bytes) {
+        switch (point) {
         case '&':
             out += "&amp;";
             break;
@@ -48,14 +49,20 @@ std::string escaped(std::string_view text)
         case '"':
             out += "&quot;";
             break;
+        case '\t':
+        case '\n':
+            out += bytes;
+            break;
         default:
-            if (static_cast<unsigned char>(each) < 0x20 && each != '\t' && each != '\n') {
-                out += "\xEF\xBF\xBD";
+            if (describe::isControlPoint(point) || point == 0xFFFE || point == 0xFFFF) {
+                out += describe::replacementCharacter;
+            } else if (describe::endsLine(point)) {
+                out += ' ';
             } else {
-                out += each;
+                out += bytes;
             }
         }
-    }
+    });
     return out;
 }
 

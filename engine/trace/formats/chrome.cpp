@@ -1,3 +1,4 @@
+#include "engine/describe/printable.h"
 #include "engine/describe/to_value.h"
 #include "engine/trace/field_finder.h"
 #include "engine/trace/formats/wording.h"
@@ -19,7 +20,7 @@ namespace {
 
 std::string jsonText(std::string_view text)
 {
-    return boost::json::serialize(boost::json::string(text));
+    return describe::printable(boost::json::serialize(boost::json::string(text)));
 }
 
 /// Microseconds, exact to the nanosecond.

@@ -1,5 +1,6 @@
 #include "engine/describe/csv.h"
 
+#include "engine/describe/printable.h"
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/time_of_day.h"
@@ -23,11 +24,11 @@ Result<void> writeCsv(const Excerpt& asked, std::ostream& out)
         const auto what = !tag.empty()                 ? tag
             : event.payload && !Wording::isText(event) ? std::string(event.payload->name())
                                                        : std::string{};
-        out << fmt::format(
+        out << describe::printable(fmt::format(
             "{},{},{},{},{},{},{},{},{},{}", id.value, event.at.time_since_epoch().count(),
             kindName(event.kind), csvField(node(event.node)), csvField(node(event.peer)),
             event.cause ? std::to_string(event.cause.value) : "", wording.detail(event),
-            csvField(wording.request(event)), csvField(what), csvField(wording.whole(event)));
+            csvField(wording.request(event)), csvField(what), csvField(wording.whole(event))));
         const auto time = timeOfDay(beginning, event.at);
         out << (beginning ? "," : "") << (time ? toIso(*time) : "") << "\r\n";
     });

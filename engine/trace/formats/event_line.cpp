@@ -1,5 +1,6 @@
 #include "engine/trace/formats/event_line.h"
 
+#include "engine/describe/printable.h"
 #include "engine/trace/time_of_day.h"
 
 #include <fmt/format.h>
@@ -31,9 +32,10 @@ std::string eventLine(const Trace& trace, EventId id, const Wording& wording)
         what += part.empty() ? "" : " " + part;
     }
     const auto time = timeOfDay(beginningOf(trace), event.at);
-    return fmt::format("{:>7} {:>12}{}  {:<10}  {}{}", fmt::format("#{}", id.value),
-                       toText(event.at), time ? "  " + toIso(*time) : "", ends(event, wording),
-                       what, event.cause ? fmt::format("  because #{}", event.cause.value) : "");
+    return describe::printableLine(
+        fmt::format("{:>7} {:>12}{}  {:<10}  {}{}", fmt::format("#{}", id.value), toText(event.at),
+                    time ? "  " + toIso(*time) : "", ends(event, wording), what,
+                    event.cause ? fmt::format("  because #{}", event.cause.value) : ""));
 }
 
 } // namespace lightcone::trace::formats

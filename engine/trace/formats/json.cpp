@@ -1,5 +1,6 @@
 #include "engine/describe/json.h"
 
+#include "engine/describe/printable.h"
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/time_of_day.h"
@@ -76,7 +77,7 @@ Result<void> writeJson(const Excerpt& asked, std::ostream& out)
     const auto& about = excerpt.trace->about();
     const Wording wording(about);
     out << "{\"format\":\"lightcone\",\"version\":1,\n\"about\":"
-        << json::serialize(aboutOf(about, wording)) << ",\n\"events\":[";
+        << describe::printable(json::serialize(aboutOf(about, wording))) << ",\n\"events\":[";
     bool first = true;
     const auto beginning = beginningOf(*excerpt.trace);
     auto written = forEachAsked(excerpt, out, [&](EventId id, const Event& event) {
@@ -84,7 +85,7 @@ Result<void> writeJson(const Excerpt& asked, std::ostream& out)
         if (const auto time = timeOfDay(beginning, event.at)) {
             object["timeOfDay"] = toIso(*time);
         }
-        out << (first ? "\n" : ",\n") << json::serialize(object);
+        out << (first ? "\n" : ",\n") << describe::printable(json::serialize(object));
         first = false;
     });
     out << "\n]}\n";

@@ -1,7 +1,10 @@
+#include "engine/describe/printable.h"
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/index.h"
 
+#include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <map>
 
@@ -9,37 +12,41 @@ namespace lightcone::trace::formats {
 
 namespace {
 
-/// Replaces characters that Mermaid would read as syntax by entities.
-std::string escaped(const std::string& text)
+/// Whether Mermaid would act on a word that begins here, also in the middle of a text.
+bool beginsMermaidWord(std::string_view rest, bool isFirst)
 {
+    constexpr std::array<std::string_view, 3> wraps{":", "wrap:", "nowrap:"};
+    // After "style" and "classDef", Mermaid takes an entity for a colour and drops its semicolon.
+    return rest.starts_with("style") || rest.starts_with("classDef")
+        || (isFirst
+            && std::ranges::any_of(wraps, [&](auto word) { return rest.starts_with(word); }));
+}
+
+/// Replaces characters that Mermaid would read as syntax by entities.
+std::string escaped(const std::string& given)
+{
+    // $$ begins a formula and ` Markdown. The last two stand for entities while Mermaid draws.
+    constexpr std::u32string_view marks = U"#;%$`\uFB02\u00B6";
+    const auto text = describe::asUtf8(given);
+    std::string_view rest = text;
     std::string out;
-    for (const char c : text) {
-        switch (c) {
-        case '#':
-            out += "#35;";
-            break;
-        case ';':
-            out += "#59;";
-            break;
-        case '%':
-            out += "#37;";
-            break;
-        case '<':
-            out += "#lt;";
-            break;
-        case '>':
-            out += "#gt;";
-            break;
-        case '\r':
-            break;
-        case '\n':
-            out += "<br/>";
-            break;
-        default:
-            out += c;
+    describe::forEachCharacter(text, [&](char32_t point, std::string_view bytes) {
+        const bool isFirst = out.find_first_not_of(" \t") == std::string::npos;
+        if (describe::endsLine(point)) {
+            out += rest.starts_with("\r\n") ? "" : "<br/>";
+        } else if (point == '<' || point == '>') {
+            out += point == '<' ? "#lt;" : "#gt;";
+        } else if (marks.find(point) != std::u32string_view::npos
+                   || beginsMermaidWord(rest, isFirst)) {
+            out += fmt::format("#{};", static_cast<std::uint32_t>(point));
+        } else if (point == 0xFFFE || point == 0xFFFF) {
+            out += describe::replacementCharacter; // Mermaid draws XML, which forbids them
+        } else {
+            out += describe::printable(bytes);
         }
-    }
-    return out.empty() ? "#32;" : out;
+        rest.remove_prefix(bytes.size());
+    });
+    return out.find_first_not_of(" \t") == std::string::npos ? "#32;" : out;
 }
 
 class Diagram

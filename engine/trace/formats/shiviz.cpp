@@ -1,3 +1,4 @@
+#include "engine/describe/printable.h"
 #include "engine/trace/causality.h"
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/formats/writers.h"
@@ -20,24 +21,31 @@ namespace {
 /// In pasted text it ignores them.
 constexpr std::string_view opening = "\n\n";
 
-/// ShiViz takes the text before the first blank as a host's name.
-std::string host(std::string name)
+/// What `\s` matches in JavaScript.
+bool isScriptBlank(char32_t point)
 {
-    for (auto& c : name) {
-        if (static_cast<unsigned char>(c) <= ' ') {
-            c = '_';
-        }
-    }
-    return name.empty() ? "_" : name;
+    constexpr std::u32string_view others = U" \t\u00A0\u1680\u202F\u205F\u3000\uFEFF";
+    return describe::endsLine(point) || (point >= 0x2000 && point <= 0x200A)
+        || others.find(point) != std::u32string_view::npos;
 }
 
-std::string oneLine(std::string text)
+/// ShiViz takes the text before the first blank as a host's name.
+std::string host(const std::string& name)
 {
-    for (auto& c : text) {
-        if (c == '\n' || c == '\r') {
-            c = ' ';
-        }
-    }
+    std::string out;
+    describe::forEachCharacter(name, [&](char32_t point, std::string_view bytes) {
+        out += isScriptBlank(point) || describe::isControlPoint(point) ? "_" : bytes;
+    });
+    return out.empty() ? "_" : out;
+}
+
+std::string oneLine(const std::string& given)
+{
+    std::string text;
+    describe::forEachCharacter(given, [&](char32_t point, std::string_view bytes) {
+        text += describe::endsLine(point) ? " " : bytes;
+    });
+    text = describe::printable(text);
     // ShiViz would read "lets {n5} catch up" as a host and its clock.
     if (const auto blank = text.find(" {"); blank != std::string::npos && blank == text.find(' ')) {
         text.insert(blank, " ");

@@ -112,6 +112,17 @@ TEST(Svg, TextsAreEscaped)
     EXPECT_NE(svg.find("<title>&lt;title&gt;</title>"), std::string::npos);
 }
 
+TEST(Svg, HasOnlyWhatXmlAllows)
+{
+    const std::string text = "a\uFFFFz\uFFFEz\xFFz\xED\xA0\x80z\xC2\x9Bz\U0001F600";
+    Drawing drawing;
+    drawing.add(TextItem{{0, 0}, text});
+    const auto svg = toSvg(drawing, palette(), text);
+    const std::string shown = ">a\uFFFDz\uFFFDz\uFFFDz\uFFFD\uFFFD\uFFFDz\uFFFDz\U0001F600</";
+    EXPECT_NE(svg.find(shown + "text>"), std::string::npos);
+    EXPECT_NE(svg.find(shown + "title>"), std::string::npos);
+}
+
 TEST(Svg, EverySignCanBeWritten)
 {
     Drawing drawing;

@@ -1,4 +1,6 @@
+#include "engine/describe/utf8.h"
 #include "engine/trace/causality.h"
+#include "engine/trace/formats/event_line.h"
 #include "engine/trace/formats/format.h"
 #include "engine/trace/formats/wording.h"
 #include "tests/support/example_run.h"
@@ -439,6 +441,68 @@ TEST(MermaidFormat, UsesOnlyValidStatements)
             delivered += event.kind == Kind::Deliver ? 1 : 0;
         });
         EXPECT_EQ(arrows, delivered);
+    }
+}
+
+/// One note of a node with this name.
+std::unique_ptr<Trace> traceOfNote(const std::string& text, const std::string& name = "first")
+{
+    auto about = synthetic::Example().trace()->about();
+    about.members[0].name = name;
+    auto trace = std::make_unique<Trace>(about);
+    Event event;
+    event.kind = Kind::Note;
+    event.node = NodeId(1);
+    event.payload = node::makePayload(node::Text{text});
+    trace->record(EventId(1), event);
+    return trace;
+}
+
+TEST(Formats, WriteNoControlCharacters)
+{
+    const std::vector<std::string> marks{"\x1B",     "\a",       "\f",     "\x7F",
+                                         "\xC2\x9B", "\xC2\x85", "\u2028", "\u2029"};
+    std::string text = "a";
+    for (const auto& mark : marks) {
+        text += mark + "z";
+    }
+    const auto trace = traceOfNote(text + "\xFF\rz", text + "\xFF");
+    std::vector<std::string> results{eventLine(*trace, EventId(1), Wording(trace->about()))};
+    for (const auto& format : formats()) {
+        results.push_back(written(format.name, *trace));
+    }
+    for (const auto& result : results) {
+        EXPECT_EQ(describe::asUtf8(result), result);
+        EXPECT_THAT(result, testing::Not(testing::HasSubstr("\rz")));
+        for (const auto& mark : marks) {
+            EXPECT_THAT(result, testing::Not(testing::HasSubstr(mark)));
+        }
+    }
+    const auto row = json::parse(written("json", *traceOfNote(text))).at("events").at(0);
+    EXPECT_EQ(row.at("payload").at("text").as_string(), text);
+    EXPECT_NO_THROW((void)json::parse(written("chrome", *trace)));
+}
+
+TEST(Formats, KeepAnEventInItsLine)
+{
+    const auto trace = traceOfNote("one\ntwo\u2028three", "a\u00A0b\u3000c");
+    EXPECT_EQ(written("shiviz", *trace), "\n\none two three\na_b_c {\"a_b_c\":1}\n");
+    EXPECT_THAT(eventLine(*trace, EventId(1), Wording(trace->about())),
+                testing::EndsWith("one\\ntwo\\u2028three"));
+}
+
+TEST(MermaidFormat, KeepsMarksAsText)
+{
+    for (const auto& [text, expected] : std::vector<std::pair<std::string, std::string>>{
+             {"$$x^2$$", "#36;#36;x^2#36;#36;"},
+             {"`a`", "#96;a#96;"},
+             {" wrap: wrap: a", " #119;rap: wrap: a"},
+             {"style:#1", "#115;tyle:#35;1"},
+             {"\uFB02\u00B0lt\u00B6\u00DF", "#64258;\u00B0lt#182;\u00DF"},
+             {"a\r\nb\u2028c\uFFFF", "a<br/>b<br/>c\uFFFD"},
+             {" ", "#32;"}}) {
+        EXPECT_THAT(written("mermaid", *traceOfNote(text)),
+                    testing::EndsWith("Note over n1: " + expected + "\n"));
     }
 }
 

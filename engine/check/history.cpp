@@ -9,6 +9,26 @@
 
 namespace lightcone::checking {
 
+namespace {
+
+/// Whether a text without its quotes would look like another value: 7, nil, :a, [1], or none.
+bool needsQuotes(const std::string& text)
+{
+    if (text.empty() || text == "nothing" || text.front() == ' ' || text.back() == ' '
+        || text.find_first_of("\t\r\n") != std::string::npos) {
+        return true;
+    }
+    edn::Reader reader(text);
+    const auto value = reader.next();
+    if (!value || !*value || (*value)->kind == edn::Kind::Symbol) {
+        return false;
+    }
+    const auto more = reader.next();
+    return more && !*more;
+}
+
+} // namespace
+
 std::size_t History::invoke(Operation operation)
 {
     operation.invoked = m_places++;
@@ -104,6 +124,9 @@ std::string shown(const Datum& datum)
         return "nothing";
     }
     auto text = plain(*datum);
+    if (datum->view().starts_with('"') && needsQuotes(text)) {
+        text = datum->str();
+    }
     if (text.size() <= most) {
         return text;
     }
@@ -118,7 +141,7 @@ std::string describe(const Operation& operation)
 {
     auto text = operation.name.str();
     if (!operation.key.empty()) {
-        text += " " + plain(operation.key);
+        text += " " + shown(operation.key);
     }
     switch (operation.action) {
     case Action::Read:

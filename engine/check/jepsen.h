@@ -1,11 +1,13 @@
 #pragma once
 
 #include "engine/check/history.h"
+#include "engine/check/time_order.h"
 #include "engine/core/error.h"
 #include "engine/describe/text_source.h"
 
 #include <ostream>
 #include <string_view>
+#include <vector>
 
 namespace lightcone::checking {
 
@@ -13,8 +15,9 @@ namespace lightcone::checking {
 /// (`#jepsen.history.Op{…}`) or in JSON, or the lines of `history.txt` and `jepsen.log`. A process
 /// has a number or a name. The nemesis' lines become marks. After `:info` a process does not
 /// continue. Keys are `[key value]`, as Jepsen's independent generator writes them, or `:key`. The
-/// error has line and column.
-Result<History> readJepsen(describe::TextSource);
+/// error has line and column. The history has the order of the lines; `times` gets what `:time`
+/// says.
+Result<History> readJepsen(describe::TextSource, std::vector<WrittenTimes>* times = nullptr);
 Result<History> readJepsen(std::string_view text);
 
 /// Writes the history as Jepsen does, one operation map in each line. A Cas or Delete that missed

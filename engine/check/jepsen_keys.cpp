@@ -11,22 +11,9 @@ namespace {
 using edn::Kind;
 using edn::Value;
 
-bool isSequence(const Value& value)
-{
-    return value.kind == Kind::Vector || value.kind == Kind::List;
-}
-
 bool isPairOf(const Value* value)
 {
     return value != nullptr && isSequence(*value) && value->children.size() == 2;
-}
-
-/// The pair in a tagged tuple of Jepsen's independent generator, or the value itself.
-const Value* untagged(const Value* value)
-{
-    const bool tuple = value != nullptr && value->kind == Kind::Tagged
-        && value->text.starts_with("jepsen.independent");
-    return tuple ? &value->children.front() : value;
 }
 
 /// Whether the operation contains nothing but its key.
@@ -57,6 +44,18 @@ bool hasList(const Value& value)
 }
 
 } // namespace
+
+bool isSequence(const Value& value)
+{
+    return value.kind == Kind::Vector || value.kind == Kind::List;
+}
+
+const Value* untagged(const Value* value)
+{
+    const bool tuple = value != nullptr && value->kind == Kind::Tagged
+        && value->text.starts_with("jepsen.independent");
+    return tuple ? &value->children.front() : value;
+}
 
 Datum datumOf(const Value* value)
 {
@@ -173,8 +172,6 @@ bool JepsenKeys::takeKey(Operation& operation, Looks looks)
     const auto named = std::exchange(operation.found, {});
     if (!isPair(looks.asked)) {
         operation.key = *named;
-    } else if (operation.key != *named) {
-        operation.value = joined(*named, operation.value);
     }
     return true;
 }
@@ -210,6 +207,12 @@ Result<void> JepsenKeys::settle(History& history) const
         }
         if (!keyed || operation.action == Action::Other) {
             join(operation, looks);
+        } else if (isPair(looks.asked) && isPair(looks.answered)
+                   && operation.key != *operation.found) {
+            return fail("expected an answer about the key " + operation.key.str()
+                            + ", for which line " + std::to_string(operation.line)
+                            + " asked, found one about " + operation.found->str(),
+                        operation.lineEnded);
         } else if (!takeKey(operation, looks) && !saysNothing(operation)) {
             return fail("expected [key value] as the :value of this operation, because others of "
                         "the history have keys, found "

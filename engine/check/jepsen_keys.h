@@ -10,6 +10,11 @@
 
 namespace lightcone::checking {
 
+bool isSequence(const edn::Value&);
+
+/// The pair in a tagged tuple of Jepsen's independent generator, or the value itself.
+const edn::Value* untagged(const edn::Value*);
+
 /// Nothing for nil and for an absent value.
 Datum datumOf(const edn::Value*);
 
@@ -26,8 +31,15 @@ public:
     /// The answer to an ok operation, for History::end().
     Datum answer(Operation&, std::size_t place, const edn::Value* value);
 
-    /// Decides after the last operation. The error names an operation without a key.
+    /// Decides after the last operation. The error names an operation without a key, or one whose
+    /// answer has another key.
     Result<void> settle(History&) const;
+
+    /// Whether the value has the form [key value].
+    [[nodiscard]] static bool mayHaveKey(Action action, const edn::Value& value)
+    {
+        return isPair(lookOf(action, &value));
+    }
 
 private:
     /// The form of a `:value`.

@@ -1,6 +1,7 @@
 #include "engine/check/jepsen_log.h"
 
 #include "engine/check/edn_characters.h"
+#include "engine/check/jepsen_words.h"
 
 #include <algorithm>
 #include <array>
@@ -43,6 +44,11 @@ std::optional<LoggedOperation> operationIn(std::string_view line)
     }
 }
 
+bool tellsValues(Action action)
+{
+    return action == Action::Read || action == Action::Transaction;
+}
+
 } // namespace
 
 JepsenLog::JepsenLog(describe::TextSource source)
@@ -50,16 +56,29 @@ JepsenLog::JepsenLog(describe::TextSource source)
 {
 }
 
-bool JepsenLog::isIn(std::string_view text)
+bool JepsenLog::mayBeginWith(std::string_view text)
 {
+    const bool binary = text.find('\0') != std::string_view::npos;
+    std::optional<char> first; // of what is no comment and opens no sequence
     while (!text.empty()) {
         const auto line = text.substr(0, text.find('\n'));
         if (operationIn(line)) {
             return true;
         }
+        const auto at = line.find_first_not_of(" \t\r,[(");
+        if (!first && at != std::string_view::npos && line[at] != ';') {
+            first = line[at];
+        }
         text.remove_prefix(std::min(text.size(), line.size() + 1));
     }
-    return false;
+    return !binary && first && *first != '{' && *first != '#';
+}
+
+bool JepsenLog::hasLoggerLine(std::string_view text)
+{
+    constexpr std::array<std::string_view, 5> levels{"DEBUG", "INFO", "WARN", "ERROR", "FATAL"};
+    return std::ranges::any_of(
+        levels, [&](std::string_view level) { return text.find(level) != std::string_view::npos; });
 }
 
 Result<std::optional<std::string_view>> JepsenLog::nextLine()
@@ -120,8 +139,12 @@ Result<std::optional<Value>> JepsenLog::next()
         add("type", {Kind::Keyword, std::string(logged->type)});
         edn::Reader fields(logged->rest);
         for (const auto* key : {"f", "value"}) {
-            // A value that is not EDN, such as the text of an exception, is kept as text only.
+            // What is not EDN, such as the text of an exception, is left out, but not an answer.
             auto field = fields.next();
+            if (!field && logged->type == "ok" && !nemesis && map.find("f") != nullptr
+                && tellsValues(actionOf(map.find("f")->text))) {
+                return fail(field.error().message, m_line);
+            }
             if (!field || !*field) {
                 break;
             }

@@ -18,8 +18,12 @@ class JepsenLog
 public:
     explicit JepsenLog(describe::TextSource source);
 
-    /// Whether a text has such a line.
-    static bool isIn(std::string_view text);
+    /// Whether a text has such a line, or may have one later: it is neither binary nor opens a map
+    /// or a sequence of maps.
+    static bool mayBeginWith(std::string_view text);
+
+    /// Whether a text has a line with a logger's level, such as INFO.
+    static bool hasLoggerLine(std::string_view text);
 
     /// The next operation as a map of the history; nothing at the end.
     Result<std::optional<edn::Value>> next();

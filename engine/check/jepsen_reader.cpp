@@ -1,5 +1,6 @@
 #include "engine/check/edn.h"
 #include "engine/check/jepsen.h"
+#include "engine/check/jepsen_answers.h"
 #include "engine/check/jepsen_keys.h"
 #include "engine/check/jepsen_log.h"
 #include "engine/check/jepsen_words.h"
@@ -31,6 +32,16 @@ std::optional<std::int64_t> integer(const Value* value)
     const auto* end = value->text.data() + value->text.size();
     const auto [rest, error] = std::from_chars(value->text.data(), end, number);
     return error == std::errc{} && rest == end ? std::optional(number) : std::nullopt;
+}
+
+/// NaN for what is no number.
+double timeOf(const Value* value)
+{
+    auto time = WrittenTimes().began;
+    if (value != nullptr && (value->kind == Kind::Integer || value->kind == Kind::Real)) {
+        std::from_chars(value->text.data(), value->text.data() + value->text.size(), time);
+    }
+    return time;
 }
 
 /// A keyword, or a text, as JSON has it.
@@ -90,7 +101,8 @@ public:
             return client.error();
         }
         const auto* time = map.find("time");
-        const HistoryLine happening{map, Instant(Duration(integer(time).value_or(0)))};
+        const HistoryLine happening{map, Instant(Duration(integer(time).value_or(0))),
+                                    timeOf(time)};
         if (!*client) {
             m_history.mark(happening.at, edn::toText(map));
             return {};
@@ -107,10 +119,13 @@ public:
                                      : end(happening, **client, *type, f->text);
     }
 
-    Result<History> finish()
+    Result<History> finish(std::vector<WrittenTimes>* times)
     {
         if (const auto keyed = m_keys.settle(m_history); !keyed) {
             return keyed.error();
+        }
+        if (times != nullptr) {
+            *times = std::move(m_times);
         }
         return std::move(m_history);
     }
@@ -120,11 +135,13 @@ private:
     {
         const Value& map;
         Instant at;
+        double time;
     };
 
     struct Process
     {
         std::optional<std::size_t> under{}; ///< the running operation
+        JepsenQuestion question{}; ///< of the running operation
         std::size_t retired = 0; ///< the line after which it must not continue
     };
 
@@ -188,6 +205,8 @@ private:
         if (const auto asked = m_keys.ask(operation, map); !asked) {
             return asked.error();
         }
+        process.question = JepsenQuestion(operation.action, map);
+        m_times.push_back({.began = happening.time});
         process.under = m_history.invoke(std::move(operation));
         return {};
     }
@@ -215,12 +234,21 @@ private:
         }
         process.under.reset();
         operation.lineEnded = map.line;
+        m_times[place].ended = happening.time;
         const auto* error = map.find("error");
         operation.error = error != nullptr ? edn::toText(*error) : "";
         const auto* found = map.find("found");
         const bool missed = type == Type::Fail && error != nullptr
             && (operation.action == Action::Cas || operation.action == Action::Delete)
             && (error->isKeyword("mismatch") || error->isKeyword("not-found"));
+        const auto misfit =
+            type == Type::Ok || missed ? process.question.misfitOf(map) : std::nullopt;
+        if (misfit) {
+            return at(map,
+                      "expected the answer to :" + f + " " + misfit->expected + ", which " + who()
+                          + " began at line " + std::to_string(operation.line) + ", found "
+                          + misfit->found);
+        }
         if (missed && (found != nullptr || error->isKeyword("not-found"))) {
             m_history.miss(place, happening.at, datumOf(found));
         } else if (type == Type::Info) {
@@ -240,13 +268,14 @@ private:
 
     JepsenKeys m_keys;
     History m_history;
+    std::vector<WrittenTimes> m_times; ///< by operation
     std::map<std::uint64_t, Process> m_processes;
     std::map<std::string, std::uint64_t> m_names;
 };
 
 /// Collects the values of next() until it returns nothing.
 template <class Source>
-Result<History> gatherFrom(Source& source)
+Result<History> gatherFrom(Source& source, std::vector<WrittenTimes>* times)
 {
     Gathering gathering;
     while (true) {
@@ -255,7 +284,7 @@ Result<History> gatherFrom(Source& source)
             return value.error();
         }
         if (!*value) {
-            return gathering.finish();
+            return gathering.finish(times);
         }
         const auto map = mapOf(std::move(**value));
         if (!map) {
@@ -267,23 +296,44 @@ Result<History> gatherFrom(Source& source)
     }
 }
 
-} // namespace
-
-Result<History> readJepsen(describe::TextSource source)
+Result<History> gatherMaps(describe::TextSource source, std::vector<WrittenTimes>* times)
 {
-    const auto beginning = source.peek();
-    if (!beginning) {
-        return beginning.error();
-    }
-    if (JepsenLog::isIn(*beginning)) {
-        JepsenLog log(std::move(source));
-        return gatherFrom(log);
-    }
     edn::Reader reader(std::move(source));
     if (const auto entered = reader.enter(); !entered) {
         return entered.error();
     }
-    return gatherFrom(reader);
+    return gatherFrom(reader, times);
+}
+
+bool beginsWithOperationMap(std::string_view text)
+{
+    edn::Reader reader(text);
+    auto first = reader.enter() ? reader.next() : fail({});
+    const auto map = first && *first ? mapOf(std::move(**first)) : fail({});
+    return map && map->find("process") != nullptr;
+}
+
+} // namespace
+
+Result<History> readJepsen(describe::TextSource source, std::vector<WrittenTimes>* times)
+{
+    const auto peeked = source.peek();
+    if (!peeked) {
+        return peeked.error();
+    }
+    if (beginsWithOperationMap(*peeked) || !JepsenLog::mayBeginWith(*peeked)) {
+        return gatherMaps(std::move(source), times);
+    }
+    const std::string beginning(*peeked);
+    JepsenLog log(std::move(source));
+    auto history = gatherFrom(log, times);
+    if (!history || !history->operations().empty() || !history->marks().empty()) {
+        return history;
+    }
+    if (JepsenLog::hasLoggerLine(beginning)) {
+        return fail("this log has no operations: expected lines like '0 :invoke :read nil'");
+    }
+    return gatherMaps(describe::TextSource::of(beginning), times); // says what is wrong, and where
 }
 
 Result<History> readJepsen(std::string_view text)

@@ -2,6 +2,7 @@
 
 #include "engine/check/models.h"
 #include "engine/check/subject.h"
+#include "engine/describe/utf8.h"
 
 #include <algorithm>
 #include <map>
@@ -188,6 +189,29 @@ bool tells(const Operation& operation)
     return operation.ending == Ending::Ok && (operation.missed || !changesBlindly);
 }
 
+/// A symbol looks like a text, and long values are shortened. This shows where such values differ.
+std::string hiddenDifference(const Operation& culprit, const std::vector<Datum>& couldHold)
+{
+    const auto& seen = culprit.missed   ? culprit.found
+        : culprit.action == Action::Cas ? culprit.expected
+                                        : culprit.value;
+    for (const auto& value : couldHold) {
+        if (!seen || !value || value == seen || shown(value) != shown(seen)) {
+            continue;
+        }
+        const auto one = seen->view();
+        const auto same =
+            static_cast<std::size_t>(std::ranges::mismatch(one, value->view()).in1 - one.begin());
+        const auto from = describe::utf8Prefix(one, same).size();
+        const auto rest = [&](std::string_view text) {
+            return (from == 0 ? "" : "…")
+                + std::string(describe::utf8Prefix(text.substr(from), 20));
+        };
+        return " (they differ: " + rest(one) + " is not " + rest(value->view()) + ")";
+    }
+    return {};
+}
+
 } // namespace
 
 const KeyJudgement* Judgement::worst(const History& history) const
@@ -288,7 +312,7 @@ std::string sentence(const History& history, const KeyJudgement& key)
     const auto& culprit = history.operations()[*key.culprit];
     const bool mutex = culprit.action == Action::Acquire || culprit.action == Action::Release;
     const auto what = describe(culprit);
-    const auto thing = !key.key.empty() ? plain(key.key)
+    const auto thing = !key.key.empty() ? shown(key.key)
         : mutex                         ? std::string("the mutex")
                                         : std::string("the register");
     std::string could;
@@ -300,7 +324,8 @@ std::string sentence(const History& history, const KeyJudgement& key)
     if (could.empty()) {
         return what + " has no place in any order of the operations on " + thing;
     }
-    return what + ", where " + thing + " could only have " + (mutex ? "been " : "held ") + could;
+    return what + ", where " + thing + " could only have " + (mutex ? "been " : "held ") + could
+        + hiddenDifference(culprit, key.couldHold);
 }
 
 } // namespace lightcone::checking

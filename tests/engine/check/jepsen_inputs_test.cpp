@@ -174,5 +174,108 @@ TEST(JepsenInputs, AVerdictNeedsAnAnswer)
     EXPECT_FALSE(saysWhatItHeld(*written));
 }
 
+/// The error for one operation with this question and this answer; empty if there is none.
+std::string errorOfAnswer(const std::string& f, const std::string& asked, const std::string& answer)
+{
+    const auto history =
+        readJepsen("{:process 4 :type :invoke :f :" + f + " :value " + asked
+                   + "}\n{:process 4 :type :ok :f :" + f + " :value " + answer + "}");
+    return history ? "" : history.error().text();
+}
+
+struct Exchange
+{
+    const char* f;
+    const char* asked;
+    const char* answer;
+};
+
+TEST(JepsenInputs, AnAnswerToAnotherQuestionIsNamed)
+{
+    EXPECT_EQ(errorOfAnswer("write", "3", "4"),
+              "line 2, column 1: expected the answer to :write 3, which process 4 began at line 1, "
+              "found 4");
+    for (const auto& [f, asked, answer] :
+         std::vector<Exchange>{{"txn", "[[:r :a nil]]", "[[:w :a 2]]"},
+                               {"txn", "[[:r :a nil]]", "[[:r :b 2]]"},
+                               {"txn", "[[:w :a 1]]", "[[:w :a 2]]"},
+                               {"txn", "[[:r :a nil] [:w :b 1]]", "[[:w :b 1]]"},
+                               {"txn", "[[:r :a nil] [:w :b 1]]", "[[:w :b 1] [:r :a 1]]"},
+                               {"txn", "[[:w :b 1]]", "[[:w :b 1] [:w :c 1]]"},
+                               {"txn", "[[:r :a nil]]", "nil"},
+                               {"txn", "[1 [[:r :a nil]]]", "[2 [[:r :a 1]]]"},
+                               {"txn", "[1 [[:r :a nil]]]", "[1 [[:r :b 1]]]"},
+                               {"read", "[:a nil]", "[:b nil]"},
+                               {"read", "nil :key :a", "1 :key :b"},
+                               {"write", "[:a 1]", "[:b 1]"},
+                               {"write", "[:a 1]", "[:a \"1\"]"},
+                               {"write", "nil", "1"},
+                               {"cas", "[1 2]", "[1 3]"},
+                               {"cas", "[1 2]", "false"},
+                               {"cas", "[:a [1 2]]", "[:b [1 2]]"},
+                               {"append", "[:a 1]", "[:a 2]"},
+                               {"delete", "[:a nil]", "[:b nil]"},
+                               {"acquire", "[:a nil]", "[:b nil]"}}) {
+        EXPECT_THAT(errorOfAnswer(f, asked, answer),
+                    testing::AllOf(testing::StartsWith("line 2"), HasSubstr("line 1")))
+            << f << " " << asked << " " << answer;
+    }
+}
+
+TEST(JepsenInputs, AnAnswerMayBeShortOrSpelledOtherwise)
+{
+    for (const auto& [f, asked, answer] :
+         std::vector<Exchange>{{"txn", "[[:r :a nil] [:w :b 1]]", "([:read :a 5] [:write :b 1])"},
+                               {"txn", "[[:w :b 1]]", "nil"},
+                               {"txn", "[1 [[:r :a nil]]]", "[1 [[:r :a 1]]]"},
+                               {"read", "[:a nil]", "5"},
+                               {"write", "1", "nil"},
+                               {"write", "[:a 1]", ":ok"},
+                               {"write", "[:a 1]", "1"},
+                               {"cas", "[1 2]", "true"},
+                               {"append", "\"c\"", "\"abc\""},
+                               {"delete", "[:a nil]", "[:a 7]"}}) {
+        EXPECT_EQ(errorOfAnswer(f, asked, answer), "");
+    }
+}
+
+TEST(JepsenInputs, ALogIsKnownWhereverItsFirstOperationStands)
+{
+    const std::string operations = "7 :invoke :write 2\n7 :ok :write 2\n";
+    for (const std::string line : {"2027-03-04 05:06:07,890 INFO setting up\n",
+                                   "[main] WARN still waiting\n", "Reading package lists...\n"}) {
+        std::string log;
+        while (log.size() < 2 * describe::TextSource::blockSize) {
+            log += line;
+        }
+        EXPECT_THAT(readBack(log + operations), ElementsAre("7: write 2"));
+    }
+    EXPECT_THAT(readBack("INFO  jepsen.db - no node came up\n"),
+                ElementsAre(HasSubstr("this log has no operations")));
+    EXPECT_THAT(readBack("7 :invoke :read nil\n7 :ok :read [1 2"),
+                ElementsAre(testing::StartsWith("line 2: expected ']'")));
+    // A map that quotes a log's line is no log.
+    EXPECT_THAT(readBack("{:process 1 :type :invoke :f :read :note \"after 7 :ok :write 2\"}"),
+                ElementsAre("1: read ?"));
+}
+
+TEST(JepsenInputs, ValuesThatDifferLookDifferent)
+{
+    const auto why = [](const std::string& written, const std::string& read) {
+        const auto history = *readJepsen("0 :invoke :write " + written + "\n0 :ok :write " + written
+                                         + "\n0 :invoke :read nil\n0 :ok :read " + read);
+        return sentence(history, judge(history, Model::Register)->keys.at(0));
+    };
+    EXPECT_EQ(why("12", "\"12\""), "read gave \"12\", where the register could only have held 12");
+    EXPECT_EQ(why("\":a\"", ":a"), "read gave :a, where the register could only have held \":a\"");
+    EXPECT_THAT(why("nil", "\"nothing\""), HasSubstr("gave \"nothing\", "));
+    EXPECT_THAT(why("\"a\"", "\"a \""), HasSubstr("gave \"a \", "));
+    EXPECT_THAT(why("\"a\"", "\"\""), HasSubstr("gave \"\", "));
+    EXPECT_THAT(why("\"a\"", "a"), HasSubstr("(they differ: a is not \"a\")"));
+    const std::string side(80, 'x');
+    EXPECT_THAT(why('"' + side + "1" + side + '"', '"' + side + "2" + side + '"'),
+                HasSubstr("(they differ: …2xxx"));
+}
+
 } // namespace
 } // namespace lightcone::checking

@@ -1,5 +1,8 @@
 #include "app/cli/arguments.h"
 
+#include "engine/core/output_file.h"
+#include "engine/describe/printable.h"
+
 #include <boost/program_options/errors.hpp>
 #include <boost/program_options/parsers.hpp>
 #include <boost/program_options/value_semantic.hpp>
@@ -54,6 +57,16 @@ std::optional<int> Options::parse(const Words& arguments)
                   << m_named;
         return fine;
     }
+    for (const auto* inputs : {"file", "scenario"}) {
+        for (const auto& input : list(inputs)) {
+            if (isSameFile(input, "/proc/self/fd/1")) {
+                return complain(
+                    m_verb,
+                    Error{"is also the standard output: expected another file for the output",
+                          input});
+            }
+        }
+    }
     return std::nullopt;
 }
 
@@ -74,9 +87,21 @@ Result<Duration> durationOf(const Options& given, const std::string& option)
     return *duration;
 }
 
+Result<void> checkNoInput(const std::string& output, std::string_view purpose, const Words& inputs)
+{
+    for (const auto& input : inputs) {
+        if (isSameFile(output, input)) {
+            return Error{"is the input " + (input == output ? "itself" : input)
+                             + ": expected another file for " + std::string(purpose),
+                         output};
+        }
+    }
+    return {};
+}
+
 int complain(std::string_view verb, const Error& error)
 {
-    std::cerr << "lightcone-cli " << verb << ": " << error.text() << '\n';
+    std::cerr << "lightcone-cli " << verb << ": " << describe::printableLine(error.text()) << '\n';
     return wrong;
 }
 

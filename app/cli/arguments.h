@@ -52,6 +52,9 @@ private:
 /// A duration as in scenarios: "5s". The error names the option.
 Result<Duration> durationOf(const Options&, const std::string& option);
 
+/// Fails if the output is one of the inputs, by whatever name. The error names the purpose: "-o".
+Result<void> checkNoInput(const std::string& output, std::string_view purpose, const Words& inputs);
+
 /// Prints the error to stderr and returns the exit status.
 int complain(std::string_view verb, const Error& error);
 

@@ -3,6 +3,7 @@
 #include "app/cli/check_report.h"
 #include "app/cli/json_text.h"
 #include "engine/check/linearizability.h"
+#include "engine/session/memory_limit.h"
 
 #include <boost/program_options/value_semantic.hpp>
 
@@ -10,6 +11,7 @@
 #include <array>
 #include <charconv>
 #include <chrono>
+#include <cmath>
 #include <fmt/format.h>
 #include <iostream>
 #include <set>
@@ -26,12 +28,16 @@ using Clock = std::chrono::steady_clock;
 constexpr double defaultTimeout = 60;
 constexpr std::string_view defaultMemory = "1GB";
 
+/// Which order of a history file counts.
+enum class CountedOrder : std::uint8_t { Both, Lines, Time };
+
 struct CheckWish
 {
+    CountedOrder order = CountedOrder::Both;
     std::optional<checking::Model> model{};
     std::vector<std::string> initials{};
     double seconds = defaultTimeout;
-    std::string memory{defaultMemory};
+    std::string memory{}; ///< empty: the default
     std::size_t memoryBytes = 0;
     bool json = false;
     bool several = false; ///< several files are checked, so the output names each
@@ -102,6 +108,63 @@ std::string initialsFor(CheckInput& input, checking::Model model,
     return fmt::format("{}", fmt::join(single, " "));
 }
 
+/// Sets the memory of a search, and returns it in words. The default leaves room in a small
+/// container, so that the search gives up before the system ends it.
+std::string allowMemory(const CheckWish& wish, checking::Patience& patience)
+{
+    patience.memory = wish.memoryBytes;
+    if (!wish.memory.empty()) {
+        return wish.memory;
+    }
+    const auto left = session::memoryLeft();
+    if (!left || *left / 2 >= wish.memoryBytes) {
+        return std::string(defaultMemory);
+    }
+    constexpr std::size_t megabyte = 1'000'000;
+    const auto megabytes = std::max<std::size_t>(*left / 2 / megabyte, 1);
+    patience.memory = megabytes * megabyte;
+    return fmt::format("{}MB", megabytes);
+}
+
+/// Where times and lines disagree, judges by the times too. The error says that the verdict depends
+/// on the order. A violation stands if only the delays of a recorder speak against it.
+Result<void> compareOrders(CheckReport& report, const CheckWish& wish,
+                           const checking::Patience& patience)
+{
+    const auto& input = report.input;
+    const auto disagreement = checking::disagreementOf(input.history, input.times);
+    const auto byLines = report.judgement.finding;
+    const bool holds = byLines == Finding::Linearizable;
+    using enum checking::Disagreement::Kind;
+    if (!disagreement || (holds && disagreement->kind == OnlyByLines)) {
+        return {}; // the times allow every order that the lines allow
+    }
+    report.disagreement = disagreement->sentence;
+    if (byLines == Finding::GaveUp) {
+        return {};
+    }
+    auto timed = checking::inTimeOrder(input.history, input.times);
+    const auto set = setInitials(timed, wish.initials);
+    auto byTime = set ? checking::judge(timed, report.model, patience) : set.error();
+    if (!byTime) {
+        return byTime.error();
+    }
+    if (byTime->finding == byLines) {
+        report.disagreement += "; both orders give this verdict";
+    } else if (byTime->finding == Finding::GaveUp) {
+        report.disagreement += "; the order of the times was not judged";
+        report.judgement.finding = holds ? Finding::GaveUp : byLines;
+    } else if (holds || disagreement->kind == Opposite) {
+        return fail(fmt::format("{}; it is linearizable only by {}: expected --order time or "
+                                "--order lines",
+                                disagreement->sentence, holds ? "the lines" : ":time"),
+                    disagreement->line);
+    } else {
+        report.disagreement += "; it is linearizable with --order time";
+    }
+    return {};
+}
+
 /// Checks one file and prints the result.
 int checkOne(const std::string& path, const CheckWish& wish, JsonStream& json)
 {
@@ -121,6 +184,12 @@ int checkOne(const std::string& path, const CheckWish& wish, JsonStream& json)
     if (const auto why = checking::whyNothingToJudge(input->history)) {
         return refuse(fail(*why));
     }
+    if (wish.order == CountedOrder::Time && !input->trace) {
+        if (std::ranges::all_of(input->times, [](auto each) { return std::isnan(each.ended); })) {
+            return refuse(fail("expected operations with a :time for --order time, found none"));
+        }
+        input->history = checking::inTimeOrder(input->history, std::move(input->times));
+    }
     if (const auto set = setInitials(input->history, wish.initials); !set) {
         return refuse(set.error());
     }
@@ -129,12 +198,17 @@ int checkOne(const std::string& path, const CheckWish& wish, JsonStream& json)
         + std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(wish.seconds));
     checking::Patience patience;
     patience.stop = [&] { return Clock::now() >= deadline; };
-    patience.memory = wish.memoryBytes;
+    const auto memory = allowMemory(wish, patience);
     auto judgement = checking::judge(input->history, model, patience);
     if (!judgement) {
         return refuse(judgement.error());
     }
-    CheckReport report{*input, model, std::move(*judgement), wish.memory};
+    CheckReport report{*input, model, std::move(*judgement), memory};
+    if (wish.order == CountedOrder::Both) {
+        if (const auto compared = compareOrders(report, wish, patience); !compared) {
+            return refuse(compared.error());
+        }
+    }
     if (report.judgement.finding == Finding::Impossible) {
         checking::findStarts(input->history, model, patience, report.judgement);
         report.initials = initialsFor(*input, model, patience, report.judgement);
@@ -166,11 +240,18 @@ Result<CheckWish> checkWishOf(const Options& given)
     if (given.has("memory")) {
         wish.memory = given.get<std::string>("memory");
     }
-    const auto bytes = bytesOf(wish.memory);
+    const auto bytes = bytesOf(given.has("memory") ? wish.memory : std::string(defaultMemory));
     if (!bytes) {
         return bytes.error();
     }
     wish.memoryBytes = *bytes;
+    if (given.has("order")) {
+        const auto name = given.get<std::string>("order");
+        if (name != "lines" && name != "time") {
+            return fail("expected --order lines or time, found '" + name + "'");
+        }
+        wish.order = name == "time" ? CountedOrder::Time : CountedOrder::Lines;
+    }
     if (given.has("model")) {
         const auto name = given.get<std::string>("model");
         wish.model = checking::modelOf(name);
@@ -192,12 +273,15 @@ int checkHistory(const Words& arguments)
         (checking::modelNames() + "; without it the least that knows every operation").c_str())(
         "initial", options::value<std::vector<std::string>>(),
         "VALUE: what every key held before the first operation; KEY=VALUE: what one did")(
+        "order", options::value<std::string>(),
+        "lines or time: which order of a history counts; without it, both must give one verdict")(
         "timeout", options::value<double>(), "seconds after which it gives up; 60 without it")(
         "memory", options::value<std::string>(),
         "how much the search may remember before it gives up, besides the history: 500MB, 4GB; "
-        "1GB without it")("json",
-                          "as JSON: an object with the order of every key; an array of them for "
-                          "several files");
+        "without it 1GB, or half of the free memory")(
+        "json",
+        "as JSON: an object with the order of every key; an array of them for "
+        "several files");
     given.words("file");
     if (const auto status = given.parse(arguments)) {
         return *status;

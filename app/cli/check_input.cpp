@@ -45,13 +45,13 @@ Result<CheckInput> ofTrace(trace::TracePtr trace, bool damaged, const std::strin
 
 Result<CheckInput> ofText(std::istream& in, const std::string& name)
 {
-    auto history = checking::readJepsen(describe::TextSource::of(in));
+    CheckInput input;
+    auto history = checking::readJepsen(describe::TextSource::of(in), &input.times);
     if (!history) {
         auto error = history.error();
         error.file = name;
         return error;
     }
-    CheckInput input;
     input.history = std::move(*history);
     input.name = name;
     return input;

@@ -2,6 +2,7 @@
 
 #include "app/cli/arguments.h"
 #include "engine/check/history.h"
+#include "engine/check/time_order.h"
 #include "engine/trace/trace.h"
 
 #include <string>
@@ -16,6 +17,7 @@ struct CheckInput
     trace::TracePtr trace{}; ///< nullptr if the input is a history file
     bool damaged = false;
     std::string name{}; ///< of the file
+    std::vector<checking::WrittenTimes> times{}; ///< of a history file, in the order of its lines
 
     [[nodiscard]] std::string process(const checking::Operation&) const;
 

@@ -48,7 +48,7 @@ std::string many(std::size_t number, std::string_view one, std::string_view seve
 std::string nameOf(const CheckReport& report, const KeyJudgement& key)
 {
     if (!key.key.empty()) {
-        return checking::plain(key.key);
+        return checking::shown(key.key);
     }
     return report.model == checking::Model::Mutex ? "the mutex" : "the register";
 }
@@ -241,6 +241,9 @@ void print(const CheckReport& report)
             printEvidence(report);
         }
     }
+    if (!report.disagreement.empty()) {
+        std::cout << "  " << report.disagreement << '\n';
+    }
     for (const auto& key : judgement.keys) {
         if (key.finding == Finding::GaveUp) {
             std::cout << fmt::format(
@@ -265,6 +268,9 @@ void writeJson(const CheckReport& report, JsonStream& out)
                   {"marks", report.input.history.marks().size()},
                   {"steps", report.judgement.steps}},
                  out);
+    if (!report.disagreement.empty()) {
+        writeMembers({{"disagreement", report.disagreement}}, out);
+    }
     out.name("keys");
     out.begin('[');
     for (const auto& key : report.judgement.keys) {

@@ -19,6 +19,9 @@ struct CheckReport
     /// Options that would make an impossible history linearizable: "--initial 0"; empty where none
     /// do.
     std::string initials{};
+
+    /// Where the times of a history contradict its lines, and what follows; empty if they do not.
+    std::string disagreement{};
 };
 
 void print(const CheckReport&);

@@ -154,6 +154,30 @@ Result<live::AdminPlan> adminOf(const Options& given, const std::string& where,
     return plan;
 }
 
+Words filesOfCluster(const Options& given, const std::string& where)
+{
+    Words files{where};
+    for (const auto* option : {"authority", "ca", "certificate", "key", "token-file"}) {
+        if (given.has(option)) {
+            files.push_back(given.get<std::string>(option));
+        }
+    }
+    std::error_code ignored; // a pipe can be read only once
+    const auto file =
+        std::filesystem::is_regular_file(where, ignored) ? live::TomlFile::read(where) : fail({});
+    if (!file) {
+        return files;
+    }
+    auto root = file->root();
+    if (const auto token = root.text("token_file"); token && *token) {
+        files.push_back(file->pathOf((*token)->value));
+    }
+    if (const auto tls = live::readTlsFiles(root, *file)) {
+        files.insert(files.end(), {tls->authority, tls->certificate, tls->key});
+    }
+    return files;
+}
+
 Result<live::Answered> execute(boost::asio::io_context& context, live::ClusterClient& cluster,
                                const std::string& words)
 {

@@ -23,6 +23,9 @@ Result<live::ClientPlan> clusterOf(const Options&, const std::string& where);
 /// The same cluster's control ports. Here, addresses in `where` are control ports.
 Result<live::AdminPlan> adminOf(const Options&, const std::string& where, const live::ClientPlan&);
 
+/// The files that are read to reach the cluster: its own, the certificates, the key and the token.
+Words filesOfCluster(const Options&, const std::string& where);
+
 /// Sends a request such as "get x" and waits. Fails unless it is executed.
 Result<live::Answered> execute(boost::asio::io_context&, live::ClusterClient&,
                                const std::string& words);

@@ -123,6 +123,13 @@ int exportTrace(const Words& arguments)
     if (!given.has("to")) {
         return complain("export", fail("expected --to FORMAT (" + formatNames() + ")"));
     }
+    if (given.has("output") && given.has("file")) {
+        const auto apart = checkNoInput(given.get<std::string>("output"), "-o",
+                                        filesBehind(given.list("file").front()));
+        if (!apart) {
+            return complain("export", apart.error());
+        }
+    }
     const auto recording = loadOne(given);
     if (!recording) {
         return complain("export", recording.error());

@@ -216,9 +216,13 @@ Result<void> checkRecord(const std::string& path, const foreign::Program& progra
     auto parts = program.arguments;
     parts.push_back(program.file.string());
     for (const auto& part : parts) {
-        if (isSameFile(path, (program.folder / part).string())) {
+        const auto value = part.substr(part.find('=') + 1); // of --option=FILE
+        if (isSameFile(path, program.folder / part) || isSameFile(path, program.folder / value)) {
             return Error{"is part of the program: expected another file for --record", path};
         }
+    }
+    if (isWrittenDirectly(path)) {
+        return {}; // the reader of a pipe would take a trial for the whole file
     }
     const auto file = OutputFile::open(path);
     return file ? Result<void>() : file.error();

@@ -69,6 +69,21 @@ Result<session::Recording> loadOne(const Options& options)
     return recording;
 }
 
+Words filesBehind(const std::string& file)
+{
+    Words files{file};
+    if (file.ends_with(".flight")) {
+        std::error_code ignored;
+        const auto folder = std::filesystem::absolute(file, ignored).parent_path();
+        for (const auto& entry : std::filesystem::directory_iterator(folder, ignored)) {
+            if (entry.path().extension() == ".flight") {
+                files.push_back(entry.path().string());
+            }
+        }
+    }
+    return files;
+}
+
 Result<Where> whereOf(const Options& options, const trace::TracePtr& trace)
 {
     if (!options.has("where")) {

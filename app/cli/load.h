@@ -35,6 +35,9 @@ Result<std::vector<scenario::Setting>> overridesOf(const Options&);
 /// Opens the verb's file. Reports damaged parts on stderr.
 Result<session::Recording> loadOne(const Options&);
 
+/// The files that opening this one may read: a flight recording continues its other parts.
+Words filesBehind(const std::string& file);
+
 /// The condition of --where; call it for all events in order. An empty function if the option is
 /// missing.
 using Where = std::function<bool(EventId, const trace::Event&)>;

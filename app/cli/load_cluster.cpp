@@ -258,7 +258,11 @@ int loadCluster(const Words& arguments)
     if (clusters.size() != 1) {
         return complain("load", fail("expected one cluster: HOST:PORT[,HOST:PORT…], or its file"));
     }
-    const auto where = clusterOf(given, clusters.front());
+    const auto apart = given.has("history")
+        ? checkNoInput(given.get<std::string>("history"), "--history",
+                       filesOfCluster(given, clusters.front()))
+        : Result<void>();
+    const auto where = apart ? clusterOf(given, clusters.front()) : apart.error();
     if (!where) {
         return complain("load", where.error());
     }

@@ -1,3 +1,4 @@
+#include "app/cli/printable_output.h"
 #include "app/cli/verbs.h"
 
 #include <algorithm>
@@ -48,7 +49,7 @@ constexpr std::array theVerbs{
          "Measures two runs side by side, and finds where they begin to differ.", &compare},
     Verb{"check",
          "check FILE… [--model MODEL] [--initial VALUE]… [--timeout SECONDS] [--memory SIZE] "
-         "[--json]",
+         "[--order ORDER] [--json]",
          "Checks whether a trace or a Jepsen history is linearizable.", &checkHistory},
     Verb{"request", "request CLUSTER REQUEST… [--node NODE] [--json]",
          "Sends a request to real nodes (HOST:PORT[,HOST:PORT…] or a cluster file).", &request},
@@ -124,6 +125,8 @@ std::span<const Verb> verbs()
 
 int main(int argc, char** argv)
 {
+    const lightcone::cli::PrintableOutput output(std::cout);
+    const lightcone::cli::PrintableOutput errors(std::cerr);
     try {
         const int status = lightcone::cli::dispatch({argv + 1, argv + argc});
         if (!std::cout.flush()) {

@@ -175,8 +175,8 @@ Result<void> putAll(OperatorLink& link, const std::map<std::string, std::string>
 
 Result<void> saveSnapshot(const Options& given, const std::string& where, const std::string& file)
 {
-    if (isSameFile(where, file)) {
-        return Error{"is the cluster file: expected another file for the snapshot", file};
+    if (auto apart = checkNoInput(file, "the snapshot", filesOfCluster(given, where)); !apart) {
+        return apart;
     }
     const auto link = OperatorLink::open(given, where);
     const auto read = link ? readStore(**link) : link.error();

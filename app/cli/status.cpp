@@ -1,6 +1,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/numbers.h"
 #include "app/cli/operator_link.h"
+#include "app/cli/printable_output.h"
 
 #include <boost/json.hpp>
 
@@ -107,7 +108,8 @@ void watchHealth(OperatorLink& link, bool asJson)
         if (asJson) {
             std::cout << boost::json::serialize(healthJson(health)) << '\n';
         } else {
-            std::cout << (::isatty(STDOUT_FILENO) != 0 ? "\x1B[H\x1B[J" : "\n");
+            PrintableOutput::control(std::cout,
+                                     ::isatty(STDOUT_FILENO) != 0 ? "\x1B[H\x1B[J" : "\n");
             printHealth(health);
         }
         std::cout.flush();

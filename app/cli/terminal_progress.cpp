@@ -1,5 +1,7 @@
 #include "app/cli/terminal_progress.h"
 
+#include "app/cli/printable_output.h"
+
 #include <iostream>
 #include <unistd.h>
 #include <utility>
@@ -11,6 +13,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 constexpr auto beforeFirst = std::chrono::milliseconds(500);
 constexpr auto between = std::chrono::milliseconds(100);
+constexpr std::string_view clearLine = "\r\033[K";
 
 } // namespace
 
@@ -24,7 +27,7 @@ TerminalProgress::TerminalProgress(std::string what)
 TerminalProgress::~TerminalProgress()
 {
     if (m_shown) {
-        std::cerr << "\r\033[K" << std::flush;
+        PrintableOutput::control(std::cerr, clearLine);
     }
 }
 
@@ -35,7 +38,8 @@ void TerminalProgress::report(const std::string& soFar)
     }
     m_next = Clock::now() + between;
     m_shown = true;
-    std::cerr << "\r\033[K" << m_what << ": " << soFar << std::flush;
+    PrintableOutput::control(std::cerr, clearLine);
+    std::cerr << m_what << ": " << soFar << std::flush;
 }
 
 } // namespace lightcone::cli

@@ -227,6 +227,64 @@ TEST_F(CliTest, CheckComplainsInOneSentence)
                     "expected a run whose clients put and get keys, found one of Synthetic");
 }
 
+/// A line of a history; `what` is like ":read :value 1".
+std::string timedLine(int process, const char* type, const char* what, const char* time)
+{
+    return "{:process " + std::to_string(process) + " :type :" + type + " :f " + what + " :time "
+        + time + "}\n";
+}
+
+TEST_F(CliTest, CheckIsNotGreenAgainstTheTimes)
+{
+    const auto ask = timedLine(1, "invoke", ":read", "30.5");
+    const auto stale = timedLine(1, "ok", ":read :value nil", "30.75");
+    const auto write = timedLine(2, "invoke", ":write :value 4", "30.125")
+        + timedLine(2, "ok", ":write :value 4", "30.25");
+    put("joined.edn", ask + stale + write);
+    expectComplaint(
+        "check " + at("joined.edn"),
+        "joined.edn:4: times and lines disagree: by :time, write 4 (line 4) ends before "
+        "read gave nothing (line 1) begins, and by the lines it is the other way round; "
+        "it is linearizable only by the lines");
+    EXPECT_EQ(cli("check --order lines " + at("joined.edn")).status, 0);
+    const auto timed = cli("check --order time " + at("joined.edn"));
+    EXPECT_EQ(timed.status, 1);
+    EXPECT_THAT(timed.out, HasSubstr("read gave nothing of process 1, lines 1 to 2"));
+    put("overlap.edn", ask + write + stale);
+    expectComplaint("check " + at("overlap.edn"), "and by the lines it does not");
+    put("partly.edn", ask + timedLine(1, "ok", ":read", "nil") + write);
+    expectComplaint("check " + at("partly.edn"), "times and lines disagree");
+    put("fresh.edn", ask + timedLine(1, "ok", ":read :value 4", "31") + write);
+    expectComplaint("check " + at("fresh.edn"), "it is linearizable only by :time");
+    EXPECT_EQ(cli("check --order time " + at("fresh.edn")).status, 0);
+    expectComplaint("check --order time " + shipped("history.txt"),
+                    "expected operations with a :time");
+    expectComplaint("check --order index " + at("fresh.edn"), "expected --order lines or time");
+}
+
+TEST_F(CliTest, CheckKeepsItsVerdictWhereTimesOnlyJitter)
+{
+    const auto begin = timedLine(2, "invoke", ":write :value 4", "10");
+    const auto end = timedLine(2, "ok", ":write :value 4", "20");
+    put("late.edn",
+        begin + timedLine(1, "invoke", ":read", "21") + end
+            + timedLine(1, "ok", ":read :value 4", "30"));
+    const auto late = cli("check " + at("late.edn"));
+    EXPECT_EQ(late.status, 0) << late.err;
+    EXPECT_THAT(late.out, HasSubstr("both orders give this verdict"));
+    EXPECT_TRUE(boost::json::parse(cli("check --json " + at("late.edn")).out)
+                    .at("disagreement")
+                    .is_string());
+    const auto early = begin + end + timedLine(1, "invoke", ":read", "19");
+    put("fresh.edn", early + timedLine(1, "ok", ":read :value 4", "30"));
+    EXPECT_EQ(cli("check " + at("fresh.edn")).out,
+              "linearizable: 2 operations by 2 processes on 1 key (0 unknown, 0 failed)\n");
+    put("stale.edn", early + timedLine(1, "ok", ":read :value nil", "30"));
+    const auto stale = cli("check " + at("stale.edn"));
+    EXPECT_EQ(stale.status, 1) << stale.err;
+    EXPECT_THAT(stale.out, HasSubstr("it is linearizable with --order time"));
+}
+
 } // namespace
 
 } // namespace lightcone::cli

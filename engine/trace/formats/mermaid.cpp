@@ -17,7 +17,8 @@ bool beginsMermaidWord(std::string_view rest, bool isFirst)
 {
     constexpr std::array<std::string_view, 3> wraps{":", "wrap:", "nowrap:"};
     // After "style" and "classDef", Mermaid takes an entity for a colour and drops its semicolon.
-    return rest.starts_with("style") || rest.starts_with("classDef")
+    // It breaks the line at a backslash with an n.
+    return rest.starts_with("style") || rest.starts_with("classDef") || rest.starts_with("\\n")
         || (isFirst
             && std::ranges::any_of(wraps, [&](auto word) { return rest.starts_with(word); }));
 }

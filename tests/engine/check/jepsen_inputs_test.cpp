@@ -253,7 +253,7 @@ TEST(JepsenInputs, ALogIsKnownWhereverItsFirstOperationStands)
     EXPECT_THAT(readBack("INFO  jepsen.db - no node came up\n"),
                 ElementsAre(HasSubstr("this log has no operations")));
     EXPECT_THAT(readBack("7 :invoke :read nil\n7 :ok :read [1 2"),
-                ElementsAre(testing::StartsWith("line 2: expected ']'")));
+                ElementsAre(testing::StartsWith("line 2: expected a value in EDN")));
     // A map that quotes a log's line is no log.
     EXPECT_THAT(readBack("{:process 1 :type :invoke :f :read :note \"after 7 :ok :write 2\"}"),
                 ElementsAre("1: read ?"));

@@ -495,6 +495,7 @@ TEST(MermaidFormat, KeepsMarksAsText)
 {
     for (const auto& [text, expected] : std::vector<std::pair<std::string, std::string>>{
              {"$$x^2$$", "#36;#36;x^2#36;#36;"},
+             {"c:\\new", "c:#92;new"},
              {"`a`", "#96;a#96;"},
              {" wrap: wrap: a", " #119;rap: wrap: a"},
              {"style:#1", "#115;tyle:#35;1"},

@@ -155,7 +155,7 @@ Result<Search> searchOf(const Options& given)
 /// found.scenario, found-2.scenario, …
 std::string fileFor(const std::string& first, std::size_t number)
 {
-    if (number == 1) {
+    if (number == 1 || isWrittenDirectly(first)) {
         return first;
     }
     const std::filesystem::path path(first);
@@ -384,10 +384,15 @@ int findRuns(const Words& arguments)
     std::signal(SIGINT, interrupt);
     std::signal(SIGTERM, interrupt);
     std::vector<std::string> written;
+    std::size_t number = 0;
     Result<void> saved;
     const auto save = [&](const find::Finding& finding) {
         if (!output.empty() && saved) {
-            written.push_back(fileFor(output, written.size() + 1));
+            auto file = fileFor(output, ++number);
+            while (isSameFile(file, files.front())) {
+                file = fileFor(output, ++number);
+            }
+            written.push_back(std::move(file));
             saved = writeFile(written.back(), finding.scenario);
         }
     };

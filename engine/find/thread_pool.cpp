@@ -1,11 +1,13 @@
 #include "engine/find/thread_pool.h"
 
+#include "engine/core/processors.h"
+
 #include <algorithm>
 
 namespace lightcone::find {
 
 ThreadPool::ThreadPool(unsigned size)
-    : m_size(size != 0 ? size : std::max(1U, std::thread::hardware_concurrency()))
+    : m_size(size != 0 ? size : processorCount())
 {
 }
 

@@ -101,7 +101,9 @@ Result<void> checkNoInput(const std::string& output, std::string_view purpose, c
 
 int complain(std::string_view verb, const Error& error)
 {
-    std::cerr << "lightcone-cli " << verb << ": " << describe::printableLine(error.text()) << '\n';
+    auto shown = error;
+    shown.file = describe::printableLine(error.file);
+    std::cerr << "lightcone-cli " << verb << ": " << shown.text() << '\n';
     return wrong;
 }
 

@@ -1,6 +1,7 @@
 #include "engine/query/datum.h"
 
 #include "engine/core/time.h"
+#include "engine/describe/utf8.h"
 
 #include <algorithm>
 #include <array>
@@ -261,6 +262,21 @@ bool contains(const Datum& whole, const Datum& part, const describe::NodeNames& 
     const bool isOne = part.kind == DatumKind::Number || part.kind == DatumKind::Node;
     return !(isOne && isWhole(isMap ? asked.shape()->key : asked.shape()->of))
         && containsText(describe::toText(asked, names), sought);
+}
+
+std::string shown(const Datum& datum, const describe::NodeNames& names)
+{
+    constexpr std::size_t longest = 60;
+    if (datum.kind == DatumKind::Missing) {
+        return "missing";
+    }
+    std::string room;
+    // A stored number stands without quotes, as in a query.
+    const auto text = isText(datum) && !decimalOf(wordOf(datum))
+        ? describe::toText(datum.kept, names)
+        : std::string(textOf(datum, names, room));
+    const auto prefix = describe::utf8Prefix(text, longest);
+    return std::string(prefix) + (prefix.size() < text.size() ? "…" : "");
 }
 
 Datum sizeOf(const Datum& datum)

@@ -45,6 +45,9 @@ Datum datumOf(const describe::Value&);
 /// The text of a Word.
 std::string_view wordOf(const Datum&);
 
+/// A value for a message: 5, 20ms, leader, "two words", missing. Long ones are shortened.
+std::string shown(const Datum&, const describe::NodeNames&);
+
 /// Reads a decimal number: "5", "-2.50". Returns nothing for other texts.
 std::optional<double> decimalOf(std::string_view text);
 

@@ -1,10 +1,9 @@
+#include "engine/query/evaluate.h"
+
 #include "engine/core/check.h"
 #include "engine/describe/utf8.h"
 #include "engine/describe/words.h"
-#include "engine/query/datum.h"
 #include "engine/query/event_datum.h"
-#include "engine/query/expression.h"
-#include "engine/query/query.h"
 #include "engine/trace/request_index.h"
 
 #include <algorithm>
@@ -14,27 +13,6 @@
 namespace lightcone::query {
 
 namespace {
-
-/// The cluster, node or event that a query is evaluated on.
-struct EvaluationTarget
-{
-    const describe::NodeNames* names = nullptr;
-    Trouble* trouble = nullptr;
-    const Cluster* cluster = nullptr;
-    std::optional<std::size_t> node{};
-    const trace::Trace* trace = nullptr;
-    EventId event{};
-    const std::vector<bool>* pasts = nullptr; ///< strictly before the event, for "preceded by"
-    trace::RecentAnswers* recent = nullptr;
-};
-
-Datum evaluate(const Expression& expression, const EvaluationTarget& place);
-
-bool isTrue(const Expression& expression, const EvaluationTarget& place)
-{
-    const auto datum = evaluate(expression, place);
-    return datum.kind == Datum::Kind::Truth && datum.truth;
-}
 
 /// The operator that needs the number, as it is written.
 std::string_view symbolOf(Operation operation)
@@ -255,7 +233,7 @@ Datum takenOverNodes(const Expression& expression, EvaluationTarget at)
     return taken ? numberDatum(taken->value, taken->unit) : Datum{};
 }
 
-Datum overNodes(const Expression& expression, const EvaluationTarget& place)
+Datum aggregated(const Expression& expression, const EvaluationTarget& place)
 {
     const auto& argument = expression.children.front();
     switch (expression.operation) {
@@ -268,6 +246,23 @@ Datum overNodes(const Expression& expression, const EvaluationTarget& place)
     default:
         return takenOverNodes(expression, place);
     }
+}
+
+/// An aggregate has the same value at every node. One inside another is computed once, so that
+/// nesting does not multiply the cost.
+Datum overNodes(const Expression& expression, EvaluationTarget place)
+{
+    if (place.inner == nullptr) {
+        InnerAggregates inner;
+        place.inner = &inner;
+        return aggregated(expression, place);
+    }
+    if (const auto known = place.inner->find(&expression); known != place.inner->end()) {
+        return known->second;
+    }
+    auto datum = aggregated(expression, place);
+    place.inner->emplace(&expression, datum);
+    return datum;
 }
 
 Datum ofNode(const Expression& expression, const EvaluationTarget& place)
@@ -304,6 +299,71 @@ Datum literal(const Expression& expression)
     datum.word = expression.text;
     return datum;
 }
+
+void collectPasts(const Expression& expression, std::vector<const Expression*>& out)
+{
+    if (expression.operation == Operation::PrecededBy) {
+        out[expression.past] = &expression.children[1];
+    }
+    for (const auto& child : expression.children) {
+        collectPasts(child, out);
+    }
+}
+
+void collectFields(const Expression& expression, std::vector<std::string>& out)
+{
+    if (expression.operation == Operation::NodeField) {
+        auto name = expression.text.substr(0, expression.text.find('.'));
+        if (std::ranges::find(out, name) == out.end()) {
+            out.push_back(std::move(name));
+        }
+    }
+    for (const auto& child : expression.children) {
+        collectFields(child, out);
+    }
+}
+
+bool takesNumbers(Operation operation)
+{
+    switch (operation) {
+    case Operation::Less:
+    case Operation::LessEqual:
+    case Operation::Greater:
+    case Operation::GreaterEqual:
+    case Operation::Plus:
+    case Operation::Minus:
+    case Operation::Max:
+    case Operation::Min:
+    case Operation::Sum:
+        return true;
+    default:
+        return false;
+    }
+}
+
+/// Whether an operator needs a number from a value that may be any text.
+bool readsNumbers(const Expression& expression)
+{
+    const bool takes = takesNumbers(expression.operation);
+    return std::ranges::any_of(expression.children, [takes](const Expression& child) {
+        const bool isText = child.operation != Operation::Literal
+            && (child.types & types::text) != 0 && !hasNumbers(child.types);
+        return (takes && isText) || readsNumbers(child);
+    });
+}
+
+Result<bool> answerAt(const Expression& root, EvaluationTarget place)
+{
+    Trouble trouble;
+    place.trouble = &trouble;
+    const bool holds = isTrue(root, place);
+    if (trouble.first) {
+        return std::move(*trouble.first);
+    }
+    return holds;
+}
+
+} // namespace
 
 Datum evaluate(const Expression& expression, const EvaluationTarget& place)
 {
@@ -371,75 +431,16 @@ Datum evaluate(const Expression& expression, const EvaluationTarget& place)
     }
 }
 
-void collectPasts(const Expression& expression, std::vector<const Expression*>& out)
+bool isTrue(const Expression& expression, const EvaluationTarget& place)
 {
-    if (expression.operation == Operation::PrecededBy) {
-        out[expression.past] = &expression.children[1];
-    }
-    for (const auto& child : expression.children) {
-        collectPasts(child, out);
-    }
-}
-
-void collectFields(const Expression& expression, std::vector<std::string>& out)
-{
-    if (expression.operation == Operation::NodeField) {
-        auto name = expression.text.substr(0, expression.text.find('.'));
-        if (std::ranges::find(out, name) == out.end()) {
-            out.push_back(std::move(name));
-        }
-    }
-    for (const auto& child : expression.children) {
-        collectFields(child, out);
-    }
-}
-
-bool takesNumbers(Operation operation)
-{
-    switch (operation) {
-    case Operation::Less:
-    case Operation::LessEqual:
-    case Operation::Greater:
-    case Operation::GreaterEqual:
-    case Operation::Plus:
-    case Operation::Minus:
-    case Operation::Max:
-    case Operation::Min:
-    case Operation::Sum:
-        return true;
-    default:
-        return false;
-    }
-}
-
-/// Whether an operator needs a number from a value that may be any text.
-bool readsNumbers(const Expression& expression)
-{
-    const bool takes = takesNumbers(expression.operation);
-    return std::ranges::any_of(expression.children, [takes](const Expression& child) {
-        const bool isText = child.operation != Operation::Literal
-            && (child.types & types::text) != 0 && !hasNumbers(child.types);
-        return (takes && isText) || readsNumbers(child);
-    });
+    const auto datum = evaluate(expression, place);
+    return datum.kind == Datum::Kind::Truth && datum.truth;
 }
 
 const describe::NodeNames& namesOf(const std::shared_ptr<const Names>& kept)
 {
     return kept ? kept->names : describe::plainNames();
 }
-
-Result<bool> answerAt(const Expression& root, EvaluationTarget place)
-{
-    Trouble trouble;
-    place.trouble = &trouble;
-    const bool holds = isTrue(root, place);
-    if (trouble.first) {
-        return std::move(*trouble.first);
-    }
-    return holds;
-}
-
-} // namespace
 
 Names::Names(const trace::About& given)
 {
@@ -502,18 +503,23 @@ EventFilter::EventFilter(Query query, trace::TracePtr trace)
     }
 }
 
+EvaluationTarget EventFilter::targetAt(EventId id, const Cluster* cluster)
+{
+    return {.names = &namesOf(m_query.m_names),
+            .trouble = &m_trouble,
+            .cluster = cluster,
+            .node = {},
+            .trace = m_trace.get(),
+            .event = id,
+            .pasts = &m_before,
+            .recent = &m_recent};
+}
+
 /// The past of an event: its cause, the previous event on its lane, and everything before them.
 void EventFilter::learn(EventId id, const Cluster* cluster)
 {
     const auto& event = (*m_trace)[id];
-    const EvaluationTarget place{.names = &namesOf(m_query.m_names),
-                                 .trouble = &m_trouble,
-                                 .cluster = cluster,
-                                 .node = {},
-                                 .trace = m_trace.get(),
-                                 .event = id,
-                                 .pasts = &m_before,
-                                 .recent = &m_recent};
+    const auto place = targetAt(id, cluster);
     auto& last = m_lastOf[event.node];
     for (std::size_t i = 0; i < m_sought.size(); ++i) {
         m_before[i] = m_after[i][event.cause.value] || (event.node && m_after[i][last.value]);
@@ -529,15 +535,7 @@ bool EventFilter::next(const Cluster* cluster)
     if (!m_sought.empty()) {
         learn(id, cluster);
     }
-    const bool holds = isTrue(*m_query.m_root,
-                              EvaluationTarget{.names = &namesOf(m_query.m_names),
-                                               .trouble = &m_trouble,
-                                               .cluster = cluster,
-                                               .node = {},
-                                               .trace = m_trace.get(),
-                                               .event = id,
-                                               .pasts = &m_before,
-                                               .recent = &m_recent});
+    const bool holds = isTrue(*m_query.m_root, targetAt(id, cluster));
     return holds && !m_trouble.now;
 }
 

@@ -68,6 +68,8 @@ struct Expression
 {
     Operation operation = Operation::Literal;
     std::size_t column = 0;
+    std::size_t begin = 0; ///< the offset of its first byte in the query
+    std::size_t end = 0; ///< the offset of the token after it
     Sort sort = Sort::Anything;
     std::string text{}; ///< a literal word, a path, or the source text
     double number = 0;

@@ -154,6 +154,9 @@ private:
                 return std::nullopt;
             }
         }
+        if (m_text[m_at] == '\'') {
+            return fail("expected a text in double quotes, found a single quote", 0, m_at + 1);
+        }
         return fail("expected a word, a number, a \"text\" or an operator, found '"
                         + std::string(1, m_text[m_at]) + "'",
                     0, m_at + 1);

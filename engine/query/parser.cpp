@@ -136,6 +136,14 @@ void Parser::needTruth(const Expression& expression) const
     }
 }
 
+/// Marks an expression as the text from that token up to the next one.
+Expression Parser::since(std::size_t token, Expression expression) const
+{
+    expression.begin = m_tokens[token].column - 1;
+    expression.end = peek().column - 1;
+    return expression;
+}
+
 Expression Parser::make(Operation operation, std::size_t column, Sort sort,
                         std::vector<Expression> children)
 {
@@ -174,6 +182,7 @@ Expression Parser::conjunction()
 Expression Parser::chain(Operation operation, std::string_view word, std::string_view symbol,
                          Expression (Parser::*operand)())
 {
+    const auto begin = m_at;
     auto first = (this->*operand)();
     if (!isWord(word) && !isSymbol(symbol)) {
         return first;
@@ -185,21 +194,22 @@ Expression Parser::chain(Operation operation, std::string_view word, std::string
         all.children.push_back((this->*operand)());
         needTruth(all.children.back());
     }
-    return all;
+    return since(begin, std::move(all));
 }
 
 Expression Parser::negation()
 {
+    const auto begin = m_at;
     const auto column = peek().column;
     if (accept("not", "!")) {
         descend(column);
         auto denied = negation();
         needTruth(denied);
         --m_depth;
-        return make(Operation::Not, column, Sort::Truth, {std::move(denied)});
+        return since(begin, make(Operation::Not, column, Sort::Truth, {std::move(denied)}));
     }
     auto left = comparison();
-    return isWord("preceded") ? precededBy(std::move(left)) : left;
+    return isWord("preceded") ? since(begin, precededBy(std::move(left))) : left;
 }
 
 Expression Parser::precededBy(Expression left)
@@ -238,14 +248,11 @@ Expression Parser::comparison()
             return known.symbol == "is" ? isWord("is") : isSymbol(known.symbol);
         });
     if (found == comparisons.end()) {
-        if (isUnknown(left)) {
-            unknownWord(m_tokens[begin]);
-        }
-        return left;
+        return isUnknown(left) ? since(begin, bareWord(m_tokens[begin])) : left;
     }
     ++m_at;
     if (auto several = oneOfSeveral(left, found->operation, token)) {
-        return std::move(*several);
+        return since(begin, std::move(*several));
     }
     const auto& rightToken = peek();
     auto right = isUnknown(left) ? total() : operandFor(left, leftIsKey, found->operation);
@@ -262,7 +269,7 @@ Expression Parser::comparison()
     auto compared =
         make(found->operation, token.column, Sort::Truth, pair(std::move(left), std::move(right)));
     compared.text = std::move(text);
-    return compared;
+    return since(begin, std::move(compared));
 }
 
 /// If a word is a possible value of the left side, it means that value, even if it is also the name
@@ -289,6 +296,7 @@ Expression Parser::operandFor(const Expression& left, bool leftIsKey, Operation 
 
 Expression Parser::total()
 {
+    const auto begin = m_at;
     auto left = primary();
     while (isSymbol("+") || isSymbol("-")) {
         const auto& token = peek();
@@ -297,7 +305,7 @@ Expression Parser::total()
         if (const auto why = whyNotAdded(left, right, token.text)) {
             stop(token.column, *why);
         }
-        left = joined(token, std::move(left), std::move(right));
+        left = since(begin, joined(token, std::move(left), std::move(right)));
     }
     return left;
 }
@@ -338,7 +346,20 @@ Expression Parser::negated(const Token& minus, Expression positive)
     return result;
 }
 
+/// A value, or a condition in parentheses.
 Expression Parser::primary()
+{
+    const auto begin = m_at;
+    if (!isSymbol("(")) {
+        return since(begin, value());
+    }
+    ++m_at;
+    auto inner = condition();
+    expectSymbol(")", m_tokens[begin]);
+    return inner;
+}
+
+Expression Parser::value()
 {
     const auto token = peek();
     Expression literal;
@@ -367,12 +388,6 @@ Expression Parser::primary()
         auto positive = primary();
         --m_depth;
         return negated(token, std::move(positive));
-    }
-    if (isSymbol("(")) {
-        ++m_at;
-        auto inner = condition();
-        expectSymbol(")", token);
-        return inner;
     }
     stop(token.column,
          "expected a field, an attribute, a node, a value or '(', found " + shown(token));

@@ -38,6 +38,7 @@ private:
     void expectSymbol(std::string_view symbol, const Token& opened);
     void descend(std::size_t column);
     void needTruth(const Expression&) const;
+    [[nodiscard]] Expression since(std::size_t token, Expression) const;
 
     static Expression make(Operation operation, std::size_t column, Sort sort,
                            std::vector<Expression> children = {});
@@ -56,6 +57,7 @@ private:
     Expression operandFor(const Expression& left, bool leftIsKey, Operation operation);
     Expression total();
     Expression primary();
+    Expression value();
     Expression call(const Token& name);
 
     // parser_words.cpp
@@ -65,6 +67,8 @@ private:
     static Expression unknown(const Token&);
     [[nodiscard]] Expression wordFor(const Expression& other, Expression word, const Token&,
                                      Operation operation) const;
+    [[nodiscard]] Expression bareWord(const Token&);
+    [[nodiscard]] std::optional<std::string> comparisonWith(const std::string& word) const;
     [[noreturn]] void unknownWord(const Token&) const;
     std::optional<Expression> eventWord(const Token&);
     [[nodiscard]] bool yieldsToField(const Token&) const;

@@ -25,6 +25,11 @@ const Expression& innermost(const Expression& expression)
     return *found;
 }
 
+bool isAmong(const std::string& word, const std::vector<std::string>& words)
+{
+    return std::ranges::find(words, word) != words.end();
+}
+
 /// c4#3, or c4/3.
 std::optional<RequestId> requestNamed(std::string_view text, const describe::NodeNames& names)
 {
@@ -350,6 +355,45 @@ std::vector<std::string> Parser::fieldNames() const
     return names;
 }
 
+/// A word that stands alone and is no field. A message's name means `msg is NAME`.
+Expression Parser::bareWord(const Token& token)
+{
+    if (m_atNode || !takesEvents() || !isAmong(token.text, messageNames(*m_context.card))) {
+        unknownWord(token);
+    }
+    asksEvents = true;
+    auto name = unknown(token);
+    name.truth = true; // resolved
+    auto type = make(Operation::Message, token.column, Sort::Word);
+    auto compared =
+        make(Operation::Equal, token.column, Sort::Truth, pair(std::move(type), std::move(name)));
+    compared.text = token.text;
+    return compared;
+}
+
+/// The question that somebody probably means who writes only a value: "kind == reply".
+std::optional<std::string> Parser::comparisonWith(const std::string& word) const
+{
+    const auto& card = *m_context.card;
+    if (m_context.scope != Scope::Events && card.state) {
+        for (const auto& field : card.state->fields) {
+            const auto* values = enumOf(field.shape);
+            if (values != nullptr
+                && std::ranges::any_of(values->enumerators,
+                                       [&](const auto& each) { return each.name == word; })) {
+                const auto compared = field.name + " == " + word;
+                return m_atNode ? compared : "any(" + compared + ")";
+            }
+        }
+    }
+    for (const auto& attribute : eventAttributes()) {
+        if (takesEvents() && !m_atNode && isAmong(word, query::wordsOf(attribute.name, card))) {
+            return std::string(attribute.name) + " == " + word;
+        }
+    }
+    return std::nullopt;
+}
+
 void Parser::unknownWord(const Token& token) const
 {
     const auto names = fieldNames();
@@ -360,9 +404,18 @@ void Parser::unknownWord(const Token& token) const
                  + m_context.names.name(NodeId(1)) + "." + token.text
                  + ", or a question over all as in count(" + token.text + " …)");
     }
+    if (const auto meant = comparisonWith(token.text)) {
+        stop(token.column, shown(token) + " is a value: did you mean '" + *meant + "'?");
+    }
+    if ((m_atNode || !takesEvents()) && isAmong(token.text, messageNames(*m_context.card))) {
+        stop(token.column,
+             shown(token) + " is a message, and here only the nodes' states can be asked about");
+    }
+    auto known = vocabulary(m_context);
+    std::erase(known, token.text); // "and" and its like are words, but not here
     stop(token.column,
-         "expected a field, an attribute or a node (" + oneOf(vocabulary(m_context), token.text)
-             + "), found " + shown(token));
+         "expected a field, an attribute or a node (" + oneOf(known, token.text) + "), found "
+             + shown(token));
 }
 
 } // namespace lightcone::query

@@ -20,6 +20,7 @@
 /// The query language. engine/query/README.md describes it.
 namespace lightcone::query {
 
+struct EvaluationTarget;
 struct Expression;
 
 /// The names of nodes and clients, kept as long as queries need them.
@@ -88,6 +89,15 @@ public:
     [[nodiscard]] bool holds(const Cluster&) const;
     [[nodiscard]] bool holdsFor(const Cluster&, std::size_t index) const;
 
+    /// Why answer() is what it is: the parts that decide it, and the values that they read.
+    /// "'n1.term == 3' is false (n1.term is 2)".
+    [[nodiscard]] std::string explain(const Cluster&) const;
+
+    /// Why no event after `after` and up to `last` fits: the event that comes nearest, and the part
+    /// that is false there. Parts about states are judged on the cluster.
+    [[nodiscard]] std::string explainAbsence(const trace::TracePtr&, EventId after, EventId last,
+                                             const Cluster&) const;
+
 private:
     friend class EventFilter;
 
@@ -118,6 +128,9 @@ public:
     /// query needs them. If the query cannot be evaluated for an event, it does not hold there.
     bool next(const Cluster* cluster = nullptr);
 
+    /// Why next() gave its answer for the newest event, as in Query::explain().
+    [[nodiscard]] std::string explain(const Cluster* cluster = nullptr);
+
     /// Skips the events up to that one; they belong to the past of later ones.
     void pass(EventId last, const Cluster* cluster = nullptr);
 
@@ -131,6 +144,9 @@ public:
     void readFrom(trace::TracePtr trace) { m_trace = std::move(trace); }
 
 private:
+    friend class Query;
+
+    EvaluationTarget targetAt(EventId, const Cluster*);
     void learn(EventId, const Cluster*);
 
     Query m_query;

@@ -147,6 +147,69 @@ TEST_F(QueryTest, CountsNodesByTheirState)
     EXPECT_TRUE(holds("sum(term) = 5 and min(term) = 0 and max(term) - min(term) = 3", cluster));
 }
 
+TEST_F(QueryTest, NestedAggregatesAreComputedOnce)
+{
+    TheCluster cluster({leader(3), State{}, leader(2)});
+    const auto nested = [](std::size_t depth, const std::string& inside) {
+        std::string text;
+        for (std::size_t i = 0; i < depth; ++i) {
+            text += "all(";
+        }
+        return text + inside + std::string(depth, ')');
+    };
+    EXPECT_TRUE(holds(nested(49, "up"), cluster));
+    EXPECT_NE(ask(nested(49, "term > 0"), Scope::Cluster).explain(cluster), "");
+    EXPECT_TRUE(holds("count(term < max(term) and term > min(term)) == 1", cluster));
+    EXPECT_TRUE(error(nested(50, "up"), Scope::Cluster).ends_with("nests more than 100 deep"));
+}
+
+TEST_F(QueryTest, ExplainsWhichPartsDecideAndWhatTheyRead)
+{
+    TheCluster cluster({leader(3), State{}, leader(2)});
+    const auto why = [&](std::string_view text) {
+        return ask(text, Scope::Cluster).explain(cluster);
+    };
+    EXPECT_EQ(why("n1.term == 4"), "n1.term is 3");
+    EXPECT_EQ(why("n1.up and (n1.term>5 or n2.store.k == 1)"),
+              "'n1.term>5' is false (n1.term is 3); 'n2.store.k == 1' is false (n2.store.k is "
+              "missing)");
+    EXPECT_EQ(why("not n1.votes ~ n3"), "'n1.votes ~ n3' is true (n1.votes is {n1, n3})");
+    EXPECT_EQ(why("all(up and role == leader)"), "n2.role is follower");
+    EXPECT_EQ(why("count(term > 2) == 2"),
+              "count(term > 2) is 1, n1.term is 3, n2.term is 0, n3.term is 2");
+    EXPECT_EQ(why("all(term == max(term))"), "n2.term is 0, max(term) is 3, n3.term is 2");
+    EXPECT_EQ(why("size(n1.votes) + n3.term < 1"), "size(n1.votes) is 2, n3.term is 2");
+}
+
+TEST_F(QueryTest, AMessageNameAloneAsksForThatMessage)
+{
+    const auto trace = std::make_shared<trace::Trace>(about);
+    for (const auto& message : {Message(RequestVote{1}), Message(Vote{1}), Message(Vote{2})}) {
+        trace::Event event{{}, {}, NodeId(1), NodeId(2), trace::Kind::Send};
+        event.payload = node::makePayload(Message(message));
+        trace->record(EventId(trace->size() + 1), std::move(event));
+    }
+    using Numbers = std::vector<std::uint64_t>;
+    EXPECT_EQ(matches("Vote", trace), (Numbers{2, 3}));
+    EXPECT_EQ(matches("not Vote or (Vote) and term == 2", trace), (Numbers{1, 3}));
+    EXPECT_EQ(matches("Vote preceded by Vote", trace), (Numbers{3}));
+    EXPECT_TRUE(ask("Vote", Scope::Both).asksEvents());
+    EXPECT_EQ(error("any(Vote)", Scope::Both),
+              "column 5: 'Vote' is a message, and here only the nodes' states can be asked about");
+}
+
+TEST_F(QueryTest, ProposesAComparisonForAValueAlone)
+{
+    EXPECT_EQ(error("timer", Scope::Events),
+              "column 1: 'timer' is a value: did you mean 'kind == timer'?");
+    EXPECT_EQ(error("candidate", Scope::Both),
+              "column 1: 'candidate' is a value: did you mean 'any(role == candidate)'?");
+    EXPECT_EQ(error("count(leader) > 1", Scope::Both),
+              "column 7: 'leader' is a value: did you mean 'role == leader'?");
+    EXPECT_EQ(error("note ~ 'x'", Scope::Events),
+              "column 8: expected a text in double quotes, found a single quote");
+}
+
 TEST_F(QueryTest, AsksOneNodeByItsName)
 {
     TheCluster cluster({leader(3), State{}, leader(2)});

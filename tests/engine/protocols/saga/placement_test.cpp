@@ -58,9 +58,23 @@ TEST(SagaPlacement, EscapesAndLettersOfSeveralBytesDoNotShiftIt)
 {
     EXPECT_EQ(errorOf("cluster saga script=\"service a x=1 saga s\\x20step\\tt on b: nothing\"\n"),
               "trip.scenario:1:57: script: expected one of the services: a, found 'b'");
-    EXPECT_EQ(errorOf("cluster saga script=\"service é\"\n"),
-              "trip.scenario:1:30: script: expected a word, a number or one of : , ; = + - ( ) < "
-              ">, found 'é'");
+    EXPECT_EQ(errorOf("cluster saga script=\"service é €\"\n"),
+              "trip.scenario:1:32: script: expected a word, a number or one of : , ; = + - ( ) < "
+              ">, found '€'");
+}
+
+TEST(SagaPlacement, NamesBlanksAndPunctuationOfAnyLanguageAreNoErrors)
+{
+    const auto wrong = [](const std::string& script) {
+        const auto parsed = scenario::parseScenario("cluster saga script=\"" + script + "\"");
+        const auto plan = prepare(parsed.value());
+        return plan ? "" : plan.error().message;
+    };
+    EXPECT_EQ(wrong("service склад\u00A0ящики=2 saga заказ step ş on склад: take ящики 1 pivot"),
+              "");
+    EXPECT_EQ(wrong("service 仓库\u3000库存＝−2 saga 订单（数量＝1，乙） step 扣 on 仓库：add 库存 "
+                    "数量 pivot"),
+              "");
 }
 
 TEST(SagaPlacement, AnErrorAboutAnotherParameterIsShownAtItsValue)

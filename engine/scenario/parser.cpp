@@ -1,4 +1,6 @@
 #include "engine/describe/text_source.h"
+#include "engine/describe/utf8.h"
+#include "engine/node/catalog.h"
 #include "engine/scenario/act_verbs.h"
 #include "engine/scenario/logical_line.h"
 #include "engine/scenario/scenario.h"
@@ -6,6 +8,7 @@
 #include "engine/scenario/word_reader.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <utility>
 
@@ -262,13 +265,70 @@ const std::vector<std::string>& allVerbs()
     return verbs;
 }
 
-Statement readStatement(WordReader& words)
+/// What other tools call our verbs.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 13> verbsElsewhere{{
+    {"assert", "expect"},
+    {"check", "expect"},
+    {"verify", "expect"},
+    {"await", "until"},
+    {"sleep", "run"},
+    {"kill", "crash"},
+    {"reboot", "restart"},
+    {"recover", "restart"},
+    {"suspend", "pause"},
+    {"disconnect", "cut"},
+    {"reconnect", "heal"},
+    {"print", "say"},
+    {"echo", "say"},
+}};
+
+/// A hint for a first word that is no verb. `words` stands behind it.
+std::string verbSuggestion(std::string_view verb, const WordReader& words)
+{
+    const auto& verbs = allVerbs();
+    const auto next = words.peek();
+    const auto meant = [](const std::string& text) { return "did you mean '" + text + "'?"; };
+    if (verb == "wait") {
+        return meant(!next.empty() && isDigit(next.front()) ? "run" : "until");
+    }
+    for (const auto& [theirs, ours] : verbsElsewhere) {
+        if (verb == theirs) {
+            return meant(std::string(ours));
+        }
+    }
+    if (words.left() == 1 && isName(verb) && std::ranges::find(verbs, next) != verbs.end()) {
+        return meant(std::string(next) + " " + std::string(describe::utf8Prefix(verb, 40)));
+    }
+    return suggestion(verb, verbs);
+}
+
+/// The hint for a statement that begins with a request of the protocol; otherwise empty.
+std::string asRequest(const WordReader& words, std::string_view protocol)
+{
+    const auto* known = node::findProtocol(protocol);
+    if (known == nullptr || words.atEnd()) {
+        return {};
+    }
+    const auto& sentence = words.sentence();
+    return requestSuggestion(
+        std::string_view(sentence.piece.text).substr(sentence.words[words.position()].begin),
+        known->card());
+}
+
+/// `request`: the hint for a line that may be a request without its verb.
+Statement readStatement(WordReader& words, const std::string& request)
 {
     const auto where = words.place();
     const auto verb = words.take("a verb");
     for (const auto& row : actVerbs()) {
-        if (row.verb == verb) {
+        if (row.verb != verb) {
+            continue;
+        }
+        try {
             return row.read(words);
+        } catch (Error& error) {
+            error.message += request.empty() ? "" : "; " + request;
+            throw;
         }
     }
     if (verb == "say") {
@@ -299,8 +359,8 @@ Statement readStatement(WordReader& words)
     if (verb == "at") {
         words.wrong("expected a verb, found another 'at'", where);
     }
-    words.wrong("'" + std::string(verb.substr(0, 40))
-                    + "' is not a verb: " + suggestion(verb, allVerbs()),
+    words.wrong("'" + std::string(describe::utf8Prefix(verb, 40)) + "' is not a verb: "
+                    + (request.empty() ? verbSuggestion(verb, words) : request),
                 where);
 }
 
@@ -329,7 +389,7 @@ void separateArrows(LogicalLine& sentence)
     sentence.words = std::move(words);
 }
 
-Line readLine(LogicalLine& sentence)
+Line readLine(LogicalLine& sentence, std::string_view protocol)
 {
     Line line;
     line.place = sentence.piece.place();
@@ -347,7 +407,7 @@ Line readLine(LogicalLine& sentence)
         words.take("at");
         line.when = readWhen(words);
     }
-    line.doing = readStatement(words);
+    line.doing = readStatement(words, asRequest(words, protocol));
     line.lastLine = sentence.piece.marks.back().place.line;
     return line;
 }
@@ -424,7 +484,7 @@ Result<Scenario> parseScenario(std::string_view bytes, std::string file)
         scenario.toTry = std::move(opening.toTry);
         scenario.cluster = readCluster(read->sentences.front());
         for (std::size_t i = 1; i < read->sentences.size(); ++i) {
-            scenario.lines.push_back(readLine(read->sentences[i]));
+            scenario.lines.push_back(readLine(read->sentences[i], scenario.cluster.protocol));
         }
         scenario.file = std::move(file);
         return scenario;
@@ -433,7 +493,7 @@ Result<Scenario> parseScenario(std::string_view bytes, std::string file)
     }
 }
 
-Result<Line> parseLine(std::string_view text)
+Result<Line> parseLine(std::string_view text, std::string_view protocol)
 {
     auto read = readText(text);
     if (!read) {
@@ -445,7 +505,7 @@ Result<Line> parseLine(std::string_view text)
                     1, 1);
     }
     try {
-        return readLine(read->sentences.front());
+        return readLine(read->sentences.front(), protocol);
     } catch (const Error& error) {
         return error;
     }

@@ -2,6 +2,7 @@
 
 #include "engine/describe/text.h"
 #include "engine/scenario/binding.h"
+#include "engine/scenario/marks.h"
 #include "engine/scenario/suggestion.h"
 #include "engine/sim/world.h"
 
@@ -141,6 +142,12 @@ Result<query::Query> readQuery(const SourceText& piece, const Plan& plan,
     if (query) {
         return *query;
     }
+    if (piece.text == "replied" || piece.text == "linearizable") {
+        return failAt(
+            piece.place(),
+            "'" + piece.text + "' is not a query: did you mean '"
+                + (piece.text == "replied" ? "until replied'?" : "expect history linearizable'?"));
+    }
     const auto column = query.error().column;
     return failAt(piece.placeOf(column == 0 ? 0 : column - 1), query.error().message);
 }
@@ -232,13 +239,21 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
     const auto& doing = planned.line.doing;
     if (const auto* act = std::get_if<Act>(&doing)) {
         if (auto bound = actionOf(*act, BindingContext{&plan}); !bound) {
-            return bound.error();
+            // A request can have the name of a verb.
+            const auto request = requestSuggestion(planned.text, plan.about.card);
+            auto error = bound.error();
+            error.message += request.empty() ? "" : "; " + request;
+            return error;
         }
+        planned.warning = strayMarkIn(*act, plan);
     } else if (const auto* until = std::get_if<Until>(&doing)) {
         if (until->query) {
             auto query = readQuery(*until->query, plan);
             if (!query) {
-                return query.error();
+                auto error = query.error();
+                error.message +=
+                    until->query->text == "reply" ? " 'until replied' waits for all answers" : "";
+                return error;
             }
             planned.query = std::move(*query);
         }
@@ -292,7 +307,7 @@ Result<PlanPtr> prepare(Scenario scenario, const std::vector<Setting>& overrides
 
 Result<PlannedLine> readAct(const Plan& plan, std::string_view text)
 {
-    auto line = parseLine(text);
+    auto line = parseLine(text, plan.scenario.cluster.protocol);
     if (!line) {
         return line.error();
     }

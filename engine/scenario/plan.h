@@ -27,6 +27,7 @@ struct PlannedLine
     std::vector<std::optional<query::Query>> about{}; ///< for say and ask: the queries of their
                                                       ///< subjects, about events or about each node
     std::optional<std::size_t> invariant{}; ///< for `expect broken` with a name
+    std::string warning{}; ///< about a word that is allowed, but hardly meant
 };
 
 /// A scenario bound to its protocol, completely checked and ready to run.

@@ -336,8 +336,8 @@ struct Scenario
 /// Parses a whole scenario. Any input is safe; the error is one sentence with line and column.
 Result<Scenario> parseScenario(std::string_view text, std::string file = {});
 
-/// Parses one line.
-Result<Line> parseLine(std::string_view text);
+/// Parses one line. Errors propose the requests of the protocol, if it is named.
+Result<Line> parseLine(std::string_view text, std::string_view protocol = {});
 
 /// The canonical text: parse(toText(x)) == x.
 std::string toText(const Line&);

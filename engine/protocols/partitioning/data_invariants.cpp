@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <set>
+#include <utility>
 
 // Invariants of client data: fresh reads, complete scans, and writes that count once.
 namespace lightcone::protocols::partitioning {
@@ -19,10 +20,10 @@ public:
     {
         const Step step(observation);
         Verdict verdict;
-        if (!step.there()) {
+        if (observation.event == std::exchange(m_judged, observation.event) || !step.there()) {
             return verdict;
         }
-        m_answers.observe(step);
+        m_answers.observe(step, observation.event);
         step.forEachSent<Done>([&](NodeId, const Done& done) {
             const auto* asked = m_answers.find(done.request);
             if (asked == nullptr || !asked->operation || verdict) {
@@ -39,10 +40,12 @@ public:
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_answers); }
+    void addTo(Hasher& hasher) const { node::addFingerprint(hasher, m_answers); }
+    [[nodiscard]] const std::vector<node::Loss>& losses() const { return m_answers.losses(); }
 
 private:
     Answers m_answers;
+    EventId m_judged{}; ///< a step counts once
 };
 
 /// A scan returns each key once, with a value that it had at some moment since the scan began.
@@ -268,9 +271,9 @@ private:
 
 void addDataInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
-    addInvariant<FreshReads>(list, "fresh reads",
-                             "A read sees the last acknowledged write, across moves.",
-                             "Chang et al. 2006, §5.2; DeCandia et al. 2007, §6.2");
+    list.push_back(std::make_unique<node::HostedLossWitness<FreshReads>>(
+        node::InvariantCard{"fresh reads", "A read sees the last acknowledged write, across moves.",
+                            "Chang et al. 2006, §5.2; DeCandia et al. 2007, §6.2"}));
     addInvariant<WholeScans>(
         list, "whole scans",
         "A scan has each key once, as it was at some instant since the scan began.",

@@ -19,6 +19,17 @@ KeyHistory::Value valueAfter(const kv::Operation& operation)
     return swap != nullptr ? KeyHistory::Value(swap->desired) : std::nullopt;
 }
 
+/// "x, y", or "a, b, c, d, e, … (12)".
+std::string someOf(const std::vector<std::string>& keys)
+{
+    constexpr std::size_t most = 5;
+    std::string text;
+    for (std::size_t i = 0; i < std::min(keys.size(), most); ++i) {
+        text += (i == 0 ? "" : ", ") + keys[i];
+    }
+    return keys.size() > most ? fmt::format("{}, … ({})", text, keys.size()) : text;
+}
+
 } // namespace
 
 std::optional<Claim> claimOf(const kv::Operation& operation, const kv::Result& result)
@@ -116,6 +127,11 @@ std::string KeyHistory::known(Tick begun) const
     return newest == nullptr ? "nothing" : newest->value.value_or("nothing");
 }
 
+bool KeyHistory::lacksAWrite(const Value& value, Tick now) const
+{
+    return candidates({false, value}, now).empty();
+}
+
 void KeyHistory::beginAgain(Value value, Tick now)
 {
     for (auto& version : m_versions) {
@@ -132,13 +148,13 @@ bool asksFor(const Query& query, const std::string& key)
     return inside && (query.columns.empty() || query.columns.contains(std::string(columnOf(key))));
 }
 
-void Answers::observe(const Step& step)
+void Answers::observe(const Step& step, EventId event)
 {
     ++m_now;
     noteAsked(step);
     noteExecuted(step);
     noteAnswered(step);
-    forgetLost(step);
+    forgetLost(step, event);
 }
 
 const Answers::Asked* Answers::find(RequestId id) const
@@ -218,7 +234,7 @@ void Answers::noteAnswered(const Step& step)
 }
 
 /// The data of a lost node is void, and clients are told.
-void Answers::forgetLost(const Step& step)
+void Answers::forgetLost(const Step& step, EventId event)
 {
     step.forEachWritten<TakeOver>([&](const TakeOver& write) {
         auto& newest = m_granted[write.grant.shard];
@@ -229,11 +245,23 @@ void Answers::forgetLost(const Step& step)
         const auto& machine = step.machine();
         const Span span{write.grant.begin, write.grant.end};
         const auto& shard = machine.holdings().shards.at(write.grant.shard);
+        std::vector<std::string> lost;
         for (auto& [key, history] : m_keys) {
             if (const auto point = machine.placement().pointOf(key); span.contains(*point)) {
-                const auto* value = shard.entries.find(key);
-                history.beginAgain(value == nullptr ? KeyHistory::Value() : *value, m_now);
+                const auto* kept = shard.entries.find(key);
+                const auto value = kept == nullptr ? KeyHistory::Value() : *kept;
+                if (history.lacksAWrite(value, m_now)) {
+                    lost.push_back(key);
+                }
+                history.beginAgain(value, m_now);
             }
+        }
+        if (!lost.empty()) {
+            m_losses.list.push_back(
+                {event,
+                 fmt::format("acknowledged writes were lost with their node: {} "
+                             "takes shard {} over without the writes of {}",
+                             step.name(), write.grant.shard, someOf(lost))});
         }
     });
 }

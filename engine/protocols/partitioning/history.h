@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/node/loss.h"
 #include "engine/protocols/partitioning/ledger.h"
 
 #include <boost/container/small_vector.hpp>
@@ -59,6 +60,9 @@ public:
     /// The value that the key is known to have had before `begun`, for messages.
     [[nodiscard]] std::string known(Tick begun) const;
 
+    /// Whether the key, if it has this value now, lacks an acknowledged write.
+    [[nodiscard]] bool lacksAWrite(const Value& value, Tick now) const;
+
     /// A node was lost together with its writes: from now on the key has this value.
     void beginAgain(Value value, Tick now);
 
@@ -94,25 +98,32 @@ public:
         std::optional<Query> query{};
     };
 
-    void observe(const Step& step);
+    void observe(const Step& step, EventId event = {});
 
     /// A client's newest operation; nullptr for an older one.
     [[nodiscard]] const Asked* find(RequestId id) const;
     [[nodiscard]] const KeyHistory& history(const std::string& key) const;
     [[nodiscard]] const std::map<std::string, KeyHistory>& keys() const { return m_keys; }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_now, m_asked, m_keys, m_granted); }
+    /// The acknowledged writes that went with lost nodes.
+    [[nodiscard]] const std::vector<node::Loss>& losses() const { return m_losses.list; }
+
+    [[nodiscard]] auto remembered() const
+    {
+        return std::tie(m_now, m_asked, m_keys, m_granted, m_losses);
+    }
 
 private:
     void noteAsked(const Step& step);
     void noteExecuted(const Step& step);
     void noteAnswered(const Step& step);
-    void forgetLost(const Step& step);
+    void forgetLost(const Step& step, EventId event);
 
     Tick m_now = 0;
     std::map<NodeId, Asked> m_asked; ///< by client, the newest
     std::map<std::string, KeyHistory> m_keys;
     std::map<ShardId, Epoch> m_granted; ///< the newest change that replaced a lost owner
+    node::Losses m_losses;
 };
 
 /// What a scan says about a key. The cells must be sorted by key.

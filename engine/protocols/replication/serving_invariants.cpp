@@ -1,3 +1,4 @@
+#include "engine/node/loss.h"
 #include "engine/protocols/replication/ledger.h"
 
 #include <algorithm>
@@ -96,6 +97,14 @@ public:
                                nameOf(step.node()), view.epoch, machine.last(), m_newest.epoch,
                                m_newest.index);
         }
+        if (takesOver && view.epoch > m_view && !machine.holds(m_newest) && m_lost != m_newest) {
+            m_lost = m_newest;
+            m_losses.list.push_back(
+                {observation.event,
+                 fmt::format("acknowledged writes were lost in a failover: {} takes "
+                             "over in view {} without write {} of view {}",
+                             nameOf(step.node()), view.epoch, m_newest.index, m_newest.epoch)});
+        }
         auto verdict = all ? judgeDiscards(step) : std::nullopt;
         const auto news = m_acknowledgements.observe(step);
         for (const auto& write : news.said) {
@@ -110,8 +119,9 @@ public:
 
     [[nodiscard]] auto remembered() const
     {
-        return std::tie(m_acknowledgements, m_epochs, m_newest, m_view);
+        return std::tie(m_acknowledgements, m_epochs, m_newest, m_view, m_lost, m_losses);
     }
+    [[nodiscard]] const std::vector<node::Loss>& losses() const { return m_losses.list; }
 
 private:
     /// A member of the view that acknowledged a write, or of a later view, must keep the write.
@@ -172,6 +182,8 @@ private:
     PerPlace<Epoch> m_epochs;
     Token m_newest; ///< the newest acknowledged write
     Epoch m_view = 0; ///< the newest view in which a write was acknowledged
+    Token m_lost; ///< the newest write in m_losses
+    node::Losses m_losses; ///< of failovers that promise nothing
 };
 
 /// The monitor promotes the backup that lacks the fewest writes, among those that it has heard
@@ -218,11 +230,12 @@ void addServingInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
         "After a node has answered in a new view, no node answers in a role that it has lost. "
         "When a chain grows, its old tail may answer reads until the new tail does.",
         "Gray and Cheriton, Leases, SOSP 1989; van Renesse and Schneider 2004, section 2");
-    addInvariant<NothingAcknowledgedIsLost>(
-        list, "no acknowledged write is lost",
+    using Witness = node::HostedLossWitness<NothingAcknowledgedIsLost>;
+    list.push_back(std::make_unique<Witness>(node::InvariantCard{
+        "no acknowledged write is lost",
         "A write is acknowledged only when the promised number of disks have it. With sync and in "
         "a chain, the next primary has it too, and no member discards it.",
-        "Alsberg and Day 1976; van Renesse and Schneider 2004, section 3");
+        "Alsberg and Day 1976; van Renesse and Schneider 2004, section 3"}));
     addInvariant<LeastLagIsPromoted>(
         list, "the least lag is promoted",
         "The most up-to-date backup that answered becomes the primary.",

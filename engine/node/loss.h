@@ -1,0 +1,66 @@
+#pragma once
+
+#include "engine/node/hosted.h"
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace lightcone::node {
+
+/// Acknowledged writes that are gone although no promise is broken, because the protocol's settings
+/// or an operator allowed it.
+struct Loss
+{
+    EventId at{}; ///< the step that made it final
+    std::string text; ///< one sentence
+};
+
+/// The losses of a run so far. They decide nothing, so they are no part of a fingerprint.
+struct Losses
+{
+    std::vector<Loss> list;
+    void addTo(Hasher&) const { }
+};
+
+/// An invariant that also keeps the losses that it excuses. A run reports them as remarks.
+class LossWitness : public Invariant
+{
+public:
+    [[nodiscard]] virtual const std::vector<Loss>& losses() const = 0;
+};
+
+/// As HostedInvariant, for a checker that also has losses().
+template <class Checker>
+class HostedLossWitness final : public LossWitness
+{
+public:
+    explicit HostedLossWitness(InvariantCard card)
+    {
+        card.needsWholeRun = NeedsWholeRun<Checker>;
+        m_card = std::make_shared<const InvariantCard>(std::move(card));
+    }
+
+    [[nodiscard]] const InvariantCard& card() const override { return *m_card; }
+    [[nodiscard]] std::unique_ptr<Invariant> clone() const override
+    {
+        return std::make_unique<HostedLossWitness>(*this);
+    }
+    [[nodiscard]] std::optional<std::uint64_t> fingerprint() const override
+    {
+        return fingerprintOf(m_checker);
+    }
+    [[nodiscard]] std::optional<std::string> observe(const Observation& observation) override
+    {
+        return m_checker.observe(observation);
+    }
+    [[nodiscard]] const std::vector<Loss>& losses() const override { return m_checker.losses(); }
+
+private:
+    std::shared_ptr<const InvariantCard> m_card;
+    Checker m_checker;
+};
+
+} // namespace lightcone::node

@@ -123,7 +123,7 @@ int tellLesson(const Words& arguments)
     for (const auto& failure : failures) {
         std::cerr << "lightcone-cli: " << file
                   << (failure.line != 0 ? fmt::format(":{}", failure.line) : "") << ": "
-                  << failure.text << '\n';
+                  << failure.sentence() << '\n';
     }
     return failures.empty() ? fine : failed;
 }

@@ -89,6 +89,14 @@ void print(const session::Recording& recording)
             each.operations == 1 ? "" : fmt::format(", {} operations", each.operations), each.why,
             answered ? each.by + ", " : "", each.event.value, instantOf(recording, each.event));
     }
+    for (const auto& remark : runner.remarks({nullptr, recording.trace})) {
+        std::cout << fmt::format("  remark: {}{}: {}{}\n", plan.scenario.file,
+                                 remark.line != 0 ? fmt::format(":{}", remark.line) : "",
+                                 remark.text,
+                                 remark.at ? fmt::format(" (#{} at {})", remark.at.value,
+                                                         instantOf(recording, remark.at))
+                                           : "");
+    }
     for (const auto& verdict : runner.monitor().verdicts()) {
         if (verdict.violation) {
             std::cout << fmt::format("  broken: {} at #{} ({}): {}\n", verdict.card.name,
@@ -99,7 +107,7 @@ void print(const session::Recording& recording)
     for (const auto& failure : runner.failures()) {
         std::cout << "  failed: " << plan.scenario.file
                   << (failure.line != 0 ? fmt::format(":{}", failure.line) : "") << ": "
-                  << failure.text << '\n';
+                  << failure.sentence() << '\n';
     }
     std::cout << fmt::format(
         "  {}: {} events, {}, trace {:016x}\n\n", runner.failures().empty() ? "passed" : "FAILED",
@@ -128,7 +136,12 @@ boost::json::object toJson(const session::Recording& recording)
     boost::json::array failures;
     for (const auto& failure : runner.failures()) {
         failures.push_back(boost::json::object{
-            {"line", failure.line}, {"event", failure.at.value}, {"text", failure.text}});
+            {"line", failure.line}, {"event", failure.at.value}, {"text", failure.sentence()}});
+    }
+    boost::json::array remarks;
+    for (const auto& remark : runner.remarks({nullptr, recording.trace})) {
+        remarks.push_back(boost::json::object{
+            {"line", remark.line}, {"event", remark.at.value}, {"text", remark.text}});
     }
     boost::json::array unserved;
     for (const auto& each : session::unservedOf(runner, *recording.trace)) {
@@ -152,7 +165,8 @@ boost::json::object toJson(const session::Recording& recording)
             {"lines", std::move(lines)},
             {"invariants", std::move(invariants)},
             {"failures", std::move(failures)},
-            {"unserved", std::move(unserved)}};
+            {"unserved", std::move(unserved)},
+            {"remarks", std::move(remarks)}};
 }
 
 /// Runs one scenario and returns its exit status. With --json the result is added to `rows`.

@@ -135,7 +135,7 @@ void print(const scenario::Plan& plan, const SweepRequest& wish, const std::vect
         for (const auto& failure : row.failures) {
             std::cout << fmt::format("\nfailed{}: {}\n",
                                      row.victim ? fmt::format(" after #{}", row.after.value) : "",
-                                     failure.text);
+                                     failure.sentence());
         }
     }
 }
@@ -156,7 +156,7 @@ boost::json::object toJson(const scenario::Plan& plan, const SweepRequest& wish,
         boost::json::array failures;
         for (const auto& failure : row.failures) {
             failures.push_back(boost::json::object{
-                {"line", failure.line}, {"event", failure.at.value}, {"text", failure.text}});
+                {"line", failure.line}, {"event", failure.at.value}, {"text", failure.sentence()}});
         }
         list.push_back(boost::json::object{
             {"node", row.victim ? boost::json::value(plan.about.nameOf(row.victim)) : nullptr},

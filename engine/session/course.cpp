@@ -88,11 +88,25 @@ bool Course::advance()
     const auto before = m_run->last();
     const bool moved = m_run->advance(output());
     watchLanes(before);
-    if (m_keyframes->isDue(m_run->last())) {
-        m_keyframes->add(m_run->last(), std::make_shared<const Runner>(*m_run),
-                         mirror::encodedSize(m_run->world().sights()));
+    if (m_run->last() >= m_paidFor && m_keyframes->isDue(m_run->last())) {
+        addKeyframe();
     }
     return moved;
+}
+
+/// A copy of the run grows with the nodes' states, the scenario's lines and the queued requests.
+/// Larger copies lie further apart, so that their cost for each event does not grow. The distance
+/// stays a small part of the run, because a search for a state repeats it.
+void Course::addKeyframe()
+{
+    constexpr std::uint64_t bytesForAnEvent = 64;
+    constexpr std::uint64_t leastParts = 8;
+    const auto states = mirror::encodedSize(m_run->world().sights());
+    const auto bytes = states + m_run->lines().size() * sizeof(LineState)
+        + m_run->world().openRequests() * sizeof(node::Client::Operation);
+    const auto last = m_run->last();
+    m_keyframes->add(last, std::make_shared<const Runner>(*m_run), states);
+    m_paidFor = EventId(last.value + std::min(bytes / bytesForAnEvent, last.value / leastParts));
 }
 
 Result<void> Course::intervene(scenario::PlannedLine line)

@@ -69,12 +69,14 @@ public:
     [[nodiscard]] std::size_t frameSize() const { return m_keyframes->frameSize(); }
 
 private:
+    void addKeyframe();
     void watchLanes(EventId before);
 
     std::shared_ptr<trace::Trace> m_trace;
     trace::LaneRecorder m_lanes;
     std::shared_ptr<mirror::Keyframes<Runner>> m_keyframes;
     std::unique_ptr<Runner> m_run;
+    EventId m_paidFor{}; ///< the event from which another keyframe is worth its cost
 };
 
 /// The scenario with all interventions, notes and arrows of the branch; it replays the run.

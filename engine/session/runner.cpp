@@ -1,7 +1,7 @@
 #include "engine/session/runner.h"
 
 #include "engine/core/check.h"
-#include "engine/scenario/binding.h"
+#include "engine/scenario/marks.h"
 #include "engine/session/linearity.h"
 #include "engine/session/statement.h"
 
@@ -18,10 +18,15 @@ Runner::Runner(scenario::PlanPtr plan)
     , m_interventions(
           std::make_shared<const std::vector<scenario::PlannedLine>>(m_plan->interventions))
     , m_paused(m_plan->setup->members.size(), false)
-    , m_remembersStates(std::ranges::any_of(m_plan->lines, [](const scenario::PlannedLine& line) {
-        return line.query && line.query->asksPastStates();
-    }))
 {
+    for (std::size_t line = 0; line < m_lines.size(); ++line) {
+        if (const auto& query = m_plan->lines[line].query; query && query->asksPastStates()) {
+            m_askPastStates.push_back(line);
+        }
+    }
+    if (auto mark = strayMarkIn(m_plan->scenario.cluster); !mark.empty()) {
+        keep({m_plan->scenario.cluster.firstLine, {}, std::move(mark)});
+    }
     settle({});
 }
 
@@ -48,14 +53,18 @@ Runner::Runner(const Runner& other)
     , m_failures(other.m_failures)
     , m_asked(other.m_asked)
     , m_stopped(other.m_stopped)
+    , m_awaitsBoots(other.m_awaitsBoots)
     , m_stop(other.m_stop)
+    , m_remarks(other.m_remarks)
+    , m_moreRemarks(other.m_moreRemarks)
+    , m_rules(other.m_rules)
     , m_interventions(other.m_interventions)
     , m_nextIntervention(other.m_nextIntervention)
     , m_paused(other.m_paused)
     , m_observed(other.m_observed)
     , m_moved(other.m_moved)
     , m_judged(other.m_judged)
-    , m_remembersStates(other.m_remembersStates)
+    , m_askPastStates(other.m_askPastStates)
 {
     for (const auto& [line, filter] : other.m_filters) {
         if (m_plan->lines[line].query->asksPastStates()) {
@@ -73,19 +82,28 @@ bool Runner::over() const
             && !waits);
 }
 
+bool Runner::booting() const
+{
+    return now() == Instant{} && m_world.nextDue() == now()
+        && std::ranges::any_of(m_plan->setup->members, [this](const node::Member& member) {
+               return !member.spare && m_world.lifeOf(member.id) == trace::Life::NotStarted;
+           });
+}
+
+/// The time that the next line asks for. It may be past.
+Instant Runner::wantedAt() const
+{
+    const auto& when = m_plan->lines[m_nextLine].line.when;
+    if (!when) {
+        return m_arrived;
+    }
+    return when->kind == scenario::When::Kind::After ? m_arrived + when->time : Instant(when->time);
+}
+
 /// The earliest time of the next line, including its `at`; nothing if there is no line.
 std::optional<Instant> Runner::readyAt() const
 {
-    if (m_nextLine >= m_lines.size()) {
-        return std::nullopt;
-    }
-    const auto& line = m_plan->lines[m_nextLine].line;
-    auto at = m_arrived;
-    if (line.when) {
-        at = line.when->kind == scenario::When::Kind::After ? m_arrived + line.when->time
-                                                            : Instant(line.when->time);
-    }
-    return std::max(at, now());
+    return m_nextLine < m_lines.size() ? std::optional(std::max(wantedAt(), now())) : std::nullopt;
 }
 
 const scenario::Until* Runner::currentUntil() const
@@ -122,7 +140,7 @@ Runner::Next Runner::next(const RunOutput& output) const
             offer(Next::What::Intervention, now());
         }
     }
-    if (started && until == nullptr && run == nullptr) {
+    if (started && until == nullptr && run == nullptr && !(m_awaitsBoots && booting())) {
         offer(Next::What::Line, now());
     }
     if (const auto due = m_world.nextDue()) {
@@ -191,7 +209,7 @@ void Runner::moved(const RunOutput& output)
             violation.node = observation->node;
             violation.tag = static_cast<std::uint16_t>(place);
             const bool done = m_world.apply(violation, {}, output.sink).has_value();
-            check(done, "a remark can always be made");
+            check(done, "an annotation can always be made");
             m_monitor.recorded(place, last());
         }
     }
@@ -232,21 +250,24 @@ query::EventFilter& Runner::filterOf(std::size_t line, const RunOutput& output)
 /// states are no longer available when those lines run.
 void Runner::rememberStates(const RunOutput& output)
 {
-    for (auto line = m_nextLine; m_remembersStates && line < m_lines.size(); ++line) {
-        const auto& query = m_plan->lines[line].query;
-        if (query && query->asksPastStates() && m_lines[line].is == LineState::Is::Ahead) {
+    for (const auto line : m_askPastStates) {
+        if (line >= m_nextLine && m_lines[line].is == LineState::Is::Ahead) {
             filterOf(line, output).pass(last(), &cluster());
         }
     }
 }
 
-/// Evaluates a line's query for the events since the last call.
-Runner::Truth Runner::ask(std::size_t line, const RunOutput& output)
+/// Evaluates a line's query for the events since the last call. The first answer that equals
+/// `explained` comes with its values.
+Runner::Truth Runner::ask(std::size_t line, const RunOutput& output, std::optional<bool> explained)
 {
     const auto& query = *m_plan->lines[line].query;
     if (!query.asksEvents()) {
         const auto holds = query.answer(cluster());
-        return holds ? Truth{*holds, *holds} : Truth{false, false, holds.error().message};
+        if (!holds) {
+            return {false, false, holds.error().message};
+        }
+        return {*holds, *holds, {}, {}, *holds == explained ? query.explain(cluster()) : ""};
     }
     auto& judged = m_judged[line];
     if (judged >= last().value) {
@@ -261,12 +282,35 @@ Runner::Truth Runner::ask(std::size_t line, const RunOutput& output)
         truth.first = holds && !truth.any ? EventId(filter.judged()) : truth.first;
         truth.any = truth.any || holds;
         truth.all = truth.all && holds;
+        if (holds == explained && truth.values.empty()) {
+            truth.values = fmt::format("at event #{} {}", filter.judged(), filter.explain(states));
+        }
     }
     judged = last().value;
     if (filter.problem()) {
         truth.problem = filter.problem()->message;
     }
     return truth;
+}
+
+/// Why the query of a line that waits has not become true.
+std::string Runner::whyNotYet(std::size_t line, const RunOutput& output) const
+{
+    const auto& query = m_plan->lines[line].query;
+    if (!query) {
+        const auto open = m_world.openRequests();
+        return fmt::format("{} {} no answer", open, open == 1 ? "request has" : "requests have");
+    }
+    return query->asksEvents()
+        ? query->explainAbsence(output.history, m_lines[line].at, last(), cluster())
+        : query->explain(cluster());
+}
+
+/// Drops what a query has seen, so that copies of the run do not grow with its lines.
+void Runner::forgetQuery(std::size_t line)
+{
+    m_filters.erase(line);
+    m_judged.erase(line);
 }
 
 Runner::Truth Runner::untilHolds(std::size_t line, const RunOutput& output)
@@ -294,19 +338,20 @@ void Runner::settle(const RunOutput& output)
         if (state.is == LineState::Is::Ahead) {
             state = {LineState::Is::Waiting, last()};
             m_lineBegan = now();
+            remarkIfLate(m_nextLine, wantedAt(), now(), last());
             m_judged[m_nextLine] = last().value;
         }
         const bool elapsed = run != nullptr && now() >= m_lineBegan + run->time;
         const auto truth =
             run != nullptr ? Truth{elapsed, elapsed} : untilHolds(m_nextLine, output);
         if (!truth.problem.empty()) {
-            giveUp(m_nextLine, {}, output, truth.problem);
+            giveUp(m_nextLine, {.problem = truth.problem}, output);
             return;
         }
         if (!truth.any) {
             return;
         }
-        m_filters.erase(m_nextLine);
+        forgetQuery(m_nextLine);
         pass(LineState::Is::Held);
     }
 }
@@ -318,14 +363,14 @@ void Runner::pass(LineState::Is is)
     m_arrived = now();
 }
 
-EventId Runner::remark(trace::Kind kind, std::string text, std::uint8_t detail,
-                       const RunOutput& output, EventId cause)
+EventId Runner::annotate(trace::Kind kind, std::string text, std::uint8_t detail,
+                         const RunOutput& output, EventId cause)
 {
-    sim::Annotation remark{kind, std::move(text)};
-    remark.detail = detail;
-    remark.cause = cause;
-    const bool done = m_world.apply(remark, {}, output.sink).has_value();
-    check(done, "a remark can always be made");
+    sim::Annotation annotation{kind, std::move(text)};
+    annotation.detail = detail;
+    annotation.cause = cause;
+    const bool done = m_world.apply(annotation, {}, output.sink).has_value();
+    check(done, "an annotation can always be made");
     return last();
 }
 
@@ -334,6 +379,15 @@ void Runner::performLine(const RunOutput& output)
     m_asked.reset();
     const auto index = m_nextLine;
     const auto& line = m_plan->lines[index];
+    // An act that needs a running node comes after the first steps of all.
+    if (!m_awaitsBoots && booting() && statementOf<scenario::Act>(line) != nullptr
+        && whyNot(line)) {
+        m_awaitsBoots = true;
+        return;
+    }
+    const auto before = last();
+    const auto wanted = wantedAt();
+    const auto began = now();
     if (const auto* say = statementOf<scenario::Say>(line)) {
         tell(index, *say, output);
     } else if (const auto* ask = statementOf<scenario::Ask>(line)) {
@@ -345,38 +399,46 @@ void Runner::performLine(const RunOutput& output)
         m_nextLine = m_lines.size();
         m_stopped = true;
         for (const auto question : takeQuestions()) {
-            decide(question, {}, "was not true when the run stopped", output);
+            decide(question, {}, {"was not true when the run stopped", whyNotYet(question, output)},
+                   output);
         }
-    } else if (auto done = performAct(std::get<scenario::Act>(line.line.doing), line.text, output);
-               done) {
+    } else if (auto done = performAct(line, output); done) {
         pass(LineState::Is::Done);
     } else {
         lineFailed(index, "cannot " + line.text + ": " + done.error().message);
         m_nextLine = m_lines.size();
         takeQuestions();
     }
+    remarkIfLate(index, wanted, began, std::min(EventId(before.value + 1), last()));
 }
 
 void Runner::startExpectation(std::size_t line, const scenario::Expect& expect,
                               const RunOutput& output)
 {
     using When = scenario::Expect::When;
-    m_judged[line] = last().value;
     pass(LineState::Is::Waiting);
     if (expect.when == When::Linearizable) {
         check(output.history != nullptr, "operations are judged where there is a history");
         const auto found = linearityOf(output.history, last());
         const bool holds = found.state == Linearity::State::Holds;
         const bool judged = holds || found.state == Linearity::State::Broken;
-        conclude(line, holds, "does not hold (" + found.how + ")", output, judged ? "" : found.how);
+        conclude(line, holds, {"does not hold (" + found.how + ")", {}, judged ? "" : found.how},
+                 output);
         return;
     }
-    if (expect.when == When::Now || expect.when == When::Broken) {
-        const bool broken = brokenAsExpected(m_plan->lines[line].invariant);
-        const auto truth = expect.when == When::Now ? ask(line, output) : Truth{broken, broken};
-        conclude(line, truth.any, "does not hold", output, truth.problem);
+    if (expect.when == When::Broken) {
+        conclude(line, brokenAsExpected(m_plan->lines[line].invariant), {"does not hold"}, output);
         return;
     }
+    if (expect.when == When::Now) {
+        const auto truth = m_plan->lines[line].query->asksEvents()
+            ? Truth{.values = "it asks about events, which only 'expect eventually', 'always' and "
+                              "'never' see"}
+            : ask(line, output, false);
+        conclude(line, truth.any, {"does not hold", truth.values, truth.problem}, output);
+        return;
+    }
+    m_judged[line] = last().value;
     Watch watch{line};
     if (expect.when == When::Eventually) {
         watch.deadline = now() + *expect.within;
@@ -393,14 +455,14 @@ bool Runner::brokenAsExpected(std::optional<std::size_t> invariant) const
     return !m_monitor.allHold();
 }
 
-/// Records the result of an expectation. If `problem` is set, the expectation could not be
-/// evaluated and counts as failed.
-void Runner::conclude(std::size_t line, bool held, const std::string& why, const RunOutput& output,
-                      const std::string& problem)
+/// Records the result of an expectation. One that could not be judged counts as failed.
+void Runner::conclude(std::size_t line, bool held, const Reason& reason, const RunOutput& output)
 {
+    const auto& [why, values, problem] = reason;
+    forgetQuery(line);
     const auto& planned = m_plan->lines[line];
     held = held && problem.empty();
-    const auto event = remark(trace::Kind::Expect, planned.text, held ? 1 : 0, output);
+    const auto event = annotate(trace::Kind::Expect, planned.text, held ? 1 : 0, output);
     m_lines[line] = {held ? LineState::Is::Held : LineState::Is::Failed, event};
     if (!problem.empty()) {
         m_failures.push_back(
@@ -408,16 +470,15 @@ void Runner::conclude(std::size_t line, bool held, const std::string& why, const
              fmt::format("'{}' cannot be judged at {}: {}", planned.text, toText(now()), problem)});
     } else if (!held) {
         m_failures.push_back({planned.line.place.line, event,
-                              fmt::format("'{}' {} at {}", planned.text, why, toText(now()))});
+                              fmt::format("'{}' {} at {}", planned.text, why, toText(now())),
+                              values});
     }
 }
 
 /// Fails an `until` and skips the remaining lines, because they assume that its condition held.
-void Runner::giveUp(std::size_t line, const std::string& why, const RunOutput& output,
-                    const std::string& problem)
+void Runner::giveUp(std::size_t line, const Reason& reason, const RunOutput& output)
 {
-    m_filters.erase(line);
-    conclude(line, false, why, output, problem);
+    conclude(line, false, reason, output);
     m_nextLine = m_lines.size();
     takeQuestions();
 }
@@ -434,7 +495,9 @@ void Runner::judgeWatches(const RunOutput& output)
         const auto line = m_watches[i].line;
         const auto* expect = statementOf<scenario::Expect>(m_plan->lines[line]);
         const auto when = expect != nullptr ? expect->when : scenario::Expect::When::Eventually;
-        const auto truth = ask(line, output);
+        const auto truth = when == scenario::Expect::When::Eventually
+            ? ask(line, output)
+            : ask(line, output, when == scenario::Expect::When::Never);
         const bool broken = (when == scenario::Expect::When::Always && !truth.all)
             || (when == scenario::Expect::When::Never && truth.any);
         const bool kept = when == scenario::Expect::When::Eventually && truth.any;
@@ -443,120 +506,32 @@ void Runner::judgeWatches(const RunOutput& output)
             continue;
         }
         m_watches.erase(m_watches.begin() + static_cast<std::ptrdiff_t>(i));
-        m_filters.erase(line);
         if (expect == nullptr) {
             const auto by = truth.first ? truth.first : newestChange(output);
-            decide(line, by, {}, output, truth.problem);
+            decide(line, by, {.problem = truth.problem}, output);
         } else {
-            conclude(line, kept, "was broken", output, truth.problem);
+            conclude(line, kept, {"was broken", truth.values, truth.problem}, output);
         }
     }
 }
 
 void Runner::passDeadline(std::size_t line, const RunOutput& output)
 {
+    Reason reason{"was not true in time", whyNotYet(line, output)};
     const auto watch = std::ranges::find(m_watches, line, &Watch::line);
     if (watch != m_watches.end()) {
         m_watches.erase(watch);
-        m_filters.erase(line);
         if (statementOf<scenario::Ask>(m_plan->lines[line]) != nullptr) {
-            decide(line, {}, "was not true in time", output);
+            decide(line, {}, reason, output);
         } else {
-            conclude(line, false, "was not true in time", output);
+            conclude(line, false, reason, output);
         }
         return;
     }
-    giveUp(line,
-           m_world.nextDue() ? "was not true in time"
-                             : "can never become true: no further events are possible",
-           output);
-}
-
-void Runner::performIntervention(const RunOutput& output)
-{
-    const auto& intervention = (*m_interventions)[m_nextIntervention++];
-    if (intervention.line.when->event != last()) {
-        m_failures.push_back(
-            {intervention.line.place.line, last(),
-             fmt::format("'{}' was never executed: no step ends at event {}",
-                         toText(intervention.line), intervention.line.when->event.value)});
-        return;
+    if (!m_world.nextDue()) {
+        reason.what = "can never become true: no further events are possible";
     }
-    if (statementOf<scenario::Stop>(intervention) != nullptr) {
-        m_stopped = true;
-    } else if (const auto* act = std::get_if<scenario::Act>(&intervention.line.doing)) {
-        if (auto done = performAct(*act, intervention.text, output); !done) {
-            m_failures.push_back({intervention.line.place.line, last(),
-                                  "cannot " + intervention.text + ": " + done.error().message});
-        }
-    } else if (const auto* say = statementOf<scenario::Say>(intervention)) {
-        m_stop = {remark(trace::Kind::Say, say->text, 0, output)};
-    }
-}
-
-Result<void> Runner::performAct(const scenario::Act& act, const std::string& text,
-                                const RunOutput& output)
-{
-    auto action = actionOf(act, scenario::BindingContext{m_plan.get(), &cluster(), &m_world});
-    if (!action) {
-        return action.error();
-    }
-    if (auto done = m_world.apply(*action, text, output.sink); !done) {
-        return done;
-    }
-    const auto setPaused = [&](NodeId node, bool paused) {
-        const auto sights = m_world.sights();
-        for (std::size_t i = 0; i < sights.size(); ++i) {
-            if (sights[i].id == node) {
-                m_paused[i] = paused;
-            }
-        }
-    };
-    if (const auto* pause = std::get_if<sim::Pause>(&*action)) {
-        setPaused(pause->node, true);
-    } else if (const auto* resume = std::get_if<sim::Resume>(&*action)) {
-        setPaused(resume->node, false);
-    } else if (const auto* crash = std::get_if<sim::Crash>(&*action)) {
-        setPaused(crash->node, false);
-    }
-    m_clusterFresh = false;
-    m_stepped = {};
-    return {};
-}
-
-Result<void> Runner::intervene(scenario::PlannedLine line, const RunOutput& output)
-{
-    const auto* act = std::get_if<scenario::Act>(&line.line.doing);
-    if (act == nullptr) {
-        return fail("only actions on the cluster can be done by hand, not '" + line.text + "'");
-    }
-    const auto at = last();
-    const auto base = at ? (*output.history)[at].at : Instant{};
-    const auto later = now() - base;
-    if (auto done = performAct(*act, line.text, output); !done) {
-        return done;
-    }
-    line.line.when = scenario::When{scenario::When::Kind::Event, later, at};
-    auto interventions = *m_interventions;
-    interventions.resize(m_nextIntervention);
-    interventions.push_back(std::move(line));
-    m_nextIntervention = interventions.size();
-    m_interventions =
-        std::make_shared<const std::vector<scenario::PlannedLine>>(std::move(interventions));
-    m_stopped = false;
-    moved(output);
-    return {};
-}
-
-std::optional<std::string> Runner::whyNot(const scenario::PlannedLine& line) const
-{
-    const auto* act = std::get_if<scenario::Act>(&line.line.doing);
-    if (act == nullptr) {
-        return "only actions on the cluster can be done by hand";
-    }
-    const auto action =
-        actionOf(*act, scenario::BindingContext{m_plan.get(), &cluster(), &m_world});
-    return action ? m_world.whyNot(*action) : action.error().message;
+    giveUp(line, reason, output);
 }
 
 std::vector<Failure> Runner::failures() const

@@ -5,6 +5,7 @@
 #include "engine/lesson/focus.h"
 #include "engine/query/cluster.h"
 #include "engine/scenario/plan.h"
+#include "engine/session/remark.h"
 #include "engine/sim/world.h"
 #include "engine/trace/sink.h"
 #include "engine/trace/trace.h"
@@ -52,7 +53,14 @@ struct Failure
 {
     std::size_t line = 0; ///< in the scenario's text; 0 for an invariant
     EventId at{};
-    std::string text; ///< one sentence
+    std::string text; ///< what failed, and when
+    std::string values{}; ///< for a query: the parts that decide it, and what they read
+
+    /// Both in one sentence.
+    [[nodiscard]] std::string sentence() const
+    {
+        return values.empty() ? text : text + ": " + values;
+    }
 };
 
 using Interventions = std::shared_ptr<const std::vector<scenario::PlannedLine>>;
@@ -82,6 +90,9 @@ public:
 
     /// The current nodes, for queries. Valid until the run continues.
     [[nodiscard]] const query::Cluster& cluster() const;
+
+    /// Whether members have yet to make their first step, at the very beginning of the run.
+    [[nodiscard]] bool booting() const;
 
     /// The newest event; none before the first.
     [[nodiscard]] EventId last() const { return m_world.last(); }
@@ -130,6 +141,10 @@ public:
     /// Failed lines, and at the end of the run also invariants that were broken unexpectedly.
     [[nodiscard]] std::vector<Failure> failures() const;
 
+    /// The remarks so far, by event. An idle rule has one when it is removed or the scenario is
+    /// over. The cost does not depend on the length of the run.
+    [[nodiscard]] std::vector<Remark> remarks(const RunOutput&) const;
+
 private:
     struct Next
     {
@@ -153,6 +168,22 @@ private:
         bool all = true;
         std::string problem{}; ///< why it cannot be judged; empty: it can
         EventId first{}; ///< for a query about events: the first one that fits
+        std::string values{}; ///< why it has the truth that was to be explained
+    };
+
+    /// Why a line failed.
+    struct Reason
+    {
+        std::string what{}; ///< "does not hold"
+        std::string values{}; ///< as in Failure
+        std::string problem{}; ///< if set, the line could not be judged
+    };
+
+    /// A rule that is in force, and the remark that it gets if no message meets it.
+    struct AddedRule
+    {
+        std::uint32_t id = 0;
+        Remark ifIdle;
     };
 
     [[nodiscard]] Next next(const RunOutput&) const;
@@ -163,27 +194,30 @@ private:
     void performLine(const RunOutput&);
     void performIntervention(const RunOutput&);
     void passDeadline(std::size_t line, const RunOutput&);
-    Result<void> performAct(const scenario::Act&, const std::string& text, const RunOutput&);
+    Result<void> performAct(const scenario::PlannedLine&, const RunOutput&);
+    Result<void> applyAndRemark(const sim::Action&, const scenario::PlannedLine&, const RunOutput&);
     void startExpectation(std::size_t line, const scenario::Expect&, const RunOutput&);
-    void conclude(std::size_t line, bool held, const std::string& why, const RunOutput&,
-                  const std::string& problem = {});
+    void conclude(std::size_t line, bool held, const Reason&, const RunOutput&);
     void tell(std::size_t line, const scenario::Say&, const RunOutput&);
     void startQuestion(std::size_t line, const scenario::Ask&, const RunOutput&);
-    void decide(std::size_t line, EventId by, const std::string& why, const RunOutput&,
-                const std::string& problem = {});
+    void decide(std::size_t line, EventId by, const Reason&, const RunOutput&);
     std::vector<std::size_t> takeQuestions();
     [[nodiscard]] EventId newestChange(const RunOutput&) const;
     using FocusPtr = std::shared_ptr<const lesson::Focus>;
     [[nodiscard]] FocusPtr focusOf(std::size_t line, const std::vector<scenario::Subject>&,
                                    const RunOutput&) const;
     [[nodiscard]] std::vector<EventId> newestOf(const query::Query&, const RunOutput&) const;
-    void giveUp(std::size_t line, const std::string& why, const RunOutput&,
-                const std::string& problem = {});
+    void giveUp(std::size_t line, const Reason&, const RunOutput&);
+    [[nodiscard]] std::string whyNotYet(std::size_t line, const RunOutput&) const;
+    void forgetQuery(std::size_t line);
+    void remarkIfLate(std::size_t line, Instant wanted, Instant began, EventId at);
+    void keep(Remark);
+    [[nodiscard]] Instant wantedAt() const;
     void lineFailed(std::size_t line, const std::string& why);
     void pass(LineState::Is);
-    EventId remark(trace::Kind, std::string text, std::uint8_t detail, const RunOutput&,
-                   EventId cause = {});
-    Truth ask(std::size_t line, const RunOutput&);
+    EventId annotate(trace::Kind, std::string text, std::uint8_t detail, const RunOutput&,
+                     EventId cause = {});
+    Truth ask(std::size_t line, const RunOutput&, std::optional<bool> explained = {});
     [[nodiscard]] Truth untilHolds(std::size_t line, const RunOutput&);
     query::EventFilter& filterOf(std::size_t line, const RunOutput&);
     void rememberStates(const RunOutput&);
@@ -202,7 +236,12 @@ private:
     std::vector<Failure> m_failures;
     std::optional<std::size_t> m_asked;
     bool m_stopped = false;
+    bool m_awaitsBoots = false; ///< an act needs nodes that have not started yet
     LessonStop m_stop;
+
+    std::vector<Remark> m_remarks; ///< the first ones of those that lines and acts cause
+    std::size_t m_moreRemarks = 0; ///< how many others there are
+    std::vector<AddedRule> m_rules;
 
     Interventions m_interventions;
     std::size_t m_nextIntervention = 0;
@@ -213,7 +252,7 @@ private:
     std::map<std::size_t, std::uint64_t> m_judged; ///< by line: the number of events that its query
                                                    ///< has seen
 
-    bool m_remembersStates = false; ///< a query asks what was "preceded by" a state
+    std::vector<std::size_t> m_askPastStates; ///< the lines that ask what was "preceded by" a state
 
     // Filters are rebuilt on demand, so a copy starts without them. Only filters that remember past
     // states of the nodes are copied.

@@ -13,7 +13,7 @@ namespace lightcone::session {
 void Runner::tell(std::size_t line, const scenario::Say& say, const RunOutput& output)
 {
     auto about = focusOf(line, say.about, output);
-    m_stop = {remark(trace::Kind::Say, say.text, 0, output)};
+    m_stop = {annotate(trace::Kind::Say, say.text, 0, output)};
     pass(LineState::Is::Done);
     m_lines[line].about = std::move(about);
 }
@@ -68,7 +68,7 @@ std::vector<EventId> Runner::newestOf(const query::Query& query, const RunOutput
 void Runner::startQuestion(std::size_t line, const scenario::Ask& question, const RunOutput& output)
 {
     auto about = focusOf(line, question.about, output);
-    m_stop = {remark(trace::Kind::Ask, question.text, 0, output)};
+    m_stop = {annotate(trace::Kind::Ask, question.text, 0, output)};
     pass(LineState::Is::Done);
     m_lines[line].about = std::move(about);
     m_asked = line;
@@ -77,8 +77,10 @@ void Runner::startQuestion(std::size_t line, const scenario::Ask& question, cons
     }
     m_judged[line] = last().value;
     if (!m_plan->lines[line].query->asksEvents()) {
-        if (const auto truth = ask(line, output); truth.any || !truth.problem.empty()) {
-            decide(line, {}, "holds already when the question is asked,", output, truth.problem);
+        if (const auto truth = ask(line, output, true); truth.any || !truth.problem.empty()) {
+            decide(line, {},
+                   {"holds already when the question is asked,", truth.values, truth.problem},
+                   output);
             return;
         }
     }
@@ -86,14 +88,15 @@ void Runner::startQuestion(std::size_t line, const scenario::Ask& question, cons
 }
 
 /// Records which event decided a question, or why none did.
-void Runner::decide(std::size_t line, EventId by, const std::string& why, const RunOutput& output,
-                    const std::string& problem)
+void Runner::decide(std::size_t line, EventId by, const Reason& failed, const RunOutput& output)
 {
+    const auto& [why, values, problem] = failed;
+    forgetQuery(line);
     const auto& planned = m_plan->lines[line];
     const auto& question = *statementOf<scenario::Ask>(planned);
     const bool decided = by && problem.empty();
     const auto event =
-        remark(trace::Kind::Expect, question.when->text, decided ? 1 : 0, output, by);
+        annotate(trace::Kind::Expect, question.when->text, decided ? 1 : 0, output, by);
     auto& state = m_lines[line];
     state.is = decided ? LineState::Is::Held : LineState::Is::Failed;
     state.decidedAt = decided ? by : EventId{};
@@ -106,7 +109,8 @@ void Runner::decide(std::size_t line, EventId by, const std::string& why, const 
                                         : "cannot be judged: " + problem;
     m_failures.push_back({planned.line.place.line, event,
                           fmt::format("nothing decides the question \"{}\": '{}' {}", question.text,
-                                      question.when->text, reason)});
+                                      question.when->text, reason),
+                          values});
 }
 
 /// Ends the wait for the events that decide questions, and returns the questions' lines.
@@ -117,7 +121,7 @@ std::vector<std::size_t> Runner::takeQuestions()
         const bool isQuestion = statementOf<scenario::Ask>(m_plan->lines[watch.line]) != nullptr;
         if (isQuestion) {
             lines.push_back(watch.line);
-            m_filters.erase(watch.line);
+            forgetQuery(watch.line);
         }
         return isQuestion;
     });

@@ -152,12 +152,20 @@ private:
     {
         Gauge gauge(*m_request);
         std::optional<std::size_t> firstAsked;
+        std::optional<Moment> early; // a request that came before the nodes had started
         while (!course.run().over()) {
             const auto before = course.run().last();
             if (!course.advance()) {
                 break;
             }
             gauge.look(course.run());
+            if (early) {
+                if (!course.run().booting()) {
+                    add(moments, course.run(), early->event, early->victim);
+                    early.reset();
+                }
+                continue;
+            }
             const auto action = actionOf(crash, {m_plan.get(), &course.run().cluster()});
             const auto* victim = action ? std::get_if<sim::Crash>(&*action) : nullptr;
             if (victim == nullptr) {
@@ -169,8 +177,12 @@ private:
             }
             if (!firstAsked && (*course.trace())[*told].kind == trace::Kind::Request) {
                 firstAsked = moments.size();
+                if (course.run().booting()) {
+                    early = {{}, *told, victim->node};
+                    continue;
+                }
             }
-            moments.push_back({course.run().last(), *told, victim->node});
+            add(moments, course.run(), *told, victim->node);
         }
         moments.erase(moments.begin(),
                       moments.begin() + static_cast<std::ptrdiff_t>(firstAsked.value_or(0)));
@@ -179,6 +191,14 @@ private:
             return done.error();
         }
         return row;
+    }
+
+    /// Adds the present moment, if the node can crash now.
+    static void add(std::vector<Moment>& moments, const Runner& run, EventId event, NodeId victim)
+    {
+        if (!run.world().whyNot(sim::Crash{victim})) {
+            moments.push_back({run.last(), event, victim});
+        }
     }
 
     /// The first event after `before` that gives a new crash point: a step of the node or a sync of

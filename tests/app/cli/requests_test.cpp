@@ -37,6 +37,24 @@ TEST_F(CliTest, SaysWhichRequestsWereNotDoneAndWhy)
     EXPECT_TRUE(served.at(0).at("unserved").as_array().empty());
 }
 
+TEST_F(CliTest, PrintsRemarksAndTheValuesBehindAFailure)
+{
+    const std::string late = "cluster raft nodes=3\nrun 20ms\nat 5ms pause n2\n";
+    put("late.scenario", late);
+    const auto outcome = cli("run " + at("late.scenario"));
+    EXPECT_EQ(outcome.status, 0);
+    EXPECT_THAT(
+        outcome.out,
+        HasSubstr("  remark: " + at("late.scenario")
+                  + ":3: 'pause n2' came late: it was wanted at 5 ms, and ran at 20 ms (#"));
+
+    put("false.scenario", late + "expect all(up)\n");
+    EXPECT_THAT(cli("run " + at("false.scenario")).out, HasSubstr("at 20 ms: n2.up is false\n"));
+    const auto row = boost::json::parse(cli("run --json " + at("false.scenario")).out).at(0);
+    EXPECT_EQ(row.at("remarks").at(0).at("line"), 3);
+    EXPECT_TRUE(row.at("failures").at(0).at("text").as_string().ends_with("n2.up is false"));
+}
+
 TEST_F(CliTest, AFilterThatCannotBeJudgedNamesTheValueAndShowsNothing)
 {
     put("texts.scenario",

@@ -59,10 +59,6 @@ Result<void> validateThresholds(const Parameters& parameters)
     if (parameters.balance && isHashed(parameters.strategy)) {
         return fail("balance: expected strategy=range or column, a hash says where its keys are");
     }
-    if (parameters.mistake == Mistake::ModuloSoldAsCheap
-        && parameters.strategy != Strategy::Modulo) {
-        return fail("mistake: moduloSoldAsCheap needs strategy=modulo");
-    }
     return {};
 }
 

@@ -151,8 +151,6 @@ TEST(PartitioningParameters, ValuesOutOfRangeGiveOneSentence)
         "mergeKeys: expected at most half of splitKeys (10), or merged shards are split again");
     EXPECT_EQ(errorOf([](auto& p) { p.balance = true; }),
               "balance: expected strategy=range or column, a hash says where its keys are");
-    EXPECT_EQ(errorOf([](auto& p) { p.mistake = Mistake::ModuloSoldAsCheap; }),
-              "mistake: moduloSoldAsCheap needs strategy=modulo");
     EXPECT_EQ(errorOf([](auto& p) { p.weights = "s9=2"; }),
               "weights: expected words such as s1=2, of s1 to s4 and from 1 to 16, found 's9=2'");
     EXPECT_EQ(errorOf([](auto& p) { p.weights = "s1=0"; }),

@@ -48,6 +48,7 @@ Result<void> readStrategy(const Options& given, Search& search)
     for (const auto& card : find::budgetCards()) {
         if (const std::string option(card.name); given.has(option)) {
             search.budget.*card.amount = given.get<std::uint32_t>(option);
+            search.chosen.push_back(option);
         }
     }
     const auto delay = durationOf(given, "delay");
@@ -67,8 +68,9 @@ Result<void> readStrategy(const Options& given, Search& search)
 }
 
 /// What a systematic search has excluded, and within which bounds.
-std::string coverageText(const find::Coverage& coverage, const Search& wish)
+std::string coverageText(const Findings& findings, const Search& wish)
 {
+    const auto& coverage = findings.coverage;
     std::string text = coverage.lackedMemory
         ? "the systematic search has stopped, because little memory was left\n"
         : "";
@@ -87,17 +89,53 @@ std::string coverageText(const find::Coverage& coverage, const Search& wish)
                       *coverage.deviations);
     std::string budget;
     for (const auto& card : find::budgetCards()) {
-        if (const auto amount = wish.budget.*card.amount; amount > 0) {
+        if (const auto amount = findings.budget.*card.amount; amount > 0) {
             budget += fmt::format(" --{} {}", card.name, amount);
         }
     }
     return text
         + fmt::format(
-               "  from {} to {}, with the nodes' random numbers of this seed\n  added:{}\n  {}\n",
-               toText(wish.from), toText(coverage.until),
+               "  from {} to {}\n  random time-outs, such as those of elections, were not varied: "
+               "they are those of --seed {}\n  added:{}\n  {}\n",
+               toText(wish.from), toText(coverage.until), coverage.seed,
                budget.empty() ? " no fault and no request" : budget,
                wish.anyNetwork ? "a message arrives any number of times, or never"
                                : "a message that is not late takes at most " + toText(wish.delay));
+}
+
+/// What the search has added by itself, and what it has left out.
+std::vector<std::string> remarksOn(const Findings& findings)
+{
+    const auto& needs = findings.needs;
+    std::vector<std::string> remarks;
+    auto added = needs.settings.empty() ? "" : " " + needs.settings;
+    for (const auto& card : find::budgetCards()) {
+        if (std::ranges::count(needs.faults, card.name) > 0) {
+            added += fmt::format(" --{} {}", card.name, findings.budget.*card.amount);
+        }
+    }
+    for (const auto& request : needs.requests) {
+        added += " --ask " + request;
+    }
+    if (!added.empty()) {
+        remarks.push_back(
+            fmt::format("for the mistake {}, the search adds{}", needs.mistake, added));
+    }
+    if (!needs.cannotAct.empty()) {
+        remarks.push_back(needs.cannotAct);
+    }
+    for (const auto& fault : needs.missingFaults) {
+        remarks.push_back(
+            fmt::format("the mistake {} needs --{} above 0 to show itself", needs.mistake, fault));
+    }
+    if (findings.unreached) {
+        remarks.push_back(findings.unreached->text());
+    }
+    if (findings.repairedOwnFaults && findings.list.empty()) {
+        remarks.emplace_back("the faults with which the scenario ends were repaired first; "
+                             "--leave-faults leaves them in place");
+    }
+    return remarks;
 }
 
 Result<Search> searchOf(const Options& given)
@@ -117,6 +155,9 @@ Result<Search> searchOf(const Options& given)
             return within ? fail("--within: expected a duration above 0") : within.error();
         }
         search.within = *within;
+        search.leavesFaults = given.has("leave-faults");
+    } else if (given.has("leave-faults")) {
+        return fail("--leave-faults: expected --eventually");
     }
     if (const auto read = readStrategy(given, search); !read) {
         return read.error();
@@ -173,10 +214,15 @@ std::string headlineOf(const find::Finding& finding)
 
 void print(const Findings& findings, const std::vector<std::string>& files)
 {
+    for (const auto& remark : remarksOn(findings)) {
+        std::cout << remark << '\n';
+    }
     for (std::size_t i = 0; i < findings.list.size(); ++i) {
         const auto& finding = findings.list[i];
         std::cout << headlineOf(finding) << '\n';
-        if (finding.runs > 0) {
+        if (finding.asWritten) {
+            std::cout << "  in the scenario as it is written\n";
+        } else if (finding.runs > 0) {
             std::cout << fmt::format("  after {}, {} runs and {} steps\n", shortText(finding.after),
                                      finding.runs, finding.steps);
         }
@@ -187,7 +233,7 @@ void print(const Findings& findings, const std::vector<std::string>& files)
         }
     }
     if (findings.steps == 0 && !findings.list.empty()) {
-        return; // only shrunk
+        return; // nothing was searched
     }
     std::cout << fmt::format("{}: {}{} steps, {} states\n",
                              findings.list.empty() ? "nothing found"
@@ -225,18 +271,24 @@ boost::json::object toJson(const std::string& file, const std::string& protocol,
             {"at", finding.breach.at.time_since_epoch().count()},
             {"runs", finding.runs},
             {"steps", finding.steps},
+            {"asWritten", finding.asWritten},
             {"nanoseconds", finding.after.count()},
             {"file", files.empty() ? boost::json::value() : boost::json::value(files[i])},
             {"scenario", finding.scenario}});
     }
+    const auto remarks = remarksOn(findings);
+    const auto& coverage = findings.coverage;
+    const bool covers = coverage.whole || coverage.deviations;
     return {{"scenario", file},
             {"protocol", protocol},
             {"found", std::move(list)},
+            {"remarks", boost::json::array(remarks.begin(), remarks.end())},
             {"runs", findings.runs},
             {"unfinished", findings.unfinished},
             {"steps", findings.steps},
             {"states", findings.states},
             {"exhausted", findings.coverage.whole && findings.list.empty()},
+            {"timeoutsOfSeed", covers ? boost::json::value(coverage.seed) : boost::json::value()},
             {"deviations",
              findings.coverage.deviations ? boost::json::value(*findings.coverage.deviations)
                                           : boost::json::value()}};
@@ -300,8 +352,10 @@ void addFindOptions(Options& given)
     given.add()("where", options::value<std::string>(), "QUERY: find a run in which it holds")(
         "broken", "find a run that breaks an invariant")(
         "eventually", options::value<std::string>(),
-        "QUERY: find a run in which it does not hold in time after all faults were repaired")(
+        "QUERY: find a run in which it does not hold in time after the faults were repaired")(
         "within", options::value<std::string>()->default_value("2s"), "that time")(
+        "leave-faults",
+        "for --eventually: repair nothing. With --restarts 0, crashed nodes stay down anyway")(
         "shrink",
         "do not search: the scenario or the recorded run fails as it is, and becomes the "
         "shortest scenario that does")(
@@ -412,7 +466,7 @@ int findRuns(const Words& arguments)
         std::cout << readable(toJson(files.front(), subject->protocol(), *findings, written));
     } else {
         print(*findings, written);
-        std::cout << (findings->list.empty() ? coverageText(findings->coverage, *wish) : "");
+        std::cout << (findings->list.empty() ? coverageText(*findings, *wish) : "");
     }
     return findings->list.empty() ? fine : failed;
 }

@@ -26,6 +26,9 @@ struct Budget
 
 constexpr Budget noBudget{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
 
+/// Which faults end before the recovery of a run is judged.
+enum class Repairs : std::uint8_t { All, AllButCrashes, None };
+
 struct BudgetCard
 {
     std::string_view name;

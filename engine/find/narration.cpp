@@ -4,15 +4,27 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <map>
 #include <memory>
 
 namespace lightcone::find {
 namespace {
 
+/// What is true right after a line.
+struct Aftermath
+{
+    std::string news{}; ///< the changes of roles before the line
+    bool cuts = false; ///< some link is cut
+    bool disturbed = false; ///< a link is changed, or a rule can still meet a message
+    bool dropped = false; ///< the line has made a message disappear
+};
+
 /// Says what an act does.
 struct Teller
 {
+    const Aftermath& after;
+
     std::string operator()(const scenario::NodeAction& act) const
     {
         const auto node = toText(act.node);
@@ -24,7 +36,7 @@ struct Teller
         case scenario::NodeVerb::Start:
             return node + " starts.";
         case scenario::NodeVerb::Pause:
-            return node + " stops for a while.";
+            return node + " is paused.";
         case scenario::NodeVerb::Resume:
             return node + " goes on.";
         case scenario::NodeVerb::Isolate:
@@ -39,16 +51,38 @@ struct Teller
             : fmt::format("{} and {} do not reach each other any more.", toText(act.from),
                           toText(act.to));
     }
-    std::string operator()(const scenario::Heal&) const { return "The network is repaired."; }
+    std::string operator()(const scenario::Heal& act) const
+    {
+        if (!after.cuts) {
+            return after.disturbed ? "No link is cut any more, but messages are still disturbed."
+                                   : "The network is repaired.";
+        }
+        const auto from = toText(act.from.value());
+        const auto healed = !act.to ? "The links of " + from + " are healed."
+            : act.oneWay
+            ? fmt::format("The link from {} to {} is healed.", from, toText(*act.to))
+            : fmt::format("The link between {} and {} is healed.", from, toText(*act.to));
+        return healed + " Other links are still cut.";
+    }
     std::string operator()(const scenario::Partition& act) const
     {
-        std::string names;
-        for (const auto& node : act.groups.front()) {
-            names += (names.empty() ? "" : ", ") + toText(node);
+        std::vector<std::string> groups;
+        for (const auto& group : act.groups) {
+            auto& names = groups.emplace_back();
+            for (const auto& node : group) {
+                names += (names.empty() ? "" : ", ") + toText(node);
+            }
         }
-        return "The network now has " + names + " on one side, apart from the rest.";
+        return fmt::format("The network now keeps these groups apart: {}.",
+                           fmt::join(groups, " | "));
     }
-    std::string operator()(const scenario::Link&) const { return "The network changes."; }
+    std::string operator()(const scenario::Link& act) const
+    {
+        const auto what = act.from && act.to
+            ? fmt::format("The link from {} to {}", toText(*act.from), toText(*act.to))
+            : "The network";
+        return what + (act.settings.empty() ? " gets its usual settings back." : " changes.");
+    }
     std::string operator()(const scenario::MessageAction& act) const
     {
         const auto message = act.name ? fmt::format("{} from {} to {}", act.name->type,
@@ -62,7 +96,7 @@ struct Teller
         case scenario::MessageVerb::Delay:
             return message + " is late.";
         default:
-            return message + " arrives.";
+            return message + (after.dropped ? " cannot reach its receiver." : " arrives.");
         }
     }
     std::string operator()(const scenario::Fire& act) const
@@ -80,26 +114,37 @@ struct Teller
         text += act.type == "any" ? "message" : act.type;
         text += act.from ? " from " + toText(*act.from) : "";
         text += act.to ? " to " + toText(*act.to) : "";
+        text += act.chance.value_or(1) < 1 ? " may be" : " is";
         switch (act.verb) {
         case faults::RuleAction::Drop:
-            return text + " is lost.";
+            return text + " lost.";
         case faults::RuleAction::Duplicate:
-            return text + " arrives twice.";
+            return text + " doubled.";
         case faults::RuleAction::Delay:
-            return text + " is late by " + lightcone::toText(act.by) + ".";
+            return text + " late by " + lightcone::toText(act.by) + ".";
         case faults::RuleAction::Hold:
             break;
         }
-        return text + " is held back.";
+        return text + " held back.";
     }
-    std::string operator()(const scenario::RemoveRule&) const
+    std::string operator()(const scenario::RemoveRule& act) const
     {
-        return "Messages travel as usual again.";
+        if (!after.cuts && !after.disturbed) {
+            return "Messages travel as usual again.";
+        }
+        return act.name.empty() ? "All rules for messages end." : "The rule " + act.name + " ends.";
     }
     std::string operator()(const scenario::SetClock& act) const
     {
-        return act.skew ? "The clock of " + toText(act.node) + " is set wrongly."
-                        : "The clock of " + toText(act.node) + " runs at another speed.";
+        std::vector<std::string_view> changes;
+        if (act.skew) {
+            changes.emplace_back(*act.skew == Duration::zero() ? "is set right" : "is set wrongly");
+        }
+        if (act.drift) {
+            changes.emplace_back(*act.drift == 1 ? "runs at the right speed"
+                                                 : "runs at a wrong speed");
+        }
+        return fmt::format("The clock of {} {}.", toText(act.node), fmt::join(changes, " and "));
     }
     std::string operator()(const scenario::SetDisk& act) const
     {
@@ -123,7 +168,7 @@ struct Teller
     }
     std::string operator()(const scenario::Load& act) const
     {
-        return act.stop ? "The clients stop." : "Clients send requests all the time.";
+        return act.stop ? "The clients stop." : "Clients begin to send one request after another.";
     }
 };
 
@@ -143,7 +188,9 @@ public:
     void look(const session::Runner& run)
     {
         for (const auto& sight : run.world().sights()) {
-            if (m_field.empty() || sight.node == nullptr) {
+            if (m_field.empty() || sight.node == nullptr
+                || run.world().lifeOf(sight.id) == trace::Life::Crashed) {
+                m_now.erase(sight.id);
                 continue;
             }
             const auto role = roleOf(*sight.node);
@@ -159,9 +206,9 @@ public:
         for (const auto& [node, role] : m_now) {
             if (m_told[node] != role) {
                 text += fmt::format("{} is {}. ", m_plan.about.nameOf(node), role);
+                m_told[node] = role;
             }
         }
-        m_told = m_now;
         return text;
     }
 
@@ -192,31 +239,43 @@ private:
     std::map<NodeId, std::string> m_told;
 };
 
-/// For each line, the text about the role changes before it.
-std::vector<std::string> newsOf(const scenario::PlanPtr& plan)
+bool disturbsMessages(const sim::Network& network)
 {
-    std::vector<std::string> news(plan->lines.size());
+    return network.isChanged() || std::ranges::any_of(network.rules(), [](const auto& active) {
+               return active.rule.limit == 0 || active.decided < active.rule.limit
+                   || active.rule.action == faults::RuleAction::Hold;
+           });
+}
+
+std::vector<Aftermath> aftermathsOf(const scenario::PlanPtr& plan)
+{
+    std::vector<Aftermath> all;
     const auto trace = std::make_shared<trace::Trace>(plan->about);
     const session::RunOutput output{trace.get(), trace};
     session::Runner run(plan);
     Roles roles(*plan);
-    std::size_t told = 0;
+    const auto& lines = run.lines();
     while (!run.over() && run.last().value < mostEvents && run.advance(output)) {
-        for (; told < news.size() && run.lines()[told].is != session::LineState::Is::Ahead;
-             ++told) {
-            news[told] = roles.news();
+        while (all.size() < lines.size() && lines[all.size()].is != session::LineState::Is::Ahead) {
+            const auto& doing = plan->lines[all.size()].line.doing;
+            const bool isTold = std::holds_alternative<scenario::Act>(doing)
+                || std::holds_alternative<scenario::Stop>(doing);
+            const auto& network = run.world().network();
+            all.push_back({isTold ? roles.news() : "", network.hasCuts(), disturbsMessages(network),
+                           run.last() && (*trace)[run.last()].kind == trace::Kind::Drop});
         }
         roles.look(run);
     }
-    return news;
+    all.resize(lines.size());
+    return all;
 }
 
 } // namespace
 
-std::string narrated(const Draft& draft, const Breach& breach)
+std::string narrated(const Draft& draft, const Breach& breach, bool explained)
 {
     const auto plan = prepare(scenario::parseScenario(textOf(draft)).value()).value();
-    const auto news = newsOf(plan);
+    const auto after = aftermathsOf(plan);
     std::string text;
     if (breach.isInvariant) {
         const auto& cards = plan->protocol->card().invariants;
@@ -227,18 +286,26 @@ std::string narrated(const Draft& draft, const Breach& breach)
     } else {
         text = "# How it comes to this\n# This line fails: " + breach.what + "\n";
     }
+    if (!explained) {
+        text += "# It fails without the acts too, and without any one act or setting.\n"
+                "# So no cause is known, and nothing was left out.\n";
+    }
     text += toText(draft.cluster) + "\n";
     for (std::size_t i = 0; i < draft.lines.size(); ++i) {
-        const auto& line = draft.lines[i];
+        auto line = draft.lines[i];
+        std::string sentence;
         if (const auto* act = std::get_if<scenario::Act>(&line.doing)) {
-            const auto sentence = news[i] + std::visit(Teller{}, *act);
-            // At the time of the act, so that nothing is told before it happens.
-            text += toText(scenario::Line{{}, 1, line.when, scenario::Say{sentence}}) + "\n";
+            sentence = std::visit(Teller{after[i]}, *act);
+        } else if (std::holds_alternative<scenario::Stop>(line.doing) && breach.isInvariant) {
+            sentence = fmt::format("This breaks {}: {}.", breach.what, breach.how);
         }
-        if (std::holds_alternative<scenario::Stop>(line.doing) && breach.isInvariant) {
-            const auto sentence =
-                fmt::format("{}This breaks {}: {}.", news[i], breach.what, breach.how);
-            text += toText(scenario::Line{{}, 1, line.when, scenario::Say{sentence}}) + "\n";
+        if (!sentence.empty()) {
+            // At the time of the act, so that nothing is told before it happens.
+            const scenario::Say say{after[i].news + sentence};
+            text += toText(scenario::Line{{}, 1, line.when, say}) + "\n";
+            if (line.when && line.when->kind == scenario::When::Kind::After) {
+                line.when.reset(); // The sentence has waited already.
+            }
         }
         text += toText(line) + "\n";
     }

@@ -7,7 +7,7 @@
 namespace lightcone::find {
 
 /// The draft as a lesson: with a title, a summary, and a sentence for each act. The draft must be
-/// valid.
-std::string narrated(const Draft&, const Breach&);
+/// valid. If its failure is not `explained`, the summary says that no act is known to cause it.
+std::string narrated(const Draft&, const Breach&, bool explained = true);
 
 } // namespace lightcone::find

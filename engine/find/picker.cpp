@@ -370,9 +370,12 @@ std::optional<sim::Action> Picker::faultAt(NodeId node, const sim::World& world,
     return sim::Crash{node};
 }
 
-std::vector<sim::Action> repairsFor(const sim::World& world)
+std::vector<sim::Action> repairsFor(const sim::World& world, Repairs which)
 {
     std::vector<sim::Action> repairs;
+    if (which == Repairs::None) {
+        return repairs;
+    }
     const auto network = world.networkState();
     if (std::ranges::any_of(network.links, &trace::LinkState::cut)) {
         repairs.emplace_back(sim::HealAll{});
@@ -393,7 +396,7 @@ std::vector<sim::Action> repairsFor(const sim::World& world)
         }
         if (node.life == trace::Life::Paused) {
             repairs.emplace_back(sim::Resume{member.id});
-        } else if (node.life == trace::Life::Crashed) {
+        } else if (node.life == trace::Life::Crashed && which == Repairs::All) {
             repairs.emplace_back(sim::Restart{member.id});
         }
     }

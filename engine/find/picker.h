@@ -59,6 +59,6 @@ private:
 };
 
 /// What ends all faults: links, rules, disks, clocks, and nodes that are paused or down.
-std::vector<sim::Action> repairsFor(const sim::World&);
+std::vector<sim::Action> repairsFor(const sim::World&, Repairs = Repairs::All);
 
 } // namespace lightcone::find

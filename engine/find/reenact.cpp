@@ -227,7 +227,8 @@ std::optional<Lesson> searchNear(Draft draft, const Breach& breach, const Progre
     const Search wish{.invariant = breach.what,
                       .settle = 0s,
                       .steps = stepsToReenact,
-                      .strategy = Strategy::Random};
+                      .strategy = Strategy::Random,
+                      .needsAllLines = false};
     const auto found = search(plan, wish, work);
     if (!found || found->list.empty()) {
         return std::nullopt;
@@ -257,7 +258,8 @@ Result<Lesson> reenact(const trace::TracePtr& trace, EventId last, const Progres
             return std::move(*lesson);
         }
     }
-    if (auto lesson = breach.isInvariant ? searchNear(draft, breach, work) : std::nullopt) {
+    const bool searches = breach.isInvariant && !work.cancelled();
+    if (auto lesson = searches ? searchNear(draft, breach, work) : std::nullopt) {
         return std::move(*lesson);
     }
     return fail(work.cancelled()

@@ -254,11 +254,20 @@ Result<Requests> Requests::make(const scenario::PlanPtr& plan,
         if (!wanted) {
             continue;
         }
+        requests.m_readOnly.push_back(request.readOnly);
         for (const auto& sample : requests.m_samples.emplace_back(samplesOf(request, *plan, own))) {
             collectKeys(sample, Facet::None, requests.m_keys);
         }
     }
     return requests;
+}
+
+std::optional<std::size_t> Requests::firstKind(bool readOnly) const
+{
+    const auto found = std::find(m_readOnly.begin(), m_readOnly.end(), readOnly);
+    return found == m_readOnly.end()
+        ? std::nullopt
+        : std::optional(static_cast<std::size_t>(found - m_readOnly.begin()));
 }
 
 node::PayloadPtr Requests::body(std::size_t kind, std::uint32_t number, Dice& dice) const

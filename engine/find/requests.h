@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,9 @@ public:
     /// The number of different requests.
     [[nodiscard]] std::size_t size() const { return m_samples.size(); }
 
+    /// The first kind that only reads, or the first that does not.
+    [[nodiscard]] std::optional<std::size_t> firstKind(bool readOnly) const;
+
     /// A request of that kind with other keys, nodes and numbers. Its contents are `number`.
     /// nullptr if the protocol does not accept it.
     [[nodiscard]] node::PayloadPtr body(std::size_t kind, std::uint32_t number, Dice&) const;
@@ -33,6 +37,7 @@ private:
 
     scenario::PlanPtr m_plan;
     std::vector<std::vector<describe::Value>> m_samples; ///< of each kind
+    std::vector<bool> m_readOnly; ///< of each kind
     std::vector<std::string> m_keys; ///< the keys of the samples
 };
 

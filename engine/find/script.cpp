@@ -3,7 +3,6 @@
 #include "engine/sim/lines.h"
 
 #include <algorithm>
-#include <fmt/format.h>
 
 namespace lightcone::find {
 
@@ -18,7 +17,7 @@ Script::Script(const Space& space)
         + std::chrono::seconds(1);
     for (const auto& packet : m_world.packets()) {
         perform(sim::DelayMessage{packet.name, rest},
-                "delay " + nameOf(packet) + " " + toScenarioText(rest));
+                "delay " + nameInScenario(packet, m_world) + " " + toScenarioText(rest));
     }
     sim::AddRule hold;
     hold.rule.action = sim::RuleAction::Hold;
@@ -50,13 +49,13 @@ void Script::add(const State& before, const Move& move)
     }
     auto packet = *found;
     if (move.kind == Move::Kind::Lose) {
-        return perform(sim::DropMessage{packet.name}, "drop " + nameOf(packet));
+        return perform(sim::DropMessage{packet.name}, "drop " + nameInScenario(packet, m_world));
     }
     if (move.kind == Move::Kind::Double) {
-        perform(sim::DuplicateMessage{packet.name}, "duplicate " + nameOf(packet));
+        perform(sim::DuplicateMessage{packet.name}, "duplicate " + nameInScenario(packet, m_world));
         packet = m_world.packets().back(); // the copy is not held, so it arrives first
     }
-    perform(sim::DeliverMessage{packet.name}, "deliver " + nameOf(packet));
+    perform(sim::DeliverMessage{packet.name}, "deliver " + nameInScenario(packet, m_world));
 }
 
 void Script::perform(const sim::Action& action, std::string text)
@@ -68,18 +67,6 @@ void Script::perform(const sim::Action& action, std::string text)
     if (m_world.apply(action, text, nullptr)) {
         m_acts.push_back({m_world.instant(), std::move(text)});
     }
-}
-
-std::string Script::nameOf(const sim::Packet& packet) const
-{
-    const auto number = std::ranges::count_if(m_world.packets(), [&](const sim::Packet& each) {
-        return each.name <= packet.name && each.from == packet.from && each.to == packet.to
-            && each.payload->name() == packet.payload->name();
-    });
-    const auto everyone = m_world.everyone();
-    return fmt::format("{} from {} to {} number {}", packet.payload->name(),
-                       m_world.nameOf(everyone[packet.from]), m_world.nameOf(everyone[packet.to]),
-                       number);
 }
 
 } // namespace lightcone::find

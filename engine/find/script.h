@@ -21,9 +21,6 @@ public:
 private:
     void perform(const sim::Action&, std::string text = {});
 
-    /// "Prepare from tm1 to p1"
-    [[nodiscard]] std::string nameOf(const sim::Packet&) const;
-
     const Space& m_space;
     sim::World m_world;
     std::vector<TimedAct> m_acts;

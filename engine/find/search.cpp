@@ -1,12 +1,14 @@
 #include "engine/find/search.h"
 
 #include "engine/find/exploration.h"
+#include "engine/find/needs.h"
 #include "engine/find/shrink.h"
 #include "engine/find/thread_pool.h"
 #include "engine/find/walk.h"
 #include "engine/session/memory_limit.h"
 
 #include <algorithm>
+#include <array>
 #include <atomic>
 #include <chrono>
 #include <fmt/format.h>
@@ -26,6 +28,9 @@ constexpr std::uint64_t roundsOfSeed = 4;
 
 /// The maximum number of snapshots from which later runs can continue.
 constexpr std::size_t mostMoments = 256;
+
+/// One of so many runs holds messages across an election, if the protocol has elections.
+constexpr std::size_t runsPerElection = 8;
 
 /// The automatic search begins its systematic part after so many random steps.
 constexpr std::uint64_t randomFirst = 500'000;
@@ -47,34 +52,6 @@ bool isSmall(const Budget& budget)
         sum += budget.*card.amount;
     }
     return sum <= 4;
-}
-
-/// Adds clients, because concurrent requests need several. A scenario that sets `clients` or has a
-/// load stays unchanged.
-scenario::Scenario withClients(scenario::Scenario scenario)
-{
-    const bool chosen = std::ranges::any_of(
-        scenario.cluster.settings, [](const auto& setting) { return setting.key == "clients"; });
-    const bool loaded = std::ranges::any_of(scenario.lines, [](const scenario::Line& line) {
-        const auto* act = std::get_if<scenario::Act>(&line.doing);
-        return act != nullptr && std::holds_alternative<scenario::Load>(*act);
-    });
-    if (!chosen && !loaded) {
-        scenario.cluster.settings.push_back({"clients", "3"});
-    }
-    return scenario;
-}
-
-std::vector<scenario::PlannedLine> loadsFor(const scenario::Plan& plan)
-{
-    const auto mix = mixFor(plan);
-    std::vector<scenario::PlannedLine> loads;
-    for (const auto* rate : {"50/s", "300/s"}) {
-        if (auto load = readAct(plan, fmt::format("load rate={} keys=2 mix=\"{}\"", rate, mix))) {
-            loads.push_back(std::move(*load));
-        }
-    }
-    return loads;
 }
 
 /// The scenario that repeats a run.
@@ -105,26 +82,63 @@ Draft draftOf(const SearchContext& ground, const WalkResult& run)
     return draft;
 }
 
+/// The scenario alone, with this seed, as a run of a search.
+WalkResult undisturbedRun(const SearchContext& ground, std::uint64_t seed)
+{
+    const std::unordered_set<std::uint64_t> none;
+    Moment start(ground, std::make_shared<const Origin>(ground, seed));
+    return Walk(ground, std::move(start), Dice(), none).run(Walk::Kind::Undisturbed);
+}
+
+/// The scenario with a first line that fails when the question holds.
+Result<scenario::PlanPtr> watchingFor(const std::string& line, const scenario::Plan& plan)
+{
+    Draft draft{plan.scenario.cluster, {}};
+    draft.add(line, std::nullopt);
+    draft.lines.insert(draft.lines.end(), plan.scenario.lines.begin(), plan.scenario.lines.end());
+    const auto parsed = scenario::parseScenario(textOf(draft));
+    const std::array known{plan.protocol};
+    return parsed ? prepare(*parsed, {}, known) : parsed.error();
+}
+
 class Searcher
 {
 public:
-    Searcher(const SearchContext& ground, const Search& wish, const Progress& work,
+    Searcher(const CompletedSearch& search, const Progress& work,
              const std::function<void(const Finding&)>& found)
-        : m_ground(ground)
-        , m_wish(wish)
+        : m_ground(search.context)
+        , m_wish(search.wish)
         , m_work(work)
         , m_found(found)
-        , m_seed(ground.plan->settings.seed)
-        , m_pool(wish.threads)
+        , m_seed(m_ground.plan->settings.seed)
+        , m_pool(m_wish.threads)
     {
+    }
+
+    /// Judges the scenario with nothing added, so that no search denies what a plain run shows.
+    Result<void> judge(const SearchContext& written)
+    {
+        if (written.within != Duration::zero()) {
+            const auto run = undisturbedRun(written, m_seed);
+            m_findings.repairedOwnFaults = run.repaired;
+            keep(written, run, true);
+        } else {
+            judgeLines(written);
+        }
+        m_exploredWell = m_findings.list.empty() && m_findings.unrepeated == 0;
+        m_findings.unreached = written.past.unreached;
+        if (m_findings.unreached && m_wish.needsAllLines && m_findings.list.empty()) {
+            return *m_findings.unreached;
+        }
+        return {};
     }
 
     Result<Findings> run()
     {
         const bool systematic =
             m_wish.strategy == Strategy::Orders || m_wish.strategy == Strategy::All;
-        if (systematic) {
-            if (auto begun = beginExploring(); !begun) {
+        if (systematic && !hasEnough()) {
+            if (auto begun = beginExploring(); !begun && m_findings.list.empty()) {
                 return begun.error();
             }
         }
@@ -152,6 +166,22 @@ public:
     }
 
 private:
+    void judgeLines(const SearchContext& written)
+    {
+        const auto wanted = written.question
+            ? Breach{"expect never " + written.question->text(), false}
+            : Breach{m_wish.invariant};
+        const auto plan = written.question ? watchingFor(wanted.what, *written.plan)
+                                           : Result<scenario::PlanPtr>(written.plan);
+        const auto trial = plan ? tryOut(*plan, &wanted) : Trial{};
+        if (trial.breach && isNews(*trial.breach)) {
+            add(true, [&] {
+                return m_wish.shrinks ? shrink(*plan, trial, m_work)
+                                      : Lesson{(*plan)->about.scenario, *trial.breach};
+            });
+        }
+    }
+
     [[nodiscard]] std::uint64_t states() const
     {
         return m_known.size() + m_findings.coverage.states;
@@ -168,7 +198,7 @@ private:
             m_findings.steps += result->steps;
             m_findings.events += result->events;
             learn(*result);
-            keep(*result);
+            keep(m_ground, *result);
         }
     }
 
@@ -179,7 +209,7 @@ private:
             return space.error();
         }
         if (space->early) {
-            keep(*space->early);
+            keep(m_ground, *space->early);
             return {};
         }
         if (m_wish.strategy == Strategy::Orders
@@ -187,6 +217,7 @@ private:
             m_deviations = m_wish.deviations.value_or(0);
         }
         m_findings.coverage.until = m_ground.end;
+        m_findings.coverage.seed = m_seed;
         m_exploration.emplace(m_space.emplace(std::move(*space)), m_deviations, m_pool);
         return {};
     }
@@ -204,7 +235,7 @@ private:
         for (const auto& run : failed) {
             m_exploredWell = false;
             if (!hasEnough()) {
-                keep(run);
+                keep(m_ground, run);
             }
         }
         if (m_exploration->isOver()) {
@@ -274,15 +305,19 @@ private:
         }
         std::vector<std::optional<WalkResult>> results(runsInRound);
         std::atomic<bool> over{false};
+        const bool elects = HeldElection::isPossible(*m_ground.plan, m_ground.budget);
         m_pool.run(runsInRound, [&](std::size_t i, unsigned thread) {
             if (over) {
                 return;
             }
-            const bool undisturbed = round == 0 && i == 0;
+            const bool holds = elects && i % runsPerElection == runsPerElection - 1;
+            const auto kind = round == 0 && i == 0 ? Walk::Kind::Undisturbed
+                : holds                            ? Walk::Kind::HoldsElection
+                                                   : Walk::Kind::Random;
             auto dice = Dice(m_seed).fork(round * runsInRound + i + 1);
-            const bool goesOn = !m_moments.empty() && dice.chance(0.5);
+            const bool goesOn = !holds && !m_moments.empty() && dice.chance(0.5);
             const auto& start = goesOn ? *m_moments[dice.below(m_moments.size())] : *m_fresh;
-            results[i] = Walk(m_ground, start, dice, m_known).run(undisturbed);
+            results[i] = Walk(m_ground, start, dice, m_known).run(kind);
             // Only the caller's thread may use `m_work`.
             if (thread == 0 && isOver()) {
                 over = true;
@@ -307,23 +342,40 @@ private:
         }
     }
 
-    void keep(const WalkResult& result)
+    [[nodiscard]] bool isNews(const Breach& breach) const
     {
-        const auto isKnown = [&](const Finding& each) {
-            return each.breach.isLike(*result.breach);
-        };
+        const auto isKnown = [&](const Finding& each) { return each.breach.isLike(breach); };
+        return std::ranges::none_of(m_findings.list, isKnown)
+            && (m_wish.invariant.empty() || m_wish.invariant == breach.what);
+    }
+
+    void keep(const SearchContext& ground, const WalkResult& result, bool asWritten = false)
+    {
         m_problem = result.problem;
-        if (!result.breach || std::ranges::any_of(m_findings.list, isKnown)
-            || (!m_wish.invariant.empty() && m_wish.invariant != result.breach->what)) {
+        if (!result.breach || !isNews(*result.breach)) {
             return;
         }
+        add(asWritten, [&] {
+            // If the seed alone keeps the run from recovering, the added acts explain nothing.
+            const auto plain = result.breach->afterRepairs && !asWritten
+                ? undisturbedRun(ground, result.seed)
+                : WalkResult{};
+            const auto& run = plain.breach ? plain : result;
+            return m_wish.shrinks ? shrink(draftOf(ground, run), *run.breach, m_work)
+                                  : repeat(draftOf(ground, run), *run.breach);
+        });
+    }
+
+    void add(bool asWritten, const std::function<std::optional<Lesson>()>& makeLesson)
+    {
+        m_findings.runs += asWritten ? 1 : 0;
         Finding finding;
         finding.steps = m_findings.steps;
         finding.runs = m_findings.runs;
         finding.after = spent();
+        finding.asWritten = asWritten;
         const auto before = Clock::now();
-        auto lesson = m_wish.shrinks ? shrink(draftOf(m_ground, result), *result.breach, m_work)
-                                     : repeat(draftOf(m_ground, result), *result.breach);
+        auto lesson = makeLesson();
         m_shrinking += Clock::now() - before;
         if (!lesson) {
             ++m_findings.unrepeated;
@@ -360,64 +412,24 @@ private:
 
 } // namespace
 
-Result<SearchContext> contextOf(const scenario::PlanPtr& given, const Search& wish)
-{
-    const auto prepared = wish.budget.requests == 0 ? Result<scenario::PlanPtr>(given)
-                                                    : prepare(withClients(given->scenario));
-    if (!prepared) {
-        return prepared.error();
-    }
-    const auto& plan = *prepared;
-    auto past = pastOf(plan);
-    if (!past) {
-        return past.error();
-    }
-    auto requests = Requests::make(plan, wish.requests);
-    if (!requests) {
-        return requests.error();
-    }
-    if (wish.question.empty() && wish.within != Duration::zero()) {
-        return fail("expected a query that is to hold after the repairs");
-    }
-    if (wish.anyNetwork && wish.strategy != Strategy::All) {
-        return fail("a network without bounds needs the search of all states");
-    }
-    std::optional<query::Query> question;
-    if (!wish.question.empty()) {
-        auto read =
-            query::Query::parse(wish.question, query::Context::of(plan->about, query::Scope::Both));
-        if (!read) {
-            return read.error();
-        }
-        question = std::move(*read);
-    }
-    SearchContext ground{plan,
-                         std::move(*past),
-                         {},
-                         loadsFor(*plan),
-                         std::move(question),
-                         Picker(std::move(*requests)),
-                         StateHash(*plan),
-                         wish.budget,
-                         Instant(wish.from),
-                         {}};
-    for (const auto& act : ground.past.acts) {
-        auto line = readAct(*plan, act.text);
-        if (!line) {
-            return line.error();
-        }
-        ground.own.push_back(std::move(*line));
-    }
-    ground.end = std::max(ground.past.end, ground.from) + wish.settle;
-    ground.within = wish.within;
-    return ground;
-}
-
 Result<Findings> search(const scenario::PlanPtr& plan, const Search& wish, const Progress& work,
                         const std::function<void(const Finding&)>& found)
 {
-    const auto ground = contextOf(plan, wish);
-    return ground ? Searcher(*ground, wish, work, found).run() : ground.error();
+    const auto written = contextOf(plan, wish);
+    const auto whole = written ? completed(*written, wish) : written.error();
+    if (!whole) {
+        return whole.error();
+    }
+    Searcher searcher(*whole, work, found);
+    const auto judged = searcher.judge(*written);
+    auto findings = judged ? searcher.run() : judged.error();
+    if (findings) {
+        // Nothing was added if the scenario as written ended the search.
+        const bool searched = findings->steps > 0 || findings->list.empty();
+        findings->needs = searched ? whole->needs : MistakeNeeds{whole->needs.mistake};
+        findings->budget = whole->wish.budget;
+    }
+    return findings;
 }
 
 } // namespace lightcone::find

@@ -31,7 +31,7 @@ struct Search
     std::string question{}; ///< the query to satisfy; empty: any invariant violation
     std::string invariant{}; ///< if not empty, runs that break another one first do not count
     /// If not zero, the search is for a run in which the query does not come to hold within this
-    /// time after all faults were repaired.
+    /// time after the faults were repaired. With a budget of no restarts, crashed nodes stay down.
     Duration within{};
     Budget budget{};
     std::vector<std::string> requests{}; ///< those that clients may send; empty: the usual ones
@@ -49,6 +49,12 @@ struct Search
     bool anyNetwork = false; ///< each message may arrive at any time, any number of times
     bool reduced = false; ///< All shows the invariants one order of steps that commute
     std::optional<std::uint32_t> deviations{}; ///< Orders tries only this bound
+
+    bool leavesFaults = false; ///< for `within`: nothing is repaired
+    /// The names of the amounts in `budget` that a person has set. A known mistake that needs such
+    /// a fault does not raise them.
+    std::vector<std::string> chosen{};
+    bool needsAllLines = true; ///< an act of the scenario that is never reached is an error
 };
 
 struct Finding
@@ -58,6 +64,18 @@ struct Finding
     std::uint64_t steps = 0; ///< of the search until then
     std::uint64_t runs = 0;
     Duration after{}; ///< the time of the search until then, without shrinking
+    bool asWritten = false; ///< the scenario shows it with nothing added
+};
+
+/// What a search has taken from the card of the scenario's known mistake.
+struct MistakeNeeds
+{
+    std::string mistake{}; ///< its name; empty: the scenario has none
+    std::string settings{}; ///< added to the cluster line: "strategy=quorum"
+    std::vector<std::string> faults{}; ///< added to the budget: "disks"
+    std::vector<std::string> requests{}; ///< the only ones that clients were given
+    std::vector<std::string> missingFaults{}; ///< needed, but the budget was kept without them
+    std::string cannotAct{}; ///< a sentence if the settings keep the mistake from acting
 };
 
 /// What a systematic search has seen to the end without a finding.
@@ -69,6 +87,7 @@ struct Coverage
     bool lackedMemory = false;
     std::uint64_t states = 0;
     Instant until{};
+    std::uint64_t seed = 0; ///< random time-outs were not varied: all are those of this seed
 };
 
 struct Findings
@@ -82,11 +101,16 @@ struct Findings
     Coverage coverage{};
     std::uint64_t events = 0; ///< of the random runs
     std::uint64_t unfinished = 0; ///< runs that were stopped at `mostStepsOfRun`
+    MistakeNeeds needs{};
+    Budget budget{}; ///< with the faults that the mistake needs
+    std::optional<Error> unreached{}; ///< the first act of the scenario that the runs lack
+    bool repairedOwnFaults = false; ///< the scenario ends with faults, and they were repaired
 };
 
-/// Adds random faults and requests to the scenario and searches for a run that fails. The same
-/// plan, search and `steps` find the same runs with any number of threads. A cancelled search
-/// returns its findings so far. `found` is called immediately for each finding.
+/// Judges the scenario as it is written. Then adds what its known mistake needs, and faults and
+/// requests, and searches for a run that fails. The same plan, search and `steps` find the same
+/// runs with any number of threads. A cancelled search returns its findings so far. `found` is
+/// called immediately for each finding.
 Result<Findings> search(const scenario::PlanPtr&, const Search&, const Progress& = {},
                         const std::function<void(const Finding&)>& found = {});
 

@@ -1,7 +1,8 @@
 #include "engine/find/shrink.h"
 
 #include "engine/find/narration.h"
-#include "engine/find/walk.h"
+#include "engine/find/past.h"
+#include "engine/find/reason.h"
 #include "engine/scenario/binding.h"
 
 #include <algorithm>
@@ -39,11 +40,27 @@ public:
     {
     }
 
+    /// Begins with this draft, and finds out why it fails. Returns whether it does.
+    bool begin(Draft draft)
+    {
+        for (std::size_t i = 0; i < draft.lines.size(); ++i) {
+            draft.lines[i].place.line = i + 1;
+        }
+        if (!accept(std::move(draft))) {
+            return false;
+        }
+        m_reason.emplace(m_best, tryPossibleLines(m_best, m_wanted), m_wanted);
+        return true;
+    }
+
+    [[nodiscard]] bool knowsReason() const { return m_reason->isKnown(); }
+
     /// Returns whether the draft reproduces the breach. If so, the draft becomes the best one.
     /// Lines that can no longer be executed and lines after the breach are removed.
     bool accept(Draft draft)
     {
-        if (m_trials >= m_most || m_work.cancelled()) {
+        if (m_trials >= m_most || m_work.cancelled()
+            || (m_reason && !m_reason->mayExplain(draft))) {
             return false;
         }
         const auto attempt = tryPossibleLines(draft, m_wanted);
@@ -52,6 +69,9 @@ public:
             return false;
         }
         dropUnreached(draft, attempt.trial.reached);
+        if (m_reason && !m_reason->explains(draft, attempt, m_trials)) {
+            return false;
+        }
         m_best = std::move(draft);
         m_breach = *attempt.trial.breach;
         m_plan = attempt.plan;
@@ -216,6 +236,8 @@ private:
     /// Moves each line to the roundest time between its neighbours.
     void simplifyTimes()
     {
+        constexpr std::array<Duration, 10> grids{1s,  500ms, 100ms, 50ms, 10ms,
+                                                 5ms, 1ms,   100us, 10us, 1us};
         for (std::size_t i = 0; i < m_best.lines.size(); ++i) {
             const auto time = timeOf(m_best.lines[i]);
             if (!time || std::holds_alternative<scenario::Stop>(m_best.lines[i].doing)) {
@@ -223,13 +245,16 @@ private:
             }
             const auto earliest = i > 0 ? timeOf(m_best.lines[i - 1]).value_or(0s) : Duration{};
             const auto next = i + 1 < m_best.lines.size() ? timeOf(m_best.lines[i + 1]) : time;
-            const auto latest = next.value_or(*time);
-            for (const Duration grid : {1000ms, 500ms, 100ms, 50ms, 10ms, 5ms, 1ms}) {
+            // An earlier look would show a cluster that has had less time to react.
+            const auto* expect = std::get_if<scenario::Expect>(&m_best.lines[i].doing);
+            const bool looks = expect != nullptr && expect->when == scenario::Expect::When::Now;
+            const auto latest = looks && next == time ? Duration::max() : next.value_or(*time);
+            for (const auto grid : grids) {
                 if (*time % grid == 0ns) {
                     break;
                 }
                 const auto below = *time - *time % grid;
-                if ((below >= earliest && moveTo(i, below))
+                if ((!looks && below >= earliest && moveTo(i, below))
                     || (below + grid <= latest && moveTo(i, below + grid))) {
                     break;
                 }
@@ -282,6 +307,7 @@ private:
     std::size_t m_most = mostTrials;
     Draft m_best;
     Breach m_breach;
+    std::optional<Reason> m_reason;
     scenario::PlanPtr m_plan;
 };
 
@@ -319,21 +345,21 @@ std::optional<Trial> trialOf(const std::string& text, const Breach& wanted)
     return plan ? std::optional(tryOut(*plan, &wanted)) : std::nullopt;
 }
 
-/// The scenario's acts at fixed times, without waits and narration.
-std::optional<Draft> flatDraftOf(const scenario::PlanPtr& plan, const Breach& breach)
+/// The scenario's acts at fixed times, without waits and narration. A line that fails begins where
+/// it began.
+std::optional<Draft> flatDraftOf(const scenario::PlanPtr& plan, const Breach& breach,
+                                 std::optional<std::size_t> failed)
 {
-    const auto past = pastOf(plan);
+    const auto past = pastOf(plan, {.line = failed});
     if (!past) {
         return std::nullopt;
     }
     Draft draft{plan->scenario.cluster, {}};
-    const bool judgedLast = breach.what == expectsLinearizable;
-    if (!breach.isInvariant && !judgedLast) {
-        draft.add(breach.what, std::nullopt);
-    }
     for (const auto& act : past->acts) {
-        draft.add(act.text, act.at);
+        const bool opens = draft.lines.empty() && act.at == Instant{} && act.text == breach.what;
+        draft.add(act.text, opens ? std::nullopt : std::optional(act.at));
     }
+    const bool judgedLast = !failed && breach.what == expectsLinearizable;
     draft.add(judgedLast ? breach.what : "stop", std::max(breach.at, past->end) + 10ms);
     return draft;
 }
@@ -357,44 +383,54 @@ std::optional<Lesson> shrink(const Draft& draft, const Breach& breach, const Pro
         return std::nullopt;
     }
     Shrinker shrinker(breach, work);
-    if (!shrinker.accept(draft)) {
+    if (!shrinker.begin(draft)) {
         return whole; // cancelled
     }
-    shrinker.shrink();
+    if (shrinker.knowsReason()) {
+        shrinker.shrink();
+    }
     auto best = shrinker.best();
     const auto parsed = scenario::parseScenario(textOf(best));
     const auto plan = prepare(parsed.value()).value();
     usePlainWords(best, *plan);
-    auto told = narrated(best, shrinker.breach());
+    auto told = narrated(best, shrinker.breach(), shrinker.knowsReason());
     const auto trial = trialOf(told, breach);
     const bool holds = trial && trial->breach && trial->breach->isLike(breach);
     return Lesson{holds ? std::move(told) : textOf(best), shrinker.breach()};
 }
 
+Lesson shrink(const scenario::PlanPtr& plan, const Trial& trial, const Progress& work)
+{
+    const auto& breach = trial.breach.value();
+    const auto flat =
+        flatDraftOf(plan, breach, breach.isInvariant ? std::nullopt : std::optional(trial.line));
+    auto lesson = flat ? shrink(*flat, breach, work) : std::nullopt;
+    if (!lesson && plan->interventions.empty()) {
+        // The scenario fails only with its original waits.
+        Draft draft{plan->scenario.cluster, plan->scenario.lines};
+        std::erase_if(draft.lines, [&](const scenario::Line& line) {
+            return isNarration(line) && toText(line.doing) != breach.what;
+        });
+        lesson = shrink(draft, breach, work);
+    }
+    return lesson.value_or(Lesson{plan->about.scenario, breach});
+}
+
 Result<Lesson> shrink(const scenario::PlanPtr& plan, const Progress& work)
 {
-    const auto trial = tryOut(plan);
-    if (!trial.breach) {
-        // A protocol need not promise linearizability.
-        const Breach impossible{std::string(expectsLinearizable), false};
-        const auto flat = flatDraftOf(plan, impossible);
-        if (auto lesson = flat ? shrink(*flat, impossible, work) : std::nullopt) {
-            return std::move(*lesson);
-        }
-        return fail("the scenario does not fail, so there is nothing to shrink");
-    }
-    if (const auto flat = flatDraftOf(plan, *trial.breach)) {
-        if (auto lesson = shrink(*flat, *trial.breach, work)) {
-            return std::move(*lesson);
+    const Breach anyInvariant;
+    for (const auto* wanted : {&anyInvariant, static_cast<const Breach*>(nullptr)}) {
+        if (const auto trial = tryOut(plan, wanted); trial.breach) {
+            return shrink(plan, trial, work);
         }
     }
-    // The scenario fails only with its original waits.
-    Draft draft{plan->scenario.cluster, plan->scenario.lines};
-    std::erase_if(draft.lines, isNarration);
-    if (auto lesson = shrink(draft, *trial.breach, work)) {
+    // A protocol need not promise linearizability.
+    const Breach impossible{std::string(expectsLinearizable), false};
+    const auto flat = flatDraftOf(plan, impossible, std::nullopt);
+    if (auto lesson = flat ? shrink(*flat, impossible, work) : std::nullopt) {
         return std::move(*lesson);
     }
-    return Lesson{plan->about.scenario, *trial.breach};
+    return fail("the scenario does not fail, so there is nothing to shrink");
 }
 
 } // namespace lightcone::find

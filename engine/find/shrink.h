@@ -17,13 +17,17 @@ struct Lesson
     Breach breach{};
 };
 
-/// Returns the shortest scenario found that still fails in the same way. It has fewer lines, nodes
-/// and settings, simpler times, and narration. Every line except the narration is needed for the
-/// failure. Returns nothing if the draft does not reproduce the breach. If cancelled, returns the
-/// best result so far.
+/// Returns the shortest scenario found that still fails in the same way and, for a line, for the
+/// same Reason. It has fewer lines, nodes and settings, simpler times, and narration. Returns
+/// nothing if the draft does not reproduce the breach. If cancelled, returns the best result so
+/// far.
 std::optional<Lesson> shrink(const Draft&, const Breach&, const Progress& = {});
 
-/// The same for any failing scenario. Returns an error if the scenario does not fail.
+/// The same for a scenario and its trial, which has a breach.
+Lesson shrink(const scenario::PlanPtr&, const Trial&, const Progress& = {});
+
+/// The same for any failing scenario. A broken invariant comes before a line that fails. Returns an
+/// error if the scenario does not fail.
 Result<Lesson> shrink(const scenario::PlanPtr&, const Progress& = {});
 
 /// The draft as it is. Nothing if it does not show the breach.

@@ -2,6 +2,7 @@
 
 #include "engine/find/picker.h"
 #include "engine/session/runner.h"
+#include "engine/session/unserved.h"
 
 #include <algorithm>
 #include <memory>
@@ -33,32 +34,79 @@ std::optional<Breach> brokenInvariant(const session::Runner& run, const Breach* 
     return Breach{found->card.name, true, found->how, run.now()};
 }
 
-/// Looks for a failed line. Returns whether the run is to end.
-bool seesFailedLine(const session::Runner& run, const Breach* wanted, Trial& trial)
+/// Looks at the lines that have begun and are not decided yet.
+class LineWatch
 {
-    const auto& lines = run.lines();
-    for (std::size_t i = 0; i < lines.size(); ++i) {
-        if (lines[i].is != session::LineState::Is::Failed) {
-            continue;
-        }
-        const auto& line = run.plan().lines[i];
-        if (std::holds_alternative<scenario::Act>(line.line.doing)) {
-            trial.stuck = i;
-            return true;
-        }
-        if (wanted == nullptr || (!wanted->isInvariant && wanted->what == line.text)) {
-            const auto unjudged = [&](const session::Failure& failure) {
-                return failure.text.starts_with("'" + line.text + "' cannot be judged");
-            };
-            if (std::ranges::any_of(run.failures(), unjudged)) {
-                continue;
-            }
-            trial.breach = Breach{line.text, false, "it failed", run.now(),
-                                  wanted != nullptr && wanted->afterRepairs};
-            return true;
-        }
+public:
+    explicit LineWatch(const Breach* wanted)
+        : m_wanted(wanted)
+    {
     }
-    return false;
+
+    /// Returns whether the run is to end.
+    bool seesFailure(const session::Runner& run, Trial& trial)
+    {
+        const auto& lines = run.lines();
+        for (; m_next < lines.size() && lines[m_next].is != Is::Ahead; ++m_next) {
+            const auto& line = run.plan().lines[m_next];
+            if (std::holds_alternative<scenario::Act>(line.line.doing)) {
+                trial.stuck = lines[m_next].is == Is::Failed ? std::optional(m_next) : trial.stuck;
+            } else if (m_wanted == nullptr ? !std::holds_alternative<scenario::Say>(line.line.doing)
+                                           : m_wanted->what == line.text) {
+                m_open.push_back(m_next);
+                if (m_wanted != nullptr && m_wanted->afterRepairs
+                    && !repairsFor(run.world(), m_wanted->repairs).empty()) {
+                    return true;
+                }
+            }
+        }
+        for (const auto i : m_open) {
+            if (lines[i].is == Is::Failed && wasJudged(run, i)) {
+                trial.breach = m_wanted != nullptr ? *m_wanted : Breach{run.plan().lines[i].text};
+                trial.breach->isInvariant = false;
+                trial.breach->how = "it failed";
+                trial.breach->at = run.now();
+                trial.line = i;
+                return true;
+            }
+            m_held = m_held || lines[i].is == Is::Held;
+        }
+        std::erase_if(m_open, [&](std::size_t i) {
+            return lines[i].is == Is::Held || lines[i].is == Is::Failed;
+        });
+        return trial.stuck.has_value();
+    }
+
+    /// At the end of a run. A line that watches the whole run, or a question, is still open then.
+    [[nodiscard]] bool hasHeld() const { return m_held || !m_open.empty(); }
+
+private:
+    using Is = session::LineState::Is;
+
+    static bool wasJudged(const session::Runner& run, std::size_t line)
+    {
+        const auto unjudged = "'" + run.plan().lines[line].text + "' cannot be judged";
+        return std::ranges::none_of(run.failures(), [&](const session::Failure& failure) {
+            return failure.text.starts_with(unjudged);
+        });
+    }
+
+    const Breach* m_wanted;
+    std::size_t m_next = 0;
+    std::vector<std::size_t> m_open;
+    bool m_held = false;
+};
+
+std::set<std::size_t> unservedLinesOf(const session::Runner& run, const trace::Trace& trace)
+{
+    std::set<std::size_t> lines;
+    const auto& planned = run.plan().lines;
+    for (const auto& request : unservedOf(run, trace)) {
+        const auto found = std::ranges::find(planned, request.line,
+                                             [](const auto& each) { return each.line.place.line; });
+        lines.insert(static_cast<std::size_t>(found - planned.begin()));
+    }
+    return lines;
 }
 
 } // namespace
@@ -84,29 +132,25 @@ std::string textOf(const Draft& draft)
 
 Trial tryOut(const scenario::PlanPtr& plan, const Breach* wanted)
 {
+    const bool judgesInvariants = wanted == nullptr || wanted->isInvariant;
     std::shared_ptr<trace::Trace> trace;
-    if (needsHistory(*plan)) {
+    if (!judgesInvariants || needsHistory(*plan)) {
         trace = std::make_shared<trace::Trace>(plan->about);
     }
     const session::RunOutput output{trace.get(), trace};
     session::Runner run(plan);
     Trial trial;
-    const bool judgesInvariants = wanted == nullptr || wanted->isInvariant;
-    bool awaitsRepairs = wanted != nullptr && wanted->afterRepairs && !plan->lines.empty();
-    while (!run.over() && run.last().value < mostEvents && run.advance(output)) {
+    LineWatch watch(wanted);
+    bool ends = false;
+    while (!ends && !run.over() && run.last().value < mostEvents && run.advance(output)) {
         if (judgesInvariants && !run.monitor().allHold()) {
             trial.breach = brokenInvariant(run, wanted);
-            break;
         }
-        if (awaitsRepairs && run.lines().back().is != session::LineState::Is::Ahead) {
-            awaitsRepairs = false;
-            if (!repairsFor(run.world()).empty()) {
-                break;
-            }
-        }
-        if (seesFailedLine(run, wanted, trial)) {
-            break;
-        }
+        ends = trial.breach || watch.seesFailure(run, trial);
+    }
+    trial.held = !ends && run.over() && watch.hasHeld();
+    if (trial.breach && !judgesInvariants) {
+        trial.unserved = unservedLinesOf(run, *trace);
     }
     trial.reached = static_cast<std::size_t>(
         std::ranges::count_if(run.lines(), [](const session::LineState& line) {

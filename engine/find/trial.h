@@ -1,12 +1,14 @@
 #pragma once
 
 #include "engine/core/time.h"
+#include "engine/find/budget.h"
 #include "engine/scenario/plan.h"
 #include "engine/scenario/scenario.h"
 
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,7 +22,8 @@ struct Breach
     bool isInvariant = true;
     std::string how{}; ///< with nodes and values
     Instant at{};
-    bool afterRepairs = false; ///< the line counts only if no fault is left when it begins
+    bool afterRepairs = false; ///< the line asks for recovery, and counts only after `repairs`
+    Repairs repairs = Repairs::All;
 
     [[nodiscard]] bool isLike(const Breach& other) const
     {
@@ -48,10 +51,15 @@ struct Trial
     std::optional<Breach> breach{};
     std::optional<std::size_t> stuck{}; ///< the line whose act could not be done; it ends the run
     std::size_t reached = 0; ///< the number of lines that were executed
+
+    // For a breach that is a line:
+    std::size_t line = 0; ///< the one that failed
+    bool held = false; ///< the wanted line was judged, and did not fail
+    std::set<std::size_t> unserved{}; ///< the requests that had no answer when it failed
 };
 
 /// Runs a scenario. If the wanted breach is a failing line, other breaches are ignored. If it is an
-/// invariant, the run ends at the first violated invariant.
+/// invariant, the run ends at the first violated invariant. Lines count as in Plan::lines.
 Trial tryOut(const scenario::PlanPtr&, const Breach* wanted = nullptr);
 
 struct Attempt

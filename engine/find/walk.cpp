@@ -2,11 +2,11 @@
 
 #include "engine/find/search.h"
 #include "engine/scenario/binding.h"
-#include "engine/session/runner.h"
 #include "engine/sim/lines.h"
 
 #include <algorithm>
 #include <chrono>
+#include <fmt/format.h>
 #include <utility>
 
 namespace lightcone::find {
@@ -24,43 +24,103 @@ std::optional<sim::Action> boundLoad(const scenario::PlannedLine& line, const sc
     return action ? std::optional(std::move(*action)) : std::nullopt;
 }
 
+std::vector<scenario::PlannedLine> loadsFor(const scenario::Plan& plan)
+{
+    const auto mix = mixFor(plan);
+    std::vector<scenario::PlannedLine> loads;
+    for (const auto* rate : {"50/s", "300/s"}) {
+        if (auto load = readAct(plan, fmt::format("load rate={} keys=2 mix=\"{}\"", rate, mix))) {
+            loads.push_back(std::move(*load));
+        }
+    }
+    return loads;
+}
+
 std::string lineOf(const sim::Action& action, const scenario::Plan& plan)
 {
     return sim::toLine(action, plan.about.names(), plan.protocol->card().timers);
 }
 
+/// The scenario's acts with another seed; nothing if it does not do the same acts in time.
+std::optional<Past> pastWith(const scenario::PlanPtr& seeded, const SearchContext& ground)
+{
+    const bool waits = std::ranges::any_of(seeded->lines, [](const scenario::PlannedLine& line) {
+        return std::holds_alternative<scenario::Until>(line.line.doing);
+    });
+    if (!waits || !seeded->interventions.empty() || ground.past.acts.empty()
+        || seeded->settings.seed == ground.plan->settings.seed) {
+        return ground.past;
+    }
+    auto past = pastOf(seeded, {.until = ground.end});
+    const bool same = past
+        && std::ranges::equal(past->acts, ground.past.acts, {}, &TimedAct::text, &TimedAct::text)
+        && past->acts.back().at <= ground.end;
+    return same ? std::optional(std::move(*past)) : std::nullopt;
+}
+
 } // namespace
 
-Result<Past> pastOf(const scenario::PlanPtr& plan)
+Result<SearchContext> contextOf(const scenario::PlanPtr& plan, const Search& wish)
 {
-    const auto trace = std::make_shared<trace::Trace>(plan->about);
-    const session::RunOutput output{trace.get(), trace};
-    session::Runner run(plan);
-    while (!run.over() && run.advance(output)) {
-        if (run.last().value > mostEvents) {
-            return fail(
-                "the scenario is too long to be searched: it has more than 3 million events");
-        }
+    auto past = pastOf(plan);
+    if (!past) {
+        return past.error();
     }
-    Past past;
-    past.end = run.now();
-    trace::forEach(*trace, EventId(1), EventId(trace->size()), [&](EventId, const auto& event) {
-        if (event.kind == trace::Kind::Act) {
-            // Round up, so that an act stays after the events that preceded it at the same instant.
-            past.acts.push_back({std::chrono::ceil<std::chrono::microseconds>(event.at),
-                                 node::payloadAs<node::Text>(*event.payload).text});
+    auto requests = Requests::make(plan, wish.requests);
+    if (!requests) {
+        return requests.error();
+    }
+    if (wish.question.empty() && wish.within != Duration::zero()) {
+        return fail("expected a query that is to hold after the repairs");
+    }
+    if (wish.anyNetwork && wish.strategy != Strategy::All) {
+        return fail("a network without bounds needs the search of all states");
+    }
+    std::optional<query::Query> question;
+    if (!wish.question.empty()) {
+        auto read =
+            query::Query::parse(wish.question, query::Context::of(plan->about, query::Scope::Both));
+        if (!read) {
+            return read.error();
         }
-    });
-    return past;
+        question = std::move(*read);
+    }
+    SearchContext ground{plan,
+                         std::move(*past),
+                         {},
+                         loadsFor(*plan),
+                         std::move(question),
+                         Picker(std::move(*requests)),
+                         StateHash(*plan),
+                         wish.budget,
+                         Instant(wish.from),
+                         {}};
+    for (const auto& act : ground.past.acts) {
+        auto line = readAct(*plan, act.text);
+        if (!line) {
+            return line.error();
+        }
+        ground.own.push_back(std::move(*line));
+    }
+    ground.end = std::max(ground.past.end, ground.from) + wish.settle;
+    ground.within = wish.within;
+    ground.repairs = wish.leavesFaults ? Repairs::None
+        : wish.budget.restarts == 0    ? Repairs::AllButCrashes
+                                       : Repairs::All;
+    return ground;
 }
 
 Origin::Origin(const SearchContext& ground, std::uint64_t seed)
 {
-    auto own = std::make_shared<scenario::Plan>(*ground.plan);
-    own->settings.seed = seed;
-    plan = std::move(own);
+    auto seeded = std::make_shared<scenario::Plan>(*ground.plan);
+    seeded->settings.seed = seed;
+    const auto past = pastWith(seeded, ground);
+    plan = past ? std::move(seeded) : ground.plan;
+    for (const auto& act : past ? past->acts : ground.past.acts) {
+        times.push_back(act.at);
+    }
     for (const auto& line : ground.own) {
-        this->own.push_back(boundLoad(line, *plan));
+        own.push_back(boundLoad(line, *plan));
     }
     for (const auto& line : ground.loads) {
         loads.push_back(boundLoad(line, *plan));
@@ -103,23 +163,26 @@ Walk::Walk(const SearchContext& ground, Moment start, Dice dice,
     }
 }
 
-WalkResult Walk::run(bool undisturbed)
+WalkResult Walk::run(Kind kind)
 {
     const auto first = m_at.world.last();
     const auto taste = m_ground.picker.taste(m_dice);
-    if (!undisturbed && m_at.acts.empty() && m_ground.from == Instant{} && m_dice.chance(0.25)) {
+    if (kind == Kind::Random && m_at.acts.empty() && m_ground.from == Instant{}
+        && m_dice.chance(0.25)) {
         beginLoad();
     }
-    if (!undisturbed) {
+    if (kind != Kind::Undisturbed) {
         m_nextAct = std::max(m_ground.from, later(taste.gap));
     }
-    if (!undisturbed && taste.aims) {
+    if (kind == Kind::HoldsElection) {
+        m_election.emplace(*m_ground.plan, m_ground.picker.requests());
+    } else if (kind == Kind::Random && taste.aims) {
         m_trigger.emplace(m_ground.plan->protocol->card(), m_dice);
     }
     bool found = judge();
+    const auto& own = m_at.origin->times;
     while (!found && m_at.world.instant() < m_ground.end && m_result.steps < mostStepsOfRun) {
-        const auto& own = m_ground.past.acts;
-        const auto ownAt = m_at.next < own.size() ? own[m_at.next].at : Instant::max();
+        const auto ownAt = m_at.next < own.size() ? own[m_at.next] : Instant::max();
         if (passTime(std::min(ownAt, m_ground.end))) {
             break;
         }
@@ -127,8 +190,13 @@ WalkResult Walk::run(bool undisturbed)
         if (ownAt <= now) {
             found = performOwn();
         } else if (m_nextAct <= now && now < m_ground.end) {
-            found = act(taste);
+            found = m_election ? holdElection(taste) : act(taste);
         }
+    }
+    // Without time to settle, the last acts are at the very end.
+    while (!found && !m_result.breach && m_at.next < own.size()
+           && own[m_at.next] <= m_at.world.instant()) {
+        found = performOwn();
     }
     if (m_ground.within != Duration::zero() && m_result.steps < mostStepsOfRun) {
         awaitRecovery();
@@ -200,13 +268,33 @@ bool Walk::act(const Taste& taste)
     return false;
 }
 
-/// Repairs everything. The run is a finding if the question does not hold in time.
+bool Walk::holdElection(const Taste& taste)
+{
+    const auto move = m_election->next(m_at.world, m_at.left, m_dice);
+    m_nextAct = std::chrono::ceil<std::chrono::milliseconds>(m_at.world.instant() + move.pause);
+    if (m_election->isOver()) {
+        m_election.reset();
+        m_nextAct += later(taste.gap) - m_at.world.instant();
+    }
+    if (!move.action) {
+        return false;
+    }
+    if (move.text.empty() ? perform(*move.action) : perform(*move.action, move.text)) {
+        return true;
+    }
+    noteState();
+    return false;
+}
+
+/// Makes the repairs. The run is a finding if the question does not hold in time.
 void Walk::awaitRecovery()
 {
     m_trigger.reset();
+    m_election.reset();
     m_nextAct = Instant::max();
-    for (const auto& repair : repairsFor(m_at.world)) {
+    for (const auto& repair : repairsFor(m_at.world, m_ground.repairs)) {
         perform(repair);
+        m_result.repaired = true;
     }
     m_repaired = true;
     const auto deadline = m_at.world.instant() + m_ground.within;
@@ -217,7 +305,8 @@ void Walk::awaitRecovery()
                                  false,
                                  {},
                                  deadline,
-                                 true};
+                                 true,
+                                 m_ground.repairs};
     }
 }
 
@@ -324,6 +413,9 @@ bool Walk::judge()
         m_at.traffic.observe(*seen);
         if (m_trigger && m_trigger->fires(*seen, m_dice) && seen->at >= m_ground.from) {
             m_target = seen->node;
+            m_nextAct = std::chrono::ceil<std::chrono::milliseconds>(seen->at + 1ns);
+        }
+        if (m_election && m_election->awaits(*seen)) {
             m_nextAct = std::chrono::ceil<std::chrono::milliseconds>(seen->at + 1ns);
         }
     }

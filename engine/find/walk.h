@@ -3,6 +3,8 @@
 #include "engine/check/monitor.h"
 #include "engine/core/dice.h"
 #include "engine/find/budget.h"
+#include "engine/find/held_election.h"
+#include "engine/find/past.h"
 #include "engine/find/picker.h"
 #include "engine/find/state_hash.h"
 #include "engine/find/trial.h"
@@ -27,23 +29,6 @@
 
 namespace lightcone::find {
 
-/// An executed act and its time since the start of the run.
-struct TimedAct
-{
-    Instant at{};
-    std::string text{}; ///< a line of a scenario, without its time
-};
-
-/// What the scenario itself does, with fixed times.
-struct Past
-{
-    std::vector<TimedAct> acts{};
-    Instant end{};
-};
-
-/// Runs the scenario once and notes its acts.
-Result<Past> pastOf(const scenario::PlanPtr&);
-
 /// What all runs of a search share.
 struct SearchContext
 {
@@ -58,6 +43,7 @@ struct SearchContext
     Instant from; ///< no act is added before this time
     Instant end;
     Duration within{}; ///< see Search::within
+    Repairs repairs = Repairs::All;
 };
 
 struct Search;
@@ -68,9 +54,11 @@ Result<SearchContext> contextOf(const scenario::PlanPtr&, const Search&);
 /// What all runs with one seed share. Loads are made once, because that takes long.
 struct Origin
 {
+    /// If the scenario does not get through its acts with this seed, it keeps its own.
     Origin(const SearchContext&, std::uint64_t seed);
 
     scenario::PlanPtr plan;
+    std::vector<Instant> times; ///< of the scenario's acts, which may wait longer with this seed
     std::vector<std::optional<sim::Action>> own;
     std::vector<std::optional<sim::Action>> loads;
 };
@@ -111,6 +99,7 @@ struct WalkResult
     std::vector<std::uint64_t> states{}; ///< hashes that were not known when the run began
     std::shared_ptr<const Moment> kept{}; ///< a snapshot in one of these states
     std::string problem{}; ///< why the question cannot be judged
+    bool repaired = false; ///< faults were ended before its recovery was judged
 };
 
 /// Continues a run with random acts until something is found or its time is over.
@@ -119,8 +108,13 @@ class Walk
 public:
     Walk(const SearchContext&, Moment start, Dice, const std::unordered_set<std::uint64_t>& known);
 
-    /// undisturbed: only the scenario itself.
-    WalkResult run(bool undisturbed);
+    enum class Kind : std::uint8_t {
+        Undisturbed, ///< only the scenario itself
+        Random,
+        HoldsElection, ///< a HeldElection comes before the random acts
+    };
+
+    WalkResult run(Kind);
 
     /// Runs only the scenario itself, up to that instant. Returns the run if it fails by then.
     std::optional<WalkResult> runUntil(Instant);
@@ -132,6 +126,7 @@ public:
 private:
     bool passTime(Instant until);
     bool act(const Taste&);
+    bool holdElection(const Taste&);
     void awaitRecovery();
     bool perform(const sim::Action&);
     bool performOwn();
@@ -153,6 +148,7 @@ private:
     WalkResult m_result;
     Instant m_nextAct = Instant::max();
     std::optional<Trigger> m_trigger;
+    std::optional<HeldElection> m_election;
     NodeId m_target{}; ///< the next act is aimed at this node
     bool m_repaired = false;
     query::RunningCluster m_cluster;

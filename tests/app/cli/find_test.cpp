@@ -50,6 +50,58 @@ TEST_F(FindTest, PrintsTheScenario)
     EXPECT_THAT(outcome.out, HasSubstr("\nexpect never any(crashed)\n"));
 }
 
+TEST_F(FindTest, SaysWhatItAddsForAMistake)
+{
+    const auto outcome = find("--broken --set mistake=countsUnwritten");
+    EXPECT_EQ(outcome.status, 1) << outcome.err;
+    EXPECT_THAT(
+        outcome.out,
+        HasSubstr("for the mistake countsUnwritten, the search adds grouped=true --disks 2"));
+    const auto kept = boost::json::parse(
+        find(
+            "--broken --set mistake=countsUnwritten --set grouped=false --disks 0 --steps 1 --json")
+            .out);
+    const auto& remarks = kept.at("remarks").as_array();
+    ASSERT_EQ(remarks.size(), 2U);
+    EXPECT_THAT(remarks[0].as_string().c_str(), HasSubstr("cannot act with grouped=false"));
+    EXPECT_THAT(remarks[1].as_string().c_str(), HasSubstr("needs --disks above 0"));
+}
+
+TEST_F(FindTest, RunWarnsOfAMistakeThatCannotAct)
+{
+    const auto outcome = cli("run " + at("raft.scenario") + " --set mistake=countsUnwritten");
+    EXPECT_EQ(outcome.status, 0);
+    EXPECT_THAT(outcome.out + outcome.err, HasSubstr("it needs grouped=true"));
+}
+
+TEST_F(FindTest, SaysThatTimeOutsWereNotVaried)
+{
+    const std::string options = "--broken --strategy all --settle 50ms --seed 7";
+    EXPECT_THAT(find(options).out, HasSubstr("were not varied: they are those of --seed 7\n"));
+    EXPECT_EQ(boost::json::parse(find(options + " --json").out).at("timeoutsOfSeed"), 7);
+}
+
+TEST_F(FindTest, LeavesFaultsInPlaceIfAsked)
+{
+    put("raft.scenario", "cluster raft nodes=2\nat 5ms cut n1 n2\n");
+    const std::string options = "--eventually 'any(role == leader)' --steps 1";
+    const auto repaired = find(options);
+    EXPECT_EQ(repaired.status, 0);
+    EXPECT_THAT(repaired.out, HasSubstr("--leave-faults leaves them in place"));
+    const auto left = find(options + " --leave-faults");
+    EXPECT_EQ(left.status, 1);
+    EXPECT_THAT(left.out, HasSubstr("in the scenario as it is written"));
+    expectComplaint("find " + at("raft.scenario") + " --broken --leave-faults",
+                    "expected --eventually");
+}
+
+TEST_F(FindTest, NamesALineThatIsNeverReached)
+{
+    put("raft.scenario", "cluster raft nodes=2\nuntil count(up) == 3 within 9ms\npause n1\n");
+    expectComplaint("find " + at("raft.scenario") + " --broken --strategy all",
+                    "raft.scenario:3:1: 'pause n1' is never reached");
+}
+
 TEST_F(FindTest, WrongWordsAreOneSentence)
 {
     const auto scenario = at("raft.scenario");

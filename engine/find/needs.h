@@ -1,0 +1,22 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/find/search.h"
+#include "engine/find/walk.h"
+#include "engine/scenario/plan.h"
+
+namespace lightcone::find {
+
+/// A search with what the scenario's known mistake needs, and with clients for added requests.
+struct CompletedSearch
+{
+    Search wish;
+    SearchContext context;
+    MistakeNeeds needs{};
+};
+
+/// Adds only what the scenario's lines and the question still work with. The context is that of
+/// the scenario as it is written.
+Result<CompletedSearch> completed(const SearchContext& written, Search);
+
+} // namespace lightcone::find

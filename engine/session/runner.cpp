@@ -2,6 +2,7 @@
 
 #include "engine/core/check.h"
 #include "engine/scenario/marks.h"
+#include "engine/scenario/mistake_needs.h"
 #include "engine/session/linearity.h"
 #include "engine/session/statement.h"
 
@@ -26,6 +27,9 @@ Runner::Runner(scenario::PlanPtr plan)
     }
     if (auto mark = strayMarkIn(m_plan->scenario.cluster); !mark.empty()) {
         keep({m_plan->scenario.cluster.firstLine, {}, std::move(mark)});
+    }
+    if (auto why = whyMistakeCannotAct(*m_plan)) {
+        keep({m_plan->scenario.cluster.firstLine, {}, std::move(*why)});
     }
     settle({});
 }

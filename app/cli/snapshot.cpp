@@ -4,6 +4,7 @@
 #include "engine/live/clocks.h"
 #include "engine/live/filesystem.h"
 #include "engine/live/log_format.h"
+#include "engine/live/released.h"
 #include "engine/node/catalog.h"
 
 #include <algorithm>
@@ -28,7 +29,7 @@ Result<describe::Value> stateOfMember(OperatorLink& link, const node::Card& card
     if (!answer.whyNot.empty()) {
         return fail(member.name + " does not send its state: " + answer.whyNot);
     }
-    if (answer.welcome.shapes != live::watchedShapes(card)) {
+    if (!live::hasOurTypes(card, answer.welcome.shapes)) {
         return fail(member.name + " runs another build of " + card.id
                     + ", whose state this one cannot read");
     }
@@ -174,8 +175,8 @@ Result<void> putAll(OperatorLink& link, const std::map<std::string, std::string>
 
 Result<void> saveSnapshot(const Options& given, const std::string& where, const std::string& file)
 {
-    if (isSameFile(where, file)) {
-        return Error{"is the cluster file: expected another file for the snapshot", file};
+    if (auto apart = checkNoInput(file, "the snapshot", filesOfCluster(given, where)); !apart) {
+        return apart;
     }
     const auto link = OperatorLink::open(given, where);
     const auto read = link ? readStore(**link) : link.error();

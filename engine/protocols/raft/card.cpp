@@ -106,21 +106,25 @@ std::vector<node::MistakeCard> mistakeCards()
         {"commitOldTermByCounting",
          "The leader commits entries of earlier terms as soon as a majority holds them (figure 8 "
          "of the paper).",
-         "leader completeness"},
+         "leader completeness", "", "nodes=5 maxBatch=1 window=1 preVote=false checkQuorum=false"},
         {"forgetsVote", "A node does not write down whom it voted for, and forgets it in a crash.",
-         "election safety"},
+         "election safety", "", "nodes=3 preVote=false checkQuorum=false"},
         {"readsFromDeposedLeader",
          "A leader answers reads at once, without making sure that it still leads.", "fresh reads"},
         {"unsafeMembershipChange",
          "The members change in one step, without joint consensus: two majorities need not meet.",
-         "election safety"},
+         "election safety", "", "nodes=3 spares=2"},
         {"acknowledgesBeforeDurable",
          "Log entries are acknowledged before they are on disk, and a crash takes them back.",
          "durable acknowledgements"},
         {"noConsistencyCheck",
          "A follower accepts entries without comparing what comes before them.", "log matching"},
-        {"countsUnwritten", "A grouping leader counts its own log before its disk has it.",
-         "durable acknowledgements"},
+        {"countsUnwritten",
+         "A grouping leader counts its own log before its disk has it.",
+         "durable acknowledgements",
+         "grouped=true",
+         "nodes=3",
+         {"disks"}},
         {"forgetsClients",
          "The servers do not remember which requests of a client they have executed, so a repeated "
          "one is executed again.",
@@ -128,10 +132,21 @@ std::vector<node::MistakeCard> mistakeCards()
         {"changesMembersTooEarly",
          "Members are added and removed one at a time, and a new leader does not wait until an "
          "entry of its term is committed (Ongaro's correction of 2015).",
-         "leader completeness"},
+         "leader completeness",
+         "",
+         "nodes=4 preVote=false checkQuorum=false",
+         {},
+         {"removeServer"}},
         {"heartbeatsWithoutDisk",
          "Heartbeats do not wait for the disk: a leader whose disk hangs keeps the others quiet.",
-         "working leader"},
+         "working leader",
+         "",
+         "nodes=3",
+         {"disks"}},
+        {"leaseGuardsOnlyHigherTerms",
+         "A follower that has renewed a lease ignores only candidates of a higher term. A late "
+         "answer raises its term, and then it votes.",
+         "fresh reads", "readMode=lease", "nodes=3"},
     };
 }
 
@@ -157,7 +172,7 @@ node::Card Raft::card()
         {"learner", "Receives the log without a vote."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 6;
+    card.behaviour = 7;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

@@ -18,6 +18,9 @@ std::vector<node::ParameterCard> logParameterCards()
          .text = "When a primary acknowledges a write: sync when all backups have it, semiSync "
                  "when k have it, async at once."},
         {.name = "k", .text = "How many backups are enough with semiSync.", .range = {1, 98}},
+        {.name = "fallBack",
+         .text = "Whether semiSync acknowledges writes while its view has fewer than k backups, "
+                 "which can lose them. Otherwise they wait."},
         {.name = "reads",
          .text = "Who answers reads: single is the primary or the tail, any includes backups (CRAQ "
                  "on a chain)."},
@@ -42,6 +45,10 @@ std::vector<node::ParameterCard> logParameterCards()
          .text = "The factor by which one node's clock may be faster than another's before a lease "
                  "becomes unsafe.",
          .range = {1, 10}},
+        {.name = "dropAfter",
+         .text = "How long a write waits for a member that only the monitor hears, before the view "
+                 "changes; 0 for ever.",
+         .range = {0ns, 24h}},
         {.name = "window",
          .text = "The maximum number of shipped writes without an answer.",
          .range = {1, 100'000}},
@@ -125,23 +132,26 @@ std::vector<node::MistakeCard> mistakeCards()
         {"noFencing",
          "The monitor does not wait for the old primary's lease, and the old primary ignores its "
          "end. So two primaries serve.",
-         "one unfenced primary"},
+         "one unfenced primary", "strategy!=quorum", "acknowledge=async"},
         {"acknowledgesOnReceipt",
          "A backup answers before the write is on its disk, and a crash takes it back.",
-         "no acknowledged write is lost"},
+         "no acknowledged write is lost", "strategy!=quorum"},
         {"promotesLaggard", "The monitor promotes the backup that is furthest behind.",
-         "the least lag is promoted"},
+         "the least lag is promoted", "strategy!=quorum", "acknowledge=async"},
         {"weakQuorums",
          "R + W equals N, so a read can miss a write. The store still claims strong consistency.",
-         "the latest write is seen"},
+         "the latest write is seen", "strategy=quorum"},
         {"trustsClocks",
          "The last writer wins by its coordinator's clock alone, and a clock that is behind loses "
          "writes.",
-         "the latest write is seen"},
+         "the latest write is seen",
+         "strategy=quorum versions=lastWriterWins",
+         "",
+         {"clocks"}},
         {"trustsOldHeartbeats",
          "A link of a chain shortens its log to match a heartbeat, although newer messages have "
          "overtaken it.",
-         "no acknowledged write is lost"},
+         "no acknowledged write is lost", "strategy=chain", "reorder=5% reorderBy=200ms"},
     };
 }
 
@@ -178,7 +188,7 @@ node::Card Replication::card()
         {"replica", "A replica in a quorum store, which has no leader."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 6;
+    card.behaviour = 7;
     card.parameters = logParameterCards();
     for (auto& each : quorumParameterCards()) {
         card.parameters.push_back(std::move(each));

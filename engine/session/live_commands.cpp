@@ -123,7 +123,7 @@ void LiveSession::perform(const scenario::PlannedLine& planned)
         : planned.text;
     if (m_going.mode == Mode::Stopped) {
         m_going = {}; // show the result of the user's act
-        m_doing.clear();
+        m_status.reset();
     }
     switch (command->kind) {
     case NodeCommand::Kind::Request:

@@ -165,7 +165,7 @@ void LiveSession::shorten()
         startWalking(Mode::Until);
         setBreakpoint(std::move(*query));
     } else if (m_going.mode != Mode::Follow) {
-        stop("Paused: events are still recorded");
+        stop(Status::Kind::PausedWhileRecording);
     }
     const std::lock_guard lock(m_mutex);
     for (auto& each : m_whatIfs) {
@@ -195,7 +195,7 @@ void LiveSession::listen()
                     explorer->stop();
                 }
             }
-            stop(fmt::format("Stopped: {}; connect again to go on", *full));
+            stop(Status::Kind::Stopped, *full + "; connect again to go on");
             return;
         }
         if (count % 64 == 0 && time >= end && m_merge.waiting() < mostWaitingInputs) {
@@ -232,7 +232,7 @@ bool LiveSession::walk()
     });
     const auto& world = m_walker->world;
     if (m_going.until && moved && world.now() > *m_going.until) {
-        stop("Paused");
+        stop(Status::Kind::Paused);
         return false;
     }
     m_head = world.last().value;
@@ -240,9 +240,9 @@ bool LiveSession::walk()
         return false;
     }
     if (m_going.mode == Mode::Steps && --m_going.stepsLeft == 0) {
-        stop("Paused");
+        stop(Status::Kind::Paused);
     } else if (const auto why = reachedBreakpoint()) {
-        stop("Stopped: " + *why);
+        stop(Status::Kind::Stopped, *why);
     }
     return moved;
 }
@@ -283,41 +283,27 @@ void LiveSession::startWalking(Mode mode)
     m_going = {};
     m_going.mode = mode;
     m_walker = std::move(frame);
-    m_doing.clear();
+    m_status.reset();
 }
 
-void LiveSession::stop(std::string why)
+void LiveSession::stop(Status::Kind why, std::string detail)
 {
     m_going = {};
     m_going.mode = Mode::Stopped;
     m_walker.reset();
-    m_doing = std::move(why);
+    m_status = Status{why, std::move(detail)};
     m_busy = true;
-}
-
-std::string LiveSession::doing() const
-{
-    if (!m_doing.empty()) {
-        return m_doing;
-    }
-    std::size_t connected = 0;
-    for (const auto& connection : m_connections) {
-        connected += connection->status().state == LiveNode::State::Connected ? 1 : 0;
-    }
-    const auto* what = m_going.mode == Mode::Follow ? "Live" : "Running";
-    return fmt::format("{}: {} of {} nodes connected", what, connected, m_connections.size());
 }
 
 Snapshot LiveSession::describe() const
 {
     Snapshot snapshot;
-    snapshot.source = Source::Live;
     snapshot.running = m_going.mode != Mode::Stopped;
     snapshot.pace = Pace{Pace::Kind::Scaled, 1};
     snapshot.current = BranchId(1);
     const auto& world = m_record.course().world();
     const auto& trace = m_record.course().trace();
-    Branch branch{BranchId(1), m_name, {}, {}, trace, m_head, world.now()};
+    Branch branch{BranchId(1), m_name, {}, {}, trace, m_head, world.now(), realNodeAbilities};
     if (m_going.mode != Mode::Follow) {
         branch.now = m_head == 0 ? Instant{} : (*trace)[EventId(m_head)].at;
     }
@@ -328,7 +314,8 @@ Snapshot LiveSession::describe() const
     for (const auto& connection : m_connections) {
         snapshot.nodes.push_back(connection->status());
     }
-    snapshot.doing = doing();
+    snapshot.status = m_status.value_or(Status{
+        m_going.mode == Mode::Follow ? Status::Kind::Following : Status::Kind::RunningOnNodes});
     snapshot.problem = m_problem;
     return snapshot;
 }
@@ -364,6 +351,7 @@ void LiveSession::publish()
     auto next = std::make_shared<Published>();
     next->snapshot = describe();
     next->view = m_record.course().view();
+    next->snapshot.branches.front().states = std::make_shared<mirror::CourseStates>(next->view);
     if (!m_published || time - m_momentAt > liveMoment) {
         next->moment = std::make_shared<const mirror::World>(m_record.course().world());
         m_momentAt = time;

@@ -58,15 +58,6 @@ void LiveSession::stateAt(BranchId branch, EventId event, std::function<void(Sta
         std::move(done));
 }
 
-std::shared_ptr<const trace::StateSource> LiveSession::states(BranchId branch)
-{
-    if (const auto simulation = simulationOf(branch)) {
-        return simulation->first->states(simulation->second);
-    }
-    const std::lock_guard lock(m_mutex);
-    return std::make_shared<mirror::CourseStates>(m_published->view);
-}
-
 void LiveSession::play(Pace pace)
 {
     if (const auto simulation = simulated()) {
@@ -75,7 +66,7 @@ void LiveSession::play(Pace pace)
     }
     post([this] {
         m_problem.clear();
-        m_doing.clear();
+        m_status.reset();
         m_walker.reset();
         m_going = {};
     });
@@ -87,7 +78,7 @@ void LiveSession::pause()
         simulation->pause();
         return;
     }
-    post([this] { stop("Paused: events are still recorded"); });
+    post([this] { stop(Status::Kind::PausedWhileRecording); });
 }
 
 void LiveSession::step(std::uint64_t steps)

@@ -79,7 +79,6 @@ public:
     void answer(std::string choice) override;
 
     [[nodiscard]] Result<std::string> asScenario() const override;
-    [[nodiscard]] std::shared_ptr<const trace::StateSource> states(BranchId) override;
     Result<void> save(const std::string& path, const Progress&) override;
 
     void setAttention(Attention) override;
@@ -119,12 +118,11 @@ private:
     void setBreakpoint(query::Query);
     [[nodiscard]] std::optional<std::string> reachedBreakpoint();
     void startWalking(Mode);
-    void stop(std::string why);
+    void stop(Status::Kind why, std::string detail = {});
     void publish();
     void shorten();
     [[nodiscard]] Duration betweenSnapshots() const;
     [[nodiscard]] Snapshot describe() const;
-    [[nodiscard]] std::string doing() const;
     [[nodiscard]] Duration now() const;
     [[nodiscard]] mirror::CourseView currentView() const;
 
@@ -170,7 +168,7 @@ private:
     std::uint64_t m_head = 0; ///< the number of events that are shown
     std::unique_ptr<mirror::Keyframe> m_walker; ///< continues the shown moment while it is behind
     LiveQueryView m_asked;
-    std::string m_doing;
+    std::optional<Status> m_status; ///< why it has stopped
     std::string m_problem;
     std::string m_name = "live";
     bool m_busy = true;

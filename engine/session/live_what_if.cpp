@@ -110,7 +110,6 @@ Snapshot LiveSession::withSimulations(Snapshot live) const
             branch.id = renumber(branch.id);
             branch.forkedAt = branch.parent ? branch.forkedAt : each.at;
             branch.parent = renumber(branch.parent);
-            branch.whatIf = true;
         }
         its.current = renumber(its.current);
         live.revision += its.revision;
@@ -119,7 +118,6 @@ Snapshot LiveSession::withSimulations(Snapshot live) const
             shown = std::move(its);
         }
     }
-    shown.source = Source::Live;
     shown.nodes = live.nodes;
     shown.branches = std::move(live.branches);
     shown.revision = live.revision;

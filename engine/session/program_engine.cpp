@@ -291,29 +291,30 @@ void ProgramSession::takeBack()
     branch.forkedAt = std::min(branch.forkedAt, past.last);
 }
 
-std::string ProgramSession::doing() const
+Status ProgramSession::status() const
 {
     using Phase = foreign::World::Phase;
     if (const auto& result = track().past.result) {
         if (!result->good() && track().past.differed) {
-            return "Not good, but the repeated nodes had answered differently";
+            return {Status::Kind::JudgedBadAfterRepeating};
         }
-        return result->good()         ? "Judged good"
-            : result->problem.empty() ? "Judged not good"
-                                      : "The run has ended early";
+        return {result->good()                ? Status::Kind::JudgedGood
+                    : result->problem.empty() ? Status::Kind::JudgedBad
+                                              : Status::Kind::EndedEarly};
     }
     if (m_repetition) {
-        return fmt::format("Repeating the run: {} %", m_repetition->percent());
+        return {Status::Kind::Repeating, {}, static_cast<std::uint64_t>(m_repetition->percent())};
     }
     if (!m_goal) {
-        return !m_stoppedBy.empty() ? "Stopped: " + m_stoppedBy
-            : m_byHand              ? "By hand: pick the next event"
-                                    : "Paused";
+        return {!m_stoppedBy.empty() ? Status::Kind::Stopped
+                    : m_byHand       ? Status::Kind::ByHand
+                                     : Status::Kind::Paused,
+                m_stoppedBy};
     }
     const auto phase = hasPrograms() ? m_host->world().phase() : Phase::Starting;
-    return phase == Phase::Starting ? "Waiting for the nodes to answer init"
-        : phase == Phase::Asking    ? "Running"
-                                    : "Waiting for the nodes to agree";
+    return {phase == Phase::Starting     ? Status::Kind::WaitingForInit
+                : phase == Phase::Asking ? Status::Kind::Running
+                                         : Status::Kind::WaitingForAgreement};
 }
 
 void ProgramSession::publish()
@@ -321,7 +322,6 @@ void ProgramSession::publish()
     auto shown = std::make_shared<Shown>();
     const auto& past = track().past;
     auto& snapshot = shown->snapshot;
-    snapshot.source = Source::Programs;
     snapshot.running = m_goal || m_repetition;
     snapshot.finished = past.result != nullptr;
     snapshot.pace = {m_byHand ? Pace::Kind::ByHand : Pace::Kind::Scaled, 1};
@@ -329,13 +329,15 @@ void ProgramSession::publish()
     for (const auto& [id, each] : m_tracks) {
         auto& branch = snapshot.branches.emplace_back(each.branch);
         branch.trace = each.past.states->trace();
+        branch.can = programAbilities;
+        branch.states = each.past.states;
         branch.events = each.past.last.value;
         branch.now = each.past.now;
         shown->states[id] = each.past.states;
     }
     snapshot.checks = checksOfPrograms(*past.states->trace(), past.last, snapshot.finished);
     snapshot.lessons = resultsOfLines(past.lines);
-    snapshot.doing = doing();
+    snapshot.status = status();
     snapshot.problem = m_problem;
     snapshot.revision = ++m_revision;
     shown->past = past;

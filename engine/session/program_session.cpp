@@ -49,17 +49,13 @@ Snapshot ProgramSession::snapshot() const
     return m_shown->snapshot;
 }
 
-std::shared_ptr<const trace::StateSource> ProgramSession::states(BranchId branch)
+void ProgramSession::stateAt(BranchId branch, EventId event, std::function<void(StatePtr)> done)
 {
     const auto now = shown();
     const auto found = now->states.find(branch);
-    return found != now->states.end() ? found->second : nullptr;
-}
-
-void ProgramSession::stateAt(BranchId branch, EventId event, std::function<void(StatePtr)> done)
-{
     m_stateWorker.ask(
-        [source = states(branch), event](const StateWorker::Stale&) -> StatePtr {
+        [source = found != now->states.end() ? found->second : nullptr,
+         event](const StateWorker::Stale&) -> StatePtr {
             return source ? std::make_shared<const trace::ClusterState>(source->at(event))
                           : nullptr;
         },

@@ -48,7 +48,6 @@ public:
     void answer(std::string /*choice*/) override { }
 
     [[nodiscard]] Result<std::string> asScenario() const override;
-    [[nodiscard]] std::shared_ptr<const trace::StateSource> states(BranchId) override;
     Result<void> save(const std::string& path, const Progress&) override;
 
 private:
@@ -113,7 +112,7 @@ private:
     void takeBack();
     [[nodiscard]] static Past shortened(const Past&, std::size_t inputs);
     void publish();
-    [[nodiscard]] std::string doing() const;
+    [[nodiscard]] Status status() const;
     [[nodiscard]] Track& track() { return m_tracks.at(m_current); }
     [[nodiscard]] const Track& track() const { return m_tracks.at(m_current); }
 

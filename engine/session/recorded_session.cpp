@@ -94,14 +94,14 @@ void RecordedSession::readTrace()
     }
     Branch branch{recordedBranch, "recorded"};
     branch.trace = m_recording.trace;
+    branch.states = m_recording.states;
     branch.events = trace.size();
     branch.now = trace.size() == 0 ? Instant{} : trace[EventId(trace.size())].at;
-    m_snapshot.source = Source::Recorded;
+    branch.can = recordingAbilities(!about.scenario.empty());
     m_snapshot.finished = true;
     m_snapshot.current = recordedBranch;
     m_snapshot.branches.push_back(std::move(branch));
-    m_snapshot.doing =
-        m_recording.damage ? "Recorded run, damaged: " + *m_recording.damage : "Recorded run";
+    m_snapshot.status = {Status::Kind::Recorded, m_recording.damage.value_or("")};
     m_snapshot.problem = m_recording.damage.value_or("");
     m_snapshot.revision = 1;
 }
@@ -112,10 +112,10 @@ std::shared_ptr<SimulatedSession> RecordedSession::going() const
     return m_going;
 }
 
-void RecordedSession::tell(std::string doing, std::string problem)
+void RecordedSession::tell(Status status, std::string problem)
 {
     const std::lock_guard lock(m_mutex);
-    m_snapshot.doing = std::move(doing);
+    m_snapshot.status = std::move(status);
     m_snapshot.problem = std::move(problem);
     ++m_snapshot.revision;
 }
@@ -151,7 +151,7 @@ void RecordedSession::work()
 void RecordedSession::repeat()
 {
     if (!m_plan) {
-        tell("Recorded run", m_whyNot);
+        tell({Status::Kind::Recorded}, m_whyNot);
         return;
     }
     const auto& recorded = *m_recording.trace;
@@ -170,7 +170,7 @@ void RecordedSession::repeat()
             break;
         }
         if (++steps % 4096 == 0) {
-            tell(fmt::format("Repeating the run: {} %", compared * 100 / recorded.size()), "");
+            tell({Status::Kind::Repeating, {}, compared * 100 / recorded.size()}, "");
             const std::lock_guard lock(m_mutex);
             if (m_quit) {
                 return;
@@ -181,7 +181,7 @@ void RecordedSession::repeat()
         m_whyNot = fmt::format("this build does not repeat the recorded run: it differs at event "
                                "{}; save it as a scenario to run the same story in this build",
                                compared + (theirs.value() == ours.value() ? 1 : 0));
-        tell("Recorded run", m_whyNot);
+        tell({Status::Kind::Recorded}, m_whyNot);
         return;
     }
     auto& notes = course->trace()->annotations();
@@ -391,12 +391,6 @@ Result<std::string> RecordedSession::asSession(EventId shown) const
     }
     return Result<std::string>(boost::system::in_place_value,
                                openingAt(*text, *m_recording.trace, shown));
-}
-
-std::shared_ptr<const trace::StateSource> RecordedSession::states(BranchId branch)
-{
-    const auto session = going();
-    return session ? session->states(branch) : m_recording.states;
 }
 
 Result<void> RecordedSession::save(const std::string& path, const Progress& progress)

@@ -50,14 +50,13 @@ public:
 
     [[nodiscard]] Result<std::string> asScenario() const override;
     [[nodiscard]] Result<std::string> asSession(EventId shown) const override;
-    [[nodiscard]] std::shared_ptr<const trace::StateSource> states(BranchId) override;
     Result<void> save(const std::string& path, const Progress&) override;
 
 private:
     void work();
     void goOn(std::function<void(SimulatedSession&)>);
     void repeat();
-    void tell(std::string doing, std::string problem);
+    void tell(Status, std::string problem);
     void readTrace();
     void readVerdict(EventId, const std::string& words);
     [[nodiscard]] std::shared_ptr<SimulatedSession> going() const;

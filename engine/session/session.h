@@ -6,7 +6,9 @@
 #include "engine/core/time.h"
 #include "engine/lesson/focus.h"
 #include "engine/node/card.h"
+#include "engine/session/abilities.h"
 #include "engine/session/remark.h"
+#include "engine/session/status.h"
 #include "engine/trace/state.h"
 #include "engine/trace/state_source.h"
 #include "engine/trace/trace.h"
@@ -23,9 +25,6 @@ namespace lightcone::session {
 
 using BranchId = Id<struct BranchTag, std::uint32_t>;
 using StatePtr = std::shared_ptr<const trace::ClusterState>;
-
-/// The source of a run's events.
-enum class Source : std::uint8_t { Simulated, Live, Recorded, Programs };
 
 /// How fast virtual time passes while playing.
 struct Pace
@@ -50,8 +49,11 @@ struct Branch
     trace::TracePtr trace{};
     std::uint64_t events = 0; ///< the number of published events
     Instant now{}; ///< its current virtual time
-    bool whatIf = false; ///< a simulation that continues a live run
+    Abilities can{};
     BranchId story{}; ///< equal for branches of the same scenario; none for the one that was opened
+
+    /// The states at its events; nullptr if unknown. They belong to this trace even after an undo.
+    std::shared_ptr<const trace::StateSource> states{};
 };
 
 /// The state of one invariant on the current branch.
@@ -81,6 +83,8 @@ struct LineResult
 
     /// For Say and Ask: what the line names; empty: lesson::focusOf() finds it.
     lesson::Focus about{};
+
+    std::string how{}; ///< for a line that failed: the part that is false, and its values
 
     // For Ask:
     std::vector<std::string> choices{};
@@ -126,7 +130,6 @@ struct LiveNode
 /// The state of a session at one moment. Cheap to copy, and complete: a view needs nothing else.
 struct Snapshot
 {
-    Source source = Source::Simulated;
     bool running = false;
     bool finished = false; ///< no further event will happen without the user
     Pace pace{};
@@ -136,9 +139,9 @@ struct Snapshot
     std::vector<LineResult> lessons{};
     std::vector<Remark> remarks{};
     EventId opensAt{}; ///< where a saved session was left; none for any other run
-    std::vector<LiveNode> nodes{}; ///< for Source::Live
+    std::vector<LiveNode> nodes{}; ///< of a session that watches real nodes
     std::optional<Question> question{};
-    std::string doing{}; ///< for the status bar: "Running in virtual time", "Stopped: breakpoint …"
+    Status status{};
     std::string problem{}; ///< why the last act could not be done; empty if it was
     std::uint64_t revision = 0; ///< changes with every other member and with the size of any branch
 
@@ -218,13 +221,6 @@ public:
     [[nodiscard]] virtual Result<std::string> asSession(EventId /*shown*/) const
     {
         return asScenario();
-    }
-
-    /// The states of a branch at any event, for callers that need many; nullptr if unknown. Thread-
-    /// safe.
-    [[nodiscard]] virtual std::shared_ptr<const trace::StateSource> states(BranchId)
-    {
-        return nullptr;
     }
 
     /// Writes the current branch to a .lightcone file, on the calling thread.

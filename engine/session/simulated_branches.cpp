@@ -59,7 +59,7 @@ bool SimulatedSession::addBranch(const std::string& text, const std::string& nam
     const auto added = std::make_shared<std::promise<void>>();
     const auto done = added->get_future();
     post([&, added] {
-        stop("Paused");
+        stop(Status::Kind::Paused);
         m_opensAt = {};
         auto& track = *m_tracks.emplace_back(std::make_unique<Track>());
         track.id = track.story = BranchId(++m_branchIds);
@@ -101,7 +101,7 @@ void SimulatedSession::perform(scenario::PlannedLine line, EventId at, bool atEn
         m_problem = "Cannot " + text + " there: " + *reason;
         return;
     }
-    stop("Paused");
+    stop(Status::Kind::Paused);
     auto& track = *addTrack(current(), at, text);
     track.byAct = true;
     const bool done = track.course->intervene(std::move(line)).has_value();
@@ -127,7 +127,7 @@ void SimulatedSession::doUndo()
         m_problem = "There is nothing to undo on this branch";
         return;
     }
-    stop("Paused");
+    stop(Status::Kind::Paused);
     const auto last = run.interventionsDone() - 1;
     const bool hasChildren =
         std::ranges::any_of(m_tracks, [&](const auto& each) { return each->parent == track.id; });
@@ -154,7 +154,7 @@ void SimulatedSession::doRedo()
         m_problem = "There is nothing to redo";
         return;
     }
-    stop("Paused");
+    stop(Status::Kind::Paused);
     auto again = std::move(track.redo.back());
     track.redo.pop_back();
     if (again.course) {
@@ -190,7 +190,7 @@ void SimulatedSession::doRemove(BranchId branch)
         }
     }
     if (m_current == track) {
-        stop("Paused");
+        stop(Status::Kind::Paused);
         setCurrent(*parent);
     }
     forgetRedo(*track);

@@ -19,17 +19,6 @@ constexpr auto momentTime = milliseconds(250);
 /// Larger runs are not copied while they play; the copies only serve to disable buttons.
 constexpr std::size_t largeRun = std::size_t{16} << 20;
 
-std::string paceText(const Pace& pace)
-{
-    if (pace.kind == Pace::Kind::Unbounded) {
-        return "Running as fast as possible";
-    }
-    if (pace.factor >= 1) {
-        return fmt::format("Running at ×{:.4g} speed", pace.factor);
-    }
-    return fmt::format("Running at ×1/{:.4g} speed", 1 / pace.factor);
-}
-
 } // namespace
 
 void SimulatedSession::post(std::function<void()> work)
@@ -121,9 +110,9 @@ bool SimulatedSession::goOn(Instant limit)
     if (!next || *next > limit) {
         if (m_going.until && limit >= *m_going.until) {
             course.waitUntil(*m_going.until);
-            stop("Paused");
+            stop(Status::Kind::Paused);
         } else if (!next) {
-            stop("No further events are possible");
+            stop(Status::Kind::NothingLeft);
         }
         return false;
     }
@@ -135,18 +124,18 @@ bool SimulatedSession::goOn(Instant limit)
         return true;
     }
     if (fillsTheMemory(before, course.run().last())) {
-        stop(
-            fmt::format("Stopped: a run of {} events fills the memory", course.run().last().value));
+        stop(Status::Kind::Stopped,
+             fmt::format("a run of {} events fills the memory", course.run().last().value));
     } else if (m_going.mode == Mode::Telling && reachedText(before)) {
-        stop(question() ? "Waiting for an answer" : "Waiting for you");
+        stop(question() ? Status::Kind::WaitingForAnswer : Status::Kind::WaitingForReader);
     } else if (question()) {
         const bool playing = m_going.mode == Mode::Play;
-        stop("Waiting for an answer");
+        stop(Status::Kind::WaitingForAnswer);
         m_wasPlaying = playing;
     } else if (const auto why = reachedBreakpoint()) {
-        stop("Stopped: " + *why);
+        stop(Status::Kind::Stopped, *why);
     } else if (m_going.mode == Mode::Steps && --m_going.stepsLeft == 0) {
-        stop("Paused");
+        stop(Status::Kind::Paused);
     } else {
         noticeEnd();
     }
@@ -158,8 +147,8 @@ void SimulatedSession::noticeEnd()
     const bool isTold = m_going.mode == Mode::Play || m_going.mode == Mode::Telling;
     if (!m_toldEnd && isTold && current().course->run().over()) {
         m_toldEnd = true;
-        stop(current().course->run().failures().empty() ? "The scenario is over"
-                                                        : "The scenario is over: something failed");
+        stop(current().course->run().failures().empty() ? Status::Kind::Over
+                                                        : Status::Kind::OverWithFailure);
     }
 }
 
@@ -203,7 +192,8 @@ void SimulatedSession::startGoing(Mode mode)
     m_going.pace = mode == Mode::Play ? m_pace : Pace{Pace::Kind::Unbounded, 1};
     m_going.begin = current().course->run().now();
     m_going.since = Clock::now();
-    m_doing = mode == Mode::Until && m_going.breakpoint ? "Running" : paceText(m_going.pace);
+    m_status = {m_going.pace.kind == Pace::Kind::Unbounded ? Status::Kind::RunningUnbounded
+                                                           : Status::Kind::RunningAtPace};
 }
 
 /// Executes what is due, so that virtual time is the instant that the user saw.
@@ -220,7 +210,7 @@ void SimulatedSession::catchUp()
     course.waitUntil(next ? std::min(limit, *next) : limit);
 }
 
-void SimulatedSession::stop(std::string why)
+void SimulatedSession::stop(Status::Kind why, std::string detail)
 {
     if (m_going.mode == Mode::Play && m_going.pace.kind == Pace::Kind::Scaled) {
         auto& course = *current().course;
@@ -232,7 +222,7 @@ void SimulatedSession::stop(std::string why)
     }
     m_going.mode = Mode::Stopped;
     m_wasPlaying = false;
-    m_doing = std::move(why);
+    m_status = Status{why, std::move(detail)};
     m_busy = true;
 }
 
@@ -257,7 +247,6 @@ Snapshot SimulatedSession::describe() const
 {
     Snapshot snapshot;
     const auto& run = current().course->run();
-    snapshot.source = m_source;
     snapshot.running = m_going.mode != Mode::Stopped;
     snapshot.finished = !current().course->nextAt();
     snapshot.pace = m_pace;
@@ -271,7 +260,10 @@ Snapshot SimulatedSession::describe() const
             track->id,        track->name, track->parent, track->forkedAt, track->course->trace(),
             its.last().value, its.now()};
         branch.story = track->story;
-        branch.whatIf = m_source != Source::Simulated && !track->sealed;
+        branch.states = statesOf(track->course->view());
+        branch.can = track->sealed ? recordingAbilities(true)
+            : m_past.states        ? whatIfAbilities
+                                   : Abilities{};
         if (track.get() == m_current && snapshot.running
             && m_going.pace.kind == Pace::Kind::Scaled) {
             const auto next = track->course->nextAt();
@@ -283,9 +275,10 @@ Snapshot SimulatedSession::describe() const
         snapshot.checks.push_back(checkOf(verdict, run.last()));
     }
     snapshot.lessons = lessons();
+    snapshot.remarks = run.remarks(current().course->output());
     snapshot.opensAt = m_opensAt;
     snapshot.question = question();
-    snapshot.doing = m_doing;
+    snapshot.status = m_status;
     snapshot.problem = m_problem;
     return snapshot;
 }

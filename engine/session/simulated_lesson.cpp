@@ -9,7 +9,7 @@ namespace lightcone::session {
 void SimulatedSession::doTellOn()
 {
     if (current().course->run().over()) {
-        stop("The scenario is over");
+        stop(Status::Kind::Over);
         return;
     }
     startGoing(Mode::Telling);
@@ -34,7 +34,7 @@ void SimulatedSession::doAnswer(const std::string& choice)
     if (m_wasPlaying) {
         startGoing(Mode::Play);
     } else {
-        m_doing = "Paused";
+        m_status = {Status::Kind::Paused};
     }
 }
 
@@ -98,6 +98,10 @@ std::vector<LineResult> SimulatedSession::lessons() const
     using State = LineResult::State;
     std::vector<LineResult> all;
     const auto& run = current().course->run();
+    std::map<std::size_t, std::string> failures; // by line
+    for (const auto& failure : run.failures()) {
+        failures.emplace(failure.line, failure.sentence());
+    }
     for (std::size_t i = 0; i < current().course->run().plan().lines.size(); ++i) {
         const auto& planned = current().course->run().plan().lines[i];
         if (const auto* ask = statementOf<scenario::Ask>(planned)) {
@@ -129,6 +133,7 @@ std::vector<LineResult> SimulatedSession::lessons() const
             break;
         case LineState::Is::Failed:
             lesson.state = State::Failed;
+            lesson.how = failures[lesson.line];
             break;
         }
         all.push_back(std::move(lesson));

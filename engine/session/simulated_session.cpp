@@ -19,7 +19,6 @@ SimulatedSession::SimulatedSession(scenario::PlanPtr plan, std::unique_ptr<Cours
                                    Source source, PriorRun past)
     : m_plan(std::move(plan))
     , m_past(std::move(past))
-    , m_source(source)
 {
     auto track = std::make_unique<Track>();
     track->id = BranchId(++m_branchIds);
@@ -76,7 +75,6 @@ void SimulatedSession::begin()
 {
     // without lines, the end of the scenario is not reported
     m_toldEnd = m_current->course->run().over();
-    m_doing = "Ready";
     publish();
     m_thread = std::thread([this] { work(); });
 }
@@ -151,9 +149,8 @@ void SimulatedSession::play(Pace pace)
     post([this, pace] {
         m_pace = pace;
         if (pace.kind == Pace::Kind::ByHand) {
-            stop("By hand: pick the next event");
+            stop(Status::Kind::ByHand);
         } else {
-            m_doing.clear();
             startGoing(Mode::Play);
         }
     });
@@ -161,7 +158,7 @@ void SimulatedSession::play(Pace pace)
 
 void SimulatedSession::pause()
 {
-    post([this] { stop("Paused"); });
+    post([this] { stop(Status::Kind::Paused); });
 }
 
 void SimulatedSession::step(std::uint64_t steps)
@@ -218,7 +215,7 @@ void SimulatedSession::fork(EventId at, std::string name)
 {
     post([this, at, name = std::move(name)] {
         m_problem.clear();
-        stop("Paused");
+        stop(Status::Kind::Paused);
         setCurrent(*addTrack(current(), std::max(at, m_past.end), name));
     });
 }
@@ -228,7 +225,7 @@ void SimulatedSession::switchTo(BranchId branch)
     post([this, branch] {
         m_problem.clear();
         if (auto* track = find(branch)) {
-            stop("Paused");
+            stop(Status::Kind::Paused);
             setCurrent(*track);
         }
     });
@@ -329,13 +326,9 @@ CourseView SimulatedSession::publishedView() const
         ->second;
 }
 
-std::shared_ptr<const trace::StateSource> SimulatedSession::states(BranchId branch)
+std::shared_ptr<const trace::StateSource> SimulatedSession::statesOf(const CourseView& view) const
 {
-    const auto view = viewOf(branch, {});
-    if (!view) {
-        return nullptr;
-    }
-    const auto own = std::make_shared<CourseStates>(*view);
+    const auto own = std::make_shared<CourseStates>(view);
     if (!m_past.states) {
         return own;
     }
@@ -353,10 +346,9 @@ Result<void> SimulatedSession::save(const std::string& path, const Progress& pro
     if (!view) {
         return fail("the branch no longer exists");
     }
-    const auto own = std::make_shared<const CourseStates>(*view);
-    const JoinedStates joined(m_past.states, m_past.end, own);
+    const auto states = statesOf(*view);
     trace::formats::SaveOptions options;
-    options.states = m_past.states ? static_cast<const trace::StateSource*>(&joined) : own.get();
+    options.states = states.get();
     if (!m_past.states) {
         options.scenario = scenarioOf(*view->plan, *view);
     }

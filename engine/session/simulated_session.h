@@ -24,6 +24,9 @@
 
 namespace lightcone::session {
 
+/// Whether the first branch of a simulated session can go on, or is a recording.
+enum class Source : std::uint8_t { Simulated, Recorded };
+
 /// The part of a run before the simulation, if it began as a run of another kind.
 struct PriorRun
 {
@@ -72,7 +75,6 @@ public:
 
     [[nodiscard]] Result<std::string> asScenario() const override;
     [[nodiscard]] Result<std::string> asSession(EventId shown) const override;
-    [[nodiscard]] std::shared_ptr<const trace::StateSource> states(BranchId) override;
     Result<void> save(const std::string& path, const Progress&) override;
 
 private:
@@ -144,7 +146,7 @@ private:
     [[nodiscard]] Instant target() const;
     void startGoing(Mode);
     void catchUp();
-    void stop(std::string why);
+    void stop(Status::Kind why, std::string detail = {});
     void noticeEnd();
     void publish();
     [[nodiscard]] Snapshot describe() const;
@@ -173,12 +175,13 @@ private:
 
     [[nodiscard]] std::optional<CourseView> viewOf(BranchId, EventId);
 
+    [[nodiscard]] std::shared_ptr<const trace::StateSource> statesOf(const CourseView&) const;
+
     /// The current branch as it was last published. Safe on any thread.
     [[nodiscard]] CourseView publishedView() const;
 
     scenario::PlanPtr m_plan; ///< of the first branch
     PriorRun m_past;
-    Source m_source = Source::Simulated;
     EventId m_opensAt{};
 
     // Used by the session's thread only:
@@ -187,7 +190,7 @@ private:
     std::uint32_t m_branchIds = 0;
     Playback m_going;
     Pace m_pace;
-    std::string m_doing;
+    Status m_status;
     std::string m_problem;
     bool m_wasPlaying = false; ///< before a question paused it
     bool m_toldEnd = false; ///< the run has already stopped at the end of the scenario

@@ -2,109 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
-    <name>Doing</name>
-    <message>
-        <source>Ready</source>
-        <translation>就绪</translation>
-    </message>
-    <message>
-        <source>Paused</source>
-        <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>Running</source>
-        <translation>正在运行</translation>
-    </message>
-    <message>
-        <source>Running in virtual time</source>
-        <translation>正在虚拟时间中运行</translation>
-    </message>
-    <message>
-        <source>Running as fast as possible</source>
-        <translation>正在全速运行</translation>
-    </message>
-    <message>
-        <source>No further events are possible</source>
-        <translation>不会再有事情发生</translation>
-    </message>
-    <message>
-        <source>Waiting for an answer</source>
-        <translation>等待回答</translation>
-    </message>
-    <message>
-        <source>Waiting for you</source>
-        <translation>等你继续</translation>
-    </message>
-    <message>
-        <source>By hand: pick the next event</source>
-        <translation>手动：请选择接下来发生什么</translation>
-    </message>
-    <message>
-        <source>Paused: events are still recorded</source>
-        <translation>已暂停：其间发生的事仍在记录</translation>
-    </message>
-    <message>
-        <source>Running at %1 speed</source>
-        <translation>以 %1 速度运行</translation>
-    </message>
-    <message>
-        <source>Running: %1 of %2 nodes connected</source>
-        <translation>正在运行：已连接 %2 个节点中的 %1 个</translation>
-    </message>
-    <message>
-        <source>Live: %1 of %2 nodes connected</source>
-        <translation>实时：已连接 %2 个节点中的 %1 个</translation>
-    </message>
-    <message>
-        <source>The scenario is over</source>
-        <translation>场景已结束</translation>
-    </message>
-    <message>
-        <source>The scenario is over: something failed</source>
-        <translation>场景已结束：有检查未通过</translation>
-    </message>
-    <message>
-        <source>Recorded run</source>
-        <translation>已录制的运行</translation>
-    </message>
-    <message>
-        <source>Recorded run, damaged: %1</source>
-        <translation>已录制的运行，文件有损坏：%1</translation>
-    </message>
-    <message>
-        <source>Repeating the run: %1 %</source>
-        <translation>正在重放运行：%1 %</translation>
-    </message>
-    <message>
-        <source>Stopped: %1</source>
-        <translation>已停止：%1</translation>
-    </message>
-    <message>
-        <source>Waiting for the nodes to answer init</source>
-        <translation>等待节点回答 init</translation>
-    </message>
-    <message>
-        <source>Waiting for the nodes to agree</source>
-        <translation>等待节点达成一致</translation>
-    </message>
-    <message>
-        <source>Judged good</source>
-        <translation>判定通过</translation>
-    </message>
-    <message>
-        <source>Judged not good</source>
-        <translation>判定未通过</translation>
-    </message>
-    <message>
-        <source>Not good, but the repeated nodes had answered differently</source>
-        <translation>未通过，但重放的节点曾作出不同的回答</translation>
-    </message>
-    <message>
-        <source>The run has ended early</source>
-        <translation>运行提前结束</translation>
-    </message>
-</context>
-<context>
     <name>Family</name>
     <message>
         <source>Consensus</source>
@@ -1888,6 +1785,102 @@
     <message>
         <source>somebody ran “%1”</source>
         <translation>有人执行了“%1”</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>就绪</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>Paused: events are still recorded</source>
+        <translation>已暂停：其间发生的事仍在记录</translation>
+    </message>
+    <message>
+        <source>By hand: pick the next event</source>
+        <translation>手动：请选择接下来发生什么</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>正在运行</translation>
+    </message>
+    <message>
+        <source>Running at %1 speed</source>
+        <translation>以 %1 速度运行</translation>
+    </message>
+    <message>
+        <source>Running as fast as possible</source>
+        <translation>正在全速运行</translation>
+    </message>
+    <message>
+        <source>Running: %1 of %2 nodes connected</source>
+        <translation>正在运行：已连接 %2 个节点中的 %1 个</translation>
+    </message>
+    <message>
+        <source>Live: %1 of %2 nodes connected</source>
+        <translation>实时：已连接 %2 个节点中的 %1 个</translation>
+    </message>
+    <message>
+        <source>Repeating the run: %1 %</source>
+        <translation>正在重放运行：%1 %</translation>
+    </message>
+    <message>
+        <source>Stopped: %1</source>
+        <translation>已停止：%1</translation>
+    </message>
+    <message>
+        <source>No further events are possible</source>
+        <translation>不会再有事情发生</translation>
+    </message>
+    <message>
+        <source>Waiting for an answer</source>
+        <translation>等待回答</translation>
+    </message>
+    <message>
+        <source>Waiting for you</source>
+        <translation>等你继续</translation>
+    </message>
+    <message>
+        <source>Waiting for the nodes to answer init</source>
+        <translation>等待节点回答 init</translation>
+    </message>
+    <message>
+        <source>Waiting for the nodes to agree</source>
+        <translation>等待节点达成一致</translation>
+    </message>
+    <message>
+        <source>The scenario is over</source>
+        <translation>场景已结束</translation>
+    </message>
+    <message>
+        <source>The scenario is over: something failed</source>
+        <translation>场景已结束：有检查未通过</translation>
+    </message>
+    <message>
+        <source>Judged good</source>
+        <translation>判定通过</translation>
+    </message>
+    <message>
+        <source>Judged not good</source>
+        <translation>判定未通过</translation>
+    </message>
+    <message>
+        <source>Not good, but the repeated nodes had answered differently</source>
+        <translation>未通过，但重放的节点曾作出不同的回答</translation>
+    </message>
+    <message>
+        <source>The run has ended early</source>
+        <translation>运行提前结束</translation>
+    </message>
+    <message>
+        <source>Recorded run</source>
+        <translation>已录制的运行</translation>
+    </message>
+    <message>
+        <source>Recorded run, incomplete: %1</source>
+        <translation>已录制的运行，不完整：%1</translation>
     </message>
 </context>
 <context>
@@ -3870,6 +3863,10 @@
         <source>None</source>
         <translation>无</translation>
     </message>
+    <message>
+        <source>For this mistake, the run gets: %1</source>
+        <translation>针对此错误，运行会加入：%1</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::start::PathCard</name>
@@ -4408,6 +4405,22 @@
     <message>
         <source>There was too little memory for more states.</source>
         <translation>内存不足，无法检查更多状态。</translation>
+    </message>
+    <message>
+        <source>Leave the faults in place, instead of repairing them</source>
+        <translation>保留故障，不修复它们</translation>
+    </message>
+    <message>
+        <source>For the mistake %1, the search adds: %2</source>
+        <translation>针对错误 %1，搜索加入了：%2</translation>
+    </message>
+    <message>
+        <source>The mistake %1 needs more than 0 %2 to show itself.</source>
+        <translation>错误 %1 需要 %2 大于 0 才会显现。</translation>
+    </message>
+    <message>
+        <source>Your own faults were repaired first.</source>
+        <translation>你自己注入的故障已先被修复。</translation>
     </message>
 </context>
 <context>

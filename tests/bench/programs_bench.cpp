@@ -3,6 +3,7 @@
 // echo.
 
 #include "engine/session/programs.h"
+#include "views/run/wording.h"
 #include "views/window/main_window.h"
 
 #include <QApplication>
@@ -70,7 +71,8 @@ int main(int argc, char** argv)
     const auto last = ages.back();
     std::ranges::sort(ages);
     fmt::print("{}: {:.0f} messages/s; behind by {} (median), {} (most), {} (in the end)\n",
-               run.snapshot().doing, static_cast<double>(messages) / seconds.count(),
-               toText(ages[ages.size() / 2]), toText(ages.back()), toText(last));
+               run::Wording::status(run.snapshot()).toStdString(),
+               static_cast<double>(messages) / seconds.count(), toText(ages[ages.size() / 2]),
+               toText(ages.back()), toText(last));
     return 0;
 }

@@ -96,7 +96,7 @@ void askEverything()
     askForEvents(window);
     askForMoments(window);
     const auto plan = prepare(scenario::parseScenario(longRun).value(), {{"preVote", "false"}});
-    const ComparedRun left{"left", {}, {run.trace(), run.session().states(run.snapshot().current)}};
+    const ComparedRun left{"left", {}, {run.trace(), run.states()}};
     const ComparedRun right{"right", {}, session::recordScenario(plan.value()).value()};
     std::optional<CompareWindow> both;
     timed(

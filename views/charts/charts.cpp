@@ -318,7 +318,7 @@ void Charts::order()
     }
     if (std::ranges::any_of(order.topics,
                             [](const Topic& topic) { return topic.kind == Topic::Kind::Gauge; })) {
-        order.states = m_run.session().states(m_run.snapshot().current);
+        order.states = m_run.states();
     }
     if (m_window->isChecked()) {
         order.window = m_timeline;

@@ -303,7 +303,7 @@ void ExportDialog::writeTimeline(picture::SvgOptions options, const Choice& chos
 
 void ExportDialog::writeEvents(const Format& format, Choice chosen)
 {
-    chosen.states = m_run.session().states(m_run.snapshot().current);
+    chosen.states = m_run.states();
     chosen.tooLong = [this, title = format.title](std::size_t written, std::size_t most) {
         m_warning = tr("Written, but it has %1 characters, and %2 draws at most %3 by default. A "
                        "shorter range or a filter writes less.")

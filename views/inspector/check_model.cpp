@@ -67,6 +67,7 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
             : lesson.state == Lesson::State::Failed     ? State::Broken
                                                         : State::Ahead;
         row.at = lesson.at;
+        row.how = q(lesson.how);
         row.expectation = true;
         rows.push_back(std::move(row));
     }

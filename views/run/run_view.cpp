@@ -27,27 +27,14 @@ RunView::~RunView()
     m_session.reset();
 }
 
+session::Abilities RunView::can() const
+{
+    return m_snapshot.branches.empty() ? session::Abilities{} : m_snapshot.branch().can;
+}
+
 bool RunView::takesActs() const
 {
-    return isOpen() && trace()
-        && (m_snapshot.source != session::Source::Recorded || !session().whyNot("heal"));
-}
-
-bool RunView::showsRealNodes() const
-{
-    return isOpen() && m_shown.trace && m_snapshot.source == session::Source::Live
-        && !m_snapshot.branch().whatIf;
-}
-
-bool RunView::hasProcesses() const
-{
-    return showsRealNodes() || m_snapshot.source == session::Source::Programs;
-}
-
-bool RunView::isRecorded() const
-{
-    return isOpen() && m_snapshot.source == session::Source::Recorded
-        && !m_snapshot.branches.empty() && !m_snapshot.branch().whatIf;
+    return isOpen() && trace() && (can().grow || !session().whyNot("heal"));
 }
 
 void RunView::open(std::unique_ptr<session::Session> session)

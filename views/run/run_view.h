@@ -38,18 +38,18 @@ public:
     [[nodiscard]] theme::Cursor& cursor() { return m_cursor; }
     [[nodiscard]] const theme::Cursor& cursor() const { return m_cursor; }
 
+    /// What the current branch can do.
+    [[nodiscard]] session::Abilities can() const;
+
     /// Whether the user can act on the cluster. False for a recording that cannot continue.
     [[nodiscard]] bool takesActs() const;
 
     /// Whether the current branch is a recording. Its end cannot be extended; an act or a fork
     /// continues on a new branch.
-    [[nodiscard]] bool isRecorded() const;
+    [[nodiscard]] bool isRecorded() const { return !can().grow; }
 
     /// Whether the current branch shows real nodes, not a simulation that continues from them.
-    [[nodiscard]] bool showsRealNodes() const;
-
-    /// Whether the current branch's nodes are processes, real nodes or a person's programs.
-    [[nodiscard]] bool hasProcesses() const;
+    [[nodiscard]] bool showsRealNodes() const { return !can().fork; }
 
     /// Only allowed while isOpen(). Call soon() after an act.
     [[nodiscard]] session::Session& session() const { return *m_session; }
@@ -59,6 +59,12 @@ public:
 
     /// The current branch's trace; nullptr while no run is open.
     [[nodiscard]] const trace::TracePtr& trace() const { return m_shown.trace; }
+
+    /// The states at any event of trace(), for callers that need many; nullptr if unknown.
+    [[nodiscard]] std::shared_ptr<const trace::StateSource> states() const
+    {
+        return trace() ? m_snapshot.branch().states : nullptr;
+    }
 
     /// How many events of the current branch views may read.
     [[nodiscard]] std::uint64_t events() const { return m_shown.events; }

@@ -2,6 +2,7 @@
 
 #include "engine/describe/facet.h"
 #include "engine/picture/words.h"
+#include "engine/session/session.h"
 #include "engine/trace/state.h"
 #include "engine/trace/trace.h"
 
@@ -23,8 +24,8 @@ public:
     /// A text or a name of the protocol: a note, an invariant, a reason, a role, a timer.
     static QString said(const trace::About& about, const std::string& text);
 
-    /// Translates the engine's status text.
-    static QString doing(const std::string& doing);
+    /// What the session does, for the status bar.
+    static QString status(const session::Snapshot& snapshot);
 
     static QString kind(trace::Kind kind);
     static QString life(trace::Life life);

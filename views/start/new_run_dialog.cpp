@@ -1,5 +1,7 @@
 #include "views/start/new_run_dialog.h"
 
+#include "engine/scenario/mistake_needs.h"
+#include "views/run/wording.h"
 #include "views/theme/text.h"
 
 #include <QDialogButtonBox>
@@ -37,6 +39,7 @@ NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
     , m_latency(new QLineEdit(this))
     , m_mistake(new QComboBox(this))
     , m_settings(new QTableWidget(this))
+    , m_needs(new QLabel(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("New run"));
@@ -71,9 +74,18 @@ NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
     column->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
     column->setSpacing(Space::medium);
     column->addLayout(form);
+    m_needs->setObjectName("needs");
+    m_needs->setProperty("kind", "small");
+    m_needs->setWordWrap(true);
+    column->addWidget(m_needs);
     column->addWidget(m_settings, 1);
     column->addWidget(buttons);
     connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewRunDialog::showProtocol);
+    connect(m_mistake, &QComboBox::currentIndexChanged, this, &NewRunDialog::applyMistake);
+    connect(m_settings, &QTableWidget::itemChanged, this, [this](const QTableWidgetItem* item) {
+        m_typed.insert(item->row());
+        applyMistake();
+    });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(go, &QPushButton::clicked, this, [this] { emit wanted(scenario()); });
     showProtocol();
@@ -86,6 +98,11 @@ void NewRunDialog::choose(const QString& protocol)
 
 void NewRunDialog::showProtocol()
 {
+    const QSignalBlocker quietMistakes(m_mistake);
+    const QSignalBlocker quietSettings(m_settings);
+    m_typed.clear();
+    m_added.clear();
+    m_needs->hide();
     m_mistake->clear();
     m_mistake->addItem(tr("None"), QString());
     m_settings->setRowCount(0);
@@ -119,7 +136,41 @@ void NewRunDialog::showProtocol()
     }
 }
 
+/// Shows the settings that the chosen mistake needs. Those that the person has typed stay.
+void NewRunDialog::applyMistake()
+{
+    const auto own = scenario::parseScenario(written().toStdString());
+    const auto added = own ? settingsForMistake(own->cluster, scenario::Needs::Helpful)
+                           : std::vector<scenario::Setting>();
+    m_added = q(toText(added));
+    const QSignalBlocker quiet(m_settings);
+    const auto& protocol = m_protocols[static_cast<std::size_t>(m_protocol->currentIndex())];
+    for (int row = 0; row < m_settings->rowCount(); ++row) {
+        const auto& setting = protocol.settings[static_cast<std::size_t>(row)];
+        const auto need =
+            std::ranges::find(added, setting.name.toStdString(), &scenario::Setting::key);
+        if (!m_typed.contains(row)) {
+            m_settings->item(row, 1)->setText(need == added.end() ? setting.value : q(need->value));
+        }
+    }
+    QStringList lines;
+    if (!added.empty()) {
+        lines << tr("For this mistake, the run gets: %1").arg(m_added);
+    }
+    const auto plan = own ? prepare(*own, added) : own.error();
+    if (const auto why = plan ? whyMistakeCannotAct(**plan) : std::nullopt) {
+        lines << run::Wording::said((*plan)->about, *why);
+    }
+    m_needs->setText(lines.join(u'\n'));
+    m_needs->setVisible(!lines.isEmpty());
+}
+
 QString NewRunDialog::scenario() const
+{
+    return (written() + u' ' + m_added).trimmed() + u'\n';
+}
+
+QString NewRunDialog::written() const
 {
     const auto index = m_protocol->currentIndex();
     if (index < 0) {
@@ -140,11 +191,11 @@ QString NewRunDialog::scenario() const
     for (int row = 0; row < m_settings->rowCount(); ++row) {
         const auto& setting = protocol.settings[static_cast<std::size_t>(row)];
         const auto value = m_settings->item(row, 1)->text();
-        if (value != setting.value && !value.trimmed().isEmpty()) {
+        if (m_typed.contains(row) && !value.trimmed().isEmpty()) {
             add(setting.name, value);
         }
     }
-    return words.join(QLatin1Char(' ')) + QLatin1Char('\n');
+    return words.join(QLatin1Char(' '));
 }
 
 } // namespace lightcone::start

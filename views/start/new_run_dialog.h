@@ -7,6 +7,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QSet>
 #include <QSpinBox>
 #include <QStringList>
 #include <QTableWidget>
@@ -48,7 +49,7 @@ class NewRunDialog final : public QDialog
 public:
     explicit NewRunDialog(std::vector<Protocol> protocols, QWidget* parent = nullptr);
 
-    /// "cluster raft seed=7 nodes=3": what differs from the defaults.
+    /// "cluster raft seed=7 nodes=3": what the person has typed, and what the mistake needs.
     [[nodiscard]] QString scenario() const;
 
     void choose(const QString& protocol);
@@ -63,6 +64,8 @@ signals:
 
 private:
     void showProtocol();
+    void applyMistake();
+    [[nodiscard]] QString written() const;
 
     std::vector<Protocol> m_protocols;
     QComboBox* m_protocol;
@@ -70,6 +73,9 @@ private:
     QLineEdit* m_latency;
     QComboBox* m_mistake;
     QTableWidget* m_settings;
+    QLabel* m_needs;
+    QSet<int> m_typed; ///< the rows whose values the person has typed
+    QString m_added; ///< the settings that the mistake brings
 };
 
 } // namespace lightcone::start

@@ -75,7 +75,7 @@ void Canvas::begin()
 {
     m_hidden.clear();
     m_groups.clear();
-    const bool live = m_run.isOpen() && m_run.snapshot().source == session::Source::Live;
+    const bool live = m_run.showsRealNodes();
     if (std::exchange(m_showsLive, live) || live) {
         m_scale.nanosecondsPerPixel = live ? liveScale : firstScale;
         m_fitted = live;

@@ -69,7 +69,7 @@ void WatchRow::order()
         return;
     }
     m_ordered = true;
-    Part part{m_run.trace(), m_run.session().states(m_run.snapshot().current), m_judged,
+    Part part{m_run.trace(), m_run.states(), m_judged,
               EventId(std::min(m_run.events(), m_judged.value + longest)), m_version};
     if (!m_periods.empty()) {
         part.periods.push_back(m_periods.back());

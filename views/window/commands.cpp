@@ -29,9 +29,8 @@ void MainWindow::refreshActions()
     }
     m_actions["until"]->setEnabled(open);
     m_actions["runFor"]->setEnabled(acts);
-    m_actions["find"]->setEnabled(acts && m_shared.run.snapshot().source != session::Source::Live
-                                  && run.snapshot().source != session::Source::Programs);
-    m_actions["shrink"]->setEnabled(open && run.snapshot().source != session::Source::Programs);
+    m_actions["find"]->setEnabled(acts && run.can().repeat);
+    m_actions["shrink"]->setEnabled(open && run.can().simulate);
     for (const auto* id : {"request", "send"}) {
         m_actions.allow(QString::fromLatin1(id), true, m_shared.transport.whyNotRequest());
     }

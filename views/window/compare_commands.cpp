@@ -187,7 +187,7 @@ Result<session::Recording> CompareCommands::frozen(const session::Branch& branch
     }
     session::Recording recording;
     recording.trace = branch.trace->fork(EventId(branch.events), branch.trace->about().origin);
-    recording.states = m_shared.run.session().states(branch.id);
+    recording.states = branch.states;
     return recording;
 }
 

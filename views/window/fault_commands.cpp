@@ -109,10 +109,9 @@ void FaultCommands::refresh()
     m_actions["diskSlow"]->setText(tr("Slow down the disk of %1").arg(whose));
     m_actions["diskFull"]->setText(tr("Fill the disk of %1").arg(whose));
     m_actions["diskOk"]->setText(tr("Restore the disk of %1").arg(whose));
-    const auto whyNone = m_shared.run.snapshot().source == session::Source::Programs
-        ? tr("A program has its own clock and disk.")
-        : name.isEmpty() ? tr("Select a node first.")
-                         : QString();
+    const auto whyNone = !m_shared.run.can().simulate ? tr("A program has its own clock and disk.")
+        : name.isEmpty()                              ? tr("Select a node first.")
+                                                      : QString();
     for (const auto* id : {"clock", "diskSlow", "diskFull", "diskOk"}) {
         m_actions.allow(QString::fromLatin1(id), acts, why.isEmpty() ? whyNone : why);
     }
@@ -144,7 +143,7 @@ void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
         const auto refused = m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event());
         auto* action = m_actions[QString::fromLatin1(id)];
         action->setEnabled(!refused);
-        const bool kills = verb == QStringLiteral("crash") && m_shared.run.hasProcesses();
+        const bool kills = verb == QStringLiteral("crash") && m_shared.run.can().endProcesses;
         action->setToolTip(plainTip(refused     ? translated(*refused)
                                         : kills ? tr("Crash %1: this ends its process").arg(name)
                                                 : sentenceOf(verb, name)));

@@ -210,10 +210,9 @@ void FileCommands::refresh()
 {
     const auto& run = m_shared.run;
     const bool open = run.isOpen() && run.trace();
-    const bool live = isLive();
-    m_actions["reload"]->setEnabled(open && !live);
+    m_actions["reload"]->setEnabled(open && (run.can().writeScenario || !m_path.isEmpty()));
     for (const auto* id : {"saveScenario", "saveScenarioAs"}) {
-        m_actions[id]->setEnabled(run.takesActs() && !live);
+        m_actions[id]->setEnabled(run.takesActs() && run.can().writeScenario);
     }
     m_actions["saveRun"]->setEnabled(open);
 }
@@ -245,7 +244,7 @@ bool FileCommands::saveSession(bool askName)
     m_unsaved.savedScenario(*text);
     m_sessionPath = path;
     const bool several = m_shared.run.snapshot().branches.size() > 1;
-    if (!runsPrograms()) {
+    if (m_shared.run.can().repeat) {
         announce(path,
                  several ? tr("Saved as %1, with all branches.")
                          : tr("Saved as %1. It replays exactly this run."));
@@ -281,9 +280,8 @@ bool FileCommands::saveBranch(const session::Branch& branch)
             done = run.session().save(path.toStdString(), progress);
             return;
         }
-        const auto states = run.session().states(branch.id);
         trace::formats::SaveOptions options;
-        options.states = states.get();
+        options.states = branch.states.get();
         options.progress = progress;
         done = trace::formats::saveLightcone(path.toStdString(), *branch.trace,
                                              EventId(branch.events), options);
@@ -308,16 +306,6 @@ void FileCommands::announce(const QString& path, const QString& sentence)
     emit told(sentence.arg(path));
 }
 
-bool FileCommands::isLive() const
-{
-    return m_shared.run.isOpen() && m_shared.run.snapshot().source == session::Source::Live;
-}
-
-bool FileCommands::runsPrograms() const
-{
-    return m_shared.run.snapshot().source == session::Source::Programs;
-}
-
 bool FileCommands::hasUnsavedWork() const
 {
     return m_unsaved.any(m_shared.run, isLesson(m_path));
@@ -330,7 +318,7 @@ bool FileCommands::mayLeave()
     }
     const bool records = !UnsavedWork::fitsInAScenario(m_shared.run);
     QMessageBox box(QMessageBox::Question, tr("Unsaved changes"),
-                    isLive() || runsPrograms()
+                    records && !m_shared.run.isRecorded()
                         ? tr("A run of real nodes cannot be repeated. Save its recording?")
                         : records
                         ? tr("Your changes to this recording are not saved. Save it?")

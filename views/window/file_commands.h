@@ -97,8 +97,6 @@ private:
     bool saveSession(bool askName);
     bool saveBranch(const session::Branch& branch);
     void announce(const QString& path, const QString& sentence);
-    [[nodiscard]] bool isLive() const;
-    [[nodiscard]] bool runsPrograms() const;
     void setOpening(bool opening);
 
     WindowContext m_shared;

@@ -46,6 +46,7 @@ FindDialog::FindDialog(const theme::Theme& theme, run::RunView& run, Instant now
     column->addWidget(new QLabel(tr("Find a run where this holds:"), this));
     column->addWidget(m_question);
     column->addLayout(makeRecovery());
+    column->addWidget(m_leavesFaults);
     column->addWidget(m_fromNow);
     column->addLayout(makeStrategy());
     column->addWidget(new QLabel(tr("At most, in one run:"), this));
@@ -88,6 +89,11 @@ QLayout* FindDialog::makeRecovery()
     m_within->setSuffix(QStringLiteral(" ms"));
     m_within->setEnabled(false);
     connect(m_recovers, &QCheckBox::toggled, m_within, &QWidget::setEnabled);
+    m_leavesFaults =
+        new QCheckBox(tr("Leave the faults in place, instead of repairing them"), this);
+    m_leavesFaults->setObjectName("leavesFaults");
+    m_leavesFaults->setEnabled(false);
+    connect(m_recovers, &QCheckBox::toggled, m_leavesFaults, &QWidget::setEnabled);
     auto* row = new QHBoxLayout;
     row->addWidget(m_recovers);
     row->addWidget(m_within);
@@ -124,7 +130,7 @@ QLayout* FindDialog::makeStrategy()
 QString FindDialog::coverageText() const
 {
     const auto& coverage = m_findings->coverage;
-    if (coverage.whole) {
+    if (coverage.whole && !m_findings->unreached) {
         return tr("There is none within this budget until %1: all %2 states were seen. This holds "
                   "for the random time-outs of this seed, and for messages that arrive at once "
                   "unless they are late.")
@@ -146,6 +152,38 @@ QString FindDialog::coverageText() const
         text += u' ' + tr("There was too little memory for more states.");
     }
     return text;
+}
+
+/// What the search has changed or could not do.
+QStringList FindDialog::remarks() const
+{
+    const auto& about = m_trace->about();
+    const auto& needs = m_findings->needs;
+    QStringList added = q(needs.settings).split(u' ', Qt::SkipEmptyParts);
+    for (const auto& names : {needs.faults, needs.requests}) {
+        for (const auto& name : names) {
+            added << q(name);
+        }
+    }
+    QStringList lines;
+    if (!added.isEmpty()) {
+        lines << tr("For the mistake %1, the search adds: %2")
+                     .arg(q(needs.mistake), added.join(QStringLiteral(", ")));
+    }
+    if (!needs.cannotAct.empty()) {
+        lines << Wording::said(about, needs.cannotAct);
+    }
+    for (const auto& fault : needs.missingFaults) {
+        lines << tr("The mistake %1 needs more than 0 %2 to show itself.")
+                     .arg(q(needs.mistake), q(fault));
+    }
+    if (m_findings->unreached) {
+        lines << Wording::said(about, m_findings->unreached->message);
+    }
+    if (m_findings->repairedOwnFaults && m_findings->list.empty()) {
+        lines << tr("Your own faults were repaired first.");
+    }
+    return lines;
 }
 
 QLayout* FindDialog::makeBudget()
@@ -200,7 +238,12 @@ void FindDialog::startOrStop()
     for (std::size_t i = 0; i < m_amounts.size(); ++i) {
         search.budget.*find::budgetCards()[i].amount =
             static_cast<std::uint32_t>(m_amounts[i]->value());
+        if (m_amounts[i]->property("edited").toBool()) {
+            search.chosen.emplace_back(find::budgetCards()[i].name);
+        }
     }
+    search.leavesFaults = m_recovers->isChecked() && m_leavesFaults->isChecked();
+    search.needsAllLines = false; // the person's own faults may have stopped a lesson
     m_share = 0;
     m_thread.reset(QThread::create([this, search] {
         Progress progress;
@@ -242,7 +285,7 @@ void FindDialog::finish()
         m_watch->setEnabled(true);
         m_watch->setFocus();
     }
-    m_outcome->setText(verdict + u'\n'
+    m_outcome->setText((QStringList{verdict} + remarks()).join(u'\n') + u'\n'
                        + tr("Runs: %1 · steps: %2 · different states: %3")
                              .arg(Wording::count(m_findings->runs),
                                   Wording::count(m_findings->steps),

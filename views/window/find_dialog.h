@@ -41,6 +41,7 @@ private:
     QLayout* makeRecovery();
     QLayout* makeStrategy();
     [[nodiscard]] QString coverageText() const;
+    [[nodiscard]] QStringList remarks() const;
     void startOrStop();
     void finish();
 
@@ -49,6 +50,7 @@ private:
     Instant m_now;
     QLineEdit* m_question;
     QCheckBox* m_fromNow;
+    QCheckBox* m_leavesFaults = nullptr;
     QCheckBox* m_recovers = nullptr;
     QSpinBox* m_within = nullptr;
     QComboBox* m_strategy = nullptr; ///< in the order of find::Strategy

@@ -80,10 +80,10 @@ void Headline::refresh()
     const auto& about = m_run.trace()->about();
     const auto title = Wording::said(about, about.card.title);
     const auto nodes = static_cast<int>(about.members.size());
-    const auto origin = m_run.showsRealNodes()             ? tr("live")
-        : m_run.snapshot().source == session::Source::Live ? tr("simulated")
-        : m_run.isRecorded() && about.scenario.empty()     ? tr("recorded")
-                                                           : tr("seed %1").arg(about.seed);
+    const auto origin = m_run.showsRealNodes()           ? tr("live")
+        : m_run.can().grow && !m_run.can().writeScenario ? tr("simulated")
+        : m_run.isRecorded() && about.scenario.empty()   ? tr("recorded")
+                                                         : tr("seed %1").arg(about.seed);
     m_title->setText(tr("%1 · %n nodes · %2", nullptr, nodes).arg(title, origin));
     if (m_run.snapshot().question) {
         m_now->setText(

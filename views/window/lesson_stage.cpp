@@ -154,7 +154,7 @@ void LessonStage::setPath(const QString& path)
 void LessonStage::begin()
 {
     const auto& run = m_shared.run;
-    if (run.isOpen() && run.snapshot().source == session::Source::Simulated) {
+    if (run.isOpen() && run.can().grow && run.can().repeat) {
         tell();
     }
 }

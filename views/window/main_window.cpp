@@ -511,7 +511,7 @@ void MainWindow::refreshStatus()
                          : !lesson.isEmpty() ? lesson
                          : replaying         ? tr("Replaying the recorded part")
                          : asks              ? tr("Waiting for your answer")
-                                             : Wording::doing(snapshot.doing));
+                                             : Wording::status(snapshot));
     style(m_doing,
           QStringLiteral("color: %1;")
               .arg(m_shared.theme.colour(playing ? Ink::Good : Ink::Text).name()));
@@ -537,15 +537,14 @@ QString MainWindow::originText() const
     if (run.showsRealNodes()) {
         return tr("Live: faults act on the real nodes");
     }
-    if (run.hasProcesses()) {
+    if (run.can().endProcesses) {
         return tr("Requests and faults come from seed %1").arg(seed);
     }
     if (run.isRecorded()) {
         return tr("A recording: nothing is running");
     }
-    return run.snapshot().source == session::Source::Live
-        ? tr("A simulation: the real nodes are not touched")
-        : tr("Every run replays exactly from seed %1").arg(seed);
+    return !run.can().repeat ? tr("A simulation: the real nodes are not touched")
+                             : tr("Every run replays exactly from seed %1").arg(seed);
 }
 
 void MainWindow::frame()

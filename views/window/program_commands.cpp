@@ -42,7 +42,7 @@ ProgramCommands::ProgramCommands(const WindowContext& shared, Actions& actions, 
 
 bool ProgramCommands::showsPrograms() const
 {
-    return m_shared.run.snapshot().source == session::Source::Programs;
+    return m_shared.run.can().judgeAtEnd;
 }
 
 void ProgramCommands::refresh()

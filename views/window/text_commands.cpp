@@ -20,8 +20,7 @@ TextCommands::TextCommands(const WindowContext& shared, Actions& actions, FileCo
     actions.add("pasteText", tr("Open the copied text"), {Qt::CTRL | Qt::SHIFT | Qt::Key_V},
                 [this] { paste(); });
     const auto refresh = [this, copies] {
-        copies->setEnabled(m_shared.run.trace()
-                           && m_shared.run.snapshot().source != session::Source::Programs);
+        copies->setEnabled(m_shared.run.trace() && m_shared.run.can().simulate);
     };
     connect(&shared.run, &run::RunView::branchChanged, this, refresh);
     refresh();

@@ -130,11 +130,7 @@ bool Transport::atEnd() const
 
 bool Transport::followsRealNodes() const
 {
-    if (m_run.snapshot().source == session::Source::Programs) {
-        return atEnd() && !m_byHand;
-    }
-    return m_run.isOpen() && atEnd() && m_run.snapshot().source == session::Source::Live
-        && !m_run.snapshot().branches.empty() && !m_run.snapshot().branch().whatIf;
+    return atEnd() && !m_run.can().changePace && !m_byHand;
 }
 
 bool Transport::isPlaying() const
@@ -157,7 +153,7 @@ QString Transport::whyNotPlay() const
     if (m_run.isRecorded()) {
         return tr("This is the end of the recording.");
     }
-    if (snapshot.finished && snapshot.source == session::Source::Programs) {
+    if (snapshot.finished && m_run.can().judgeAtEnd) {
         return tr("The run is over: step back and fork, or run it again.");
     }
     return snapshot.finished ? tr("No further events are possible: send a request or step back.")

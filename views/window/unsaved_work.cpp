@@ -7,8 +7,6 @@
 
 namespace lightcone::window {
 
-using session::Source;
-
 namespace {
 
 /// Empty if no scenario can repeat the run.
@@ -30,16 +28,15 @@ void UnsavedWork::begin(const run::RunView& run)
     *this = {};
     m_work = workOf(run);
     for (const auto& branch : run.snapshot().branches) {
-        m_recorded[branch.id] = {run.snapshot().source == Source::Live ? 0 : branch.events,
-                                 notesOf(branch)};
+        m_recorded[branch.id] = {branch.can.fork ? branch.events : 0, notesOf(branch)};
     }
 }
 
 bool UnsavedWork::fitsInAScenario(const run::RunView& run)
 {
-    const auto& snapshot = run.snapshot();
-    return snapshot.source == Source::Simulated
-        || (snapshot.source == Source::Recorded && snapshot.branches.size() > 1);
+    const auto& branches = run.snapshot().branches;
+    return std::ranges::all_of(branches, [](const auto& each) { return each.can.repeat; })
+        && std::ranges::any_of(branches, [](const auto& each) { return each.can.grow; });
 }
 
 bool UnsavedWork::any(const run::RunView& run, bool isLesson) const
@@ -60,7 +57,7 @@ std::vector<session::Branch> UnsavedWork::branches(const run::RunView& run) cons
 {
     const auto& snapshot = run.snapshot();
     // Programs that only ran their scenario can run it again.
-    const bool onlyRan = snapshot.source == Source::Programs && snapshot.branches.size() == 1
+    const bool onlyRan = run.can().grow && run.can().writeScenario && snapshot.branches.size() == 1
         && (!run.session().canUndo() || workOf(run) == m_work);
     auto unsaved = snapshot.branches;
     std::erase_if(unsaved, [&](const session::Branch& branch) {

@@ -116,7 +116,7 @@ Result<std::optional<EventId>> UntilDialog::moment(Search which, EventId from)
     if (!question) {
         return question.error();
     }
-    const auto states = m_run.session().states(m_run.snapshot().current);
+    const auto states = m_run.states();
     const query::Past past{m_run.trace(), states.get(), EventId(m_run.events())};
     Result<std::optional<EventId>> found;
     const QScopedValueRollback searching(m_searching, true);

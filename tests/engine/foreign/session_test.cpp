@@ -50,12 +50,13 @@ protected:
     {
         session = startPrograms(planPrograms(scenario::parseScenario(text).value()).value());
         session->play({});
-        EXPECT_TRUE(comesTrue([&] { return now().doing == "Running" || now().finished; }));
+        EXPECT_TRUE(comesTrue(
+            [&] { return now().status.kind == session::Status::Kind::Running || now().finished; }));
     }
 
     Snapshot now() const { return session->snapshot(); }
     EventId last() const { return EventId(now().branch().events); }
-    trace::ClusterState state() const { return session->states(now().current)->at(last()); }
+    trace::ClusterState state() const { return now().branch().states->at(last()); }
     std::int64_t pidOf(std::size_t node) const
     {
         return state().nodes[node - 1].state.find("pid")->asInt();
@@ -123,12 +124,12 @@ TEST_F(OwnNodes, ShowTheirMessagesNotesAndStates)
     const auto told = all(Kind::Deliver, "tell").at(0);
     EXPECT_EQ((*trace)[told].payload->describe().find("word")->asText(), "a");
     EXPECT_EQ((*trace)[all(Kind::Note).at(0)].payload->describe().find("text")->asText(), "got a");
-    const auto before = session->states(now().current)->at(EventId(told.value - 1));
+    const auto before = now().branch().states->at(EventId(told.value - 1));
     EXPECT_EQ(before.nodes[1].state.find("heard")->asText(), "");
     EXPECT_TRUE(now().checks.front().pending);
     act("stop");
     ASSERT_TRUE(ends());
-    EXPECT_EQ(now().doing, "Judged good");
+    EXPECT_EQ(now().status.kind, session::Status::Kind::JudgedGood);
     EXPECT_FALSE(now().checks.front().pending);
 }
 
@@ -265,7 +266,8 @@ TEST_F(OwnNodes, DoNotShowTheirOldNotesAgain)
     act("heal");
     session->undo();
     session->play({});
-    ASSERT_TRUE(comesTrue([&] { return session->canRedo() && now().doing == "Running"; }));
+    ASSERT_TRUE(comesTrue(
+        [&] { return session->canRedo() && now().status.kind == session::Status::Kind::Running; }));
     tell("c");
     ASSERT_TRUE(hears("slowly b c"));
     act("heal"); // all earlier events are published with it
@@ -348,7 +350,7 @@ TEST_F(OwnNodes, RunUntilAQueryHolds)
     session->runUntil("n2.heard == \"a\"").value();
     act("request echo a");
     ASSERT_TRUE(comesTrue([&] { return !now().running; }));
-    EXPECT_EQ(now().doing, "Stopped: n2.heard == \"a\"");
+    EXPECT_EQ(now().status.detail, "n2.heard == \"a\"");
 }
 
 TEST_F(OwnNodes, AreSavedAsARecordingAndAsAScenario)
@@ -401,7 +403,7 @@ stop)");
     }
     EXPECT_EQ(outcomes, "+---+-");
     EXPECT_THAT(now().lessons.at(2).text, HasSubstr("cannot be judged"));
-    EXPECT_EQ(now().doing, "Judged not good");
+    EXPECT_EQ(now().status.kind, session::Status::Kind::JudgedBad);
 }
 
 TEST(ProgramPlans, SayWhatIsWrongBeforeAnythingStarts)

@@ -90,8 +90,8 @@ TEST(Judging, ABreakpointThatCannotBeJudgedStopsTheRunAndSaysWhy)
         ASSERT_TRUE(watched.session->runUntil(question));
         const auto snapshot = watched.until(
             [](const Snapshot& each) { return !each.running && each.branch().events > 0; });
-        EXPECT_THAT(snapshot.doing,
-                    HasSubstr(std::string("Stopped: '") + question
+        EXPECT_THAT(snapshot.status.detail,
+                    HasSubstr(std::string("'") + question
                               + "' cannot be judged: expected a number for '>', "
                                 "found \"hello\" in "));
     }
@@ -142,7 +142,7 @@ TEST(Judging, ABreakpointKnowsWhatTheStatesWereBeforeItWasSet)
     watched.until([](const Snapshot& each) { return !each.running && each.branch().events > 0; });
     ASSERT_TRUE(watched.session->runUntil("kind == timer preceded by n1.round == 3"));
     const auto before = watched.rest().branch().events;
-    EXPECT_EQ(watched.rest().doing, "Stopped: kind == timer preceded by n1.round == 3");
+    EXPECT_EQ(watched.rest().status.detail, "kind == timer preceded by n1.round == 3");
     ASSERT_TRUE(watched.session->runUntil("kind == timer preceded by n1.round == 5 or time > 2s"));
     const auto after = watched.rest();
     EXPECT_GE(after.branch().now, Instant(std::chrono::seconds(2))) << "n1 never has that number";

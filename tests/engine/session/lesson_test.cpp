@@ -230,7 +230,7 @@ TEST(Telling, StopsAtEachTextQuestionAndVerdict)
     snapshot = toldOn(watched);
     EXPECT_TRUE(resultOf(snapshot, 9).at);
     snapshot = toldOn(watched);
-    EXPECT_EQ(snapshot.doing, "The scenario is over");
+    EXPECT_EQ(snapshot.status.kind, Status::Kind::Over);
     const auto events = snapshot.branch().events;
     EXPECT_EQ(toldOn(watched).branch().events, events) << "there is nothing more to tell";
     watched.session->runFor(seconds(1));
@@ -286,7 +286,7 @@ TEST(Telling, DoesNotChangeTheRun)
 {
     const auto expected = performed(ringPlan(lessonText));
     Watched watched(lessonText);
-    for (int i = 0; i < 10 && watched.session->snapshot().doing != "The scenario is over"; ++i) {
+    for (int i = 0; i < 10 && watched.session->snapshot().status.kind != Status::Kind::Over; ++i) {
         if (toldOn(watched).question) {
             watched.session->answer("n1");
         }

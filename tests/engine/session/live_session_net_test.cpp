@@ -229,8 +229,8 @@ TEST(LiveSession, CanStepWhilePaused)
     EXPECT_LT(run.snapshot().branch().events, run.snapshot().branch().trace->size());
     ASSERT_TRUE(run.runUntil("kind == timer"));
     ASSERT_TRUE(eventually([&] {
-        return run.snapshot().doing.find("kind == timer") != std::string::npos;
-    })) << run.snapshot().doing;
+        return run.snapshot().status.detail.find("kind == timer") != std::string::npos;
+    })) << run.snapshot().status.detail;
     run.play({});
     ASSERT_TRUE(eventually([&] {
         const auto snapshot = run.snapshot();
@@ -300,7 +300,7 @@ TEST(LiveSession, SimulationKeepsLinkAndDiskFaults)
         << run.snapshot().problem;
     const auto snapshot = run.snapshot();
     const auto& branch = snapshot.branch();
-    ASSERT_TRUE(branch.whatIf);
+    ASSERT_EQ(branch.can, whatIfAbilities);
     std::promise<StatePtr> promise;
     run.stateAt(branch.id, EventId(branch.events),
                 [&](StatePtr state) { promise.set_value(std::move(state)); });
@@ -335,10 +335,10 @@ TEST(LiveSession, ContinuesAsASimulation)
     ASSERT_TRUE(eventually([&] { return run.snapshot().branches.size() == 2; }))
         << run.snapshot().problem;
     auto snapshot = run.snapshot();
-    EXPECT_TRUE(snapshot.branch().whatIf);
+    EXPECT_EQ(snapshot.branch().can, whatIfAbilities);
     EXPECT_EQ(snapshot.branch().parent, BranchId(1));
     EXPECT_EQ(snapshot.branch().name, "what if");
-    EXPECT_FALSE(snapshot.branches[0].whatIf);
+    EXPECT_EQ(snapshot.branches[0].can, realNodeAbilities);
     const auto begun = snapshot.branch().forkedAt;
     ASSERT_TRUE(run.act("request put x 2 from c2", EventId(snapshot.branch().events)));
     ASSERT_TRUE(run.act("crash leader", EventId(run.snapshot().branch().events)));
@@ -371,7 +371,7 @@ TEST(LiveSession, ContinuesAsASimulation)
     EXPECT_FALSE(run.asScenario());
     EXPECT_EQ(nodes.run([&] { return nodes.cluster.daemons.size(); }), 3u) << "it was not real";
     run.switchTo(BranchId(1));
-    EXPECT_FALSE(run.snapshot().branch().whatIf);
+    EXPECT_EQ(run.snapshot().branch().can, realNodeAbilities);
     run.remove(id);
     EXPECT_EQ(run.snapshot().branches.size(), 1u);
 }
@@ -412,7 +412,7 @@ TEST(LiveSession, SimulationAndFileKeepUnjudgedInvariants)
             && saw(run, [](const auto& event) { return event.kind == Kind::Reply; });
     })) << run.snapshot().problem;
     const auto simulated = run.snapshot();
-    EXPECT_TRUE(simulated.branch().whatIf);
+    EXPECT_EQ(simulated.branch().can, whatIfAbilities);
     EXPECT_EQ(validity(simulated).notJudged, live.notJudged);
     EXPECT_EQ(validity(simulated).notJudgedFrom, live.notJudgedFrom);
     for (const auto& check : simulated.checks) {

@@ -64,7 +64,7 @@ TEST(RecordedSession, ShowsTheSavedRun)
     const auto before = saveSession(file.path());
     Watched watched(reopen(file.path()));
     const auto snapshot = watched.session->snapshot();
-    EXPECT_EQ(snapshot.source, Source::Recorded);
+    EXPECT_FALSE(snapshot.branch().can.grow);
     EXPECT_TRUE(snapshot.finished);
     EXPECT_EQ(snapshot.branch().events, before.branch().events);
     EXPECT_EQ(trace::traceHash(*snapshot.branch().trace), trace::traceHash(*before.branch().trace));
@@ -119,8 +119,8 @@ TEST(RecordedSession, ContinuesOnANewBranch)
     const auto after =
         watched.until([](const Snapshot& each) { return each.branches.size() == 2; });
     EXPECT_EQ(after.problem, "");
-    EXPECT_TRUE(after.branch().whatIf);
-    EXPECT_FALSE(after.branches.front().whatIf);
+    EXPECT_TRUE(after.branch().can.grow);
+    EXPECT_FALSE(after.branches.front().can.grow);
     EXPECT_EQ(after.branches.front().events, end);
     EXPECT_EQ(trace::traceHash(*after.branches.front().trace),
               trace::traceHash(*before.branch().trace));
@@ -176,13 +176,13 @@ TEST(OpenFile, TellsScenariosFromRecordedRuns)
     saveSession(run.path());
     const auto recorded = openFile(run.path());
     ASSERT_TRUE(recorded) << recorded.error().text();
-    EXPECT_EQ((*recorded)->snapshot().source, Source::Recorded);
+    EXPECT_FALSE((*recorded)->snapshot().branch().can.grow);
 
     const TemporaryFile scenario("tells.scenario");
     std::ofstream(scenario.path()) << "cluster raft nodes=3\nrun 1s\n";
     const auto simulated = openFile(scenario.path());
     ASSERT_TRUE(simulated) << simulated.error().text();
-    EXPECT_EQ((*simulated)->snapshot().source, Source::Simulated);
+    EXPECT_TRUE((*simulated)->snapshot().branch().can.grow);
 
     std::ofstream(scenario.path()) << "cluster raft nodes=3\ncrahs n1\n";
     EXPECT_EQ(openFile(scenario.path()).error().text(),

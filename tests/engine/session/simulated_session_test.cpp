@@ -25,7 +25,7 @@ TEST(SimulatedSession, PlaysToTheScenariosEndAndBeyond)
     watched.session->play(unbounded);
     auto snapshot = watched.until(
         [](const Snapshot& each) { return !each.running && each.branch().events > 10; });
-    EXPECT_EQ(snapshot.doing, "The scenario is over");
+    EXPECT_EQ(snapshot.status.kind, Status::Kind::Over);
     EXPECT_GE(snapshot.branch().now, Instant(milliseconds(200)));
     ASSERT_EQ(snapshot.lessons.size(), 2U);
     EXPECT_EQ(snapshot.lessons[0].state, LineResult::State::Told);
@@ -157,7 +157,7 @@ TEST(SimulatedSession, StopsWhereTheBreakpointHolds)
     ASSERT_TRUE(watched.session->runUntil("n2.round >= 5"));
     auto snapshot = watched.until(
         [](const Snapshot& each) { return !each.running && each.branch().events > 0; });
-    EXPECT_EQ(snapshot.doing, "Stopped: n2.round >= 5");
+    EXPECT_EQ(snapshot.status.detail, "n2.round >= 5");
     const auto end = EventId(snapshot.branch().events);
     EXPECT_EQ(watched.state(end)->node(NodeId(2))->state.find("round")->asUInt(), 7U)
         << "in a ring of three n2 sees rounds 1, 4 and 7";

@@ -40,7 +40,7 @@ struct Watched
             }
             std::this_thread::sleep_for(std::chrono::milliseconds(1));
         }
-        ADD_FAILURE() << "waited in vain: " << session->snapshot().doing;
+        ADD_FAILURE() << "waited in vain: " << static_cast<int>(session->snapshot().status.kind);
         return session->snapshot();
     }
 

@@ -233,7 +233,7 @@ EventId lastStepOf(const trace::Trace& trace, NodeId node, EventId event)
 
 FakeSession::FakeSession()
 {
-    m_snapshot.doing = "Running in virtual time";
+    m_snapshot.status = {session::Status::Kind::Running};
     for (const auto& invariant : card().invariants) {
         m_snapshot.checks.push_back({invariant, {}, {}});
     }

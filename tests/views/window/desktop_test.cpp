@@ -194,5 +194,20 @@ TEST_F(RealWindow, ACrashedNodeNamesTheCrashNotItsLastStep)
     }));
 }
 
+TEST_F(RealWindow, ChecksShowRemarksAndWhyALineFailed)
+{
+    window().open(write("idle.scenario",
+                        "cluster raft nodes=3\nrule drop Vote from n2 to n2\nrun 1s\n"
+                        "expect n1.term == 77\n"));
+    runFor(2s);
+    const auto& model = window().findChild<inspector::Checks*>()->model();
+    QString all;
+    for (int row = 0; row < model.rowCount(); ++row) {
+        all += model.index(row, 0).data(inspector::CheckModel::TextRole).toString() + u'\n';
+    }
+    EXPECT_TRUE(all.contains("Line 2: ")) << all.toStdString();
+    EXPECT_TRUE(all.contains("n1.term is 1")) << all.toStdString();
+}
+
 } // namespace
 } // namespace lightcone::window

@@ -75,12 +75,14 @@ TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
     EXPECT_FALSE(dialog->plan());
     dialog->findChild<QLineEdit*>("command")->setText("python3 -B broadcast_once.py");
     dialog->accept();
-    ASSERT_TRUE(waitUntil([&] { return run.snapshot().doing == "Running"; }));
+    ASSERT_TRUE(
+        waitUntil([&] { return run.snapshot().status.kind == session::Status::Kind::Running; }));
     EXPECT_TRUE(settings.program().contains("-B"));
     const auto first = run.trace();
     window.actions()["reload"]->trigger();
     EXPECT_NE(run.trace(), first);
-    ASSERT_TRUE(waitUntil([&] { return run.snapshot().doing == "Running"; }));
+    ASSERT_TRUE(
+        waitUntil([&] { return run.snapshot().status.kind == session::Status::Kind::Running; }));
     run.act("request broadcast 1");
     ASSERT_TRUE(waitUntil([&] { return run.trace()->about().card.message != nullptr; }));
 

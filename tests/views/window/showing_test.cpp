@@ -180,9 +180,7 @@ TEST_F(Showing, AComparisonBeginsAtTheFirstDifferentLeader)
     text.replace(text.find("fire n1"), 7, "fire n2");
     const auto other =
         session::recordScenario(prepare(scenario::parseScenario(text).value()).value()).value();
-    CompareWindow both(theme,
-                       {"left", {}, {run.trace(), run.session().states(run.snapshot().current)}},
-                       {"right", {}, other});
+    CompareWindow both(theme, {"left", {}, {run.trace(), run.states()}}, {"right", {}, other});
     ASSERT_TRUE(waitUntil([&] { return both.settled(); }));
     for (int round = 0; round < 2; ++round) {
         EXPECT_EQ((*run.trace())[both.side(0).at()].node, NodeId(1));

@@ -66,7 +66,7 @@ TEST(Translation, ContextsExist)
 {
     QFile file(root + "/resources/translations/lightcone_zh_CN.ts");
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
-    const QStringList byHand{"Doing", "Family", "QMessageBox", "QPlatformTheme"};
+    const QStringList byHand{"Family", "QMessageBox", "QPlatformTheme"};
     QXmlStreamReader xml(&file);
     int seen = 0;
     while (!xml.atEnd()) {
@@ -93,18 +93,20 @@ TEST(Translation, PicturesAndTheEngineSpeakChinese)
     EXPECT_NE(words.notStarted, english.notStarted);
     EXPECT_NE(words.clients, english.clients);
     EXPECT_NE(words.waitsFor, english.waitsFor);
-    for (const auto* doing :
-         {"Ready", "The scenario is over", "Recorded run", "Running at ×1/20 speed",
-          "Live: 2 of 3 nodes connected", "Repeating the run: 40 %",
-          "Recorded run, damaged: The file ends too early."}) {
-        EXPECT_NE(run::Wording::doing(doing), QString::fromUtf8(doing)) << doing;
-    }
-    EXPECT_TRUE(run::Wording::doing("Live: 2 of 3 nodes connected").contains("3 个节点中的 2 个"));
-    EXPECT_TRUE(run::Wording::doing("Running at ×1/20 speed").contains("×1/20"));
+    using Is = session::Status::Kind;
+    session::Snapshot snapshot;
+    snapshot.nodes.resize(3);
+    snapshot.nodes[0].state = snapshot.nodes[1].state = session::LiveNode::State::Connected;
+    const auto said = [&](Is kind, const std::string& detail = {}) {
+        snapshot.status = {kind, detail};
+        return run::Wording::status(snapshot);
+    };
+    EXPECT_EQ(said(Is::Ready), "就绪");
+    EXPECT_TRUE(said(Is::Following).contains("3 个节点中的 2 个"));
+    EXPECT_TRUE(said(Is::RunningAtPace).contains("×1/20"));
     QCoreApplication::removeTranslator(&chinese);
-    EXPECT_EQ(run::Wording::doing("Ready"), "Ready");
-    EXPECT_EQ(run::Wording::doing("Stopped: n1.term == 3"), "Stopped: n1.term == 3");
-    EXPECT_EQ(run::Wording::doing("Something new"), "Something new");
+    EXPECT_EQ(said(Is::RunningAtPace), "Running at ×1/20 speed");
+    EXPECT_EQ(said(Is::Stopped, "n1.term == 3"), "Stopped: n1.term == 3");
 }
 
 void checkText(const Translation& translation, const std::string& file, const std::string& text)

@@ -127,7 +127,8 @@ TEST_F(Opened, LiveRunHasNoSpeed)
 {
     transport.toEnd();
     EXPECT_FALSE(transport.followsRealNodes());
-    session->change([](session::Snapshot& snapshot) { snapshot.source = session::Source::Live; });
+    session->change(
+        [](auto& snapshot) { snapshot.branches.back().can = session::realNodeAbilities; });
     settle();
     EXPECT_TRUE(transport.followsRealNodes());
     transport.stepBack();
@@ -135,7 +136,7 @@ TEST_F(Opened, LiveRunHasNoSpeed)
     transport.toEnd();
     session->change([](session::Snapshot& snapshot) {
         for (auto& branch : snapshot.branches) {
-            branch.whatIf = true;
+            branch.can = session::whatIfAbilities;
         }
     });
     settle();
@@ -256,10 +257,11 @@ TEST_F(Opened, ObserversSeeWhyActionsAreDisabled)
     EXPECT_EQ(send->toolTip(), "n1: requests are an operator's");
     EXPECT_FALSE(window.actions()["send"]->isEnabled());
     EXPECT_TRUE(window.actions()["fork"]->isEnabled());
-    session->change([](auto& snapshot) { snapshot.source = session::Source::Recorded; });
+    session->change(
+        [](auto& snapshot) { snapshot.branches.back().can = session::recordingAbilities(true); });
     settle();
     EXPECT_FALSE(window.actions()["fork"]->isEnabled());
-    session->change([](auto& snapshot) { snapshot.source = session::Source::Simulated; });
+    session->change([](auto& snapshot) { snapshot.branches.back().can = {}; });
     session->refused.clear();
     session->grow(1);
     settle();
@@ -271,7 +273,8 @@ TEST_F(Opened, ObserversSeeWhyActionsAreDisabled)
 TEST_F(Opened, ActionsContinueARecording)
 {
     const MainWindow window({theme, cursor, run, transport, settings, services});
-    session->change([](auto& snapshot) { snapshot.source = session::Source::Recorded; });
+    session->change(
+        [](auto& snapshot) { snapshot.branches.back().can = session::recordingAbilities(true); });
     cursor.setNode(NodeId(1));
     transport.toEnd();
     settle();
@@ -279,7 +282,7 @@ TEST_F(Opened, ActionsContinueARecording)
     for (const auto* id : {"crash", "partition", "send", "fork", "saveScenario"}) {
         EXPECT_TRUE(window.actions()[id]->isEnabled()) << id;
     }
-    session->change([](auto& snapshot) { snapshot.branches.back().whatIf = true; });
+    session->change([](auto& snapshot) { snapshot.branches.back().can = {}; });
     settle();
     EXPECT_TRUE(transport.whyNotPlay().isEmpty()) << "what it became is no recording any more";
 }
@@ -418,6 +421,21 @@ TEST_F(Opened, TitleCountsUnjudgedInvariantsSeparately)
         texts << command.text;
     }
     EXPECT_TRUE(texts.contains("Checks 2/2, 1?"));
+}
+
+TEST_F(Opened, OnlyRealNodesAreCalledLive)
+{
+    const MainWindow window({theme, cursor, run, transport, settings, services});
+    const auto saysLive = [&](const session::Abilities& can) {
+        session->change([&](auto& snapshot) { snapshot.branches.back().can = can; });
+        settle();
+        return std::ranges::any_of(window.findChildren<QLabel*>(), [](const QLabel* label) {
+            return label->text().endsWith("· live") || label->text().startsWith("Live");
+        });
+    };
+    EXPECT_TRUE(saysLive(session::realNodeAbilities));
+    EXPECT_FALSE(saysLive(session::whatIfAbilities));
+    EXPECT_FALSE(saysLive(session::recordingAbilities(false)));
 }
 
 } // namespace

@@ -28,13 +28,13 @@ public:
         if (m_step == at) {
             m_shift += std::chrono::nanoseconds(1);
             at += m_shift;
-            m_step.reset();
+            m_step = Instant::min();
         }
         return m_last = std::max(m_last, at);
     }
 
 private:
-    std::optional<Instant> m_step;
+    Instant m_step = Instant::min(); ///< of the newest step that no act has followed
     Duration m_shift{};
     Instant m_last{};
 };
@@ -131,13 +131,13 @@ Result<Past> pastOf(const scenario::PlanPtr& plan, const PastWish& wish)
     const session::RunOutput output{trace.get(), trace};
     session::Runner run(plan);
     auto names = numberedMessagesOf(*plan);
-    auto awaited = wish.line;
+    auto awaited = wish.line.value_or(plan->lines.size());
     ActClock clock;
     Past past;
     for (bool goesOn = true; goesOn;) {
-        if (awaited && run.lines()[*awaited].is != LineIs::Ahead) {
-            past.acts.push_back({clock.timeOfAct(run.now()), plan->lines[*awaited].text});
-            awaited.reset();
+        if (awaited < plan->lines.size() && run.lines()[awaited].is != LineIs::Ahead) {
+            past.acts.push_back({clock.timeOfAct(run.now()), plan->lines[awaited].text});
+            awaited = plan->lines.size();
         }
         for (const auto& packet :
              names.empty() ? std::vector<sim::Packet>{} : run.world().packets()) {

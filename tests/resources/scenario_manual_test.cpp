@@ -10,7 +10,7 @@ namespace {
 
 std::string manual()
 {
-    return readFile(scenarioFolder() / "README.md");
+    return readFile(LIGHTCONE_SOURCE_DIR "/resources/manual/reference/scenarios.md");
 }
 
 std::string between(const std::string& text, const std::string& begin, const std::string& end)
@@ -25,7 +25,7 @@ std::string between(const std::string& text, const std::string& begin, const std
 TEST(ScenarioManual, ItsExampleRuns)
 {
     const auto text = between(manual(), "```\n", "```");
-    auto scenario = scenario::parseScenario(text, "README.md");
+    auto scenario = scenario::parseScenario(text, "scenarios.md");
     ASSERT_TRUE(scenario) << scenario.error().text();
     EXPECT_EQ(scenario->title, "The leader crashes: who leads next?");
     auto plan = scenario::prepare(std::move(*scenario));

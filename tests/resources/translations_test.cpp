@@ -33,7 +33,7 @@ Texts textsOf(const scenario::Scenario& scenario)
     return texts;
 }
 
-/// The pairs of a file, in the format of resources/scenarios/README.md.
+/// The pairs of a file, in the format of resources/manual/reference/scenarios.md.
 std::map<std::string, std::string> readPairs(const std::filesystem::path& path)
 {
     std::map<std::string, std::string> pairs;

@@ -15,7 +15,7 @@ std::vector<node::ParameterCard> parameterCards()
                  "choreographed is each service, which reacts to the others."},
         {.name = "script",
          .text = "The services with their numbers, and the sagas with their steps, in the language "
-                 "of the protocol's README."},
+                 "of the manual's page on sagas."},
         {.name = "timeout", .text = "The time limit for a step's answer.", .range = {1us, 24h}},
         {.name = "retries",
          .text = "How often a step or a compensation is tried again.",

@@ -158,7 +158,7 @@ TEST_F(HostTest, TheSampleScenarioShowsTheMistake)
 
 TEST_F(HostTest, TheBroadcastOfThePageRuns)
 {
-    std::ifstream file(LIGHTCONE_SOURCE_DIR "/resources/nodes/README.md");
+    std::ifstream file(LIGHTCONE_SOURCE_DIR "/resources/manual/guides/first-node.md");
     std::string page;
     std::getline(file, page, '\0');
     const auto begin = page.find('\n', page.rfind("```python"));

@@ -56,7 +56,7 @@ protected:
         for (const auto* name : {"mine.scenario", "a.scenario", "b.scenario"}) {
             std::filesystem::copy_file(folder / "election.scenario", folder / name);
         }
-        for (const auto& block : blocksOf(pageOf("engine/check/README.md"))) {
+        for (const auto& block : blocksOf(pageOf("resources/manual/reference/histories.md"))) {
             if (block.starts_with("{:process")) {
                 std::filesystem::create_directories(folder / "store/first");
                 for (const auto* name : {"history.edn", "hard.edn", "store/first/history.edn"}) {
@@ -88,9 +88,10 @@ protected:
 TEST_F(ManualTest, ItsCommandsDoWhatItSays)
 {
     std::size_t tried = 0;
-    for (const auto* page :
-         {"README.md", "app/cli/README.md", "resources/scenarios/README.md",
-          "engine/protocols/two_phase_commit/README.md", "resources/scenarios/raft/README.md"}) {
+    for (const auto* page : {"README.md", "resources/manual/reference/cli.md",
+                             "resources/manual/reference/scenarios.md",
+                             "resources/manual/reference/protocols/two_phase_commit.md",
+                             "resources/manual/guides/lessons.md"}) {
         for (const auto& command : commandsOf(pageOf(page))) {
             if (needsNodes(command) || command.starts_with("VERB")
                 || command.find("…") != std::string::npos) {
@@ -110,7 +111,7 @@ TEST_F(ManualTest, ItsCommandsDoWhatItSays)
 TEST_F(ManualTest, ItsScenariosHold)
 {
     std::size_t tried = 0;
-    for (const auto* page : {"README.md", "resources/scenarios/README.md"}) {
+    for (const auto* page : {"README.md", "resources/manual/reference/scenarios.md"}) {
         for (const auto& block : blocksOf(pageOf(page))) {
             if (block.find("cluster raft") == std::string::npos) {
                 continue;
@@ -127,7 +128,7 @@ TEST_F(ManualTest, ItsScenariosHold)
 // The tour's samples are for the lesson that the window opens first.
 TEST_F(ManualTest, TheTourFindsWhatItAsksFor)
 {
-    const auto tour = pageOf("app/desktop/README.md");
+    const auto tour = pageOf("resources/manual/guides/window.md");
     const auto filters = allOf(tour, "Type `([^`]+)` above the list of events");
     ASSERT_EQ(filters.size(), 1U);
     const auto found = cli("show run.lightcone --json --where '" + filters[0] + "'");

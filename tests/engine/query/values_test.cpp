@@ -192,7 +192,7 @@ std::vector<std::string> cellsOf(const std::string& line)
 // The table on the page defines the expected results: each cell is evaluated.
 TEST_F(ValuesTest, AreTreatedAsTheTableOfThePageSays)
 {
-    std::ifstream page(LIGHTCONE_SOURCE_DIR "/engine/query/README.md");
+    std::ifstream page(LIGHTCONE_SOURCE_DIR "/resources/manual/reference/queries.md");
     std::vector<std::string> questions;
     std::size_t rows = 0;
     for (std::string line; std::getline(page, line);) {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-// A script in its scenario: the README's example runs, and errors point to the wrong word in any
+// A script in its scenario: the manual's example runs, and errors point to the wrong word in any
 // line of the scenario.
 namespace lightcone::protocols::saga {
 namespace {
@@ -25,15 +25,15 @@ std::string errorOf(const std::string& text, const std::vector<Setting>& overrid
     return plan ? std::string() : plan.error().text();
 }
 
-TEST(SagaReadme, ItsExampleRuns)
+TEST(SagaManual, ItsExampleRuns)
 {
-    std::ifstream in(LIGHTCONE_SOURCE_DIR "/engine/protocols/saga/README.md");
+    std::ifstream in(LIGHTCONE_SOURCE_DIR "/resources/manual/reference/protocols/saga.md");
     std::ostringstream whole;
     whole << in.rdbuf();
     const auto text = whole.str();
     const auto begin = text.find("```\n") + 4;
     const auto plan = scenario::prepare(
-        *scenario::parseScenario(text.substr(begin, text.find("```", begin) - begin), "README.md"));
+        *scenario::parseScenario(text.substr(begin, text.find("```", begin) - begin), "saga.md"));
     ASSERT_TRUE(plan) << plan.error().text();
     const auto recording = session::recordScenario(*plan);
     ASSERT_TRUE(recording) << recording.error().text();

@@ -12,13 +12,24 @@ else()
     add_library(lightcone_allocator INTERFACE)
 endif()
 
+# Each build asks git for the commit. A new one compiles only this source.
+set(versionSource "${CMAKE_CURRENT_BINARY_DIR}/version.cpp")
+add_custom_target(lightcone_commit BYPRODUCTS "${versionSource}" VERBATIM COMMENT "Reading the commit"
+                  COMMAND "${CMAKE_COMMAND}" "-DSOURCE=${PROJECT_SOURCE_DIR}"
+                          "-DVERSION=${PROJECT_VERSION}" "-DOUTPUT=${versionSource}"
+                          -P "${PROJECT_SOURCE_DIR}/.cmake/version.cmake")
+add_library(lightcone_version STATIC "${versionSource}")
+set_target_properties(lightcone_version PROPERTIES UNITY_BUILD OFF)
+add_dependencies(lightcone_version lightcone_commit)
+
 lightcone_program(NAME lightcone-cli FOLDER app/cli SIDE engine
                   LIBRARIES lightcone_allocator lightcone_catalog lightcone_find lightcone_foreign
-                            Boost::program_options)
+                            lightcone_version Boost::program_options)
 lightcone_program(NAME lightcone-node FOLDER app/node SIDE engine
                   LIBRARIES lightcone_allocator lightcone_catalog lightcone_live PkgConfig::spdlog
-                            Boost::program_options)
+                            lightcone_version Boost::program_options)
 if(LIGHTCONE_WINDOW)
     lightcone_program(NAME lightcone FOLDER app/desktop SIDE views
-                      LIBRARIES lightcone_catalog lightcone_resources lightcone_views_window)
+                      LIBRARIES lightcone_catalog lightcone_resources lightcone_views_window
+                                lightcone_version)
 endif()

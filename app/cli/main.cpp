@@ -1,5 +1,6 @@
 #include "app/cli/printable_output.h"
 #include "app/cli/verbs.h"
+#include "app/version.h"
 
 #include <algorithm>
 #include <array>
@@ -96,7 +97,7 @@ int dispatch(const Words& words)
         return fine;
     }
     if (first == "--version") {
-        std::cout << "lightcone-cli " LIGHTCONE_VERSION "\n";
+        std::cout << "lightcone-cli " << versionWithCommit() << "\n";
         return fine;
     }
     const bool helps = first == "help" && words.size() == 2;

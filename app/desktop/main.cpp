@@ -1,5 +1,6 @@
 // lightcone: the window.
 
+#include "app/version.h"
 #include "engine/describe/text.h"
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
@@ -144,7 +145,7 @@ window::Services makeServices()
     services.shelves = shelves;
     services.flights = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
         + QStringLiteral("/lightcone/flights");
-    services.manual = resources() + QStringLiteral("/scenarios/README.md");
+    services.manual = resources() + QStringLiteral("/manual");
     services.samples = resources() + QStringLiteral("/nodes");
     services.version = QStringLiteral(LIGHTCONE_VERSION);
     const auto first = resources() + QStringLiteral("/scenarios/raft/the_leader_crashes.scenario");
@@ -288,14 +289,24 @@ constexpr int noDisplay = 3;
 
 QtMessageHandler usualHandler = nullptr;
 
+bool wantsWayland()
+{
+    const auto platform = qEnvironmentVariable("QT_QPA_PLATFORM");
+    return platform.isEmpty() ? !qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY")
+                              : platform.contains(QStringLiteral("wayland"));
+}
+
 /// The message handler while the application object is constructed. Qt would abort if there is no
 /// display; this handler prints an explanation and exits instead.
 void sayNoDisplay(QtMsgType type, const QMessageLogContext& context, const QString& text)
 {
     if (type == QtFatalMsg) {
-        std::fprintf(stderr,
-                     "lightcone: there is no display to open a window on; --picture OUT "
-                     "needs none\n");
+        // Qt's message lists the plug-ins that it has.
+        const bool lacksPlugin = wantsWayland() && !text.contains(QStringLiteral("wayland"));
+        std::fprintf(stderr, "lightcone: %s; --picture OUT needs none\n",
+                     lacksPlugin ? "a window on Wayland needs Qt's Wayland plug-in, which is "
+                                   "missing (the package qt6-wayland)"
+                                 : "there is no display to open a window on");
         std::_Exit(noDisplay);
     }
     if (type == QtCriticalMsg) {
@@ -324,7 +335,7 @@ int main(int argc, char** argv)
     const QApplication application(argc, argv);
     qInstallMessageHandler(opensWindow ? usualHandler : sayWithoutDisplay);
     QCoreApplication::setApplicationName(QStringLiteral("lightcone"));
-    QCoreApplication::setApplicationVersion(QStringLiteral(LIGHTCONE_VERSION));
+    QCoreApplication::setApplicationVersion(QString::fromLatin1(versionWithCommit()));
     QGuiApplication::setDesktopFileName(QStringLiteral("lightcone"));
 
     auto& parser = line.parser;

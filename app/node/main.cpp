@@ -1,6 +1,7 @@
 #include "app/node/init.h"
 #include "app/node/logging.h"
 #include "app/node/settings.h"
+#include "app/version.h"
 #include "engine/live/clocks.h"
 #include "engine/live/cluster_file.h"
 #include "engine/live/daemon.h"
@@ -487,7 +488,7 @@ int main(Words words)
         return fine;
     }
     if (given.count("version") != 0) {
-        std::cout << "lightcone-node " LIGHTCONE_VERSION "\n";
+        std::cout << "lightcone-node " << versionWithCommit() << "\n";
         return fine;
     }
     if (!initializes && words.empty()) {

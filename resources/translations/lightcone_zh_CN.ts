@@ -3435,6 +3435,10 @@
         <translation>帮助</translation>
     </message>
     <message>
+        <source>&amp;Manual</source>
+        <translation>手册(&amp;M)</translation>
+    </message>
+    <message>
         <source>&amp;Keyboard</source>
         <translation>键盘(&amp;K)</translation>
     </message>
@@ -3960,13 +3964,24 @@
         <source>Open %1 in a text editor. The window follows it.</source>
         <translation>请用文本编辑器打开 %1。窗口会随文件更新。</translation>
     </message>
+</context>
+<context>
+    <name>lightcone::window::ManualViewer</name>
+    <message>
+        <source>Back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>&amp;Contents</source>
+        <translation>目录(&amp;C)</translation>
+    </message>
     <message>
         <source>%1 cannot be read.</source>
         <translation>无法读取 %1。</translation>
-    </message>
-    <message>
-        <source>How to write a lesson</source>
-        <translation>如何编写课程</translation>
     </message>
 </context>
 <context>
@@ -4577,14 +4592,6 @@
     <message>
         <source>The run cannot start</source>
         <translation>运行无法启动</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read.</source>
-        <translation>无法读取 %1。</translation>
-    </message>
-    <message>
-        <source>Your first node</source>
-        <translation>你的第一个节点</translation>
     </message>
 </context>
 <context>

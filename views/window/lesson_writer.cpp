@@ -8,7 +8,6 @@
 #include <QDesktopServices>
 #include <QDialog>
 #include <QDir>
-#include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QTextCursor>
@@ -44,7 +43,9 @@ LessonWriter::LessonWriter(const WindowContext& shared, Actions& actions, FileCo
     , m_window(window)
 {
     actions.begin(tr("Help"));
-    actions.add("manual", tr("How to &write a lesson"), {}, [this] { showManual(); });
+    actions.add("manual", tr("How to &write a lesson"), {}, [this] {
+        showManual(m_shared.services.manual, QStringLiteral("reference/scenarios.md"), m_window);
+    });
     actions.add("newLesson", tr("New &lesson…"), {}, [this] { askNew(); });
     m_soon.setSingleShot(true);
     m_soon.setInterval(untilWritten);
@@ -106,16 +107,6 @@ void LessonWriter::read()
     }
     m_notice.hide();
     m_files.open(m_path);
-}
-
-void LessonWriter::showManual()
-{
-    QFile file(m_shared.services.manual);
-    if (!file.open(QIODevice::ReadOnly)) {
-        m_notice.warn(tr("%1 cannot be read.").arg(m_shared.services.manual));
-        return;
-    }
-    showPage(tr("How to write a lesson"), file, m_window);
 }
 
 } // namespace lightcone::window

@@ -28,7 +28,6 @@ public:
 
 private:
     void askNew();
-    void showManual();
     void read();
 
     WindowContext m_shared;

@@ -1,6 +1,7 @@
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/window/main_window.h"
+#include "views/window/page.h"
 
 #include <QActionGroup>
 #include <QApplication>
@@ -147,6 +148,9 @@ void MainWindow::addHelpActions()
 {
     new LessonWriter(m_shared, m_actions, *m_files, *m_notice, *this);
     m_actions.begin(tr("Help"));
+    m_actions.add("contents", tr("&Manual"), {}, [this] {
+        showManual(m_shared.services.manual, QStringLiteral("start.md"), *this);
+    });
     m_actions.add("keys", tr("&Keyboard"), {QKeySequence::HelpContents}, [this] { showKeys(); });
     m_actions.add("questions", tr("The &query language"), {Qt::SHIFT | Qt::Key_F1},
                   [this] { showQuestions(); });
@@ -228,7 +232,7 @@ void MainWindow::buildMenus()
     view->addAction(m_actions["fullScreen"]);
     view->addAction(m_actions["present"]);
     addMenu(tr("&Help"),
-            {"keys", "questions", "", "firstNode", "manual", "newLesson", "", "about"});
+            {"contents", "keys", "questions", "", "firstNode", "manual", "newLesson", "", "about"});
 
     auto* anything = new QToolButton(this);
     anything->setText(

@@ -6,7 +6,7 @@
 namespace lightcone::window {
 
 /// The translated texts of one scenario, from the file NAME.LANGUAGE.txt beside it. Empty if there
-/// is none; resources/scenarios/README.md describes the format.
+/// is none; resources/manual/reference/scenarios.md describes the format.
 class Translation
 {
 public:

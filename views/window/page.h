@@ -1,12 +1,48 @@
 #pragma once
 
-#include <QFile>
+#include <QDialog>
 #include <QString>
-#include <QWidget>
+#include <QUrl>
+
+#include <vector>
+
+class QPushButton;
+class QTextBrowser;
 
 namespace lightcone::window {
 
-/// Shows one of our own Markdown pages, from an open file, beside the window.
-void showPage(const QString& title, QFile& file, QWidget& window);
+/// Shows the manual. It follows links to pages, headings and sample files, and goes back.
+class ManualViewer final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    ManualViewer(QString folder, QWidget& window);
+
+    /// Shows a page such as "reference/cli.md#find". False if the file or the heading is missing.
+    bool showPage(const QString& page);
+
+private:
+    struct Visit
+    {
+        QUrl place;
+        int scrolled = 0;
+    };
+
+    bool follow(const QUrl& link);
+    void goBack();
+    bool load(const QUrl& place);
+    bool scrollToHeading(const QString& anchor);
+    void scrollTo(int top);
+
+    QString m_folder;
+    QTextBrowser* m_text;
+    QPushButton* m_back;
+    QUrl m_place;
+    std::vector<Visit> m_visits; ///< the way back
+};
+
+/// Shows a page of the manual in `folder`, beside the window. A window has one viewer.
+void showManual(const QString& folder, const QString& page, QWidget& window);
 
 } // namespace lightcone::window

@@ -91,12 +91,7 @@ bool ProgramCommands::start(const session::ProgramPlan& plan)
 
 void ProgramCommands::showFirstNode()
 {
-    QFile file(m_shared.services.samples + QStringLiteral("/README.md"));
-    if (!file.open(QIODevice::ReadOnly)) {
-        m_notice.warn(tr("%1 cannot be read.").arg(file.fileName()));
-        return;
-    }
-    showPage(tr("Your first node"), file, m_window);
+    showManual(m_shared.services.manual, QStringLiteral("guides/first-node.md"), m_window);
 }
 
 } // namespace lightcone::window

@@ -32,7 +32,7 @@ struct Services
 
     QString version;
 
-    /// The manual of the scenario language, a Markdown file.
+    /// The folder of the manual.
     QString manual{};
 
     /// Opens a scenario that stops after its last line, or a recording.
@@ -52,7 +52,7 @@ struct Services
     /// The protocols that can run as a real cluster.
     std::vector<connecting::Offer> offers{};
 
-    /// The folder with sample nodes and the page about them.
+    /// The folder with sample nodes.
     QString samples{};
 
     /// The folder of flight recordings; empty: real nodes are not recorded.

@@ -1,3 +1,6 @@
+#include <QDir>
+#include <QLibraryInfo>
+
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -52,9 +55,9 @@ protected:
 
     Outcome lightcone(const std::string& words) const
     {
-        const auto command = "env -u WAYLAND_DISPLAY DISPLAY=:4242 QT_QPA_PLATFORM=xcb HOME="
-            + folder.string() + " XDG_RUNTIME_DIR=" + folder.string() + " " + LIGHTCONE_DESKTOP_PATH
-            + " " + words + " >" + at("out") + " 2>" + at("err");
+        const auto command = "env " + display + " HOME=" + folder.string()
+            + " XDG_RUNTIME_DIR=" + folder.string() + " " + LIGHTCONE_DESKTOP_PATH + " " + words
+            + " >" + at("out") + " 2>" + at("err");
         const int status = std::system(command.c_str());
         return {WIFEXITED(status) ? WEXITSTATUS(status) : -1, read("out"), read("err")};
     }
@@ -71,6 +74,7 @@ protected:
     }
 
     std::filesystem::path folder;
+    std::string display = "-u WAYLAND_DISPLAY DISPLAY=:4242 QT_QPA_PLATFORM=xcb";
 };
 
 TEST_F(WithoutDisplay, SaysItsVersionAndItsOptions)
@@ -114,6 +118,19 @@ TEST_F(WithoutDisplay, SaysThatAWindowNeedsOne)
 {
     expectComplaint("", 3, "there is no display to open a window on");
     expectComplaint("-style fusion --theme dark", 3, "there is no display");
+}
+
+TEST_F(WithoutDisplay, NamesAMissingWaylandPlugin)
+{
+    const QDir plugins(QLibraryInfo::path(QLibraryInfo::PluginsPath) + "/platforms");
+    const auto* reason =
+        plugins.entryList({"*wayland*"}).isEmpty() ? "qt6-wayland" : "there is no display";
+    display = "-u DISPLAY -u QT_QPA_PLATFORM WAYLAND_DISPLAY=nobody";
+    const auto outcome = lightcone("");
+    EXPECT_EQ(outcome.status, 3);
+    EXPECT_THAT(outcome.err, HasSubstr(reason));
+    display = "-u DISPLAY QT_QPA_PLATFORM=xcb WAYLAND_DISPLAY=nobody";
+    expectComplaint("", 3, "there is no display");
 }
 
 TEST_F(WithoutDisplay, LeavesQtItsOwnOptions)

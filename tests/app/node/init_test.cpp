@@ -31,7 +31,8 @@ TEST_F(NodeProgramTest, HelpAndVersionAreShown)
     }
     const auto version = run({"--version"});
     EXPECT_EQ(version.status, 0);
-    EXPECT_THAT(version.output, ::testing::MatchesRegex("lightcone-node [0-9.]+\n"));
+    EXPECT_THAT(version.output,
+                ::testing::MatchesRegex("lightcone-node [0-9.]+( \\([0-9a-f]{7,}\\))?\n"));
 }
 
 TEST_F(NodeProgramTest, InitWritesDefaultsForRealNodes)

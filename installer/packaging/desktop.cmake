@@ -50,13 +50,9 @@ foreach(page lightcone lightcone-cli lightcone-node)
 endforeach()
 set(documents ${CMAKE_INSTALL_DATADIR}/doc/lightcone)
 install_compressed("${CMAKE_CURRENT_SOURCE_DIR}/debian/changelog" changelog ${documents})
-install(FILES debian/copyright "${PROJECT_SOURCE_DIR}/README.md" DESTINATION ${documents})
-install(FILES "${PROJECT_SOURCE_DIR}/engine/query/README.md" RENAME questions.md
-        DESTINATION ${documents})
-install(FILES "${PROJECT_SOURCE_DIR}/app/cli/README.md" RENAME lightcone-cli.md
-        DESTINATION ${documents})
-install(FILES "${PROJECT_SOURCE_DIR}/app/cli/json.md" DESTINATION ${documents})
-install(FILES "${PROJECT_SOURCE_DIR}/app/node/README.md" RENAME lightcone-node.md
-        DESTINATION ${documents})
+# The manual lies beside the lessons and samples that it links to.
+file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/README.md" CONTENT
+     "# Lightcone\n\nRead [the manual](../../lightcone/manual/start.md), or choose **Help ▸ Manual** in the window.\n")
+install(FILES debian/copyright "${CMAKE_CURRENT_BINARY_DIR}/README.md" DESTINATION ${documents})
 get_property(compressed DIRECTORY PROPERTY LIGHTCONE_COMPRESSED)
 add_custom_target(lightcone_documents ALL DEPENDS ${compressed})

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <fmt/format.h>
 #include <set>
+#include <tuple>
 #include <utility>
 
 namespace lightcone::measure {
@@ -13,15 +14,54 @@ using trace::Kind;
 
 namespace {
 
+/// The messages between nodes that were sent for one request alone. Few operations need them, so
+/// they are collected on demand.
+class OwnMessages
+{
+public:
+    /// The newest one that this node sent before the event; none if there is none.
+    EventId newest(const trace::Trace& trace, const trace::RequestIndex& index, RequestId request,
+                   NodeId node, EventId before)
+    {
+        if (!std::exchange(m_collected, true)) {
+            collect(trace, index);
+        }
+        const auto after = std::ranges::lower_bound(m_sent, Sent{request, node, before});
+        if (after == m_sent.begin()) {
+            return {};
+        }
+        const auto& [itsRequest, itsNode, event] = *std::prev(after);
+        return itsRequest == request && itsNode == node ? event : EventId{};
+    }
+
+private:
+    using Sent = std::tuple<RequestId, NodeId, EventId>;
+
+    void collect(const trace::Trace& trace, const trace::RequestIndex& index)
+    {
+        forEach(trace, EventId(1), index.size(), [&](EventId id, const trace::Event& event) {
+            if (event.kind == Kind::Send && !isClient(event.node) && !isClient(event.peer)
+                && index.of(id).size() == 1) {
+                m_sent.emplace_back(index.of(id).front(), event.node, id);
+            }
+        });
+        std::ranges::sort(m_sent);
+    }
+
+    std::vector<Sent> m_sent;
+    bool m_collected = false;
+};
+
 /// Follows one operation from its end back to its beginning, and says where each stretch of time
 /// went.
 class WayBack
 {
 public:
-    WayBack(const trace::Trace& trace, const trace::RequestIndex& index, const AskedRequest& asked,
-            Instant ended)
+    WayBack(const trace::Trace& trace, const trace::RequestIndex& index, OwnMessages& own,
+            const AskedRequest& asked, Instant ended)
         : m_trace(trace)
         , m_index(index)
+        , m_own(own)
         , m_asked(asked)
         , m_reached(ended)
     {
@@ -61,12 +101,16 @@ private:
     /// The message from `home` that led to this step.
     [[nodiscard]] EventId leftFrom(NodeId home, EventId step, EventId arrival) const
     {
-        for (auto id = m_trace[step].cause; id > arrival; id = m_trace[id].cause) {
-            if (m_trace[id].kind == Kind::Send && m_trace[id].node == home) {
-                return id;
-            }
+        auto id = m_trace[step].cause;
+        while (id > arrival && (m_trace[id].kind != Kind::Send || m_trace[id].node != home)) {
+            id = m_trace[id].cause;
         }
-        return {};
+        if (id > arrival && m_index.isFor(id, m_asked.id)) {
+            return id;
+        }
+        // In the queue of another node, the causes lead to the request that was served before.
+        const auto own = m_own.newest(m_trace, m_index, m_asked.id, home, step);
+        return own > arrival ? own : id > arrival ? id : EventId{};
     }
 
     void fromAnswer()
@@ -144,6 +188,7 @@ private:
 
     const trace::Trace& m_trace;
     const trace::RequestIndex& m_index;
+    OwnMessages& m_own;
     const AskedRequest& m_asked;
     Instant m_reached;
     Spent m_spent;
@@ -154,13 +199,14 @@ private:
 std::vector<OperationRow> operationRows(const trace::Trace& trace, const trace::RequestIndex& index)
 {
     std::vector<OperationRow> rows;
+    OwnMessages own;
     rows.reserve(index.asked().size());
     for (const auto& asked : index.asked()) {
         const auto ended = asked.isOpen() ? trace[index.size()].at : asked.ended;
         OperationRow row{asked};
         row.node = asked.isAnswered() ? trace[asked.reply].peer : NodeId{};
         row.latency = ended - asked.wanted;
-        row.spent = WayBack(trace, index, asked, ended).go();
+        row.spent = WayBack(trace, index, own, asked, ended).go();
         rows.push_back(std::move(row));
     }
     return rows;

@@ -139,6 +139,18 @@ TEST_F(SpentTest, WaitingForABatchIsQueueing)
     EXPECT_EQ(row().spent, (Spent{.queue = 5ms, .network = 2ms}));
 }
 
+TEST_F(SpentTest, TheQueueOfABackendIsTimeOfOtherNodes)
+{
+    const auto request = event(0ms, Kind::Request, c1, n1, {}, first);
+    const auto busy = event(0ms, Kind::Start, n2, {}, {});
+    const auto out = event(1ms, Kind::Send, n1, n2, asked(0ms, 1ms, request));
+    event(2ms, Kind::Deliver, n2, n1, out);
+    const auto back =
+        event(50ms, Kind::Send, n2, n1, event(50ms, Kind::Timer, n2, {}, busy), first);
+    answered(51ms, 52ms, event(51ms, Kind::Deliver, n1, n2, back), request);
+    EXPECT_EQ(row().spent, (Spent{.network = 2ms, .others = 50ms}));
+}
+
 } // namespace
 
 } // namespace lightcone::measure

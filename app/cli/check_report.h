@@ -26,7 +26,7 @@ struct CheckReport
 
 void print(const CheckReport&);
 
-/// Writes the report as a JSON object. app/cli/README.md lists its members.
+/// Writes the report as a JSON object. resources/manual/reference/json.md lists its members.
 void writeJson(const CheckReport&, JsonStream&);
 
 } // namespace lightcone::cli

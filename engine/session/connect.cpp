@@ -8,8 +8,8 @@
 #include "engine/live/released.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/suggestion.h"
-#include "engine/session/live_plan.h"
-#include "engine/session/live_session.h"
+#include "engine/session/sources/live/live_plan.h"
+#include "engine/session/sources/live/live_source.h"
 
 #include <boost/asio/io_context.hpp>
 
@@ -232,7 +232,7 @@ Result<std::unique_ptr<Session>> connect(const ConnectPlan& plan, const Progress
     cluster.keeper = plan.keeper;
     cluster.software = plan.software;
     cluster.watch = plan.watch;
-    return std::unique_ptr<Session>(std::make_unique<LiveSession>(std::move(cluster)));
+    return liveSession(std::move(cluster));
 }
 
 bool needsPassphrase(const ConnectPlan& plan)

@@ -3,10 +3,10 @@
 #include "engine/scenario/plan.h"
 #include "engine/session/late_clock.h"
 #include "engine/session/realign.h"
-#include "engine/session/recorded_session.h"
 #include "engine/session/recording.h"
 #include "engine/session/saved_marks.h"
-#include "engine/session/simulated_session.h"
+#include "engine/session/sources/recorded/recorded_source.h"
+#include "engine/session/sources/simulated/simulated_source.h"
 
 #include <cerrno>
 #include <cstring>
@@ -23,7 +23,7 @@ Result<std::unique_ptr<Session>> openSaved(std::string_view text, const std::str
     if (!branches) {
         return branches.error();
     }
-    return std::unique_ptr<Session>(std::make_unique<SimulatedSession>(std::move(*branches)));
+    return restoredSession(std::move(*branches));
 }
 
 bool namesBranches(std::string_view text)
@@ -47,7 +47,7 @@ Result<std::unique_ptr<Session>> openScenario(std::string_view text, std::string
     if (!plan) {
         return plan.error();
     }
-    return std::unique_ptr<Session>(std::make_unique<SimulatedSession>(std::move(*plan)));
+    return simulatedSession(*plan);
 }
 
 Result<std::unique_ptr<Session>> openFile(const std::string& path,
@@ -73,7 +73,7 @@ Result<std::unique_ptr<Session>> openFile(const std::string& path,
             return recording.error();
         }
         correctLateClocks(*recording);
-        return std::unique_ptr<Session>(std::make_unique<RecordedSession>(std::move(*recording)));
+        return recordedSession(*recording);
     }
     const auto text = scenarioTextOf(path);
     if (!text) {

@@ -1,7 +1,8 @@
 #include "engine/session/programs.h"
 
 #include "engine/scenario/plan.h"
-#include "engine/session/program_session.h"
+#include "engine/session/branching_session.h"
+#include "engine/session/sources/programs/program_source.h"
 
 #include <filesystem>
 #include <fstream>
@@ -48,7 +49,8 @@ Result<ProgramPlan> planPrograms(scenario::Scenario scenario)
 
 std::unique_ptr<Session> startPrograms(const ProgramPlan& plan)
 {
-    return std::make_unique<ProgramSession>(*plan.settings);
+    return std::make_unique<BranchingSession>(
+        Opening::of("main", std::make_unique<ProgramSource>(plan.settings)));
 }
 
 } // namespace lightcone::session

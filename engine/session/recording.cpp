@@ -2,8 +2,8 @@
 
 #include "engine/session/course.h"
 #include "engine/session/course_states.h"
-#include "engine/session/flight_file.h"
 #include "engine/session/realign.h"
+#include "engine/session/sources/live/flight_file.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"
 

@@ -1,6 +1,6 @@
 #include "views/window/compare_side.h"
 
-#include "engine/session/recorded_session.h"
+#include "engine/session/sources/recorded/recorded_source.h"
 #include "views/charts/measure_words.h"
 
 #include <QHBoxLayout>
@@ -34,8 +34,7 @@ CompareSide::CompareSide(const theme::Theme& theme, ComparedRun contender, QWidg
 {
     m_cursor.setFollowsEnd(false);
     // The session gets no protocols, because this run never needs to continue.
-    m_run.open(
-        std::make_unique<session::RecordedSession>(m_contender.recording, scenario::Protocols{}));
+    m_run.open(session::recordedSession(m_contender.recording, scenario::Protocols{}));
     m_title->setTextFormat(Qt::PlainText);
     m_title->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_subtitle->setTextFormat(Qt::PlainText);

@@ -1,7 +1,7 @@
 #include "engine/core/output_file.h"
 #include "engine/live/released.h"
 #include "engine/node/catalog.h"
-#include "engine/session/live_record.h"
+#include "engine/session/sources/live/live_record.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/live/loopback.h"

@@ -1,4 +1,4 @@
-#include "engine/session/simulated_session.h"
+#include "engine/session/sources/simulated/simulated_source.h"
 #include "engine/session/sweep.h"
 #include "tests/engine/session/ring_plan.h"
 #include "tests/engine/session/watched.h"
@@ -86,7 +86,7 @@ TEST(Judging, ABreakpointThatCannotBeJudgedStopsTheRunAndSaysWhy)
     const auto plan = storePlan("", "run 1s");
     for (const auto* question :
          {"n1.store.word > 3", "kind == timer and n1.store.word > 3", "msg.value > 6"}) {
-        Watched watched(std::make_unique<SimulatedSession>(plan));
+        Watched watched(simulatedSession(plan));
         ASSERT_TRUE(watched.session->runUntil(question));
         const auto snapshot = watched.until(
             [](const Snapshot& each) { return !each.running && each.branch().events > 0; });

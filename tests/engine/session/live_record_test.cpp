@@ -1,6 +1,6 @@
 #include "engine/core/output_file.h"
 #include "engine/session/late_clock.h"
-#include "engine/session/live_record.h"
+#include "engine/session/sources/live/live_record.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/hash.h"
 #include "engine/trace/time_of_day.h"

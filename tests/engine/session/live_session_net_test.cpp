@@ -1,7 +1,7 @@
 #include "engine/describe/text.h"
 #include "engine/session/connect.h"
-#include "engine/session/recorded_session.h"
 #include "engine/session/recording.h"
+#include "engine/session/sources/recorded/recorded_source.h"
 #include "engine/trace/trace.h"
 #include "tests/engine/live/loopback.h"
 #include "tests/engine/session/real_nodes.h"
@@ -371,9 +371,36 @@ TEST(LiveSession, ContinuesAsASimulation)
     EXPECT_FALSE(run.asScenario());
     EXPECT_EQ(nodes.run([&] { return nodes.cluster.daemons.size(); }), 3u) << "it was not real";
     run.switchTo(BranchId(1));
+    ASSERT_TRUE(eventually([&] { return run.snapshot().current == BranchId(1); }));
     EXPECT_EQ(run.snapshot().branch().can, realNodeAbilities);
+    EXPECT_EQ(run.snapshot().status.kind, Status::Kind::Following);
     run.remove(id);
-    EXPECT_EQ(run.snapshot().branches.size(), 1u);
+    EXPECT_TRUE(eventually([&] { return run.snapshot().branches.size() == 1; }));
+}
+
+TEST(LiveSession, FollowsTheNodesWhileASimulationRunsAtFullSpeed)
+{
+    Nodes nodes(three());
+    const auto session = connect(nodes.plan(), {}).value();
+    auto& run = *session;
+    ASSERT_TRUE(eventually([&] { return !run.whyNot("isolate leader"); }));
+    run.fork(EventId(run.snapshot().branch().events), "what if");
+    run.play({Pace::Kind::Unbounded, 1});
+    ASSERT_TRUE(
+        eventually([&] { return run.snapshot().status.kind == Status::Kind::RunningUnbounded; }));
+    const auto before = run.snapshot().branches.front().events;
+    EXPECT_TRUE(eventually([&] { return run.snapshot().branches.front().events > before + 20; }));
+    EXPECT_EQ(connected(run), 3U);
+
+    run.switchTo(BranchId(1));
+    run.pause();
+    ASSERT_TRUE(eventually(
+        [&] { return run.snapshot().status.kind == Status::Kind::PausedWhileRecording; }));
+    ASSERT_TRUE(run.act("heal", EventId(1)));
+    ASSERT_TRUE(eventually([&] { return !run.snapshot().problem.empty(); }));
+    EXPECT_THAT(run.snapshot().problem, HasSubstr("Cannot heal: the past of real nodes"));
+    run.play({Pace::Kind::ByHand});
+    EXPECT_TRUE(eventually([&] { return run.snapshot().status.kind == Status::Kind::Following; }));
 }
 
 TEST(LiveSession, SimulationAndFileKeepUnjudgedInvariants)
@@ -424,9 +451,9 @@ TEST(LiveSession, SimulationAndFileKeepUnjudgedInvariants)
     ASSERT_TRUE(run.save(path, {}));
     auto recording = openRecording(path);
     ASSERT_TRUE(recording) << recording.error().text();
-    const RecordedSession opened(std::move(*recording));
-    EXPECT_EQ(validity(opened.snapshot()).notJudged, live.notJudged);
-    EXPECT_EQ(validity(opened.snapshot()).notJudgedFrom, live.notJudgedFrom);
+    const auto opened = recordedSession(*recording);
+    EXPECT_EQ(validity(opened->snapshot()).notJudged, live.notJudged);
+    EXPECT_EQ(validity(opened->snapshot()).notJudgedFrom, live.notJudgedFrom);
 }
 
 TEST(LiveSession, StopsWaitingForNodesThatRejectIt)

@@ -1,5 +1,5 @@
 #include "engine/session/open.h"
-#include "engine/session/recorded_session.h"
+#include "engine/session/sources/recorded/recorded_source.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/session/ring_plan.h"
@@ -36,7 +36,7 @@ private:
 /// Saves a session with interventions.
 Snapshot saveSession(const std::string& path)
 {
-    Watched watched(std::make_unique<SimulatedSession>(
+    Watched watched(simulatedSession(
         ringPlan("# A ring\ncluster ring seed=4\nsay \"Go.\"\nrun 300ms\nexpect n1.round > 0\n")));
     watched.session->play(unbounded);
     watched.until([](const Snapshot& each) { return !each.running && each.branch().events > 50; });
@@ -48,14 +48,14 @@ Snapshot saveSession(const std::string& path)
     return end;
 }
 
-std::unique_ptr<RecordedSession> reopen(const std::string& path)
+std::unique_ptr<Session> reopen(const std::string& path)
 {
     static const std::array<const node::Protocol*, 1> known{&test::ringProtocol()};
     auto recording = openRecording(path);
     if (!recording) {
         throw std::runtime_error(recording.error().text());
     }
-    return std::make_unique<RecordedSession>(std::move(*recording), known);
+    return recordedSession(*recording, known);
 }
 
 TEST(RecordedSession, ShowsTheSavedRun)
@@ -134,6 +134,21 @@ TEST(RecordedSession, ContinuesOnANewBranch)
               trace::traceHash(*watched.rest().branch().trace));
 }
 
+TEST(RecordedSession, NoUndoChangesTheRecording)
+{
+    const TemporaryFile file("no_undo.lightcone");
+    const auto before = saveSession(file.path());
+    Watched watched(reopen(file.path()));
+    watched.session->runFor(milliseconds(100));
+    const auto continued = watched.rest();
+    EXPECT_EQ(continued.branch().name, "continued");
+    watched.session->switchTo(continued.branch().parent);
+    watched.session->undo();
+    const auto recorded = watched.rest();
+    EXPECT_FALSE(watched.session->canUndo());
+    EXPECT_EQ(trace::traceHash(*recorded.branch().trace), trace::traceHash(*before.branch().trace));
+}
+
 TEST(RecordedSession, SaysWhyItCannotContinue)
 {
     const TemporaryFile file("cannot.lightcone");
@@ -141,7 +156,7 @@ TEST(RecordedSession, SaysWhyItCannotContinue)
     auto recording = openRecording(file.path());
     ASSERT_TRUE(recording);
     // The ring is not one of this build's protocols.
-    Watched watched(std::make_unique<RecordedSession>(std::move(*recording)));
+    Watched watched(recordedSession(*recording));
     const auto reason = watched.session->whyNot("crash n1");
     ASSERT_TRUE(reason);
     EXPECT_NE(reason->find("'ring' is not a protocol"), std::string::npos) << *reason;
@@ -164,7 +179,7 @@ TEST(RecordedSession, DoesNotContinueARunThatItCannotRepeat)
     static const std::array<const node::Protocol*, 1> known{&test::ringProtocol()};
     Recording recording;
     recording.trace = other;
-    Watched watched(std::make_unique<RecordedSession>(std::move(recording), known));
+    Watched watched(recordedSession(recording, known));
     watched.session->play(unbounded);
     const auto told = watched.until([](const Snapshot& each) { return !each.problem.empty(); });
     EXPECT_NE(told.problem.find("does not repeat the recorded run"), std::string::npos);

@@ -1,5 +1,5 @@
 #include "engine/core/dice.h"
-#include "engine/session/simulated_session.h"
+#include "engine/session/sources/simulated/simulated_source.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/session/ring_plan.h"
 #include "tests/engine/session/watched.h"
@@ -54,10 +54,11 @@ TEST(SimulatedSession, StepExecutesOneEvent)
 
 TEST(SimulatedSession, ContinuationHasItsNameAtOnce)
 {
-    const auto plan = ringPlan("cluster ring\nrun 1s\n");
-    const SimulatedSession session(plan, std::make_unique<Course>(plan), Source::Simulated,
-                                   PriorRun{{}, {}, "what if"});
-    EXPECT_EQ(session.snapshot().branch().name, "what if");
+    Watched watched("cluster ring\nrun 1s\n");
+    watched.session->fork({}, "what if");
+    const auto first =
+        watched.until([](const Snapshot& each) { return each.branches.size() == 2; });
+    EXPECT_EQ(first.branch().name, "what if");
 }
 
 TEST(SimulatedSession, ActAtTheEndStaysOnTheBranch)

@@ -1,6 +1,6 @@
 #include "engine/core/dice.h"
 #include "engine/session/course.h"
-#include "engine/session/simulated_session.h"
+#include "engine/session/sources/simulated/simulated_source.h"
 #include "engine/session/sweep.h"
 #include "tests/engine/session/step_keeper.h"
 #include "tests/engine/session/watched.h"
@@ -125,7 +125,7 @@ TEST_P(VainClicks, ShowEachStepOnce)
     const auto plan =
         keepingPlan("cluster ring nodes=4 clients=2 seed=" + std::to_string(GetParam())
                     + "\nrun 20ms\nexpect always true\nrun 50ms\nrestart n1\n");
-    Watched watched(std::make_unique<SimulatedSession>(plan));
+    Watched watched(simulatedSession(plan));
     const std::vector<std::string> lines{
         "crash n2", "restart n2",   "pause n3",           "resume n3",
         "drop #3",  "restart n1",   "unrule 7",           "request add 1",

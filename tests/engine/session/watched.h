@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/session/session.h"
-#include "engine/session/simulated_session.h"
+#include "engine/session/sources/simulated/simulated_source.h"
 #include "tests/engine/session/ring_plan.h"
 
 #include <gtest/gtest.h>
@@ -21,7 +21,7 @@ constexpr Pace unbounded{Pace::Kind::Unbounded, 1};
 struct Watched
 {
     explicit Watched(const std::string& text)
-        : session(std::make_unique<SimulatedSession>(ringPlan(text)))
+        : session(simulatedSession(ringPlan(text)))
     {
     }
 

@@ -1,0 +1,70 @@
+#pragma once
+
+#include "engine/session/sources/source.h"
+
+#include <cstdint>
+#include <list>
+#include <string>
+#include <vector>
+
+namespace lightcone::session {
+
+/// A branch as the session's thread has it.
+struct Track
+{
+    /// What an undo has removed: the branch's earlier source, or a whole child.
+    struct Undone
+    {
+        SourcePtr source{};
+        BranchId child{};
+    };
+
+    BranchId id;
+    std::string name;
+    SourcePtr source;
+    BranchId parent{};
+    EventId forkedAt{};
+    BranchId story{};
+    SourceViewPtr view{}; ///< as it was last published
+    bool byAct = false; ///< its first act has created it, so undoing that act removes it
+    bool hidden = false; ///< removed by an undo, and kept for a redo
+    std::vector<Undone> undone{};
+};
+
+/// The branches of a session, and which of them is current. It knows nothing of their sources but
+/// the interface.
+class BranchTree
+{
+public:
+    /// The first branch has no parent, and is current until another one is.
+    Track& add(std::string name, SourcePtr, const Track* parent = nullptr, EventId forkedAt = {});
+
+    /// Its children go to its parent, and so does the user if it is current. It is not the first.
+    void remove(Track&);
+
+    /// Its children share no event with it any more.
+    void detachForksOf(const Track&);
+
+    /// nullptr if there is no such branch, or if it is hidden.
+    Track* find(BranchId);
+
+    /// Parents come before their children. Hidden branches are included.
+    std::list<Track>& all() { return m_tracks; }
+
+    Track& current() { return *m_current; }
+    void setCurrent(Track& track) { m_current = &track; }
+
+    // Of the current branch: undo.cpp
+    [[nodiscard]] bool canUndo() const { return m_current->source->acts() > 0; }
+    [[nodiscard]] bool canRedo() const { return !m_current->undone.empty(); }
+    void undo();
+    void redo();
+    void forgetUndone(Track&);
+
+private:
+    std::list<Track> m_tracks;
+    Track* m_current = nullptr;
+    std::uint32_t m_ids = 0;
+};
+
+} // namespace lightcone::session

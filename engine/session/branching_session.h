@@ -1,0 +1,123 @@
+#pragma once
+
+#include "engine/session/branches/branch_tree.h"
+
+#include <atomic>
+#include <condition_variable>
+#include <deque>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <thread>
+#include <vector>
+
+namespace lightcone::session {
+
+/// What a session begins with.
+struct Opening
+{
+    BranchTree branches{};
+    std::string problem{};
+    EventId opensAt{};
+    std::shared_ptr<EventLoop> loop = std::make_shared<EventLoop>();
+
+    /// With one branch.
+    static Opening of(std::string name, SourcePtr);
+};
+
+/// The session for every kind of run. It owns the thread, the commands, the snapshot, the playback
+/// and the branches. What differs between the kinds is behind the Source of each branch.
+class BranchingSession : public Session
+{
+public:
+    explicit BranchingSession(Opening);
+    ~BranchingSession() override;
+
+    [[nodiscard]] Snapshot snapshot() const final;
+    void stateAt(BranchId, EventId, std::function<void(StatePtr)> done) final;
+    [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const final;
+
+    void play(Pace) final;
+    void pause() final;
+    void step(std::uint64_t steps) final;
+    Result<void> runUntil(std::string_view query) final;
+    void runFor(Duration) final;
+    void tellOn() final;
+    void answer(std::string choice) final;
+
+    Result<void> act(std::string_view line, EventId at) final;
+    void fork(EventId at, std::string name) final;
+    bool addBranch(const std::string& scenario, const std::string& name) final;
+    void switchTo(BranchId) final;
+    void rename(BranchId, std::string name) final;
+    void remove(BranchId) final;
+    void undo() final;
+    void redo() final;
+    [[nodiscard]] bool canUndo() const final { return published()->canUndo; }
+    [[nodiscard]] bool canRedo() const final { return published()->canRedo; }
+
+    [[nodiscard]] Result<std::string> asScenario() const final;
+    [[nodiscard]] Result<std::string> asSession(EventId shown) const final;
+    Result<void> save(const std::string& path, const Progress&) final;
+
+protected:
+    /// Queues a command for the session's thread.
+    void post(std::function<void()>);
+
+private:
+    /// All that other threads read.
+    struct Published
+    {
+        Snapshot snapshot{};
+        std::vector<SourceViewPtr> views{}; ///< one for each branch of the snapshot
+        bool canUndo = false;
+        bool canRedo = false;
+
+        /// nullptr if there is no such branch.
+        [[nodiscard]] SourceViewPtr viewOf(BranchId) const;
+        [[nodiscard]] SourceViewPtr current() const { return viewOf(snapshot.current); }
+    };
+    using PublishedPtr = std::shared_ptr<const Published>;
+
+    [[nodiscard]] PublishedPtr published() const;
+    [[nodiscard]] SourceViewPtr viewWith(BranchId, EventId, const SourceViewPtr& seen);
+
+    // On the session's thread: session_thread.cpp
+    void work();
+    bool runCommands();
+    Duration runSlice();
+    void takeNews();
+    void publish(std::optional<Status> instead = {});
+    bool prepare();
+    void start(Goal);
+    void halt(Source::Halt);
+    void changeBranch(const std::function<void()>& change);
+    Track* branchOff(EventId, const std::string& name);
+    void perform(const UserAct&, EventId at, bool atEnd);
+    Source& source() { return *m_branches.current().source; }
+
+    // Used by the session's thread only:
+    BranchTree m_branches;
+    Playback m_playback;
+    std::string m_problem;
+    EventId m_opensAt;
+
+    std::shared_ptr<EventLoop> m_loop;
+    std::atomic<bool> m_hasCommands{false};
+    std::atomic<bool> m_quit{false};
+
+    // Guarded by m_mutex:
+    mutable std::mutex m_mutex;
+    std::deque<std::function<void()>> m_commands;
+    PublishedPtr m_published;
+    mutable PublishedPtr m_seen; ///< what the last snapshot() has shown to the user
+    std::condition_variable m_publishedMore;
+
+    // Last, because they use the members above.
+    StateWorker m_stateWorker;
+    std::thread m_thread;
+};
+
+} // namespace lightcone::session

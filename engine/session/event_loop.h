@@ -1,0 +1,45 @@
+#pragma once
+
+#include "engine/core/time.h"
+
+#include <condition_variable>
+#include <mutex>
+
+namespace lightcone::session {
+
+/// A sleep that only a command ends.
+constexpr Duration untilWoken = std::chrono::hours(24);
+
+/// Where a session's thread sleeps. A source with sockets brings one that serves them meanwhile.
+class EventLoop
+{
+public:
+    EventLoop() = default;
+    EventLoop(const EventLoop&) = delete;
+    EventLoop& operator=(const EventLoop&) = delete;
+    virtual ~EventLoop() = default;
+
+    virtual void sleep(Duration most)
+    {
+        std::unique_lock lock(m_mutex);
+        if (most > Duration{}) {
+            m_signal.wait_for(lock, most, [this] { return m_woken; });
+        }
+        m_woken = false;
+    }
+
+    /// Ends the present sleep, or the next one. Safe on any thread.
+    virtual void wake()
+    {
+        const std::lock_guard lock(m_mutex);
+        m_woken = true;
+        m_signal.notify_one();
+    }
+
+private:
+    std::mutex m_mutex;
+    std::condition_variable m_signal;
+    bool m_woken = false;
+};
+
+} // namespace lightcone::session

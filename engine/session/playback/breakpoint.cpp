@@ -1,0 +1,45 @@
+#include "engine/session/playback/breakpoint.h"
+
+#include "engine/core/check.h"
+
+#include <utility>
+
+namespace lightcone::session {
+
+Breakpoint::Breakpoint(query::Query query, const trace::TracePtr& trace)
+    : m_query(std::move(query))
+{
+    if (m_query.asksEvents()) {
+        m_filter.emplace(m_query, trace);
+    }
+}
+
+void Breakpoint::pass(EventId last, const query::Cluster* states)
+{
+    if (m_filter) {
+        m_filter->pass(last, states);
+    }
+}
+
+std::optional<std::string> Breakpoint::reached(EventId last, const query::Cluster* states)
+{
+    bool holds = false;
+    std::optional<Error> problem;
+    if (m_filter) {
+        while (m_filter->judged() < last.value) {
+            holds = m_filter->next(states) || holds;
+        }
+        problem = m_filter->problem();
+    } else {
+        check(states != nullptr, "a question about states is shown them");
+        const auto answer = m_query.answer(*states);
+        holds = answer && *answer;
+        problem = answer ? std::nullopt : std::optional(answer.error());
+    }
+    if (problem) {
+        return "'" + m_query.text() + "' cannot be judged: " + problem->message;
+    }
+    return holds ? std::optional(m_query.text()) : std::nullopt;
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,103 @@
+#include "engine/session/playback/playback.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::session {
+
+void Playback::start(Goal goal, EventId last, Instant now)
+{
+    stop(Status::Kind::Paused);
+    m_goal = std::move(goal);
+    m_running = true;
+    m_judged = last;
+    m_until = m_goal.time ? std::optional(now + std::min(*m_goal.time, Instant::max() - now))
+                          : std::nullopt;
+    m_status = {paced() ? Status::Kind::RunningAtPace : Status::Kind::RunningUnbounded};
+    fallBehind(now);
+}
+
+void Playback::stop(Status::Kind why, std::string detail)
+{
+    m_resumes =
+        m_running && m_goal.kind == Goal::Kind::Play && why == Status::Kind::WaitingForAnswer;
+    m_running = false;
+    m_status = {why, std::move(detail)};
+    m_breakpoint.reset();
+    m_trace.reset();
+}
+
+bool Playback::paced() const
+{
+    return m_running && m_goal.kind == Goal::Kind::Play && m_pace.kind == Pace::Kind::Scaled;
+}
+
+Instant Playback::limit() const
+{
+    if (!paced()) {
+        return m_until.value_or(Instant::max());
+    }
+    const std::chrono::duration<double, std::nano> real = Clock::now() - m_since;
+    constexpr double most = 1e18; // thirty years: far below an overflow
+    return m_begin
+        + Duration(static_cast<std::int64_t>(std::clamp(real.count() * m_pace.factor, 0.0, most)));
+}
+
+Duration Playback::sleepBefore(Instant next) const
+{
+    using std::chrono::milliseconds;
+    constexpr milliseconds frame(16);
+    const auto wait = std::chrono::duration<double, std::nano>(next - limit()) / m_pace.factor;
+    return wait > frame ? frame
+                        : std::max(milliseconds(1), std::chrono::duration_cast<milliseconds>(wait));
+}
+
+void Playback::fallBehind(Instant now)
+{
+    m_begin = now;
+    m_since = Clock::now();
+}
+
+void Playback::countStep()
+{
+    if (m_running && m_goal.kind == Goal::Kind::Steps && --m_goal.steps == 0) {
+        stop(Status::Kind::Paused);
+    }
+}
+
+void Playback::judge(const trace::TracePtr& trace, EventId last, const query::Cluster* states)
+{
+    if (!m_running || !m_goal.query) {
+        return;
+    }
+    if (trace != m_trace) {
+        m_trace = trace;
+        m_breakpoint.emplace(*m_goal.query, trace).pass(m_judged, states);
+    }
+    m_judged = last;
+    if (auto why = m_breakpoint->reached(last, states)) {
+        stop(Status::Kind::Stopped, std::move(*why));
+    }
+}
+
+bool Playback::asksStates() const
+{
+    return m_goal.query && (m_goal.query->asksCluster() || !m_goal.query->asksEvents());
+}
+
+Breakpoint* Playback::needsPastStates(const trace::TracePtr& trace)
+{
+    if (!m_goal.query || !m_goal.query->asksPastStates()) {
+        return nullptr;
+    }
+    m_trace = trace;
+    return &m_breakpoint.emplace(*m_goal.query, trace);
+}
+
+bool Playback::stopsAtEnd() const
+{
+    return m_running && !m_passedEnd
+        && (m_goal.kind == Goal::Kind::Play || m_goal.kind == Goal::Kind::NextText);
+}
+
+} // namespace lightcone::session

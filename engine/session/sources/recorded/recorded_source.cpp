@@ -1,0 +1,186 @@
+#include "engine/session/sources/recorded/recorded_source.h"
+
+#include "engine/session/branching_session.h"
+#include "engine/session/checks.h"
+#include "engine/session/saved_marks.h"
+#include "engine/session/sources/simulated/simulated_source.h"
+#include "engine/trace/hash.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::session {
+namespace {
+
+std::optional<LineResult> lessonOf(EventId number, const trace::Event& event)
+{
+    using State = LineResult::State;
+    using Kind = LineResult::Kind;
+    switch (event.kind) {
+    case trace::Kind::Say:
+        return LineResult{0, wordsOf(event), State::Told, number, Kind::Say};
+    case trace::Kind::Ask:
+        return LineResult{0, wordsOf(event), State::Told, number, Kind::Ask};
+    case trace::Kind::Expect:
+        return LineResult{0, wordsOf(event), event.detail != 0 ? State::Held : State::Failed,
+                          number};
+    default:
+        return std::nullopt;
+    }
+}
+
+/// The error says why the run cannot continue.
+Result<scenario::PlanPtr> planOfRecorded(const std::string& text, scenario::Protocols known)
+{
+    if (text.empty()) {
+        return fail("this recorded run was not simulated, so it cannot continue");
+    }
+    auto parsed = scenario::parseScenario(text);
+    if (!parsed) {
+        return fail("this is a recorded run whose scenario cannot be read: "
+                    + parsed.error().text());
+    }
+    auto plan = prepare(std::move(*parsed), {}, known);
+    if (!plan) {
+        return fail("this recorded run cannot continue in this build: " + plan.error().text());
+    }
+    return plan;
+}
+
+/// Simulates a recorded run again. The error says where it differs.
+Result<std::unique_ptr<Course>> repeatRecorded(const trace::Trace& recorded,
+                                               const scenario::PlanPtr& plan,
+                                               const Progress& progress)
+{
+    auto course = std::make_unique<Course>(plan);
+    trace::TraceHasher theirs;
+    trace::TraceHasher ours;
+    std::uint64_t compared = 0;
+    std::uint64_t steps = 0;
+    while (course->run().last().value < recorded.size() && course->advance()) {
+        const auto end = std::min(course->run().last().value, recorded.size());
+        for (; compared < end && theirs.value() == ours.value(); ++compared) {
+            theirs.add(recorded[EventId(compared + 1)]);
+            ours.add((*course->trace())[EventId(compared + 1)]);
+        }
+        if (theirs.value() != ours.value()) {
+            break;
+        }
+        if (++steps % 4096 == 0) {
+            progress.report(static_cast<double>(compared) / static_cast<double>(recorded.size()));
+            if (progress.cancelled()) {
+                return fail("cancelled");
+            }
+        }
+    }
+    if (compared < recorded.size() || theirs.value() != ours.value()) {
+        return fail(fmt::format("this build does not repeat the recorded run: it differs at event "
+                                "{}; save it as a scenario to run the same story in this build",
+                                compared + (theirs.value() == ours.value() ? 1 : 0)));
+    }
+    auto& notes = course->trace()->annotations();
+    for (const auto& each : notes.upTo(course->run().last())) {
+        notes.remove(each.event, each.to); // those of the scenario may be outdated
+    }
+    notes.put(recorded.annotations().upTo(course->run().last()));
+    return course;
+}
+
+struct RecordedView final : SourceView
+{
+    std::string whyNoPlan;
+
+    /// Without a plan every act fails later, and not by its syntax.
+    [[nodiscard]] Result<std::string> read(std::string_view line) const override
+    {
+        return plan ? SourceView::read(line)
+                    : Result<std::string>(boost::system::in_place_value, line);
+    }
+
+    [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
+    {
+        const auto name = plan ? read(line) : fail(whyNoPlan);
+        return name ? std::nullopt : std::optional(name.error().message);
+    }
+
+    [[nodiscard]] Result<std::string> scenario() const override
+    {
+        if (trace->about().scenario.empty()) {
+            return fail("this run was not simulated, so it has no scenario");
+        }
+        const auto marks = marksOf(
+            *trace, plan ? plan->interventions : std::vector<scenario::PlannedLine>(), last);
+        return {boost::system::in_place_value, withMarks(trace->about().scenario, marks)};
+    }
+};
+
+/// Never grows. When a fork is first needed, the simulator repeats the run and takes its place.
+class RecordedSource final : public Source
+{
+public:
+    RecordedSource(const Recording& recording, scenario::Protocols known)
+        : Source(recordingAbilities(!recording.trace->about().scenario.empty()))
+        , m_damage(recording.damage.value_or(""))
+    {
+        const auto& trace = *recording.trace;
+        const auto plan = planOfRecorded(trace.about().scenario, known);
+        m_view->plan = plan ? *plan : nullptr;
+        m_view->whyNoPlan = plan ? "" : plan.error().message;
+        m_view->trace = recording.trace;
+        m_view->states = recording.states;
+        m_view->last = EventId(trace.size());
+        m_view->now = m_view->last ? trace[m_view->last].at : Instant{};
+        for (const auto& card : trace.about().card.invariants) {
+            m_checks.push_back({card});
+        }
+        for (EventId number(1); number <= m_view->last; ++number.value) {
+            const auto& event = trace[number];
+            readVerdict(m_checks, number, event);
+            if (auto lesson = lessonOf(number, event)) {
+                m_lessons.push_back(std::move(*lesson));
+            }
+        }
+    }
+
+    [[nodiscard]] EventId last() const override { return m_view->last; }
+    [[nodiscard]] Instant now() const override { return m_view->now; }
+    [[nodiscard]] SourceViewPtr view(const Playback*) override { return m_view; }
+
+    Result<SourcePtr> prepare(const Progress& progress) override
+    {
+        auto course = m_view->plan ? repeatRecorded(*m_view->trace, m_view->plan, progress)
+                                   : fail(m_view->whyNoPlan);
+        if (!course) {
+            return course.error();
+        }
+        const SimulatedSource::Heritage heritage{.acts = (*course)->run().interventionsDone()};
+        return SourcePtr(std::make_unique<SimulatedSource>(std::move(*course), heritage, true));
+    }
+
+    void describe(Snapshot& snapshot) const override
+    {
+        snapshot.finished = true;
+        snapshot.checks = m_checks;
+        snapshot.lessons = m_lessons;
+        snapshot.status = {Status::Kind::Recorded, m_damage};
+    }
+
+private:
+    std::shared_ptr<RecordedView> m_view = std::make_shared<RecordedView>();
+    std::string m_damage;
+    std::vector<Check> m_checks;
+    std::vector<LineResult> m_lessons;
+};
+
+} // namespace
+
+std::unique_ptr<Session> recordedSession(const Recording& recording, scenario::Protocols known)
+{
+
+    auto opening = Opening::of("recorded", std::make_unique<RecordedSource>(recording, known));
+    opening.problem = recording.damage.value_or("");
+    return std::make_unique<BranchingSession>(std::move(opening));
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,126 @@
+#include "engine/session/sources/simulated/simulated_source.h"
+#include "engine/session/statement.h"
+
+#include <utility>
+
+/// The texts and questions of a simulated branch.
+namespace lightcone::session {
+
+/// Whether the lesson has reached a stopping point since the event `before`.
+bool SimulatedSource::reachedText(EventId before) const
+{
+    const auto& newest = run().newestStop();
+    return newest.at > before
+        && (!newest.verdictOf || m_heritage.answers->contains(*newest.verdictOf));
+}
+
+void SimulatedSource::answer(const std::string& choice)
+{
+    m_heritage.answers->insert_or_assign(*run().asked(), choice);
+    m_course->answered();
+}
+
+/// Closes a question that a replayed run asks again, if the user has already answered it.
+void SimulatedSource::closeAnswered(Runner& run, const Answers& answers)
+{
+    if (run.asked() && answers.contains(*run.asked())) {
+        run.answered();
+    }
+}
+
+std::optional<Question> SimulatedSource::question() const
+{
+    const auto asked = run().asked();
+    if (!asked) {
+        return std::nullopt;
+    }
+    const auto& line = run().plan().lines[*asked].line;
+    const auto& ask = std::get<scenario::Ask>(line.doing);
+    return Question{line.place.line, ask.text, ask.choices};
+}
+
+LineResult SimulatedSource::questionResult(std::size_t line, const scenario::Ask& ask) const
+{
+    using State = LineResult::State;
+    const auto& run = m_course->run();
+    const auto& state = run.lines()[line];
+    LineResult result{run.plan().lines[line].line.place.line, ask.text};
+    result.kind = LineResult::Kind::Ask;
+    result.at = state.at;
+    result.about = state.about ? *state.about : lesson::Focus{};
+    result.choices = ask.choices;
+    result.answer = ask.answer;
+    result.because = ask.because.value_or("");
+    result.judged = ask.when.has_value();
+    result.decidedAt = state.decidedAt;
+    if (const auto& query = run.plan().lines[line].query) {
+        result.covered = query->stateFields();
+    }
+    const auto given = m_heritage.answers->find(line);
+    if (given != m_heritage.answers->end()) {
+        result.given = given->second;
+    }
+    if (state.is == LineState::Is::Ahead || state.is == LineState::Is::Failed) {
+        result.state = state.is == LineState::Is::Ahead ? State::Ahead : State::Failed;
+        return result;
+    }
+    const bool isOpen = result.judged && !state.decidedAt && !run.over();
+    if (run.asked() == line || (result.given && isOpen)) {
+        result.state = State::Waiting;
+    } else if (!result.given || !ask.answer || isOpen) {
+        result.state = State::Told;
+    } else {
+        result.state = *result.given == *ask.answer ? State::Held : State::Failed;
+    }
+    return result;
+}
+
+std::vector<LineResult> SimulatedSource::lessons() const
+{
+    using State = LineResult::State;
+    std::vector<LineResult> all;
+    const auto& run = m_course->run();
+    std::map<std::size_t, std::string> failures; // by line
+    for (const auto& failure : run.failures()) {
+        failures.emplace(failure.line, failure.sentence());
+    }
+    for (std::size_t i = 0; i < run.plan().lines.size(); ++i) {
+        const auto& planned = run.plan().lines[i];
+        if (const auto* ask = statementOf<scenario::Ask>(planned)) {
+            all.push_back(questionResult(i, *ask));
+            continue;
+        }
+        const auto& state = run.lines()[i];
+        const auto* say = statementOf<scenario::Say>(planned);
+        const bool expects = statementOf<scenario::Expect>(planned) != nullptr;
+        if (say == nullptr && !expects && state.is != LineState::Is::Failed) {
+            continue;
+        }
+        LineResult lesson{planned.line.place.line, say != nullptr ? say->text : planned.text};
+        lesson.at = state.at;
+        lesson.kind = say != nullptr ? LineResult::Kind::Say : LineResult::Kind::Expect;
+        lesson.about = state.about ? *state.about : lesson::Focus{};
+        switch (state.is) {
+        case LineState::Is::Ahead:
+            lesson.state = State::Ahead;
+            break;
+        case LineState::Is::Waiting:
+            lesson.state = run.over() ? State::Held : State::Waiting;
+            break;
+        case LineState::Is::Done:
+            lesson.state = State::Told;
+            break;
+        case LineState::Is::Held:
+            lesson.state = State::Held;
+            break;
+        case LineState::Is::Failed:
+            lesson.state = State::Failed;
+            lesson.how = failures[lesson.line];
+            break;
+        }
+        all.push_back(std::move(lesson));
+    }
+    return all;
+}
+
+} // namespace lightcone::session

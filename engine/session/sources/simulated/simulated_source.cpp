@@ -1,0 +1,181 @@
+#include "engine/session/sources/simulated/simulated_source.h"
+
+#include "engine/session/checks.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::session {
+
+SimulatedSource::SimulatedSource(std::unique_ptr<Course> course, Heritage heritage, bool recorded)
+    : Source(recorded                    ? recordingAbilities(true)
+                 : heritage.prior.states ? whatIfAbilities
+                                         : Abilities{})
+    , m_course(std::move(course))
+    , m_heritage(std::move(heritage))
+{
+}
+
+void SimulatedSource::start(Playback& playback)
+{
+    auto* breakpoint = playback.needsPastStates(m_course->trace());
+    if (breakpoint == nullptr) {
+        return;
+    }
+    // Past states are available only by replaying the run, and only for its simulated part.
+    const auto view = m_course->view();
+    const auto again = view.runAt(m_heritage.prior.end);
+    breakpoint->pass(m_heritage.prior.end, nullptr);
+    while (again->last() < last() && again->advance({nullptr, view.trace})) {
+        breakpoint->pass(again->last(), &again->cluster());
+    }
+    breakpoint->pass(last(), nullptr);
+}
+
+Duration SimulatedSource::advance(Playback& playback)
+{
+    constexpr int stepsAtOnce = 32; // between two looks at the clock
+    if (!playback.running()) {
+        return untilWoken;
+    }
+    invalidate();
+    const auto limit = playback.limit();
+    for (int count = 0; count < stepsAtOnce; ++count) {
+        const bool stepped = step(playback, limit);
+        if (!playback.running()) {
+            return untilWoken;
+        }
+        if (!stepped) {
+            return playback.sleepBefore(m_course->nextAt().value_or(limit));
+        }
+    }
+    return {};
+}
+
+/// Executes one event. Returns false if nothing may happen now.
+bool SimulatedSource::step(Playback& playback, Instant limit)
+{
+    using Kind = Status::Kind;
+    const auto next = m_course->nextAt();
+    if (!next || *next > limit) {
+        if (const auto until = playback.until()) {
+            m_course->waitUntil(*until);
+            stop(playback, Kind::Paused);
+        } else if (!next) {
+            stop(playback, Kind::NothingLeft);
+        }
+        return false;
+    }
+    const auto before = last();
+    m_course->advance();
+    if (last() == before) {
+        // A line without an event can only end the scenario.
+    } else if (fillsTheMemory(before, last())) {
+        stop(playback, Kind::Stopped,
+             fmt::format("a run of {} events fills the memory", last().value));
+    } else if (asks()) {
+        stop(playback, Kind::WaitingForAnswer);
+    } else if (playback.goal().kind == Goal::Kind::NextText && reachedText(before)) {
+        stop(playback, Kind::WaitingForReader);
+    } else if (playback.goal().query) {
+        playback.judge(m_course->trace(), last(),
+                       playback.asksStates() ? &run().cluster() : nullptr);
+    } else {
+        playback.countStep();
+    }
+    if (playback.stopsAtEnd() && isOver()) {
+        playback.setPassedEnd(true);
+        stop(playback, run().failures().empty() ? Kind::Over : Kind::OverWithFailure);
+    }
+    return true;
+}
+
+void SimulatedSource::stop(Playback& playback, Status::Kind why, std::string detail)
+{
+    waitForPace(playback);
+    playback.stop(why, std::move(detail));
+}
+
+/// Lets virtual time pass to the instant that the user sees, but not beyond the next event.
+void SimulatedSource::waitForPace(const Playback& playback)
+{
+    if (const auto next = playback.paced() ? m_course->nextAt() : std::nullopt) {
+        m_course->waitUntil(std::min(playback.limit(), *next));
+    }
+}
+
+void SimulatedSource::act(const UserAct& act, Playback& playback)
+{
+    if (playback.paced()) {
+        // What is due comes first, so that virtual time is the instant that the user saw.
+        const auto limit = playback.limit();
+        const auto end = std::chrono::steady_clock::now() + sliceTime;
+        while (playback.running() && std::chrono::steady_clock::now() < end
+               && step(playback, limit)) { }
+        m_course->waitUntil(std::min(limit, m_course->nextAt().value_or(limit)));
+    }
+    const auto planned = readAct(run().plan(), act.line);
+    const auto done = planned ? m_course->intervene(*planned) : planned.error();
+    if (done) {
+        news().acted = true;
+    } else {
+        news().problem = "Cannot " + act.name + ": " + done.error().message;
+    }
+}
+
+std::optional<std::string> SimulatedSource::whyNotAt(const UserAct& act, EventId at) const
+{
+    const auto planned = readAct(run().plan(), act.line);
+    const auto why = !planned ? planned.error().message
+        : at < m_heritage.prior.end
+        ? "that part ran on real nodes; continue the live run as a "
+          "simulation instead"
+        : m_course->view().runAt(std::min(at, last()))->whyNot(*planned);
+    return why ? std::optional("Cannot " + act.name + " there: " + *why) : std::nullopt;
+}
+
+Result<Source::Fork> SimulatedSource::fork(EventId at, const std::string& /*name*/,
+                                           const std::string& parent) const
+{
+    const auto view = m_course->view();
+    auto there = view.runAt(std::clamp(at, m_heritage.prior.end, last()));
+    Heritage heritage{
+        .prior = m_heritage.prior, .acts = there->interventionsDone(), .finder = m_heritage.finder};
+    for (const auto& [line, choice] : *m_heritage.answers) {
+        if (there->lines()[line].at) { // otherwise it is asked again
+            heritage.answers->emplace(line, choice);
+        }
+    }
+    closeAnswered(*there, *heritage.answers);
+    at = there->last();
+    auto course = std::make_unique<Course>(view, std::move(there), "branch of " + parent);
+    return Fork{std::make_unique<SimulatedSource>(std::move(course), std::move(heritage)), at};
+}
+
+std::size_t SimulatedSource::acts() const
+{
+    return run().interventionsDone() - std::min(run().interventionsDone(), m_heritage.acts);
+}
+
+SourcePtr SimulatedSource::beforeLastAct() const
+{
+    const auto view = m_course->view();
+    auto before = view.runAt((*view.interventions)[run().interventionsDone() - 1].line.when->event);
+    closeAnswered(*before, *m_heritage.answers);
+    return std::make_unique<SimulatedSource>(
+        std::make_unique<Course>(view, std::move(before), view.trace->about().origin), m_heritage);
+}
+
+void SimulatedSource::describe(Snapshot& snapshot) const
+{
+    snapshot.finished = !m_course->nextAt();
+    for (const auto& verdict : run().monitor().verdicts()) {
+        snapshot.checks.push_back(checkOf(verdict, last()));
+    }
+    snapshot.lessons = lessons();
+    snapshot.remarks = run().remarks(m_course->output());
+    snapshot.question = question();
+}
+
+} // namespace lightcone::session

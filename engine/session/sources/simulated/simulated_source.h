@@ -1,0 +1,85 @@
+#pragma once
+
+#include "engine/session/course.h"
+#include "engine/session/saved_branches.h"
+#include "engine/session/sources/simulated/state_finder.h"
+#include "engine/session/sources/source.h"
+
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lightcone::session {
+
+/// A session that runs a scenario.
+std::unique_ptr<Session> simulatedSession(const scenario::PlanPtr&);
+
+/// Continues a saved session.
+std::unique_ptr<Session> restoredSession(std::vector<RestoredBranch>);
+
+/// The part of a run before the simulation, if it began as a run of another kind.
+struct PriorRun
+{
+    std::shared_ptr<const trace::StateSource> states{};
+    EventId end{}; ///< the last event that was not simulated
+};
+
+/// A branch in the simulated world.
+class SimulatedSource final : public Source
+{
+public:
+    /// What a branch has from the branches before it.
+    struct Heritage
+    {
+        PriorRun prior{};
+        std::size_t acts = 0; ///< interventions of the parent, which cannot be undone here
+        std::shared_ptr<Answers> answers = std::make_shared<Answers>(); ///< an undo keeps them
+        std::shared_ptr<StateFinder> finder = std::make_shared<StateFinder>();
+    };
+
+    /// recorded: the course repeats a recording, so only its forks grow.
+    SimulatedSource(std::unique_ptr<Course>, Heritage, bool recorded = false);
+
+    [[nodiscard]] EventId last() const override { return run().last(); }
+    [[nodiscard]] Instant now() const override { return run().now(); }
+
+    void start(Playback&) override;
+    Duration advance(Playback&) override;
+    void halt(const Playback& playback, Halt) override { waitForPace(playback); }
+
+    void act(const UserAct&, Playback&) override;
+    [[nodiscard]] std::optional<std::string> whyNotAt(const UserAct&, EventId) const override;
+    [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
+                                    const std::string& parent) const override;
+    [[nodiscard]] std::size_t acts() const override;
+    [[nodiscard]] SourcePtr beforeLastAct() const override;
+
+    [[nodiscard]] bool isOver() const override { return run().over(); }
+    [[nodiscard]] bool asks() const override { return run().asked().has_value(); }
+    void answer(const std::string& choice) override;
+
+    [[nodiscard]] SourceViewPtr view(const Playback*) override;
+    void describe(Snapshot&) const override;
+
+private:
+    [[nodiscard]] const Runner& run() const { return m_course->run(); }
+    bool step(Playback&, Instant limit);
+    void stop(Playback&, Status::Kind why, std::string detail = {});
+    void waitForPace(const Playback&);
+
+    // Texts and questions: lesson.cpp
+    [[nodiscard]] bool reachedText(EventId before) const;
+    [[nodiscard]] std::vector<LineResult> lessons() const;
+    [[nodiscard]] LineResult questionResult(std::size_t line, const scenario::Ask&) const;
+    [[nodiscard]] std::optional<Question> question() const;
+    static void closeAnswered(Runner&, const Answers&);
+
+    std::unique_ptr<Course> m_course;
+    Heritage m_heritage;
+    std::shared_ptr<const Runner> m_moment; ///< a slightly older copy of the run, for the view
+    std::chrono::steady_clock::time_point m_momentAt{};
+};
+
+} // namespace lightcone::session

@@ -1,0 +1,97 @@
+#include "engine/session/course_states.h"
+#include "engine/session/sources/simulated/joined_states.h"
+#include "engine/session/sources/simulated/simulated_source.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace lightcone::session {
+namespace {
+
+constexpr auto momentTime = std::chrono::milliseconds(250);
+
+/// Larger runs are not copied while they play; the copies only serve to disable buttons.
+constexpr std::size_t largeRun = std::size_t{16} << 20;
+
+struct SimulatedView final : SourceView
+{
+    CourseView course;
+    PriorRun prior;
+    std::shared_ptr<StateFinder> finder;
+    std::shared_ptr<const Runner> moment;
+
+    [[nodiscard]] StatePtr stateAt(EventId event, const StateWorker::Stale& stale) const override
+    {
+        return event < prior.end ? SourceView::stateAt(event, stale)
+                                 : finder->find(course, event, stale);
+    }
+
+    [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
+    {
+        const auto planned = readAct(*plan, line);
+        return planned ? moment->whyNot(*planned) : planned.error().message;
+    }
+
+    [[nodiscard]] Result<std::string> scenario() const override
+    {
+        if (prior.states) {
+            return fail("it began as a live run, which no scenario can repeat");
+        }
+        return {boost::system::in_place_value, scenarioOf(*plan, course)};
+    }
+
+    [[nodiscard]] Result<void> save(const std::string& path,
+                                    const Progress& progress) const override
+    {
+        const auto text = scenario();
+        return write(path, progress, text ? std::optional(*text) : std::nullopt);
+    }
+
+    [[nodiscard]] SourcePtr sibling(const std::string& text) const override
+    {
+        auto parsed = scenario::parseScenario(text);
+        const std::array known{plan->protocol};
+        const auto other = parsed ? prepare(std::move(*parsed), {}, known) : parsed.error();
+        if (!other) {
+            return nullptr;
+        }
+        return std::make_unique<SimulatedSource>(std::make_unique<Course>(*other),
+                                                 SimulatedSource::Heritage{.finder = finder});
+    }
+};
+
+} // namespace
+
+SourceViewPtr SimulatedSource::view(const Playback* playback)
+{
+    const auto time = std::chrono::steady_clock::now();
+    if (playback == nullptr) {
+        m_moment.reset();
+    } else if (!playback->running() || !m_moment
+               || (time - m_momentAt > momentTime && m_course->frameSize() < largeRun)) {
+        m_moment = std::make_shared<const Runner>(run());
+        m_momentAt = time;
+    }
+    auto view = std::make_shared<SimulatedView>();
+    view->course = m_course->view();
+    view->prior = m_heritage.prior;
+    view->finder = m_heritage.finder;
+    view->moment = m_moment;
+    view->trace = m_course->trace();
+    view->states = std::make_shared<CourseStates>(view->course);
+    if (const auto& prior = view->prior; prior.states) {
+        view->states = std::make_shared<JoinedStates>(prior.states, prior.end, view->states);
+    }
+    view->plan = run().planPtr();
+    view->last = last();
+    view->now = now();
+    if (playback != nullptr && playback->paced()) {
+        view->now =
+            std::max(now(), std::min(playback->limit(), m_course->nextAt().value_or(now())));
+    }
+    view->answers = *m_heritage.answers;
+    return view;
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "engine/session/course.h"
+#include "engine/session/state_worker.h"
+
+#include <list>
+#include <memory>
+
+namespace lightcone::session {
+
+/// Finds states of branches and remembers the latest results. For one thread.
+class StateFinder
+{
+public:
+    /// nullptr if stale() returned true, or if the branch has no such event.
+    StatePtr find(const CourseView&, EventId, const StateWorker::Stale&);
+
+private:
+    struct Known
+    {
+        trace::TracePtr trace;
+        EventId event;
+        StatePtr state;
+    };
+
+    std::list<Known> m_known; ///< most recently used first
+    std::unique_ptr<Runner> m_run; ///< the run at the last result, to continue from
+    trace::TracePtr m_runTrace;
+};
+
+} // namespace lightcone::session

@@ -1,0 +1,53 @@
+#pragma once
+
+#include "engine/session/session.h"
+
+#include <condition_variable>
+#include <cstdint>
+#include <functional>
+#include <mutex>
+#include <thread>
+#include <vector>
+
+namespace lightcone::session {
+
+/// Finds states on a separate thread, so that neither the window nor a playing run waits. The
+/// newest request wins; older ones get nullptr.
+class StateWorker
+{
+public:
+    using Answer = std::function<void(StatePtr)>;
+
+    /// Returns true when the state is no longer needed.
+    using Stale = std::function<bool()>;
+
+    /// Called on the worker thread, one call at a time.
+    using Finder = std::function<StatePtr(const Stale&)>;
+
+    StateWorker();
+    ~StateWorker();
+    StateWorker(const StateWorker&) = delete;
+    StateWorker& operator=(const StateWorker&) = delete;
+
+    void ask(Finder, Answer);
+
+private:
+    struct Question
+    {
+        Finder find;
+        Answer answer;
+        std::uint64_t number = 0;
+    };
+
+    void work();
+    [[nodiscard]] bool isStale(std::uint64_t number) const;
+
+    mutable std::mutex m_mutex;
+    std::condition_variable m_wake;
+    std::vector<Question> m_waiting;
+    std::uint64_t m_newest = 0;
+    bool m_stop = false;
+    std::thread m_thread; ///< last, because it uses the members above
+};
+
+} // namespace lightcone::session

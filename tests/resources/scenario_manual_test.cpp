@@ -66,7 +66,7 @@ std::string filledIn(std::string line)
 
 TEST(ScenarioManual, TheLinesOfItsTablesAreLines)
 {
-    std::istringstream lines(manual().substr(0, manual().find("## When")));
+    std::istringstream lines(manual().substr(0, manual().find("\n## When\n")));
     std::size_t tried = 0;
     for (std::string row; std::getline(lines, row);) {
         if (!row.starts_with("| `")) {

@@ -59,7 +59,8 @@ protected:
         for (const auto& block : blocksOf(pageOf("resources/manual/reference/histories.md"))) {
             if (block.starts_with("{:process")) {
                 std::filesystem::create_directories(folder / "store/first");
-                for (const auto* name : {"history.edn", "hard.edn", "store/first/history.edn"}) {
+                for (const auto* name :
+                     {"history.edn", "hard.edn", "joined.edn", "store/first/history.edn"}) {
                     put(name, block);
                 }
                 put("keyed.edn", std::regex_replace(block, std::regex(":value"), ":key x, :value"));

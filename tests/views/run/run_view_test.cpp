@@ -70,9 +70,13 @@ TEST(RunView, NewerRequestsReplaceOlderOnes)
 TEST(RunView, StartsOverOnAnotherBranch)
 {
     Opened run;
-    run.view.lookAt(EventId(18));
+    run.view.cursor().setEvent(EventId(18), run.view.now());
     run.settle();
     const QSignalSpy changed(&run.view, &RunView::branchChanged);
+    QObject::connect(&run.view, &RunView::branchChanged, [&] {
+        EXPECT_EQ(run.view.state(), nullptr) << "the state of the other trace";
+        EXPECT_EQ(run.view.cursor().event(), EventId(8));
+    });
     run.session->fork(EventId(8), "what if");
     run.settle();
     EXPECT_EQ(changed.count(), 1);

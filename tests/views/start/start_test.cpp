@@ -105,15 +105,15 @@ TEST(NewRunDialog, WritesWhatDiffersFromTheDefaults)
     dialog.seed().setValue(7);
     dialog.latency().setText(QStringLiteral("exp 3ms"));
     dialog.mistakes().setCurrentIndex(1);
-    dialog.settings().item(0, 1)->setText(QStringLiteral("3"));
+    dialog.settings().item(0, 1)->setText(QStringLiteral("4"));
     EXPECT_EQ(dialog.scenario(),
-              "cluster raft seed=7 latency=\"exp 3ms\" mistake=forgetsVote nodes=3 preVote=false "
+              "cluster raft seed=7 latency=\"exp 3ms\" mistake=forgetsVote nodes=4 preVote=false "
               "checkQuorum=false\n");
     EXPECT_EQ(dialog.settings().item(1, 1)->text(), "false");
     EXPECT_EQ(dialog.findChild<QLabel*>("needs")->text(),
               "For this mistake, the run gets: preVote=false checkQuorum=false");
     dialog.settings().item(1, 1)->setText(QStringLiteral("true"));
-    EXPECT_TRUE(dialog.scenario().endsWith("nodes=3 preVote=true checkQuorum=false\n"))
+    EXPECT_TRUE(dialog.scenario().endsWith("nodes=4 preVote=true checkQuorum=false\n"))
         << "what the person has typed wins";
     dialog.choose(QStringLiteral("paxos"));
     EXPECT_EQ(dialog.scenario(), "cluster paxos seed=7 latency=\"exp 3ms\"\n");

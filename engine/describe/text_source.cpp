@@ -29,6 +29,7 @@ constexpr std::array foreigners{
     Foreign{"JEPSEN", "this is Jepsen's binary test file: give the history.edn beside it"},
     Foreign{std::string_view("\xFF\xFE\0\0", 4), "this is UTF-32: save it as UTF-8"},
     Foreign{std::string_view("\0\0\xFE\xFF", 4), "this is UTF-32: save it as UTF-8"},
+    Foreign{std::string_view("\0\0\0\0", 4), "this is no text: it begins with zero bytes"},
 };
 
 } // namespace

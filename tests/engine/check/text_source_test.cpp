@@ -81,6 +81,7 @@ TEST(TextSource, NamesUnsupportedEncodings)
     EXPECT_THAT(readAll("\x28\xB5\x2F\xFD..."), HasSubstr("compressed by zstd"));
     EXPECT_THAT(readAll(std::string("JEPSEN\0\0\0\1", 10)), HasSubstr("history.edn"));
     EXPECT_THAT(readAll(std::string("\xFF\xFE\0\0{\0\0\0", 8)), HasSubstr("UTF-32"));
+    EXPECT_THAT(readAll(std::string(8, '\0')), HasSubstr("zero bytes"));
 }
 
 TEST(TextSource, ShowsTheNextBlockBeforeItIsRead)

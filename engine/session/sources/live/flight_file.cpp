@@ -5,6 +5,7 @@
 #include "engine/mirror/audit.h"
 #include "engine/mirror/course.h"
 #include "engine/mirror/run_clock.h"
+#include "engine/session/memory_limit.h"
 #include "engine/session/sources/live/live_plan.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/lightcone_file.h"
@@ -12,6 +13,7 @@
 
 #include <charconv>
 #include <fmt/format.h>
+#include <fstream>
 #include <sstream>
 
 namespace lightcone::session {
@@ -64,6 +66,17 @@ class FlightReader
 public:
     static Result<FlightReader> open(const std::filesystem::path& path)
     {
+        // The mark comes first: any other file may be larger than the memory.
+        const Error isNone{"expected the beginning of a flight recording", path.string()};
+        Bytes mark(flightMark.size(), '\0');
+        if (std::ifstream in(path, std::ios::binary);
+            in.read(mark.data(), static_cast<std::streamsize>(mark.size())) && mark != flightMark) {
+            return isNone;
+        }
+        const auto size = live::posixFilesystem().size(path.string());
+        if (size && *size > memoryLeft().value_or(*size)) {
+            return Error{"does not fit into the memory", path.string()};
+        }
         auto bytes = live::posixFilesystem().read(path.string());
         if (!bytes) {
             return bytes.error();
@@ -75,7 +88,7 @@ public:
         const auto raw = block ? formats::unpack(*block) : std::nullopt;
         auto head = describe::fromBytes<FlightHead>(raw.value_or(Bytes()));
         if (!head) {
-            return Error{"expected the beginning of a flight recording", path.string()};
+            return isNone;
         }
         reader.m_head = std::move(*head);
         reader.m_begin = reader.m_position;

@@ -2949,16 +2949,20 @@
         <source>Crash %1: this ends its process</source>
         <translation>使 %1 崩溃：这会结束它的进程</translation>
     </message>
+    <message>
+        <source>Your last action is undone, with %1 events. Redo brings them back.</source>
+        <translation>已撤销你的上一个操作，以及 %1 个事件。重做可以恢复它们。</translation>
+    </message>
+    <message>
+        <source>Your last action is undone, with %1 events and %2 of your notes. Redo brings them back, until you act again.</source>
+        <translation>已撤销你的上一个操作，以及 %1 个事件和你的 %2 条笔记。在你再次操作之前，重做可以恢复它们。</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::FileCommands</name>
     <message>
         <source>Open</source>
         <translation>打开</translation>
-    </message>
-    <message>
-        <source>Runs (*.scenario *.lightcone);;Scenarios (*.scenario);;Recorded runs (*.lightcone);;All files (*)</source>
-        <translation>运行 (*.scenario *.lightcone);;场景 (*.scenario);;记录的运行 (*.lightcone);;所有文件 (*)</translation>
     </message>
     <message>
         <source>Opening %1…</source>
@@ -3075,6 +3079,10 @@
     <message>
         <source>Your actions, branches or notes are not saved. Save the session?</source>
         <translation>你的操作、分支或笔记尚未保存。要保存会话吗？</translation>
+    </message>
+    <message>
+        <source>Runs (*.scenario *.lightcone *.flight);;Scenarios (*.scenario);;Recorded runs (*.lightcone *.flight);;All files (*)</source>
+        <translation>运行 (*.scenario *.lightcone *.flight);;场景 (*.scenario);;运行记录 (*.lightcone *.flight);;所有文件 (*)</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,8 @@
 #include <QKeyEvent>
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace lightcone::run {
 
 WordCompleter::WordCompleter(QLineEdit& field, const RunView& run, query::Scope scope)
@@ -22,6 +24,9 @@ WordCompleter::WordCompleter(QLineEdit& field, const RunView& run, query::Scope 
                 words << QString::fromStdString(word);
             }
         }
+        // People type small letters: "lea" means leader before LeadershipTransferred.
+        std::ranges::stable_partition(words,
+                                      [](const QString& word) { return !word[0].isUpper(); });
         m_words.setStringList(words);
     };
     learn();

@@ -206,6 +206,7 @@ void Canvas::follow()
     if (!moved && m_lastInstant == m_cursor.instant()) {
         return;
     }
+    const bool back = m_cursor.instant() < m_lastInstant; // from a later instant to its event
     m_lastCursor = m_cursor.event();
     m_lastInstant = m_cursor.instant();
     const double x = m_scale.x(m_cursor.instant());
@@ -213,7 +214,7 @@ void Canvas::follow()
         if (x > m_scale.width - 12 || x < m_scale.gutter) {
             putCursorAt(0.85);
         }
-    } else if (moved && (x > m_scale.width - 4 || x < m_scale.gutter)) {
+    } else if ((moved || back) && (x > m_scale.width - 4 || x < m_scale.gutter)) {
         putCursorAt(0.4);
     }
 }

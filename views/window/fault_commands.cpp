@@ -71,15 +71,44 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
                 [this] { act(QStringLiteral("disk %1 ok").arg(selectedName())); });
     actions.add("line", tr("Run a &line of the scenario language…"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_Return}, [this] { askLine(); });
-    actions.add("undo", tr("&Undo"), {QKeySequence::Undo}, [this] {
-        m_shared.run.session().undo();
-        m_shared.run.soon();
-    });
+    actions.add("undo", tr("&Undo"), {QKeySequence::Undo}, [this] { undo(); });
+    connect(&shared.run, &run::RunView::branchChanged, this, &FaultCommands::tellUndone);
     actions.add("redo", tr("&Redo"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z, Qt::CTRL | Qt::Key_Y},
                 [this] {
                     m_shared.run.session().redo();
                     m_shared.run.soon();
                 });
+}
+
+void FaultCommands::undo()
+{
+    m_undone = m_shared.run.snapshot().branch();
+    m_shared.run.session().undo();
+    m_shared.run.soon();
+}
+
+/// An undo can take a long run and its notes away, so it says how much.
+void FaultCommands::tellUndone()
+{
+    const auto before = std::exchange(m_undone, std::nullopt);
+    const auto& run = m_shared.run;
+    if (!before || !run.trace() || !run.session().canRedo()) {
+        return;
+    }
+    const auto kept =
+        before->id == run.snapshot().current ? EventId(run.events()) : before->forkedAt;
+    if (kept.value >= before->events) {
+        return;
+    }
+    const auto& notes = before->trace->annotations();
+    const auto lost = notes.upTo(EventId(before->events)).size() - notes.upTo(kept).size();
+    const auto events = run::Wording::count(before->events - kept.value);
+    emit told(
+        lost == 0
+            ? tr("Your last action is undone, with %1 events. Redo brings them back.").arg(events)
+            : tr("Your last action is undone, with %1 events and %2 of your notes. Redo brings "
+                 "them back, until you act again.")
+                  .arg(events, run::Wording::count(lost)));
 }
 
 QString FaultCommands::translated(const std::string& reason) const

@@ -43,7 +43,12 @@ public:
 
     void refresh();
 
+signals:
+    void told(const QString& sentence);
+
 private:
+    void undo();
+    void tellUndone();
     void refreshCrashAndPause(bool acts, const QString& why);
     void onSelected(const QString& verb);
     void askPartition();
@@ -58,6 +63,7 @@ private:
     WindowContext m_shared;
     Actions& m_actions;
     QWidget& m_window;
+    std::optional<session::Branch> m_undone; ///< the branch before an undo that is under way
     QString m_crashes; ///< what "crash" does now: "crash", "restart" or "start"
     QString m_pauses; ///< what "pauseNode" does now: "pause" or "resume"
 };

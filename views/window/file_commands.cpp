@@ -56,8 +56,7 @@ FileCommands::FileCommands(const WindowContext& shared, Actions& actions, QWidge
     actions.add("open", tr("&Open…"), {QKeySequence::Open}, [this] { askOpen(); });
     actions.add("reload", tr("Run it from the star&t again"), {Qt::CTRL | Qt::Key_R},
                 [this] { reload(); });
-    actions.add("saveScenario", tr("&Save the session"), {QKeySequence::Save},
-                [this] { saveSession(false); });
+    actions.add("saveScenario", tr("&Save the session"), {QKeySequence::Save}, [this] { save(); });
     actions.add("saveScenarioAs", tr("Save the session &as…"), {}, [this] { saveSession(true); });
     actions.add("saveRun", tr("Save the recor&ded run…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_S},
                 [this] { saveBranch(session::Branch(m_shared.run.snapshot().branch())); });
@@ -67,7 +66,8 @@ void FileCommands::askOpen()
 {
     const auto path = QFileDialog::getOpenFileName(
         &m_window, tr("Open"), m_path.isEmpty() ? QDir::homePath() : QFileInfo(m_path).path(),
-        tr("Runs (*.scenario *.lightcone);;Scenarios (*.scenario);;Recorded runs (*.lightcone);;"
+        tr("Runs (*.scenario *.lightcone *.flight);;Scenarios (*.scenario);;Recorded runs "
+           "(*.lightcone *.flight);;"
            "All files (*)"));
     if (!path.isEmpty()) {
         open(path);
@@ -211,10 +211,25 @@ void FileCommands::refresh()
     const auto& run = m_shared.run;
     const bool open = run.isOpen() && run.trace();
     m_actions["reload"]->setEnabled(open && (run.can().writeScenario || !m_path.isEmpty()));
-    for (const auto* id : {"saveScenario", "saveScenarioAs"}) {
-        m_actions[id]->setEnabled(run.takesActs() && run.can().writeScenario);
-    }
+    m_actions["saveScenario"]->setEnabled(run.takesActs());
+    m_actions["saveScenarioAs"]->setEnabled(run.takesActs() && run.can().writeScenario);
     m_actions["saveRun"]->setEnabled(open);
+}
+
+/// No scenario can repeat real nodes, so each of their branches becomes a recording.
+void FileCommands::save()
+{
+    if (m_shared.run.can().writeScenario) {
+        saveSession(false);
+    } else {
+        saveBranches();
+    }
+}
+
+bool FileCommands::saveBranches()
+{
+    return std::ranges::all_of(m_unsaved.branches(m_shared.run),
+                               [this](const auto& each) { return saveBranch(each); });
 }
 
 bool FileCommands::saveSession(bool askName)
@@ -330,9 +345,7 @@ bool FileCommands::mayLeave()
     box.button(QMessageBox::Cancel)->setText(tr("Cancel"));
     switch (box.exec()) {
     case QMessageBox::Save:
-        return records ? std::ranges::all_of(m_unsaved.branches(m_shared.run),
-                                             [this](const auto& each) { return saveBranch(each); })
-                       : saveSession(false);
+        return records ? saveBranches() : saveSession(false);
     case QMessageBox::Discard:
         return true;
     default:

@@ -94,6 +94,8 @@ signals:
 private:
     void askOpen();
     void reload();
+    void save();
+    bool saveBranches();
     bool saveSession(bool askName);
     bool saveBranch(const session::Branch& branch);
     void announce(const QString& path, const QString& sentence);

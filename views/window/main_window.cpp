@@ -190,6 +190,7 @@ void MainWindow::addCommands()
     m_start = new StartCommands(m_shared, m_actions, *m_files, *this);
     addRunActions();
     m_faults = new FaultCommands(m_shared, m_actions, *this);
+    connect(m_faults, &FaultCommands::told, this, &MainWindow::tell);
     addTimelineActions();
     connect(new TimelineCommands(m_shared, m_actions, m_timeline->canvas()),
             &TimelineCommands::told, this, &MainWindow::tell);
@@ -340,7 +341,7 @@ void MainWindow::connectRun()
         const auto& remarks = m_shared.run.snapshot().remarks;
         if (std::exchange(m_remarks, remarks.size()) < remarks.size() && trace
             && !m_lesson->player().isTelling()) {
-            tell(Wording::said(trace->about(), remarks.back().text));
+            warn(Wording::said(trace->about(), remarks.back().text));
         }
         showNodes();
         refreshStatus();

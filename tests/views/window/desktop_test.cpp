@@ -47,8 +47,11 @@ TEST_F(RealWindow, UndoShowsTheShorterRunWithItsOwnState)
     runFor(30s);
     ASSERT_GT(run().events(), 10'000U);
     ASSERT_TRUE(waitUntil([&] { return run().state() && run().state()->event.value > 10'000; }));
+    run().trace()->annotations().put({EventId(9'000), {}, "late"});
     window().actions()["undo"]->trigger();
     ASSERT_TRUE(waitUntil([&] { return run().events() == before; }));
+    const auto told = window().findChild<Notice*>()->findChild<QLabel*>()->text();
+    EXPECT_TRUE(told.contains("and 1 of your notes")) << told.toStdString();
     EXPECT_EQ(run().cursor().event().value, before);
     ASSERT_TRUE(waitUntil([&] { return run().state() != nullptr; }));
     EXPECT_EQ(run().state()->event.value, before);
@@ -126,15 +129,18 @@ TEST_F(RealWindow, TheErrorOfABadFileStandsAlone)
 
 TEST_F(RealWindow, AHugeFileThatIsNoTraceIsRefusedByItsHeader)
 {
-    const auto path = write("disk.lightcone", "");
-    ASSERT_TRUE(QFile::resize(path, qint64{1} << 40)); // sparse
-    QString said;
-    const auto reads = onDialog<QMessageBox>([&](QMessageBox& box) {
-        said = box.text();
-        box.reject();
-    });
-    window().open(path);
-    EXPECT_TRUE(said.contains("is not a Lightcone file")) << said.toStdString();
+    for (const auto& [name, error] : {std::pair("disk.lightcone", "is not a Lightcone file"),
+                                      std::pair("disk.flight", "expected the beginning of a")}) {
+        const auto path = write(name, "");
+        ASSERT_TRUE(QFile::resize(path, qint64{1} << 40)); // sparse
+        QString said;
+        const auto reads = onDialog<QMessageBox>([&](QMessageBox& box) {
+            said = box.text();
+            box.reject();
+        });
+        window().open(path);
+        EXPECT_TRUE(said.contains(error)) << said.toStdString();
+    }
 }
 
 /// What people read in a label or a tooltip.
@@ -207,6 +213,17 @@ TEST_F(RealWindow, ChecksShowRemarksAndWhyALineFailed)
     }
     EXPECT_TRUE(all.contains("Line 2: ")) << all.toStdString();
     EXPECT_TRUE(all.contains("n1.term is 1")) << all.toStdString();
+}
+
+TEST_F(RealWindow, TheTimelineGoesBackToTheLastEventOfAQuietRun)
+{
+    window().open(write("quiet.scenario", "cluster two_phase_commit\nrequest transfer a b 1\n"));
+    runFor(5s);
+    const auto at = (*run().trace())[EventId(run().events())].at;
+    const auto& canvas = *window().findChild<timeline::Canvas*>();
+    ASSERT_GT(canvas.scale().first, at);
+    run().cursor().setEvent(EventId(run().events()), at);
+    EXPECT_LE(canvas.scale().first, at);
 }
 
 } // namespace

@@ -68,7 +68,8 @@ std::string withMessageName(std::string text, const std::map<EventId, std::strin
         ? std::get_if<scenario::MessageAction>(std::get_if<scenario::Act>(&line->doing))
         : nullptr;
     const auto name = act != nullptr ? names.find(act->message) : names.end();
-    if (name != names.end() && !name->second.empty() && act->verb != scenario::MessageVerb::Pick) {
+    if (act != nullptr && name != names.end() && !name->second.empty()
+        && act->verb != scenario::MessageVerb::Pick) {
         const auto number = fmt::format("#{}", act->message.value);
         text.replace(text.find(number), number.size(), name->second);
     }

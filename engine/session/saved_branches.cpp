@@ -86,9 +86,9 @@ Result<void> runToSavedEnd(RestoredBranch& branch, const RestoredBranch* parent,
     auto past = parent != nullptr && branch.saved.forkedAt <= end
         ? commonPast(*parent->course, branch.saved.forkedAt, acts)
         : nullptr;
-    branch.course = past ? std::make_unique<Course>(parent->course->view(), std::move(past),
-                                                    "branch of " + parent->saved.name)
-                         : std::make_unique<Course>(branch.plan);
+    branch.course = parent != nullptr && past ? std::make_unique<Course>(
+                        parent->course->view(), std::move(past), "branch of " + parent->saved.name)
+                                              : std::make_unique<Course>(branch.plan);
     auto& course = *branch.course;
     const auto count = acts.size();
     course.setInterventions(std::move(acts));

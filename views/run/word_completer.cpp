@@ -25,8 +25,8 @@ WordCompleter::WordCompleter(QLineEdit& field, const RunView& run, query::Scope 
             }
         }
         // People type small letters: "lea" means leader before LeadershipTransferred.
-        std::ranges::stable_partition(words,
-                                      [](const QString& word) { return !word[0].isUpper(); });
+        std::stable_partition(words.begin(), words.end(),
+                              [](const QString& word) { return !word[0].isUpper(); });
         m_words.setStringList(words);
     };
     learn();

@@ -65,8 +65,8 @@ std::vector<session::Branch> UnsavedWork::branches(const run::RunView& run) cons
         return found != m_recorded.end() && found->second.notes == notesOf(branch)
             && (onlyRan || found->second.events == branch.events);
     });
-    std::ranges::stable_partition(unsaved,
-                                  [&](const auto& each) { return each.id == snapshot.current; });
+    std::stable_partition(unsaved.begin(), unsaved.end(),
+                          [&](const auto& each) { return each.id == snapshot.current; });
     return unsaved;
 }
 

@@ -257,9 +257,9 @@ TEST_F(ValuesTest, EvaluationErrorNamesValueAndPlace)
               "fails: expected a number for '>=', found \"hello\" in n1.texts.other")
         << "and is not true because its opposite is not";
     EXPECT_EQ(ask("n1.number == 4 and n1.texts.other < 9", nodes), "no") << "it is not asked";
-    Everything long_;
-    long_.texts["other"] = "two\n" + std::string(100'000, 'x');
-    const auto said = ask("n1.texts.other < 9", Nodes({long_}));
+    Everything lengthy;
+    lengthy.texts["other"] = "two\n" + std::string(100'000, 'x');
+    const auto said = ask("n1.texts.other < 9", Nodes({lengthy}));
     EXPECT_LT(said.size(), 200U);
     EXPECT_THAT(said, testing::HasSubstr("found \"two\\nxxx"));
     EXPECT_THAT(said, testing::HasSubstr("x\"… in n1.texts.other"));

@@ -244,19 +244,22 @@ void RunView::ask()
                              : m_shown.wanted;
     const auto branch = mine ? m_snapshot.current : m_fetches.front().branch;
     const auto generation = m_generation;
-    m_session->stateAt(branch, event, [this, mine, event, generation](session::StatePtr state) {
-        QMetaObject::invokeMethod(
-            this,
-            [this, mine, event, generation, state = std::move(state)] {
-                if (!m_snapshot.running && generation == m_generation) {
-                    poll(); // after an undo, the answer may be about another trace already
-                }
-                if (generation == m_generation) {
-                    answered(mine, event, state);
-                }
-            },
-            Qt::QueuedConnection);
-    });
+    const bool compares = mine && m_shown.haveState;
+    m_session->stateAt(
+        branch, event, [this, mine, compares, event, generation](session::StatePtr state) {
+            QMetaObject::invokeMethod(
+                this,
+                [this, mine, compares, event, generation, state = std::move(state)] {
+                    if (!m_snapshot.running && generation == m_generation) {
+                        poll(); // after an undo, the answer may be about another trace already
+                    }
+                    if (generation == m_generation) {
+                        // A state for comparison is older, and must not stand in for a new state().
+                        answered(mine, event, compares && !m_shown.haveState ? nullptr : state);
+                    }
+                },
+                Qt::QueuedConnection);
+        });
 }
 
 void RunView::fetch(session::BranchId branch, EventId event,

@@ -7,8 +7,6 @@ if(NOT CMAKE_SYSTEM_NAME STREQUAL "Linux")
     message(FATAL_ERROR "Lightcone needs Linux, but this is ${CMAKE_SYSTEM_NAME}.")
 endif()
 
-option(LIGHTCONE_WINDOW "Build the window (needs Qt 6)" ON)
-option(LIGHTCONE_TESTS "Build the tests (needs GoogleTest)" ON)
 option(LIGHTCONE_FUZZ "Build the fuzz targets with libFuzzer (needs clang)" OFF)
 option(LIGHTCONE_PCH "Use precompiled headers" ON)
 set(LIGHTCONE_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize= takes them")
@@ -16,10 +14,23 @@ set(LIGHTCONE_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize= takes them")
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/.cmake")
 include(toolchain)
 include(rooms)
+include(protocol)
 
 find_package(Threads REQUIRED)
-find_package(Boost 1.81 REQUIRED COMPONENTS json program_options)
+find_package(Boost 1.81 REQUIRED COMPONENTS json)
 find_package(fmt REQUIRED)
+set(LIGHTCONE_BASICS Threads::Threads Boost::headers Boost::json fmt::fmt)
+
+# Another project gets lightcone::engine and lightcone_add_protocol(), and nothing else.
+if(NOT PROJECT_IS_TOP_LEVEL)
+    add_subdirectory(engine)
+    return()
+endif()
+
+option(LIGHTCONE_WINDOW "Build the window (needs Qt 6)" ON)
+option(LIGHTCONE_TESTS "Build the tests (needs GoogleTest)" ON)
+
+find_package(Boost 1.81 REQUIRED COMPONENTS program_options)
 find_package(OpenSSL REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(zstd REQUIRED IMPORTED_TARGET libzstd)

@@ -1,13 +1,16 @@
-# A room is a folder, a namespace and a target at once. Sources are found by listing the
-# folder at each build, so a new file needs no edit here.
+# Sources are found by listing folders at each build, so a new file needs no edit here.
 
 include_guard(GLOBAL)
 
-# Sources of `folder` (relative to the project's root) into `result`.
-function(lightcone_sources result folder)
-    file(GLOB_RECURSE found CONFIGURE_DEPENDS
-         "${PROJECT_SOURCE_DIR}/${folder}/*.cpp" "${PROJECT_SOURCE_DIR}/${folder}/*.h")
-    set(${result} "${found}" PARENT_SCOPE)
+# Sources of the folders (relative to the project's root) into `result`.
+function(lightcone_sources result)
+    set(all "")
+    foreach(folder IN LISTS ARGN)
+        file(GLOB_RECURSE found CONFIGURE_DEPENDS
+             "${PROJECT_SOURCE_DIR}/${folder}/*.cpp" "${PROJECT_SOURCE_DIR}/${folder}/*.h")
+        list(APPEND all ${found})
+    endforeach()
+    set(${result} "${all}" PARENT_SCOPE)
 endfunction()
 
 # The sources that moc makes of the headers of `folder`, into `result`. moc is not shown what these
@@ -60,40 +63,60 @@ function(lightcone_add_pch side)
     endif()
 endfunction()
 
-# lightcone_room(NAME <target> FOLDER <folder> SIDE engine|views LIBRARIES <lower rooms…>)
-# A folder without a .cpp, or one that is still empty, becomes an interface target.
-function(lightcone_room)
-    cmake_parse_arguments(ARG "" "NAME;FOLDER;SIDE" "LIBRARIES" ${ARGN})
-    lightcone_sources(sources ${ARG_FOLDER})
-    if(sources MATCHES "\\.cpp(;|$)")
-        if(ARG_SIDE STREQUAL "views")
-            lightcone_moc(made ${ARG_FOLDER})
+# For code that is not hot: a release build compiles it in two thirds of the time.
+function(lightcone_optimise_less)
+    foreach(target IN LISTS ARGN)
+        if(TARGET ${target})
+            target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-Og>)
+        endif()
+    endforeach()
+endfunction()
+
+# lightcone_unit(NAME <target> TYPE OBJECT|STATIC|SHARED FOLDERS … [WITHOUT <folders>] [SIDE views]
+#                [LIBRARIES …])
+# Folders that a unity build compiles together, so that it instantiates their common templates once.
+function(lightcone_unit)
+    cmake_parse_arguments(ARG "" "NAME;TYPE;SIDE" "FOLDERS;WITHOUT;LIBRARIES" ${ARGN})
+    lightcone_sources(sources ${ARG_FOLDERS})
+    lightcone_sources(others ${ARG_WITHOUT})
+    list(REMOVE_ITEM sources "" ${others})
+    if(ARG_SIDE STREQUAL "views")
+        foreach(folder IN LISTS ARG_FOLDERS)
+            lightcone_moc(made ${folder})
             list(APPEND sources ${made})
-        endif()
-        add_library(${ARG_NAME} STATIC ${sources})
-        target_include_directories(${ARG_NAME} PUBLIC "${PROJECT_SOURCE_DIR}")
-        target_link_libraries(${ARG_NAME} PUBLIC ${ARG_LIBRARIES})
-        lightcone_use_pch(${ARG_NAME} ${ARG_SIDE})
-        # A fuzzer watches comparisons to guess keywords. That slows down rooms that parse nothing.
-        if(LIGHTCONE_FUZZ AND ARG_FOLDER MATCHES "^engine/(protocols/.*|sim|find|kv|node|measure)$")
-            target_compile_options(${ARG_NAME} PRIVATE
-                                   -fno-sanitize-coverage=trace-cmp,indirect-calls,stack-depth)
-        endif()
+        endforeach()
     else()
-        add_library(${ARG_NAME} INTERFACE)
-        target_include_directories(${ARG_NAME} INTERFACE "${PROJECT_SOURCE_DIR}")
-        target_link_libraries(${ARG_NAME} INTERFACE ${ARG_LIBRARIES})
+        set(ARG_SIDE engine)
+    endif()
+    add_library(${ARG_NAME} ${ARG_TYPE} ${sources})
+    set_target_properties(${ARG_NAME} PROPERTIES DEFINE_SYMBOL "")
+    target_include_directories(${ARG_NAME} PUBLIC "$<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>")
+    target_link_libraries(${ARG_NAME} PUBLIC ${LIGHTCONE_BASICS} ${ARG_LIBRARIES})
+    lightcone_use_pch(${ARG_NAME} ${ARG_SIDE})
+    # A fuzzer watches comparisons to guess keywords. That slows down rooms that parse nothing.
+    if(LIGHTCONE_FUZZ AND ARG_FOLDERS MATCHES "engine/(protocols|sim|find)")
+        target_compile_options(${ARG_NAME} PRIVATE
+                               -fno-sanitize-coverage=trace-cmp,indirect-calls,stack-depth)
     endif()
 endfunction()
 
+# Makes the target module_<name>, which publishes the library lightcone_<name> to the catalog. The
+# link appears in one step when the library is finished, so a running window never loads half a file.
+function(lightcone_publish name)
+    set(link "${LIGHTCONE_MODULE_FOLDER}/${name}.so")
+    add_custom_command(TARGET lightcone_${name} PRE_LINK VERBATIM
+                       COMMAND "${CMAKE_COMMAND}" -E rm -f "${link}")
+    add_custom_command(OUTPUT "${link}" DEPENDS lightcone_${name} VERBATIM COMMENT "Publishing ${name}"
+                       COMMAND "${CMAKE_COMMAND}" -E create_symlink
+                               "../$<TARGET_FILE_NAME:lightcone_${name}>" "${link}")
+    add_custom_target(module_${name} ALL DEPENDS "${link}")
+    set_property(GLOBAL APPEND PROPERTY LIGHTCONE_MODULES ${name})
+endfunction()
+
 # lightcone_program(NAME <program> FOLDER <folder> SIDE engine|views LIBRARIES …)
-# The program exists as soon as its folder has a .cpp.
 function(lightcone_program)
     cmake_parse_arguments(ARG "" "NAME;FOLDER;SIDE" "LIBRARIES" ${ARGN})
     lightcone_sources(sources ${ARG_FOLDER})
-    if(NOT sources MATCHES "\\.cpp(;|$)")
-        return()
-    endif()
     add_executable(${ARG_NAME} ${sources})
     target_include_directories(${ARG_NAME} PRIVATE "${PROJECT_SOURCE_DIR}")
     target_compile_definitions(${ARG_NAME} PRIVATE

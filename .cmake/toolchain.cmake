@@ -4,8 +4,15 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
+set(CMAKE_LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/lib")
+set(LIGHTCONE_MODULE_FOLDER "${CMAKE_LIBRARY_OUTPUT_DIRECTORY}/modules")
+set(CMAKE_BUILD_RPATH_USE_ORIGIN ON)
 
-if(NOT CMAKE_BUILD_TYPE)
+if(NOT PROJECT_IS_TOP_LEVEL)
+    set(CMAKE_UNITY_BUILD ON)
+    set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
+    add_compile_options($<$<CONFIG:>:-O2>)
+elseif(NOT CMAKE_BUILD_TYPE)
     set(CMAKE_BUILD_TYPE Release CACHE STRING "" FORCE)
 endif()
 # Assertions stay on in every build: no build type defines NDEBUG.
@@ -15,6 +22,11 @@ string(REPLACE "-DNDEBUG" "" CMAKE_CXX_FLAGS_RELWITHDEBINFO "${CMAKE_CXX_FLAGS_R
 # A run is the same bit for bit on every machine and build type, so no fused multiply-add
 # where one compiler would and another would not.
 add_compile_options(-Wall -Wextra -Wpedantic -ffp-contract=off)
+
+# A library calls its own functions directly, and never a program's less optimised copy of them.
+# All code is position-independent, so that libraries and programs share precompiled headers.
+add_compile_options(-fPIC -fno-semantic-interposition -fvisibility-inlines-hidden)
+string(APPEND CMAKE_SHARED_LINKER_FLAGS " -Wl,-Bsymbolic-functions")
 
 # GCC 14 reports reads of a std::optional that the code has just tested. Older ones keep the check.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 14)

@@ -23,13 +23,15 @@ set_target_properties(lightcone_version PROPERTIES UNITY_BUILD OFF)
 add_dependencies(lightcone_version lightcone_commit)
 
 lightcone_program(NAME lightcone-cli FOLDER app/cli SIDE engine
-                  LIBRARIES lightcone_allocator lightcone_catalog lightcone_find lightcone_foreign
-                            lightcone_version Boost::program_options)
+                  LIBRARIES lightcone_allocator lightcone_modules lightcone_find lightcone_hosting
+                            lightcone_cluster lightcone_version Boost::program_options)
 lightcone_program(NAME lightcone-node FOLDER app/node SIDE engine
-                  LIBRARIES lightcone_allocator lightcone_catalog lightcone_live PkgConfig::spdlog
+                  LIBRARIES lightcone_allocator lightcone_catalog lightcone_cluster PkgConfig::spdlog
                             lightcone_version Boost::program_options)
+lightcone_optimise_less(lightcone-node)
+# The window waits for no module. The target `programs` builds them all.
 if(LIGHTCONE_WINDOW)
     lightcone_program(NAME lightcone FOLDER app/desktop SIDE views
-                      LIBRARIES lightcone_catalog lightcone_resources lightcone_views_window
-                                lightcone_version)
+                      LIBRARIES lightcone_resources lightcone_views_window lightcone_version)
+    lightcone_optimise_less(lightcone)
 endif()

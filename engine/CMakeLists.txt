@@ -1,76 +1,92 @@
-# The floors, from the ground. A room links rooms on lower floors and nothing else.
+# Two shared libraries, and the modules that stand on them. See README.md.
 
 set(LIGHTCONE_ENGINE_HEADERS
-    <algorithm> <array> <chrono> <compare> <cstdint> <deque> <functional> <map> <memory> <optional>
-    <set> <span> <string> <string_view> <tuple> <unordered_map> <utility> <variant> <vector>
-    <fmt/format.h> <boost/describe.hpp> <boost/mp11.hpp> <boost/json.hpp>)
+    <algorithm> <array> <chrono> <compare> <cstdint> <deque> <filesystem> <functional> <map> <memory>
+    <optional> <set> <span> <string> <string_view> <tuple> <unordered_map> <utility> <variant> <vector>
+    <fmt/format.h> <boost/container/flat_map.hpp> <boost/container/flat_set.hpp> <boost/describe.hpp>
+    <boost/mp11.hpp> <boost/json.hpp>)
 set(LIGHTCONE_ENGINE_HEADERS "${LIGHTCONE_ENGINE_HEADERS}" PARENT_SCOPE)
 lightcone_add_pch(engine HEADERS ${LIGHTCONE_ENGINE_HEADERS}
-                  LIBRARIES Boost::headers Boost::json fmt::fmt)
+                  HOUSE engine/node/protocol.h engine/describe/described.h
+                  LIBRARIES ${LIGHTCONE_BASICS})
 
-set(ground Threads::Threads Boost::headers Boost::json fmt::fmt)
-lightcone_room(NAME lightcone_core     FOLDER engine/core     SIDE engine LIBRARIES ${ground})
-lightcone_room(NAME lightcone_describe FOLDER engine/describe SIDE engine LIBRARIES lightcone_core)
-lightcone_room(NAME lightcone_language FOLDER engine/language SIDE engine LIBRARIES lightcone_core)
-lightcone_room(NAME lightcone_kv       FOLDER engine/kv       SIDE engine LIBRARIES lightcone_describe)
-lightcone_room(NAME lightcone_node     FOLDER engine/node     SIDE engine
-               LIBRARIES lightcone_kv lightcone_language)
-lightcone_room(NAME lightcone_trace    FOLDER engine/trace    SIDE engine
-               LIBRARIES lightcone_node PkgConfig::zstd ZLIB::ZLIB)
-lightcone_room(NAME lightcone_faults FOLDER engine/faults SIDE engine
-               LIBRARIES lightcone_trace)
-foreach(room query check sim picture measure)
-    lightcone_room(NAME lightcone_${room} FOLDER engine/${room} SIDE engine
-                   LIBRARIES lightcone_faults)
+# What a protocol stands on. A module fits if it was built with the same of these headers.
+set(open core describe language kv node)
+list(TRANSFORM open PREPEND engine/)
+lightcone_sources(headers ${open})
+list(FILTER headers INCLUDE REGEX "\\.h$")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${headers})
+set(hash "")
+foreach(header IN LISTS headers)
+    file(SHA256 "${header}" one)
+    string(SHA256 hash "${hash}${one}")
 endforeach()
-lightcone_room(NAME lightcone_live FOLDER engine/live SIDE engine
-               LIBRARIES lightcone_faults OpenSSL::SSL OpenSSL::Crypto PkgConfig::tomlplusplus)
-# Asio is compiled once, in engine/live/asio.cpp, for whoever stands on this room.
-target_compile_definitions(lightcone_live PUBLIC BOOST_ASIO_SEPARATE_COMPILATION)
-lightcone_room(NAME lightcone_lesson FOLDER engine/lesson SIDE engine LIBRARIES lightcone_query)
-lightcone_room(NAME lightcone_scenario FOLDER engine/scenario SIDE engine
-               LIBRARIES lightcone_query lightcone_sim lightcone_live)
-lightcone_room(NAME lightcone_mirror FOLDER engine/mirror SIDE engine
-               LIBRARIES lightcone_scenario lightcone_check)
-lightcone_room(NAME lightcone_foreign FOLDER engine/foreign SIDE engine
-               LIBRARIES lightcone_scenario lightcone_check)
-lightcone_room(NAME lightcone_session FOLDER engine/session SIDE engine
-               LIBRARIES lightcone_mirror lightcone_foreign lightcone_lesson lightcone_picture
-                         lightcone_measure)
-lightcone_room(NAME lightcone_find FOLDER engine/find SIDE engine LIBRARIES lightcone_session)
+file(CONFIGURE OUTPUT headers_hash.cpp @ONLY CONTENT [[
+namespace lightcone::modules {
+const char* headersHash() { return "@hash@"; }
+}
+]])
+lightcone_unit(NAME lightcone_engine TYPE SHARED FOLDERS ${open} engine/modules
+               LIBRARIES ${CMAKE_DL_LIBS})
+add_library(lightcone::engine ALIAS lightcone_engine)
+target_sources(lightcone_engine PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/headers_hash.cpp"
+               PUBLIC FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR}" FILES ${headers})
+target_compile_features(lightcone_engine PUBLIC cxx_std_20)
+target_compile_options(lightcone_engine INTERFACE -ffp-contract=off)
+set_target_properties(lightcone_engine PROPERTIES EXPORT_NAME engine LIGHTCONE_HEADERS_HASH ${hash}
+                      EXPORT_PROPERTIES LIGHTCONE_HEADERS_HASH)
+if(NOT PROJECT_IS_TOP_LEVEL)
+    return()
+endif()
 
-# The catalog: a folder under engine/protocols with a protocol.cpp is a protocol. The table is
-# generated because a linker drops objects that only register themselves.
+# What the first window needs: traces, the simulator, questions, pictures and sessions.
+lightcone_unit(NAME lightcone_trace TYPE OBJECT FOLDERS engine/trace
+               LIBRARIES PkgConfig::zstd ZLIB::ZLIB)
+lightcone_unit(NAME lightcone_simulation TYPE OBJECT
+               FOLDERS engine/faults engine/sim engine/session/runner)
+lightcone_unit(NAME lightcone_questions TYPE OBJECT FOLDERS engine/query engine/check engine/measure)
+lightcone_unit(NAME lightcone_picture TYPE OBJECT FOLDERS engine/picture)
+lightcone_unit(NAME lightcone_session TYPE OBJECT FOLDERS engine/scenario engine/lesson engine/session
+               WITHOUT engine/session/runner)
+lightcone_optimise_less(lightcone_session)
+add_library(lightcone_runs SHARED)
+target_link_libraries(lightcone_runs PUBLIC lightcone_engine
+                      PRIVATE lightcone_trace lightcone_simulation lightcone_questions
+                              lightcone_picture lightcone_session)
+
+# A folder under engine/protocols with a protocol.cpp is a protocol. Who links lightcone_catalog gets
+# them all built.
+add_library(lightcone_catalog INTERFACE)
 file(GLOB protocolFiles CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/protocols/*/protocol.cpp")
-set(lightcone_protocols "")
-set(declarations "")
-set(entries "")
 foreach(file IN LISTS protocolFiles)
     cmake_path(GET file PARENT_PATH folder)
     cmake_path(GET folder FILENAME name)
-    list(APPEND lightcone_protocols ${name})
-    lightcone_room(NAME lightcone_protocol_${name} FOLDER engine/protocols/${name} SIDE engine
-                   LIBRARIES lightcone_node)
-    string(APPEND declarations
-           "namespace lightcone::protocols::${name} {\nconst node::Protocol& protocol();\n}\n")
-    string(APPEND entries "        &protocols::${name}::protocol(),\n")
+    lightcone_unit(NAME lightcone_protocol_${name} TYPE SHARED FOLDERS engine/protocols/${name})
+    lightcone_add_entry(lightcone_protocol_${name} ${name} "")
+    lightcone_publish(protocol_${name})
+    add_dependencies(lightcone_catalog module_protocol_${name})
+    set_property(GLOBAL APPEND PROPERTY LIGHTCONE_PROTOCOLS ${name})
 endforeach()
 
-file(GLOB catalogHeader CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/node/catalog.h")
-if(catalogHeader)
-    list(LENGTH lightcone_protocols count)
-    configure_file("${PROJECT_SOURCE_DIR}/.cmake/catalog.cpp.in"
-                   "${CMAKE_CURRENT_BINARY_DIR}/catalog.cpp" @ONLY)
-    # Objects, not an archive: whoever links it gets the table whatever the order.
-    add_library(lightcone_catalog OBJECT "${CMAKE_CURRENT_BINARY_DIR}/catalog.cpp")
-    lightcone_use_pch(lightcone_catalog engine)
-    set(visibility PUBLIC)
-else()
-    add_library(lightcone_catalog INTERFACE)
-    set(visibility INTERFACE)
-endif()
-target_link_libraries(lightcone_catalog ${visibility} lightcone_node)
-foreach(name IN LISTS lightcone_protocols)
-    target_link_libraries(lightcone_catalog ${visibility} lightcone_protocol_${name})
+lightcone_unit(NAME lightcone_process TYPE STATIC FOLDERS engine/process LIBRARIES lightcone_engine)
+lightcone_unit(NAME lightcone_find TYPE SHARED FOLDERS engine/find LIBRARIES lightcone_runs)
+lightcone_unit(NAME lightcone_hosting TYPE SHARED FOLDERS engine/hosting
+               LIBRARIES lightcone_runs lightcone_process)
+lightcone_unit(NAME lightcone_cluster TYPE SHARED FOLDERS engine/cluster
+               LIBRARIES lightcone_runs lightcone_process OpenSSL::SSL OpenSSL::Crypto
+                         PkgConfig::tomlplusplus)
+# Asio is compiled once, in engine/cluster/transport/asio.cpp, for whoever stands on this module.
+target_compile_definitions(lightcone_cluster PUBLIC BOOST_ASIO_SEPARATE_COMPILATION)
+add_library(lightcone_modules INTERFACE)
+target_link_libraries(lightcone_modules INTERFACE lightcone_catalog)
+foreach(name find hosting cluster)
+    lightcone_publish(${name})
+    add_dependencies(lightcone_modules module_${name})
+    # These modules have no mark that says whether they fit, so they go when their ground changes.
+    add_custom_command(TARGET lightcone_runs PRE_LINK VERBATIM
+                       COMMAND "${CMAKE_COMMAND}" -E rm -f "${LIGHTCONE_MODULE_FOLDER}/${name}.so")
 endforeach()
-set_property(GLOBAL PROPERTY LIGHTCONE_PROTOCOLS "${lightcone_protocols}")
+
+get_property(modules GLOBAL PROPERTY LIGHTCONE_MODULES)
+list(JOIN modules "\n" modules)
+file(CONFIGURE OUTPUT "${LIGHTCONE_MODULE_FOLDER}/list.txt" CONTENT "${modules}\n")

@@ -1,4 +1,4 @@
-# The views: a folder a view, a target each. The theme is below all, the window above all.
+# The views: a folder for each. The theme is below all, the window above all.
 
 # What several views use; the headers that hold all of Qt take three times as long.
 set(LIGHTCONE_VIEWS_HEADERS
@@ -12,20 +12,18 @@ set(LIGHTCONE_VIEWS_HEADERS
 set(LIGHTCONE_VIEWS_HEADERS "${LIGHTCONE_VIEWS_HEADERS}" PARENT_SCOPE)
 lightcone_add_pch(views HEADERS ${LIGHTCONE_VIEWS_HEADERS}
                   HOUSE engine/session/session.h views/run/run_view.h views/theme/theme.h
-                  LIBRARIES lightcone_session Qt6::Widgets Qt6::Svg)
+                  LIBRARIES ${LIGHTCONE_BASICS} Qt6::Widgets Qt6::Svg)
 
-set(below lightcone_session Qt6::Widgets Qt6::Svg)
-lightcone_room(NAME lightcone_views_theme FOLDER views/theme SIDE views LIBRARIES ${below})
-# What several views share besides the cursor: the run that is being watched.
-lightcone_room(NAME lightcone_views_run FOLDER views/run SIDE views
-               LIBRARIES lightcone_views_theme)
-set(all lightcone_views_run)
-foreach(view topology timeline inspector events operations library connect export lesson start)
-    lightcone_room(NAME lightcone_views_${view} FOLDER views/${view} SIDE views
-                   LIBRARIES lightcone_views_run)
-    list(APPEND all lightcone_views_${view})
-endforeach()
-lightcone_room(NAME lightcone_views_charts FOLDER views/charts SIDE views
-               LIBRARIES lightcone_views_run Qt6::Charts)
-lightcone_room(NAME lightcone_views_window FOLDER views/window SIDE views
-               LIBRARIES ${all} lightcone_views_charts lightcone_find)
+# The engine lays the pictures out and Qt paints them, so little time is spent here.
+set(pictures theme run topology timeline charts)
+set(panels inspector events operations library connect export lesson start)
+list(TRANSFORM pictures PREPEND views/)
+list(TRANSFORM panels PREPEND views/)
+lightcone_unit(NAME lightcone_views_pictures TYPE STATIC SIDE views FOLDERS ${pictures}
+               LIBRARIES lightcone_runs Qt6::Widgets Qt6::Svg Qt6::Charts)
+lightcone_unit(NAME lightcone_views_panels TYPE STATIC SIDE views FOLDERS ${panels}
+               LIBRARIES lightcone_views_pictures)
+lightcone_unit(NAME lightcone_views_window TYPE STATIC SIDE views FOLDERS views/window
+               LIBRARIES lightcone_views_panels)
+lightcone_optimise_less(lightcone_views_pch lightcone_views_pictures lightcone_views_panels
+                        lightcone_views_window)

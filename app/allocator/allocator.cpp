@@ -1,7 +1,7 @@
 // The command line and the node allocate with mimalloc: searches and Raft's leader make many small
 // objects. Debian builds it as C, where a failed `new` ends the program. These operators throw.
 
-#include "engine/live/free_pacer.h"
+#include "engine/core/free_pacer.h"
 
 #include <cstddef>
 #include <mimalloc.h>
@@ -11,7 +11,7 @@ namespace {
 
 void release(void* memory)
 {
-    lightcone::live::FreePacer::countFree();
+    lightcone::FreePacer::countFree();
     mi_free(memory);
 }
 

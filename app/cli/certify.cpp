@@ -1,5 +1,5 @@
 #include "app/cli/arguments.h"
-#include "engine/live/cluster_folders.h"
+#include "engine/cluster/admin/cluster_folders.h"
 
 #include <boost/program_options/value_semantic.hpp>
 
@@ -23,9 +23,9 @@ int certifyCluster(const Words& arguments)
     if (given.list("dir").size() != 1) {
         return complain("certify", fail("expected the directory that 'lightcone-node init' wrote"));
     }
-    live::Validity validity;
+    cluster::Validity validity;
     validity.until = std::chrono::days(days);
-    const auto files = live::renewCertificates(given.list("dir").front(), validity);
+    const auto files = cluster::renewCertificates(given.list("dir").front(), validity);
     if (!files) {
         return complain("certify", files.error());
     }

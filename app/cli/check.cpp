@@ -31,7 +31,7 @@ constexpr std::string_view defaultMemory = "1GB";
 /// Which order of a history file counts.
 enum class CountedOrder : std::uint8_t { Both, Lines, Time };
 
-struct CheckWish
+struct CheckOptions
 {
     CountedOrder order = CountedOrder::Both;
     std::optional<checking::Model> model{};
@@ -82,7 +82,7 @@ int worseOf(int one, int other)
 
 /// The --initial options that make an impossible history linearizable; empty if there are none.
 std::string initialsFor(CheckInput& input, checking::Model model,
-                        const checking::Patience& patience, const Judgement& judgement)
+                        const checking::SearchLimits& limits, const Judgement& judgement)
 {
     std::set<checking::Datum> values;
     std::vector<std::string> single;
@@ -99,7 +99,7 @@ std::string initialsFor(CheckInput& input, checking::Model model,
         auto& history = input.history;
         const auto before = history.initial();
         history.setInitial(*values.begin());
-        const auto again = checking::judge(history, model, patience);
+        const auto again = checking::judge(history, model, limits);
         history.setInitial(before);
         if (again && again->finding == Finding::Linearizable) {
             return initialOption({}, *values.begin());
@@ -110,26 +110,26 @@ std::string initialsFor(CheckInput& input, checking::Model model,
 
 /// Sets the memory of a search, and returns it in words. The default leaves room in a small
 /// container, so that the search gives up before the system ends it.
-std::string allowMemory(const CheckWish& wish, checking::Patience& patience)
+std::string allowMemory(const CheckOptions& wanted, checking::SearchLimits& limits)
 {
-    patience.memory = wish.memoryBytes;
-    if (!wish.memory.empty()) {
-        return wish.memory;
+    limits.memory = wanted.memoryBytes;
+    if (!wanted.memory.empty()) {
+        return wanted.memory;
     }
     const auto left = session::memoryLeft();
-    if (!left || *left / 2 >= wish.memoryBytes) {
+    if (!left || *left / 2 >= wanted.memoryBytes) {
         return std::string(defaultMemory);
     }
     constexpr std::size_t megabyte = 1'000'000;
     const auto megabytes = std::max<std::size_t>(*left / 2 / megabyte, 1);
-    patience.memory = megabytes * megabyte;
+    limits.memory = megabytes * megabyte;
     return fmt::format("{}MB", megabytes);
 }
 
 /// Where times and lines disagree, judges by the times too. The error says that the verdict depends
 /// on the order. A violation stands if only the delays of a recorder speak against it.
-Result<void> compareOrders(CheckReport& report, const CheckWish& wish,
-                           const checking::Patience& patience)
+Result<void> compareOrders(CheckReport& report, const CheckOptions& wanted,
+                           const checking::SearchLimits& limits)
 {
     const auto& input = report.input;
     const auto disagreement = checking::disagreementOf(input.history, input.times);
@@ -144,8 +144,8 @@ Result<void> compareOrders(CheckReport& report, const CheckWish& wish,
         return {};
     }
     auto timed = checking::inTimeOrder(input.history, input.times);
-    const auto set = setInitials(timed, wish.initials);
-    auto byTime = set ? checking::judge(timed, report.model, patience) : set.error();
+    const auto set = setInitials(timed, wanted.initials);
+    auto byTime = set ? checking::judge(timed, report.model, limits) : set.error();
     if (!byTime) {
         return byTime.error();
     }
@@ -166,7 +166,7 @@ Result<void> compareOrders(CheckReport& report, const CheckWish& wish,
 }
 
 /// Checks one file and prints the result.
-int checkOne(const std::string& path, const CheckWish& wish, JsonStream& json)
+int checkOne(const std::string& path, const CheckOptions& wanted, JsonStream& json)
 {
     auto input = openCheckInput(path);
     if (!input) {
@@ -184,82 +184,83 @@ int checkOne(const std::string& path, const CheckWish& wish, JsonStream& json)
     if (const auto why = checking::whyNothingToJudge(input->history)) {
         return refuse(fail(*why));
     }
-    if (wish.order == CountedOrder::Time && !input->trace) {
+    if (wanted.order == CountedOrder::Time && !input->trace) {
         if (std::ranges::all_of(input->times, [](auto each) { return std::isnan(each.ended); })) {
             return refuse(fail("expected operations with a :time for --order time, found none"));
         }
         input->history = checking::inTimeOrder(input->history, std::move(input->times));
     }
-    if (const auto set = setInitials(input->history, wish.initials); !set) {
+    if (const auto set = setInitials(input->history, wanted.initials); !set) {
         return refuse(set.error());
     }
-    const auto model = wish.model.value_or(checking::modelFor(input->history));
+    const auto model = wanted.model.value_or(checking::modelFor(input->history));
     const auto deadline = Clock::now()
-        + std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(wish.seconds));
-    checking::Patience patience;
-    patience.stop = [&] { return Clock::now() >= deadline; };
-    const auto memory = allowMemory(wish, patience);
-    auto judgement = checking::judge(input->history, model, patience);
+        + std::chrono::duration_cast<Clock::duration>(
+                              std::chrono::duration<double>(wanted.seconds));
+    checking::SearchLimits limits;
+    limits.stop = [&] { return Clock::now() >= deadline; };
+    const auto memory = allowMemory(wanted, limits);
+    auto judgement = checking::judge(input->history, model, limits);
     if (!judgement) {
         return refuse(judgement.error());
     }
     CheckReport report{*input, model, std::move(*judgement), memory};
-    if (wish.order == CountedOrder::Both) {
-        if (const auto compared = compareOrders(report, wish, patience); !compared) {
+    if (wanted.order == CountedOrder::Both) {
+        if (const auto compared = compareOrders(report, wanted, limits); !compared) {
             return refuse(compared.error());
         }
     }
     if (report.judgement.finding == Finding::Impossible) {
-        checking::findStarts(input->history, model, patience, report.judgement);
-        report.initials = initialsFor(*input, model, patience, report.judgement);
+        checking::findStarts(input->history, model, limits, report.judgement);
+        report.initials = initialsFor(*input, model, limits, report.judgement);
     }
-    if (wish.json) {
+    if (wanted.json) {
         writeJson(report, json);
     } else {
-        std::cout << (wish.several ? path + ": " : "");
+        std::cout << (wanted.several ? path + ": " : "");
         print(report);
     }
     return input->damaged ? wrong : statusOf(report.judgement.finding);
 }
 
-Result<CheckWish> checkWishOf(const Options& given)
+Result<CheckOptions> checkOptionsOf(const Options& given)
 {
-    CheckWish wish;
-    wish.json = given.has("json");
-    wish.initials = given.list("initial");
-    wish.several = given.list("file").size() > 1;
+    CheckOptions wanted;
+    wanted.json = given.has("json");
+    wanted.initials = given.list("initial");
+    wanted.several = given.list("file").size() > 1;
     if (given.list("file").empty()) {
         return fail("expected one file or more (.lightcone traces, .scenario files or histories)");
     }
     if (given.has("timeout")) {
-        wish.seconds = given.get<double>("timeout");
+        wanted.seconds = given.get<double>("timeout");
     }
-    if (!(wish.seconds > 0 && wish.seconds <= 1e6)) {
+    if (!(wanted.seconds > 0 && wanted.seconds <= 1e6)) {
         return fail("expected --timeout with seconds above 0, at most 1000000");
     }
     if (given.has("memory")) {
-        wish.memory = given.get<std::string>("memory");
+        wanted.memory = given.get<std::string>("memory");
     }
-    const auto bytes = bytesOf(given.has("memory") ? wish.memory : std::string(defaultMemory));
+    const auto bytes = bytesOf(given.has("memory") ? wanted.memory : std::string(defaultMemory));
     if (!bytes) {
         return bytes.error();
     }
-    wish.memoryBytes = *bytes;
+    wanted.memoryBytes = *bytes;
     if (given.has("order")) {
         const auto name = given.get<std::string>("order");
         if (name != "lines" && name != "time") {
             return fail("expected --order lines or time, found '" + name + "'");
         }
-        wish.order = name == "time" ? CountedOrder::Time : CountedOrder::Lines;
+        wanted.order = name == "time" ? CountedOrder::Time : CountedOrder::Lines;
     }
     if (given.has("model")) {
         const auto name = given.get<std::string>("model");
-        wish.model = checking::modelOf(name);
-        if (!wish.model) {
+        wanted.model = checking::modelOf(name);
+        if (!wanted.model) {
             return fail("expected --model " + checking::modelNames() + ", found '" + name + "'");
         }
     }
-    return wish;
+    return wanted;
 }
 
 } // namespace
@@ -286,19 +287,19 @@ int checkHistory(const Words& arguments)
     if (const auto status = given.parse(arguments)) {
         return *status;
     }
-    const auto wish = checkWishOf(given);
-    if (!wish) {
-        return complain("check", wish.error());
+    const auto wanted = checkOptionsOf(given);
+    if (!wanted) {
+        return complain("check", wanted.error());
     }
     JsonStream json(std::cout);
-    if (wish->json && wish->several) {
+    if (wanted->json && wanted->several) {
         json.begin('[');
     }
     int status = fine;
     for (const auto& path : given.list("file")) {
-        status = worseOf(status, checkOne(path, *wish, json));
+        status = worseOf(status, checkOne(path, *wanted, json));
     }
-    if (wish->json && wish->several) {
+    if (wanted->json && wanted->several) {
         json.end();
     }
     return status;

@@ -1,8 +1,8 @@
 #include "app/cli/check_input.h"
 
 #include "app/cli/load.h"
-#include "engine/check/edn.h"
-#include "engine/check/jepsen.h"
+#include "engine/check/jepsen/edn.h"
+#include "engine/check/jepsen/jepsen.h"
 #include "engine/check/linearizability.h"
 #include "engine/check/trace_history.h"
 #include "engine/trace/formats/blocks.h"

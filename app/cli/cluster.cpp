@@ -1,9 +1,9 @@
 #include "app/cli/cluster.h"
 
+#include "engine/cluster/admin/cluster_file.h"
+#include "engine/cluster/admin/explorer.h"
+#include "engine/cluster/transport/tls.h"
 #include "engine/describe/words.h"
-#include "engine/live/cluster_file.h"
-#include "engine/live/explorer.h"
-#include "engine/live/tls.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/binding.h"
 
@@ -34,7 +34,7 @@ void addClusterOptions(Options& given)
 namespace {
 
 /// Options override the cluster file.
-Result<live::TlsPtr> tlsOf(const Options& given, live::TlsFiles files)
+Result<cluster::TlsPtr> tlsOf(const Options& given, cluster::TlsFiles files)
 {
     const std::string authority = given.has("authority") ? "authority" : "ca";
     const auto count = given.has(authority) + given.has("certificate") + given.has("key");
@@ -45,15 +45,15 @@ Result<live::TlsPtr> tlsOf(const Options& given, live::TlsFiles files)
         files = {given.get<std::string>(authority), given.get<std::string>("certificate"),
                  given.get<std::string>("key")};
     }
-    return files.given() ? live::openTls(files) : Result<live::TlsPtr>(live::TlsPtr());
+    return files.given() ? cluster::openTls(files) : Result<cluster::TlsPtr>(cluster::TlsPtr());
 }
 
-Result<std::vector<live::Address>> addressesOf(std::string_view list)
+Result<std::vector<cluster::Address>> addressesOf(std::string_view list)
 {
-    std::vector<live::Address> addresses;
+    std::vector<cluster::Address> addresses;
     while (!list.empty()) {
         const auto comma = list.find(',');
-        auto address = live::parseAddress(list.substr(0, comma));
+        auto address = cluster::parseAddress(list.substr(0, comma));
         if (!address) {
             return address.error();
         }
@@ -74,15 +74,15 @@ bool isFile(const std::string& where)
 
 } // namespace
 
-Result<live::ClientPlan> clusterOf(const Options& given, const std::string& where)
+Result<cluster::ClientPlan> clusterOf(const Options& given, const std::string& where)
 {
-    live::ClientPlan plan;
+    cluster::ClientPlan plan;
     plan.software = "lightcone-cli " LIGHTCONE_VERSION;
     plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
-    live::TlsFiles tlsFiles;
+    cluster::TlsFiles tlsFiles;
     std::string addresses = where;
     if (isFile(where)) {
-        auto file = live::readClusterFile(where);
+        auto file = cluster::readClusterFile(where);
         if (!file) {
             return file.error();
         }
@@ -121,17 +121,17 @@ Result<live::ClientPlan> clusterOf(const Options& given, const std::string& wher
     return plan;
 }
 
-Result<live::AdminPlan> adminOf(const Options& given, const std::string& where,
-                                const live::ClientPlan& client)
+Result<cluster::AdminPlan> adminOf(const Options& given, const std::string& where,
+                                   const cluster::ClientPlan& client)
 {
-    live::AdminPlan plan;
+    cluster::AdminPlan plan;
     plan.tls = client.tls;
     plan.patience = 4 * client.settings.timeout; // connection, TLS, greeting and question
-    plan.hello = live::explorersHello(client.software, client.cluster, {});
+    plan.hello = cluster::explorersHello(client.software, client.cluster, {});
     plan.hello.protocol = client.protocol;
     plan.hello.belongs.clusterId = client.clusterId;
     if (isFile(where)) {
-        const auto file = live::readClusterFile(where);
+        const auto file = cluster::readClusterFile(where);
         if (!file) {
             return file.error();
         }
@@ -145,7 +145,7 @@ Result<live::AdminPlan> adminOf(const Options& given, const std::string& where,
         }
     }
     if (given.has("token-file")) {
-        const auto token = live::readTokenFile(given.get<std::string>("token-file"));
+        const auto token = cluster::readTokenFile(given.get<std::string>("token-file"));
         if (!token) {
             return token.error();
         }
@@ -163,8 +163,9 @@ Words filesOfCluster(const Options& given, const std::string& where)
         }
     }
     std::error_code ignored; // a pipe can be read only once
-    const auto file =
-        std::filesystem::is_regular_file(where, ignored) ? live::TomlFile::read(where) : fail({});
+    const auto file = std::filesystem::is_regular_file(where, ignored)
+        ? cluster::TomlFile::read(where)
+        : fail({});
     if (!file) {
         return files;
     }
@@ -172,14 +173,14 @@ Words filesOfCluster(const Options& given, const std::string& where)
     if (const auto token = root.text("token_file"); token && *token) {
         files.push_back(file->pathOf((*token)->value));
     }
-    if (const auto tls = live::readTlsFiles(root, *file)) {
+    if (const auto tls = cluster::readTlsFiles(root, *file)) {
         files.insert(files.end(), {tls->authority, tls->certificate, tls->key});
     }
     return files;
 }
 
-Result<live::Answered> execute(boost::asio::io_context& context, live::ClusterClient& cluster,
-                               const std::string& words)
+Result<cluster::Answered> execute(boost::asio::io_context& context, cluster::ClusterClient& cluster,
+                                  const std::string& words)
 {
     scenario::SourceText source;
     source.text = words;
@@ -195,10 +196,10 @@ Result<live::Answered> execute(boost::asio::io_context& context, live::ClusterCl
     return answered;
 }
 
-std::string whyNotDone(const live::Answered& answered)
+std::string whyNotDone(const cluster::Answered& answered)
 {
     const auto* refusal = node::payloadIf<node::Refusal>(answered.body.get());
-    return refusal != nullptr ? live::printable(refusal->reason) : "no node answered in time";
+    return refusal != nullptr ? cluster::printable(refusal->reason) : "no node answered in time";
 }
 
 Result<node::PayloadPtr> putRequest(const node::Protocol& protocol, const std::string& key,

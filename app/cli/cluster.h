@@ -1,11 +1,11 @@
 #pragma once
 
 #include "app/cli/arguments.h"
+#include "engine/cluster/admin/admin.h"
+#include "engine/cluster/client/client.h"
+#include "engine/cluster/client/waiting_client.h"
 #include "engine/core/error.h"
 #include "engine/describe/text.h"
-#include "engine/live/admin.h"
-#include "engine/live/client.h"
-#include "engine/live/waiting_client.h"
 
 #include <boost/asio/io_context.hpp>
 
@@ -18,18 +18,19 @@ namespace lightcone::cli {
 void addClusterOptions(Options&);
 
 /// The cluster's addresses: HOST:PORT[,HOST:PORT…], or a cluster file from `lightcone-node init`.
-Result<live::ClientPlan> clusterOf(const Options&, const std::string& where);
+Result<cluster::ClientPlan> clusterOf(const Options&, const std::string& where);
 
 /// The same cluster's control ports. Here, addresses in `where` are control ports.
-Result<live::AdminPlan> adminOf(const Options&, const std::string& where, const live::ClientPlan&);
+Result<cluster::AdminPlan> adminOf(const Options&, const std::string& where,
+                                   const cluster::ClientPlan&);
 
 /// The files that are read to reach the cluster: its own, the certificates, the key and the token.
 Words filesOfCluster(const Options&, const std::string& where);
 
 /// Sends a request such as "get x" and waits. Fails unless it is executed.
-Result<live::Answered> execute(boost::asio::io_context&, live::ClusterClient&,
-                               const std::string& words);
-std::string whyNotDone(const live::Answered&);
+Result<cluster::Answered> execute(boost::asio::io_context&, cluster::ClusterClient&,
+                                  const std::string& words);
+std::string whyNotDone(const cluster::Answered&);
 
 Result<node::PayloadPtr> putRequest(const node::Protocol&, const std::string& key,
                                     const std::string& value);

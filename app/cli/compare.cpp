@@ -6,7 +6,7 @@
 #include "engine/describe/shape_of.h"
 #include "engine/measure/comparison.h"
 #include "engine/measure/divergence.h"
-#include "engine/session/late_clock.h"
+#include "engine/session/saving/late_clock.h"
 #include "engine/trace/formats/wording.h"
 
 #include <boost/program_options/value_semantic.hpp>

@@ -1,7 +1,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/load.h"
 #include "engine/core/output_file.h"
-#include "engine/picture/timeline_svg.h"
+#include "engine/picture/timeline/timeline_svg.h"
 #include "engine/trace/formats/format.h"
 
 #include <boost/program_options/value_semantic.hpp>

@@ -68,7 +68,7 @@ Result<void> readStrategy(const Options& given, Search& search)
 }
 
 /// What a systematic search has excluded, and within which bounds.
-std::string coverageText(const Findings& findings, const Search& wish)
+std::string coverageText(const Findings& findings, const Search& goal)
 {
     const auto& coverage = findings.coverage;
     std::string text = coverage.lackedMemory
@@ -97,10 +97,10 @@ std::string coverageText(const Findings& findings, const Search& wish)
         + fmt::format(
                "  from {} to {}\n  random time-outs, such as those of elections, were not varied: "
                "they are those of --seed {}\n  added:{}\n  {}\n",
-               toText(wish.from), toText(coverage.until), coverage.seed,
+               toText(goal.from), toText(coverage.until), coverage.seed,
                budget.empty() ? " no fault and no request" : budget,
-               wish.anyNetwork ? "a message arrives any number of times, or never"
-                               : "a message that is not late takes at most " + toText(wish.delay));
+               goal.anyNetwork ? "a message arrives any number of times, or never"
+                               : "a message that is not late takes at most " + toText(goal.delay));
 }
 
 /// What the search has added by itself, and what it has left out.
@@ -422,8 +422,8 @@ int findRuns(const Words& arguments)
     if (files.size() != 1) {
         return complain("find", fail("expected one scenario file"));
     }
-    const auto wish = searchOf(given);
-    const auto subject = wish ? subjectOf(files.front(), given) : wish.error();
+    const auto goal = searchOf(given);
+    const auto subject = goal ? subjectOf(files.front(), given) : goal.error();
     if (!subject) {
         return complain("find", subject.error());
     }
@@ -456,7 +456,7 @@ int findRuns(const Words& arguments)
         auto work = shown.work();
         work.cancelled = [&] { return interrupted != 0 || !saved; };
         findings = given.has("shrink") ? shrunk(*subject, work, save)
-                                       : find::search(subject->plan, *wish, work, save);
+                                       : find::search(subject->plan, *goal, work, save);
     }
     if (!findings || !saved) {
         return complain("find", findings ? saved.error() : findings.error());
@@ -466,7 +466,7 @@ int findRuns(const Words& arguments)
         std::cout << readable(toJson(files.front(), subject->protocol(), *findings, written));
     } else {
         print(*findings, written);
-        std::cout << (findings->list.empty() ? coverageText(*findings, *wish) : "");
+        std::cout << (findings->list.empty() ? coverageText(*findings, *goal) : "");
     }
     return findings->list.empty() ? fine : failed;
 }

@@ -3,7 +3,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
 #include "engine/core/output_file.h"
-#include "engine/foreign/run.h"
+#include "engine/hosting/run.h"
 
 #include <boost/program_options/value_semantic.hpp>
 
@@ -59,7 +59,7 @@ void addHostOptions(Options& given)
         return options::value<std::string>()->default_value(byDefault);
     };
     std::string names;
-    for (const auto& workload : foreign::workloads()) {
+    for (const auto& workload : hosting::workloads()) {
         names += (names.empty() ? "" : ", ") + std::string(workload.name);
     }
     given.add()("workload", options::value<std::string>(), names.c_str())(
@@ -89,7 +89,7 @@ void addHostOptions(Options& given)
     given.words("program");
 }
 
-Result<void> readTimes(const Options& given, foreign::Settings& settings)
+Result<void> readTimes(const Options& given, hosting::Settings& settings)
 {
     const std::array<std::pair<const char*, Duration*>, 5> times{
         {{"time", &settings.time},
@@ -118,7 +118,7 @@ Result<void> readTimes(const Options& given, foreign::Settings& settings)
     return {};
 }
 
-Result<void> readNetwork(const Options& given, foreign::Settings& settings)
+Result<void> readNetwork(const Options& given, hosting::Settings& settings)
 {
     const auto loss = chanceOf(given, "loss");
     const auto duplicate = chanceOf(given, "duplicate");
@@ -142,9 +142,9 @@ Result<void> readNetwork(const Options& given, foreign::Settings& settings)
     return {};
 }
 
-Result<void> readTroubles(const Options& given, foreign::Settings& settings)
+Result<void> readTroubles(const Options& given, hosting::Settings& settings)
 {
-    using Kind = foreign::Trouble::Kind;
+    using Kind = hosting::Trouble::Kind;
     constexpr std::array<std::pair<const char*, Kind>, 3> kinds{
         {{"partition", Kind::Partition}, {"crash", Kind::Crash}, {"pause", Kind::Pause}}};
     for (const auto& [name, kind] : kinds) {
@@ -153,8 +153,8 @@ Result<void> readTroubles(const Options& given, foreign::Settings& settings)
         }
         const auto text = given.get<std::string>(name);
         auto trouble = kind == Kind::Partition
-            ? foreign::readPartition(text, settings.nodes)
-            : foreign::readNodeTrouble(kind, text, settings.nodes);
+            ? hosting::readPartition(text, settings.nodes)
+            : hosting::readNodeTrouble(kind, text, settings.nodes);
         if (!trouble) {
             return fail(std::string("--") + name + ": " + trouble.error().message);
         }
@@ -163,14 +163,14 @@ Result<void> readTroubles(const Options& given, foreign::Settings& settings)
     return {};
 }
 
-Result<foreign::Settings> hostSettings(const Options& given)
+Result<hosting::Settings> hostSettings(const Options& given)
 {
-    foreign::Settings settings;
+    hosting::Settings settings;
     const auto name = given.has("workload") ? given.get<std::string>("workload") : std::string();
-    settings.workload = foreign::findWorkload(name);
+    settings.workload = hosting::findWorkload(name);
     if (settings.workload == nullptr) {
         std::string names;
-        for (const auto& workload : foreign::workloads()) {
+        for (const auto& workload : hosting::workloads()) {
             names += (names.empty() ? "" : ", ") + std::string(workload.name);
         }
         return fail("expected --workload " + names
@@ -193,7 +193,7 @@ Result<foreign::Settings> hostSettings(const Options& given)
     settings.demand.rate = *rate;
     settings.seed = given.get<std::uint64_t>("seed");
     settings.topology = given.get<std::string>("topology");
-    if (foreign::neighboursOf(settings.topology, settings.nodes).empty()) {
+    if (hosting::neighboursOf(settings.topology, settings.nodes).empty()) {
         return fail("expected --topology grid, line, total, tree2, tree3 or tree4, found '"
                     + settings.topology + "'");
     }
@@ -202,7 +202,7 @@ Result<foreign::Settings> hostSettings(const Options& given)
             return done.error();
         }
     }
-    auto program = foreign::findProgram(given.list("program"), std::filesystem::current_path());
+    auto program = process::findProgram(given.list("program"), std::filesystem::current_path());
     if (!program) {
         return program.error();
     }
@@ -211,7 +211,7 @@ Result<foreign::Settings> hostSettings(const Options& given)
 }
 
 /// Fails before the run if the file could not be written after it, or is part of the program.
-Result<void> checkRecord(const std::string& path, const foreign::Program& program)
+Result<void> checkRecord(const std::string& path, const process::Program& program)
 {
     auto parts = program.arguments;
     parts.push_back(program.file.string());
@@ -228,12 +228,12 @@ Result<void> checkRecord(const std::string& path, const foreign::Program& progra
     return file ? Result<void>() : file.error();
 }
 
-std::string placeOf(const foreign::Finished& run, EventId event)
+std::string placeOf(const hosting::Finished& run, EventId event)
 {
     return event ? fmt::format(" (#{} at {})", event.value, toText((*run.trace)[event].at)) : "";
 }
 
-void print(const foreign::Settings& settings, const foreign::Finished& run)
+void print(const hosting::Settings& settings, const hosting::Finished& run)
 {
     const auto& breaches = run.verdict.breaches;
     std::cout << fmt::format("{}: {} with {} nodes: {}\n", run.good() ? "good" : "NOT GOOD",
@@ -249,7 +249,7 @@ void print(const foreign::Settings& settings, const foreign::Finished& run)
         std::cout << fmt::format("  … and {} more\n", breaches.size() - mostBreachesShown);
     }
     for (const auto& line : run.lines) {
-        if (line.is == foreign::LineOutcome::Is::Failed) {
+        if (line.is == hosting::LineOutcome::Is::Failed) {
             std::cout << fmt::format("  failed: {}:{}: {}: {}{}\n", settings.scenario.file,
                                      line.line, line.text, line.why, placeOf(run, line.at));
         }
@@ -264,7 +264,7 @@ void print(const foreign::Settings& settings, const foreign::Finished& run)
         run.lost, settings.seed, run.trace->size());
 }
 
-boost::json::object toJson(const foreign::Settings& settings, const foreign::Finished& run)
+boost::json::object toJson(const hosting::Settings& settings, const hosting::Finished& run)
 {
     boost::json::array breaches;
     for (const auto& breach : run.verdict.breaches) {
@@ -290,7 +290,7 @@ boost::json::object toJson(const foreign::Settings& settings, const foreign::Fin
 
 /// Runs the programs, and writes the recording if one is wanted. The error says why they did not
 /// get as far as their first request.
-Result<foreign::Finished> runPrograms(const foreign::Settings& settings,
+Result<hosting::Finished> runPrograms(const hosting::Settings& settings,
                                       const std::optional<std::string>& record)
 {
     if (const auto able = record ? checkRecord(*record, settings.program) : Result<void>(); !able) {
@@ -298,9 +298,9 @@ Result<foreign::Finished> runPrograms(const foreign::Settings& settings,
     }
     const auto onInterrupt = std::signal(SIGINT, &interruptHost);
     const auto onTerminate = std::signal(SIGTERM, &interruptHost);
-    auto run = foreign::run(settings, [] { return hostInterrupted != 0; });
+    auto run = hosting::run(settings, [] { return hostInterrupted != 0; });
     const auto saved =
-        record ? foreign::save(*run.states, EventId(run.trace->size()), *record) : Result<void>();
+        record ? hosting::save(*run.states, EventId(run.trace->size()), *record) : Result<void>();
     std::signal(SIGINT, onInterrupt);
     std::signal(SIGTERM, onTerminate);
     if (!saved) {
@@ -342,7 +342,7 @@ int hostNodes(const Words& arguments)
 int hostScenario(scenario::Scenario scenario, const std::vector<scenario::Setting>& overrides,
                  const std::optional<std::string>& record, boost::json::array* rows)
 {
-    const auto settings = foreign::settingsOf(std::move(scenario), overrides);
+    const auto settings = hosting::settingsOf(std::move(scenario), overrides);
     const auto run = settings ? runPrograms(*settings, record) : settings.error();
     if (!run) {
         return complain("run", run.error());

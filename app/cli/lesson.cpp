@@ -1,7 +1,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
-#include "engine/session/telling.h"
+#include "engine/session/library/lesson_schedule.h"
 
 #include <boost/program_options/value_semantic.hpp>
 
@@ -59,28 +59,28 @@ Result<scenario::Narration> narrationOf(const std::string& file, const std::stri
     return scenario::Narration::beside(file, language);
 }
 
-boost::json::object toJson(const session::Telling& telling)
+boost::json::object toJson(const session::LessonSchedule& schedule)
 {
     boost::json::array texts;
-    for (const auto& text : telling.texts) {
+    for (const auto& text : schedule.texts) {
         texts.push_back(
             boost::json::object{{"text", text.text}, {"seconds", secondsOf(text.stands)}});
     }
     return {{"texts", std::move(texts)},
-            {"longestWait", secondsOf(telling.longestWait)},
-            {"seconds", secondsOf(telling.length)}};
+            {"longestWait", secondsOf(schedule.longestWait)},
+            {"seconds", secondsOf(schedule.length)}};
 }
 
-void print(const session::Telling& telling, const std::string& title)
+void print(const session::LessonSchedule& schedule, const std::string& title)
 {
     std::cout << title << "\n\n";
-    for (const auto& text : telling.texts) {
+    for (const auto& text : schedule.texts) {
         std::cout << fmt::format("{:>6}  {:>4.0f} s  {:<8}  {}\n", clockText(text.comes),
                                  secondsOf(text.stands), word(text.kind), text.text);
     }
     std::cout << fmt::format("\n{:>6}  in all, with {} texts. The longest wait is {:.1f} s.\n",
-                             clockText(telling.length), telling.texts.size(),
-                             secondsOf(telling.longestWait));
+                             clockText(schedule.length), schedule.texts.size(),
+                             secondsOf(schedule.longestWait));
 }
 
 } // namespace
@@ -113,11 +113,11 @@ int tellLesson(const Words& arguments)
     if (!recording) {
         return complain("lesson", recording.error());
     }
-    const auto telling = session::tellingOf(*recording, *narration);
+    const auto schedule = session::scheduleOf(*recording, *narration);
     if (given.has("json")) {
-        std::cout << readable(toJson(telling));
+        std::cout << readable(toJson(schedule));
     } else {
-        print(telling, (*narration)((*plan)->scenario.title));
+        print(schedule, (*narration)((*plan)->scenario.title));
     }
     const auto failures = recording->run->failures();
     for (const auto& failure : failures) {

@@ -1,7 +1,7 @@
 #include "app/cli/load.h"
 
 #include "engine/query/query.h"
-#include "engine/session/resources.h"
+#include "engine/session/library/resources.h"
 
 // Uses the standard library's file system, so that Boost's is not linked.
 #define BOOST_DLL_USE_STD_FS

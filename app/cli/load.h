@@ -2,7 +2,7 @@
 
 #include "app/cli/arguments.h"
 #include "app/cli/terminal_progress.h"
-#include "engine/session/recording.h"
+#include "engine/session/runner/recording.h"
 
 #include <filesystem>
 #include <functional>

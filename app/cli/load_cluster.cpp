@@ -1,16 +1,16 @@
 #include "app/cli/cluster.h"
 #include "app/cli/json_text.h"
 #include "app/cli/numbers.h"
-#include "engine/check/jepsen.h"
+#include "engine/check/jepsen/jepsen.h"
 #include "engine/check/trace_history.h"
+#include "engine/cluster/client/load.h"
+#include "engine/cluster/clocks.h"
+#include "engine/cluster/source/load_history.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/words.h"
-#include "engine/live/clocks.h"
-#include "engine/live/load.h"
 #include "engine/scenario/load.h"
 #include "engine/scenario/workload.h"
-#include "engine/session/load_history.h"
 
 #include <boost/asio/signal_set.hpp>
 #include <boost/program_options/value_semantic.hpp>
@@ -29,8 +29,8 @@ namespace lightcone::cli {
 
 namespace {
 
-using live::LoadPlan;
-using live::LoadResult;
+using cluster::LoadPlan;
+using cluster::LoadResult;
 
 /// Options with the same meaning as in a scenario's load line.
 constexpr std::array words{"clients",  "loop", "rate",         "arrivals", "think",
@@ -65,7 +65,7 @@ double rateOf(const Options& given)
     return rate ? *rate : 0;
 }
 
-Result<LoadPlan> planOf(const Options& given, const live::ClusterClient& cluster,
+Result<LoadPlan> planOf(const Options& given, const cluster::ClusterClient& cluster,
                         const std::string& seed)
 {
     std::vector<scenario::Setting> settings;
@@ -118,7 +118,7 @@ struct LoadSettings
 };
 
 boost::json::object toJson(const LoadSettings& settings, const LoadResult& result,
-                           const live::Welcome& cluster)
+                           const cluster::Welcome& cluster)
 {
     boost::json::object kinds;
     for (const auto& kind : result.kinds) {
@@ -145,7 +145,7 @@ boost::json::object toJson(const LoadSettings& settings, const LoadResult& resul
             {"buckets", bucketsOf(result.latency)}};
 }
 
-void print(const LoadSettings& settings, const LoadResult& result, const live::Welcome& cluster)
+void print(const LoadSettings& settings, const LoadResult& result, const cluster::Welcome& cluster)
 {
     const auto loop = settings.loop == node::Loop::Closed ? "a closed loop" : "an open loop";
     const auto rate =
@@ -171,7 +171,7 @@ void print(const LoadSettings& settings, const LoadResult& result, const live::W
 }
 
 /// Keys that the user has named may have values already. The history begins with a write of each.
-Result<void> recordInitialValues(boost::asio::io_context& context, const live::ClientPlan& where,
+Result<void> recordInitialValues(boost::asio::io_context& context, const cluster::ClientPlan& where,
                                  const node::Workload& workload, session::LoadHistory& history)
 {
     const auto cluster = openCluster(context, where);
@@ -183,22 +183,22 @@ Result<void> recordInitialValues(boost::asio::io_context& context, const live::C
         if (!read) {
             return read.error();
         }
-        history.initial(key, read->body->describe(), live::steadyNow());
+        history.initial(key, read->body->describe(), cluster::steadyNow());
     }
     return {};
 }
 
 /// Runs the load. An interrupt ends it early, and the results so far are reported.
-Result<LoadResult> perform(boost::asio::io_context& context, live::ClusterClient& cluster,
+Result<LoadResult> perform(boost::asio::io_context& context, cluster::ClusterClient& cluster,
                            const LoadPlan& plan, session::LoadHistory* history)
 {
-    auto load = live::Load::prepare(context.get_executor(), cluster, plan);
+    auto load = cluster::Load::prepare(context.get_executor(), cluster, plan);
     if (!load) {
         return load.error();
     }
     if (history != nullptr) {
-        (*load)->onBegun = [&](const live::LoadOperation& each) { history->begun(each); };
-        (*load)->onEnded = [&](const live::LoadOperation& each) { history->ended(each); };
+        (*load)->onBegun = [&](const cluster::LoadOperation& each) { history->begun(each); };
+        (*load)->onEnded = [&](const cluster::LoadOperation& each) { history->ended(each); };
     }
     boost::asio::signal_set interrupts(context, SIGINT, SIGTERM);
     interrupts.async_wait([&](const boost::system::error_code& error, int) {

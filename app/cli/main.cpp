@@ -1,6 +1,7 @@
 #include "app/cli/printable_output.h"
 #include "app/cli/verbs.h"
 #include "app/version.h"
+#include "engine/modules/modules.h"
 
 #include <algorithm>
 #include <array>
@@ -80,13 +81,23 @@ void usage(std::ostream& out)
     for (const auto& verb : theVerbs) {
         out << "  " << verb.usage << "\n      " << verb.summary << '\n';
     }
+    out << "\n  --protocol-module FILE loads the module of your own protocol, for any verb.\n";
     out << "\n  VERB --help says more. Exit status: 0 fine, 1 an expectation or a replay failed or "
            "a "
            "history is not linearizable, 2 wrong usage or input, 3 gave up.\n";
 }
 
-int dispatch(const Words& words)
+int dispatch(const Words& arguments)
 {
+    const auto started = modules::start(arguments);
+    if (!started) {
+        std::cerr << "lightcone-cli: " << started.error().text() << '\n';
+        return wrong;
+    }
+    for (const auto& refusal : modules::refusals()) {
+        std::cerr << "lightcone-cli: " << refusal.text() << '\n';
+    }
+    const auto& words = *started;
     if (words.empty()) {
         usage(std::cerr);
         return wrong;

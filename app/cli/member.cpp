@@ -1,9 +1,9 @@
 #include "app/cli/operator_link.h"
+#include "engine/cluster/admin/cluster_folders.h"
+#include "engine/cluster/clocks.h"
+#include "engine/cluster/host/roster.h"
+#include "engine/cluster/storage/filesystem.h"
 #include "engine/describe/described.h"
-#include "engine/live/clocks.h"
-#include "engine/live/cluster_folders.h"
-#include "engine/live/filesystem.h"
-#include "engine/live/roster.h"
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
 
@@ -21,26 +21,26 @@ namespace lightcone::cli {
 namespace {
 
 /// "HOST:PORT", or "HOST:PORT,HOST:PORT" with the control port.
-Result<live::MemberAddress> newAddresses(const std::string& text, bool hasTls)
+Result<cluster::MemberAddress> newAddresses(const std::string& text, bool hasTls)
 {
     const auto comma = text.find(',');
-    const auto peer = live::parseAddress(text.substr(0, comma));
+    const auto peer = cluster::parseAddress(text.substr(0, comma));
     if (!peer) {
         return fail("expected the name of a spare or the new member's address: "
                     + peer.error().message);
     }
     const auto first = peer->text();
     const auto usual =
-        first.substr(0, first.rfind(':') + 1) + std::to_string(peer->port + live::controlOffset);
+        first.substr(0, first.rfind(':') + 1) + std::to_string(peer->port + cluster::controlOffset);
     const auto control =
-        live::parseAddress(comma == std::string::npos ? usual : text.substr(comma + 1));
+        cluster::parseAddress(comma == std::string::npos ? usual : text.substr(comma + 1));
     if (!control) {
         return control.error();
     }
-    if (!hasTls && !(live::isLoopback(*peer) && live::isLoopback(*control))) {
+    if (!hasTls && !(cluster::isLoopback(*peer) && cluster::isLoopback(*control))) {
         return fail("without TLS a cluster must stay on this machine: expected a loopback address");
     }
-    return live::MemberAddress{{}, {}, first, control->text()};
+    return cluster::MemberAddress{{}, {}, first, control->text()};
 }
 
 /// Changes the members of a running cluster. Each step can be repeated, so the same command
@@ -74,7 +74,7 @@ public:
         if (auto told = announce({{*member}, {}}); !told) {
             return told;
         }
-        if (auto told = live::tellUsers(m_root, *member); !told) {
+        if (auto told = cluster::tellUsers(m_root, *member); !told) {
             return told;
         }
         return join(member->name);
@@ -97,7 +97,7 @@ public:
 
 private:
     /// Health and greeting list the same members in the same order.
-    [[nodiscard]] live::MemberAddress addressOf(const std::string& name) const
+    [[nodiscard]] cluster::MemberAddress addressOf(const std::string& name) const
     {
         const auto place = m_link.health().member(name) - m_link.health().members.data();
         return m_link.admin().known().welcome.members.at(static_cast<std::size_t>(place));
@@ -122,7 +122,7 @@ private:
     }
 
     /// Finds the member that is meant, or writes the folder of a new one.
-    Result<live::MemberAddress> prepare(const std::string& target, const std::string& leaving)
+    Result<cluster::MemberAddress> prepare(const std::string& target, const std::string& leaving)
     {
         if (const auto* named = m_link.health().member(target)) {
             if (named->removed || target == leaving) {
@@ -145,7 +145,7 @@ private:
         }
         const auto& named = folders->members.back();
         const auto file = m_root / named.name / "node.toml";
-        if (const auto old = live::posixFilesystem().read(file)) {
+        if (const auto old = cluster::posixFilesystem().read(file)) {
             if (old->find('"' + named.peer + '"') == std::string::npos) {
                 return Error{"is for another address: move its folder away", file};
             }
@@ -156,19 +156,19 @@ private:
     }
 
     /// The cluster's configuration with one more spare.
-    [[nodiscard]] Result<live::ClusterFolders> foldersWith(live::MemberAddress member) const
+    [[nodiscard]] Result<cluster::ClusterFolders> foldersWith(cluster::MemberAddress member) const
     {
         const auto& known = m_link.admin().known();
         const auto& card = m_protocol.card();
         const auto given =
             describe::decodeValue(node::Parameters(card).value().shape(), known.terms.parameters);
-        const auto setup = given ? live::withOneMoreSpare(m_protocol, *given) : given.error();
+        const auto setup = given ? cluster::withOneMoreSpare(m_protocol, *given) : given.error();
         if (!setup) {
             return setup.error();
         }
-        live::ClusterFolders folders{m_root, m_link.health().cluster,
-                                     known.welcome.belongs.clusterId, card.id};
-        folders.parameters = live::changedParameters(card, (*setup)->parameters);
+        cluster::ClusterFolders folders{m_root, m_link.health().cluster,
+                                        known.welcome.belongs.clusterId, card.id};
+        folders.parameters = node::changedParameters(card, (*setup)->parameters);
         boost::system::error_code ignored;
         const auto json = boost::json::parse(known.body, ignored);
         const auto* faults = json.find_pointer("/allowFaults", ignored);
@@ -179,7 +179,7 @@ private:
         folders.members.push_back(std::move(member));
         folders.token = m_link.admin().plan().hello.token;
         if (m_link.admin().plan().tls) {
-            const auto authority = live::readAuthority(m_root);
+            const auto authority = cluster::readAuthority(m_root);
             if (!authority) {
                 return authority.error();
             }
@@ -190,12 +190,12 @@ private:
 
     /// Tells the first running member, which passes the roster on. So one node sees two competing
     /// changes, and refuses the second.
-    Result<void> announce(const live::Roster& roster, const std::string& except = {})
+    Result<void> announce(const cluster::Roster& roster, const std::string& except = {})
     {
         auto& admin = m_link.admin();
         for (const auto& member : m_link.health().members) {
             if (member.whyDown.empty() && member.votes && member.name != except) {
-                const auto answers = admin.ask({member.control}, live::ChangeRoster{1, roster},
+                const auto answers = admin.ask({member.control}, cluster::ChangeRoster{1, roster},
                                                std::chrono::seconds(30));
                 const auto& why = answers.front().whyNot;
                 return why.empty() ? Result<void>()
@@ -211,7 +211,7 @@ private:
             "Waiting for {}. Start it on its machine: lightcone-node --config {}\n", name,
             (m_root / name / "node.toml").string())
                   << std::flush;
-        const auto end = live::steadyNow() + m_wait;
+        const auto end = cluster::steadyNow() + m_wait;
         std::string why = "it does not run";
         do {
             const auto* member = m_link.refresh() ? m_link.health().member(name) : nullptr;
@@ -224,7 +224,7 @@ private:
                 why = done.error().message;
             }
             std::this_thread::sleep_for(std::chrono::milliseconds(200));
-        } while (live::steadyNow() < end);
+        } while (cluster::steadyNow() < end);
         return fail(
             fmt::format("{} does not vote yet ({}): repeat this command to go on", name, why));
     }
@@ -239,7 +239,7 @@ Result<const node::Protocol*> changeableProtocol(OperatorLink& link)
 {
     const auto& health = link.health();
     const auto* protocol = node::findProtocol(health.protocol);
-    if (protocol == nullptr || !live::changesMembers(protocol->card())) {
+    if (protocol == nullptr || !cluster::changesMembers(protocol->card())) {
         return fail("a cluster of " + health.protocol
                     + " cannot add or remove members; "
                       "'lightcone-node replace' gives a member a new disk");

@@ -1,6 +1,6 @@
 #include "app/cli/operator_link.h"
 
-#include "engine/live/clocks.h"
+#include "engine/cluster/clocks.h"
 
 #include <boost/program_options/value_semantic.hpp>
 
@@ -17,7 +17,7 @@ void addOperatorOptions(Options& given)
     given.words("words");
 }
 
-OperatorLink::OperatorLink(live::AdminPlan admin, live::ClientPlan client)
+OperatorLink::OperatorLink(cluster::AdminPlan admin, cluster::ClientPlan client)
     : m_admin(std::move(admin))
     , m_client(std::move(client))
 {
@@ -30,7 +30,7 @@ Result<std::unique_ptr<OperatorLink>> OperatorLink::open(const Options& given,
     if (!client) {
         return client.error();
     }
-    if (client->tls && client->tls->role == live::Role::Client) {
+    if (client->tls && client->tls->role == cluster::Role::Client) {
         return fail("expected the certificate of an operator or an observer, found a client's");
     }
     const auto admin = adminOf(given, where, *client);
@@ -38,9 +38,9 @@ Result<std::unique_ptr<OperatorLink>> OperatorLink::open(const Options& given,
         return admin.error();
     }
     auto link = std::make_unique<OperatorLink>(*admin, *client);
-    const auto end = live::steadyNow() + client->settings.patience;
+    const auto end = cluster::steadyNow() + client->settings.patience;
     for (auto reached = link->refresh(); !reached; reached = link->refresh()) {
-        if (live::steadyNow() >= end) {
+        if (cluster::steadyNow() >= end) {
             return reached.error();
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(200));
@@ -58,13 +58,13 @@ Result<void> OperatorLink::refresh()
     return {};
 }
 
-Result<std::unique_ptr<live::ClusterClient>> OperatorLink::client()
+Result<std::unique_ptr<cluster::ClusterClient>> OperatorLink::client()
 {
     m_client.addresses = m_admin.peerAddresses();
     return openCluster(m_context, m_client);
 }
 
-Result<live::Answered> OperatorLink::request(const std::string& words)
+Result<cluster::Answered> OperatorLink::request(const std::string& words)
 {
     const auto cluster = client();
     return cluster ? execute(m_context, **cluster, words) : cluster.error();

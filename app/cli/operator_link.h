@@ -16,25 +16,25 @@ public:
     /// Tries until --timeout for one member to answer.
     static Result<std::unique_ptr<OperatorLink>> open(const Options&, const std::string& where);
 
-    OperatorLink(live::AdminPlan, live::ClientPlan);
+    OperatorLink(cluster::AdminPlan, cluster::ClientPlan);
 
-    [[nodiscard]] live::Admin& admin() { return m_admin; }
+    [[nodiscard]] cluster::Admin& admin() { return m_admin; }
     [[nodiscard]] boost::asio::io_context& context() { return m_context; }
 
     /// As of the last successful refresh().
-    [[nodiscard]] const live::ClusterHealth& health() const { return m_health; }
+    [[nodiscard]] const cluster::ClusterHealth& health() const { return m_health; }
     Result<void> refresh();
 
     /// A new client, which knows the current members.
-    Result<std::unique_ptr<live::ClusterClient>> client();
+    Result<std::unique_ptr<cluster::ClusterClient>> client();
 
     /// Sends a request with a new client. Fails unless it is executed.
-    Result<live::Answered> request(const std::string& words);
+    Result<cluster::Answered> request(const std::string& words);
 
 private:
-    live::Admin m_admin;
-    live::ClientPlan m_client;
-    live::ClusterHealth m_health;
+    cluster::Admin m_admin;
+    cluster::ClientPlan m_client;
+    cluster::ClusterHealth m_health;
     boost::asio::io_context m_context{1};
 };
 

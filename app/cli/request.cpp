@@ -1,9 +1,9 @@
 #include "app/cli/cluster.h"
 #include "app/cli/json_text.h"
+#include "engine/cluster/clocks.h"
 #include "engine/describe/json.h"
 #include "engine/describe/text.h"
 #include "engine/describe/words.h"
-#include "engine/live/clocks.h"
 #include "engine/scenario/binding.h"
 
 #include <boost/program_options/value_semantic.hpp>
@@ -39,7 +39,7 @@ std::string joined(const std::vector<std::string>& words)
 
 struct TimedAnswer
 {
-    live::Answered answered;
+    cluster::Answered answered;
     Duration took{};
 };
 
@@ -113,9 +113,9 @@ int request(const Words& arguments)
         }
         only = *found;
     }
-    const auto begin = live::steadyNow();
+    const auto begin = cluster::steadyNow();
     const auto answered = askAndWait(context, **cluster, *body, only);
-    return print({answered, live::steadyNow() - begin}, names, given.has("json"));
+    return print({answered, cluster::steadyNow() - begin}, names, given.has("json"));
 }
 
 } // namespace lightcone::cli

@@ -3,8 +3,9 @@
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
 #include "engine/core/output_file.h"
-#include "engine/session/programs.h"
-#include "engine/session/unserved.h"
+#include "engine/hosting/source/programs.h"
+#include "engine/session/open.h"
+#include "engine/session/runner/unserved.h"
 #include "engine/trace/hash.h"
 
 #include <boost/program_options/value_semantic.hpp>

@@ -2,7 +2,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
 #include "engine/node/catalog.h"
-#include "engine/session/library.h"
+#include "engine/session/library/library.h"
 
 #include <iostream>
 #include <utility>
@@ -24,7 +24,7 @@ int scenarios(const Words& arguments)
                              + wanted.front() + "'"));
     }
     boost::json::array rows;
-    for (const auto& entry : session::library(resources() / "scenarios")) {
+    for (const auto& entry : session::wholeLibrary(resources() / "scenarios")) {
         if (!wanted.empty() && entry.protocol != wanted.front()) {
             continue;
         }

@@ -1,10 +1,10 @@
 #include "app/cli/operator_link.h"
+#include "engine/cluster/clocks.h"
+#include "engine/cluster/released.h"
+#include "engine/cluster/storage/filesystem.h"
+#include "engine/cluster/storage/log_format.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/described.h"
-#include "engine/live/clocks.h"
-#include "engine/live/filesystem.h"
-#include "engine/live/log_format.h"
-#include "engine/live/released.h"
 #include "engine/node/catalog.h"
 
 #include <algorithm>
@@ -21,19 +21,19 @@ namespace lightcone::cli {
 namespace {
 
 Result<describe::Value> stateOfMember(OperatorLink& link, const node::Card& card,
-                                      const live::MemberAddress& member)
+                                      const cluster::MemberAddress& member)
 {
-    const auto answers = link.admin().ask({member.control}, live::Inspect{1, live::Topic::State},
-                                          std::chrono::minutes(5));
+    const auto answers = link.admin().ask(
+        {member.control}, cluster::Inspect{1, cluster::Topic::State}, std::chrono::minutes(5));
     const auto& answer = answers.front();
     if (!answer.whyNot.empty()) {
         return fail(member.name + " does not send its state: " + answer.whyNot);
     }
-    if (!live::hasOurTypes(card, answer.welcome.shapes)) {
+    if (!cluster::hasOurTypes(card, answer.welcome.shapes)) {
         return fail(member.name + " runs another build of " + card.id
                     + ", whose state this one cannot read");
     }
-    const auto checkpoint = describe::fromBytes<live::Checkpoint>(answer.body);
+    const auto checkpoint = describe::fromBytes<cluster::Checkpoint>(answer.body);
     return checkpoint ? describe::decodeValue(card.state, checkpoint->state) : checkpoint.error();
 }
 
@@ -52,7 +52,7 @@ std::optional<std::int64_t> appliedByLeader(OperatorLink& link, const std::strin
 /// The name of a follower that has applied this index. Empty if none has within 2 s.
 std::string followerAt(OperatorLink& link, std::int64_t index)
 {
-    const auto deadline = live::steadyNow() + std::chrono::seconds(2);
+    const auto deadline = cluster::steadyNow() + std::chrono::seconds(2);
     while (true) {
         bool mayCome = false;
         for (const auto& member : link.health().members) {
@@ -63,7 +63,7 @@ std::string followerAt(OperatorLink& link, std::int64_t index)
                 mayCome = true;
             }
         }
-        if (!mayCome || live::steadyNow() >= deadline) {
+        if (!mayCome || cluster::steadyNow() >= deadline) {
             return {};
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
@@ -77,13 +77,13 @@ Result<describe::Value> stateAfterRead(OperatorLink& link, const node::Card& car
                                        std::string& source)
 {
     const auto members = link.admin().known().welcome.members;
-    const auto leader = std::ranges::find(members, answerer, &live::MemberAddress::id);
+    const auto leader = std::ranges::find(members, answerer, &cluster::MemberAddress::id);
     if (leader == members.end()) {
         return fail("the cluster's members have just changed: try again");
     }
     const auto index = appliedByLeader(link, leader->name);
     source = index ? followerAt(link, *index) : "";
-    if (const auto follower = std::ranges::find(members, source, &live::MemberAddress::name);
+    if (const auto follower = std::ranges::find(members, source, &cluster::MemberAddress::name);
         follower != members.end()) {
         auto state = stateOfMember(link, card, *follower);
         // The follower may have restarted meanwhile, with a lower index.
@@ -98,7 +98,7 @@ Result<describe::Value> stateAfterRead(OperatorLink& link, const node::Card& car
 
 struct ReadStore
 {
-    live::StoreSnapshot snapshot;
+    cluster::StoreSnapshot snapshot;
     std::string source; ///< the member that it comes from
 };
 
@@ -124,7 +124,7 @@ Result<ReadStore> readStore(OperatorLink& link)
     if (entries == nullptr) {
         return unsuited;
     }
-    live::StoreSnapshot snapshot{health.cluster, health.protocol, live::wallNow(), {}};
+    cluster::StoreSnapshot snapshot{health.cluster, health.protocol, cluster::wallNow(), {}};
     const auto& pairs = entries->children();
     for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
         snapshot.entries.emplace_hint(snapshot.entries.end(), pairs[i].asText(),
@@ -154,7 +154,7 @@ Result<void> putAll(OperatorLink& link, const std::map<std::string, std::string>
         }
         ++next;
         ++open;
-        (*cluster)->submit(client, *request, [&, client](const live::Answered& answered) {
+        (*cluster)->submit(client, *request, [&, client](const cluster::Answered& answered) {
             --open;
             if (answered.answer != node::Answer::Done) {
                 result = fail("some keys are missing (" + whyNotDone(answered)
@@ -180,7 +180,7 @@ Result<void> saveSnapshot(const Options& given, const std::string& where, const 
     }
     const auto link = OperatorLink::open(given, where);
     const auto read = link ? readStore(**link) : link.error();
-    auto written = read ? writeFile(file, live::encodeSnapshot(read->snapshot)) : read.error();
+    auto written = read ? writeFile(file, cluster::encodeSnapshot(read->snapshot)) : read.error();
     if (written) {
         std::cout << fmt::format("saved {} keys of cluster {} from {} in {}\n",
                                  read->snapshot.entries.size(), read->snapshot.cluster,
@@ -191,11 +191,11 @@ Result<void> saveSnapshot(const Options& given, const std::string& where, const 
 
 Result<void> loadSnapshot(const Options& given, const std::string& where, const std::string& file)
 {
-    const auto bytes = live::posixFilesystem().read(file);
+    const auto bytes = cluster::posixFilesystem().read(file);
     if (!bytes) {
         return bytes.error();
     }
-    const auto snapshot = live::decodeSnapshot(*bytes);
+    const auto snapshot = cluster::decodeSnapshot(*bytes);
     if (!snapshot) {
         return Error{"expected a snapshot, but " + snapshot.error().message, file};
     }

@@ -5,7 +5,7 @@
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
 #include "engine/measure/meter.h"
-#include "engine/session/late_clock.h"
+#include "engine/session/saving/late_clock.h"
 
 #include <boost/program_options/value_semantic.hpp>
 

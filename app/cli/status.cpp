@@ -32,12 +32,12 @@ void printColumns(const std::vector<Words>& rows)
     }
 }
 
-const char* membershipOf(const live::MemberHealth& member)
+const char* membershipOf(const cluster::MemberHealth& member)
 {
     return member.removed ? "removed" : member.votes ? "member" : "spare";
 }
 
-boost::json::object memberJson(const live::MemberHealth& member)
+boost::json::object memberJson(const cluster::MemberHealth& member)
 {
     return {{"name", member.name},
             {"peer", member.peer},
@@ -46,14 +46,14 @@ boost::json::object memberJson(const live::MemberHealth& member)
             {"reached", member.whyDown.empty()}};
 }
 
-boost::json::object healthJson(const live::ClusterHealth& health)
+boost::json::object healthJson(const cluster::ClusterHealth& health)
 {
     boost::json::array members;
     for (const auto& member : health.members) {
         auto row = memberJson(member);
         row["software"] = member.software;
         row["lag"] = member.lag < 0 ? boost::json::value() : boost::json::value(member.lag);
-        row["status"] = live::statusJson(member.status);
+        row["status"] = cluster::statusJson(member.status);
         members.push_back(std::move(row));
     }
     return {{"cluster", health.cluster},
@@ -64,13 +64,13 @@ boost::json::object healthJson(const live::ClusterHealth& health)
             {"members", std::move(members)}};
 }
 
-void printHealth(const live::ClusterHealth& health)
+void printHealth(const cluster::ClusterHealth& health)
 {
     std::cout << fmt::format("cluster {} ({}) {}", health.cluster, health.protocol,
                              health.problems.empty() ? "is healthy" : "needs attention");
     if (const auto* leader = health.member(health.leader)) {
         std::cout << fmt::format("; {} has led for {}", leader->name,
-                                 live::ageText(leader->status.roleSeconds));
+                                 cluster::ageText(leader->status.roleSeconds));
     }
     std::cout << '\n';
     const auto count = [](std::int64_t n) { return n < 0 ? "" : std::to_string(n); };
@@ -86,7 +86,7 @@ void printHealth(const live::ClusterHealth& health)
                                                    : "spare",
                             status.term, count(status.committed), count(member.lag),
                             size(status.dataBytes), size(status.freeBytes),
-                            live::ageText(status.upSeconds), member.software});
+                            cluster::ageText(status.upSeconds), member.software});
         }
     }
     printColumns(rows);
@@ -99,7 +99,7 @@ void printHealth(const live::ClusterHealth& health)
 void watchHealth(OperatorLink& link, bool asJson)
 {
     while (std::cout.flush()) {
-        live::ClusterHealth health{link.health().cluster, link.health().protocol};
+        cluster::ClusterHealth health{link.health().cluster, link.health().protocol};
         if (const auto reached = link.refresh()) {
             health = link.health();
         } else {

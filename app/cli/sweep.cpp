@@ -1,4 +1,4 @@
-#include "engine/session/sweep.h"
+#include "engine/session/runner/sweep.h"
 
 #include "app/cli/arguments.h"
 #include "app/cli/cluster.h"
@@ -18,20 +18,20 @@ namespace {
 using session::SweepRequest;
 using session::SweepRow;
 
-Result<SweepRequest> wishOf(const Options& given, const scenario::Plan& plan)
+Result<SweepRequest> wantedOf(const Options& given, const scenario::Plan& plan)
 {
-    SweepRequest wish;
+    SweepRequest wanted;
     if (!given.has("crash")) {
         return fail("expected --crash with a node's name or a role");
     }
-    wish.who = given.get<std::string>("crash");
+    wanted.who = given.get<std::string>("crash");
     const auto down = durationOf(given, "down");
     const auto settle = durationOf(given, "settle");
     if (!down || !settle) {
         return down ? settle.error() : down.error();
     }
-    wish.down = *down;
-    wish.settle = *settle;
+    wanted.down = *down;
+    wanted.settle = *settle;
     const auto read = [&](const std::string& option, auto& columns) -> Result<void> {
         for (const auto& text : given.list(option)) {
             auto column = session::sweepColumn(plan, text);
@@ -42,13 +42,13 @@ Result<SweepRequest> wishOf(const Options& given, const scenario::Plan& plan)
         }
         return {};
     };
-    if (auto whiles = read("while", wish.whiles); !whiles) {
+    if (auto whiles = read("while", wanted.whiles); !whiles) {
         return whiles.error();
     }
-    if (auto ends = read("end", wish.ends); !ends) {
+    if (auto ends = read("end", wanted.ends); !ends) {
         return ends.error();
     }
-    return wish;
+    return wanted;
 }
 
 std::string answersOf(const SweepRow& row)
@@ -99,14 +99,15 @@ void printTable(const std::vector<std::vector<std::string>>& table)
     }
 }
 
-void print(const scenario::Plan& plan, const SweepRequest& wish, const std::vector<SweepRow>& rows)
+void print(const scenario::Plan& plan, const SweepRequest& wanted,
+           const std::vector<SweepRow>& rows)
 {
     std::cout << plan.scenario.title << "\n\n";
     std::vector<std::string> head{"event", "time", "a crash right after", "clients were answered"};
-    for (const auto& column : wish.whiles) {
+    for (const auto& column : wanted.whiles) {
         head.push_back(column.label);
     }
-    for (const auto& column : wish.ends) {
+    for (const auto& column : wanted.ends) {
         head.push_back(column.label);
     }
     head.insert(head.end(), {"messages", "forced", "checks"});
@@ -140,18 +141,18 @@ void print(const scenario::Plan& plan, const SweepRequest& wish, const std::vect
     }
 }
 
-boost::json::object toJson(const scenario::Plan& plan, const SweepRequest& wish,
+boost::json::object toJson(const scenario::Plan& plan, const SweepRequest& wanted,
                            const std::vector<SweepRow>& rows)
 {
     boost::json::array list;
     for (const auto& row : rows) {
         boost::json::object whiles;
         for (std::size_t i = 0; i < row.whiles.size(); ++i) {
-            whiles[wish.whiles[i].label] = row.whiles[i].count();
+            whiles[wanted.whiles[i].label] = row.whiles[i].count();
         }
         boost::json::object ends;
         for (std::size_t i = 0; i < row.ends.size(); ++i) {
-            ends[wish.ends[i].label] = bool(row.ends[i]);
+            ends[wanted.ends[i].label] = bool(row.ends[i]);
         }
         boost::json::array failures;
         for (const auto& failure : row.failures) {
@@ -173,9 +174,9 @@ boost::json::object toJson(const scenario::Plan& plan, const SweepRequest& wish,
     return {{"scenario", plan.scenario.file},
             {"title", plan.scenario.title},
             {"protocol", plan.scenario.cluster.protocol},
-            {"crash", wish.who},
-            {"down", wish.down.count()},
-            {"settle", wish.settle.count()},
+            {"crash", wanted.who},
+            {"down", wanted.down.count()},
+            {"settle", wanted.settle.count()},
             {"runs", std::move(list)}};
 }
 
@@ -221,22 +222,22 @@ int sweep(const Words& arguments)
     if (!plan) {
         return complain("sweep", plan.error());
     }
-    const auto wish = wishOf(given, **plan);
-    if (!wish) {
-        return complain("sweep", wish.error());
+    const auto wanted = wantedOf(given, **plan);
+    if (!wanted) {
+        return complain("sweep", wanted.error());
     }
     Result<std::vector<SweepRow>> rows = fail("not run");
     {
         const ShownWork shown(file);
-        rows = session::sweep(*plan, *wish, shown.work());
+        rows = session::sweep(*plan, *wanted, shown.work());
     }
     if (!rows) {
         return complain("sweep", rows.error());
     }
     if (given.has("json")) {
-        std::cout << readable(toJson(**plan, *wish, *rows));
+        std::cout << readable(toJson(**plan, *wanted, *rows));
     } else {
-        print(**plan, *wish, *rows);
+        print(**plan, *wanted, *rows);
     }
     const bool passed = std::all_of(rows->begin(), rows->end(),
                                     [](const SweepRow& row) { return row.failures.empty(); });

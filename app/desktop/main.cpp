@@ -1,18 +1,19 @@
 // lightcone: the window.
 
 #include "app/version.h"
+#include "engine/cluster/module.h"
 #include "engine/describe/text.h"
+#include "engine/modules/modules.h"
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
-#include "engine/session/connect.h"
-#include "engine/session/library.h"
+#include "engine/session/library/library.h"
+#include "engine/session/library/resources.h"
 #include "engine/session/open.h"
-#include "engine/session/recording.h"
-#include "engine/session/resources.h"
-#include "engine/session/saved_marks.h"
+#include "engine/session/runner/recording.h"
+#include "engine/session/saving/saved_marks.h"
 #include "views/run/glossary.h"
 #include "views/window/desktop.h"
-#include "views/window/narration.h"
+#include "views/window/lesson/narration.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -83,11 +84,13 @@ start::Protocol startable(const node::Card& card)
 std::vector<library::ProtocolGroup> shelves(const QString& language)
 {
     const auto folder = resources() + QStringLiteral("/scenarios");
-    const auto entries = session::library(folder.toStdString());
-    const window::Translation subtitles(folder + QStringLiteral("/courses.txt"), language);
+    const auto entries = session::wholeLibrary(folder.toStdString());
     std::vector<library::ProtocolGroup> shelves;
     for (const auto* protocol : inCourseOrder(entries)) {
         const auto& card = protocol->card();
+        const auto own = QString::fromStdString(modules::lessonsOf(card.id).string());
+        const window::Translation subtitles(
+            (own.isEmpty() ? folder : own) + QStringLiteral("/courses.txt"), language);
         library::ProtocolGroup shelf{QString::fromStdString(card.family),
                                      run::Glossary::text(card.id, card.title),
                                      run::Glossary::text(card.id, card.summary),
@@ -120,6 +123,23 @@ Result<std::unique_ptr<session::Session>> openToEnd(const std::string& path)
     return session::openFile(path);
 }
 
+void listProtocols(window::Services& services)
+{
+    services.offers.clear();
+    services.protocols.clear();
+    for (const auto* protocol : node::catalog()) {
+        const auto& card = protocol->card();
+        const bool counts = std::ranges::any_of(
+            card.parameters, [](const auto& each) { return each.name == "nodes"; });
+        services.offers.push_back(
+            {QString::fromStdString(card.id), QString::fromStdString(card.title), counts});
+    }
+    const auto folder = resources() + QStringLiteral("/scenarios");
+    for (const auto* protocol : inCourseOrder(session::wholeLibrary(folder.toStdString()))) {
+        services.protocols.push_back(startable(protocol->card()));
+    }
+}
+
 window::Services makeServices()
 {
     window::Services services;
@@ -129,19 +149,9 @@ window::Services makeServices()
     services.openToEnd = openToEnd;
     services.openText = [](const std::string& text) { return session::openScenario(text); };
     services.connect = [](const session::ConnectPlan& plan, const Progress& progress) {
-        return session::connect(plan, progress);
+        return modules::loaded<cluster::Module>().connect(plan, progress);
     };
-    for (const auto* protocol : node::catalog()) {
-        const auto& card = protocol->card();
-        const bool counts = std::ranges::any_of(
-            card.parameters, [](const auto& each) { return each.name == "nodes"; });
-        services.offers.push_back(
-            {QString::fromStdString(card.id), QString::fromStdString(card.title), counts});
-    }
-    const auto folder = resources() + QStringLiteral("/scenarios");
-    for (const auto* protocol : inCourseOrder(session::library(folder.toStdString()))) {
-        services.protocols.push_back(startable(protocol->card()));
-    }
+    services.listProtocols = listProtocols;
     services.shelves = shelves;
     services.flights = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
         + QStringLiteral("/lightcone/flights");
@@ -175,6 +185,9 @@ struct Options
                                 QStringLiteral("EVENT")};
     const QCommandLineOption language{QStringLiteral("language"), QStringLiteral("en or zh_CN."),
                                       QStringLiteral("NAME")};
+    const QCommandLineOption module{QStringLiteral("protocol-module"),
+                                    QStringLiteral("Load the module of your own protocol."),
+                                    QStringLiteral("MODULE")};
 };
 
 /// Returns an error in one sentence; empty if the arguments are valid.
@@ -232,8 +245,8 @@ public:
         parser.addPositionalArgument(QStringLiteral("FILE"),
                                      QStringLiteral("A .scenario or .lightcone file to open."),
                                      QStringLiteral("[FILE]"));
-        parser.addOptions(
-            {options.picture, options.look, options.size, options.at, options.language});
+        parser.addOptions({options.picture, options.look, options.size, options.at,
+                           options.language, options.module});
     }
 
     /// Only a window needs a display. Pictures, help texts and error messages do not.
@@ -346,6 +359,16 @@ int main(int argc, char** argv)
     window::CommandLine commandLine;
     if (const auto wrong = understand(parser, line.options, commandLine); !wrong.isEmpty()) {
         return wrongUse(wrong);
+    }
+    std::vector<std::string> flags;
+    for (const auto& file : parser.values(line.options.module)) {
+        flags.insert(flags.end(), {"--protocol-module", file.toStdString()});
+    }
+    if (const auto started = modules::start(flags); !started) {
+        return wrongUse(QString::fromStdString(started.error().text()));
+    }
+    for (const auto& refusal : modules::refusals()) {
+        std::fprintf(stderr, "lightcone: %s\n", refusal.text().c_str());
     }
     if (!commandLine.picture.isEmpty()) {
         // Ignores the user's settings, so that a picture looks the same for everybody.

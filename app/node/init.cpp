@@ -1,10 +1,10 @@
 #include "app/node/init.h"
 
 #include "app/node/settings.h"
+#include "engine/cluster/admin/cluster_folders.h"
+#include "engine/cluster/storage/folder.h"
+#include "engine/cluster/transport/certificates.h"
 #include "engine/describe/described.h"
-#include "engine/live/certificates.h"
-#include "engine/live/cluster_folders.h"
-#include "engine/live/folder.h"
 #include "engine/node/parameters.h"
 
 #include <algorithm>
@@ -19,7 +19,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-using live::controlOffset;
+using cluster::controlOffset;
 
 std::string newToken()
 {
@@ -60,8 +60,9 @@ public:
                 return made.error();
             }
         }
-        for (const auto role : {live::Role::Client, live::Role::Observer, live::Role::Operator}) {
-            if (!m_wanted.tls && role != live::Role::Operator) {
+        for (const auto role :
+             {cluster::Role::Client, cluster::Role::Observer, cluster::Role::Operator}) {
+            if (!m_wanted.tls && role != cluster::Role::Operator) {
                 continue; // without certificates all of them would be identical
             }
             if (auto made = makeVisitor(role); !made) {
@@ -80,7 +81,7 @@ private:
             found.file = m_root.string();
             return found;
         }
-        return live::makePrivateFolder(m_root);
+        return cluster::makePrivateFolder(m_root);
     }
 
     Result<void> placeMembers()
@@ -99,14 +100,14 @@ private:
                 ? std::string("127.0.0.1")
                 : m_wanted.hosts[std::min(i, m_wanted.hosts.size() - 1)];
             const auto port = static_cast<std::uint16_t>(m_wanted.basePort + i + 1);
-            const live::Address peer{host, port};
-            const live::Address control{host, static_cast<std::uint16_t>(port + controlOffset)};
+            const cluster::Address peer{host, port};
+            const cluster::Address control{host, static_cast<std::uint16_t>(port + controlOffset)};
             for (const auto& address : {peer, control}) {
-                if (auto read = live::parseAddress(address.text()); !read) {
+                if (auto read = cluster::parseAddress(address.text()); !read) {
                     return read.error();
                 }
             }
-            if (!m_wanted.tls && !live::isLoopback(peer)) {
+            if (!m_wanted.tls && !cluster::isLoopback(peer)) {
                 return fail("without TLS a cluster must stay on this machine: '" + host
                             + "' is not a loopback address");
             }
@@ -118,7 +119,7 @@ private:
 
     Result<void> makeAuthority()
     {
-        auto authority = live::makeAuthority(m_wanted.name);
+        auto authority = cluster::makeAuthority(m_wanted.name);
         if (!authority) {
             return authority.error();
         }
@@ -133,16 +134,16 @@ private:
         return {};
     }
 
-    Result<void> makeNode(const live::MemberAddress& member)
+    Result<void> makeNode(const cluster::MemberAddress& member)
     {
         say(member.name, fmt::format("peer port {}, control port {}", member.peer, member.control));
         return m_folders.writeNode(member);
     }
 
-    Result<void> makeVisitor(live::Role role)
+    Result<void> makeVisitor(cluster::Role role)
     {
-        const auto* what = role == live::Role::Client ? "may ask"
-            : role == live::Role::Observer
+        const auto* what = role == cluster::Role::Client ? "may ask"
+            : role == cluster::Role::Observer
             ? "may watch"
             : "may watch, send requests and, where nodes allow it, inject faults";
         say(describe::nameOf(role), what);
@@ -157,7 +158,7 @@ private:
     const NewCluster& m_wanted;
     const node::Setup& m_setup;
     fs::path m_root;
-    live::ClusterFolders m_folders;
+    cluster::ClusterFolders m_folders;
     std::vector<std::string> m_said;
 };
 
@@ -175,7 +176,7 @@ Result<std::vector<std::string>> makeCluster(const NewCluster& asked)
         wanted.name = card.id;
     }
     if (wanted.id.empty()) {
-        wanted.id = live::drawId();
+        wanted.id = cluster::drawId();
     }
     if (wanted.nodes != 0) {
         wanted.parameters.emplace_back("nodes", std::to_string(wanted.nodes));

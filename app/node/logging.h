@@ -1,12 +1,12 @@
 #pragma once
 
 #include "app/node/settings.h"
-#include "engine/live/log.h"
+#include "engine/cluster/log.h"
 
 namespace lightcone::node_program {
 
 /// Writes log lines to stderr, as text (time, level, message, key=value …) or as one JSON object
 /// per line.
-live::Log openLog(const Settings&);
+cluster::Log openLog(const Settings&);
 
 } // namespace lightcone::node_program

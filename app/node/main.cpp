@@ -2,9 +2,10 @@
 #include "app/node/logging.h"
 #include "app/node/settings.h"
 #include "app/version.h"
-#include "engine/live/clocks.h"
-#include "engine/live/cluster_file.h"
-#include "engine/live/daemon.h"
+#include "engine/cluster/admin/cluster_file.h"
+#include "engine/cluster/clocks.h"
+#include "engine/cluster/host/daemon.h"
+#include "engine/modules/modules.h"
 
 #include <boost/asio/error.hpp>
 #include <boost/asio/io_context.hpp>
@@ -133,7 +134,7 @@ Result<void> takeMembers(const options::variables_map& given, WantedSettings& wa
         if (!pair) {
             return pair.error();
         }
-        live::MemberAddress member;
+        cluster::MemberAddress member;
         member.name = pair->first;
         const auto comma = pair->second.find(',');
         member.peer = pair->second.substr(0, comma);
@@ -141,7 +142,7 @@ Result<void> takeMembers(const options::variables_map& given, WantedSettings& wa
             member.control = pair->second.substr(comma + 1);
         }
         for (const auto& address : {member.peer, member.control}) {
-            if (auto read = live::parseAddress(address); !address.empty() && !read) {
+            if (auto read = cluster::parseAddress(address); !address.empty() && !read) {
                 return fail("--member " + member.name + ": " + read.error().message);
             }
         }
@@ -191,9 +192,9 @@ Result<void> takeFlags(const options::variables_map& given, WantedSettings& want
     return takeMembers(given, wanted);
 }
 
-Result<live::DaemonPlan> planOf(const Settings& settings)
+Result<cluster::DaemonPlan> planOf(const Settings& settings)
 {
-    live::DaemonPlan plan;
+    cluster::DaemonPlan plan;
     plan.protocol = settings.protocol;
     plan.setup = settings.setup;
     plan.self = settings.self;
@@ -209,7 +210,7 @@ Result<live::DaemonPlan> planOf(const Settings& settings)
     if (!settings.tls.given()) {
         return plan;
     }
-    auto tls = live::openTls(settings.tls);
+    auto tls = cluster::openTls(settings.tls);
     if (!tls) {
         return tls.error();
     }
@@ -219,7 +220,7 @@ Result<live::DaemonPlan> planOf(const Settings& settings)
         error.file = settings.tls.certificate;
         return error;
     };
-    if (own.role != live::Role::Peer) {
+    if (own.role != cluster::Role::Peer) {
         return misfit("a node needs a certificate whose OU is 'peer'");
     }
     if (own.name != settings.name) {
@@ -242,7 +243,7 @@ Result<live::DaemonPlan> planOf(const Settings& settings)
 class Shutdown
 {
 public:
-    Shutdown(boost::asio::io_context& io, const live::Daemon& daemon)
+    Shutdown(boost::asio::io_context& io, const cluster::Daemon& daemon)
         : m_io(io)
         , m_daemon(daemon)
         , m_timer(io)
@@ -262,7 +263,7 @@ public:
 
 private:
     boost::asio::io_context& m_io;
-    const live::Daemon& m_daemon;
+    const cluster::Daemon& m_daemon;
     boost::asio::steady_timer m_timer;
     int m_waits = 0;
 };
@@ -283,18 +284,18 @@ bool mayPass(const Error& error)
             make_error_code(boost::asio::error::host_not_found_try_again).message());
 }
 
-Result<std::unique_ptr<live::Daemon>>
-openPatiently(boost::asio::io_context& io, const live::DaemonPlan& plan, const live::Log& log)
+Result<std::unique_ptr<cluster::Daemon>>
+openPatiently(boost::asio::io_context& io, const cluster::DaemonPlan& plan, const cluster::Log& log)
 {
     constexpr int mostAttempts = 30;
     std::string said;
     for (int attempt = 1;; ++attempt) {
-        auto daemon = live::Daemon::open(io.get_executor(), plan, log);
+        auto daemon = cluster::Daemon::open(io.get_executor(), plan, log);
         if (daemon || !mayPass(daemon.error()) || attempt == mostAttempts) {
             return daemon;
         }
         if (auto why = daemon.error().text(); why != said) {
-            log(live::LogLevel::Warning, "cannot start yet", {{"why", why}});
+            log(cluster::LogLevel::Warning, "cannot start yet", {{"why", why}});
             said = std::move(why);
         }
         std::this_thread::sleep_for(std::chrono::seconds(1));
@@ -303,7 +304,7 @@ openPatiently(boost::asio::io_context& io, const live::DaemonPlan& plan, const l
 
 /// Each connection needs a file descriptor, and some must always remain for storage. The usual soft
 /// limit of 1,024 is only for programs that call select(), see systemd.exec(5).
-void keepDescriptorsForTheDisk(live::TransportSettings& settings)
+void keepDescriptorsForTheDisk(cluster::TransportSettings& settings)
 {
     constexpr rlim_t kept = 128;
     constexpr rlim_t enough = 65536;
@@ -347,26 +348,26 @@ int serve(const Settings& settings)
     };
     (*daemon)->onCrash = [] { ::kill(::getpid(), SIGKILL); };
     (*daemon)->onFailed = [&](const Error& error) {
-        log(live::LogLevel::Error, "the node cannot continue", {{"why", error.text()}});
+        log(cluster::LogLevel::Error, "the node cannot continue", {{"why", error.text()}});
         status = failed;
         leave();
     };
     (*daemon)->onDisowned = [&](const Error& error) {
-        log(live::LogLevel::Error, "the node cannot take part", {{"why", error.text()}});
+        log(cluster::LogLevel::Error, "the node cannot take part", {{"why", error.text()}});
         status = wrong;
         leave();
     };
     signals.async_wait([&](const boost::system::error_code& cancelled, int signal) {
         if (!cancelled) {
             const std::string why = signal == SIGTERM ? "SIGTERM" : "SIGINT";
-            log(live::LogLevel::Info, "leaving", {{"why", why}});
+            log(cluster::LogLevel::Info, "leaving", {{"why", why}});
             (*daemon)->stop(why);
             leave();
         }
     });
     (*daemon)->begin(settings.members);
     const auto control = (*daemon)->controlAddress();
-    log(live::LogLevel::Info, "serving",
+    log(cluster::LogLevel::Info, "serving",
         {{"protocol", settings.protocol->card().id},
          {"cluster", settings.cluster},
          {"boot", std::to_string((*daemon)->host().incarnation())},
@@ -376,15 +377,15 @@ int serve(const Settings& settings)
          {"faults", settings.allowFaults ? "allowed" : "refused"}});
     io.run();
     daemon->reset();
-    log(live::LogLevel::Info, "left");
+    log(cluster::LogLevel::Info, "left");
     return status;
 }
 
 /// Prepares the data directory of a member that has lost its data.
 int replace(const Settings& settings)
 {
-    auto begun =
-        live::beginReplacement(live::posixFilesystem(), settings.directory, live::wallNow());
+    auto begun = cluster::beginReplacement(cluster::posixFilesystem(), settings.directory,
+                                           cluster::wallNow());
     if (!begun) {
         return complain(begun.error());
     }
@@ -454,8 +455,16 @@ int init(const options::variables_map& given)
     return fine;
 }
 
-int main(Words words)
+int main(const Words& arguments)
 {
+    auto started = modules::start(arguments);
+    if (!started) {
+        return complain(started.error());
+    }
+    for (const auto& refusal : modules::refusals()) {
+        complain(refusal);
+    }
+    auto& words = *started;
     const bool initializes = !words.empty() && words.front() == "init";
     const bool replaces = !words.empty() && words.front() == "replace";
     if (initializes || replaces) {
@@ -482,7 +491,7 @@ int main(Words words)
                                     "node of a distributed protocol. 'init' writes the "
                                     "configurations of a new cluster.\n'replace' prepares an "
                                     "empty data directory for a member that has lost its own.\n\n")
-                  << known
+                  << known << "  --protocol-module FILE  loads the module of your own protocol\n"
                   << "\nExit status: 0 success, 1 the node had to stop, 2 wrong usage or "
                      "configuration.\n";
         return fine;

@@ -1,7 +1,7 @@
 #include "app/node/settings.h"
 
-#include "engine/live/cluster_file.h"
-#include "engine/live/toml_reader.h"
+#include "engine/cluster/admin/cluster_file.h"
+#include "engine/cluster/admin/toml_reader.h"
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
 
@@ -12,13 +12,13 @@ namespace lightcone::node_program {
 
 namespace {
 
-using live::TomlFile;
-using live::TomlTable;
+using cluster::TomlFile;
+using cluster::TomlTable;
 
 constexpr std::array logLevels{"debug", "info", "warning", "error"};
 
 template <class T>
-Given given(const live::Placed<T>& placed, const std::string& file)
+Given given(const cluster::Placed<T>& placed, const std::string& file)
 {
     return {placed.value, file, placed.line, placed.column};
 }
@@ -83,10 +83,10 @@ Result<void> readParameters(TomlTable& root, const std::string& file, WantedSett
     return {};
 }
 
-Result<live::Address> addressOf(const Given& text)
+Result<cluster::Address> addressOf(const Given& text)
 {
-    auto address = live::parseAddress(text.text);
-    return address ? address : Result<live::Address>(text.wrong(address.error().message));
+    auto address = cluster::parseAddress(text.text);
+    return address ? address : Result<cluster::Address>(text.wrong(address.error().message));
 }
 
 Result<node::SetupPtr> setupOf(const node::Protocol& protocol, const WantedSettings& wanted)
@@ -108,14 +108,14 @@ Result<node::SetupPtr> setupOf(const node::Protocol& protocol, const WantedSetti
 }
 
 /// Assigns ids to the names and checks that all members are listed.
-Result<std::vector<live::MemberAddress>> membersOf(const node::Setup& setup,
-                                                   const WantedSettings& wanted)
+Result<std::vector<cluster::MemberAddress>> membersOf(const node::Setup& setup,
+                                                      const WantedSettings& wanted)
 {
     const auto at = wanted.membersAt.value_or(Given{});
-    std::vector<live::MemberAddress> out;
+    std::vector<cluster::MemberAddress> out;
     for (const auto& member : setup.members) {
         const auto found =
-            std::ranges::find(wanted.members, member.name, &live::MemberAddress::name);
+            std::ranges::find(wanted.members, member.name, &cluster::MemberAddress::name);
         if (found == wanted.members.end()) {
             return at.wrong("the cluster has a member '" + member.name
                             + "', and its address is not given: [[member]] name = \"" + member.name
@@ -130,7 +130,7 @@ Result<std::vector<live::MemberAddress>> membersOf(const node::Setup& setup,
         out.push_back(std::move(whole));
     }
     for (const auto& member : wanted.members) {
-        if (std::ranges::find(out, member.name, &live::MemberAddress::name) == out.end()) {
+        if (std::ranges::find(out, member.name, &cluster::MemberAddress::name) == out.end()) {
             return at.wrong(
                 "'" + member.name + "' is not a member: with these parameters there are "
                 + std::to_string(setup.members.size()) + ", from '" + setup.members.front().name
@@ -206,9 +206,9 @@ Result<void> checkSafety(const WantedSettings& wanted, const Settings& settings)
     if (settings.tls.given()) {
         return {};
     }
-    const auto open = [&](const live::Address& address, const std::optional<Given>& at,
+    const auto open = [&](const cluster::Address& address, const std::optional<Given>& at,
                           std::string_view what) -> Result<void> {
-        if (live::isLoopback(address)) {
+        if (cluster::isLoopback(address)) {
             return {};
         }
         return at.value_or(Given{}).wrong(
@@ -266,8 +266,8 @@ Result<WantedSettings> readNodeFile(const std::string& path)
             return done.error();
         }
     }
-    auto members = live::readMembers(root);
-    auto tls = live::readTlsFiles(root, *file);
+    auto members = cluster::readMembers(root);
+    auto tls = cluster::readTlsFiles(root, *file);
     if (!members || !tls) {
         return members ? tls.error() : members.error();
     }
@@ -329,7 +329,7 @@ Result<Settings> understand(const WantedSettings& wanted)
         if (settings.tls.given()) {
             return wanted.tokenFile->wrong("expected either TLS or a token, not both");
         }
-        auto token = live::readTokenFile(wanted.tokenFile->text);
+        auto token = cluster::readTokenFile(wanted.tokenFile->text);
         if (!token) {
             return token.error();
         }

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "engine/cluster/transport/tls.h"
+#include "engine/cluster/wire/address.h"
+#include "engine/cluster/wire/messages.h"
 #include "engine/core/error.h"
-#include "engine/live/address.h"
-#include "engine/live/messages.h"
-#include "engine/live/tls.h"
 #include "engine/node/protocol.h"
 
 #include <optional>
@@ -40,9 +40,9 @@ struct WantedSettings
     std::optional<Given> logFormat{};
     std::optional<bool> allowFaults{};
     std::vector<std::pair<std::string, Given>> parameters{};
-    std::vector<live::MemberAddress> members{};
+    std::vector<cluster::MemberAddress> members{};
     std::optional<Given> membersAt{}; ///< the position of the members in the file
-    live::TlsFiles tls{};
+    cluster::TlsFiles tls{};
 };
 
 /// Reads a node's configuration file. Relative paths start at its folder.
@@ -60,15 +60,15 @@ struct Settings
     std::string cluster{};
     std::string clusterId{}; ///< empty: the cluster has none
     std::string directory{};
-    live::Address peer{};
-    std::optional<live::Address> control{};
-    std::optional<live::Address> metrics{};
+    cluster::Address peer{};
+    std::optional<cluster::Address> control{};
+    std::optional<cluster::Address> metrics{};
     std::string token{};
-    live::TlsFiles tls{};
+    cluster::TlsFiles tls{};
     bool allowFaults = false;
     std::string logLevel = "info";
     LogFormat logFormat = LogFormat::Text;
-    std::vector<live::MemberAddress> members{}; ///< all members of the setup, with their ids
+    std::vector<cluster::MemberAddress> members{}; ///< all members of the setup, with their ids
 };
 
 Result<Settings> understand(const WantedSettings&);

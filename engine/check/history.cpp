@@ -1,6 +1,6 @@
 #include "engine/check/history.h"
 
-#include "engine/check/edn.h"
+#include "engine/check/jepsen/edn.h"
 #include "engine/core/check.h"
 #include "engine/describe/utf8.h"
 

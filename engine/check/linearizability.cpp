@@ -252,7 +252,7 @@ bool saysWhatItHeld(const History& history)
     return std::ranges::any_of(history.operations(), tells);
 }
 
-Result<Judgement> judge(const History& history, Model model, const Patience& patience)
+Result<Judgement> judge(const History& history, Model model, const SearchLimits& limits)
 {
     const auto parts = partsOf(history, model);
     if (!parts) {
@@ -263,7 +263,7 @@ Result<Judgement> judge(const History& history, Model model, const Patience& pat
         end = std::max(end, operation.until);
     }
     Judgement judgement;
-    Meter meter(patience.steps, patience.memory, patience.stop);
+    Meter meter(limits.steps, limits.memory, limits.stop);
     for (const auto& part : *parts) {
         // Report errors before the search, which can take long.
         if (model != Model::Append) {
@@ -289,10 +289,11 @@ Result<Judgement> judge(const History& history, Model model, const Patience& pat
     return judgement;
 }
 
-void findStarts(const History& history, Model model, const Patience& patience, Judgement& judgement)
+void findStarts(const History& history, Model model, const SearchLimits& limits,
+                Judgement& judgement)
 {
     const auto parts = partsOf(history, model);
-    Meter meter(patience.steps, patience.memory, patience.stop);
+    Meter meter(limits.steps, limits.memory, limits.stop);
     for (std::size_t i = 0; parts && i < parts->size(); ++i) {
         auto& key = judgement.keys[i];
         if (key.finding != Finding::Impossible || history.beganBefore()) {

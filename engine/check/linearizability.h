@@ -37,7 +37,7 @@ std::string modelNames();
 Model modelFor(const History&);
 
 /// When to stop the search. A step adds one operation to an order.
-struct Patience
+struct SearchLimits
 {
     std::uint64_t steps = std::numeric_limits<std::uint64_t>::max(); ///< for all keys together
     std::function<bool()> stop = [] { return false; }; ///< called from time to time
@@ -80,7 +80,7 @@ struct KeyJudgement
     std::vector<std::pair<std::string, Datum>> couldStart;
     std::size_t operations = 0;
     std::size_t answered = 0; ///< how many of them certainly happened
-    bool lackedMemory = false; ///< a search stopped at Patience::memory
+    bool lackedMemory = false; ///< a search stopped at SearchLimits::memory
 };
 
 struct Judgement
@@ -102,10 +102,10 @@ bool saysWhatItHeld(const History&);
 
 /// Wing and Gong's search (1993) with Lowe's memoisation (2017), for each key alone. The error
 /// names the operation that the model does not know, with its line.
-Result<Judgement> judge(const History&, Model, const Patience& = {});
+Result<Judgement> judge(const History&, Model, const SearchLimits& = {});
 
 /// Searches KeyJudgement::couldStart for the impossible keys.
-void findStarts(const History&, Model, const Patience&, Judgement&);
+void findStarts(const History&, Model, const SearchLimits&, Judgement&);
 
 /// The keys of the operations, and the registers of transactions, as EDN texts.
 std::set<std::string> keysOf(const History&);

@@ -1,4 +1,4 @@
-#include "engine/check/edn.h"
+#include "engine/check/jepsen/edn.h"
 #include "engine/check/linearizability.h"
 #include "engine/check/machine_search.h"
 #include "engine/check/registers_machine.h"

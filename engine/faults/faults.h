@@ -3,6 +3,7 @@
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/faults/conditions.h"
+#include "engine/faults/link_model.h"
 #include "engine/trace/event.h"
 
 #include <boost/describe.hpp>
@@ -75,6 +76,33 @@ BOOST_DESCRIBE_STRUCT(Rejoin, (), (node))
 
 /// Heals all links.
 struct HealAll
+{
+};
+
+/// Changes all links, except where a link has its own setting.
+struct ChangeNetwork
+{
+    LinkChange change{};
+};
+
+struct ChangeLink
+{
+    NodeId from;
+    NodeId to;
+    trace::Direction direction = trace::Direction::Both;
+    LinkChange change{};
+};
+
+/// Resets the link to the network's settings.
+struct ResetLink
+{
+    NodeId from;
+    NodeId to;
+    trace::Direction direction = trace::Direction::Both;
+};
+
+/// Resets the network and all links to the plan.
+struct ResetNetwork
 {
 };
 

@@ -1,6 +1,6 @@
 #include "engine/find/narration.h"
 
-#include "engine/session/runner.h"
+#include "engine/session/runner/runner.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -239,7 +239,7 @@ private:
     std::map<NodeId, std::string> m_told;
 };
 
-bool disturbsMessages(const sim::Network& network)
+bool disturbsMessages(const faults::Network& network)
 {
     return network.isChanged() || std::ranges::any_of(network.rules(), [](const auto& active) {
                return active.rule.limit == 0 || active.decided < active.rule.limit
@@ -257,9 +257,9 @@ std::vector<Aftermath> aftermathsOf(const scenario::PlanPtr& plan)
     const auto& lines = run.lines();
     while (!run.over() && run.last().value < mostEvents && run.advance(output)) {
         while (all.size() < lines.size() && lines[all.size()].is != session::LineState::Is::Ahead) {
-            const auto& doing = plan->lines[all.size()].line.doing;
-            const bool isTold = std::holds_alternative<scenario::Act>(doing)
-                || std::holds_alternative<scenario::Stop>(doing);
+            const auto& statement = plan->lines[all.size()].line.statement;
+            const bool isTold = std::holds_alternative<scenario::Act>(statement)
+                || std::holds_alternative<scenario::Stop>(statement);
             const auto& network = run.world().network();
             all.push_back({isTold ? roles.news() : "", network.hasCuts(), disturbsMessages(network),
                            run.last() && (*trace)[run.last()].kind == trace::Kind::Drop});
@@ -294,9 +294,9 @@ std::string narrated(const Draft& draft, const Breach& breach, bool explained)
     for (std::size_t i = 0; i < draft.lines.size(); ++i) {
         auto line = draft.lines[i];
         std::string sentence;
-        if (const auto* act = std::get_if<scenario::Act>(&line.doing)) {
+        if (const auto* act = std::get_if<scenario::Act>(&line.statement)) {
             sentence = std::visit(Teller{after[i]}, *act);
-        } else if (std::holds_alternative<scenario::Stop>(line.doing) && breach.isInvariant) {
+        } else if (std::holds_alternative<scenario::Stop>(line.statement) && breach.isInvariant) {
             sentence = fmt::format("This breaks {}: {}.", breach.what, breach.how);
         }
         if (!sentence.empty()) {

@@ -20,7 +20,7 @@ Settings withClients(Settings added, const scenario::Scenario& scenario)
 {
     const auto isClients = [](const auto& setting) { return setting.key == "clients"; };
     const bool loaded = std::ranges::any_of(scenario.lines, [](const scenario::Line& line) {
-        return std::get_if<scenario::Load>(std::get_if<scenario::Act>(&line.doing)) != nullptr;
+        return std::get_if<scenario::Load>(std::get_if<scenario::Act>(&line.statement)) != nullptr;
     });
     if (!loaded && std::ranges::none_of(scenario.cluster.settings, isClients)
         && std::ranges::none_of(added, isClients)) {
@@ -29,17 +29,17 @@ Settings withClients(Settings added, const scenario::Scenario& scenario)
     return added;
 }
 
-void addFaults(const node::MistakeCard& mistake, Search& wish, MistakeNeeds& needs)
+void addFaults(const node::MistakeCard& mistake, Search& goal, MistakeNeeds& needs)
 {
     for (const auto& card : budgetCards()) {
         const std::string name(card.name);
-        if (std::ranges::count(mistake.faults, name) == 0 || wish.budget.*card.amount > 0) {
+        if (std::ranges::count(mistake.faults, name) == 0 || goal.budget.*card.amount > 0) {
             continue;
         }
-        if (wish.strategy == Strategy::All || std::ranges::count(wish.chosen, name) > 0) {
+        if (goal.strategy == Strategy::All || std::ranges::count(goal.chosen, name) > 0) {
             needs.missingFaults.push_back(name);
         } else {
-            wish.budget.*card.amount = neededAmount;
+            goal.budget.*card.amount = neededAmount;
             needs.faults.push_back(name);
         }
     }
@@ -47,12 +47,12 @@ void addFaults(const node::MistakeCard& mistake, Search& wish, MistakeNeeds& nee
 
 /// Nothing if a line or the question does not work with these settings.
 std::optional<SearchContext> contextWith(const Settings& added, const SearchContext& written,
-                                         const Search& wish)
+                                         const Search& goal)
 {
     const std::array known{written.plan->protocol};
     const auto plan = added.empty() ? Result<scenario::PlanPtr>(written.plan)
                                     : prepare(written.plan->scenario, added, known);
-    auto context = plan ? contextOf(*plan, wish) : plan.error();
+    auto context = plan ? contextOf(*plan, goal) : plan.error();
     return context && context->past.acts.size() >= written.past.acts.size()
         ? std::optional(std::move(*context))
         : std::nullopt;
@@ -60,19 +60,19 @@ std::optional<SearchContext> contextWith(const Settings& added, const SearchCont
 
 } // namespace
 
-Result<CompletedSearch> completed(const SearchContext& written, Search wish)
+Result<CompletedSearch> completed(const SearchContext& written, Search goal)
 {
     const auto& scenario = written.plan->scenario;
     MistakeNeeds needs;
     std::vector<Settings> choices;
     if (const auto* mistake = mistakeOf(*written.plan)) {
         needs.mistake = mistake->name;
-        addFaults(*mistake, wish, needs);
+        addFaults(*mistake, goal, needs);
         // An answer to a question, and a "there is none", must be about the written cluster.
-        const bool hunts = wish.question.empty()
-            && (wish.strategy == Strategy::Automatic || wish.strategy == Strategy::Random);
-        if (hunts && wish.requests.empty()) {
-            wish.requests = needs.requests = mistake->requests;
+        const bool hunts = goal.question.empty()
+            && (goal.strategy == Strategy::Automatic || goal.strategy == Strategy::Random);
+        if (hunts && goal.requests.empty()) {
+            goal.requests = needs.requests = mistake->requests;
         }
         const std::array known{written.plan->protocol};
         if (hunts) {
@@ -83,18 +83,18 @@ Result<CompletedSearch> completed(const SearchContext& written, Search wish)
     }
     choices.emplace_back();
     for (const auto& added : choices) {
-        const auto all = wish.budget.requests == 0 ? added : withClients(added, scenario);
-        auto context = contextWith(all, written, wish);
+        const auto all = goal.budget.requests == 0 ? added : withClients(added, scenario);
+        auto context = contextWith(all, written, goal);
         if (!context && all != added) {
-            context = contextWith(added, written, wish);
+            context = contextWith(added, written, goal);
         }
         if (context) {
             needs.settings = toText(added);
             needs.cannotAct = whyMistakeCannotAct(*context->plan).value_or("");
-            return CompletedSearch{std::move(wish), std::move(*context), std::move(needs)};
+            return CompletedSearch{std::move(goal), std::move(*context), std::move(needs)};
         }
     }
-    return contextOf(written.plan, wish).error();
+    return contextOf(written.plan, goal).error();
 }
 
 } // namespace lightcone::find

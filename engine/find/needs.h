@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/core/error.h"
+#include "engine/find/random/walk.h"
 #include "engine/find/search.h"
-#include "engine/find/walk.h"
 #include "engine/scenario/plan.h"
 
 namespace lightcone::find {
@@ -10,7 +10,7 @@ namespace lightcone::find {
 /// A search with what the scenario's known mistake needs, and with clients for added requests.
 struct CompletedSearch
 {
-    Search wish;
+    Search goal;
     SearchContext context;
     MistakeNeeds needs{};
 };

@@ -1,8 +1,8 @@
 #include "engine/find/past.h"
 
 #include "engine/find/trial.h"
-#include "engine/session/runner.h"
-#include "engine/session/statement.h"
+#include "engine/session/runner/runner.h"
+#include "engine/session/runner/statement.h"
 
 #include <algorithm>
 #include <chrono>
@@ -65,7 +65,7 @@ std::string withMessageName(std::string text, const std::map<EventId, std::strin
 {
     const auto line = names.empty() ? fail({}) : scenario::parseLine(text);
     const auto* act = line
-        ? std::get_if<scenario::MessageAction>(std::get_if<scenario::Act>(&line->doing))
+        ? std::get_if<scenario::MessageAction>(std::get_if<scenario::Act>(&line->statement))
         : nullptr;
     const auto name = act != nullptr ? names.find(act->message) : names.end();
     if (act != nullptr && name != names.end() && !name->second.empty()
@@ -126,13 +126,13 @@ std::optional<Error> unreachedLineOf(const session::Runner& run)
 
 } // namespace
 
-Result<Past> pastOf(const scenario::PlanPtr& plan, const PastWish& wish)
+Result<Past> pastOf(const scenario::PlanPtr& plan, const PastOptions& options)
 {
     const auto trace = std::make_shared<trace::Trace>(plan->about);
     const session::RunOutput output{trace.get(), trace};
     session::Runner run(plan);
     auto names = numberedMessagesOf(*plan);
-    auto awaited = wish.line.value_or(plan->lines.size());
+    auto awaited = options.line.value_or(plan->lines.size());
     ActClock clock;
     Past past;
     for (bool goesOn = true; goesOn;) {
@@ -147,7 +147,7 @@ Result<Past> pastOf(const scenario::PlanPtr& plan, const PastWish& wish)
             }
         }
         const auto before = run.last();
-        goesOn = !run.over() && run.now() <= wish.until && run.advance(output);
+        goesOn = !run.over() && run.now() <= options.until && run.advance(output);
         if (run.last().value > mostEvents) {
             return fail(
                 "the scenario is too long to be searched: it has more than 3 million events");

@@ -30,14 +30,14 @@ struct Past
     std::optional<Error> unreached{};
 };
 
-struct PastWish
+struct PastOptions
 {
     std::optional<std::size_t> line{}; ///< this one of Plan::lines counts as an act
     Instant until = Instant::max(); ///< the run ends here at the latest
 };
 
 /// Runs the scenario once and notes its acts.
-Result<Past> pastOf(const scenario::PlanPtr&, const PastWish& = {});
+Result<Past> pastOf(const scenario::PlanPtr&, const PastOptions& = {});
 
 /// The name of a message under way in a scenario: "Prepare from tm1 to p1 number 1".
 std::string nameInScenario(const sim::Packet&, const sim::World&);

@@ -11,13 +11,13 @@ constexpr std::size_t mostSingleControls = 200;
 
 bool isActLine(const scenario::Line& line)
 {
-    return std::holds_alternative<scenario::Act>(line.doing);
+    return std::holds_alternative<scenario::Act>(line.statement);
 }
 
 template <class Kind>
 bool isActOfKind(const scenario::Line& line)
 {
-    return std::get_if<Kind>(std::get_if<scenario::Act>(&line.doing)) != nullptr;
+    return std::get_if<Kind>(std::get_if<scenario::Act>(&line.statement)) != nullptr;
 }
 
 bool isFaultLine(const scenario::Line& line)
@@ -31,8 +31,9 @@ bool needsAnEvent(const Draft& draft, const Breach& breach)
 {
     using When = scenario::Expect::When;
     const auto& first = draft.lines.front();
-    const auto* expect = std::get_if<scenario::Expect>(&first.doing);
-    const bool watchesAll = expect != nullptr && !first.when && toText(first.doing) == breach.what
+    const auto* expect = std::get_if<scenario::Expect>(&first.statement);
+    const bool watchesAll = expect != nullptr && !first.when
+        && toText(first.statement) == breach.what
         && (expect->when == When::Never || expect->when == When::Always);
     return watchesAll || breach.what == expectsLinearizable;
 }

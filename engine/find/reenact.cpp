@@ -2,10 +2,10 @@
 
 #include "engine/check/linearizability.h"
 #include "engine/check/trace_history.h"
+#include "engine/find/random/walk.h"
 #include "engine/find/search.h"
-#include "engine/find/walk.h"
-#include "engine/live/cluster_folders.h"
 #include "engine/node/catalog.h"
+#include "engine/node/parameters.h"
 #include "engine/sim/lines.h"
 
 #include <algorithm>
@@ -130,7 +130,7 @@ private:
             return std::nullopt;
         }
         const auto line = scenario::parseLine(lineOf(event));
-        const auto* act = line ? std::get_if<scenario::Act>(&line->doing) : nullptr;
+        const auto* act = line ? std::get_if<scenario::Act>(&line->statement) : nullptr;
         return act != nullptr ? std::optional(*act) : std::nullopt;
     }
 
@@ -209,7 +209,7 @@ Draft draftOf(const trace::Trace& trace, const Failure& failure)
     const auto& about = trace.about();
     draft.cluster.protocol = about.card.id;
     const auto* protocol = node::findProtocol(about.card.id);
-    for (auto& [name, text] : live::changedParameters(protocol->card(), about.parameters)) {
+    for (auto& [name, text] : node::changedParameters(protocol->card(), about.parameters)) {
         draft.cluster.settings.push_back({std::move(name), std::move(text)});
     }
     draft.cluster.settings.push_back({"clients", std::to_string(collector.clients())});
@@ -224,12 +224,12 @@ std::optional<Lesson> searchNear(Draft draft, const Breach& breach, const Progre
     if (!plan) {
         return std::nullopt;
     }
-    const Search wish{.invariant = breach.what,
+    const Search goal{.invariant = breach.what,
                       .settle = 0s,
                       .steps = stepsToReenact,
                       .strategy = Strategy::Random,
                       .needsAllLines = false};
-    const auto found = search(plan, wish, work);
+    const auto found = search(plan, goal, work);
     if (!found || found->list.empty()) {
         return std::nullopt;
     }

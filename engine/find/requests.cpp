@@ -57,7 +57,7 @@ std::vector<Value> requestsOf(const scenario::Plan& plan)
 {
     std::vector<Value> requests;
     for (const auto& line : plan.lines) {
-        const auto* act = std::get_if<scenario::Act>(&line.line.doing);
+        const auto* act = std::get_if<scenario::Act>(&line.line.statement);
         if (const auto* load = std::get_if<scenario::Load>(act)) {
             std::ranges::move(requestsOf(*load, plan), std::back_inserter(requests));
         } else if (const auto* request = std::get_if<scenario::Request>(act)) {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/find/moves.h"
+#include "engine/find/systematic/moves.h"
 
 #include <vector>
 

@@ -1,10 +1,10 @@
 #include "engine/find/search.h"
 
-#include "engine/find/exploration.h"
 #include "engine/find/needs.h"
+#include "engine/find/random/walk.h"
 #include "engine/find/shrink.h"
+#include "engine/find/systematic/exploration.h"
 #include "engine/find/thread_pool.h"
-#include "engine/find/walk.h"
 #include "engine/session/memory_limit.h"
 
 #include <algorithm>
@@ -55,10 +55,10 @@ bool isSmall(const Budget& budget)
 }
 
 /// The scenario that repeats a run.
-Draft draftOf(const SearchContext& ground, const WalkResult& run)
+Draft draftOf(const SearchContext& context, const WalkResult& run)
 {
     Draft draft;
-    draft.cluster = ground.plan->scenario.cluster;
+    draft.cluster = context.plan->scenario.cluster;
     const auto seed = std::to_string(run.seed);
     const auto given = std::ranges::find(draft.cluster.settings, "seed", &scenario::Setting::key);
     if (given != draft.cluster.settings.end()) {
@@ -73,7 +73,7 @@ Draft draftOf(const SearchContext& ground, const WalkResult& run)
         draft.add(act.text, act.at);
     }
     if (run.breach->afterRepairs) {
-        draft.add(run.breach->what, run.breach->at - ground.within);
+        draft.add(run.breach->what, run.breach->at - context.within);
         return draft;
     }
     draft.add("stop",
@@ -83,11 +83,11 @@ Draft draftOf(const SearchContext& ground, const WalkResult& run)
 }
 
 /// The scenario alone, with this seed, as a run of a search.
-WalkResult undisturbedRun(const SearchContext& ground, std::uint64_t seed)
+WalkResult undisturbedRun(const SearchContext& context, std::uint64_t seed)
 {
     const std::unordered_set<std::uint64_t> none;
-    Moment start(ground, std::make_shared<const Origin>(ground, seed));
-    return Walk(ground, std::move(start), Dice(), none).run(Walk::Kind::Undisturbed);
+    Moment start(context, std::make_shared<const Origin>(context, seed));
+    return Walk(context, std::move(start), Dice(), none).run(Walk::Kind::Undisturbed);
 }
 
 /// The scenario with a first line that fails when the question holds.
@@ -106,12 +106,12 @@ class Searcher
 public:
     Searcher(const CompletedSearch& search, const Progress& work,
              const std::function<void(const Finding&)>& found)
-        : m_ground(search.context)
-        , m_wish(search.wish)
+        : m_context(search.context)
+        , m_goal(search.goal)
         , m_work(work)
         , m_found(found)
-        , m_seed(m_ground.plan->settings.seed)
-        , m_pool(m_wish.threads)
+        , m_seed(m_context.plan->settings.seed)
+        , m_pool(m_goal.threads)
     {
     }
 
@@ -127,7 +127,7 @@ public:
         }
         m_exploredWell = m_findings.list.empty() && m_findings.unrepeated == 0;
         m_findings.unreached = written.past.unreached;
-        if (m_findings.unreached && m_wish.needsAllLines && m_findings.list.empty()) {
+        if (m_findings.unreached && m_goal.needsAllLines && m_findings.list.empty()) {
             return *m_findings.unreached;
         }
         return {};
@@ -136,13 +136,13 @@ public:
     Result<Findings> run()
     {
         const bool systematic =
-            m_wish.strategy == Strategy::Orders || m_wish.strategy == Strategy::All;
+            m_goal.strategy == Strategy::Orders || m_goal.strategy == Strategy::All;
         if (systematic && !hasEnough()) {
             if (auto begun = beginExploring(); !begun && m_findings.list.empty()) {
                 return begun.error();
             }
         }
-        bool mayExplore = m_wish.strategy == Strategy::Automatic;
+        bool mayExplore = m_goal.strategy == Strategy::Automatic;
         for (std::uint64_t round = 0; !isOver() && (m_exploration || !systematic);) {
             if (mayExplore && m_findings.steps >= randomFirst) {
                 mayExplore = false;
@@ -170,13 +170,13 @@ private:
     {
         const auto wanted = written.question
             ? Breach{"expect never " + written.question->text(), false}
-            : Breach{m_wish.invariant};
+            : Breach{m_goal.invariant};
         const auto plan = written.question ? watchingFor(wanted.what, *written.plan)
                                            : Result<scenario::PlanPtr>(written.plan);
         const auto trial = plan ? tryOut(*plan, &wanted) : Trial{};
         if (trial.breach && isNews(*trial.breach)) {
             add(true, [&] {
-                return m_wish.shrinks ? shrink(*plan, trial, m_work)
+                return m_goal.shrinks ? shrink(*plan, trial, m_work)
                                       : Lesson{(*plan)->about.scenario, *trial.breach};
             });
         }
@@ -198,25 +198,25 @@ private:
             m_findings.steps += result->steps;
             m_findings.events += result->events;
             learn(*result);
-            keep(m_ground, *result);
+            keep(m_context, *result);
         }
     }
 
     Result<void> beginExploring()
     {
-        auto space = spaceOf(m_ground, m_wish);
+        auto space = spaceOf(m_context, m_goal);
         if (!space) {
             return space.error();
         }
         if (space->early) {
-            keep(m_ground, *space->early);
+            keep(m_context, *space->early);
             return {};
         }
-        if (m_wish.strategy == Strategy::Orders
-            || (m_wish.strategy == Strategy::Automatic && !isSmall(m_wish.budget))) {
-            m_deviations = m_wish.deviations.value_or(0);
+        if (m_goal.strategy == Strategy::Orders
+            || (m_goal.strategy == Strategy::Automatic && !isSmall(m_goal.budget))) {
+            m_deviations = m_goal.deviations.value_or(0);
         }
-        m_findings.coverage.until = m_ground.end;
+        m_findings.coverage.until = m_context.end;
         m_findings.coverage.seed = m_seed;
         m_exploration.emplace(m_space.emplace(std::move(*space)), m_deviations, m_pool);
         return {};
@@ -235,7 +235,7 @@ private:
         for (const auto& run : failed) {
             m_exploredWell = false;
             if (!hasEnough()) {
-                keep(m_ground, run);
+                keep(m_context, run);
             }
         }
         if (m_exploration->isOver()) {
@@ -256,10 +256,10 @@ private:
             }
         }
         if (m_exploredWell && coverage.uncompared.empty()) {
-            coverage.whole = !m_deviations && (!m_wish.reduced || m_ground.question);
+            coverage.whole = !m_deviations && (!m_goal.reduced || m_context.question);
             coverage.deviations = m_deviations;
         }
-        if (m_exploration->wasBounded() && !m_wish.deviations) {
+        if (m_exploration->wasBounded() && !m_goal.deviations) {
             m_exploration.emplace(*m_space, ++*m_deviations, m_pool);
         } else {
             m_exploration.reset();
@@ -269,7 +269,7 @@ private:
     [[nodiscard]] bool hasEnough() const
     {
         return !m_problem.empty()
-            || ((m_wish.endsWithFirst || m_ground.question) && !m_findings.list.empty());
+            || ((m_goal.endsWithFirst || m_context.question) && !m_findings.list.empty());
     }
 
     [[nodiscard]] Duration spent() const { return Clock::now() - m_begin - m_shrinking; }
@@ -280,20 +280,20 @@ private:
             return all == 0 ? 0.0
                             : std::min(1.0, static_cast<double>(done) / static_cast<double>(all));
         };
-        return std::max(part(m_findings.steps, m_wish.steps),
-                        part(spent().count(), m_wish.time.count()));
+        return std::max(part(m_findings.steps, m_goal.steps),
+                        part(spent().count(), m_goal.time.count()));
     }
 
     /// Whether the runs so far are enough. The answer does not depend on the time.
     [[nodiscard]] bool isDone() const
     {
-        return hasEnough() || (m_wish.steps != 0 && m_findings.steps >= m_wish.steps);
+        return hasEnough() || (m_goal.steps != 0 && m_findings.steps >= m_goal.steps);
     }
 
     [[nodiscard]] bool isOver() const
     {
         return isDone() || m_work.cancelled()
-            || (m_wish.time != Duration::zero() && spent() >= m_wish.time);
+            || (m_goal.time != Duration::zero() && spent() >= m_goal.time);
     }
 
     /// The runs of one round, on all threads. If the search ends meanwhile, the last are missing.
@@ -301,11 +301,11 @@ private:
     {
         if (round % roundsOfSeed == 0) {
             const auto seed = m_seed + round / roundsOfSeed;
-            m_fresh.emplace(m_ground, std::make_shared<const Origin>(m_ground, seed));
+            m_fresh.emplace(m_context, std::make_shared<const Origin>(m_context, seed));
         }
         std::vector<std::optional<WalkResult>> results(runsInRound);
         std::atomic<bool> over{false};
-        const bool elects = HeldElection::isPossible(*m_ground.plan, m_ground.budget);
+        const bool elects = HeldElection::isPossible(*m_context.plan, m_context.budget);
         m_pool.run(runsInRound, [&](std::size_t i, unsigned thread) {
             if (over) {
                 return;
@@ -317,7 +317,7 @@ private:
             auto dice = Dice(m_seed).fork(round * runsInRound + i + 1);
             const bool goesOn = !holds && !m_moments.empty() && dice.chance(0.5);
             const auto& start = goesOn ? *m_moments[dice.below(m_moments.size())] : *m_fresh;
-            results[i] = Walk(m_ground, start, dice, m_known).run(kind);
+            results[i] = Walk(m_context, start, dice, m_known).run(kind);
             // Only the caller's thread may use `m_work`.
             if (thread == 0 && isOver()) {
                 over = true;
@@ -346,10 +346,10 @@ private:
     {
         const auto isKnown = [&](const Finding& each) { return each.breach.isLike(breach); };
         return std::ranges::none_of(m_findings.list, isKnown)
-            && (m_wish.invariant.empty() || m_wish.invariant == breach.what);
+            && (m_goal.invariant.empty() || m_goal.invariant == breach.what);
     }
 
-    void keep(const SearchContext& ground, const WalkResult& result, bool asWritten = false)
+    void keep(const SearchContext& context, const WalkResult& result, bool asWritten = false)
     {
         m_problem = result.problem;
         if (!result.breach || !isNews(*result.breach)) {
@@ -358,11 +358,11 @@ private:
         add(asWritten, [&] {
             // If the seed alone keeps the run from recovering, the added acts explain nothing.
             const auto plain = result.breach->afterRepairs && !asWritten
-                ? undisturbedRun(ground, result.seed)
+                ? undisturbedRun(context, result.seed)
                 : WalkResult{};
             const auto& run = plain.breach ? plain : result;
-            return m_wish.shrinks ? shrink(draftOf(ground, run), *run.breach, m_work)
-                                  : repeat(draftOf(ground, run), *run.breach);
+            return m_goal.shrinks ? shrink(draftOf(context, run), *run.breach, m_work)
+                                  : repeat(draftOf(context, run), *run.breach);
         });
     }
 
@@ -389,8 +389,8 @@ private:
         }
     }
 
-    const SearchContext& m_ground;
-    const Search& m_wish;
+    const SearchContext& m_context;
+    const Search& m_goal;
     const Progress& m_work;
     const std::function<void(const Finding&)>& m_found;
     std::uint64_t m_seed;
@@ -412,11 +412,11 @@ private:
 
 } // namespace
 
-Result<Findings> search(const scenario::PlanPtr& plan, const Search& wish, const Progress& work,
+Result<Findings> search(const scenario::PlanPtr& plan, const Search& goal, const Progress& work,
                         const std::function<void(const Finding&)>& found)
 {
-    const auto written = contextOf(plan, wish);
-    const auto whole = written ? completed(*written, wish) : written.error();
+    const auto written = contextOf(plan, goal);
+    const auto whole = written ? completed(*written, goal) : written.error();
     if (!whole) {
         return whole.error();
     }
@@ -427,7 +427,7 @@ Result<Findings> search(const scenario::PlanPtr& plan, const Search& wish, const
         // Nothing was added if the scenario as written ended the search.
         const bool searched = findings->steps > 0 || findings->list.empty();
         findings->needs = searched ? whole->needs : MistakeNeeds{whole->needs.mistake};
-        findings->budget = whole->wish.budget;
+        findings->budget = whole->goal.budget;
     }
     return findings;
 }

@@ -26,8 +26,8 @@ std::optional<Duration> timeOf(const scenario::Line& line)
 
 bool isNarration(const scenario::Line& line)
 {
-    return std::holds_alternative<scenario::Say>(line.doing)
-        || std::holds_alternative<scenario::Ask>(line.doing);
+    return std::holds_alternative<scenario::Say>(line.statement)
+        || std::holds_alternative<scenario::Ask>(line.statement);
 }
 
 /// Tries simpler scenarios and keeps those that fail in the same way.
@@ -107,7 +107,7 @@ private:
     static void dropUnreached(Draft& draft, std::size_t reached)
     {
         const auto waits = reached < draft.lines.size()
-            && std::holds_alternative<scenario::Stop>(draft.lines.back().doing);
+            && std::holds_alternative<scenario::Stop>(draft.lines.back().statement);
         draft.lines.erase(draft.lines.begin() + static_cast<std::ptrdiff_t>(reached),
                           draft.lines.end() - (waits ? 1 : 0));
     }
@@ -157,7 +157,7 @@ private:
     void simplifyActs()
     {
         const auto actOf = []<class Act>(scenario::Line& line, Act*) {
-            auto* act = std::get_if<scenario::Act>(&line.doing);
+            auto* act = std::get_if<scenario::Act>(&line.statement);
             return act != nullptr ? std::get_if<Act>(act) : nullptr;
         };
         for (std::size_t i = 0; i < m_best.lines.size(); ++i) {
@@ -240,13 +240,13 @@ private:
                                                  5ms, 1ms,   100us, 10us, 1us};
         for (std::size_t i = 0; i < m_best.lines.size(); ++i) {
             const auto time = timeOf(m_best.lines[i]);
-            if (!time || std::holds_alternative<scenario::Stop>(m_best.lines[i].doing)) {
+            if (!time || std::holds_alternative<scenario::Stop>(m_best.lines[i].statement)) {
                 continue;
             }
             const auto earliest = i > 0 ? timeOf(m_best.lines[i - 1]).value_or(0s) : Duration{};
             const auto next = i + 1 < m_best.lines.size() ? timeOf(m_best.lines[i + 1]) : time;
             // An earlier look would show a cluster that has had less time to react.
-            const auto* expect = std::get_if<scenario::Expect>(&m_best.lines[i].doing);
+            const auto* expect = std::get_if<scenario::Expect>(&m_best.lines[i].statement);
             const bool looks = expect != nullptr && expect->when == scenario::Expect::When::Now;
             const auto latest = looks && next == time ? Duration::max() : next.value_or(*time);
             for (const auto grid : grids) {
@@ -269,7 +269,7 @@ private:
         Duration last{};
         for (auto& line : next.lines) {
             const bool delivers =
-                std::get_if<scenario::MessageAction>(std::get_if<scenario::Act>(&line.doing))
+                std::get_if<scenario::MessageAction>(std::get_if<scenario::Act>(&line.statement))
                 != nullptr;
             if (timeOf(line)) {
                 last = line.when->time = std::max(line.when->time, delivers ? last + gap : last);
@@ -290,7 +290,7 @@ private:
     void endSoon()
     {
         if (m_best.lines.empty()
-            || !std::holds_alternative<scenario::Stop>(m_best.lines.back().doing)) {
+            || !std::holds_alternative<scenario::Stop>(m_best.lines.back().statement)) {
             return;
         }
         const auto at = m_breach.at.time_since_epoch();
@@ -315,7 +315,7 @@ private:
 void usePlainWords(Draft& draft, const scenario::Plan& plan)
 {
     for (auto& line : draft.lines) {
-        auto* act = std::get_if<scenario::Act>(&line.doing);
+        auto* act = std::get_if<scenario::Act>(&line.statement);
         auto* request = act != nullptr ? std::get_if<scenario::Request>(act) : nullptr;
         const auto meant = request != nullptr ? requestOf(request->words, plan) : fail({});
         if (!meant) {
@@ -409,7 +409,7 @@ Lesson shrink(const scenario::PlanPtr& plan, const Trial& trial, const Progress&
         // The scenario fails only with its original waits.
         Draft draft{plan->scenario.cluster, plan->scenario.lines};
         std::erase_if(draft.lines, [&](const scenario::Line& line) {
-            return isNarration(line) && toText(line.doing) != breach.what;
+            return isNarration(line) && toText(line.statement) != breach.what;
         });
         lesson = shrink(draft, breach, work);
     }

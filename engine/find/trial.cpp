@@ -1,8 +1,8 @@
 #include "engine/find/trial.h"
 
-#include "engine/find/picker.h"
-#include "engine/session/runner.h"
-#include "engine/session/unserved.h"
+#include "engine/find/random/picker.h"
+#include "engine/session/runner/runner.h"
+#include "engine/session/runner/unserved.h"
 
 #include <algorithm>
 #include <memory>
@@ -15,7 +15,7 @@ bool needsHistory(const scenario::Plan& plan)
 {
     return !plan.interventions.empty()
         || std::ranges::any_of(plan.lines, [](const scenario::PlannedLine& line) {
-               const auto* expect = std::get_if<scenario::Expect>(&line.line.doing);
+               const auto* expect = std::get_if<scenario::Expect>(&line.line.statement);
                return (expect != nullptr && expect->when == scenario::Expect::When::Linearizable)
                    || !line.about.empty() || (line.query && line.query->asksEvents());
            });
@@ -49,10 +49,11 @@ public:
         const auto& lines = run.lines();
         for (; m_next < lines.size() && lines[m_next].is != Is::Ahead; ++m_next) {
             const auto& line = run.plan().lines[m_next];
-            if (std::holds_alternative<scenario::Act>(line.line.doing)) {
+            if (std::holds_alternative<scenario::Act>(line.line.statement)) {
                 trial.stuck = lines[m_next].is == Is::Failed ? std::optional(m_next) : trial.stuck;
-            } else if (m_wanted == nullptr ? !std::holds_alternative<scenario::Say>(line.line.doing)
-                                           : m_wanted->what == line.text) {
+            } else if (m_wanted == nullptr
+                           ? !std::holds_alternative<scenario::Say>(line.line.statement)
+                           : m_wanted->what == line.text) {
                 m_open.push_back(m_next);
                 if (m_wanted != nullptr && m_wanted->afterRepairs
                     && !repairsFor(run.world(), m_wanted->repairs).empty()) {

@@ -211,7 +211,8 @@ std::string Phrases::operator()(std::string_view text) const
 }
 
 Phrases phrasesOf(const std::filesystem::path& scenarios, std::string_view protocol,
-                  std::string_view language, std::vector<Error>& errors)
+                  std::string_view language, std::vector<Error>& errors,
+                  const std::filesystem::path& lessons)
 {
     Phrases phrases;
     const auto add = [&](const std::filesystem::path& path) {
@@ -220,7 +221,7 @@ Phrases phrasesOf(const std::filesystem::path& scenarios, std::string_view proto
         }
     };
     const auto ending = "." + std::string(language) + ".txt";
-    const auto folder = scenarios / protocol;
+    const auto folder = lessons.empty() ? scenarios / protocol : lessons;
     const auto own = folder / ("words" + ending);
     add(own);
     add(scenarios / ("words" + ending));

@@ -72,7 +72,9 @@ private:
 /// scenarios/PROTOCOL/words.LANGUAGE.txt, the file of that name in scenarios/ (for all protocols),
 /// and the translations of the protocol's scenarios. Missing files are skipped. Invalid files are
 /// skipped and reported in `errors`.
+/// `lessons` is the folder of a protocol that has none in `scenarios`.
 Phrases phrasesOf(const std::filesystem::path& scenarios, std::string_view protocol,
-                  std::string_view language, std::vector<Error>& errors);
+                  std::string_view language, std::vector<Error>& errors,
+                  const std::filesystem::path& lessons = {});
 
 } // namespace lightcone::language

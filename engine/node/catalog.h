@@ -7,11 +7,11 @@
 
 namespace lightcone::node {
 
-/// All protocols of this build, sorted by id. CMake generates the table from the folders in
-/// engine/protocols.
+/// The protocols that engine/modules has loaded, sorted by id. The list stays valid when more are
+/// loaded; the next call has them.
 std::span<const Protocol* const> catalog();
 
-/// nullptr if this build does not include it.
+/// nullptr if it is not loaded.
 inline const Protocol* findProtocol(std::string_view id)
 {
     for (const auto* protocol : catalog()) {

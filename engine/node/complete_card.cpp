@@ -1,34 +1,51 @@
 #include "engine/node/complete_card.h"
 
-#include "engine/core/check.h"
 #include "engine/node/parameters.h"
 
 #include <algorithm>
 #include <cstddef>
 #include <fmt/format.h>
+#include <stdexcept>
 
 namespace lightcone::node {
 
 namespace {
 
+void require(bool holds, const std::string& what)
+{
+    if (!holds) {
+        throw std::invalid_argument("the protocol's card is incomplete: expected that " + what);
+    }
+}
+
+/// The id is a word of scenarios, and the name of a folder.
+bool isProtocolId(std::string_view id)
+{
+    return !id.empty() && std::ranges::all_of(id, [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')
+            || c == '_' || c == '-';
+    });
+}
+
 void completeParameters(Card& card, const describe::Value& defaults)
 {
     for (auto& parameter : card.parameters) {
         const auto* byDefault = defaults.find(parameter.name);
-        check(byDefault != nullptr,
-              fmt::format("'{}', which has a card, is a parameter of {}", parameter.name, card.id));
+        require(
+            byDefault != nullptr,
+            fmt::format("'{}', which has a card, is a parameter of {}", parameter.name, card.id));
         parameter.byDefault = *byDefault;
     }
     for (const auto& field : defaults.shape()->fields) {
         const auto cards = std::ranges::count(card.parameters, field.name, &ParameterCard::name);
-        check(cards == 1,
-              fmt::format("the parameter '{}' of {} has one card", field.name, card.id));
+        require(cards == 1,
+                fmt::format("the parameter '{}' of {} has one card", field.name, card.id));
     }
     const auto inside = checkRanges(card, defaults);
-    check(inside.has_value(),
-          inside ? std::string{}
-                 : fmt::format("the defaults of {} are in their ranges: {}", card.id,
-                               inside.error().message));
+    require(inside.has_value(),
+            inside ? std::string{}
+                   : fmt::format("the defaults of {} are in their ranges: {}", card.id,
+                                 inside.error().message));
 }
 
 void completeRequests(Card& card, const std::vector<RequestCard>& requests)
@@ -38,8 +55,8 @@ void completeRequests(Card& card, const std::vector<RequestCard>& requests)
     for (const auto& request : requests) {
         auto found = std::ranges::find(card.requests, request.name, &RequestCard::name);
         if (found == card.requests.end()) {
-            check(!request.text.empty(),
-                  fmt::format("the request '{}' of {} has a card", request.name, card.id));
+            require(!request.text.empty(),
+                    fmt::format("the request '{}' of {} has a card", request.name, card.id));
             found = card.requests.insert(card.requests.begin() + static_cast<std::ptrdiff_t>(place),
                                          request);
         }
@@ -47,8 +64,8 @@ void completeRequests(Card& card, const std::vector<RequestCard>& requests)
         place = static_cast<std::size_t>(found - card.requests.begin()) + 1;
     }
     for (const auto& request : card.requests) {
-        check(request.byDefault.exists(),
-              fmt::format("'{}', which has a card, is a request of {}", request.name, card.id));
+        require(request.byDefault.exists(),
+                fmt::format("'{}', which has a card, is a request of {}", request.name, card.id));
     }
 }
 
@@ -57,6 +74,7 @@ void completeRequests(Card& card, const std::vector<RequestCard>& requests)
 void completeCard(Card& card, const describe::Value& defaults,
                   const std::vector<RequestCard>& requests)
 {
+    require(isProtocolId(card.id), "it has an id of letters, digits, '_' and '-'");
     completeParameters(card, defaults);
     completeRequests(card, requests);
 }

@@ -255,8 +255,8 @@ struct CardTypes
 };
 
 /// Completes a card from the types: adds shapes, default values, timer names, and the cards that
-/// request types provide. `request` is a value of the request type; it is changed. Ends the program
-/// if a parameter or a request has no card; the message names it.
+/// request types provide. `request` is a value of the request type; it is changed. Throws if
+/// a parameter or a request has no card; the message names it.
 void completeCard(Card&, const CardTypes&, const describe::Value& defaults, void* request);
 
 /// Creates a setup with the members from P::members(). Ranges are not checked.

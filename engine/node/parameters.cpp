@@ -119,12 +119,13 @@ Result<void> checkRanges(const Card& card, const describe::Value& parameters)
             continue;
         }
         const auto endOf = [&](const RangeEnd& end) {
-            auto limit = valueOf(end, value->shape(), parameters);
-            check(limit.exists(),
-                  fmt::format("the range of {}'s parameter {} is of its type", card.id,
-                              parameter.name));
-            return limit;
+            return valueOf(end, value->shape(), parameters);
         };
+        for (const auto* end : {&range.from, &range.to}) {
+            if (hasEnd(*end) && !endOf(*end).exists()) {
+                return fail(fmt::format("{}: expected a range of its type", parameter.name));
+            }
+        }
         const bool inside = (!hasEnd(range.from) || isAtMost(endOf(range.from), *value))
             && (!hasEnd(range.to) || isAtMost(*value, endOf(range.to)));
         if (inside) {
@@ -195,6 +196,21 @@ describe::Value Parameters::value() const
         shape->fields.push_back({parameter.name, parameter.byDefault.shape()});
     }
     return describe::Value::list(describe::ShapePtr(std::move(shape)), m_values);
+}
+
+std::vector<std::pair<std::string, std::string>>
+changedParameters(const Card& card, const describe::Value& parameters)
+{
+    std::vector<std::pair<std::string, std::string>> changed;
+    for (const auto& parameter : card.parameters) {
+        const auto* value = parameters.find(parameter.name);
+        if (value != nullptr && *value != parameter.byDefault) {
+            const bool isText = value->kind() == describe::ShapeKind::Text;
+            changed.emplace_back(parameter.name,
+                                 isText ? value->asText() : describe::toText(*value));
+        }
+    }
+    return changed;
 }
 
 } // namespace lightcone::node

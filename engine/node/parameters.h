@@ -6,6 +6,8 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 namespace lightcone::node {
 
@@ -36,5 +38,9 @@ private:
     const Card* m_card;
     describe::Value::List m_values;
 };
+
+/// The parameters that differ from their defaults, as a configuration names them.
+std::vector<std::pair<std::string, std::string>>
+changedParameters(const Card&, const describe::Value& parameters);
 
 } // namespace lightcone::node

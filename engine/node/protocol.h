@@ -26,6 +26,16 @@ struct Setup
         }
         return nullptr;
     }
+
+    [[nodiscard]] std::vector<NodeId> ids() const
+    {
+        std::vector<NodeId> all;
+        all.reserve(members.size());
+        for (const auto& each : members) {
+            all.push_back(each.id);
+        }
+        return all;
+    }
 };
 
 using SetupPtr = std::shared_ptr<const Setup>;

@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -91,5 +92,23 @@ private:
 };
 
 using WorkloadPtr = std::shared_ptr<const Workload>;
+
+/// A load on real nodes.
+struct LoadPlan
+{
+    std::uint32_t clients = 16;
+    Duration lasts = std::chrono::seconds(10); ///< zero: until `operations` are done
+    std::uint64_t operations = 0; ///< the largest number of operations; 0: no limit
+    Duration warmUp{}; ///< the initial time that is not measured
+
+    /// In an open loop, latency counts from the intended start of an operation, so that a stall is
+    /// not hidden (Tene, coordinated omission).
+    Loop loop = Loop::Closed;
+    Duration interval{}; ///< of each client in a closed loop, of all together in an open one; zero:
+                         ///< as fast as answers come
+    std::function<Duration(Dice&)> think{}; ///< for a closed loop: the pause before each operation
+    Dice dice{}; ///< for `think` and Poisson arrivals
+    WorkloadPtr workload{};
+};
 
 } // namespace lightcone::node

@@ -47,17 +47,17 @@ struct LoadContext
 class Reader
 {
 public:
-    Reader(const LoadContext& ground, const std::vector<Setting>& settings)
-        : m_ground(ground)
+    Reader(const LoadContext& context, const std::vector<Setting>& settings)
+        : m_context(context)
         , m_settings(settings)
     {
-        m_model.clients = ground.clients.value_or(m_model.clients);
+        m_model.clients = context.clients.value_or(m_model.clients);
         for (const auto& setting : settings) {
             read(setting);
         }
         judge();
         if (m_model.workload.mix.empty()) {
-            auto mix = plainMix(ground.protocol, ground.names);
+            auto mix = plainMix(context.protocol, context.names);
             if (!mix) {
                 throw mix.error();
             }
@@ -72,7 +72,7 @@ public:
         auto plan = m_model.workload;
         plan.dice = dice;
         plan.keyPrefix = keyPrefix;
-        auto made = node::Workload::make(m_ground.protocol, std::move(plan));
+        auto made = node::Workload::make(m_context.protocol, std::move(plan));
         if (!made) {
             throw made.error();
         }
@@ -96,11 +96,11 @@ private:
     {
         if (setting.key == "clients") {
             constexpr std::uint32_t mostReal = 100'000;
-            const auto most = m_ground.clients.value_or(mostReal);
+            const auto most = m_context.clients.value_or(mostReal);
             m_model.clients = number<std::uint32_t>(
                 setting, 1, most,
                 "a number of clients from 1 to " + std::to_string(most)
-                    + (m_ground.clients ? " (the cluster line's clients=)" : ""));
+                    + (m_context.clients ? " (the cluster line's clients=)" : ""));
         } else if (setting.key == "loop") {
             m_model.open = setting.value == "open";
             if (!m_model.open && setting.value != "closed") {
@@ -166,7 +166,7 @@ private:
             into = std::move(*parsed);
         };
         if (setting.key == "mix") {
-            auto mix = parseMix(setting.value, m_ground.protocol, m_ground.names);
+            auto mix = parseMix(setting.value, m_context.protocol, m_context.names);
             if (!mix) {
                 throw failAt(setting.valuePlace, mix.error().message);
             }
@@ -208,7 +208,7 @@ private:
         return std::ranges::find(m_settings, key, &Setting::key)->place;
     }
 
-    const LoadContext& m_ground;
+    const LoadContext& m_context;
     const std::vector<Setting>& m_settings;
     LoadModel m_model;
 };
@@ -232,14 +232,14 @@ sim::Load simulated(const Reader& reader, const Dice& dice)
     return load;
 }
 
-live::LoadPlan real(const Reader& reader, const std::string& keyPrefix)
+node::LoadPlan real(const Reader& reader, const std::string& keyPrefix)
 {
     const auto& model = reader.model();
     if (model.open && !model.rate) {
         throw fail("an open loop needs a rate, such as 200/s");
     }
     const Dice dice(model.seed);
-    live::LoadPlan load;
+    node::LoadPlan load;
     load.clients = model.clients;
     load.workload = reader.workload(dice.fork(1), keyPrefix);
     load.lasts = model.duration;
@@ -261,20 +261,20 @@ Result<sim::Action> loadOf(const Load& load, const Plan& plan)
     }
     try {
         const auto names = plan.about.names();
-        const LoadContext ground{*plan.protocol, names, plan.settings.clients};
-        return sim::Action(simulated(Reader(ground, load.settings), Dice(plan.settings.seed)));
+        const LoadContext context{*plan.protocol, names, plan.settings.clients};
+        return sim::Action(simulated(Reader(context, load.settings), Dice(plan.settings.seed)));
     } catch (const Error& error) {
         return error;
     }
 }
 
-Result<live::LoadPlan> liveLoadOf(const std::vector<Setting>& settings,
+Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>& settings,
                                   const node::Protocol& protocol, const describe::NodeNames& names,
                                   const std::string& keyPrefix)
 {
     try {
-        const LoadContext ground{protocol, names, {}};
-        return real(Reader(ground, settings), keyPrefix);
+        const LoadContext context{protocol, names, {}};
+        return real(Reader(context, settings), keyPrefix);
     } catch (const Error& error) {
         return fail(error.message);
     }

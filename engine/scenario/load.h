@@ -2,8 +2,8 @@
 
 #include "engine/core/error.h"
 #include "engine/describe/text.h"
-#include "engine/live/load.h"
 #include "engine/node/protocol.h"
+#include "engine/node/workload.h"
 #include "engine/scenario/scenario.h"
 #include "engine/sim/actions.h"
 
@@ -20,7 +20,7 @@ Result<sim::Action> loadOf(const Load&, const Plan&);
 
 /// The same settings for a load on real nodes. Without a rate, clients send as fast as they get
 /// answers. Text keys begin with `prefix`. The error has no position.
-Result<live::LoadPlan> liveLoadOf(const std::vector<Setting>&, const node::Protocol&,
+Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>&, const node::Protocol&,
                                   const describe::NodeNames&, const std::string& keyPrefix = "k");
 
 } // namespace lightcone::scenario

@@ -407,7 +407,7 @@ Line readLine(LogicalLine& sentence, std::string_view protocol)
         words.take("at");
         line.when = readWhen(words);
     }
-    line.doing = readStatement(words, asRequest(words, protocol));
+    line.statement = readStatement(words, asRequest(words, protocol));
     line.lastLine = sentence.piece.marks.back().place.line;
     return line;
 }

@@ -1,6 +1,7 @@
 #include "engine/scenario/plan.h"
 
 #include "engine/describe/text.h"
+#include "engine/modules/modules.h"
 #include "engine/scenario/binding.h"
 #include "engine/scenario/marks.h"
 #include "engine/scenario/suggestion.h"
@@ -91,6 +92,10 @@ Result<void> readCluster(Plan& plan, Protocols protocols)
         plan.protocol = known.back() == cluster.protocol ? each : plan.protocol;
     }
     if (plan.protocol == nullptr) {
+        if (const auto module = "protocol_" + cluster.protocol;
+            std::ranges::count(modules::missing(), module) > 0) {
+            return failAt(cluster.place, modules::notBuilt(module).message);
+        }
         return failAt(cluster.place,
                       "'" + cluster.protocol
                           + "' is not a protocol: " + suggestion(cluster.protocol, known));
@@ -235,9 +240,9 @@ Result<void> readQuestion(const Plan& plan, const Ask& ask, PlannedLine& line)
 Result<PlannedLine> planLine(const Plan& plan, Line line)
 {
     PlannedLine planned{std::move(line)};
-    planned.text = toText(planned.line.doing);
-    const auto& doing = planned.line.doing;
-    if (const auto* act = std::get_if<Act>(&doing)) {
+    planned.text = toText(planned.line.statement);
+    const auto& statement = planned.line.statement;
+    if (const auto* act = std::get_if<Act>(&statement)) {
         if (auto bound = actionOf(*act, BindingContext{&plan}); !bound) {
             // A request can have the name of a verb.
             const auto request = requestSuggestion(planned.text, plan.about.card);
@@ -246,7 +251,7 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
             return error;
         }
         planned.warning = strayMarkIn(*act, plan);
-    } else if (const auto* until = std::get_if<Until>(&doing)) {
+    } else if (const auto* until = std::get_if<Until>(&statement)) {
         if (until->query) {
             auto query = readQuery(*until->query, plan);
             if (!query) {
@@ -257,15 +262,15 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
             }
             planned.query = std::move(*query);
         }
-    } else if (const auto* say = std::get_if<Say>(&doing)) {
+    } else if (const auto* say = std::get_if<Say>(&statement)) {
         if (auto done = readSubjects(plan, say->about, planned); !done) {
             return done.error();
         }
-    } else if (const auto* ask = std::get_if<Ask>(&doing)) {
+    } else if (const auto* ask = std::get_if<Ask>(&statement)) {
         if (auto done = readQuestion(plan, *ask, planned); !done) {
             return done.error();
         }
-    } else if (const auto* expect = std::get_if<Expect>(&doing)) {
+    } else if (const auto* expect = std::get_if<Expect>(&statement)) {
         if (auto done = readExpectation(plan, *expect, planned); !done) {
             return done.error();
         }
@@ -314,9 +319,9 @@ Result<PlannedLine> readAct(const Plan& plan, std::string_view text)
     if (line->when) {
         return fail("manual actions run at once; remove 'at'", 1, 1);
     }
-    if (!std::holds_alternative<Act>(line->doing)) {
-        return fail("only actions on the cluster can be done by hand, not '" + toText(line->doing)
-                        + "'",
+    if (!std::holds_alternative<Act>(line->statement)) {
+        return fail("only actions on the cluster can be done by hand, not '"
+                        + toText(line->statement) + "'",
                     1, 1);
     }
     return planLine(plan, std::move(*line));

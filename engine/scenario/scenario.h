@@ -13,9 +13,9 @@
 #include <variant>
 #include <vector>
 
-/// The scenario language: one statement per line. resources/scenarios/README.md is its manual.
-/// These types hold the parsed text. Names of nodes, parameters and messages are looked up later,
-/// when a run is prepared.
+/// The scenario language: one statement per line. resources/manual/reference/scenarios.md is its
+/// manual. These types hold the parsed text. Names of nodes, parameters and messages are looked up
+/// later, when a run is prepared.
 namespace lightcone::scenario {
 
 /// A position in a scenario's text; line and column start at 1.
@@ -300,10 +300,10 @@ struct Line
     SourcePosition place{};
     std::size_t lastLine = 1; ///< the last physical line, which differs with continuation lines
     std::optional<When> when{};
-    Statement doing{};
+    Statement statement{};
     friend bool operator==(const Line& a, const Line& b)
     {
-        return a.when == b.when && a.doing == b.doing;
+        return a.when == b.when && a.statement == b.statement;
     }
 };
 

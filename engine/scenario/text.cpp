@@ -254,14 +254,14 @@ std::string toText(const Act& act)
     return std::visit([](const auto& each) { return write(each); }, act);
 }
 
-std::string toText(const Statement& doing)
+std::string toText(const Statement& statement)
 {
-    return std::visit([](const auto& each) { return write(each); }, doing);
+    return std::visit([](const auto& each) { return write(each); }, statement);
 }
 
 std::string toText(const Line& line)
 {
-    const auto what = toText(line.doing);
+    const auto what = toText(line.statement);
     if (!line.when) {
         return what;
     }

@@ -1,7 +1,7 @@
 #include "engine/session/branching_session.h"
 
-#include "engine/session/saved_branches.h"
-#include "engine/session/saved_marks.h"
+#include "engine/session/saving/saved_branches.h"
+#include "engine/session/saving/saved_marks.h"
 
 #include <algorithm>
 #include <future>

@@ -1,15 +1,16 @@
 #include "engine/session/open.h"
 
 #include "engine/scenario/plan.h"
-#include "engine/session/late_clock.h"
-#include "engine/session/realign.h"
-#include "engine/session/recording.h"
-#include "engine/session/saved_marks.h"
+#include "engine/session/runner/recording.h"
+#include "engine/session/saving/late_clock.h"
+#include "engine/session/saving/realign.h"
+#include "engine/session/saving/saved_marks.h"
 #include "engine/session/sources/recorded/recorded_source.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 
 #include <cerrno>
 #include <cstring>
+#include <filesystem>
 #include <fstream>
 #include <utility>
 
@@ -83,6 +84,23 @@ Result<std::unique_ptr<Session>> openFile(const std::string& path,
         return openSaved(*text, path, progress);
     }
     return openScenario(*text, path, overrides);
+}
+
+std::optional<scenario::Scenario> programScenarioIn(const std::string& path)
+{
+    // A pipe has no size, and is left unread for the next reader.
+    std::error_code error;
+    const auto size = std::filesystem::file_size(path, error);
+    if (error || size > (1U << 20) || path.ends_with(".lightcone")) {
+        return std::nullopt;
+    }
+    std::string text(size, '\0');
+    std::ifstream(path, std::ios::binary).read(text.data(), static_cast<std::streamsize>(size));
+    auto read = scenario::parseScenario(text, path);
+    if (!read || read->cluster.protocol != scenario::programCluster) {
+        return std::nullopt;
+    }
+    return std::move(*read);
 }
 
 } // namespace lightcone::session

@@ -5,6 +5,7 @@
 #include "engine/session/session.h"
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,5 +22,8 @@ Result<std::unique_ptr<Session>> openScenario(std::string_view text, std::string
 Result<std::unique_ptr<Session>> openFile(const std::string& path,
                                           const std::vector<scenario::Setting>& overrides = {},
                                           const Progress& = {});
+
+/// The scenario in the file if it begins with `cluster program`; nothing for all other files.
+std::optional<scenario::Scenario> programScenarioIn(const std::string& path);
 
 } // namespace lightcone::session

@@ -148,6 +148,8 @@ struct Snapshot
     [[nodiscard]] const Branch& branch() const;
 };
 
+class LiveWatch;
+
 /// A run that a user watches. Call all functions from one thread, usually the window's. They never
 /// wait for the engine: acts are queued for its thread, and their result appears in the next
 /// snapshot. Callbacks run on the engine's thread.
@@ -222,6 +224,9 @@ public:
     {
         return asScenario();
     }
+
+    /// The flight recorder; nullptr if the session watches no real nodes.
+    virtual LiveWatch* liveWatch() { return nullptr; }
 
     /// Writes the current branch to a .lightcone file, on the calling thread.
     virtual Result<void> save(const std::string& path, const Progress&) = 0;

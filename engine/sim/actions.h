@@ -63,33 +63,6 @@ struct StartNode
     NodeId node;
 };
 
-/// Changes all links, except where a link has its own setting.
-struct ChangeNetwork
-{
-    LinkChange change{};
-};
-
-struct ChangeLink
-{
-    NodeId from;
-    NodeId to;
-    trace::Direction direction = trace::Direction::Both;
-    LinkChange change{};
-};
-
-/// Resets the link to the network's settings.
-struct ResetLink
-{
-    NodeId from;
-    NodeId to;
-    trace::Direction direction = trace::Direction::Both;
-};
-
-/// Resets the network and all links to the plan.
-struct ResetNetwork
-{
-};
-
 /// Now: at the current instant. Due: time advances to when the event is due; other events that are
 /// due earlier then come late.
 enum class When : std::uint8_t { Now, Due };

@@ -6,6 +6,9 @@
 namespace lightcone::sim {
 
 using faults::AddRule;
+using faults::chanceText;
+using faults::ChangeLink;
+using faults::ChangeNetwork;
 using faults::ClearRules;
 using faults::Clock;
 using faults::ClockCondition;
@@ -16,10 +19,18 @@ using faults::DiskKind;
 using faults::Heal;
 using faults::HealAll;
 using faults::Isolate;
+using faults::LatencyKind;
+using faults::LatencyModel;
+using faults::LinkChange;
+using faults::LinkModel;
+using faults::parseChance;
+using faults::parseLatency;
 using faults::Partition;
 using faults::Pause;
 using faults::Rejoin;
 using faults::RemoveRule;
+using faults::ResetLink;
+using faults::ResetNetwork;
 using faults::Resume;
 using faults::Rule;
 using faults::RuleAction;

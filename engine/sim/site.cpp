@@ -83,7 +83,7 @@ SiteRunner::SiteRunner(const World& world)
     : m_world(world)
 {
     // The caller decides the fate of messages.
-    m_world.m_network = Network(world.placeCount(), {}, Dice());
+    m_world.m_network = faults::Network(world.everyone(), {}, Dice());
 }
 
 std::optional<SiteRunner::Outcome> SiteRunner::run(const Site& site, Instant now,

@@ -45,13 +45,22 @@ std::vector<Shared<node::Node>> unstartedNodes(const node::Protocol& protocol,
     return nodes;
 }
 
+std::vector<NodeId> endsOf(const node::Setup& setup, std::uint32_t clients)
+{
+    auto ends = setup.ids();
+    for (std::uint32_t number = 1; number <= clients; ++number) {
+        ends.push_back(clientId(number));
+    }
+    return ends;
+}
+
 } // namespace
 
 World::World(const node::Protocol& protocol, node::SetupPtr setup, const Settings& settings)
     : m_plan(std::make_shared<const Plan>(Plan{&protocol, setup, settings, placesOf(setup->members),
                                                unstartedNodes(protocol, setup)}))
-    , m_network(static_cast<std::uint32_t>(setup->members.size()) + settings.clients,
-                settings.link(), diceFor(settings, Purpose::Network))
+    , m_network(endsOf(*setup, settings.clients), settings.link(),
+                diceFor(settings, Purpose::Network))
 {
     std::vector<NodeId> servers;
     for (const auto& member : setup->members) {
@@ -80,7 +89,7 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
 }
 
 World::World(const node::Protocol& protocol, node::SetupPtr setup, const Settings& settings,
-             std::vector<ResumedMember> survivors, const Network& network, EventId last,
+             std::vector<ResumedMember> survivors, const faults::Network& network, EventId last,
              Instant now)
     : World(protocol, std::move(setup), settings)
 {

@@ -4,13 +4,14 @@
 #include "engine/core/error.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
+#include "engine/faults/network.h"
 #include "engine/node/client.h"
 #include "engine/node/invariant.h"
 #include "engine/node/protocol.h"
 #include "engine/sim/actions.h"
 #include "engine/sim/agenda.h"
 #include "engine/sim/faults.h"
-#include "engine/sim/network.h"
+#include "engine/sim/packet.h"
 #include "engine/sim/settings.h"
 #include "engine/sim/shared.h"
 #include "engine/sim/storage.h"
@@ -68,7 +69,7 @@ public:
     /// Continues another run after event `last`, on its network. Members that are not listed never
     /// started. Messages under way and writes that were not durable are lost.
     World(const node::Protocol&, node::SetupPtr, const Settings&, std::vector<ResumedMember>,
-          const Network&, EventId last, Instant now);
+          const faults::Network&, EventId last, Instant now);
 
     [[nodiscard]] const node::Protocol& protocol() const { return *m_plan->protocol; }
     [[nodiscard]] const node::SetupPtr& setup() const { return m_plan->setup; }
@@ -116,7 +117,7 @@ public:
 
     /// The messages under way, oldest first.
     [[nodiscard]] std::vector<Packet> packets() const;
-    [[nodiscard]] const Network& network() const { return m_network; }
+    [[nodiscard]] const faults::Network& network() const { return m_network; }
 
     /// Whether a load may still begin operations.
     [[nodiscard]] bool hasLoad() const;
@@ -339,7 +340,7 @@ private:
     std::vector<Machine> m_machines;
     std::vector<Caller> m_callers;
     std::vector<Stream> m_streams;
-    Network m_network;
+    faults::Network m_network;
     std::vector<Packet> m_packets;
     std::vector<std::uint32_t> m_freePackets;
     std::vector<Timer> m_timers;

@@ -1,7 +1,6 @@
 #include "engine/sim/world_acts.h"
 
 #include "engine/core/check.h"
-#include "engine/faults/links.h"
 
 #include <algorithm>
 #include <string>
@@ -135,119 +134,13 @@ void World::ActionHandler::operator()(const Resume& resume) const
     world.resume(world.placeOf(resume.node), act, sink);
 }
 
-template <class Fault>
-void World::ActionHandler::changeLinks(const Fault& fault) const
+void World::ActionHandler::operator()(const faults::NetworkFault& fault) const
 {
-    std::vector<NodeId> members;
-    members.reserve(world.m_machines.size());
-    for (const auto& machine : world.m_machines) {
-        members.push_back(machine.id);
-    }
-    for (const auto& link : faults::linksOf(fault, {members, world.clients()})) {
-        const auto changed = world.m_network.setCut(
-            world.placeOf(link.from), world.placeOf(link.to), link.cut, link.direction);
-        if (!changed) {
-            continue;
+    for (const auto& change : world.m_network.apply(fault)) {
+        world.record(sink, [&] { return change.event(act, world.m_instant); });
+        if (change.releases != 0) {
+            world.release(change.releases);
         }
-        world.record(sink, [&] {
-            Event event{act, world.m_instant, world.idOf(changed->from), world.idOf(changed->to),
-                        link.cut ? Kind::Cut : Kind::Heal};
-            event.detail = static_cast<std::uint8_t>(changed->direction);
-            return event;
-        });
-    }
-}
-
-void World::ActionHandler::operator()(const Cut& cut) const
-{
-    changeLinks(cut);
-}
-
-void World::ActionHandler::operator()(const Heal& heal) const
-{
-    changeLinks(heal);
-}
-
-void World::ActionHandler::operator()(const Partition& partition) const
-{
-    changeLinks(partition);
-}
-
-void World::ActionHandler::operator()(const Isolate& isolate) const
-{
-    changeLinks(isolate);
-}
-
-void World::ActionHandler::operator()(const Rejoin& rejoin) const
-{
-    changeLinks(rejoin);
-}
-
-void World::ActionHandler::operator()(const HealAll& heal) const
-{
-    if (world.m_network.hasCuts()) {
-        changeLinks(heal);
-    }
-}
-
-void World::ActionHandler::operator()(const ChangeNetwork& change) const
-{
-    world.m_network.changeAll(change.change);
-    tell(Kind::Link, world.m_network.networkModel(), {}, {}, 0);
-}
-
-void World::ActionHandler::operator()(const ChangeLink& change) const
-{
-    const auto from = world.placeOf(change.from);
-    const auto to = world.placeOf(change.to);
-    world.m_network.change(from, to, change.change);
-    if (change.direction == Direction::Both) {
-        world.m_network.change(to, from, change.change);
-    }
-    tell(Kind::Link, world.m_network.model(from, to), change.from, change.to,
-         static_cast<std::uint8_t>(change.direction));
-}
-
-void World::ActionHandler::operator()(const ResetLink& reset) const
-{
-    const auto from = world.placeOf(reset.from);
-    const auto to = world.placeOf(reset.to);
-    world.m_network.reset(from, to);
-    if (reset.direction == Direction::Both) {
-        world.m_network.reset(to, from);
-    }
-    tell(Kind::Link, world.m_network.model(from, to), reset.from, reset.to,
-         static_cast<std::uint8_t>(reset.direction));
-}
-
-void World::ActionHandler::operator()(const ResetNetwork&) const
-{
-    world.m_network.resetAll();
-    tell(Kind::Link, world.m_network.networkModel(), {}, {}, 0);
-}
-
-void World::ActionHandler::operator()(const AddRule& add) const
-{
-    world.m_network.addRule(add.rule, add.name);
-    tell(Kind::Rule, add.rule, {}, {}, 1);
-}
-
-void World::ActionHandler::removeRule(std::size_t index) const
-{
-    const auto removed = world.m_network.removeRule(index);
-    tell(Kind::Rule, removed.rule, {}, {}, 0);
-    world.release(removed.id);
-}
-
-void World::ActionHandler::operator()(const RemoveRule& remove) const
-{
-    removeRule(*world.m_network.findRule(remove.rule));
-}
-
-void World::ActionHandler::operator()(const ClearRules&) const
-{
-    while (!world.m_network.rules().empty()) {
-        removeRule(0);
     }
 }
 
@@ -277,7 +170,7 @@ void World::ActionHandler::operator()(const DeliverMessage& deliver) const
         come(deliver.when, packet.due);
     }
     // An action by hand overrides chance and rules, but does not cross a cut link.
-    packet.fate = Fate::Arrives;
+    packet.lost.reset();
     world.deliver(slot, sink);
 }
 

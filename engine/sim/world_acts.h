@@ -75,19 +75,7 @@ struct World::ActionHandler
     void operator()(const StartNode&) const;
     void operator()(const Pause&) const;
     void operator()(const Resume&) const;
-    void operator()(const Cut&) const;
-    void operator()(const Heal&) const;
-    void operator()(const Partition&) const;
-    void operator()(const Isolate&) const;
-    void operator()(const Rejoin&) const;
-    void operator()(const HealAll&) const;
-    void operator()(const ChangeNetwork&) const;
-    void operator()(const ChangeLink&) const;
-    void operator()(const ResetLink&) const;
-    void operator()(const ResetNetwork&) const;
-    void operator()(const AddRule&) const;
-    void operator()(const RemoveRule&) const;
-    void operator()(const ClearRules&) const;
+    void operator()(const faults::NetworkFault&) const;
     void operator()(const SetClock&) const;
     void operator()(const SetDisk&) const;
     void operator()(const DeliverMessage&) const;
@@ -103,9 +91,6 @@ struct World::ActionHandler
 private:
     friend class World;
     void endStreamsOf(const std::vector<std::size_t>& callers) const;
-    template <class Fault>
-    void changeLinks(const Fault& fault) const;
-    void removeRule(std::size_t index) const;
     void come(When, Instant due) const;
     template <class T>
     void tell(trace::Kind, const T& payload, NodeId node, NodeId peer, std::uint8_t detail) const;

@@ -35,28 +35,11 @@ EventId World::leave(Packet packet, EventId cause, trace::Sink* sink)
     });
     const auto name = packet.name;
     packet.sent = m_instant;
-    const auto* rule = m_network.rules().empty() ? nullptr : m_network.judge(packet, from, to);
-    const auto decides = [&](RuleAction action) {
-        return rule != nullptr && rule->rule.action == action;
-    };
-    auto& dice = m_network.link(packet.from, packet.to).dice;
-    const auto& model = m_network.model(packet.from, packet.to);
-    const bool itself = packet.from == packet.to;
-    const bool lost = !itself && dice.chance(model.loss);
-    const bool twice = decides(RuleAction::Duplicate) || (!itself && dice.chance(model.duplicate));
-    packet.due = m_network.arrival(packet.from, packet.to, m_instant);
-    if (decides(RuleAction::Drop)) {
-        packet.fate = Fate::DiesOfRule;
-    } else if (lost) {
-        packet.fate = Fate::DiesOfLoss;
-    }
-    if (decides(RuleAction::Delay)) {
-        packet.due += rule->rule.delay;
-    }
-    if (decides(RuleAction::Hold)) {
-        packet.heldBy = rule->id;
-    }
-    if (twice) {
+    const auto fate = m_network.send(from, to, packet.payload->name(), m_instant);
+    packet.due = fate.due;
+    packet.lost = fate.lost;
+    packet.heldBy = fate.heldBy;
+    if (fate.twice) {
         duplicate(packet, sink);
     }
     launch(std::move(packet));
@@ -89,7 +72,7 @@ void World::schedule(std::uint32_t slot, Instant due)
     packet.due = due;
     packet.order = nextOrder();
     // A lost message disappears half-way, where it is visible.
-    const auto at = packet.fate == Fate::Arrives ? due : m_instant + (due - m_instant) / 2;
+    const auto at = packet.lost ? m_instant + (due - m_instant) / 2 : due;
     m_agenda.push({at, packet.order, slot, DueKind::Message});
 }
 
@@ -105,11 +88,11 @@ Packet World::take(std::uint32_t slot)
 void World::deliver(std::uint32_t slot, trace::Sink* sink)
 {
     const auto& arrived = m_packets[slot];
-    if (arrived.fate != Fate::Arrives) {
-        drop(slot, arrived.fate == Fate::DiesOfLoss ? DropReason::Loss : DropReason::Rule, sink);
+    if (arrived.lost) {
+        drop(slot, *arrived.lost, sink);
         return;
     }
-    if (m_network.link(arrived.from, arrived.to).cut) {
+    if (m_network.hasCuts() && m_network.isCut(idOf(arrived.from), idOf(arrived.to))) {
         drop(slot, DropReason::Cut, sink);
         return;
     }
@@ -168,9 +151,9 @@ void World::duplicate(const Packet& packet, trace::Sink* sink)
         return event;
     });
     copy.sent = m_instant;
-    copy.fate = Fate::Arrives;
+    copy.lost.reset();
     copy.heldBy = 0;
-    copy.due = m_instant + m_network.drawLatency(copy.from, copy.to);
+    copy.due = m_instant + m_network.drawLatency(idOf(copy.from), idOf(copy.to));
     launch(std::move(copy));
 }
 

@@ -102,19 +102,7 @@ ClusterState World::networkState() const
     std::sort(state.flights.begin(), state.flights.end(), [](const auto& a, const auto& b) {
         return std::tie(a.due, a.message) < std::tie(b.due, b.message);
     });
-    // There are many pairs of nodes, and describing a link's model is slow. Most links have the
-    // network's model, so it is described only once.
-    const auto usual = difference(m_network.networkModel(), m_network.plan());
-    for (Slot from = 0; from < placeCount(); ++from) {
-        for (Slot to = 0; to < placeCount(); ++to) {
-            const auto text = m_network.isChanged(from, to)
-                ? difference(m_network.model(from, to), m_network.plan())
-                : usual;
-            if (from != to && (m_network.link(from, to).cut || !text.empty())) {
-                state.links.push_back({idOf(from), idOf(to), m_network.link(from, to).cut, text});
-            }
-        }
-    }
+    state.links = m_network.links();
     const describe::NodeNames names{[this](NodeId id) { return nameOf(id); }, nullptr};
     for (const auto& active : m_network.rules()) {
         state.rules.push_back(toLine(active.rule, names));

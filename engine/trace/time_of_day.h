@@ -25,4 +25,7 @@ std::optional<TimeOfDay> beginningOf(const Trace&);
 /// The same for any instant of the run.
 std::optional<TimeOfDay> timeOfDay(std::optional<TimeOfDay> beginning, Instant);
 
+/// A smaller difference between two machines' clocks cannot be told from the network's delay.
+constexpr Duration leastClockError = std::chrono::milliseconds(500);
+
 } // namespace lightcone::trace

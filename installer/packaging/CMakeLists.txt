@@ -2,6 +2,7 @@
 # their resources relative to themselves, so that any prefix does.
 
 include(GNUInstallDirs)
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME programs)
 
 # What is installed besides files of the source tree.
 set(programs "")
@@ -10,19 +11,46 @@ foreach(program lightcone lightcone-cli lightcone-node)
         list(APPEND programs ${program})
     endif()
 endforeach()
-add_custom_target(programs DEPENDS ${programs})
+get_property(modules GLOBAL PROPERTY LIGHTCONE_MODULES)
+list(TRANSFORM modules PREPEND module_ OUTPUT_VARIABLE published)
+list(TRANSFORM modules PREPEND lightcone_ OUTPUT_VARIABLE libraries)
+add_custom_target(programs)
+add_dependencies(programs ${programs} ${published})
 
 # Whoever has built only a part, and then installs, gets the rest built.
+list(TRANSFORM modules REPLACE ".+" "${LIGHTCONE_MODULE_FOLDER}/\\0.so" OUTPUT_VARIABLE links)
+list(TRANSFORM programs PREPEND "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/" OUTPUT_VARIABLE wanted)
+list(APPEND wanted ${links})
+list(JOIN wanted "\" \"" wanted)
 install(CODE "
-    foreach(program IN ITEMS ${programs})
-        if(NOT EXISTS \"${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/\${program}\")
-            message(STATUS \"Building what is not there yet: \${program}\")
+    foreach(file IN ITEMS \"${wanted}\")
+        if(NOT EXISTS \"\${file}\")
+            message(STATUS \"Building what is not there yet: \${file}\")
             execute_process(COMMAND \"${CMAKE_COMMAND}\" --build \"${PROJECT_BINARY_DIR}\"
                                     --target programs COMMAND_ERROR_IS_FATAL ANY)
         endif()
     endforeach()
 ")
 install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+
+# The libraries are private. Their folder is the same for every prefix, because the programs know the
+# way to it before the prefix is chosen.
+set(libraryFolder lib/lightcone)
+set_target_properties(${programs} PROPERTIES INSTALL_RPATH "$ORIGIN/../${libraryFolder}")
+set_target_properties(lightcone_runs ${libraries} PROPERTIES INSTALL_RPATH "$ORIGIN")
+install(TARGETS lightcone_runs ${libraries} LIBRARY DESTINATION ${libraryFolder})
+install(FILES ${links} "${LIGHTCONE_MODULE_FOLDER}/list.txt" DESTINATION ${libraryFolder}/modules)
+
+# What find_package(lightcone) needs.
+include(CMakePackageConfigHelpers)
+install(TARGETS lightcone_engine EXPORT lightcone-targets LIBRARY DESTINATION ${libraryFolder}
+        FILE_SET HEADERS DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lightcone COMPONENT dev)
+install(EXPORT lightcone-targets NAMESPACE lightcone:: DESTINATION lib/cmake/lightcone COMPONENT dev)
+write_basic_package_version_file(lightcone-config-version.cmake COMPATIBILITY AnyNewerVersion)
+install(FILES lightcone-config.cmake "${CMAKE_CURRENT_BINARY_DIR}/lightcone-config-version.cmake"
+              "${PROJECT_SOURCE_DIR}/.cmake/protocol.cmake"
+        DESTINATION lib/cmake/lightcone COMPONENT dev)
+
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/resources/scenarios" "${PROJECT_SOURCE_DIR}/resources/nodes"
                   "${PROJECT_SOURCE_DIR}/resources/manual"
         DESTINATION ${CMAKE_INSTALL_DATADIR}/lightcone
@@ -42,5 +70,5 @@ if(LIGHTCONE_TESTS AND LIGHTCONE_WINDOW AND NOT LIGHTCONE_SANITIZE)
     add_test(NAME "package: installs into an empty root"
              COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/check-install" "${PROJECT_BINARY_DIR}")
     set_tests_properties("package: installs into an empty root" PROPERTIES
-                         LABELS package TIMEOUT 120)
+                         LABELS package TIMEOUT 600)
 endif()

@@ -1,10 +1,10 @@
-# The Debian package.
+# The Debian packages: lightcone, and lightcone-dev for people who write a protocol.
 
 set(CPACK_PACKAGE_NAME lightcone)
 set(CPACK_PACKAGE_VENDOR "The Lightcone authors")
 set(CPACK_PACKAGE_CONTACT "The Lightcone authors <lightcone@lightcone.example>")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "explorer for distributed protocols")
-set(CPACK_PACKAGE_DESCRIPTION
+set(CPACK_DEBIAN_PROGRAMS_DESCRIPTION
 "Lightcone shows runs of distributed protocols: nodes can be crashed and links
 cut while a run goes on, time goes back and forth, and a run branches where
 somebody does something else. Every run replays exactly from its seed.
@@ -26,16 +26,30 @@ set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_PRIORITY optional)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # Plugins that no program names: the display's and the icons'.
-set(CPACK_DEBIAN_PACKAGE_DEPENDS
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
     "qt6-qpa-plugins, libqt6svg6, systemd | systemd-standalone-sysusers | systemd-sysusers")
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS
     "fonts-inter, fonts-jetbrains-mono, qt6-wayland, shared-mime-info, hicolor-icon-theme")
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS
     "qt6-translations-l10n, fonts-noto-cjk, bash-completion")
 set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION TRUE)
-set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA
     "${CMAKE_CURRENT_SOURCE_DIR}/debian/postinst"
     "${CMAKE_CURRENT_SOURCE_DIR}/debian/prerm"
     "${CMAKE_CURRENT_SOURCE_DIR}/debian/postrm")
+set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS "${CMAKE_LIBRARY_OUTPUT_DIRECTORY}")
+set(CPACK_DEB_COMPONENT_INSTALL ON)
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_NAME lightcone)
+
+set(CPACK_DEBIAN_DEV_PACKAGE_NAME lightcone-dev)
+set(CPACK_DEBIAN_DEV_DESCRIPTION
+"This package has the headers and the CMake files that build your own protocol
+as a module. The window, the command line and the node of Lightcone load such
+a module.")
+set(CPACK_DEBIAN_DEV_PACKAGE_SHLIBDEPS OFF)
+string(REGEX MATCH "^[0-9]+\\.[0-9]+" boost "${Boost_VERSION}")
+set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS
+    "lightcone (= ${PROJECT_VERSION}), libboost${boost}-dev, libboost-json${boost}-dev, libfmt-dev")
+set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "cmake, g++")
 include(CPack)

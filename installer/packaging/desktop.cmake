@@ -54,5 +54,7 @@ install_compressed("${CMAKE_CURRENT_SOURCE_DIR}/debian/changelog" changelog ${do
 file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/README.md" CONTENT
      "# Lightcone\n\nRead [the manual](../../lightcone/manual/start.md), or choose **Help ▸ Manual** in the window.\n")
 install(FILES debian/copyright "${CMAKE_CURRENT_BINARY_DIR}/README.md" DESTINATION ${documents})
+install(FILES debian/copyright "${CMAKE_CURRENT_BINARY_DIR}/changelog.gz"
+        DESTINATION ${documents}-dev COMPONENT dev)
 get_property(compressed DIRECTORY PROPERTY LIGHTCONE_COMPRESSED)
 add_custom_target(lightcone_documents ALL DEPENDS ${compressed})

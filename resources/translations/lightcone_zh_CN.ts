@@ -655,10 +655,6 @@
 </context>
 <context>
     <name>lightcone::connecting::Processes</name>
-    <message>
-        <source>it was killed</source>
-        <translation>它被杀死了</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::connecting::StartDialog</name>
@@ -2544,6 +2540,10 @@
         <source>%1 cannot be written as a picture: its name must end in .png, .pdf or .svg.</source>
         <translation>无法写成图片 %1：文件名须以 .png、.pdf 或 .svg 结尾。</translation>
     </message>
+    <message>
+        <source>A protocol was not loaded</source>
+        <translation>有协议未能加载</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::DifferencesModel</name>
@@ -3175,6 +3175,10 @@
         <source>You can also open it later under File, Flight recorder.</source>
         <translation>也可以稍后在“文件”菜单的“飞行记录器”中打开。</translation>
     </message>
+    <message>
+        <source>it was killed</source>
+        <translation>它被强制结束了</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::MainWindow</name>
@@ -3593,6 +3597,10 @@
     <message>
         <source>A simulation: the real nodes are not touched</source>
         <translation>这是模拟：不会影响真实节点</translation>
+    </message>
+    <message>
+        <source>Parts that are not built yet: %1</source>
+        <translation>尚未构建的部分：%1</translation>
     </message>
 </context>
 <context>
@@ -4883,6 +4891,29 @@
     <message>
         <source>A run keeps at most 10,000 notes of 4,000 bytes each:</source>
         <translation>一次运行最多保留 10,000 条批注，每条最多 4,000 字节：</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::ModuleWatch</name>
+    <message>
+        <source>the search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>real nodes</source>
+        <translation>真实节点</translation>
+    </message>
+    <message>
+        <source>your own nodes</source>
+        <translation>你自己的节点</translation>
+    </message>
+    <message>
+        <source>Not built yet: %1. Each appears by itself when installer/run has built it.</source>
+        <translation>尚未构建：%1。installer/run 构建完成后，它们会自动出现。</translation>
+    </message>
+    <message>
+        <source>This needs a part that is not built yet: %1. Try again when installer/run has built it.</source>
+        <translation>此功能需要的部分尚未构建：%1。请等 installer/run 构建完成后再试。</translation>
     </message>
 </context>
 </TS>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "engine/live/clocks.h"
-#include "engine/live/filesystem.h"
-#include "tests/engine/live/loopback.h"
+#include "engine/cluster/clocks.h"
+#include "engine/cluster/storage/filesystem.h"
+#include "tests/engine/cluster/loopback.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -63,7 +63,7 @@ private:
         };
         put(); // The files are ready after the first answer.
         double puts = 0;
-        for (const auto end = live::steadyNow() + lasts; live::steadyNow() < end; ++puts) {
+        for (const auto end = cluster::steadyNow() + lasts; cluster::steadyNow() < end; ++puts) {
             put();
         }
         clients.first.close();
@@ -87,7 +87,7 @@ private:
     /// Ends the process when the asker closes its connection.
     [[noreturn]] void serve(const std::string& name, Socket& asker, Socket* follower)
     {
-        const auto file = live::posixFilesystem().create(m_directory.path / name);
+        const auto file = cluster::posixFilesystem().create(m_directory.path / name);
         // Page by page: after a large write, the system would write back large pieces.
         const std::string page(4096, '\0');
         bool works = file.has_value();
@@ -116,7 +116,7 @@ private:
         return !error;
     }
 
-    live::testing::TemporaryDirectory m_directory;
+    cluster::testing::TemporaryDirectory m_directory;
     boost::asio::io_context m_io;
     std::string m_bytes;
 };

@@ -1,4 +1,4 @@
-#include "engine/check/jepsen.h"
+#include "engine/check/jepsen/jepsen.h"
 #include "engine/check/linearizability.h"
 #include "engine/core/dice.h"
 
@@ -260,11 +260,11 @@ void searchInVain(benchmark::State& state)
         history.end(operation, Ending::Ok, {});
     }
     history.setInitial("0");
-    Patience patience;
-    patience.memory = static_cast<std::size_t>(state.range(0)) << 20U;
+    SearchLimits limits;
+    limits.memory = static_cast<std::size_t>(state.range(0)) << 20U;
     std::uint64_t steps = 0;
     for (auto _ : state) {
-        const auto judgement = judge(history, Model::CasRegister, patience);
+        const auto judgement = judge(history, Model::CasRegister, limits);
         steps = judgement->steps;
         if (!judgement->keys.front().lackedMemory) {
             state.SkipWithError("the search came to an end");

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "engine/cluster/wire/address.h"
 #include "engine/core/bytes.h"
-#include "engine/live/address.h"
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/io_context.hpp>
@@ -34,7 +34,7 @@ public:
     }
 
     /// Throws if the connection fails.
-    void open(const live::Address& address)
+    void open(const cluster::Address& address)
     {
         namespace ip = boost::asio::ip;
         m_socket.connect({ip::make_address(address.host), address.port});

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/live/port_range.h"
+#include "engine/cluster/transport/port_range.h"
 #include "tests/app/node/real_cluster.h"
 #include "tests/bench/etcd_client.h"
 
@@ -81,7 +81,7 @@ public:
         m_processes[i]->wait();
     }
 
-    [[nodiscard]] const std::vector<live::Address>& addresses() const { return m_clients; }
+    [[nodiscard]] const std::vector<cluster::Address>& addresses() const { return m_clients; }
 
     std::shared_ptr<EtcdConnection> connect(boost::asio::io_context& io, std::uint32_t i)
     {
@@ -98,7 +98,7 @@ public:
     std::uint32_t leader(boost::asio::io_context& io)
     {
         std::optional<std::uint32_t> found;
-        live::testing::runUntil(
+        cluster::testing::runUntil(
             io,
             [&] {
                 for (std::uint32_t i = 0; i < 3 && !found; ++i) {
@@ -113,7 +113,7 @@ public:
                             found = i;
                         }
                     });
-                    live::testing::runUntil(
+                    cluster::testing::runUntil(
                         io, [&] { return answered; }, std::chrono::milliseconds(500));
                     connection->close();
                 }
@@ -127,10 +127,10 @@ public:
     }
 
 private:
-    live::PortRange m_ports = live::PortRange::reserve(3).value();
-    live::testing::TemporaryDirectory m_directory;
-    std::vector<live::Address> m_clients;
-    std::vector<live::Address> m_peers;
+    cluster::PortRange m_ports = cluster::PortRange::reserve(3).value();
+    cluster::testing::TemporaryDirectory m_directory;
+    std::vector<cluster::Address> m_clients;
+    std::vector<cluster::Address> m_peers;
     std::string m_all;
     std::vector<std::unique_ptr<test::Process>> m_processes;
 };

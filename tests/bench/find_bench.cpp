@@ -20,9 +20,9 @@ void measure(const std::string& protocol, const std::string& mistake, Duration m
         std::cout << mistake << ": " << plan.error().text() << '\n';
         return;
     }
-    Search wish;
-    wish.time = most;
-    const auto findings = search(*plan, wish);
+    Search goal;
+    goal.time = most;
+    const auto findings = search(*plan, goal);
     if (!findings) {
         std::cout << mistake << ": " << findings.error().text() << '\n';
         return;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/live/explorer.h"
+#include "engine/cluster/admin/explorer.h"
 #include "tests/app/node/real_cluster.h"
 
 #include <boost/asio/executor_work_guard.hpp>
@@ -23,16 +23,16 @@ namespace lightcone::bench {
 class Listeners
 {
 public:
-    Listeners(const std::vector<live::Address>& controls, const std::string& token)
+    Listeners(const std::vector<cluster::Address>& controls, const std::string& token)
     {
         for (std::size_t i = 0; i < controls.size(); ++i) {
             m_ears.push_back(std::make_unique<Counter>(*this));
-            live::Explorer::Plan plan;
+            cluster::Explorer::Plan plan;
             plan.address = controls[i];
-            plan.hello = live::explorersHello("bench", "", token);
+            plan.hello = cluster::explorersHello("bench", "", token);
             plan.hello.to = NodeId(static_cast<std::uint32_t>(i + 1));
             m_explorers.push_back(
-                std::make_unique<live::Explorer>(m_io.get_executor(), plan, *m_ears.back()));
+                std::make_unique<cluster::Explorer>(m_io.get_executor(), plan, *m_ears.back()));
             m_explorers.back()->start();
         }
         m_thread = std::thread([this] { m_io.run(); });
@@ -55,21 +55,21 @@ public:
     [[nodiscard]] bool areOpen() const { return m_opened == m_ears.size(); }
 
 private:
-    class Counter final : public live::NodeObserver
+    class Counter final : public cluster::NodeObserver
     {
     public:
         explicit Counter(Listeners& listeners)
             : m_listeners(&listeners)
         {
         }
-        Result<live::ExplorerMessage> onOpened(const live::Welcome&) override
+        Result<cluster::ExplorerMessage> onOpened(const cluster::Welcome&) override
         {
             ++m_listeners->m_opened;
-            return live::ExplorerMessage(live::Watch{});
+            return cluster::ExplorerMessage(cluster::Watch{});
         }
-        Result<void> onNodeMessage(live::NodeMessage& message) override
+        Result<void> onNodeMessage(cluster::NodeMessage& message) override
         {
-            if (const auto* told = std::get_if<live::InputBatch>(&message)) {
+            if (const auto* told = std::get_if<cluster::InputBatch>(&message)) {
                 m_listeners->m_entries += told->stretch.count;
             }
             return {};
@@ -93,7 +93,7 @@ private:
     mutable std::mutex m_mutex;
     std::string m_whyClosed; ///< empty: no conversation ended
     std::vector<std::unique_ptr<Counter>> m_ears;
-    std::vector<std::unique_ptr<live::Explorer>> m_explorers;
+    std::vector<std::unique_ptr<cluster::Explorer>> m_explorers;
     std::thread m_thread;
 };
 

@@ -9,12 +9,12 @@
 //
 // All data is in TMPDIR, which should be on the disk that nodes use. Prints Markdown.
 
+#include "engine/cluster/client/client.h"
+#include "engine/cluster/client/load.h"
+#include "engine/cluster/clocks.h"
+#include "engine/cluster/transport/tls.h"
 #include "engine/core/dice.h"
 #include "engine/core/histogram.h"
-#include "engine/live/client.h"
-#include "engine/live/clocks.h"
-#include "engine/live/load.h"
-#include "engine/live/tls.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/workload.h"
 #include "tests/app/node/real_cluster.h"
@@ -43,8 +43,8 @@ namespace lightcone::bench {
 namespace {
 
 using namespace std::chrono_literals;
-using live::steadyNow;
-using live::testing::runUntil;
+using cluster::steadyNow;
+using cluster::testing::runUntil;
 
 constexpr auto afterRestart = 400ms; ///< for the killed member to catch up
 
@@ -171,23 +171,23 @@ public:
         m_client.settings.backOff = 5ms;
         if (plan.tls) {
             const auto file =
-                live::readClusterFile(m_cluster.path("cluster/client/cluster.toml")).value();
-            m_client.tls = live::openTls(file.tls).value();
+                cluster::readClusterFile(m_cluster.path("cluster/client/cluster.toml")).value();
+            m_client.tls = cluster::openTls(file.tls).value();
         }
         boost::asio::io_context io(1);
         open(io); // they get their ports before others look for free ones
     }
 
-    std::unique_ptr<live::ClusterClient> open(boost::asio::io_context& io)
+    std::unique_ptr<cluster::ClusterClient> open(boost::asio::io_context& io)
     {
-        std::unique_ptr<live::ClusterClient> client;
+        std::unique_ptr<cluster::ClusterClient> client;
         std::optional<bool> opened;
         const bool isOpen = runUntil(
             io,
             [&] {
                 if (!client || opened == false) {
                     opened.reset();
-                    client = std::make_unique<live::ClusterClient>(io.get_executor(), m_client);
+                    client = std::make_unique<cluster::ClusterClient>(io.get_executor(), m_client);
                     client->open([&](const Result<void>& done) { opened = done.has_value(); });
                 }
                 return opened.value_or(false);
@@ -199,12 +199,12 @@ public:
         return client;
     }
 
-    live::LoadResult load(boost::asio::io_context& io, const live::LoadPlan& plan)
+    cluster::LoadResult load(boost::asio::io_context& io, const cluster::LoadPlan& plan)
     {
         const auto client = open(io);
-        const auto load = live::Load::prepare(io.get_executor(), *client, plan).value();
-        std::optional<live::LoadResult> result;
-        load->start([&](const live::LoadResult& whole) {
+        const auto load = cluster::Load::prepare(io.get_executor(), *client, plan).value();
+        std::optional<cluster::LoadResult> result;
+        load->start([&](const cluster::LoadResult& whole) {
             result = whole;
             io.stop();
         });
@@ -225,12 +225,12 @@ private:
     }
 
     test::RealCluster m_cluster;
-    live::ClientPlan m_client;
+    cluster::ClientPlan m_client;
 };
 
-live::LoadPlan loadOf(const Plan& plan, std::uint32_t clients)
+cluster::LoadPlan loadOf(const Plan& plan, std::uint32_t clients)
 {
-    live::LoadPlan load;
+    cluster::LoadPlan load;
     load.clients = clients;
     load.warmUp = 1s;
     load.lasts = plan.lasts;
@@ -347,7 +347,7 @@ void measureWatching(const Plan& plan)
     Lightcone cluster(plan);
     const auto& controls = cluster.cluster().controls;
     const auto token =
-        live::readClusterFile(cluster.cluster().path("cluster/operator/cluster.toml"))
+        cluster::readClusterFile(cluster.cluster().path("cluster/operator/cluster.toml"))
             .value()
             .token;
     std::cout << fmt::format("\nWith an explorer, {} clients, {} each:\n\n"
@@ -394,18 +394,18 @@ Duration ourGap(Lightcone& ours)
     }();
     std::optional<NodeId> leader;
     std::vector<std::size_t> idle;
-    const auto ask = [&](const live::ClusterClient::OnAnswered& onAnswered) {
+    const auto ask = [&](const cluster::ClusterClient::OnAnswered& onAnswered) {
         if (idle.empty()) {
             idle.push_back(client->addClient());
         }
         const auto place = idle.back();
         idle.pop_back();
-        client->submit(place, body, [&idle, place, onAnswered](const live::Answered& answered) {
+        client->submit(place, body, [&idle, place, onAnswered](const cluster::Answered& answered) {
             idle.push_back(place);
             onAnswered(answered);
         });
     };
-    ask([&](const live::Answered& answered) { leader = answered.by; });
+    ask([&](const cluster::Answered& answered) { leader = answered.by; });
     runUntil(io, [&] { return leader.has_value(); });
     const auto victim = leader.value().value;
     const auto killed = steadyNow();
@@ -415,7 +415,7 @@ Duration ourGap(Lightcone& ours)
     runUntil(io, [&] {
         if (steadyNow() >= next) {
             next += probeEvery;
-            ask([&](const live::Answered& answered) {
+            ask([&](const cluster::Answered& answered) {
                 if (!first && answered.answer == node::Answer::Done) {
                     first = steadyNow();
                 }
@@ -429,7 +429,7 @@ Duration ourGap(Lightcone& ours)
     const auto gap = first.value() - killed;
     // All three are back before the next one.
     bool back = false;
-    ask([&](const live::Answered&) { back = true; });
+    ask([&](const cluster::Answered&) { back = true; });
     runUntil(io, [&] { return back; });
     runUntil(
         io, [] { return false; }, afterRestart);

@@ -2,7 +2,7 @@
 #include "engine/measure/plot.h"
 #include "engine/measure/standing.h"
 #include "engine/scenario/scenario.h"
-#include "engine/session/recording.h"
+#include "engine/session/runner/recording.h"
 #include "tests/support/ring.h"
 
 #include <benchmark/benchmark.h>

@@ -1,8 +1,8 @@
 #include "engine/session/open.h"
 #include "views/timeline/watch_row.h"
-#include "views/window/compare_window.h"
+#include "views/window/compare/compare_window.h"
+#include "views/window/dialogs/until_dialog.h"
 #include "views/window/main_window.h"
-#include "views/window/until_dialog.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

@@ -1,5 +1,5 @@
-#include "engine/session/recording.h"
-#include "engine/session/unserved.h"
+#include "engine/session/runner/recording.h"
+#include "engine/session/runner/unserved.h"
 
 #include <benchmark/benchmark.h>
 #include <fmt/format.h>

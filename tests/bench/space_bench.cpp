@@ -42,7 +42,7 @@ void measureSpin()
 
 void measureModel(bool reduced, unsigned threads)
 {
-    const Search wish{.budget = noBudget,
+    const Search goal{.budget = noBudget,
                       .from = model::begin,
                       .threads = threads,
                       .strategy = Strategy::All,
@@ -50,7 +50,7 @@ void measureModel(bool reduced, unsigned threads)
                       .reduced = reduced};
     Findings found;
     const auto seconds =
-        secondsOf([&] { found = search(model::planWith("participants=8"), wish).value(); });
+        secondsOf([&] { found = search(model::planWith("participants=8"), goal).value(); });
     fmt::print("| {} | {} | {} | {:.2f} s |\n", reduced ? "Lightcone, reduced" : "Lightcone",
                threads, found.states, seconds);
 }
@@ -58,19 +58,19 @@ void measureModel(bool reduced, unsigned threads)
 void measureProtocol(const std::string& id)
 {
     const auto plan = prepare(scenario::parseScenario("cluster " + id).value()).value();
-    Search wish{.time = std::chrono::seconds(2),
+    Search goal{.time = std::chrono::seconds(2),
                 .endsWithFirst = false,
                 .shrinks = false,
                 .threads = 1,
                 .strategy = Strategy::Random};
     Findings random;
-    const auto randomSeconds = secondsOf([&] { random = search(plan, wish).value(); });
-    wish.strategy = Strategy::All;
-    wish.from = std::chrono::milliseconds(500);
-    wish.budget = noBudget;
-    wish.budget.crashes = wish.budget.restarts = wish.budget.lost = wish.budget.requests = 1;
+    const auto randomSeconds = secondsOf([&] { random = search(plan, goal).value(); });
+    goal.strategy = Strategy::All;
+    goal.from = std::chrono::milliseconds(500);
+    goal.budget = noBudget;
+    goal.budget.crashes = goal.budget.restarts = goal.budget.lost = goal.budget.requests = 1;
     Findings all;
-    const auto seconds = secondsOf([&] { all = search(plan, wish).value(); });
+    const auto seconds = secondsOf([&] { all = search(plan, goal).value(); });
     fmt::print("| {} | {:.0f} | {:.0f} |\n", id, static_cast<double>(all.states) / seconds,
                static_cast<double>(random.events) / randomSeconds);
 }

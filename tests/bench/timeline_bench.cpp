@@ -2,7 +2,7 @@
 // five zooms, each ten times closer than the last, around the middle of the run. The target is
 // 16 ms.
 
-#include "engine/picture/timeline.h"
+#include "engine/picture/timeline/timeline.h"
 #include "tests/engine/picture/sample.h"
 #include "views/theme/painter.h"
 

@@ -1,7 +1,7 @@
 // A frame of the topology, layout and painting, at 1600×900: eight backends with long queues, and
 // thousands of requests and answers on their way. The target is 10 ms.
 
-#include "engine/picture/topology.h"
+#include "engine/picture/topology/topology.h"
 #include "tests/engine/picture/sample.h"
 #include "views/theme/painter.h"
 

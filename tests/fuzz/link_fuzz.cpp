@@ -1,8 +1,8 @@
 // Arbitrary input to a port, in pieces: the first byte is the size of the first piece, and so on.
 // The link must not crash or use more memory than the input, and its own output must be valid
 // frames.
+#include "engine/cluster/wire/link.h"
 #include "engine/core/check.h"
-#include "engine/live/link.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -10,7 +10,7 @@
 #include <cstring>
 
 using namespace lightcone;
-using namespace lightcone::live;
+using namespace lightcone::cluster;
 
 namespace {
 

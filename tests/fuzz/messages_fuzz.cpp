@@ -1,14 +1,14 @@
 // Arbitrary bodies of frames. Every body that can be read can be written, and reads back the same.
+#include "engine/cluster/wire/messages.h"
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
-#include "engine/live/messages.h"
 #include "engine/node/catalog.h"
 
 #include <cstddef>
 #include <cstdint>
 
 using namespace lightcone;
-using namespace lightcone::live;
+using namespace lightcone::cluster;
 
 namespace {
 

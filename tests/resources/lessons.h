@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/scenario/plan.h"
-#include "engine/session/library.h"
-#include "engine/session/recording.h"
+#include "engine/session/library/library.h"
+#include "engine/session/runner/recording.h"
 #include "tests/support/golden.h"
 
 #include <algorithm>

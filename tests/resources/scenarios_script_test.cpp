@@ -43,11 +43,11 @@ TEST_P(Lesson, ExplainsAndChecksSomething)
     EXPECT_FALSE(plan.scenario.summary.empty());
     const auto count = [&](auto is) { return std::ranges::count_if(plan.scenario.lines, is); };
     const auto says = count([](const scenario::Line& line) {
-        return std::holds_alternative<scenario::Say>(line.doing);
+        return std::holds_alternative<scenario::Say>(line.statement);
     });
     const auto checks = count([](const scenario::Line& line) {
-        const auto* until = std::get_if<scenario::Until>(&line.doing);
-        return std::holds_alternative<scenario::Expect>(line.doing)
+        const auto* until = std::get_if<scenario::Until>(&line.statement);
+        return std::holds_alternative<scenario::Expect>(line.statement)
             || (until != nullptr && until->within);
     });
     EXPECT_GE(says, 3);

@@ -1,5 +1,5 @@
 #include "engine/lesson/reading_time.h"
-#include "engine/session/telling.h"
+#include "engine/session/library/lesson_schedule.h"
 #include "tests/resources/lessons.h"
 
 #include <gtest/gtest.h>
@@ -29,14 +29,14 @@ TEST_P(ToldLesson, HasAGoodPace)
     const auto chinese = scenario::Narration::beside(file, "zh_CN");
     ASSERT_TRUE(chinese) << chinese.error().text();
     for (const auto& narration : {scenario::Narration(), *chinese}) {
-        const auto telling = tellingOf(recording, narration);
-        EXPECT_GE(telling.texts.size(), 3U);
-        EXPECT_LE(telling.longestWait, seconds(3)) << "the picture stands still";
-        EXPECT_LE(telling.length, minutes(10)) << "too long";
-        for (std::size_t i = 0; i < telling.texts.size(); ++i) {
-            const auto& text = telling.texts[i];
+        const auto schedule = scheduleOf(recording, narration);
+        EXPECT_GE(schedule.texts.size(), 3U);
+        EXPECT_LE(schedule.longestWait, seconds(3)) << "the picture stands still";
+        EXPECT_LE(schedule.length, minutes(10)) << "too long";
+        for (std::size_t i = 0; i < schedule.texts.size(); ++i) {
+            const auto& text = schedule.texts[i];
             const auto next =
-                i + 1 < telling.texts.size() ? telling.texts[i + 1].comes : telling.length;
+                i + 1 < schedule.texts.size() ? schedule.texts[i + 1].comes : schedule.length;
             EXPECT_GE(next - text.comes, lesson::readingTime(text.text)) << text.text;
         }
     }
@@ -49,7 +49,7 @@ TEST(ToldLessons, AnEventDecidesEachQuestion)
         const auto plan = planOf((scenarioFolder() / (name + ".scenario")).string());
         ASSERT_TRUE(plan) << plan.error().text();
         for (const auto& line : (*plan)->scenario.lines) {
-            const auto* ask = std::get_if<scenario::Ask>(&line.doing);
+            const auto* ask = std::get_if<scenario::Ask>(&line.statement);
             if (ask != nullptr && !ask->when) {
                 missing +=
                     name + ".scenario:" + std::to_string(line.place.line) + ": " + ask->text + "\n";

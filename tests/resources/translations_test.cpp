@@ -20,9 +20,9 @@ Texts textsOf(const scenario::Scenario& scenario)
     texts.insert(texts.end(), scenario.learned.begin(), scenario.learned.end());
     texts.insert(texts.end(), scenario.toTry.begin(), scenario.toTry.end());
     for (const auto& line : scenario.lines) {
-        if (const auto* say = std::get_if<scenario::Say>(&line.doing)) {
+        if (const auto* say = std::get_if<scenario::Say>(&line.statement)) {
             texts.push_back(say->text);
-        } else if (const auto* ask = std::get_if<scenario::Ask>(&line.doing)) {
+        } else if (const auto* ask = std::get_if<scenario::Ask>(&line.statement)) {
             texts.push_back(ask->text);
             texts.insert(texts.end(), ask->choices.begin(), ask->choices.end());
             if (ask->because) {

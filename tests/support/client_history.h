@@ -44,9 +44,9 @@ checking::History historyOf(const History& operations, Ask ask, End end)
 /// Returns a message if no order explains the clients' answers.
 inline std::optional<std::string> whyNotLinearizable(const checking::History& history)
 {
-    checking::Patience patience;
-    patience.steps = 300'000;
-    const auto judgement = checking::judge(history, checking::Model::Kv, patience);
+    checking::SearchLimits limits;
+    limits.steps = 300'000;
+    const auto judgement = checking::judge(history, checking::Model::Kv, limits);
     if (!judgement) {
         return judgement.error().message;
     }

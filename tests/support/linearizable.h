@@ -59,9 +59,9 @@ inline std::optional<std::string> isLinearizable(const sim::World& /*world*/,
                                                  const History& operations)
 {
     const auto history = keyValueHistory(operations);
-    checking::Patience patience;
-    patience.steps = 300'000;
-    const auto judgement = checking::judge(history, checking::Model::Kv, patience);
+    checking::SearchLimits limits;
+    limits.steps = 300'000;
+    const auto judgement = checking::judge(history, checking::Model::Kv, limits);
     if (!judgement) {
         return judgement.error().message;
     }

@@ -19,10 +19,11 @@ constexpr std::size_t maximumLines = 700;
 const std::map<std::string, int>& engineFloors()
 {
     static const std::map<std::string, int> floors{
-        {"core", 0},     {"describe", 1},  {"language", 1}, {"kv", 2},      {"node", 3},
-        {"trace", 4},    {"protocols", 4}, {"faults", 5},   {"query", 6},   {"check", 6},
-        {"sim", 6},      {"live", 6},      {"picture", 6},  {"measure", 6}, {"lesson", 7},
-        {"scenario", 7}, {"foreign", 8},   {"mirror", 8},   {"session", 9}, {"find", 10},
+        {"core", 0},    {"describe", 1}, {"language", 1},  {"process", 2}, {"kv", 2},
+        {"node", 3},    {"trace", 4},    {"protocols", 4}, {"modules", 4}, {"faults", 5},
+        {"query", 6},   {"check", 6},    {"sim", 6},       {"picture", 6}, {"measure", 6},
+        {"lesson", 7},  {"scenario", 7}, {"session", 8},   {"find", 9},    {"cluster", 9},
+        {"hosting", 9},
     };
     return floors;
 }
@@ -42,7 +43,7 @@ int viewsFloor(const std::string& room)
 
 const std::set<std::string>& roomsOpenToViews()
 {
-    static const std::set<std::string> rooms{"find",     "session",  "scenario", "lesson",
+    static const std::set<std::string> rooms{"modules",  "session",  "scenario", "lesson",
                                              "picture",  "query",    "measure",  "trace",
                                              "describe", "language", "core"};
     return rooms;
@@ -131,12 +132,12 @@ Complaint arrowFromViews(const SourcePath& from, const SourcePath& to, const std
     if (to.side != "engine") {
         return "views stand on nothing above them: no \"" + to.side + "/\"";
     }
-    if (target == "engine/node/card.h" || roomsOpenToViews().contains(to.room)) {
+    if (target == "engine/node/card.h" || (to.room != "node" && target.ends_with("/module.h"))
+        || roomsOpenToViews().contains(to.room)) {
         return std::nullopt;
     }
     return "views see session, scenario, lesson, picture, query, measure, trace, describe, "
-           "language, "
-           "core and engine/node/card.h, not \""
+           "language, core, modules, each module's module.h and engine/node/card.h, not \""
         + target + "\"";
 }
 
@@ -248,6 +249,10 @@ void checkNamespace(const Source& source, std::vector<Finding>& findings)
     std::string expected = "namespace lightcone";
     if (place.room == "protocols" && !place.folder.empty()) {
         expected += "::protocols::" + place.folder;
+    } else if (place.folder == "source" || place.folder == "recorder") {
+        expected += "::session"; // a module's side of the session's interfaces
+    } else if (place.folder == "mirror") {
+        expected += "::mirror";
     } else if (place.room == "check") {
         expected += "::checking"; // lightcone::check is core's assertion
     } else if (place.room != "core") {
@@ -285,7 +290,8 @@ std::vector<Finding> checkDeterminism(const Source& source)
 {
     std::vector<Finding> findings;
     const SourcePath place = sourcePathOf(source.path);
-    if (place.side != "engine") {
+    // The pacer belongs to the allocator, and changes no result.
+    if (place.side != "engine" || source.path.starts_with("engine/core/free_pacer.")) {
         return findings;
     }
     if (place.room == "protocols" || place.room == "sim" || place.room == "kv") {

@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -47,6 +48,19 @@ TEST(Sources, AreFound)
     EXPECT_TRUE(std::ranges::any_of(sources, [](const Source& source) {
         return source.path == "tests/tidy/sources_test.cpp" && source.lines.size() > 50;
     }));
+}
+
+TEST(Sources, OfLargeRoomsStandInSubfolders)
+{
+    std::map<std::string, int> files;
+    for (const Source& source : allSources()) {
+        ++files[std::filesystem::path(source.path).parent_path().string()];
+    }
+    for (const auto& [folder, count] : files) {
+        for (const auto* room : {"engine/cluster", "engine/hosting", "engine/session", "views/"}) {
+            EXPECT_TRUE(!folder.starts_with(room) || count <= 32) << folder << " has " << count;
+        }
+    }
 }
 
 TEST(Sources, FollowTheProjectsRules)

@@ -43,8 +43,8 @@ Charts::Charts(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
     , m_progress(new QLabel(this))
     , m_menu(new QMenu(this))
     , m_scroll(new QScrollArea(this))
-    , m_ground(new QWidget)
-    , m_grid(new QGridLayout(m_ground))
+    , m_canvas(new QWidget)
+    , m_grid(new QGridLayout(m_canvas))
 {
     makeHead();
     setAutoFillBackground(true);
@@ -126,7 +126,7 @@ void Charts::makeHead()
     head->addWidget(m_progress, 1);
     m_grid->setContentsMargins(Space::small, 0, Space::small, Space::small);
     m_grid->setSpacing(Space::small);
-    m_scroll->setWidget(m_ground);
+    m_scroll->setWidget(m_canvas);
     m_scroll->setWidgetResizable(true);
     m_scroll->setFrameShape(QFrame::NoFrame);
     auto* column = new QVBoxLayout(this);
@@ -220,7 +220,7 @@ void Charts::showTopics(const std::vector<Topic>& topics)
             kept.push_back(*found);
             continue;
         }
-        auto* panel = new Panel(m_theme, topic, m_ground);
+        auto* panel = new Panel(m_theme, topic, m_canvas);
         panel->setMinimumHeight(panelHeight);
         panel->setLog(m_log);
         connect(panel, &Panel::percentileChosen, this, &Charts::percentileChosen);
@@ -433,9 +433,9 @@ Result<void> Charts::write(const QString& path)
             std::ranges::for_each(m_panels, [shown](Panel* panel) { panel->setMenuShown(shown); });
         };
         showMenus(false);
-        auto done = theme::writePicture(path, m_ground->size(), [this](QPainter& painter) {
-            painter.fillRect(m_ground->rect(), m_theme.colour(Ink::Ground));
-            m_ground->render(&painter, QPoint(), QRegion(), DrawWindowBackground | DrawChildren);
+        auto done = theme::writePicture(path, m_canvas->size(), [this](QPainter& painter) {
+            painter.fillRect(m_canvas->rect(), m_theme.colour(Ink::Ground));
+            m_canvas->render(&painter, QPoint(), QRegion(), DrawWindowBackground | DrawChildren);
         });
         showMenus(true);
         return done;

@@ -102,7 +102,7 @@ private:
     QLabel* m_progress;
     QMenu* m_menu;
     QScrollArea* m_scroll;
-    QWidget* m_ground;
+    QWidget* m_canvas;
     QGridLayout* m_grid;
 };
 

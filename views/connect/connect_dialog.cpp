@@ -1,5 +1,6 @@
 #include "views/connect/connect_dialog.h"
 
+#include "engine/modules/modules.h"
 #include "views/theme/room.h"
 #include "views/theme/text.h"
 
@@ -134,7 +135,7 @@ QString ConnectDialog::wrong() const
         return tr("Choose a cluster file, or enter the address of a node's control port.");
     }
     for (const auto& address : addresses) {
-        const auto why = session::wrongAddress(address.toStdString());
+        const auto why = modules::loaded<cluster::Module>().wrongAddress(address.toStdString());
         if (!why.empty()) {
             return q(why);
         }
@@ -181,7 +182,7 @@ void ConnectDialog::tryIt()
 {
     auto plan = this->plan();
     if (const auto file = m_file->text().trimmed(); !file.isEmpty()) {
-        auto read = session::readConnectPlan(file.toStdString());
+        auto read = modules::loaded<cluster::Module>().readConnectPlan(file.toStdString());
         if (!read) {
             m_error->setText(q(read.error().text()));
             theme::makeRoom(*this);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/session/connect.h"
+#include "engine/cluster/module.h"
 #include "views/theme/theme.h"
 
 #include <QCheckBox>

@@ -1,5 +1,6 @@
 #include "views/connect/health_dialog.h"
 
+#include "engine/modules/modules.h"
 #include "views/theme/text.h"
 
 #include <QHBoxLayout>
@@ -14,7 +15,7 @@ HealthDialog::HealthDialog(const theme::Theme& theme, const session::ConnectPlan
                            const QString& notice, QWidget* parent)
     : QDialog(parent)
     , m_theme(theme)
-    , m_monitor(plan)
+    , m_monitor(modules::loaded<cluster::Module>().monitorCluster(plan))
     , m_verdict(new QLabel(tr("Asking the nodes…"), this))
     , m_members(new QTreeWidget(this))
     , m_problems(new QLabel(this))
@@ -45,7 +46,7 @@ HealthDialog::HealthDialog(const theme::Theme& theme, const session::ConnectPlan
     m_request->setAccessibleName(tr("Request"));
     m_send->setDefault(true);
     connect(m_send, &QPushButton::clicked, this, [this] {
-        m_monitor.request(m_request->text().toStdString());
+        m_monitor->request(m_request->text().toStdString());
         refresh();
     });
     auto* row = new QHBoxLayout;
@@ -68,7 +69,7 @@ HealthDialog::HealthDialog(const theme::Theme& theme, const session::ConnectPlan
 
 void HealthDialog::refresh()
 {
-    const auto report = m_monitor.report();
+    const auto report = m_monitor->report();
     m_send->setEnabled(!report.asking);
     constexpr int longestAnswer = 500;
     const auto answer = q(report.answer);
@@ -85,7 +86,8 @@ void HealthDialog::refresh()
     if (const auto* leader = health.member(health.leader)) {
         verdict += u' '
             + tr("%1 has led for %2.")
-                  .arg(q(leader->name), q(session::ageText(leader->status.roleSeconds)));
+                  .arg(q(leader->name),
+                       q(modules::loaded<cluster::Module>().ageText(leader->status.roleSeconds)));
     }
     m_verdict->setText(verdict);
     const auto style =
@@ -120,10 +122,14 @@ void HealthDialog::showMembers(const session::ClusterHealth& health)
         ++row;
         const auto& status = member.status;
         const bool down = !member.whyDown.empty();
-        const QStringList cells{q(member.name),          down ? tr("not reached") : q(status.role),
-                                q(status.term),          count(status.committed),
-                                count(member.lag),       bytes(status.dataBytes),
-                                bytes(status.freeBytes), q(session::ageText(status.upSeconds)),
+        const QStringList cells{q(member.name),
+                                down ? tr("not reached") : q(status.role),
+                                q(status.term),
+                                count(status.committed),
+                                count(member.lag),
+                                bytes(status.dataBytes),
+                                bytes(status.freeBytes),
+                                q(modules::loaded<cluster::Module>().ageText(status.upSeconds)),
                                 q(member.software)};
         const bool bad = (down && member.votes) || !status.alarms.empty();
         for (int column = 0; column < cells.size(); ++column) {

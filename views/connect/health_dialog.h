@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/session/cluster_monitor.h"
+#include "engine/cluster/module.h"
 #include "views/theme/theme.h"
 
 #include <QDialog>
@@ -26,7 +26,7 @@ private:
     void showMembers(const session::ClusterHealth& health);
 
     const theme::Theme& m_theme;
-    session::ClusterMonitor m_monitor;
+    std::unique_ptr<session::ClusterMonitor> m_monitor;
     QLabel* m_verdict;
     QTreeWidget* m_members;
     QLabel* m_problems;

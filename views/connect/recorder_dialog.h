@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/session/live_watch.h"
+#include "engine/cluster/module.h"
 #include "views/run/run_view.h"
 
 #include <QDialog>

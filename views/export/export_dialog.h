@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/core/error.h"
-#include "engine/picture/drawing.h"
-#include "engine/picture/timeline_svg.h"
+#include "engine/picture/drawing/drawing.h"
+#include "engine/picture/timeline/timeline_svg.h"
 #include "engine/session/session.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"

@@ -51,7 +51,7 @@ Dots::Dots(const theme::Theme& theme, Player& player, QWidget* parent)
 void Dots::refresh()
 {
     const auto count = static_cast<int>(m_player.story().texts().size());
-    const bool over = m_player.doing() == Player::Phase::Over;
+    const bool over = m_player.phase() == Player::Phase::Over;
     const int now = over ? count : textOf(m_player);
     int told = 0;
     for (const auto& stop : m_player.story().stops()) {
@@ -181,7 +181,7 @@ void Heading::setLesson(const LessonCard& lesson)
 
 void Heading::refresh()
 {
-    if (m_player.doing() == Player::Phase::Over) {
+    if (m_player.phase() == Player::Phase::Over) {
         m_left->clear();
         return;
     }

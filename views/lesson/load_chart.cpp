@@ -46,7 +46,7 @@ LoadChart::LoadChart(const theme::Theme& theme, run::RunView& run, Player& playe
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     connect(&player, &Player::changed, this, &LoadChart::refresh);
     connect(&player, &Player::ticked, this, [this] {
-        if (m_player.doing() == Player::Phase::Moving && m_drawn.elapsed() >= refreshInterval) {
+        if (m_player.phase() == Player::Phase::Moving && m_drawn.elapsed() >= refreshInterval) {
             refresh();
         }
     });
@@ -59,7 +59,7 @@ LoadChart::LoadChart(const theme::Theme& theme, run::RunView& run, Player& playe
 measure::Window LoadChart::window() const
 {
     const auto& stops = m_player.story().stops();
-    const bool moves = m_player.doing() == Player::Phase::Moving;
+    const bool moves = m_player.phase() == Player::Phase::Moving;
     const auto now = m_player.place() < stops.size() ? m_player.place() + (moves ? 1 : 0) : 0;
     const auto& trace = *m_run.trace();
     const auto from = now > 0 ? trace[stops[now - 1].at].at : Instant{};
@@ -71,7 +71,7 @@ void LoadChart::refresh()
 {
     m_drawn.start();
     m_curves.clear();
-    if (!m_player.isTelling() || !m_run.trace() || m_run.events() == 0) {
+    if (!m_player.isNarrating() || !m_run.trace() || m_run.events() == 0) {
         hide();
         return;
     }

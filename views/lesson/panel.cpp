@@ -81,7 +81,7 @@ Panel::Panel(const theme::Theme& theme, run::RunView& run, Player& player, QWidg
     build();
     connect(m_continue, &QPushButton::clicked, this, &Panel::goOn);
     connect(m_back, &QPushButton::clicked, &player, [this] {
-        if (m_player.doing() == Player::Phase::Over) {
+        if (m_player.phase() == Player::Phase::Over) {
             emit againWanted();
         } else {
             m_player.goBack();
@@ -166,7 +166,7 @@ void Panel::setLesson(const LessonCard& lesson)
 
 void Panel::goOn()
 {
-    if (m_player.doing() != Player::Phase::Over) {
+    if (m_player.phase() != Player::Phase::Over) {
         m_player.goOn();
     } else if (m_lesson.nextPath.isEmpty()) {
         m_player.explore();
@@ -177,7 +177,7 @@ void Panel::goOn()
 
 void Panel::takeFocus()
 {
-    if (m_player.doing() == Player::Phase::Asking) {
+    if (m_player.phase() == Player::Phase::Asking) {
         setFocus(Qt::OtherFocusReason); // Space must not choose an answer by accident
     } else {
         m_continue->setFocus(Qt::OtherFocusReason);
@@ -186,7 +186,7 @@ void Panel::takeFocus()
 
 void Panel::refresh()
 {
-    if (!m_player.isTelling()) {
+    if (!m_player.isNarrating()) {
         return;
     }
     // Hiding or disabling the widget with the focus would move it anywhere: from Continue to Back,
@@ -197,7 +197,7 @@ void Panel::refresh()
         setFocus(Qt::OtherFocusReason);
     }
     const auto* line = m_player.line();
-    if (m_player.doing() == Player::Phase::Over) {
+    if (m_player.phase() == Player::Phase::Over) {
         showEnd();
     } else if (line != nullptr && m_player.stop()->kind == Stop::Kind::Verdict) {
         showVerdict(*line);
@@ -213,11 +213,11 @@ void Panel::refresh()
 
 void Panel::refreshButtons()
 {
-    const auto doing = m_player.doing();
-    const bool over = doing == Player::Phase::Over;
-    m_continue->setEnabled(doing != Player::Phase::Asking);
+    const auto statement = m_player.phase();
+    const bool over = statement == Player::Phase::Over;
+    m_continue->setEnabled(statement != Player::Phase::Asking);
     for (auto* key : m_numbers) {
-        key->setEnabled(doing == Player::Phase::Asking);
+        key->setEnabled(statement == Player::Phase::Asking);
     }
     m_continue->setText(!over                             ? tr("Continue  ⏎")
                             : m_lesson.nextPath.isEmpty() ? tr("Explore freely")
@@ -226,7 +226,7 @@ void Panel::refreshButtons()
                                 : tr("Space or Enter. While the picture moves, it jumps to the "
                                      "next text."));
     m_back->setText(over ? tr("Start again") : tr("Back  ←"));
-    m_back->setEnabled(over || m_player.place() > 0 || doing == Player::Phase::Moving);
+    m_back->setEnabled(over || m_player.place() > 0 || statement == Player::Phase::Moving);
     m_automatic->setChecked(m_player.isAutomatic());
     m_automatic->setVisible(!over);
     m_explore->setVisible(!over || !m_lesson.nextPath.isEmpty());
@@ -251,7 +251,7 @@ void Panel::say(const QString& text)
     if (asks && line != nullptr) {
         said += QLatin1Char(' ') + tr("Choose an answer with its key, or with Tab and Enter.");
     }
-    if (said == m_said || m_player.doing() == Player::Phase::Moving) {
+    if (said == m_said || m_player.phase() == Player::Phase::Moving) {
         return;
     }
     m_said = said;
@@ -281,7 +281,7 @@ void Panel::showText()
 {
     const auto* line = m_player.line();
     const bool asks = m_player.asksNow();
-    const bool moves = m_player.doing() == Player::Phase::Moving;
+    const bool moves = m_player.phase() == Player::Phase::Moving;
     setTone(asks ? QStringLiteral("asks") : QString());
     setStyled(*m_text, "past", moves);
     QStringList choices;
@@ -311,7 +311,7 @@ void Panel::showVerdict(const LineResult& line)
     const auto given = m_player.given(m_player.stop()->line);
     const bool right = given == line.answer;
     setTone(right ? QStringLiteral("good") : QStringLiteral("bad"));
-    setStyled(*m_text, "past", m_player.doing() == Player::Phase::Moving);
+    setStyled(*m_text, "past", m_player.phase() == Player::Phase::Moving);
     m_choices->hide();
     m_question->setText(m_player.translated(line.text).toHtmlEscaped());
     m_question->show();
@@ -373,7 +373,7 @@ void Panel::showEnd()
 
 void Panel::showNote()
 {
-    const bool ends = m_player.doing() == Player::Phase::Over && m_player.story().hasMore();
+    const bool ends = m_player.phase() == Player::Phase::Over && m_player.story().hasMore();
     const auto undo = link(QStringLiteral("undo"), tr("Undo it"));
     m_note->setVisible(m_player.isChanged());
     if (!m_player.isChanged()) {

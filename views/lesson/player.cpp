@@ -47,7 +47,7 @@ Player::Player(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
         m_focus = {};
         m_stepped = {};
         m_timer.stop();
-        setDoing(Phase::Exploring);
+        setPhase(Phase::Exploring);
     });
     connect(&run, &run::RunView::branchChanged, this, &Player::takeBranch);
     connect(&run, &run::RunView::changed, this, &Player::look);
@@ -127,7 +127,7 @@ std::vector<std::string> Player::covered() const
 
 void Player::tell()
 {
-    if (isTelling() || !m_run.isOpen() || !hasTexts()) {
+    if (isNarrating() || !m_run.isOpen() || !hasTexts()) {
         return;
     }
     if (m_run.snapshot().running) {
@@ -138,7 +138,7 @@ void Player::tell()
     if (!left && m_run.isRecorded()) {
         m_place = 0;
     }
-    m_doing = Phase::Standing;
+    m_phase = Phase::Standing;
     if (left) {
         comeBack(*left);
     } else if (stop() != nullptr) {
@@ -179,14 +179,14 @@ void Player::comeBack(const Left& left)
 
 void Player::explore()
 {
-    if (!isTelling()) {
+    if (!isNarrating()) {
         return;
     }
     leaveWay();
     leaveQuestion();
     m_left = Left{m_run.snapshot().current, here()};
     m_timer.stop();
-    setDoing(Phase::Exploring);
+    setPhase(Phase::Exploring);
 }
 
 /// Stops the transition at its current position. All events of the run become visible again.
@@ -204,7 +204,7 @@ void Player::leaveWay()
 
 void Player::goOn()
 {
-    if (!isTelling() || !m_run.isOpen()) {
+    if (!isNarrating() || !m_run.isOpen()) {
         return;
     }
     if (m_way) {
@@ -213,7 +213,7 @@ void Player::goOn()
         }
         return;
     }
-    if (m_doing == Phase::Over || m_return || asksNow()) {
+    if (m_phase == Phase::Over || m_return || asksNow()) {
         return;
     }
     const auto next = stop() != nullptr ? m_place + 1 : std::size_t{0};
@@ -246,7 +246,7 @@ void Player::move(Way way)
     m_focus = {};
     m_quiet.start();
     m_timer.start(frameInterval);
-    setDoing(Phase::Moving);
+    setPhase(Phase::Moving);
     await();
 }
 
@@ -283,7 +283,7 @@ void Player::tick()
 {
     if (!m_way) {
         emit ticked();
-        if (m_doing == Phase::Standing && read() >= 1) {
+        if (m_phase == Phase::Standing && read() >= 1) {
             goOn();
         }
         return;
@@ -337,7 +337,7 @@ void Player::end()
     m_focus = {};
     m_timer.stop();
     putCursor(EventId(m_run.events()));
-    setDoing(Phase::Over);
+    setPhase(Phase::Over);
 }
 
 /// Shows a stop that the lesson has already reached.
@@ -356,7 +356,7 @@ void Player::startNodes()
     const auto& run = m_run.snapshot();
     const auto& trace = *m_run.trace();
     const EventId last(m_run.events());
-    const bool atEnd = isTelling() && !m_way && m_place + 1 == m_story.stops().size()
+    const bool atEnd = isNarrating() && !m_way && m_place + 1 == m_story.stops().size()
         && last.value < mostBeforeStart && trace[last].at == Instant{};
     if (!atEnd || m_stepped == last || run.running || run.question || m_run.isRecorded()) {
         return;
@@ -422,20 +422,20 @@ void Player::showPlace()
             m_focus = lesson::focusOf(*m_run.trace(), before, here());
         }
     }
-    m_doing = asksNow() ? Phase::Asking : Phase::Standing;
+    m_phase = asksNow() ? Phase::Asking : Phase::Standing;
     startReading();
     emit changed();
 }
 
-void Player::setDoing(Phase doing)
+void Player::setPhase(Phase phase)
 {
-    m_doing = doing;
+    m_phase = phase;
     emit changed();
 }
 
 void Player::goBack()
 {
-    if (!isTelling()) {
+    if (!isNarrating()) {
         return;
     }
     leaveQuestion();
@@ -443,7 +443,7 @@ void Player::goBack()
         const auto from = m_way->from; // the text that was just left
         leaveWay();
         m_place = m_story.placeAt(from);
-    } else if (m_doing != Phase::Over && stop() != nullptr && m_place > 0) {
+    } else if (m_phase != Phase::Over && stop() != nullptr && m_place > 0) {
         --m_place;
     }
     if (stop() != nullptr) {
@@ -458,7 +458,7 @@ void Player::goTo(std::size_t stop)
     if (stop >= m_story.stops().size()) {
         return;
     }
-    if (isTelling()) {
+    if (isNarrating()) {
         stand(stop);
     } else {
         m_place = stop;
@@ -483,7 +483,7 @@ void Player::answer(const std::string& choice)
     m_again.erase(asked);
     m_run.session().answer(choice);
     m_run.soon();
-    if (isTelling()) {
+    if (isNarrating()) {
         runOn();
     }
 }
@@ -494,7 +494,7 @@ void Player::askAgain(std::size_t line)
     const auto question = std::ranges::find_if(stops, [&](const Stop& each) {
         return each.kind == Stop::Kind::Question && each.line == line;
     });
-    if (question == stops.end() || !isTelling()) {
+    if (question == stops.end() || !isNarrating()) {
         return;
     }
     const auto at = question->at;
@@ -545,7 +545,7 @@ void Player::startReading()
     }
     m_reading = readingTime();
     m_since.start();
-    if (m_doing == Phase::Standing && m_automatic) {
+    if (m_phase == Phase::Standing && m_automatic) {
         m_timer.start(readingInterval);
     } else {
         m_timer.stop();
@@ -554,7 +554,7 @@ void Player::startReading()
 
 double Player::read() const
 {
-    if (m_doing != Phase::Standing || !m_automatic || m_reading <= Duration{}) {
+    if (m_phase != Phase::Standing || !m_automatic || m_reading <= Duration{}) {
         return 0;
     }
     const auto passed = static_cast<double>(m_since.nsecsElapsed());
@@ -599,7 +599,7 @@ void Player::look()
         return;
     }
     const auto before = std::exchange(m_story, Story(lines(), m_run.events()));
-    if (before.stops() != m_story.stops() || (m_doing == Phase::Asking) != asksNow()) {
+    if (before.stops() != m_story.stops() || (m_phase == Phase::Asking) != asksNow()) {
         settleOnCursor();
     } else if (!m_run.snapshot().running) {
         emit changed();
@@ -620,7 +620,7 @@ void Player::takeBranch()
     m_asked.reset();
     m_again.clear();
     m_story = Story(lines(), m_run.events());
-    if (!isTelling() || !m_run.trace()) {
+    if (!isNarrating() || !m_run.trace()) {
         return;
     }
     if (m_return) {
@@ -649,7 +649,7 @@ void Player::settleOnCursor()
     if (!same) {
         m_place = place;
     }
-    if (isTelling() && m_doing != Phase::Over) {
+    if (isNarrating() && m_phase != Phase::Over) {
         showPlace();
     } else {
         emit changed();

@@ -40,8 +40,8 @@ public:
     [[nodiscard]] QString translated(const std::string& text) const { return m_translate(text); }
     [[nodiscard]] const Translate& translate() const { return m_translate; }
 
-    [[nodiscard]] Phase doing() const { return m_doing; }
-    [[nodiscard]] bool isTelling() const { return m_doing != Phase::Exploring; }
+    [[nodiscard]] Phase phase() const { return m_phase; }
+    [[nodiscard]] bool isNarrating() const { return m_phase != Phase::Exploring; }
 
     /// Whether the run has texts that can be told.
     [[nodiscard]] bool hasTexts() const { return !m_story.texts().empty(); }
@@ -128,7 +128,7 @@ private:
     void startNodes();
     void end();
     void showPlace();
-    void setDoing(Phase doing);
+    void setPhase(Phase phase);
     void look();
     void takeBranch();
     void settleOnCursor();
@@ -146,7 +146,7 @@ private:
     Translate m_translate;
     Story m_story;
     std::size_t m_place = 0;
-    Phase m_doing = Phase::Exploring;
+    Phase m_phase = Phase::Exploring;
     bool m_automatic = false;
     bool m_touched = false; ///< the person has acted on this run
     bool m_mine = false; ///< this object itself moves the cursor or the run

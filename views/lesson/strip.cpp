@@ -93,7 +93,7 @@ Strip::Strip(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run
 
 void Strip::refresh()
 {
-    if (m_player.isTelling()) {
+    if (m_player.isNarrating()) {
         hide();
         return;
     }

@@ -1,5 +1,7 @@
 #include "views/run/glossary.h"
 
+#include "engine/modules/modules.h"
+
 #include <QLocale>
 
 #include <algorithm>
@@ -51,8 +53,9 @@ std::shared_ptr<const language::Phrases> Glossary::of(const std::string& protoco
     const auto [place, isNew] = read.phrases.try_emplace({protocol, language});
     if (isNew && isFolderName(protocol)) {
         std::vector<Error> errors;
-        auto phrases = language::phrasesOf(read.folder.toStdString(), protocol,
-                                           language.toStdString(), errors);
+        auto phrases =
+            language::phrasesOf(read.folder.toStdString(), protocol, language.toStdString(), errors,
+                                modules::lessonsOf(protocol));
         for (const auto& error : errors) {
             qWarning("%s", error.text().c_str());
         }

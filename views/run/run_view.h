@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/session/linearity.h"
+#include "engine/session/runner/linearity.h"
 #include "engine/session/session.h"
 #include "views/theme/cursor.h"
 

@@ -1,7 +1,7 @@
 #include "views/run/wording.h"
 
 #include "engine/describe/text.h"
-#include "engine/picture/sentence.h"
+#include "engine/picture/drawing/sentence.h"
 #include "views/run/glossary.h"
 #include "views/theme/text.h"
 

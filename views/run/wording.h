@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/describe/facet.h"
-#include "engine/picture/words.h"
+#include "engine/picture/drawing/words.h"
 #include "engine/session/session.h"
 #include "engine/trace/state.h"
 #include "engine/trace/trace.h"

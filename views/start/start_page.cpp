@@ -106,6 +106,10 @@ QWidget* StartPage::makeCourse()
     m_grid = new QGridLayout;
     m_grid->setSpacing(Space::medium);
     column->addLayout(m_grid);
+    m_missing = label({}, "muted", course);
+    m_missing->setObjectName(QStringLiteral("missingPaths"));
+    m_missing->hide();
+    column->addWidget(m_missing);
     m_heading = label({}, "title", course);
     column->addWidget(m_heading);
     m_lessons = new QTreeWidget(course);
@@ -175,6 +179,12 @@ void StartPage::setRecent(const QStringList& files)
             Qt::QueuedConnection);
         m_recent->addWidget(button, 0, Qt::AlignLeft);
     }
+}
+
+void StartPage::setMissing(const QString& sentence)
+{
+    m_missing->setText(sentence);
+    m_missing->setHidden(sentence.isEmpty());
 }
 
 void StartPage::setPicture(QWidget* picture)

@@ -31,6 +31,9 @@ public:
     void setPaths(std::vector<Path> paths);
     void setRecent(const QStringList& files);
 
+    /// Shows a sentence about the paths that are not there yet; an empty one hides it.
+    void setMissing(const QString& sentence);
+
     /// Shows a small picture below the commands. The page owns it.
     void setPicture(QWidget* picture);
 
@@ -69,6 +72,7 @@ private:
     QVBoxLayout* m_recent = nullptr;
     QGridLayout* m_grid = nullptr;
     QPushButton* m_continue = nullptr;
+    QLabel* m_missing = nullptr;
     QLabel* m_heading = nullptr;
     QTreeWidget* m_lessons = nullptr;
 };

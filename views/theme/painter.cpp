@@ -1,6 +1,6 @@
 #include "views/theme/painter.h"
 
-#include "engine/picture/marks.h"
+#include "engine/picture/drawing/marks.h"
 
 #include <QFontMetricsF>
 #include <QPaintEngine>

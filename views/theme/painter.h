@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/picture/drawing.h"
+#include "engine/picture/drawing/drawing.h"
 #include "views/theme/theme.h"
 
 #include <QColor>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/core/error.h"
-#include "engine/picture/drawing.h"
+#include "engine/picture/drawing/drawing.h"
 
 #include <QByteArray>
 #include <QColor>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/describe/facet.h"
-#include "engine/picture/drawing.h"
+#include "engine/picture/drawing/drawing.h"
 #include "views/theme/palette.h"
 
 #include <QFont>

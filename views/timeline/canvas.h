@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/picture/timeline_svg.h"
+#include "engine/picture/timeline/timeline_svg.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/picture/minimap.h"
+#include "engine/picture/timeline/minimap.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/painter.h"

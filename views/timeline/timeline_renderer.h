@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/picture/minimap.h"
-#include "engine/picture/timeline.h"
+#include "engine/picture/timeline/minimap.h"
+#include "engine/picture/timeline/timeline.h"
 #include "engine/query/query.h"
 #include "views/run/worker.h"
 #include "views/theme/painter.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/picture/legend.h"
+#include "engine/picture/drawing/legend.h"
 #include "views/theme/painter.h"
 #include "views/theme/theme.h"
 

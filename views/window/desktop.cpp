@@ -1,5 +1,6 @@
 #include "views/window/desktop.h"
 
+#include "engine/modules/modules.h"
 #include "views/theme/picture_file.h"
 
 #include <QApplication>
@@ -7,6 +8,7 @@
 #include <QFileInfo>
 #include <QLibraryInfo>
 #include <QLocale>
+#include <QMessageBox>
 #include <QPainter>
 #include <QTimer>
 
@@ -59,6 +61,16 @@ Desktop::Desktop(Services services, CommandLine commandLine, QObject* parent)
               : !remembered.isEmpty()       ? remembered
                                             : QLocale::system().name());
     connect(&m_languageChange, &QTimer::timeout, this, &Desktop::changeLanguage);
+    const auto listProtocols = [this] {
+        if (m_services.listProtocols) {
+            m_services.listProtocols(m_services);
+        }
+    };
+    connect(&m_modules, &ModuleWatch::changed, this, [this, listProtocols] {
+        listProtocols();
+        m_window->showModules();
+    });
+    listProtocols();
     makeWindow();
 }
 
@@ -134,6 +146,17 @@ int Desktop::run()
     look.start(interruptLook);
     m_window->show();
     const auto file = fileToOpen();
+    if (const auto refusals = modules::refusals(); !refusals.empty()) {
+        QStringList sentences;
+        for (const auto& refusal : refusals) {
+            sentences << QString::fromStdString(refusal.text());
+        }
+        auto* box = new QMessageBox(QMessageBox::Warning, tr("A protocol was not loaded"),
+                                    sentences.join(u'\n'), QMessageBox::Ok, m_window.get());
+        box->setTextFormat(Qt::PlainText);
+        box->setAttribute(Qt::WA_DeleteOnClose);
+        box->open();
+    }
     if (m_commandLine.file.isEmpty()) {
         m_window->startPage().show();
         QTimer::singleShot(0, m_window->findChild<LiveCommands*>(),

@@ -4,9 +4,10 @@
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
 #include "views/window/main_window.h"
+#include "views/window/parts/module_watch.h"
+#include "views/window/parts/transport.h"
 #include "views/window/services.h"
 #include "views/window/settings.h"
-#include "views/window/transport.h"
 
 #include <QObject>
 #include <QTimer>
@@ -58,6 +59,7 @@ private:
     run::RunView m_run;
     theme::Cursor& m_cursor = m_run.cursor();
     Transport m_transport;
+    ModuleWatch m_modules;
     QTranslator m_own;
     QTranslator m_qt;
     QTimer m_languageChange; ///< runs until the window can be replaced

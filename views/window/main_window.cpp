@@ -1,15 +1,17 @@
 #include "views/window/main_window.h"
 
+#include "engine/modules/modules.h"
 #include "views/export/event_formats.h"
 #include "views/run/local_time.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
-#include "views/window/headline.h"
-#include "views/window/narration.h"
-#include "views/window/program_commands.h"
-#include "views/window/space_key.h"
-#include "views/window/text_commands.h"
-#include "views/window/timeline_commands.h"
+#include "views/window/commands/program_commands.h"
+#include "views/window/commands/text_commands.h"
+#include "views/window/commands/timeline_commands.h"
+#include "views/window/lesson/narration.h"
+#include "views/window/parts/headline.h"
+#include "views/window/parts/module_watch.h"
+#include "views/window/parts/space_key.h"
 
 #include <QCloseEvent>
 #include <QDragEnterEvent>
@@ -80,7 +82,7 @@ MainWindow::~MainWindow() = default;
 
 void MainWindow::takeOver(MainWindow& old)
 {
-    const bool telling = old.lesson().isTelling();
+    const bool telling = old.lesson().isNarrating();
     old.rememberLayout();
     m_cluster = old.m_cluster;
     m_files->takeOver(*old.m_files);
@@ -304,13 +306,13 @@ void MainWindow::buildStatus()
     bar->setContentsMargins(Space::medium, 0, Space::medium, 0);
     m_dot = new QLabel(bar);
     m_dot->setFixedSize(8, 8);
-    m_doing = new QLabel(bar);
+    m_activity = new QLabel(bar);
     m_event = new QLabel(bar);
     m_instant = new QLabel(bar);
     m_promise = new QLabel(bar);
     m_promise->setProperty("kind", "muted");
     m_promise->setTextFormat(Qt::PlainText);
-    m_doing->setTextFormat(Qt::PlainText);
+    m_activity->setTextFormat(Qt::PlainText);
     const auto gap = [bar](int width) {
         auto* made = new QWidget(bar);
         made->setFixedWidth(width);
@@ -318,12 +320,31 @@ void MainWindow::buildStatus()
     };
     gap(Space::tight);
     bar->addWidget(m_dot);
-    bar->addWidget(m_doing);
+    bar->addWidget(m_activity);
     for (auto* label : {m_event, m_instant}) {
         gap(Space::wide);
         bar->addWidget(label);
     }
+    m_missing = new QLabel(bar);
+    m_missing->setObjectName(QStringLiteral("missing"));
+    m_missing->setProperty("kind", "muted");
+    bar->addPermanentWidget(m_missing);
     bar->addPermanentWidget(m_promise);
+    showModules();
+}
+
+void MainWindow::showModules()
+{
+    const auto missing = static_cast<int>(modules::missing().size());
+    m_missing->setText(tr("Parts that are not built yet: %1").arg(missing));
+    m_missing->setToolTip(plainTip(ModuleWatch::missingText()));
+    m_missing->setHidden(missing == 0);
+    if (isVisible()) {
+        showLibrary();
+    }
+    if (m_start->isShown()) {
+        m_start->refresh();
+    }
 }
 
 void MainWindow::connectRun()
@@ -340,7 +361,7 @@ void MainWindow::connectRun()
         }
         const auto& remarks = m_shared.run.snapshot().remarks;
         if (std::exchange(m_remarks, remarks.size()) < remarks.size() && trace
-            && !m_lesson->player().isTelling()) {
+            && !m_lesson->player().isNarrating()) {
             warn(Wording::said(trace->about(), remarks.back().text));
         }
         showNodes();
@@ -381,7 +402,7 @@ void MainWindow::connectRun()
     connect(m_checks, &inspector::Checks::counted, this, countChecks);
     countFlights(m_flights->model().messages());
     countChecks();
-    connect(m_lesson, &LessonStage::tellingChanged, this, &MainWindow::arrangeForLesson);
+    connect(m_lesson, &LessonStage::narratingChanged, this, &MainWindow::arrangeForLesson);
     connect(m_lesson, &LessonStage::coveredChanged, m_inspector, &inspector::Inspector::setCovered);
     connect(&m_lesson->player(), &lessons::Player::changed, this, &MainWindow::refreshStatus);
     connect(m_lesson, &LessonStage::lessonWanted, m_files, &FileCommands::open);
@@ -506,14 +527,14 @@ void MainWindow::refreshStatus()
               .arg(m_shared.theme.colour(ink).name()));
     const bool replaying = playing && !snapshot.running;
     const bool asks = snapshot.question.has_value();
-    const auto lesson = m_lesson->doing();
-    m_doing->setText(m_files->isOpening()    ? tr("Opening…")
-                         : !open             ? tr("No run is open")
-                         : !lesson.isEmpty() ? lesson
-                         : replaying         ? tr("Replaying the recorded part")
-                         : asks              ? tr("Waiting for your answer")
-                                             : Wording::status(snapshot));
-    style(m_doing,
+    const auto lesson = m_lesson->activity();
+    m_activity->setText(m_files->isOpening()    ? tr("Opening…")
+                            : !open             ? tr("No run is open")
+                            : !lesson.isEmpty() ? lesson
+                            : replaying         ? tr("Replaying the recorded part")
+                            : asks              ? tr("Waiting for your answer")
+                                                : Wording::status(snapshot));
+    style(m_activity,
           QStringLiteral("color: %1;")
               .arg(m_shared.theme.colour(playing ? Ink::Good : Ink::Text).name()));
     showTitle();

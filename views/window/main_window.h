@@ -1,9 +1,8 @@
 #pragma once
 
-#include "engine/session/recording.h"
+#include "engine/session/runner/recording.h"
 #include "views/charts/charts.h"
 #include "views/connect/nodes.h"
-#include "views/connect/processes.h"
 #include "views/events/events.h"
 #include "views/export/export_dialog.h"
 #include "views/inspector/checks.h"
@@ -16,20 +15,20 @@
 #include "views/theme/theme.h"
 #include "views/timeline/timeline.h"
 #include "views/topology/topology.h"
-#include "views/window/actions.h"
-#include "views/window/calm_layout.h"
-#include "views/window/command_palette.h"
-#include "views/window/compare_commands.h"
-#include "views/window/dock.h"
-#include "views/window/fault_commands.h"
-#include "views/window/file_commands.h"
-#include "views/window/lesson_stage.h"
-#include "views/window/lesson_writer.h"
-#include "views/window/live_commands.h"
-#include "views/window/stage.h"
-#include "views/window/start_commands.h"
-#include "views/window/tool_row.h"
-#include "views/window/transport.h"
+#include "views/window/commands/actions.h"
+#include "views/window/commands/command_palette.h"
+#include "views/window/commands/compare_commands.h"
+#include "views/window/commands/fault_commands.h"
+#include "views/window/commands/file_commands.h"
+#include "views/window/commands/live_commands.h"
+#include "views/window/commands/start_commands.h"
+#include "views/window/lesson/calm_layout.h"
+#include "views/window/lesson/lesson_stage.h"
+#include "views/window/lesson/lesson_writer.h"
+#include "views/window/parts/dock.h"
+#include "views/window/parts/stage.h"
+#include "views/window/parts/tool_row.h"
+#include "views/window/parts/transport.h"
 #include "views/window/window_context.h"
 
 #include <QMainWindow>
@@ -57,6 +56,9 @@ public:
 
     /// Appears in the place of another window on the same run, and goes on where that one is.
     void takeOver(MainWindow& old);
+
+    /// Shows the lessons of protocols that have been loaded, and what is still missing.
+    void showModules();
 
     /// Restores the default layout.
     void resetLayout();
@@ -190,7 +192,8 @@ private:
     Dock* m_chartsDock = nullptr;
     Dock* m_nodesDock = nullptr;
     QLabel* m_dot = nullptr;
-    QLabel* m_doing = nullptr;
+    QLabel* m_activity = nullptr;
+    QLabel* m_missing = nullptr;
     QLabel* m_event = nullptr;
     QLabel* m_instant = nullptr;
     QLabel* m_promise = nullptr;

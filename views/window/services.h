@@ -1,7 +1,7 @@
 #pragma once
 
+#include "engine/cluster/module.h"
 #include "engine/core/error.h"
-#include "engine/session/connect.h"
 #include "engine/session/session.h"
 #include "views/connect/start_dialog.h"
 #include "views/library/library.h"
@@ -51,6 +51,9 @@ struct Services
 
     /// The protocols that can run as a real cluster.
     std::vector<connecting::Offer> offers{};
+
+    /// Fills `protocols` and `offers`, also again when more protocols have been loaded.
+    std::function<void(Services&)> listProtocols{};
 
     /// The folder with sample nodes.
     QString samples{};

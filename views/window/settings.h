@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/session/connect.h"
-#include "engine/session/programs.h"
+#include "engine/cluster/module.h"
+#include "engine/hosting/module.h"
 #include "views/connect/connect_dialog.h"
 #include "views/connect/start_dialog.h"
 #include "views/theme/theme.h"

@@ -1,6 +1,6 @@
 #include "views/window/unsaved_work.h"
 
-#include "engine/session/saved_branches.h"
+#include "engine/session/saving/saved_branches.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,9 +3,9 @@
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
+#include "views/window/parts/transport.h"
 #include "views/window/services.h"
 #include "views/window/settings.h"
-#include "views/window/transport.h"
 
 namespace lightcone::window {
 

@@ -6,7 +6,7 @@
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
-LockWish wishOf(const Lock& lock)
+LockRequest wantedOf(const Lock& lock)
 {
     return {lock.transaction, lock.age, lock.key, lock.exclusive};
 }
@@ -18,10 +18,10 @@ std::pair<TransactionId, TransactionId> seniority(TransactionId age, Transaction
     return {age, transaction};
 }
 
-bool conflicts(const Lock& other, const LockWish& wish)
+bool conflicts(const Lock& other, const LockRequest& wanted)
 {
-    return other.key == wish.key && other.transaction != wish.transaction
-        && (other.exclusive || wish.exclusive);
+    return other.key == wanted.key && other.transaction != wanted.transaction
+        && (other.exclusive || wanted.exclusive);
 }
 
 } // namespace
@@ -35,15 +35,15 @@ bool Locks::isAhead(const Lock& other, const Lock& waiter) const
         : seniority(other.age, other.transaction) > seniority(waiter.age, waiter.transaction);
 }
 
-Grant Locks::request(const LockWish& wish, Instant now) const
+Grant Locks::request(const LockRequest& wanted, Instant now) const
 {
     auto& list = *m_list;
     const auto own = [&](const Lock& lock) {
-        return lock.transaction == wish.transaction && lock.key == wish.key;
+        return lock.transaction == wanted.transaction && lock.key == wanted.key;
     };
     const auto held = std::find_if(list.begin(), list.end(),
                                    [&](const Lock& lock) { return own(lock) && !lock.waits; });
-    if (held != list.end() && (held->exclusive || !wish.exclusive)) {
+    if (held != list.end() && (held->exclusive || !wanted.exclusive)) {
         return Grant::Granted;
     }
     if (std::any_of(list.begin(), list.end(),
@@ -55,13 +55,14 @@ Grant Locks::request(const LockWish& wish, Instant now) const
     bool mayWait = true;
     for (const auto& other : list) {
         // A transaction that upgrades its shared lock goes before all that wait.
-        if (!conflicts(other, wish) || (upgrade && other.waits)) {
+        if (!conflicts(other, wanted) || (upgrade && other.waits)) {
             continue;
         }
         free = false;
         mayWait = mayWait
             && (m_deadlocks == Deadlocks::Timeout
-                || seniority(wish.age, wish.transaction) < seniority(other.age, other.transaction));
+                || seniority(wanted.age, wanted.transaction)
+                    < seniority(other.age, other.transaction));
     }
     if (!free && !mayWait) {
         return Grant::Dies;
@@ -71,7 +72,7 @@ Grant Locks::request(const LockWish& wish, Instant now) const
         held->since = now;
         return Grant::Granted;
     }
-    list.push_back({wish.transaction, wish.key, wish.exclusive, !free, wish.age, now});
+    list.push_back({wanted.transaction, wanted.key, wanted.exclusive, !free, wanted.age, now});
     return free ? Grant::Granted : Grant::Waits;
 }
 
@@ -117,7 +118,7 @@ std::vector<TransactionId> Locks::grantNext(const std::string& key, Instant now)
             next = next == list.end() || isAhead(*lock, *next) ? lock : next;
         }
         if (next == list.end() || std::any_of(list.begin(), list.end(), [&](const Lock& other) {
-                return !other.waits && conflicts(other, wishOf(*next));
+                return !other.waits && conflicts(other, wantedOf(*next));
             })) {
             return granted;
         }
@@ -142,7 +143,7 @@ std::vector<TransactionId> Locks::obstacles(TransactionId transaction) const
             continue;
         }
         for (const auto& other : *m_list) {
-            if (conflicts(other, wishOf(lock)) && (!other.waits || isAhead(other, lock))
+            if (conflicts(other, wantedOf(lock)) && (!other.waits || isAhead(other, lock))
                 && std::find(found.begin(), found.end(), other.transaction) == found.end()) {
                 found.push_back(other.transaction);
             }

@@ -9,7 +9,7 @@
 namespace lightcone::protocols::two_phase_commit {
 
 /// A request for a lock.
-struct LockWish
+struct LockRequest
 {
     TransactionId transaction = 0;
     TransactionId age = 0;
@@ -33,7 +33,7 @@ public:
     }
 
     /// A repeated request keeps waiting, or is granted if the transaction has the lock.
-    Grant request(const LockWish& wish, Instant now) const;
+    Grant request(const LockRequest& wanted, Instant now) const;
 
     /// Releases all locks of a transaction. Returns the transactions that got a lock because of it,
     /// in that order.

@@ -151,15 +151,15 @@ void TwoPhaseCommit::proceed(const Moment& moment, TransactionId id, Out& out)
 {
     auto& branch = m_branches.at(id);
     for (const auto& operation : branch.pending) {
-        const LockWish wish{id, branch.age, keyOf(operation), changes(operation)};
-        const auto grant = locking().request(wish, moment.now);
+        const LockRequest wanted{id, branch.age, keyOf(operation), changes(operation)};
+        const auto grant = locking().request(wanted, moment.now);
         if (grant == Grant::Granted) {
             continue;
         }
         if (grant == Grant::Dies) {
             out.note("transaction {} dies: it would wait for {}, and a younger one does not wait "
                      "for an older one",
-                     id, wish.key);
+                     id, wanted.key);
             giveUp(moment, id, Reason::Died, out);
             return;
         }
@@ -170,7 +170,7 @@ void TwoPhaseCommit::proceed(const Moment& moment, TransactionId id, Out& out)
             for (const auto obstacle : locking().obstacles(id)) {
                 whom += fmt::format("{}{}", whom.empty() ? "" : ", ", obstacle);
             }
-            out.note("transaction {} waits for {}, which {} has locked", id, wish.key, whom);
+            out.note("transaction {} waits for {}, which {} has locked", id, wanted.key, whom);
         }
         if (parameters().deadlocks == Deadlocks::Timeout) {
             out.arm(Timer::Lock, parameters().lockTimeout, id);

@@ -60,7 +60,7 @@ public:
     std::vector<Part> parts;
     PatchedBytes links;
     PatchedBytes rules;
-    Course course;
+    UnderWay underWay;
 
 private:
     void pass(EventId to)
@@ -69,7 +69,7 @@ private:
             return;
         }
         forEach(*m_trace, EventId(reached.value + 1), to, [this](EventId id, const Event& event) {
-            course.pass(id, event);
+            underWay.pass(id, event);
             if (m_segment == nullptr) {
                 live(event);
             }
@@ -125,7 +125,7 @@ private:
         for (auto count = m_reader.count(3); count > 0 && m_reader.ok(); --count) {
             const auto node = nodeFromCode(m_reader);
             if (const auto step = m_reader.varint(); step != 0) {
-                course.steps[node] = earlier(step, first);
+                underWay.steps[node] = earlier(step, first);
             }
             parts.push_back({node, PatchedBytes(m_reader.text())});
         }
@@ -144,7 +144,7 @@ private:
                 note.due = due(message);
             }
             if (m_reader.ok()) {
-                course.flights[message] = note;
+                underWay.flights[message] = note;
             }
         }
     }
@@ -184,8 +184,8 @@ private:
             FlightNote note;
             note.held = m_reader.byte() != 0;
             note.due = due(message);
-            const auto found = course.flights.find(message);
-            if (m_reader.ok() && found != course.flights.end()) {
+            const auto found = underWay.flights.find(message);
+            if (m_reader.ok() && found != underWay.flights.end()) {
                 found->second = note;
             }
             break;
@@ -363,11 +363,11 @@ ClusterState FileStates::show(const Cursor& cursor, EventId id) const
             }
         }
         node.id = part.node;
-        const auto step = cursor.course.steps.find(part.node);
-        node.lastStep = step != cursor.course.steps.end() ? step->second : EventId{};
+        const auto step = cursor.underWay.steps.find(part.node);
+        node.lastStep = step != cursor.underWay.steps.end() ? step->second : EventId{};
         state.nodes.push_back(std::move(node));
     }
-    for (const auto& [message, note] : cursor.course.flights) {
+    for (const auto& [message, note] : cursor.underWay.flights) {
         const auto& event = (*m_trace)[message];
         Flight flight;
         flight.message = message;
@@ -420,7 +420,7 @@ public:
         for (std::size_t place = 0; place < m_cursor.parts.size(); ++place) {
             node(id, place);
         }
-        for (const auto& [message, note] : m_cursor.course.flights) {
+        for (const auto& [message, note] : m_cursor.underWay.flights) {
             flight(id, message);
         }
         change(id, static_cast<std::uint64_t>(Change::Links), {});
@@ -453,8 +453,8 @@ private:
 
     void flight(EventId id, EventId message)
     {
-        const auto found = m_cursor.course.flights.find(message);
-        if (found != m_cursor.course.flights.end() && found->second.due) {
+        const auto found = m_cursor.underWay.flights.find(message);
+        if (found != m_cursor.underWay.flights.end() && found->second.due) {
             m_recorder.flight(id, message, *found->second.due, found->second.held);
         }
     }

@@ -31,12 +31,12 @@ Result<Opened> openLightcone(const std::string& path, const Progress& = {});
 Result<Opened> readLightcone(Bytes file, const std::string& name, const Progress& = {});
 
 /// The information that a file list shows, without reading the whole file.
-struct Glance
+struct FileSummary
 {
     About about;
     std::optional<std::uint64_t> events; ///< unknown if the file was not completed
 };
-Result<Glance> glanceAt(const std::string& path);
+Result<FileSummary> readSummary(const std::string& path);
 
 /// Writes a .lightcone file while a run continues. Changes of states at an event must be reported
 /// before advance() passes a later one. Memory does not grow with the run.

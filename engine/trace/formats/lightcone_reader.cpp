@@ -450,7 +450,7 @@ Result<Opened> openLightcone(const std::string& path, const Progress& progress)
     }
 }
 
-Result<Glance> glanceAt(const std::string& path)
+Result<FileSummary> readSummary(const std::string& path)
 {
     auto source = openSource(path);
     if (!source) {
@@ -494,16 +494,16 @@ Result<Glance> glanceAt(const std::string& path)
     if (!about) {
         return damaged();
     }
-    Glance glance{std::move(about->about), std::nullopt};
+    FileSummary summary{std::move(about->about), std::nullopt};
     in.clear();
     const auto trailer =
         size >= trailerSize ? readBytes(in, size - trailerSize, trailerSize) : std::nullopt;
     if (trailer && trailer->substr(8) == endMark) {
         const auto end = blockAt(ByteReader(*trailer).fixed64(), bytes);
         const auto read = end && end->header.kind == BlockKind::End ? readEnd(*end) : std::nullopt;
-        glance.events = read ? std::optional(read->events) : std::nullopt;
+        summary.events = read ? std::optional(read->events) : std::nullopt;
     }
-    return glance;
+    return summary;
 }
 
 } // namespace lightcone::trace::formats

@@ -10,7 +10,7 @@
 
 namespace lightcone::trace::formats {
 
-void Course::pass(EventId id, const Event& event)
+void UnderWay::pass(EventId id, const Event& event)
 {
     switch (event.kind) {
     case Kind::Send:
@@ -41,15 +41,15 @@ void StateEncoder::writeKeyframe()
     ByteWriter writer(m_block);
     writer.varint(m_parts.size());
     for (const auto& part : m_parts) {
-        const auto step = m_course.steps[part.node];
+        const auto step = m_underWay.steps[part.node];
         writer.varint(nodeCode(part.node));
         writer.varint(step ? m_first.value - step.value : 0);
         writer.text(part.bytes.view());
     }
     writer.text(m_links.view());
     writer.text(m_rules.view());
-    writer.varint(m_course.flights.size());
-    for (const auto& [message, note] : m_course.flights) {
+    writer.varint(m_underWay.flights.size());
+    for (const auto& [message, note] : m_underWay.flights) {
         writer.varint(m_first.value - message.value);
         writer.byte(static_cast<std::uint8_t>((note.held ? 1 : 0) | (note.due ? 2 : 0)));
         if (note.due) {
@@ -80,10 +80,10 @@ void StateEncoder::cut(EventId last)
     m_ready.push_back({m_first, last, std::move(m_block), kind});
     m_block.clear();
     forEach(*m_trace, m_first, last,
-            [this](EventId id, const Event& event) { m_course.pass(id, event); });
+            [this](EventId id, const Event& event) { m_underWay.pass(id, event); });
     for (const auto& [message, note] : m_notes) {
-        const auto found = m_course.flights.find(message);
-        if (found != m_course.flights.end()) {
+        const auto found = m_underWay.flights.find(message);
+        if (found != m_underWay.flights.end()) {
             found->second = note;
         }
     }
@@ -196,9 +196,10 @@ void StateEncoder::flight(EventId id, EventId message, Instant due, bool held)
     check(message && message <= id, "a message that was sent");
     const FlightNote note{due, held};
     const auto told = m_notes.find(message);
-    const auto old = m_course.flights.find(message);
-    const bool same = told != m_notes.end() ? told->second == note
-                                            : old != m_course.flights.end() && old->second == note;
+    const auto old = m_underWay.flights.find(message);
+    const bool same = told != m_notes.end()
+        ? told->second == note
+        : old != m_underWay.flights.end() && old->second == note;
     if (same) {
         return;
     }

@@ -24,7 +24,7 @@ struct FlightNote
 };
 
 /// The messages under way at some event, by Send or Duplicate, and the newest step of each node.
-struct Course
+struct UnderWay
 {
     std::map<EventId, FlightNote> flights;
     std::map<NodeId, EventId> steps;
@@ -102,7 +102,7 @@ private:
     std::vector<Part> m_parts;
     PatchedBytes m_links;
     PatchedBytes m_rules;
-    Course m_course; ///< before m_first
+    UnderWay m_underWay; ///< before m_first
     std::map<EventId, FlightNote> m_notes; ///< reported since then
     std::vector<Segment> m_ready;
     Bytes m_scratch;

@@ -1,5 +1,5 @@
 #include "tests/app/cli/program.h"
-#include "tests/engine/live/loopback.h"
+#include "tests/engine/cluster/loopback.h"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/json/parse.hpp>
@@ -21,8 +21,8 @@ class LiveCliTest : public CliTest
 {
 protected:
     LiveCliTest()
-        : cluster(std::make_unique<live::testing::Loopback>(
-            io, live::testing::Loopback::Plan{"raft", {{"nodes", "3"}}, false, {}}))
+        : cluster(std::make_unique<cluster::testing::Loopback>(
+            io, cluster::testing::Loopback::Plan{"raft", {{"nodes", "3"}}, false, {}}))
         , alive(io.get_executor())
         , runner([this] { io.run(); })
     {
@@ -40,7 +40,7 @@ protected:
     }
 
     boost::asio::io_context io;
-    std::unique_ptr<live::testing::Loopback> cluster;
+    std::unique_ptr<cluster::testing::Loopback> cluster;
     boost::asio::executor_work_guard<boost::asio::io_context::executor_type> alive;
     std::thread runner;
     std::string addresses;

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "engine/cluster/client/client.h"
 #include "engine/describe/text.h"
 #include "engine/describe/value.h"
-#include "engine/live/client.h"
 #include "engine/node/catalog.h"
 #include "tests/app/node/real_cluster.h"
 
@@ -19,15 +19,15 @@
 namespace lightcone::test {
 
 /// A connected client; nullptr if it was rejected, which can happen while nodes start.
-inline std::unique_ptr<live::ClusterClient> letIn(boost::asio::io_context& io,
-                                                  const live::ClientPlan& plan)
+inline std::unique_ptr<cluster::ClusterClient> letIn(boost::asio::io_context& io,
+                                                     const cluster::ClientPlan& plan)
 {
-    std::unique_ptr<live::ClusterClient> client;
+    std::unique_ptr<cluster::ClusterClient> client;
     const auto opened = std::make_shared<std::optional<bool>>();
-    const bool isIn = live::testing::runUntil(io, [&] {
+    const bool isIn = cluster::testing::runUntil(io, [&] {
         if (!client) {
             opened->reset();
-            client = std::make_unique<live::ClusterClient>(io.get_executor(), plan);
+            client = std::make_unique<cluster::ClusterClient>(io.get_executor(), plan);
             client->open([opened](const Result<void>& result) { *opened = result.has_value(); });
         }
         if (*opened == false) {
@@ -50,7 +50,7 @@ public:
     /// Whether the cluster accepts clients.
     bool open()
     {
-        live::ClientPlan plan;
+        cluster::ClientPlan plan;
         plan.addresses = cluster.addresses;
         plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
         plan.settings.patience = std::chrono::seconds(60); // so that all requests are answered
@@ -70,10 +70,10 @@ public:
     /// The answer; nothing if there is none or the request was refused.
     std::optional<describe::Value> answerTo(const std::string& text)
     {
-        const auto answer = std::make_shared<std::optional<live::Answered>>();
+        const auto answer = std::make_shared<std::optional<cluster::Answered>>();
         client->submit(client->addClient(), request(text),
-                       [answer](const live::Answered& answered) { *answer = answered; });
-        const bool came = live::testing::runUntil(
+                       [answer](const cluster::Answered& answered) { *answer = answered; });
+        const bool came = cluster::testing::runUntil(
             io, [&] { return answer->has_value(); }, std::chrono::seconds(60));
         return came && (*answer)->answer == node::Answer::Done
             ? std::optional((*answer)->body->describe())
@@ -82,7 +82,7 @@ public:
 
     boost::asio::io_context io;
     RealCluster cluster;
-    std::unique_ptr<live::ClusterClient> client;
+    std::unique_ptr<cluster::ClusterClient> client;
 };
 
 } // namespace lightcone::test

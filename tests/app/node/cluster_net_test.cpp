@@ -1,5 +1,5 @@
-#include "engine/live/cluster_file.h"
-#include "engine/live/control.h"
+#include "engine/cluster/admin/cluster_file.h"
+#include "engine/cluster/wire/control.h"
 #include "tests/app/node/node_program.h"
 #include "tests/app/node/real_cluster.h"
 
@@ -12,17 +12,17 @@
 namespace lightcone::node_program {
 namespace {
 
-using live::Rejection;
+using cluster::Rejection;
 using ::testing::HasSubstr;
 using namespace std::chrono_literals;
 
 /// Sends messages to a control port and keeps the answers.
-class Explorer final : public live::Receiver
+class Explorer final : public cluster::Receiver
 {
 public:
-    Result<void> onFrame(live::FrameKind, BytesView body) override
+    Result<void> onFrame(cluster::FrameKind, BytesView body) override
     {
-        words.push_back(live::readNodeMessage(body).value());
+        words.push_back(cluster::readNodeMessage(body).value());
         return {};
     }
     void onClosed(const std::string& why) override { closed = why; }
@@ -38,14 +38,14 @@ public:
         return nullptr;
     }
 
-    std::vector<live::NodeMessage> words;
+    std::vector<cluster::NodeMessage> words;
     std::string closed;
 };
 
 /// Another process has the port for a while, as after a restart. The node waits for it.
 TEST_F(NodeProgramTest, ABusyPortIsTriedAgain)
 {
-    const auto ports = live::PortRange::reserve(2).value();
+    const auto ports = cluster::PortRange::reserve(2).value();
     ASSERT_EQ(run({"init", "--no-tls", "--dir", at("c"), "--nodes", "1", "--base-port",
                    std::to_string(ports.base())})
                   .status,
@@ -61,7 +61,7 @@ TEST_F(NodeProgramTest, ABusyPortIsTriedAgain)
     const testing::Process node({LIGHTCONE_NODE_PATH, "--config", at("c/n1/node.toml")},
                                 at("said"));
     const auto says = [&](const char* what) {
-        return live::testing::eventually(
+        return cluster::testing::eventually(
             [&] { return node.output().find(what) != std::string::npos; }, 20s);
     };
     EXPECT_TRUE(says("cannot start yet")) << node.output();
@@ -74,17 +74,17 @@ class Processes : public NodeProgramTest
 protected:
     void begin(int nodes, const std::string& parameter = "grouped=true")
     {
-        ports = live::PortRange::reserve(nodes + 1).value();
+        ports = cluster::PortRange::reserve(nodes + 1).value();
         ASSERT_EQ(run({"init", "--dir", at("c"), "--nodes", std::to_string(nodes), "--base-port",
                        std::to_string(ports->base()), "--allow-faults", "--set", parameter})
                       .status,
                   0);
-        file = live::readClusterFile(at("c/client/cluster.toml")).value();
+        file = cluster::readClusterFile(at("c/client/cluster.toml")).value();
         for (const auto& member : file.members) {
             start(member.name);
         }
-        client = std::make_unique<live::testing::AskingClient>(io, *node::findProtocol("raft"),
-                                                               live::openTls(file.tls).value());
+        client = std::make_unique<cluster::testing::AskingClient>(
+            io, *node::findProtocol("raft"), cluster::openTls(file.tls).value());
     }
 
     void start(const std::string& name)
@@ -95,7 +95,7 @@ protected:
             at("c/" + name + "/log"));
     }
 
-    live::testing::AskingClient::Reply ask(const std::string& words)
+    cluster::testing::AskingClient::Reply ask(const std::string& words)
     {
         std::vector<std::string> addresses;
         for (const auto& member : file.members) {
@@ -105,18 +105,18 @@ protected:
     }
 
     /// Connects to a node's control port with the certificate of that folder.
-    std::shared_ptr<Explorer> visit(const std::string& as, const live::MemberAddress& member)
+    std::shared_ptr<Explorer> visit(const std::string& as, const cluster::MemberAddress& member)
     {
-        const auto cluster = live::readClusterFile(at("c/" + as + "/cluster.toml")).value();
+        const auto cluster = cluster::readClusterFile(at("c/" + as + "/cluster.toml")).value();
         auto explorer = std::make_shared<Explorer>();
-        live::Dial::Plan plan;
-        plan.address = live::parseAddress(member.control).value();
-        plan.tls = live::openTls(cluster.tls).value();
-        plan.hello.purpose = live::Purpose::Control;
+        cluster::Dial::Plan plan;
+        plan.address = cluster::parseAddress(member.control).value();
+        plan.tls = cluster::openTls(cluster.tls).value();
+        plan.hello.purpose = cluster::Purpose::Control;
         bool over = false;
-        const auto dial = live::Dial::start(
+        const auto dial = cluster::Dial::start(
             io.get_executor(), plan,
-            [&](const live::ConnectionPtr& open, const live::Welcome& welcome) {
+            [&](const cluster::ConnectionPtr& open, const cluster::Welcome& welcome) {
                 connection = open;
                 members = welcome.members;
                 over = true;
@@ -126,24 +126,24 @@ protected:
                 explorer->closed = why;
                 over = true;
             });
-        EXPECT_TRUE(live::testing::runUntil(io, [&] { return over; }));
+        EXPECT_TRUE(cluster::testing::runUntil(io, [&] { return over; }));
         return explorer;
     }
 
-    void wanted(const live::ExplorerMessage& wanted)
+    void wanted(const cluster::ExplorerMessage& wanted)
     {
-        connection->send(live::FrameKind::Control, live::toBody(wanted));
+        connection->send(cluster::FrameKind::Control, cluster::toBody(wanted));
     }
 
-    bool until(const std::function<bool()>& holds) { return live::testing::runUntil(io, holds); }
+    bool until(const std::function<bool()>& holds) { return cluster::testing::runUntil(io, holds); }
 
-    std::optional<live::PortRange> ports;
+    std::optional<cluster::PortRange> ports;
     boost::asio::io_context io;
-    live::ClusterFile file;
+    cluster::ClusterFile file;
     std::map<std::string, std::unique_ptr<testing::Process>> processes;
-    std::unique_ptr<live::testing::AskingClient> client;
-    live::ConnectionPtr connection;
-    std::vector<live::MemberAddress> members;
+    std::unique_ptr<cluster::testing::AskingClient> client;
+    cluster::ConnectionPtr connection;
+    std::vector<cluster::MemberAddress> members;
 };
 
 TEST_F(Processes, KeepsAcknowledgedWritesThroughKills)
@@ -161,7 +161,7 @@ TEST_F(Processes, KeepsAcknowledgedWritesThroughKills)
         EXPECT_THAT(ask("get x").text, HasSubstr(std::to_string(round)));
     }
     for (auto& [name, process] : processes) {
-        ASSERT_TRUE(live::testing::eventually(
+        ASSERT_TRUE(cluster::testing::eventually(
             [&, &child = *process] { return child.output().find("boot=2") != std::string::npos; }));
         process->send(SIGTERM);
     }
@@ -206,29 +206,29 @@ TEST_F(Processes, AnOperatorCrashesANodeAndAnObserverDoesNot)
     // One node knows all members.
     ASSERT_EQ(members.size(), 3u);
     EXPECT_EQ(members[2].control, file.members[2].control);
-    wanted(live::InjectFault{1, faults::Crash{NodeId(1)}, "crash n1"});
-    ASSERT_TRUE(until([&] { return observer->last<live::CommandRejected>() != nullptr; }));
-    EXPECT_THAT(observer->last<live::CommandRejected>()->why,
+    wanted(cluster::InjectFault{1, faults::Crash{NodeId(1)}, "crash n1"});
+    ASSERT_TRUE(until([&] { return observer->last<cluster::CommandRejected>() != nullptr; }));
+    EXPECT_THAT(observer->last<cluster::CommandRejected>()->why,
                 HasSubstr("observers cannot inject faults"));
     EXPECT_FALSE(processes["n1"]->poll());
 
     EXPECT_THAT(visit("client", first)->closed, HasSubstr("observers and operators"));
 
     auto watcher = visit("operator", first);
-    wanted(live::Watch{});
-    ASSERT_TRUE(until([&] { return watcher->last<live::Watermark>() != nullptr; }));
-    EXPECT_TRUE(watcher->last<live::CheckpointPart>());
-    EXPECT_EQ(watcher->last<live::Terms>()->whyNoFaults, "");
-    wanted(live::InjectFault{2, faults::Pause{NodeId(1)}, "pause n1"});
-    ASSERT_TRUE(until([&] { return watcher->last<live::CommandAccepted>() != nullptr; }));
-    wanted(live::InjectFault{3, faults::Crash{NodeId(1)}, "crash n1"});
+    wanted(cluster::Watch{});
+    ASSERT_TRUE(until([&] { return watcher->last<cluster::Watermark>() != nullptr; }));
+    EXPECT_TRUE(watcher->last<cluster::CheckpointPart>());
+    EXPECT_EQ(watcher->last<cluster::Terms>()->whyNoFaults, "");
+    wanted(cluster::InjectFault{2, faults::Pause{NodeId(1)}, "pause n1"});
+    ASSERT_TRUE(until([&] { return watcher->last<cluster::CommandAccepted>() != nullptr; }));
+    wanted(cluster::InjectFault{3, faults::Crash{NodeId(1)}, "crash n1"});
     ASSERT_TRUE(until([&] { return processes["n1"]->poll().has_value(); }));
     const auto status = processes["n1"]->poll();
     EXPECT_TRUE(WIFSIGNALED(*status) && WTERMSIG(*status) == SIGKILL);
     // The others continue, and it comes back.
     EXPECT_EQ(ask("put x 2").answer, node::Answer::Done);
     start("n1");
-    EXPECT_TRUE(live::testing::eventually([&] {
+    EXPECT_TRUE(cluster::testing::eventually([&] {
         return processes["n1"]->output().find("boot=2") != std::string::npos;
     })) << processes["n1"]->output();
 }
@@ -238,8 +238,8 @@ TEST_F(Processes, FullDiskEndsANodeWithStatus1)
     begin(3);
     ASSERT_EQ(ask("put x 1").answer, node::Answer::Done);
     (void)visit("operator", file.members.front());
-    wanted(
-        live::InjectFault{1, faults::SetDisk{NodeId(1), {faults::DiskKind::Full}}, "disk n1 full"});
+    wanted(cluster::InjectFault{1, faults::SetDisk{NodeId(1), {faults::DiskKind::Full}},
+                                "disk n1 full"});
     // Followers and leaders write the value.
     EXPECT_EQ(ask("put x 2").answer, node::Answer::Done);
     const auto status = processes["n1"]->wait();

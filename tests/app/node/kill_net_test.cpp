@@ -1,9 +1,9 @@
 #include "engine/check/linearizability.h"
-#include "engine/live/clocks.h"
-#include "engine/live/load.h"
+#include "engine/cluster/client/load.h"
+#include "engine/cluster/clocks.h"
+#include "engine/cluster/source/load_history.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/workload.h"
-#include "engine/session/load_history.h"
 #include "tests/app/node/asked_cluster.h"
 #include "tests/app/node/real_cluster.h"
 #include "tests/support/seeds.h"
@@ -23,7 +23,7 @@ namespace lightcone::node_program {
 namespace {
 
 using namespace std::chrono_literals;
-using live::testing::runUntil;
+using cluster::testing::runUntil;
 using test::RealCluster;
 using ::testing::HasSubstr;
 
@@ -32,9 +32,9 @@ using ::testing::HasSubstr;
 class UnderLoad : public ::testing::Test
 {
 protected:
-    static live::ClientPlan clientPlan(const RealCluster& cluster)
+    static cluster::ClientPlan clientPlan(const RealCluster& cluster)
     {
-        live::ClientPlan plan;
+        cluster::ClientPlan plan;
         plan.addresses = cluster.addresses;
         plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
         // After a timeout, an operation may happen at any time, so timeouts should be rare.
@@ -50,26 +50,26 @@ protected:
         cluster->startAll();
         client = test::letIn(io, clientPlan(*cluster));
         ASSERT_TRUE(client) << cluster->said();
-        live::LoadPlan load;
+        cluster::LoadPlan load;
         load.clients = 6;
         load.lasts = 1h; // until it is stopped
         load.workload = workload("put:4 get:3 delete:1 cas:2", 8, "mixed");
         mixed = prepared(load);
-        mixed->onBegun = [this](const live::LoadOperation& each) { history.begun(each); };
-        mixed->onEnded = [this](const live::LoadOperation& each) { history.ended(each); };
+        mixed->onBegun = [this](const cluster::LoadOperation& each) { history.begun(each); };
+        mixed->onEnded = [this](const cluster::LoadOperation& each) { history.ended(each); };
         // Each write has its own key, so that every one can be checked.
         load.clients = 2;
         load.workload = workload("put", std::uint64_t{1} << 50, "once");
         once = prepared(load);
-        once->onEnded = [this](const live::LoadOperation& each) {
+        once->onEnded = [this](const cluster::LoadOperation& each) {
             if (each.answered.answer == node::Answer::Done) {
                 const auto put = each.body->describe().held();
                 acknowledged[put.find("key")->asText()] = put.find("value")->asText();
                 lastBy = each.answered.by;
             }
         };
-        mixed->start([this](const live::LoadResult&) { ++over; });
-        once->start([this](const live::LoadResult&) { ++over; });
+        mixed->start([this](const cluster::LoadResult&) { ++over; });
+        once->start([this](const cluster::LoadResult&) { ++over; });
         goOn(20);
     }
 
@@ -100,7 +100,7 @@ protected:
             ASSERT_EQ(valueOf(key), value) << key << " was acknowledged\n" << cluster->said();
         }
         const auto begun = std::chrono::steady_clock::now();
-        checking::Patience patience;
+        checking::SearchLimits patience;
         patience.stop = [&] { return std::chrono::steady_clock::now() - begun > 20s; };
         const auto judgement = checking::judge(history.history(), checking::Model::Kv, patience);
         ASSERT_TRUE(judgement) << judgement.error().text();
@@ -116,21 +116,21 @@ protected:
     /// answered.
     bool readFrom(NodeId node, std::uint64_t key)
     {
-        live::LoadOperation read;
+        cluster::LoadOperation read;
         read.client = 1000; // not used by the load
         read.number = ++reads;
         read.body = get("mixed" + std::to_string(key));
-        read.begun = live::steadyNow();
+        read.begun = cluster::steadyNow();
         history.begun(read);
         // The answer may arrive after the timeout.
-        const auto answered = std::make_shared<std::optional<live::Answered>>();
+        const auto answered = std::make_shared<std::optional<cluster::Answered>>();
         client->submit(
             client->addClient(), read.body,
-            [answered](const live::Answered& given) { *answered = given; }, node);
+            [answered](const cluster::Answered& given) { *answered = given; }, node);
         runUntil(
             io, [&] { return answered->has_value(); }, 200ms);
-        read.ended = live::steadyNow();
-        read.answered = answered->value_or(live::Answered{});
+        read.ended = cluster::steadyNow();
+        read.answered = answered->value_or(cluster::Answered{});
         history.ended(read);
         return read.answered.answer == node::Answer::Done;
     }
@@ -139,9 +139,9 @@ protected:
 
     boost::asio::io_context io;
     std::optional<RealCluster> cluster;
-    std::unique_ptr<live::ClusterClient> client;
-    std::unique_ptr<live::Load> mixed;
-    std::unique_ptr<live::Load> once;
+    std::unique_ptr<cluster::ClusterClient> client;
+    std::unique_ptr<cluster::Load> mixed;
+    std::unique_ptr<cluster::Load> once;
     session::LoadHistory history;
     std::map<std::string, std::string> acknowledged;
     NodeId lastBy{};
@@ -160,9 +160,9 @@ private:
         return *node::Workload::make(client->protocol(), plan);
     }
 
-    std::unique_ptr<live::Load> prepared(const live::LoadPlan& plan)
+    std::unique_ptr<cluster::Load> prepared(const cluster::LoadPlan& plan)
     {
-        auto load = live::Load::prepare(io.get_executor(), *client, plan);
+        auto load = cluster::Load::prepare(io.get_executor(), *client, plan);
         EXPECT_TRUE(load) << load.error().text();
         return std::move(*load);
     }
@@ -183,7 +183,7 @@ private:
         if (!m_reader) {
             m_reader = client->addClient();
         }
-        client->submit(*m_reader, get(key), [&](const live::Answered& answered) {
+        client->submit(*m_reader, get(key), [&](const cluster::Answered& answered) {
             value = "nothing";
             if (answered.body) {
                 const auto described = answered.body->describe();
@@ -259,7 +259,7 @@ TEST_P(EveryKill, LosesNoAcknowledgedWrite)
         for (const auto victim : victims) {
             leadersKilled += lastBy == NodeId(victim) ? 1 : 0;
             cluster->kill(victim);
-            history.mark(live::steadyNow(), "kill n" + std::to_string(victim));
+            history.mark(cluster::steadyNow(), "kill n" + std::to_string(victim));
             ++killed;
         }
         if (count == 1 && dice.chance(0.5)) {
@@ -298,7 +298,7 @@ TEST_F(KillTest, MovingShardsLoseNothingInKills)
         ASSERT_TRUE(parsed) << parsed.error().text();
         // It does not matter whether it is answered: the decision may be made, or not, or later.
         client->submit(client->addClient(), *protocol.payload(node::PayloadRole::Request, *parsed),
-                       [](const live::Answered&) {});
+                       [](const cluster::Answered&) {});
         goOn(1 + dice.below(20));
         std::set<std::uint32_t> victims;
         const std::size_t count = dice.chance(0.7) ? 1 : 2;
@@ -307,7 +307,7 @@ TEST_F(KillTest, MovingShardsLoseNothingInKills)
         }
         for (const auto victim : victims) {
             cluster->kill(victim);
-            history.mark(live::steadyNow(), fmt::format("kill member {}", victim));
+            history.mark(cluster::steadyNow(), fmt::format("kill member {}", victim));
             ++killed;
         }
         for (const auto victim : victims) {
@@ -342,7 +342,9 @@ TEST_F(KillTest, ControlPortCutsLinks)
 {
     ASSERT_NO_FATAL_FAILURE(start("--no-tls --allow-faults"));
     const auto token = [&] {
-        return live::readClusterFile(cluster->path("cluster/operator/cluster.toml")).value().token;
+        return cluster::readClusterFile(cluster->path("cluster/operator/cluster.toml"))
+            .value()
+            .token;
     }();
     Dice dice(3);
     for (int round = 0; round < 4 && !HasFatalFailure(); ++round) {
@@ -368,7 +370,7 @@ TEST_F(KillTest, AClockThatIsSetBackBreaksNothing)
 {
     ASSERT_NO_FATAL_FAILURE(start("--no-tls --allow-faults"));
     const auto token =
-        live::readClusterFile(cluster->path("cluster/operator/cluster.toml")).value().token;
+        cluster::readClusterFile(cluster->path("cluster/operator/cluster.toml")).value().token;
     for (int round = 1; round <= 4 && !HasFatalFailure(); ++round) {
         const auto victim =
             round % 2 == 0 ? 1 + static_cast<std::uint32_t>(round % 3) : lastBy.value;

@@ -1,4 +1,4 @@
-#include "engine/session/connect.h"
+#include "engine/cluster/source/connect.h"
 #include "engine/trace/trace.h"
 #include "tests/app/node/node_program.h"
 
@@ -149,7 +149,7 @@ protected:
 
     static bool eventually(const std::function<bool()>& holds)
     {
-        return live::testing::eventually(holds, 60s);
+        return cluster::testing::eventually(holds, 60s);
     }
 
     /// The first later event that fulfils the condition; none if there is none yet.

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "tests/app/node/process.h"
-#include "tests/engine/live/loopback.h"
+#include "tests/engine/cluster/loopback.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -55,7 +55,7 @@ protected:
             << outcome.output;
     }
 
-    live::testing::TemporaryDirectory folder;
+    cluster::testing::TemporaryDirectory folder;
 
 private:
     int m_runs = 0;

@@ -1,5 +1,5 @@
-#include "engine/live/cluster_folders.h"
-#include "engine/live/waiting_client.h"
+#include "engine/cluster/admin/cluster_folders.h"
+#include "engine/cluster/client/waiting_client.h"
 #include "tests/app/node/node_program.h"
 #include "tests/app/node/real_cluster.h"
 
@@ -12,7 +12,7 @@ namespace lightcone::node_program {
 
 namespace {
 
-using live::testing::eventually;
+using cluster::testing::eventually;
 using ::testing::HasSubstr;
 
 /// Three processes of Raft with TLS, and an operator at the command line.
@@ -148,11 +148,11 @@ TEST_F(Operator, ARunningClientOutlivesAllMembersThatItKnew)
     cluster.startAll();
     untilHealthy();
     boost::asio::io_context io;
-    live::ClientPlan plan{cluster.addresses,
-                          live::openTls(live::readClusterFile(file)->tls).value()};
+    cluster::ClientPlan plan{cluster.addresses,
+                             cluster::openTls(cluster::readClusterFile(file)->tls).value()};
     plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
     plan.settings.patience = std::chrono::seconds(30);
-    const auto client = live::openCluster(io, plan).value();
+    const auto client = cluster::openCluster(io, plan).value();
     const auto words = describe::parse(client->protocol().card().request, "put x 1").value();
     const auto request = client->protocol().payload(node::PayloadRole::Request, words).value();
     const auto fourth = join({"add", file, freeAddress(1)}, "n4");
@@ -204,7 +204,7 @@ TEST_F(Operator, RestoresASnapshotIntoANewCluster)
 TEST_F(Operator, RenewsCertificatesBeforeAndAfterTheyExpire)
 {
     const auto root = cluster.path("cluster");
-    ASSERT_TRUE(live::renewCertificates(root, {{}, -std::chrono::minutes(1)}));
+    ASSERT_TRUE(cluster::renewCertificates(root, {{}, -std::chrono::minutes(1)}));
     expectComplaint({"--config", root + "/n1/node.toml"}, "'lightcone-cli certify' renews it");
     succeed({"certify", root, "--days", "10"});
     cluster.startAll();

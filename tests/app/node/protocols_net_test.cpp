@@ -1,5 +1,5 @@
+#include "engine/cluster/source/connect.h"
 #include "engine/node/catalog.h"
-#include "engine/session/connect.h"
 #include "engine/trace/trace.h"
 #include "tests/app/node/real_cluster.h"
 
@@ -48,15 +48,15 @@ protected:
 
     static bool eventually(const std::function<bool()>& holds)
     {
-        return live::testing::eventually(holds, 60s);
+        return cluster::testing::eventually(holds, 60s);
     }
 
     /// Waits for this many more events, or until nothing happens any more.
     void observe(std::uint64_t events) const
     {
         const auto wanted = watched->snapshot().branch().events + events;
-        live::testing::eventually([&] { return watched->snapshot().branch().events >= wanted; },
-                                  100ms);
+        cluster::testing::eventually([&] { return watched->snapshot().branch().events >= wanted; },
+                                     100ms);
     }
 
     /// Invariants that are no longer judged are not violated.

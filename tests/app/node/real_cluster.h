@@ -1,12 +1,12 @@
 #pragma once
 
-#include "engine/live/address.h"
-#include "engine/live/cluster_file.h"
-#include "engine/live/control.h"
-#include "engine/live/port_range.h"
-#include "engine/live/transport.h"
+#include "engine/cluster/admin/cluster_file.h"
+#include "engine/cluster/transport/port_range.h"
+#include "engine/cluster/transport/transport.h"
+#include "engine/cluster/wire/address.h"
+#include "engine/cluster/wire/control.h"
 #include "tests/app/node/process.h"
-#include "tests/engine/live/loopback.h"
+#include "tests/engine/cluster/loopback.h"
 
 #include <boost/asio/io_context.hpp>
 
@@ -36,7 +36,7 @@ public:
     /// called nodes.
     explicit RealCluster(std::uint32_t count, const std::string& options = "--no-tls",
                          const std::string& sizes = {})
-        : m_ports(live::PortRange::reserve(static_cast<int>(count) + mostOthers).value())
+        : m_ports(cluster::PortRange::reserve(static_cast<int>(count) + mostOthers).value())
     {
         const auto command =
             fmt::format("{} init {} --dir {} --base-port {} {} > {} 2>&1", LIGHTCONE_NODE_PATH,
@@ -47,11 +47,11 @@ public:
         if (std::system(command.c_str()) != 0) {
             throw std::runtime_error("lightcone-node init failed: " + command);
         }
-        const auto file = live::readClusterFile(path("cluster/operator/cluster.toml")).value();
+        const auto file = cluster::readClusterFile(path("cluster/operator/cluster.toml")).value();
         for (const auto& member : file.members) {
             m_names.push_back(member.name);
-            addresses.push_back(live::parseAddress(member.peer).value());
-            controls.push_back(live::parseAddress(member.control).value());
+            addresses.push_back(cluster::parseAddress(member.peer).value());
+            controls.push_back(cluster::parseAddress(member.control).value());
         }
     }
 
@@ -106,8 +106,8 @@ public:
         return all;
     }
 
-    std::vector<live::Address> addresses; ///< peer ports
-    std::vector<live::Address> controls;
+    std::vector<cluster::Address> addresses; ///< peer ports
+    std::vector<cluster::Address> controls;
 
     /// "n1", or the protocol's name for it.
     [[nodiscard]] std::string nameOf(std::uint32_t node) const { return m_names.at(node - 1); }
@@ -116,29 +116,29 @@ private:
     /// The maximum number of members that parameters do not count, such as coordinators.
     static constexpr int mostOthers = 30;
 
-    live::PortRange m_ports;
-    live::testing::TemporaryDirectory m_directory;
+    cluster::PortRange m_ports;
+    cluster::testing::TemporaryDirectory m_directory;
     std::vector<std::string> m_names; ///< of the members, by number
     std::map<std::uint32_t, std::unique_ptr<Process>> m_processes;
     std::map<std::uint32_t, std::size_t> m_saidBefore; ///< in earlier runs of the process
 };
 
 /// Injects a fault through a node's control port. Returns an empty text, or why it was rejected.
-inline std::string injectFault(boost::asio::io_context& io, const live::Address& control,
-                               const std::string& token, const live::Fault& what,
+inline std::string injectFault(boost::asio::io_context& io, const cluster::Address& control,
+                               const std::string& token, const cluster::Fault& what,
                                const std::string& line)
 {
-    struct Inbox final : live::Receiver
+    struct Inbox final : cluster::Receiver
     {
-        Result<void> onFrame(live::FrameKind, BytesView body) override
+        Result<void> onFrame(cluster::FrameKind, BytesView body) override
         {
-            const auto word = live::readNodeMessage(body);
+            const auto word = cluster::readNodeMessage(body);
             if (!word) {
                 return word.error();
             }
-            if (const auto* denied = std::get_if<live::CommandRejected>(&*word)) {
+            if (const auto* denied = std::get_if<cluster::CommandRejected>(&*word)) {
                 answer = denied->why;
-            } else if (std::holds_alternative<live::CommandAccepted>(*word)) {
+            } else if (std::holds_alternative<cluster::CommandAccepted>(*word)) {
                 answer = "";
             }
             return {};
@@ -152,21 +152,22 @@ inline std::string injectFault(boost::asio::io_context& io, const live::Address&
         std::optional<std::string> answer;
     };
     const auto ear = std::make_shared<Inbox>();
-    live::ConnectionPtr open;
-    live::Dial::Plan plan;
+    cluster::ConnectionPtr open;
+    cluster::Dial::Plan plan;
     plan.address = control;
-    plan.hello.purpose = live::Purpose::Control;
+    plan.hello.purpose = cluster::Purpose::Control;
     plan.hello.token = token;
-    const auto dial = live::Dial::start(
+    const auto dial = cluster::Dial::start(
         io.get_executor(), plan,
-        [&](const live::ConnectionPtr& connection, const live::Welcome&) {
+        [&](const cluster::ConnectionPtr& connection, const cluster::Welcome&) {
             open = connection;
-            connection->send(live::FrameKind::Control,
-                             live::toBody(live::ExplorerMessage(live::InjectFault{1, what, line})));
+            connection->send(
+                cluster::FrameKind::Control,
+                cluster::toBody(cluster::ExplorerMessage(cluster::InjectFault{1, what, line})));
             return ear;
         },
-        [&](const std::string& why, std::optional<live::Rejection>) { ear->answer = why; });
-    if (!live::testing::runUntil(
+        [&](const std::string& why, std::optional<cluster::Rejection>) { ear->answer = why; });
+    if (!cluster::testing::runUntil(
             io, [&] { return ear->answer.has_value(); }, std::chrono::seconds(5))) {
         return "no answer";
     }

@@ -1,4 +1,4 @@
-#include "engine/check/edn.h"
+#include "engine/check/jepsen/edn.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

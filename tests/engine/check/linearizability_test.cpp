@@ -1,4 +1,4 @@
-#include "engine/check/jepsen.h"
+#include "engine/check/jepsen/jepsen.h"
 #include "engine/check/linearizability.h"
 #include "engine/core/dice.h"
 

@@ -1,5 +1,5 @@
-#include "engine/check/edn.h"
-#include "engine/check/jepsen.h"
+#include "engine/check/jepsen/edn.h"
+#include "engine/check/jepsen/jepsen.h"
 #include "engine/check/linearizability.h"
 #include "engine/core/dice.h"
 

@@ -11,7 +11,7 @@ namespace lightcone::checking {
 namespace {
 
 /// Holds for a number of steps, then fails at each.
-struct Patience
+struct FailsLater
 {
     int left;
     std::optional<std::string> observe(const node::Observation& observation)
@@ -21,7 +21,7 @@ struct Patience
     }
 };
 
-struct Memory : Patience
+struct Memory : FailsLater
 {
     static constexpr bool needsWholeRun = true;
 };
@@ -45,8 +45,8 @@ public:
         std::vector<std::unique_ptr<node::Invariant>> all;
         all.push_back(std::make_unique<node::HostedInvariant<Memory>>(
             node::InvariantCard{"long", "", ""}, Memory{{5}}));
-        all.push_back(std::make_unique<node::HostedInvariant<Patience>>(
-            node::InvariantCard{"short", "", ""}, Patience{2}));
+        all.push_back(std::make_unique<node::HostedInvariant<FailsLater>>(
+            node::InvariantCard{"short", "", ""}, FailsLater{2}));
         return all;
     }
     [[nodiscard]] Result<std::unique_ptr<node::Node>>

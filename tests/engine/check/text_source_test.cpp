@@ -1,4 +1,4 @@
-#include "engine/check/edn.h"
+#include "engine/check/jepsen/edn.h"
 #include "engine/describe/text_source.h"
 
 #include <gmock/gmock.h>

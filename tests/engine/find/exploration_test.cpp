@@ -1,6 +1,6 @@
-#include "engine/find/exploration.h"
 #include "engine/find/script.h"
-#include "engine/session/recording.h"
+#include "engine/find/systematic/exploration.h"
+#include "engine/session/runner/recording.h"
 #include "tests/engine/find/plans.h"
 #include "tests/support/abstract_commit.h"
 
@@ -27,11 +27,11 @@ Search wholeSpace(std::string question = {})
 
 TEST(Exploration, CountsTheStatesOfThePublishedModel)
 {
-    auto wish = wholeSpace();
-    wish.anyNetwork = true;
+    auto goal = wholeSpace();
+    goal.anyNetwork = true;
     for (const auto& [participants, states] : {std::pair(3, 288U), {5, 8832U}}) {
         const auto found =
-            search(model::planWith(fmt::format("participants={}", participants)), wish).value();
+            search(model::planWith(fmt::format("participants={}", participants)), goal).value();
         EXPECT_TRUE(found.coverage.whole);
         EXPECT_EQ(found.states, states);
     }
@@ -39,20 +39,20 @@ TEST(Exploration, CountsTheStatesOfThePublishedModel)
 
 TEST(Exploration, NeverSaysNoneUnlessItHasSeenAndComparedAll)
 {
-    auto wish = wholeSpace();
-    const auto opaque = search(model::planWith("opaque=true"), wish).value().coverage;
+    auto goal = wholeSpace();
+    const auto opaque = search(model::planWith("opaque=true"), goal).value().coverage;
     EXPECT_FALSE(opaque.whole);
     EXPECT_EQ(opaque.uncompared, "consistent");
-    wish.steps = 10;
-    EXPECT_FALSE(search(model::planWith(""), wish).value().coverage.whole);
+    goal.steps = 10;
+    EXPECT_FALSE(search(model::planWith(""), goal).value().coverage.whole);
 }
 
 TEST(Exploration, TheMemoryOfInvariantsIsPartOfAState)
 {
     for (const std::string protocol : shippedProtocols) {
-        const auto wish = wholeSpace();
-        const auto context = contextOf(planOf("cluster " + protocol), wish).value();
-        const auto space = spaceOf(context, wish).value();
+        const auto goal = wholeSpace();
+        const auto context = contextOf(planOf("cluster " + protocol), goal).value();
+        const auto space = spaceOf(context, goal).value();
         for (const auto& invariant : space.start.monitor.invariants()) {
             EXPECT_TRUE(invariant->fingerprint())
                 << invariant->card().name << " needs remembered()";
@@ -94,10 +94,10 @@ std::set<std::uint64_t> endsOf(const Space& space, bool reduced)
 
 TEST(Exploration, TakingTurnsKeepsAllEnds)
 {
-    auto wish = wholeSpace();
-    wish.budget.lost = 1;
-    const auto context = contextOf(model::planWith("participants=4"), wish).value();
-    const auto space = spaceOf(context, wish).value();
+    auto goal = wholeSpace();
+    goal.budget.lost = 1;
+    const auto context = contextOf(model::planWith("participants=4"), goal).value();
+    const auto space = spaceOf(context, goal).value();
     const auto all = endsOf(space, false);
     EXPECT_GT(all.size(), 16U);
     EXPECT_EQ(endsOf(space, true), all);
@@ -105,11 +105,11 @@ TEST(Exploration, TakingTurnsKeepsAllEnds)
 
 TEST(Exploration, SkipsStepsThatCommuteAndKeepsAllStates)
 {
-    auto wish = wholeSpace();
-    wish.budget.lost = wish.budget.doubled = wish.budget.crashes = 1;
-    const auto all = search(model::planWith(""), wish).value();
-    wish.reduced = true;
-    const auto reduced = search(model::planWith(""), wish).value();
+    auto goal = wholeSpace();
+    goal.budget.lost = goal.budget.doubled = goal.budget.crashes = 1;
+    const auto all = search(model::planWith(""), goal).value();
+    goal.reduced = true;
+    const auto reduced = search(model::planWith(""), goal).value();
     EXPECT_EQ(reduced.states, all.states);
     EXPECT_LT(reduced.steps, all.steps);
     EXPECT_FALSE(reduced.coverage.whole);
@@ -144,12 +144,12 @@ void expectSameAsWorld(const Space& space, Stepper& stepper, Dice& dice)
 
 TEST(Exploration, MovesAsTheSimulatorDoes)
 {
-    const Search wish{.from = 400ms, .delay = 3ms};
+    const Search goal{.from = 400ms, .delay = 3ms};
     Dice dice(1);
     for (const std::string protocol : shippedProtocols) {
         SCOPED_TRACE(protocol);
-        const auto context = contextOf(planOf("cluster " + protocol), wish).value();
-        const auto space = spaceOf(context, wish).value();
+        const auto context = contextOf(planOf("cluster " + protocol), goal).value();
+        const auto space = spaceOf(context, goal).value();
         Stepper stepper(space, 0);
         for (int run = 0; run < 5; ++run) {
             expectSameAsWorld(space, stepper, dice);
@@ -161,13 +161,13 @@ TEST(Exploration, FindsWhatNeedsOneFaultAndNothingWithout)
 {
     const std::string text =
         "cluster raft nodes=2 mistake=forgetsClients\nat 400ms request put x 1\n";
-    auto wish = wholeSpace();
-    wish.settle = 700ms;
-    EXPECT_TRUE(search(planOf(text), wish).value().coverage.whole);
-    wish.budget.lost = 1;
+    auto goal = wholeSpace();
+    goal.settle = 700ms;
+    EXPECT_TRUE(search(planOf(text), goal).value().coverage.whole);
+    goal.budget.lost = 1;
     for (const auto strategy : {Strategy::All, Strategy::Orders}) {
-        wish.strategy = strategy;
-        const auto found = search(planOf(text), wish).value();
+        goal.strategy = strategy;
+        const auto found = search(planOf(text), goal).value();
         ASSERT_EQ(found.list.size(), 1U);
         EXPECT_FALSE(found.coverage.whole);
         const auto& finding = found.list.front();
@@ -179,27 +179,27 @@ TEST(Exploration, FindsWhatNeedsOneFaultAndNothingWithout)
 TEST(Exploration, TimersOvertakeOnlyMessagesThatMayTakeSoLong)
 {
     const auto plan = planOf("cluster raft nodes=2 preVote=false checkQuorum=false\n");
-    auto wish = wholeSpace("max(term) > 1");
-    wish.settle = 700ms;
-    wish.shrinks = false;
-    EXPECT_TRUE(search(plan, wish).value().coverage.whole);
-    wish.delay = 400ms;
-    EXPECT_EQ(search(plan, wish).value().list.size(), 1U);
-    wish.delay = {};
-    wish.budget.late = 2;
-    EXPECT_EQ(search(plan, wish).value().list.size(), 1U);
+    auto goal = wholeSpace("max(term) > 1");
+    goal.settle = 700ms;
+    goal.shrinks = false;
+    EXPECT_TRUE(search(plan, goal).value().coverage.whole);
+    goal.delay = 400ms;
+    EXPECT_EQ(search(plan, goal).value().list.size(), 1U);
+    goal.delay = {};
+    goal.budget.late = 2;
+    EXPECT_EQ(search(plan, goal).value().list.size(), 1U);
 }
 
 TEST(Exploration, FindsTheSameWithAnyNumberOfThreads)
 {
     const auto plan = planOf("cluster raft nodes=3\n");
-    auto wish = wholeSpace("count(role == leader) == 2");
-    wish.budget.crashes = wish.budget.lost = 1;
-    wish.shrinks = false;
-    wish.threads = 1;
-    const auto alone = search(plan, wish).value();
-    wish.threads = 3;
-    const auto together = search(plan, wish).value();
+    auto goal = wholeSpace("count(role == leader) == 2");
+    goal.budget.crashes = goal.budget.lost = 1;
+    goal.shrinks = false;
+    goal.threads = 1;
+    const auto alone = search(plan, goal).value();
+    goal.threads = 3;
+    const auto together = search(plan, goal).value();
     EXPECT_GT(alone.states, 2000U);
     EXPECT_EQ(alone.states, together.states);
     EXPECT_EQ(alone.list.at(0).scenario, together.list.at(0).scenario);

@@ -33,8 +33,8 @@ INSTANTIATE_TEST_SUITE_P(OfAllProtocols, KnownMistake, testing::ValuesIn(cluster
 
 TEST_P(KnownMistake, IsFoundFromItsNameAlone)
 {
-    const Search wish{.steps = 20'000'000, .shrinks = false, .threads = 1};
-    const auto findings = search(planOf("cluster " + GetParam() + "\n"), wish).value();
+    const Search goal{.steps = 20'000'000, .shrinks = false, .threads = 1};
+    const auto findings = search(planOf("cluster " + GetParam() + "\n"), goal).value();
     ASSERT_EQ(findings.list.size(), 1U);
     EXPECT_TRUE(shows(findings.list.front().scenario, findings.list.front().breach));
 }

@@ -19,7 +19,7 @@ std::string narrationOf(const std::string& lines)
 std::string lastSentenceOf(const std::string& lines)
 {
     const auto told = scenario::parseScenario(narrationOf(lines)).value();
-    return std::get<scenario::Say>(told.lines.at(told.lines.size() - 2).doing).text;
+    return std::get<scenario::Say>(told.lines.at(told.lines.size() - 2).statement).text;
 }
 
 TEST(Narration, TheNetworkIsRepairedOnlyWhenItIs)

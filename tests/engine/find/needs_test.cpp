@@ -16,11 +16,11 @@ std::string addedTo(const std::string& cluster, Needs needs = Needs::Helpful)
     return toText(settingsForMistake(planOf("cluster " + cluster)->scenario.cluster, needs));
 }
 
-MistakeNeeds needsOf(const std::string& scenario, Search wish = {})
+MistakeNeeds needsOf(const std::string& scenario, Search goal = {})
 {
-    wish.steps = 1;
-    wish.shrinks = false;
-    return search(planOf(scenario), wish).value().needs;
+    goal.steps = 1;
+    goal.shrinks = false;
+    return search(planOf(scenario), goal).value().needs;
 }
 
 TEST(MistakeNeeds, WrittenSettingsWin)
@@ -70,10 +70,10 @@ TEST(MistakeNeeds, ASearchAddsFaultsUnlessAPersonHasChosen)
 {
     const std::string scenario = "cluster raft mistake=heartbeatsWithoutDisk\n";
     EXPECT_THAT(needsOf(scenario).faults, ElementsAre("disks"));
-    for (const auto& wish :
+    for (const auto& goal :
          {Search{.chosen = {"disks"}}, Search{.budget = noBudget, .strategy = Strategy::All}}) {
-        EXPECT_THAT(needsOf(scenario, wish).faults, IsEmpty());
-        EXPECT_THAT(needsOf(scenario, wish).missingFaults, ElementsAre("disks"));
+        EXPECT_THAT(needsOf(scenario, goal).faults, IsEmpty());
+        EXPECT_THAT(needsOf(scenario, goal).missingFaults, ElementsAre("disks"));
     }
 }
 

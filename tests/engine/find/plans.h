@@ -31,7 +31,7 @@ inline std::string needlessLine(const std::string& text, const Breach& breach)
     const auto parsed = scenario::parseScenario(text).value();
     Draft whole{parsed.cluster, parsed.lines};
     std::erase_if(whole.lines, [](const scenario::Line& line) {
-        return std::holds_alternative<scenario::Say>(line.doing);
+        return std::holds_alternative<scenario::Say>(line.statement);
     });
     for (std::size_t i = 0; i < whole.lines.size(); ++i) {
         auto without = whole;

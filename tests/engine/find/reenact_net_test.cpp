@@ -1,7 +1,7 @@
 #include "engine/find/reenact.h"
-#include "engine/session/recording.h"
+#include "engine/session/runner/recording.h"
+#include "tests/engine/cluster/source/real_nodes.h"
 #include "tests/engine/find/plans.h"
-#include "tests/engine/session/real_nodes.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -15,7 +15,7 @@ TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
     const auto run = connect(nodes.plan(), {}).value();
     const auto last = [&] { return EventId(run->snapshot().branch().events); };
     const auto soon = [](const std::function<bool()>& holds) {
-        return live::testing::eventually(holds, std::chrono::minutes(1));
+        return cluster::testing::eventually(holds, std::chrono::minutes(1));
     };
     ASSERT_TRUE(soon([&] { return !run->whyNot("isolate leader"); }));
     run->fork(last(), "what if");
@@ -30,7 +30,7 @@ TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
     ASSERT_TRUE(soon([&] { return !run->snapshot().running; }));
     ASSERT_FALSE(run->asScenario());
 
-    const live::testing::TemporaryDirectory directory;
+    const cluster::testing::TemporaryDirectory directory;
     const auto file = (directory.path / "run.lightcone").string();
     ASSERT_TRUE(run->save(file, {}));
     for (const auto& trace :

@@ -1,5 +1,5 @@
 #include "engine/find/reenact.h"
-#include "engine/session/recording.h"
+#include "engine/session/runner/recording.h"
 #include "tests/engine/find/plans.h"
 
 #include <gmock/gmock.h>

@@ -1,6 +1,6 @@
-#include "engine/find/picker.h"
+#include "engine/find/random/picker.h"
 #include "engine/find/search.h"
-#include "engine/session/recording.h"
+#include "engine/session/runner/recording.h"
 #include "engine/sim/lines.h"
 #include "tests/engine/find/plans.h"
 
@@ -40,9 +40,9 @@ INSTANTIATE_TEST_SUITE_P(
 TEST_P(FindMistake, IsFoundAndShrunk)
 {
     const auto plan = planOf("cluster " + GetParam().cluster + "\n");
-    Search wish;
-    wish.steps = 3'000'000;
-    const auto findings = search(plan, wish).value();
+    Search goal;
+    goal.steps = 3'000'000;
+    const auto findings = search(plan, goal).value();
     ASSERT_EQ(findings.list.size(), 1U) << findings.runs << " runs";
     EXPECT_EQ(findings.unrepeated, 0U);
     const auto& found = findings.list.front();
@@ -66,14 +66,14 @@ std::vector<std::string> scenariosOf(const Findings& findings)
 TEST(Search, FindsTheSameWithAnyNumberOfThreads)
 {
     const auto plan = planOf("cluster raft nodes=3 mistake=forgetsVote\n");
-    Search wish;
-    wish.steps = 400'000;
-    wish.endsWithFirst = false;
-    wish.shrinks = false;
-    wish.threads = 1;
-    const auto alone = search(plan, wish).value();
-    wish.threads = 3;
-    const auto together = search(plan, wish).value();
+    Search goal;
+    goal.steps = 400'000;
+    goal.endsWithFirst = false;
+    goal.shrinks = false;
+    goal.threads = 1;
+    const auto alone = search(plan, goal).value();
+    goal.threads = 3;
+    const auto together = search(plan, goal).value();
     EXPECT_EQ(alone.runs, together.runs);
     EXPECT_EQ(alone.steps, together.steps);
     EXPECT_EQ(alone.states, together.states);
@@ -82,10 +82,10 @@ TEST(Search, FindsTheSameWithAnyNumberOfThreads)
 
 TEST(Search, AnswersAQuestionAboutStates)
 {
-    Search wish;
-    wish.question = "count(role == leader and up) == 2";
-    wish.steps = 3'000'000;
-    const auto findings = search(planOf("cluster raft nodes=3\n"), wish).value();
+    Search goal;
+    goal.question = "count(role == leader and up) == 2";
+    goal.steps = 3'000'000;
+    const auto findings = search(planOf("cluster raft nodes=3\n"), goal).value();
     ASSERT_EQ(findings.list.size(), 1U);
     const auto& found = findings.list.front();
     EXPECT_FALSE(found.breach.isInvariant);
@@ -96,36 +96,36 @@ TEST(Search, AnswersAQuestionAboutStates)
 
 TEST(Search, AnswersAQuestionAboutEvents)
 {
-    Search wish;
-    wish.question = "kind == crash and node == n2";
-    wish.steps = 1'000'000;
-    const auto findings = search(planOf("cluster raft nodes=3\n"), wish).value();
+    Search goal;
+    goal.question = "kind == crash and node == n2";
+    goal.steps = 1'000'000;
+    const auto findings = search(planOf("cluster raft nodes=3\n"), goal).value();
     ASSERT_EQ(findings.list.size(), 1U);
     EXPECT_THAT(findings.list.front().scenario, HasSubstr("crash n2\n"));
 }
 
 TEST(Search, KeepsTheBudget)
 {
-    Search wish;
-    wish.question = "any(crashed)";
-    wish.steps = 100'000;
-    wish.budget.crashes = 0;
-    wish.budget.disks = 0; // A full disk stops a node.
-    const auto findings = search(planOf("cluster raft nodes=3\n"), wish).value();
+    Search goal;
+    goal.question = "any(crashed)";
+    goal.steps = 100'000;
+    goal.budget.crashes = 0;
+    goal.budget.disks = 0; // A full disk stops a node.
+    const auto findings = search(planOf("cluster raft nodes=3\n"), goal).value();
     EXPECT_TRUE(findings.list.empty());
-    EXPECT_GE(findings.steps, wish.steps);
+    EXPECT_GE(findings.steps, goal.steps);
     EXPECT_GT(findings.states, 1U);
 }
 
 TEST(Search, RepeatsWhatTheScenarioDoes)
 {
-    Search wish;
-    wish.question = "any(store.x == 7)";
-    wish.steps = 100'000;
-    wish.budget = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
+    Search goal;
+    goal.question = "any(store.x == 7)";
+    goal.steps = 100'000;
+    goal.budget = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
     const auto plan = planOf("cluster raft nodes=3\nuntil count(role == leader) == 1\n"
                              "request put x 7\nuntil replied\n");
-    const auto findings = search(plan, wish).value();
+    const auto findings = search(plan, goal).value();
     ASSERT_EQ(findings.list.size(), 1U);
     EXPECT_EQ(findings.list.front().runs, 1U) << "the scenario itself comes first";
     EXPECT_THAT(findings.list.front().scenario, HasSubstr("request put x 7\n"));
@@ -134,13 +134,13 @@ TEST(Search, RepeatsWhatTheScenarioDoes)
 TEST(Search, SaysWhatIsWrong)
 {
     const auto plan = planOf("cluster raft nodes=3\n");
-    Search wish;
-    wish.steps = 1000;
-    wish.question = "count(rol == leader) == 2";
-    EXPECT_THAT(search(plan, wish).error().message, HasSubstr("rol"));
-    wish.question.clear();
-    wish.requests = {"putt"};
-    EXPECT_THAT(search(plan, wish).error().message, HasSubstr("'putt' is not a request of raft"));
+    Search goal;
+    goal.steps = 1000;
+    goal.question = "count(rol == leader) == 2";
+    EXPECT_THAT(search(plan, goal).error().message, HasSubstr("rol"));
+    goal.question.clear();
+    goal.requests = {"putt"};
+    EXPECT_THAT(search(plan, goal).error().message, HasSubstr("'putt' is not a request of raft"));
 }
 
 TEST(Search, IsCancelled)
@@ -158,18 +158,18 @@ TEST(Search, IsCancelledBetweenTwoRuns)
     int asked = 0;
     Progress work;
     work.cancelled = [&] { return ++asked > 3; };
-    Search wish;
-    wish.threads = 1;
-    EXPECT_EQ(search(planOf("cluster raft nodes=3\n"), wish, work).value().runs, 3U);
+    Search goal;
+    goal.threads = 1;
+    EXPECT_EQ(search(planOf("cluster raft nodes=3\n"), goal, work).value().runs, 3U);
 }
 
 bool reaches(const std::string& scenario, const std::string& question)
 {
-    Search wish;
-    wish.question = question;
-    wish.steps = 200'000;
-    wish.shrinks = false;
-    return !search(planOf(scenario), wish).value().list.empty();
+    Search goal;
+    goal.question = question;
+    goal.steps = 200'000;
+    goal.shrinks = false;
+    return !search(planOf(scenario), goal).value().list.empty();
 }
 
 TEST(Search, StartsTheSagasOfAnOwnScript)
@@ -186,15 +186,15 @@ TEST(Search, StartsTheSagasOfAnOwnScript)
 
 TEST(Search, AddsALoadThatStartsAnOwnSaga)
 {
-    Search wish;
-    wish.question = "bank.data.in == 10";
-    wish.budget = noBudget;
-    wish.budget.requests = 1; // only a load can start ten sagas
-    wish.steps = 200'000;
-    wish.shrinks = false;
+    Search goal;
+    goal.question = "bank.data.in == 10";
+    goal.budget = noBudget;
+    goal.budget.requests = 1; // only a load can start ten sagas
+    goal.steps = 200'000;
+    goal.shrinks = false;
     const auto plan = planOf(
         "cluster saga script=\"service bank in=0 saga deposit step a on bank: add in 1 pivot\"\n");
-    EXPECT_FALSE(search(plan, wish).value().list.empty());
+    EXPECT_FALSE(search(plan, goal).value().list.empty());
 }
 
 TEST(Search, UsesTheKeysOfTheScenario)
@@ -204,11 +204,11 @@ TEST(Search, UsesTheKeysOfTheScenario)
 
 TEST(Search, FindsFigure8)
 {
-    Search wish;
-    wish.steps = 20'000'000;
+    Search goal;
+    goal.steps = 20'000'000;
     const auto findings = search(planOf("cluster raft nodes=3 mistake=commitOldTermByCounting "
                                         "maxBatch=1 window=1 preVote=false checkQuorum=false\n"),
-                                 wish)
+                                 goal)
                               .value();
     ASSERT_EQ(findings.list.size(), 1U);
     const auto scenario = scenario::parseScenario(findings.list.front().scenario).value();
@@ -219,15 +219,15 @@ TEST(Search, FindsFigure8)
 TEST(Search, JudgesRecoveryOnlyAfterRepairs)
 {
     const auto plan = planOf("cluster raft nodes=3\n");
-    Search wish;
-    wish.question = "any(role == leader and up)";
-    wish.requests = {"put"};
-    wish.steps = 100'000;
-    wish.within = std::chrono::seconds(5);
-    const auto patient = search(plan, wish).value();
+    Search goal;
+    goal.question = "any(role == leader and up)";
+    goal.requests = {"put"};
+    goal.steps = 100'000;
+    goal.within = std::chrono::seconds(5);
+    const auto patient = search(plan, goal).value();
     EXPECT_EQ(patient.list.size() + patient.unrepeated, 0U);
-    wish.within = std::chrono::milliseconds(20);
-    const auto hasty = search(plan, wish).value();
+    goal.within = std::chrono::milliseconds(20);
+    const auto hasty = search(plan, goal).value();
     ASSERT_EQ(hasty.list.size(), 1U);
     const auto& found = hasty.list.front().scenario;
     const auto run = session::recordScenario(planOf(found)).value().run;
@@ -270,9 +270,9 @@ TEST(Search, PicksOnlyActsThatAScenarioCanSay)
     Dice dice(1);
     for (int i = 0; i < 3000; ++i) {
         Budget left{.disks = 1, .clocks = 1, .forgetful = 1};
-        const auto taste = picker.taste(dice);
-        const auto act = i % 10 == 0 ? Picker::faultAt(NodeId(1), world, taste, left, dice)
-                                     : picker.pick(world, {}, taste, left, dice);
+        const auto swarm = picker.swarm(dice);
+        const auto act = i % 10 == 0 ? Picker::faultAt(NodeId(1), world, swarm, left, dice)
+                                     : picker.pick(world, {}, swarm, left, dice);
         const auto line = act ? sim::toLine(*act, plan->about.names(), {}) : "heal";
         ASSERT_TRUE(readAct(*plan, line)) << line;
     }
@@ -297,7 +297,7 @@ TEST(Search, AimsMostMessageRulesAtTheTraffic)
     int aimed = 0;
     for (int i = 0; i < 3000; ++i) {
         Budget left;
-        const auto act = picker.pick(world, traffic, picker.taste(dice), left, dice);
+        const auto act = picker.pick(world, traffic, picker.swarm(dice), left, dice);
         if (const auto* added = act ? std::get_if<sim::AddRule>(&*act) : nullptr) {
             ++rules;
             aimed += added->rule.from == sender && added->rule.to ? 1 : 0;

@@ -75,9 +75,9 @@ TEST(Shrink, KeepsBothProposersOfADuel)
                              "mostBackOff=0ms clients=2\n"
                              "at 20ms request propose tea from c1 to n1\n"
                              "at 26ms request propose rum from c2 to n2\n");
-    const Search wish{
+    const Search goal{
         .question = "any(chosenIndex > 0)", .within = std::chrono::seconds(1), .steps = 1};
-    const auto found = search(plan, wish).value().list.at(0).scenario;
+    const auto found = search(plan, goal).value().list.at(0).scenario;
     EXPECT_THAT(found, HasSubstr("request propose tea"));
     EXPECT_THAT(found, HasSubstr("request propose rum"));
 }
@@ -94,8 +94,8 @@ TEST(Shrink, AWatchBeginsWhereItBegan)
 
 TEST(Shrink, AQuestionIsNotAnsweredByASmallerClusterAlone)
 {
-    const Search wish{.question = "count(up) == 1 and now > 10ms", .steps = 100'000};
-    const auto found = search(planOf("cluster raft nodes=3\n"), wish).value().list.at(0).scenario;
+    const Search goal{.question = "count(up) == 1 and now > 10ms", .steps = 100'000};
+    const auto found = search(planOf("cluster raft nodes=3\n"), goal).value().list.at(0).scenario;
     EXPECT_THAT(found, Not(HasSubstr("nodes=1")));
 }
 

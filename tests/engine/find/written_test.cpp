@@ -1,7 +1,7 @@
 // A search begins with the scenario as it is written, and keeps its story.
 
-#include "engine/find/walk.h"
-#include "engine/session/recording.h"
+#include "engine/find/random/walk.h"
+#include "engine/session/runner/recording.h"
 #include "tests/engine/find/plans.h"
 
 #include <gmock/gmock.h>
@@ -23,11 +23,11 @@ TEST(AsWritten, EveryStrategyFindsWhatAPlainRunShows)
 {
     for (const auto strategy :
          {Strategy::Automatic, Strategy::Random, Strategy::Orders, Strategy::All}) {
-        const Search wish{.question = "count(inDoubt) == 2 and tm1.crashed",
+        const Search goal{.question = "count(inDoubt) == 2 and tm1.crashed",
                           .budget = noBudget,
                           .steps = 1000,
                           .strategy = strategy};
-        const auto findings = search(planOf(blockedCommit), wish).value();
+        const auto findings = search(planOf(blockedCommit), goal).value();
         ASSERT_EQ(findings.list.size(), 1U);
         EXPECT_TRUE(findings.list.front().asWritten);
         EXPECT_FALSE(findings.coverage.whole);
@@ -39,8 +39,8 @@ TEST(AsWritten, AFindingOutlivesAStrategyThatCannotHandleTheScenario)
 {
     const auto plan = planOf("cluster raft nodes=3 mistake=acknowledgesBeforeDurable\n"
                              "load rate=50/s\nrun 1s\n");
-    const Search wish{.steps = 1000, .endsWithFirst = false, .strategy = Strategy::All};
-    EXPECT_EQ(search(plan, wish).value().list.size(), 1U);
+    const Search goal{.steps = 1000, .endsWithFirst = false, .strategy = Strategy::All};
+    EXPECT_EQ(search(plan, goal).value().list.size(), 1U);
 }
 
 /// Whether the first run of a search with this seed lets the question hold.
@@ -91,37 +91,37 @@ TEST(AsWritten, AMessageWithANumberGetsAName)
 
 TEST(AsWritten, ALineThatIsNeverReachedIsNamed)
 {
-    Search wish{.question = "n2.crashed", .budget = noBudget, .steps = 1000};
+    Search goal{.question = "n2.crashed", .budget = noBudget, .steps = 1000};
     const std::string stuck = "cluster raft nodes=3\nuntil count(up) == 4 within 20ms\n";
-    const auto error = search(planOf(stuck + "say \"Now.\"\ncrash n2\n"), wish).error();
+    const auto error = search(planOf(stuck + "say \"Now.\"\ncrash n2\n"), goal).error();
     EXPECT_EQ(error.line, 4U);
     EXPECT_THAT(error.message, HasSubstr("'crash n2' is never reached, because 'until"));
-    EXPECT_THAT(search(planOf("cluster raft\nrun 5ms\nrestart n1\n"), wish).error().text(),
+    EXPECT_THAT(search(planOf("cluster raft\nrun 5ms\nrestart n1\n"), goal).error().text(),
                 HasSubstr("test.scenario:3:1: cannot restart n1"));
-    EXPECT_EQ(search(planOf("cluster raft\nrun 5ms\nat #3 restart n1\n"), wish).error().line, 3U);
-    EXPECT_TRUE(search(planOf(stuck + "expect any(up)\n"), wish)) << "no act is lost";
-    EXPECT_TRUE(search(planOf("cluster raft\nat 5ms stop\ncrash n2\n"), wish));
-    wish.needsAllLines = false;
-    EXPECT_EQ(search(planOf(stuck + "crash n2\n"), wish).value().unreached.value().line, 3U);
+    EXPECT_EQ(search(planOf("cluster raft\nrun 5ms\nat #3 restart n1\n"), goal).error().line, 3U);
+    EXPECT_TRUE(search(planOf(stuck + "expect any(up)\n"), goal)) << "no act is lost";
+    EXPECT_TRUE(search(planOf("cluster raft\nat 5ms stop\ncrash n2\n"), goal));
+    goal.needsAllLines = false;
+    EXPECT_EQ(search(planOf(stuck + "crash n2\n"), goal).value().unreached.value().line, 3U);
 }
 
 TEST(Recovery, WithoutRestartsACrashedNodeStaysDown)
 {
-    Search wish{.question = "not any(inDoubt)", .within = 2s, .budget = noBudget, .steps = 1};
-    const auto blocked = search(planOf(blockedCommit), wish).value().list.at(0);
+    Search goal{.question = "not any(inDoubt)", .within = 2s, .budget = noBudget, .steps = 1};
+    const auto blocked = search(planOf(blockedCommit), goal).value().list.at(0);
     EXPECT_THAT(blocked.scenario, HasSubstr("crash tm1\n"));
     EXPECT_THAT(blocked.scenario, Not(HasSubstr("restart")));
-    wish.budget.restarts = 1;
-    const auto repaired = search(planOf(blockedCommit), wish).value();
+    goal.budget.restarts = 1;
+    const auto repaired = search(planOf(blockedCommit), goal).value();
     EXPECT_TRUE(repaired.list.empty());
     EXPECT_TRUE(repaired.repairedOwnFaults);
 }
 
 TEST(Recovery, FindsABlockedCommitInAPlainCluster)
 {
-    const Search wish{
+    const Search goal{
         .question = "not any(inDoubt)", .within = 2s, .steps = 500'000, .leavesFaults = true};
-    const auto found = search(planOf("cluster two_phase_commit\n"), wish).value().list.at(0);
+    const auto found = search(planOf("cluster two_phase_commit\n"), goal).value().list.at(0);
     EXPECT_TRUE(shows(found.scenario, found.breach)) << found.scenario;
 }
 
@@ -130,10 +130,10 @@ TEST(Recovery, FindsAPartialPartitionIfTheFaultsStay)
 {
     const auto plan = planOf("cluster raft nodes=4\nat 5ms fire n1 election\nat 100ms cut n1 n2\n"
                              "request put k 1 to n1\nuntil replied\nisolate n1\ncut n3 n4\n");
-    Search wish{.question = "any(role == leader and up)", .within = 3s, .steps = 1};
-    EXPECT_TRUE(search(plan, wish).value().list.empty());
-    wish.leavesFaults = true;
-    const auto found = search(plan, wish).value().list.at(0).scenario;
+    Search goal{.question = "any(role == leader and up)", .within = 3s, .steps = 1};
+    EXPECT_TRUE(search(plan, goal).value().list.empty());
+    goal.leavesFaults = true;
+    const auto found = search(plan, goal).value().list.at(0).scenario;
     for (const auto* line : {"cut n1 n2\n", "put k 1", "isolate n1\n", "cut n3 n4\n"}) {
         EXPECT_THAT(found, HasSubstr(line));
     }

@@ -243,45 +243,51 @@ Card shelfCard()
     return card;
 }
 
-void complete(Card card)
+/// Returns what is wrong with the card.
+std::string complete(Card card, const std::vector<RequestCard>& requests = {})
 {
-    completeCard(card, describe::toValue(ShelfParameters{}), {});
+    try {
+        completeCard(card, describe::toValue(ShelfParameters{}), requests);
+    } catch (const std::invalid_argument& error) {
+        return error.what();
+    }
+    return {};
 }
 
-TEST(CardDeathTest, AMissingCardNamesTheParameter)
+TEST(IncompleteCard, AMissingCardNamesTheParameter)
 {
     auto card = shelfCard();
     card.parameters.erase(card.parameters.begin() + 2);
-    EXPECT_DEATH(complete(card), "the parameter 'pause' of shelf has one card");
+    EXPECT_THAT(complete(card), HasSubstr("the parameter 'pause' of shelf has one card"));
 }
 
-TEST(CardDeathTest, ACardForNothingNamesIt)
+TEST(IncompleteCard, ACardForNothingNamesIt)
 {
     auto card = shelfCard();
     card.parameters.push_back({"colour", "", {}});
-    EXPECT_DEATH(complete(card), "'colour', which has a card, is a parameter of shelf");
+    EXPECT_THAT(complete(card), HasSubstr("'colour', which has a card, is a parameter of shelf"));
     card = shelfCard();
     card.requests = {{"paint", "", "", {}}};
-    EXPECT_DEATH(complete(card), "'paint', which has a card, is a request of shelf");
+    EXPECT_THAT(complete(card), HasSubstr("'paint', which has a card, is a request of shelf"));
 }
 
-TEST(CardDeathTest, ARequestWithoutATextIsNamed)
+TEST(IncompleteCard, ARequestWithoutATextIsNamed)
 {
     auto card = shelfCard();
     RequestCard clear;
     clear.name = "clear";
     clear.byDefault = describe::toValue(Clear{});
-    EXPECT_DEATH(completeCard(card, describe::toValue(ShelfParameters{}), {clear}),
-                 "the request 'clear' of shelf has a card");
+    EXPECT_THAT(complete(card, {clear}), HasSubstr("the request 'clear' of shelf has a card"));
 }
 
-TEST(CardDeathTest, ARangeOfAnotherTypeOrWithoutTheDefaultIsNamed)
+TEST(IncompleteCard, ARangeOfAnotherTypeOrWithoutTheDefaultIsNamed)
 {
     auto card = shelfCard();
     card.parameters[0].range = {1us, 2us};
-    EXPECT_DEATH(complete(card), "the range of shelf's parameter nodes is of its type");
+    EXPECT_THAT(complete(card), HasSubstr("nodes: expected a range of its type"));
     card.parameters[0].range = {4, 9};
-    EXPECT_DEATH(complete(card), "the defaults of shelf are in their ranges: nodes: expected");
+    EXPECT_THAT(complete(card),
+                HasSubstr("the defaults of shelf are in their ranges: nodes: expected"));
 }
 
 } // namespace

@@ -1,6 +1,6 @@
 #include "engine/describe/described.h"
 #include "engine/kv/operation.h"
-#include "engine/picture/words.h"
+#include "engine/picture/drawing/words.h"
 
 #include <gtest/gtest.h>
 

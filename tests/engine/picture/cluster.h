@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/picture/topology.h"
+#include "engine/picture/topology/topology.h"
 #include "tests/engine/picture/sample.h"
 
 namespace lightcone::picture::sample {

@@ -1,4 +1,4 @@
-#include "engine/picture/drawing.h"
+#include "engine/picture/drawing/drawing.h"
 
 #include <gtest/gtest.h>
 

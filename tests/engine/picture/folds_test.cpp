@@ -1,5 +1,5 @@
 #include "engine/core/dice.h"
-#include "engine/picture/timeline.h"
+#include "engine/picture/timeline/timeline.h"
 
 #include <gtest/gtest.h>
 

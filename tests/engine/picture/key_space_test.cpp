@@ -1,4 +1,4 @@
-#include "engine/picture/key_space.h"
+#include "engine/picture/topology/key_space.h"
 #include "tests/engine/picture/cluster.h"
 
 #include <gtest/gtest.h>

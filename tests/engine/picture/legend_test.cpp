@@ -1,4 +1,4 @@
-#include "engine/picture/legend.h"
+#include "engine/picture/drawing/legend.h"
 #include "tests/engine/picture/sample.h"
 
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 
 #include "engine/describe/described.h"
 #include "engine/node/effects.h"
-#include "engine/picture/drawing.h"
+#include "engine/picture/drawing/drawing.h"
 #include "engine/trace/trace.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "engine/faults/conditions.h"
 #include "engine/node/payload.h"
-#include "engine/picture/sentence.h"
+#include "engine/picture/drawing/sentence.h"
 #include "engine/sim/settings.h"
 #include "tests/engine/picture/cluster.h"
 

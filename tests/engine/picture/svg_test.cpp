@@ -1,5 +1,5 @@
-#include "engine/picture/svg.h"
-#include "engine/picture/timeline_svg.h"
+#include "engine/picture/drawing/svg.h"
+#include "engine/picture/timeline/timeline_svg.h"
 #include "tests/engine/picture/sample.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "engine/picture/timeline.h"
+#include "engine/picture/timeline/timeline.h"
 #include "tests/engine/picture/sample.h"
 
 #include <gmock/gmock.h>

@@ -1,5 +1,5 @@
-#include "engine/picture/minimap.h"
-#include "engine/picture/timeline.h"
+#include "engine/picture/timeline/minimap.h"
+#include "engine/picture/timeline/timeline.h"
 #include "engine/trace/causality.h"
 #include "engine/trace/clock_walk.h"
 #include "tests/engine/picture/sample.h"

@@ -1,5 +1,5 @@
-#include "engine/picture/palette.h"
-#include "engine/picture/topology.h"
+#include "engine/picture/drawing/palette.h"
+#include "engine/picture/topology/topology.h"
 #include "tests/engine/picture/cluster.h"
 
 #include <gtest/gtest.h>

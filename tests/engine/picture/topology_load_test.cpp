@@ -1,5 +1,5 @@
-#include "engine/picture/topology.h"
-#include "engine/picture/topology_load.h"
+#include "engine/picture/topology/topology.h"
+#include "engine/picture/topology/topology_load.h"
 #include "tests/engine/picture/cluster.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "engine/picture/topology.h"
+#include "engine/picture/topology/topology.h"
 #include "tests/engine/picture/cluster.h"
 
 #include <gtest/gtest.h>

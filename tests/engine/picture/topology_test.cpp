@@ -1,5 +1,5 @@
 #include "engine/describe/described.h"
-#include "engine/picture/topology.h"
+#include "engine/picture/topology/topology.h"
 #include "tests/engine/picture/cluster.h"
 #include "tests/support/spreader.h"
 

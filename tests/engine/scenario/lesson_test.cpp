@@ -19,7 +19,7 @@ T read(const std::string& text)
         ADD_FAILURE() << text << ": " << line.error().text();
         return {};
     }
-    return std::get<T>(line->doing);
+    return std::get<T>(line->statement);
 }
 
 std::string wrong(const std::string& text)

@@ -157,7 +157,7 @@ TEST(LoadLine, ThinkingClientsAskAsOftenAsLittlesLawSays)
     EXPECT_LT(asked(*done.trace)["Get"], 1500 * 8 / 40);
 }
 
-Result<live::LoadPlan> liveLoad(const std::vector<Setting>& settings,
+Result<node::LoadPlan> liveLoad(const std::vector<Setting>& settings,
                                 std::string_view protocol = "raft")
 {
     return liveLoadOf(settings, *node::findProtocol(protocol), describe::plainNames());

@@ -52,7 +52,7 @@ TEST(Scenario, JoinedLinesKeepTheirPositions)
     const auto scenario =
         parseScenario("cluster raft\nuntil count(role == leader\n      and up) == 1\n");
     ASSERT_TRUE(scenario);
-    const auto& until = std::get<Until>(scenario->lines.front().doing);
+    const auto& until = std::get<Until>(scenario->lines.front().statement);
     EXPECT_EQ(until.query->placeOf(0), (SourcePosition{2, 7}));
     EXPECT_EQ(until.query->placeOf(until.query->text.find("and")), (SourcePosition{3, 7}));
     EXPECT_EQ(until.query->placeOf(until.query->text.find("up")), (SourcePosition{3, 11}));
@@ -62,7 +62,7 @@ TEST(Scenario, TextContinuesOnAnIndentedLine)
 {
     const auto scenario = parseScenario("cluster raft\nsay \"one\n  two # three\"\n");
     ASSERT_TRUE(scenario) << scenario.error().text();
-    EXPECT_EQ(std::get<Say>(scenario->lines.front().doing).text, "one two # three");
+    EXPECT_EQ(std::get<Say>(scenario->lines.front().statement).text, "one two # three");
 }
 
 TEST(Scenario, ColumnsCountCharactersNotBytes)
@@ -156,7 +156,7 @@ TEST(Scenario, WordProcessorsMayReplaceQuotesAndBlanks)
     EXPECT_EQ(typed.cluster, plain.cluster);
     // Inside a quoted text, these characters are kept as written.
     const auto quoted = parsed("cluster raft\nsay \"a \u201Cb\u201D\u00A0c\"");
-    EXPECT_EQ(std::get<Say>(quoted.lines.front().doing).text, "a \u201Cb\u201D\u00A0c");
+    EXPECT_EQ(std::get<Say>(quoted.lines.front().statement).text, "a \u201Cb\u201D\u00A0c");
 }
 
 TEST(Scenario, ReadsUtf16)
@@ -236,7 +236,7 @@ public:
         default:
             break;
         }
-        line.doing = doing();
+        line.statement = statement();
         return line;
     }
 
@@ -359,7 +359,7 @@ private:
         return ask;
     }
 
-    Statement doing()
+    Statement statement()
     {
         const auto within = [this] {
             return m_dice.chance(0.5) ? std::optional(time()) : std::nullopt;

@@ -1,6 +1,6 @@
 #include "engine/describe/text.h"
 #include "engine/node/catalog.h"
-#include "engine/session/runner.h"
+#include "engine/session/runner/runner.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/session/ring_plan.h"
 

@@ -1,5 +1,5 @@
+#include "engine/session/runner/sweep.h"
 #include "engine/session/sources/simulated/simulated_source.h"
-#include "engine/session/sweep.h"
 #include "tests/engine/session/ring_plan.h"
 #include "tests/engine/session/watched.h"
 

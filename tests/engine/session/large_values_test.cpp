@@ -3,7 +3,7 @@
 #include "engine/kv/batch.h"
 #include "engine/scenario/plan.h"
 #include "engine/scenario/scenario.h"
-#include "engine/session/runner.h"
+#include "engine/session/runner/runner.h"
 #include "engine/trace/trace.h"
 
 #include <gtest/gtest.h>

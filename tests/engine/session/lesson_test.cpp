@@ -1,4 +1,4 @@
-#include "engine/session/telling.h"
+#include "engine/session/library/lesson_schedule.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/session/ring_plan.h"
 #include "tests/engine/session/watched.h"
@@ -190,7 +190,7 @@ Snapshot toldOn(Watched& watched)
     return watched.rest();
 }
 
-TEST(Telling, StopsAtEachTextQuestionAndVerdict)
+TEST(LessonSchedule, StopsAtEachTextQuestionAndVerdict)
 {
     Watched watched(lessonText);
     auto snapshot = toldOn(watched);
@@ -237,7 +237,7 @@ TEST(Telling, StopsAtEachTextQuestionAndVerdict)
     EXPECT_GT(watched.rest().branch().events, events) << "but the run can go on";
 }
 
-TEST(Telling, AnswersBelongToTheirBranch)
+TEST(LessonSchedule, AnswersBelongToTheirBranch)
 {
     Watched watched(lessonText);
     toldOn(watched);
@@ -262,7 +262,7 @@ TEST(Telling, AnswersBelongToTheirBranch)
     EXPECT_EQ(resultOf(snapshot, 5).given, "n3");
 }
 
-TEST(Telling, UndoKeepsAQuestionAndItsAnswer)
+TEST(LessonSchedule, UndoKeepsAQuestionAndItsAnswer)
 {
     Watched watched(lessonText);
     toldOn(watched);
@@ -282,7 +282,7 @@ TEST(Telling, UndoKeepsAQuestionAndItsAnswer)
     EXPECT_EQ(resultOf(watched.rest(), 5).given, "n3");
 }
 
-TEST(Telling, DoesNotChangeTheRun)
+TEST(LessonSchedule, DoesNotChangeTheRun)
 {
     const auto expected = performed(ringPlan(lessonText));
     Watched watched(lessonText);
@@ -298,7 +298,7 @@ TEST(Telling, DoesNotChangeTheRun)
     EXPECT_EQ(traceHash(*performed(ringPlan(*scenario)).trace), traceHash(*expected.trace));
 }
 
-TEST(Telling, SavesALessonInTheMiddle)
+TEST(LessonSchedule, SavesALessonInTheMiddle)
 {
     Watched watched(lessonText);
     toldOn(watched);
@@ -319,32 +319,33 @@ Recording recordingOf(const std::string& text)
     return recordScenario(ringPlan(text)).value();
 }
 
-TEST(Telling, GivesEachTextItsReadingTime)
+TEST(LessonSchedule, GivesEachTextItsReadingTime)
 {
-    const auto telling = tellingOf(recordingOf(lessonText));
-    ASSERT_EQ(telling.texts.size(), 5U);
-    EXPECT_EQ(telling.texts[0].text, "The token begins.");
-    EXPECT_EQ(telling.texts[0].stands, milliseconds(1900));
-    EXPECT_EQ(telling.texts[1].kind, ToldText::Kind::Question);
-    EXPECT_EQ(telling.texts[1].stands, milliseconds(1000 + 6 * 300)) << "with its choices";
-    EXPECT_EQ(telling.texts[2].text, "It goes on.");
-    EXPECT_EQ(telling.texts[3].kind, ToldText::Kind::Verdict);
-    EXPECT_EQ(telling.texts[3].text, "The ring has one direction.");
-    EXPECT_EQ(telling.texts[3].stands, milliseconds(1000 + 6 * 300)) << "with the answer";
-    for (std::size_t i = 1; i < telling.texts.size(); ++i) {
-        EXPECT_GE(telling.texts[i].comes, telling.texts[i - 1].comes + telling.texts[i - 1].stands);
+    const auto schedule = scheduleOf(recordingOf(lessonText));
+    ASSERT_EQ(schedule.texts.size(), 5U);
+    EXPECT_EQ(schedule.texts[0].text, "The token begins.");
+    EXPECT_EQ(schedule.texts[0].stands, milliseconds(1900));
+    EXPECT_EQ(schedule.texts[1].kind, ToldText::Kind::Question);
+    EXPECT_EQ(schedule.texts[1].stands, milliseconds(1000 + 6 * 300)) << "with its choices";
+    EXPECT_EQ(schedule.texts[2].text, "It goes on.");
+    EXPECT_EQ(schedule.texts[3].kind, ToldText::Kind::Verdict);
+    EXPECT_EQ(schedule.texts[3].text, "The ring has one direction.");
+    EXPECT_EQ(schedule.texts[3].stands, milliseconds(1000 + 6 * 300)) << "with the answer";
+    for (std::size_t i = 1; i < schedule.texts.size(); ++i) {
+        EXPECT_GE(schedule.texts[i].comes,
+                  schedule.texts[i - 1].comes + schedule.texts[i - 1].stands);
     }
-    EXPECT_LE(telling.longestWait, seconds(3));
-    EXPECT_LT(telling.length, seconds(60));
+    EXPECT_LE(schedule.longestWait, seconds(3));
+    EXPECT_LT(schedule.length, seconds(60));
 }
 
-TEST(Telling, IsTranslated)
+TEST(LessonSchedule, IsTranslated)
 {
     const auto narration = scenario::Narration::parse("It goes on.\n= 它继续。\n");
     ASSERT_TRUE(narration);
-    const auto telling = tellingOf(recordingOf(lessonText), *narration);
-    EXPECT_EQ(telling.texts[2].text, "它继续。");
-    EXPECT_EQ(telling.texts[2].stands, milliseconds(1600));
+    const auto schedule = scheduleOf(recordingOf(lessonText), *narration);
+    EXPECT_EQ(schedule.texts[2].text, "它继续。");
+    EXPECT_EQ(schedule.texts[2].stands, milliseconds(1600));
 }
 
 } // namespace

@@ -1,4 +1,4 @@
-#include "engine/session/library.h"
+#include "engine/session/library/library.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 #include "engine/kv/operation.h"
-#include "engine/session/linearity.h"
-#include "engine/session/recording.h"
+#include "engine/session/runner/linearity.h"
+#include "engine/session/runner/recording.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

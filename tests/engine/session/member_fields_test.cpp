@@ -1,6 +1,6 @@
 #include "engine/describe/text.h"
 #include "engine/scenario/scenario.h"
-#include "engine/session/recording.h"
+#include "engine/session/runner/recording.h"
 #include "engine/trace/state_source.h"
 
 #include <gtest/gtest.h>

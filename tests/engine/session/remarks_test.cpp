@@ -1,6 +1,6 @@
-#include "engine/session/course.h"
-#include "engine/session/recording.h"
-#include "engine/session/sweep.h"
+#include "engine/session/runner/recording.h"
+#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/sweep.h"
 #include "engine/trace/hash.h"
 
 #include <gmock/gmock.h>
@@ -88,15 +88,15 @@ TEST(Remarks, NameRulesThatMetNoMessage)
 
 TEST(Remarks, WaitWithAnIdleRuleUntilItIsRemovedOrTheScenarioIsOver)
 {
-    Course course(
+    Simulation simulation(
         draftedPlan(elected + "rule drop Vote\nrule drop RequestVote\nrun 1s\nunrule 1\nrun 1s")
             .value());
     std::vector<std::size_t> counts{0};
-    while (!course.run().over() && course.advance()) {
-        const auto count = Runner(course.run()).remarks(course.output()).size();
+    while (!simulation.run().over() && simulation.advance()) {
+        const auto count = Runner(simulation.run()).remarks(simulation.output()).size();
         if (count != counts.back()) {
             counts.push_back(count);
-            EXPECT_GT(course.run().now(), Instant(std::chrono::seconds(count)));
+            EXPECT_GT(simulation.run().now(), Instant(std::chrono::seconds(count)));
         }
     }
     EXPECT_THAT(counts, ElementsAre(0, 1, 2));
@@ -274,9 +274,9 @@ TEST(Keyframes, OfALongScenarioLieFurtherApart)
         for (int i = 0; i < unreached; ++i) {
             text += "stop\n";
         }
-        Course course(draftedPlan(text).value());
-        while (course.run().last() < EventId(40'000) && course.advance()) { }
-        return course.view().keyframes->count();
+        Simulation simulation(draftedPlan(text).value());
+        while (simulation.run().last() < EventId(40'000) && simulation.advance()) { }
+        return simulation.view().keyframes->count();
     };
     EXPECT_LT(framesWith(20'000) * 3, framesWith(0) * 2 + 3);
 }

@@ -1,4 +1,4 @@
-#include "engine/session/resources.h"
+#include "engine/session/library/resources.h"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 
 #include "engine/scenario/plan.h"
 #include "engine/scenario/scenario.h"
-#include "engine/session/runner.h"
+#include "engine/session/runner/runner.h"
 #include "tests/support/ring.h"
 
 #include <array>

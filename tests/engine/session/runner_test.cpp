@@ -1,4 +1,4 @@
-#include "engine/session/runner.h"
+#include "engine/session/runner/runner.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/session/ring_plan.h"
 

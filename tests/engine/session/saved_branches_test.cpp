@@ -1,6 +1,6 @@
 #include "engine/core/dice.h"
 #include "engine/session/open.h"
-#include "engine/session/saved_branches.h"
+#include "engine/session/saving/saved_branches.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/session/watched.h"
 

@@ -1,9 +1,9 @@
 #include "engine/measure/divergence.h"
 #include "engine/query/moment.h"
-#include "engine/session/course.h"
-#include "engine/session/realign.h"
-#include "engine/session/recording.h"
-#include "engine/session/saved_marks.h"
+#include "engine/session/runner/recording.h"
+#include "engine/session/runner/simulation.h"
+#include "engine/session/saving/realign.h"
+#include "engine/session/saving/saved_marks.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"
 
@@ -52,40 +52,40 @@ class SavedSession : public testing::Test
 protected:
     SavedSession()
     {
-        while (!firstWhere(course.trace(), wins)) {
-            course.advance();
+        while (!firstWhere(simulation.trace(), wins)) {
+            simulation.advance();
         }
-        EXPECT_TRUE(course.intervene(readAct(*plan, "crash n3").value()));
-        while (!firstWhere(course.trace(), appends)) {
-            course.advance();
+        EXPECT_TRUE(simulation.intervene(readAct(*plan, "crash n3").value()));
+        while (!firstWhere(simulation.trace(), appends)) {
+            simulation.advance();
         }
-        const auto message = firstWhere(course.trace(), appends);
+        const auto message = firstWhere(simulation.trace(), appends);
         EXPECT_TRUE(
-            course.intervene(readAct(*plan, "drop #" + std::to_string(message.value)).value()));
-        course.trace()->annotations().put(
-            {firstWhere(course.trace(), wins), {}, "\"half\n(won #1"});
-        course.trace()->annotations().put({message, EventId(2), ""});
+            simulation.intervene(readAct(*plan, "drop #" + std::to_string(message.value)).value()));
+        simulation.trace()->annotations().put(
+            {firstWhere(simulation.trace(), wins), {}, "\"half\n(won #1"});
+        simulation.trace()->annotations().put({message, EventId(2), ""});
         for (int i = 0; i < 30; ++i) {
-            course.advance();
+            simulation.advance();
         }
-        text = scenarioOf(*plan, course.view());
+        text = scenarioOf(*plan, simulation.view());
     }
 
     const std::string wins = "note ~ \"becomes leader\"";
     const std::string appends = "msg is AppendEntries and to == n2";
     scenario::PlanPtr plan =
         realignedPlan("cluster raft nodes=3 seed=4 preVote=false\nrun 10ms\nfire n1 election\n");
-    Course course{plan};
+    Simulation simulation{plan};
     std::string text;
 };
 
 TEST_F(SavedSession, ReplaysExactlyWithItsNotes)
 {
     const auto again = realignedRun(text);
-    const auto last = course.run().last();
+    const auto last = simulation.run().last();
     EXPECT_EQ(again.run->plan().notice, "");
-    EXPECT_EQ(traceHash(*again.trace), traceHash(*course.trace()));
-    const auto notes = course.trace()->annotations().upTo(last);
+    EXPECT_EQ(traceHash(*again.trace), traceHash(*simulation.trace()));
+    const auto notes = simulation.trace()->annotations().upTo(last);
     ASSERT_EQ(notes.size(), 2U);
     EXPECT_EQ(again.trace->annotations().upTo(last), notes);
     const auto opened = trace::formats::readLightcone(fileOf(*again.trace, nullptr), "run").value();
@@ -101,7 +101,7 @@ TEST_F(SavedSession, KeepsItsStoryWhenTheProtocolBehavesDifferently)
     EXPECT_THAT(other.run->plan().notice, testing::HasSubstr("differs from the saved one"));
     EXPECT_TRUE(other.run->failures().empty());
     const auto won = firstWhere(other.trace, wins);
-    ASSERT_GT(won, firstWhere(course.trace(), wins));
+    ASSERT_GT(won, firstWhere(simulation.trace(), wins));
     const auto crash = firstWhere(other.trace, "kind == crash");
     const auto drop = firstWhere(other.trace, "kind == drop and " + appends);
     ASSERT_GT(crash, won);

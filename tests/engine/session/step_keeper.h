@@ -20,7 +20,7 @@ namespace lightcone::session {
 class KeepsSteps final : public node::Invariant
 {
 public:
-    static constexpr std::int64_t telling = 777;
+    static constexpr std::int64_t reportingAmount = 777;
 
     const node::InvariantCard& card() const override
     {
@@ -45,7 +45,7 @@ public:
                 ? nullptr
                 : node::payloadIf<test::Ring::Write>(write->record.get());
             const auto* added = record == nullptr ? nullptr : std::get_if<test::Added>(record);
-            if (added != nullptr && added->amount == telling) {
+            if (added != nullptr && added->amount == reportingAmount) {
                 return listed(m_seen);
             }
         }

@@ -1,7 +1,7 @@
 #include "engine/core/dice.h"
-#include "engine/session/course.h"
+#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/sweep.h"
 #include "engine/session/sources/simulated/simulated_source.h"
-#include "engine/session/sweep.h"
 #include "tests/engine/session/step_keeper.h"
 #include "tests/engine/session/watched.h"
 
@@ -17,26 +17,27 @@ namespace {
 
 using std::chrono::milliseconds;
 
-const std::string askedToTell = "request add " + std::to_string(KeepsSteps::telling);
+const std::string askedToTell = "request add " + std::to_string(KeepsSteps::reportingAmount);
 
 /// Compares the steps that the invariant has seen with the existing ones.
-void expectEachOnce(Course& course, const std::string& about)
+void expectEachOnce(Simulation& simulation, const std::string& about)
 {
     const auto verdict = [&]() -> auto&
     {
-        return course.run().monitor().verdicts().front();
+        return simulation.run().monitor().verdicts().front();
     };
     ASSERT_FALSE(verdict().brokenBy) << about << ": " << verdict().how;
-    ASSERT_TRUE(course.intervene(readAct(course.run().plan(), askedToTell).value())) << about;
-    while (!verdict().brokenBy && course.advance()) { }
-    EXPECT_EQ(verdict().how, KeepsSteps::all(*course.trace(), verdict().brokenBy)) << about;
+    ASSERT_TRUE(simulation.intervene(readAct(simulation.run().plan(), askedToTell).value()))
+        << about;
+    while (!verdict().brokenBy && simulation.advance()) { }
+    EXPECT_EQ(verdict().how, KeepsSteps::all(*simulation.trace(), verdict().brokenBy)) << about;
 }
 
-std::unique_ptr<Course> played(const std::string& text)
+std::unique_ptr<Simulation> played(const std::string& text)
 {
-    auto course = std::make_unique<Course>(keepingPlan(text));
-    while (!course->run().over() && course->advance()) { }
-    return course;
+    auto simulation = std::make_unique<Simulation>(keepingPlan(text));
+    while (!simulation->run().over() && simulation->advance()) { }
+    return simulation;
 }
 
 TEST(Steps, AreShownOnceWhateverLineComesAfterThem)
@@ -82,14 +83,15 @@ TEST(Steps, AreShownOnceWhereADeedCannotBeDoneOrStopsTheRun)
 
 TEST(Steps, AreShownOnceOnBranchesAndWhereTheRunIsRepeated)
 {
-    const auto course = played("cluster ring nodes=4 seed=5 loss=0.05\nrun 100ms\ncrash n2\n"
-                               "expect always true\nrun 200ms\nrestart n2\nrun 900ms\npause n2\n"
-                               "run 10ms\npause n2\n");
-    const auto view = course->view();
+    const auto simulation =
+        played("cluster ring nodes=4 seed=5 loss=0.05\nrun 100ms\ncrash n2\n"
+               "expect always true\nrun 200ms\nrestart n2\nrun 900ms\npause n2\n"
+               "run 10ms\npause n2\n");
+    const auto view = simulation->view();
     ASSERT_GT(view.events, 500U);
     for (std::uint64_t event = 0; event <= view.events; event += 23) {
         const auto about = "from " + std::to_string(event);
-        Course branch(view, view.runAt(EventId(event)), about);
+        Simulation branch(view, view.runAt(EventId(event)), about);
         for (const auto* vain : {"restart n1", "resume n4"}) {
             EXPECT_FALSE(branch.intervene(readAct(branch.run().plan(), vain).value()));
         }

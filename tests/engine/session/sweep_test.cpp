@@ -1,4 +1,4 @@
-#include "engine/session/sweep.h"
+#include "engine/session/runner/sweep.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

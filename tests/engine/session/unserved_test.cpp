@@ -1,4 +1,4 @@
-#include "engine/session/unserved.h"
+#include "engine/session/runner/unserved.h"
 #include "tests/engine/session/ring_plan.h"
 
 #include <gtest/gtest.h>

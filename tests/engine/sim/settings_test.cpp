@@ -135,8 +135,8 @@ TEST(LinkChange, changesOnlyWhatItGives)
     const auto both = second.over(first);
     EXPECT_EQ(both.loss, 0.25);
     EXPECT_EQ(both.latency, LatencyModel::constant(9ms));
-    EXPECT_EQ(difference(both.appliedTo({}), {}), "latency 9ms, loss 25%");
-    EXPECT_EQ(difference({}, {}), "");
+    EXPECT_EQ(faults::difference(both.appliedTo({}), {}), "latency 9ms, loss 25%");
+    EXPECT_EQ(faults::difference({}, {}), "");
 }
 
 TEST(Clock, runsAtItsOwnRate)

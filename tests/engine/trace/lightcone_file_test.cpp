@@ -520,7 +520,7 @@ public:
     std::filesystem::path path;
 };
 
-TEST(LightconeFile, SavesToAFileAndGlancesAtIt)
+TEST(LightconeFile, SavesToAFileAndReadsItsSummary)
 {
     const TemporaryFolder folder;
     const auto path = (folder.path / "run.lightcone").string();
@@ -533,20 +533,20 @@ TEST(LightconeFile, SavesToAFileAndGlancesAtIt)
     };
     ASSERT_TRUE(saveLightcone(path, *trace, EventId(4000), options));
     EXPECT_EQ(progress, 1.0);
-    const auto glance = glanceAt(path);
-    ASSERT_TRUE(glance) << glance.error().text();
-    EXPECT_EQ(glance->events, 4000U);
-    EXPECT_EQ(glance->about.seed, 21U);
+    const auto summary = readSummary(path);
+    ASSERT_TRUE(summary) << summary.error().text();
+    EXPECT_EQ(summary->events, 4000U);
+    EXPECT_EQ(summary->about.seed, 21U);
     const auto opened = openLightcone(path);
     ASSERT_TRUE(opened);
     EXPECT_EQ(opened->trace->size(), 4000U);
 
     std::filesystem::resize_file(path, std::filesystem::file_size(path) - 3);
-    EXPECT_EQ(glanceAt(path)->events, std::nullopt);
+    EXPECT_EQ(readSummary(path)->events, std::nullopt);
     std::filesystem::resize_file(path, 40);
-    EXPECT_THAT(glanceAt(path).error().text(), HasSubstr("nothing can be read"));
+    EXPECT_THAT(readSummary(path).error().text(), HasSubstr("nothing can be read"));
     std::filesystem::resize_file(path, 0);
-    EXPECT_THAT(glanceAt(path).error().text(), HasSubstr("is not a Lightcone file"));
+    EXPECT_THAT(readSummary(path).error().text(), HasSubstr("is not a Lightcone file"));
 }
 
 TEST(LightconeFile, CancelledSaveKeepsTheOldFile)

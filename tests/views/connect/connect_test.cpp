@@ -1,6 +1,5 @@
 #include "views/connect/connect_dialog.h"
 #include "views/connect/node_model.h"
-#include "views/connect/processes.h"
 #include "views/connect/start_dialog.h"
 
 #include <QAbstractItemModelTester>
@@ -146,32 +145,6 @@ TEST(NodeModel, ShowsConnectionsAndFailures)
     EXPECT_EQ(model.index(0, NodeModel::State).data().toString(), "not running");
     model.show({});
     EXPECT_EQ(model.rowCount(), 0);
-}
-
-TEST(Processes, AreStartedKilledAndStartedAgain)
-{
-    const QTemporaryDir folder;
-    for (const auto* name : {"n1", "n2"}) {
-        write(folder.filePath(QString::fromLatin1(name) + "/node.toml"), "");
-    }
-    write(folder.filePath("operator/cluster.toml"), "");
-    // A program that runs until it is ended, instead of a node.
-    const auto program = folder.filePath("stay");
-    write(program, "#!/bin/sh\necho ready\nexec sleep 60\n");
-    QFile::setPermissions(program, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
-    Processes processes(program, folder.path());
-    QSignalSpy ended(&processes, &Processes::ended);
-    processes.startAll();
-    EXPECT_EQ(processes.nodes(), QStringList({"n1", "n2"})) << "an operator is no node";
-    EXPECT_TRUE(
-        QTest::qWaitFor([&] { return processes.lastWords("n1").contains("ready"); }, 30'000));
-    EXPECT_TRUE(QTest::qWaitFor([&] { return processes.runs("n2"); }, 30'000));
-    processes.kill("n1");
-    EXPECT_TRUE(QTest::qWaitFor([&] { return !processes.runs("n1"); }, 30'000));
-    EXPECT_EQ(ended.size(), 0) << "who killed it knows";
-    EXPECT_TRUE(processes.runs("n2"));
-    processes.start("n1");
-    EXPECT_TRUE(QTest::qWaitFor([&] { return processes.runs("n1"); }, 30'000));
 }
 
 } // namespace

@@ -58,24 +58,24 @@ TEST_F(ToldInPanel, KeysGoOnAndBack)
 {
     EXPECT_TRUE(shows("Three nodes wait."));
     QTest::keyClick(&panel, Qt::Key_Space);
-    EXPECT_EQ(player.doing(), Phase::Moving);
+    EXPECT_EQ(player.phase(), Phase::Moving);
     QTest::keyClick(&panel, Qt::Key_Left);
-    EXPECT_EQ(player.doing(), Phase::Standing);
+    EXPECT_EQ(player.phase(), Phase::Standing);
     QTest::keyClick(&panel, Qt::Key_Return);
-    EXPECT_EQ(player.doing(), Phase::Moving);
+    EXPECT_EQ(player.phase(), Phase::Moving);
     QTest::keyClick(button("Back"), Qt::Key_Left);
-    EXPECT_EQ(player.doing(), Phase::Standing) << "also while a button has the focus";
+    EXPECT_EQ(player.phase(), Phase::Standing) << "also while a button has the focus";
 }
 
 TEST_F(ToldInPanel, NumbersChooseAnAnswer)
 {
     toQuestion();
-    ASSERT_EQ(player.doing(), Phase::Asking);
+    ASSERT_EQ(player.phase(), Phase::Asking);
     ASSERT_NE(button("n2"), nullptr);
     QTest::keyClick(&panel, Qt::Key_Space);
-    EXPECT_EQ(player.doing(), Phase::Asking) << "Space chooses nothing by accident";
+    EXPECT_EQ(player.phase(), Phase::Asking) << "Space chooses nothing by accident";
     QTest::keyClick(&panel, Qt::Key_3);
-    EXPECT_EQ(player.doing(), Phase::Asking) << "there is no third answer";
+    EXPECT_EQ(player.phase(), Phase::Asking) << "there is no third answer";
     QTest::keyClick(&panel, Qt::Key_2);
     EXPECT_EQ(session->log[session->log.size() - 2], "answer n2");
 }
@@ -118,7 +118,7 @@ TEST_F(ToldInPanel, EndShowsTheScoreAndWhatComesNext)
     skip();
     player.goOn();
     session->change([](auto& snapshot) { snapshot.finished = true; });
-    ASSERT_TRUE(QTest::qWaitFor([&] { return player.doing() == Phase::Over; }, 5000));
+    ASSERT_TRUE(QTest::qWaitFor([&] { return player.phase() == Phase::Over; }, 5000));
     EXPECT_TRUE(shows("A majority elects."));
     EXPECT_TRUE(shows("Crash two."));
     EXPECT_TRUE(shows("Who leads next?")) << "to try again";

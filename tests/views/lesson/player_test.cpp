@@ -67,10 +67,10 @@ TEST(Story, TimeLeftShrinksWithEachText)
 
 TEST_F(Told, StandsAtEachTextUntilThePersonGoesOn)
 {
-    EXPECT_FALSE(player.isTelling());
+    EXPECT_FALSE(player.isNarrating());
     player.goTo(0);
     player.tell();
-    EXPECT_EQ(player.doing(), Phase::Standing);
+    EXPECT_EQ(player.phase(), Phase::Standing);
     EXPECT_EQ(player.line()->text, "Three nodes wait.");
     EXPECT_EQ(cursor.event(), EventId(4));
     session->log.clear();
@@ -78,7 +78,7 @@ TEST_F(Told, StandsAtEachTextUntilThePersonGoesOn)
     EXPECT_TRUE(session->log.empty());
     player.goOn();
     EXPECT_EQ(last(), "tell on");
-    EXPECT_EQ(player.doing(), Phase::Moving);
+    EXPECT_EQ(player.phase(), Phase::Moving);
 }
 
 TEST_F(Told, EventsAppearOnlyWhenTheyAreTold)
@@ -86,13 +86,13 @@ TEST_F(Told, EventsAppearOnlyWhenTheyAreTold)
     player.tell();
     player.goOn();
     const auto end = reach(1, 40);
-    EXPECT_EQ(player.doing(), Phase::Moving);
+    EXPECT_EQ(player.phase(), Phase::Moving);
     EXPECT_LT(run.events(), end.value);
     EXPECT_TRUE(QTest::qWaitFor([&] { return run.events() > 20; }, 5000));
     EXPECT_EQ(cursor.event(), EventId(run.events())) << "the cursor moves with the story";
     player.goOn();
     EXPECT_EQ(run.events(), end.value) << "going on while the picture moves jumps to the text";
-    EXPECT_EQ(player.doing(), Phase::Asking);
+    EXPECT_EQ(player.phase(), Phase::Asking);
 }
 
 TEST_F(Told, AnswerLeadsToTheEventThatDecides)
@@ -101,7 +101,7 @@ TEST_F(Told, AnswerLeadsToTheEventThatDecides)
     player.goOn();
     reach(1, 5);
     skip();
-    ASSERT_EQ(player.doing(), Phase::Asking);
+    ASSERT_EQ(player.phase(), Phase::Asking);
     EXPECT_EQ(player.covered(), std::vector<std::string>{"role"});
     session->log.clear();
     player.goOn();
@@ -128,7 +128,7 @@ TEST_F(Told, QuestionCanBeTriedAgainWithoutSeeingWhatCame)
     skip();
     const auto end = run.events();
     player.askAgain(1);
-    EXPECT_EQ(player.doing(), Phase::Asking);
+    EXPECT_EQ(player.phase(), Phase::Asking);
     EXPECT_EQ(run.events(), asked.value);
     EXPECT_EQ(player.covered(), std::vector<std::string>{"role"});
     session->log.clear();
@@ -153,7 +153,7 @@ TEST_F(Told, BackShowsTheTextBefore)
     player.goBack();
     EXPECT_EQ(player.line()->text, "Three nodes wait.") << "there is nothing before it";
     player.goOn();
-    EXPECT_EQ(player.doing(), Phase::Moving);
+    EXPECT_EQ(player.phase(), Phase::Moving);
     player.goBack();
     EXPECT_EQ(player.line()->text, "Three nodes wait.") << "back from the way";
 }
@@ -166,7 +166,7 @@ TEST_F(Told, EndsWhenNothingMoreIsTold)
     skip();
     player.goOn();
     session->change([](auto& snapshot) { snapshot.finished = true; });
-    EXPECT_TRUE(QTest::qWaitFor([&] { return player.doing() == Phase::Over; }, 5000));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return player.phase() == Phase::Over; }, 5000));
     player.goBack();
     EXPECT_EQ(player.line()->text, "That was all.");
 }
@@ -176,10 +176,10 @@ TEST_F(Told, ExploringReturnsToTheSamePlace)
     player.goTo(0);
     player.tell();
     player.explore();
-    EXPECT_FALSE(player.isTelling());
+    EXPECT_FALSE(player.isNarrating());
     cursor.setEvent(EventId(12), run.now());
     player.tell();
-    EXPECT_EQ(player.doing(), Phase::Standing);
+    EXPECT_EQ(player.phase(), Phase::Standing);
     EXPECT_EQ(cursor.event(), EventId(4));
 }
 
@@ -193,7 +193,7 @@ TEST_F(Told, ReturningLeavesWhatThePersonTriedOnItsBranch)
     player.tell();
     EXPECT_EQ(last(), "fork @4 lesson");
     settle();
-    EXPECT_EQ(player.doing(), Phase::Standing);
+    EXPECT_EQ(player.phase(), Phase::Standing);
     EXPECT_EQ(player.line()->text, "Three nodes wait.");
 }
 
@@ -225,8 +225,8 @@ TEST_F(Told, AutomaticPaceGivesATextItsTime)
     EXPECT_EQ(player.read(), 0);
     player.setAutomatic(true);
     EXPECT_TRUE(QTest::qWaitFor([&] { return player.read() > 0; }, 2000));
-    EXPECT_EQ(player.doing(), Phase::Standing);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return player.doing() == Phase::Moving; }, 20'000));
+    EXPECT_EQ(player.phase(), Phase::Standing);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return player.phase() == Phase::Moving; }, 20'000));
 }
 
 TEST_F(Told, ReducedMotionJumps)
@@ -235,7 +235,7 @@ TEST_F(Told, ReducedMotionJumps)
     player.tell();
     player.goOn();
     reach(1, 40);
-    EXPECT_EQ(player.doing(), Phase::Asking);
+    EXPECT_EQ(player.phase(), Phase::Asking);
 }
 
 } // namespace

@@ -111,7 +111,7 @@ protected:
     /// Goes to the next text and skips the transition.
     void skip()
     {
-        if (player.doing() == Player::Phase::Moving) {
+        if (player.phase() == Player::Phase::Moving) {
             player.goOn();
         }
         settle();

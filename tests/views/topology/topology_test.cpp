@@ -20,7 +20,7 @@ using testing::HasSubstr;
 using testing::Not;
 using testing_support::FakeSession;
 
-class Shown : public testing::Test
+class ShownTopology : public testing::Test
 {
 protected:
     Shown()
@@ -91,7 +91,7 @@ protected:
     std::unique_ptr<Topology> view;
 };
 
-TEST_F(Shown, FocusIsDrawnAsAFrame)
+TEST_F(ShownTopology, FocusIsDrawnAsAFrame)
 {
     const auto ground = theme.colour(picture::Ink::Ground);
     view->activateWindow();
@@ -104,14 +104,14 @@ TEST_F(Shown, FocusIsDrawnAsAFrame)
     EXPECT_EQ(image.pixelColor(5 * scale, 5 * scale), ground);
 }
 
-TEST_F(Shown, EachNodeHasACardAndAClickSelectsIt)
+TEST_F(ShownTopology, EachNodeHasACardAndAClickSelectsIt)
 {
     EXPECT_EQ(view->layout().nodes.size(), run.trace()->about().members.size());
     QTest::mouseClick(view.get(), Qt::LeftButton, {}, centreOf(2));
     EXPECT_EQ(cursor.node(), NodeId(2));
 }
 
-TEST_F(Shown, AClickOnALinkCutsItAndWithShiftOneWay)
+TEST_F(ShownTopology, AClickOnALinkCutsItAndWithShiftOneWay)
 {
     QTest::mouseClick(view.get(), Qt::LeftButton, {}, onLink(1, 2));
     EXPECT_THAT(session->log, Contains("act cut n1 n2 @7"));
@@ -119,7 +119,7 @@ TEST_F(Shown, AClickOnALinkCutsItAndWithShiftOneWay)
     EXPECT_THAT(session->log, Contains("act cut n1 -> n2 @7"));
 }
 
-TEST_F(Shown, ALineAcrossLinksPartitions)
+TEST_F(ShownTopology, ALineAcrossLinksPartitions)
 {
     const auto first = centreOf(1);
     const int y = (first.y() + std::min(centreOf(2).y(), centreOf(3).y())) / 2;
@@ -131,7 +131,7 @@ TEST_F(Shown, ALineAcrossLinksPartitions)
     EXPECT_THAT(session->log, Contains(HasSubstr("{n2 n3}")));
 }
 
-TEST_F(Shown, ALineThatCrossesNothingDoesNothing)
+TEST_F(ShownTopology, ALineThatCrossesNothingDoesNothing)
 {
     QTest::mousePress(view.get(), Qt::LeftButton, {}, {8, 8});
     QTest::mouseMove(view.get(), {20, 30});
@@ -139,7 +139,7 @@ TEST_F(Shown, ALineThatCrossesNothingDoesNothing)
     EXPECT_THAT(session->log, Not(Contains(HasSubstr("partition"))));
 }
 
-TEST_F(Shown, TheNodesMenuSaysWhyNot)
+TEST_F(ShownTopology, TheNodesMenuSaysWhyNot)
 {
     look(run.events()); // before the end, every act begins a branch
     session->refused["crash n2"] = "n2 is not to be touched";
@@ -154,7 +154,7 @@ TEST_F(Shown, TheNodesMenuSaysWhyNot)
     EXPECT_THAT(session->log, Contains("act isolate n2 @" + std::to_string(run.events())));
 }
 
-TEST_F(Shown, ACrashedNodeIsOfferedARestart)
+TEST_F(ShownTopology, ACrashedNodeIsOfferedARestart)
 {
     look(run.events());
     ASSERT_EQ(run.state()->node(NodeId(3))->life, trace::Life::Crashed);
@@ -163,7 +163,7 @@ TEST_F(Shown, ACrashedNodeIsOfferedARestart)
     EXPECT_EQ(action(*menu, "crash n3"), nullptr);
 }
 
-TEST_F(Shown, MessageHasAMenu)
+TEST_F(ShownTopology, MessageHasAMenu)
 {
     Subject flight{Subject::Kind::Flight, EventId(6)};
     const std::unique_ptr<QMenu> menu(view->messageMenu(flight));
@@ -175,7 +175,7 @@ TEST_F(Shown, MessageHasAMenu)
     }
 }
 
-TEST_F(Shown, MessageMenuIncludesItsLink)
+TEST_F(ShownTopology, MessageMenuIncludesItsLink)
 {
     Subject flight{Subject::Kind::Flight, EventId(6), NodeId(1), NodeId(2)};
     const std::unique_ptr<QMenu> menu(view->messageMenu(flight));
@@ -187,7 +187,7 @@ TEST_F(Shown, MessageMenuIncludesItsLink)
     EXPECT_THAT(session->log, Contains(HasSubstr("cut n1 n2")));
 }
 
-TEST_F(Shown, CardsStayWhereTheyAreDraggedTo)
+TEST_F(ShownTopology, CardsStayWhereTheyAreDraggedTo)
 {
     QSignalSpy changed(view.get(), &Topology::placementChanged);
     const auto from = centreOf(1);
@@ -207,7 +207,7 @@ TEST_F(Shown, CardsStayWhereTheyAreDraggedTo)
     EXPECT_LT((centreOf(1) - from).manhattanLength(), 4) << "what makes no sense is left out";
 }
 
-TEST_F(Shown, TheWheelZoomsAroundThePointerAndADoubleClickResets)
+TEST_F(ShownTopology, TheWheelZoomsAroundThePointerAndADoubleClickResets)
 {
     const auto from = centreOf(2);
     const double before = view->layout().nodes.at(NodeId(2)).width;
@@ -229,7 +229,7 @@ TEST_F(Shown, TheWheelZoomsAroundThePointerAndADoubleClickResets)
     EXPECT_EQ(view->zoom(), picture::Zoom());
 }
 
-TEST_F(Shown, ZoomingKeepsDraggedCards)
+TEST_F(ShownTopology, ZoomingKeepsDraggedCards)
 {
     view->setPlacement("1:0.2000,0.2500");
     const auto placed = centreOf(1);
@@ -250,7 +250,7 @@ TEST_F(Shown, ZoomingKeepsDraggedCards)
     EXPECT_LT((centreOf(1) - placed).manhattanLength(), 3);
 }
 
-TEST_F(Shown, TheMiddleButtonMovesAnEnlargedPicture)
+TEST_F(ShownTopology, TheMiddleButtonMovesAnEnlargedPicture)
 {
     view->setZoom({2, {0.5, 0.5}});
     const auto from = centreOf(1);
@@ -260,7 +260,7 @@ TEST_F(Shown, TheMiddleButtonMovesAnEnlargedPicture)
     EXPECT_LT((centreOf(1) - from - QPoint(30, -10)).manhattanLength(), 3);
 }
 
-TEST_F(Shown, ATextLightsWhatItIsAboutAndAQuestionCoversItsAnswer)
+TEST_F(ShownTopology, ATextLightsWhatItIsAboutAndAQuestionCoversItsAnswer)
 {
     const auto has = [&](const std::string& wanted) {
         return std::ranges::any_of(view->drawing().items, [&](const picture::Item& item) {
@@ -280,7 +280,7 @@ TEST_F(Shown, ATextLightsWhatItIsAboutAndAQuestionCoversItsAnswer)
     EXPECT_FALSE(has("?"));
 }
 
-TEST_F(Shown, TheLegendExplainsTheMarks)
+TEST_F(ShownTopology, TheLegendExplainsTheMarks)
 {
     auto* button = view->findChild<QToolButton*>();
     ASSERT_NE(button, nullptr);
@@ -299,7 +299,7 @@ TEST_F(Shown, TheLegendExplainsTheMarks)
     EXPECT_FALSE(button->isVisible());
 }
 
-TEST_F(Shown, TabGoesFromNodeToNodeAndDeleteCrashes)
+TEST_F(ShownTopology, TabGoesFromNodeToNodeAndDeleteCrashes)
 {
     view->setFocus();
     QTest::keyClick(view.get(), Qt::Key_Tab);
@@ -316,7 +316,7 @@ TEST_F(Shown, TabGoesFromNodeToNodeAndDeleteCrashes)
     EXPECT_EQ(cursor.node(), NodeId());
 }
 
-TEST_F(Shown, EverythingPointedAtIsDescribed)
+TEST_F(ShownTopology, EverythingPointedAtIsDescribed)
 {
     for (const auto& item : view->drawing().items) {
         if (item.subject.kind != Subject::Kind::None) {
@@ -325,7 +325,7 @@ TEST_F(Shown, EverythingPointedAtIsDescribed)
     }
 }
 
-TEST_F(Shown, ShowsAHintWithoutARun)
+TEST_F(ShownTopology, ShowsAHintWithoutARun)
 {
     run.open(nullptr);
     settle();

@@ -1,7 +1,7 @@
 #include "tests/views/real_run.h"
 #include "views/charts/measure_words.h"
-#include "views/window/compare_choice.h"
-#include "views/window/compare_window.h"
+#include "views/window/compare/compare_choice.h"
+#include "views/window/compare/compare_window.h"
 
 #include <QAbstractItemModelTester>
 #include <QDialogButtonBox>

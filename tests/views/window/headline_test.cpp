@@ -1,6 +1,6 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/window/headline.h"
+#include "views/window/parts/headline.h"
 
 #include <QLabel>
 

@@ -2,7 +2,7 @@
 
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/window/lesson_shelf.h"
+#include "views/window/lesson/lesson_shelf.h"
 
 #include <QDockWidget>
 #include <QTest>
@@ -43,7 +43,7 @@ protected:
     void open(const char* lesson)
     {
         window->open(scenarios + lesson + ".scenario");
-        ASSERT_TRUE(waitUntil([&] { return player().doing() == Player::Phase::Standing; }));
+        ASSERT_TRUE(waitUntil([&] { return player().phase() == Player::Phase::Standing; }));
     }
 
     [[nodiscard]] Player& player() const { return window->findChild<LessonStage*>()->player(); }
@@ -78,11 +78,11 @@ TEST_F(LessonWindow, PanelsComeBackAfterTheLesson)
     EXPECT_FALSE(shows("inspector"));
     EXPECT_TRUE(shows("timeline"));
     window->actions()["lesson"]->trigger();
-    EXPECT_FALSE(player().isTelling());
+    EXPECT_FALSE(player().isNarrating());
     EXPECT_TRUE(shows("library"));
     EXPECT_TRUE(shows("inspector"));
     window->actions()["lesson"]->trigger();
-    EXPECT_TRUE(player().isTelling());
+    EXPECT_TRUE(player().isNarrating());
     EXPECT_FALSE(shows("library"));
 }
 
@@ -114,13 +114,13 @@ TEST_F(LessonWindow, TellsALessonToItsEndWithoutChangingTheRun)
     std::size_t texts = 0;
     const auto ended = waitUntil([&] {
         auto& lesson = player();
-        if (lesson.doing() == Player::Phase::Asking) {
+        if (lesson.phase() == Player::Phase::Asking) {
             lesson.answer(lesson.line()->choices.front());
-        } else if (lesson.doing() == Player::Phase::Standing) {
+        } else if (lesson.phase() == Player::Phase::Standing) {
             texts = std::max(texts, lesson.place() + 1);
             lesson.goOn();
         }
-        return lesson.doing() == Player::Phase::Over;
+        return lesson.phase() == Player::Phase::Over;
     });
     ASSERT_TRUE(ended);
     EXPECT_GT(texts, 8U);
@@ -163,13 +163,13 @@ TEST_F(LessonWindow, AFaultOnTheWayBeginsABranchThere)
     open("raft/the_leader_crashes");
     player().goOn();
     ASSERT_TRUE(waitUntil([&] { return run.events() > 20; }));
-    ASSERT_EQ(player().doing(), Player::Phase::Moving);
+    ASSERT_EQ(player().phase(), Player::Phase::Moving);
     const auto at = cursor.event();
     run.act("crash n5", at);
     ASSERT_TRUE(waitUntil([&] { return run.snapshot().branches.size() == 2; }));
     EXPECT_EQ(run.snapshot().branch().forkedAt, at);
     EXPECT_TRUE(waitUntil([&] {
-        const bool there = player().place() >= 1 && player().doing() == Player::Phase::Standing;
+        const bool there = player().place() >= 1 && player().phase() == Player::Phase::Standing;
         if (!there) {
             player().goOn(); // does not wait for the picture
         }

@@ -1,5 +1,5 @@
 #include "engine/session/open.h"
-#include "tests/engine/live/loopback.h"
+#include "tests/engine/cluster/loopback.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/connect/connect_dialog.h"
@@ -42,7 +42,7 @@ protected:
     }
 
     boost::asio::io_context io;
-    live::testing::Loopback cluster{io, {"raft", {{"nodes", "3"}}}};
+    cluster::testing::Loopback cluster{io, {"raft", {{"nodes", "3"}}}};
     QTimer pump;
     MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
 };

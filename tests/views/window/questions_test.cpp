@@ -1,6 +1,6 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/window/until_dialog.h"
+#include "views/window/dialogs/until_dialog.h"
 
 #include <QAbstractItemModelTester>
 #include <QCompleter>

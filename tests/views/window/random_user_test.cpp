@@ -5,8 +5,8 @@
 #include "tests/support/seeds.h"
 #include "tests/views/window/real_window.h"
 #include "views/start/new_run_dialog.h"
-#include "views/window/find_dialog.h"
-#include "views/window/until_dialog.h"
+#include "views/window/dialogs/find_dialog.h"
+#include "views/window/dialogs/until_dialog.h"
 
 #include <QAbstractItemView>
 #include <QInputDialog>

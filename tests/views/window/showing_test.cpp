@@ -2,8 +2,8 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/timeline/watch_row.h"
-#include "views/window/compare_window.h"
-#include "views/window/until_dialog.h"
+#include "views/window/compare/compare_window.h"
+#include "views/window/dialogs/until_dialog.h"
 
 #include <QClipboard>
 #include <QInputDialog>

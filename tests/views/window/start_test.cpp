@@ -2,9 +2,9 @@
 
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/window/compare_window.h"
-#include "views/window/find_dialog.h"
-#include "views/window/lesson_writer.h"
+#include "views/window/compare/compare_window.h"
+#include "views/window/dialogs/find_dialog.h"
+#include "views/window/lesson/lesson_writer.h"
 
 #include <QDockWidget>
 #include <QFile>
@@ -70,7 +70,7 @@ TEST_F(StartWindow, CoversThePanelsUntilALessonOpens)
     }
     page.lessons().setFocus();
     QTest::keyClick(&page.lessons(), Qt::Key_Return);
-    ASSERT_TRUE(waitUntil([&] { return !start().isShown() && window->lesson().isTelling(); }));
+    ASSERT_TRUE(waitUntil([&] { return !start().isShown() && window->lesson().isNarrating(); }));
     EXPECT_EQ(window->path(), raftLessons + "an_election.scenario");
 }
 

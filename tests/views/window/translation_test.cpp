@@ -2,7 +2,7 @@
 
 #include "engine/scenario/scenario.h"
 #include "views/run/wording.h"
-#include "views/window/narration.h"
+#include "views/window/lesson/narration.h"
 
 #include <QCoreApplication>
 #include <QDirIterator>
@@ -132,9 +132,9 @@ TEST(Translation, EveryScenarioSpeaksChinese)
         checkText(translation, name, scenario->title);
         checkText(translation, name, scenario->summary);
         for (const auto& line : scenario->lines) {
-            if (const auto* say = std::get_if<scenario::Say>(&line.doing)) {
+            if (const auto* say = std::get_if<scenario::Say>(&line.statement)) {
                 checkText(translation, name, say->text);
-            } else if (const auto* ask = std::get_if<scenario::Ask>(&line.doing)) {
+            } else if (const auto* ask = std::get_if<scenario::Ask>(&line.statement)) {
                 checkText(translation, name, ask->text);
             }
         }

@@ -1,10 +1,10 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/window/compare_window.h"
-#include "views/window/fault_dialogs.h"
+#include "views/window/compare/compare_window.h"
+#include "views/window/compare/node_diff.h"
+#include "views/window/dialogs/fault_dialogs.h"
+#include "views/window/dialogs/until_dialog.h"
 #include "views/window/main_window.h"
-#include "views/window/node_diff.h"
-#include "views/window/until_dialog.h"
 
 #include <QAbstractItemModelTester>
 #include <QCoreApplication>

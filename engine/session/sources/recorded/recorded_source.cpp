@@ -2,7 +2,7 @@
 
 #include "engine/session/branching_session.h"
 #include "engine/session/checks.h"
-#include "engine/session/saved_marks.h"
+#include "engine/session/saving/saved_marks.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 #include "engine/trace/hash.h"
 
@@ -49,20 +49,20 @@ Result<scenario::PlanPtr> planOfRecorded(const std::string& text, scenario::Prot
 }
 
 /// Simulates a recorded run again. The error says where it differs.
-Result<std::unique_ptr<Course>> repeatRecorded(const trace::Trace& recorded,
-                                               const scenario::PlanPtr& plan,
-                                               const Progress& progress)
+Result<std::unique_ptr<Simulation>> repeatRecorded(const trace::Trace& recorded,
+                                                   const scenario::PlanPtr& plan,
+                                                   const Progress& progress)
 {
-    auto course = std::make_unique<Course>(plan);
+    auto simulation = std::make_unique<Simulation>(plan);
     trace::TraceHasher theirs;
     trace::TraceHasher ours;
     std::uint64_t compared = 0;
     std::uint64_t steps = 0;
-    while (course->run().last().value < recorded.size() && course->advance()) {
-        const auto end = std::min(course->run().last().value, recorded.size());
+    while (simulation->run().last().value < recorded.size() && simulation->advance()) {
+        const auto end = std::min(simulation->run().last().value, recorded.size());
         for (; compared < end && theirs.value() == ours.value(); ++compared) {
             theirs.add(recorded[EventId(compared + 1)]);
-            ours.add((*course->trace())[EventId(compared + 1)]);
+            ours.add((*simulation->trace())[EventId(compared + 1)]);
         }
         if (theirs.value() != ours.value()) {
             break;
@@ -79,12 +79,12 @@ Result<std::unique_ptr<Course>> repeatRecorded(const trace::Trace& recorded,
                                 "{}; save it as a scenario to run the same story in this build",
                                 compared + (theirs.value() == ours.value() ? 1 : 0)));
     }
-    auto& notes = course->trace()->annotations();
-    for (const auto& each : notes.upTo(course->run().last())) {
+    auto& notes = simulation->trace()->annotations();
+    for (const auto& each : notes.upTo(simulation->run().last())) {
         notes.remove(each.event, each.to); // those of the scenario may be outdated
     }
-    notes.put(recorded.annotations().upTo(course->run().last()));
-    return course;
+    notes.put(recorded.annotations().upTo(simulation->run().last()));
+    return simulation;
 }
 
 struct RecordedView final : SourceView
@@ -149,13 +149,13 @@ public:
 
     Result<SourcePtr> prepare(const Progress& progress) override
     {
-        auto course = m_view->plan ? repeatRecorded(*m_view->trace, m_view->plan, progress)
-                                   : fail(m_view->whyNoPlan);
-        if (!course) {
-            return course.error();
+        auto simulation = m_view->plan ? repeatRecorded(*m_view->trace, m_view->plan, progress)
+                                       : fail(m_view->whyNoPlan);
+        if (!simulation) {
+            return simulation.error();
         }
-        const SimulatedSource::Heritage heritage{.acts = (*course)->run().interventionsDone()};
-        return SourcePtr(std::make_unique<SimulatedSource>(std::move(*course), heritage, true));
+        const SimulatedSource::Heritage heritage{.acts = (*simulation)->run().interventionsDone()};
+        return SourcePtr(std::make_unique<SimulatedSource>(std::move(*simulation), heritage, true));
     }
 
     void describe(Snapshot& snapshot) const override

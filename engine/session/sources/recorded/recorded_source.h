@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/session/recording.h"
+#include "engine/session/runner/recording.h"
 #include "engine/session/session.h"
 
 #include <memory>

@@ -1,5 +1,5 @@
+#include "engine/session/runner/statement.h"
 #include "engine/session/sources/simulated/simulated_source.h"
-#include "engine/session/statement.h"
 
 #include <utility>
 
@@ -17,7 +17,7 @@ bool SimulatedSource::reachedText(EventId before) const
 void SimulatedSource::answer(const std::string& choice)
 {
     m_heritage.answers->insert_or_assign(*run().asked(), choice);
-    m_course->answered();
+    m_simulation->answered();
 }
 
 /// Closes a question that a replayed run asks again, if the user has already answered it.
@@ -35,14 +35,14 @@ std::optional<Question> SimulatedSource::question() const
         return std::nullopt;
     }
     const auto& line = run().plan().lines[*asked].line;
-    const auto& ask = std::get<scenario::Ask>(line.doing);
+    const auto& ask = std::get<scenario::Ask>(line.statement);
     return Question{line.place.line, ask.text, ask.choices};
 }
 
 LineResult SimulatedSource::questionResult(std::size_t line, const scenario::Ask& ask) const
 {
     using State = LineResult::State;
-    const auto& run = m_course->run();
+    const auto& run = m_simulation->run();
     const auto& state = run.lines()[line];
     LineResult result{run.plan().lines[line].line.place.line, ask.text};
     result.kind = LineResult::Kind::Ask;
@@ -79,7 +79,7 @@ std::vector<LineResult> SimulatedSource::lessons() const
 {
     using State = LineResult::State;
     std::vector<LineResult> all;
-    const auto& run = m_course->run();
+    const auto& run = m_simulation->run();
     std::map<std::size_t, std::string> failures; // by line
     for (const auto& failure : run.failures()) {
         failures.emplace(failure.line, failure.sentence());

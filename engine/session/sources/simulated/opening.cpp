@@ -1,5 +1,5 @@
 #include "engine/session/branching_session.h"
-#include "engine/session/saved_marks.h"
+#include "engine/session/saving/saved_marks.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 
 #include <algorithm>
@@ -10,7 +10,8 @@ namespace lightcone::session {
 std::unique_ptr<Session> simulatedSession(const scenario::PlanPtr& plan)
 {
     auto opening = Opening::of(
-        "main", std::make_unique<SimulatedSource>(openedCourse(plan), SimulatedSource::Heritage{}));
+        "main",
+        std::make_unique<SimulatedSource>(openedSimulation(plan), SimulatedSource::Heritage{}));
     opening.problem = plan->notice;
     opening.opensAt = readMarks(plan->scenario.text).opensAt;
     return std::make_unique<BranchingSession>(std::move(opening));
@@ -22,19 +23,19 @@ std::unique_ptr<Session> restoredSession(std::vector<RestoredBranch> branches)
     const auto finder = std::make_shared<StateFinder>();
     for (auto& branch : branches) {
         const auto& saved = branch.saved;
-        const auto& run = branch.course->run();
+        const auto& run = branch.simulation->run();
         const auto& acts = *run.interventions();
         const auto forkedAt = std::min(saved.forkedAt, run.last());
         const auto inherited = static_cast<std::size_t>(std::ranges::count_if(
             acts, [&](const auto& each) { return each.line.when->event < forkedAt; }));
         const auto answers = std::make_shared<Answers>(readMarks(saved.scenario).answers);
         if (run.asked() && answers->contains(*run.asked())) {
-            branch.course->answered();
+            branch.simulation->answered();
         }
         auto& track = opening.branches.add(
             saved.name,
             std::make_unique<SimulatedSource>(
-                std::move(branch.course),
+                std::move(branch.simulation),
                 SimulatedSource::Heritage{{}, inherited, answers, finder}),
             opening.branches.find(BranchId(static_cast<std::uint32_t>(saved.parent))), forkedAt);
         track.story = branch.ownStory ? track.id : track.story;

@@ -8,23 +8,24 @@
 
 namespace lightcone::session {
 
-SimulatedSource::SimulatedSource(std::unique_ptr<Course> course, Heritage heritage, bool recorded)
+SimulatedSource::SimulatedSource(std::unique_ptr<Simulation> simulation, Heritage heritage,
+                                 bool recorded)
     : Source(recorded                    ? recordingAbilities(true)
                  : heritage.prior.states ? whatIfAbilities
                                          : Abilities{})
-    , m_course(std::move(course))
+    , m_simulation(std::move(simulation))
     , m_heritage(std::move(heritage))
 {
 }
 
 void SimulatedSource::start(Playback& playback)
 {
-    auto* breakpoint = playback.needsPastStates(m_course->trace());
+    auto* breakpoint = playback.needsPastStates(m_simulation->trace());
     if (breakpoint == nullptr) {
         return;
     }
     // Past states are available only by replaying the run, and only for its simulated part.
-    const auto view = m_course->view();
+    const auto view = m_simulation->view();
     const auto again = view.runAt(m_heritage.prior.end);
     breakpoint->pass(m_heritage.prior.end, nullptr);
     while (again->last() < last() && again->advance({nullptr, view.trace})) {
@@ -47,7 +48,7 @@ Duration SimulatedSource::advance(Playback& playback)
             return untilWoken;
         }
         if (!stepped) {
-            return playback.sleepBefore(m_course->nextAt().value_or(limit));
+            return playback.sleepBefore(m_simulation->nextAt().value_or(limit));
         }
     }
     return {};
@@ -57,10 +58,10 @@ Duration SimulatedSource::advance(Playback& playback)
 bool SimulatedSource::step(Playback& playback, Instant limit)
 {
     using Kind = Status::Kind;
-    const auto next = m_course->nextAt();
+    const auto next = m_simulation->nextAt();
     if (!next || *next > limit) {
         if (const auto until = playback.until()) {
-            m_course->waitUntil(*until);
+            m_simulation->waitUntil(*until);
             stop(playback, Kind::Paused);
         } else if (!next) {
             stop(playback, Kind::NothingLeft);
@@ -68,7 +69,7 @@ bool SimulatedSource::step(Playback& playback, Instant limit)
         return false;
     }
     const auto before = last();
-    m_course->advance();
+    m_simulation->advance();
     if (last() == before) {
         // A line without an event can only end the scenario.
     } else if (fillsTheMemory(before, last())) {
@@ -79,7 +80,7 @@ bool SimulatedSource::step(Playback& playback, Instant limit)
     } else if (playback.goal().kind == Goal::Kind::NextText && reachedText(before)) {
         stop(playback, Kind::WaitingForReader);
     } else if (playback.goal().query) {
-        playback.judge(m_course->trace(), last(),
+        playback.judge(m_simulation->trace(), last(),
                        playback.asksStates() ? &run().cluster() : nullptr);
     } else {
         playback.countStep();
@@ -100,8 +101,8 @@ void SimulatedSource::stop(Playback& playback, Status::Kind why, std::string det
 /// Lets virtual time pass to the instant that the user sees, but not beyond the next event.
 void SimulatedSource::waitForPace(const Playback& playback)
 {
-    if (const auto next = playback.paced() ? m_course->nextAt() : std::nullopt) {
-        m_course->waitUntil(std::min(playback.limit(), *next));
+    if (const auto next = playback.paced() ? m_simulation->nextAt() : std::nullopt) {
+        m_simulation->waitUntil(std::min(playback.limit(), *next));
     }
 }
 
@@ -113,10 +114,10 @@ void SimulatedSource::act(const UserAct& act, Playback& playback)
         const auto end = std::chrono::steady_clock::now() + sliceTime;
         while (playback.running() && std::chrono::steady_clock::now() < end
                && step(playback, limit)) { }
-        m_course->waitUntil(std::min(limit, m_course->nextAt().value_or(limit)));
+        m_simulation->waitUntil(std::min(limit, m_simulation->nextAt().value_or(limit)));
     }
     const auto planned = readAct(run().plan(), act.line);
-    const auto done = planned ? m_course->intervene(*planned) : planned.error();
+    const auto done = planned ? m_simulation->intervene(*planned) : planned.error();
     if (done) {
         news().acted = true;
     } else {
@@ -131,14 +132,14 @@ std::optional<std::string> SimulatedSource::whyNotAt(const UserAct& act, EventId
         : at < m_heritage.prior.end
         ? "that part ran on real nodes; continue the live run as a "
           "simulation instead"
-        : m_course->view().runAt(std::min(at, last()))->whyNot(*planned);
+        : m_simulation->view().runAt(std::min(at, last()))->whyNot(*planned);
     return why ? std::optional("Cannot " + act.name + " there: " + *why) : std::nullopt;
 }
 
 Result<Source::Fork> SimulatedSource::fork(EventId at, const std::string& /*name*/,
                                            const std::string& parent) const
 {
-    const auto view = m_course->view();
+    const auto view = m_simulation->view();
     auto there = view.runAt(std::clamp(at, m_heritage.prior.end, last()));
     Heritage heritage{
         .prior = m_heritage.prior, .acts = there->interventionsDone(), .finder = m_heritage.finder};
@@ -149,8 +150,8 @@ Result<Source::Fork> SimulatedSource::fork(EventId at, const std::string& /*name
     }
     closeAnswered(*there, *heritage.answers);
     at = there->last();
-    auto course = std::make_unique<Course>(view, std::move(there), "branch of " + parent);
-    return Fork{std::make_unique<SimulatedSource>(std::move(course), std::move(heritage)), at};
+    auto simulation = std::make_unique<Simulation>(view, std::move(there), "branch of " + parent);
+    return Fork{std::make_unique<SimulatedSource>(std::move(simulation), std::move(heritage)), at};
 }
 
 std::size_t SimulatedSource::acts() const
@@ -160,21 +161,22 @@ std::size_t SimulatedSource::acts() const
 
 SourcePtr SimulatedSource::beforeLastAct() const
 {
-    const auto view = m_course->view();
+    const auto view = m_simulation->view();
     auto before = view.runAt((*view.interventions)[run().interventionsDone() - 1].line.when->event);
     closeAnswered(*before, *m_heritage.answers);
     return std::make_unique<SimulatedSource>(
-        std::make_unique<Course>(view, std::move(before), view.trace->about().origin), m_heritage);
+        std::make_unique<Simulation>(view, std::move(before), view.trace->about().origin),
+        m_heritage);
 }
 
 void SimulatedSource::describe(Snapshot& snapshot) const
 {
-    snapshot.finished = !m_course->nextAt();
+    snapshot.finished = !m_simulation->nextAt();
     for (const auto& verdict : run().monitor().verdicts()) {
         snapshot.checks.push_back(checkOf(verdict, last()));
     }
     snapshot.lessons = lessons();
-    snapshot.remarks = run().remarks(m_course->output());
+    snapshot.remarks = run().remarks(m_simulation->output());
     snapshot.question = question();
 }
 

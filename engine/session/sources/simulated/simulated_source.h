@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/session/course.h"
-#include "engine/session/saved_branches.h"
+#include "engine/session/runner/simulation.h"
+#include "engine/session/saving/saved_branches.h"
 #include "engine/session/sources/simulated/state_finder.h"
 #include "engine/session/sources/source.h"
 
@@ -39,8 +39,8 @@ public:
         std::shared_ptr<StateFinder> finder = std::make_shared<StateFinder>();
     };
 
-    /// recorded: the course repeats a recording, so only its forks grow.
-    SimulatedSource(std::unique_ptr<Course>, Heritage, bool recorded = false);
+    /// recorded: the simulation repeats a recording, so only its forks grow.
+    SimulatedSource(std::unique_ptr<Simulation>, Heritage, bool recorded = false);
 
     [[nodiscard]] EventId last() const override { return run().last(); }
     [[nodiscard]] Instant now() const override { return run().now(); }
@@ -64,7 +64,7 @@ public:
     void describe(Snapshot&) const override;
 
 private:
-    [[nodiscard]] const Runner& run() const { return m_course->run(); }
+    [[nodiscard]] const Runner& run() const { return m_simulation->run(); }
     bool step(Playback&, Instant limit);
     void stop(Playback&, Status::Kind why, std::string detail = {});
     void waitForPace(const Playback&);
@@ -76,7 +76,7 @@ private:
     [[nodiscard]] std::optional<Question> question() const;
     static void closeAnswered(Runner&, const Answers&);
 
-    std::unique_ptr<Course> m_course;
+    std::unique_ptr<Simulation> m_simulation;
     Heritage m_heritage;
     std::shared_ptr<const Runner> m_moment; ///< a slightly older copy of the run, for the view
     std::chrono::steady_clock::time_point m_momentAt{};

@@ -1,4 +1,4 @@
-#include "engine/session/course_states.h"
+#include "engine/session/runner/simulation_states.h"
 #include "engine/session/sources/simulated/joined_states.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 
@@ -16,7 +16,7 @@ constexpr std::size_t largeRun = std::size_t{16} << 20;
 
 struct SimulatedView final : SourceView
 {
-    CourseView course;
+    SimulationView simulation;
     PriorRun prior;
     std::shared_ptr<StateFinder> finder;
     std::shared_ptr<const Runner> moment;
@@ -24,7 +24,7 @@ struct SimulatedView final : SourceView
     [[nodiscard]] StatePtr stateAt(EventId event, const StateWorker::Stale& stale) const override
     {
         return event < prior.end ? SourceView::stateAt(event, stale)
-                                 : finder->find(course, event, stale);
+                                 : finder->find(simulation, event, stale);
     }
 
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
@@ -38,7 +38,7 @@ struct SimulatedView final : SourceView
         if (prior.states) {
             return fail("it began as a live run, which no scenario can repeat");
         }
-        return {boost::system::in_place_value, scenarioOf(*plan, course)};
+        return {boost::system::in_place_value, scenarioOf(*plan, simulation)};
     }
 
     [[nodiscard]] Result<void> save(const std::string& path,
@@ -56,7 +56,7 @@ struct SimulatedView final : SourceView
         if (!other) {
             return nullptr;
         }
-        return std::make_unique<SimulatedSource>(std::make_unique<Course>(*other),
+        return std::make_unique<SimulatedSource>(std::make_unique<Simulation>(*other),
                                                  SimulatedSource::Heritage{.finder = finder});
     }
 };
@@ -69,17 +69,17 @@ SourceViewPtr SimulatedSource::view(const Playback* playback)
     if (playback == nullptr) {
         m_moment.reset();
     } else if (!playback->running() || !m_moment
-               || (time - m_momentAt > momentTime && m_course->frameSize() < largeRun)) {
+               || (time - m_momentAt > momentTime && m_simulation->frameSize() < largeRun)) {
         m_moment = std::make_shared<const Runner>(run());
         m_momentAt = time;
     }
     auto view = std::make_shared<SimulatedView>();
-    view->course = m_course->view();
+    view->simulation = m_simulation->view();
     view->prior = m_heritage.prior;
     view->finder = m_heritage.finder;
     view->moment = m_moment;
-    view->trace = m_course->trace();
-    view->states = std::make_shared<CourseStates>(view->course);
+    view->trace = m_simulation->trace();
+    view->states = std::make_shared<SimulationStates>(view->simulation);
     if (const auto& prior = view->prior; prior.states) {
         view->states = std::make_shared<JoinedStates>(prior.states, prior.end, view->states);
     }
@@ -88,7 +88,7 @@ SourceViewPtr SimulatedSource::view(const Playback* playback)
     view->now = now();
     if (playback != nullptr && playback->paced()) {
         view->now =
-            std::max(now(), std::min(playback->limit(), m_course->nextAt().value_or(now())));
+            std::max(now(), std::min(playback->limit(), m_simulation->nextAt().value_or(now())));
     }
     view->answers = *m_heritage.answers;
     return view;

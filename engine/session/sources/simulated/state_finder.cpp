@@ -10,7 +10,8 @@ constexpr std::size_t mostKnown = 64;
 
 } // namespace
 
-StatePtr StateFinder::find(const CourseView& view, EventId event, const StateWorker::Stale& stale)
+StatePtr StateFinder::find(const SimulationView& view, EventId event,
+                           const StateWorker::Stale& stale)
 {
     if (event.value > view.events) {
         return nullptr;

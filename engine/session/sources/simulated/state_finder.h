@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/session/course.h"
+#include "engine/session/runner/simulation.h"
 #include "engine/session/state_worker.h"
 
 #include <list>
@@ -13,7 +13,7 @@ class StateFinder
 {
 public:
     /// nullptr if stale() returned true, or if the branch has no such event.
-    StatePtr find(const CourseView&, EventId, const StateWorker::Stale&);
+    StatePtr find(const SimulationView&, EventId, const StateWorker::Stale&);
 
 private:
     struct Known

@@ -199,7 +199,7 @@ checking::History historyOf(const test::History& seen)
 std::optional<std::string> linearizable(const test::History& seen)
 {
     const auto history = historyOf(seen);
-    checking::Patience patience;
+    checking::SearchLimits patience;
     patience.steps = 3'000'000;
     const auto judgement = checking::judge(history, checking::Model::Kv, patience);
     if (!judgement) {

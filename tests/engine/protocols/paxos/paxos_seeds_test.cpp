@@ -40,7 +40,7 @@ node::PayloadPtr anyProposal(Dice& dice, std::uint32_t number)
 
 /// An operator's request to one node: to campaign, or a client request, which may belong to the
 /// other mode.
-std::optional<sim::Action> anyWish(const sim::World& world, Dice& dice)
+std::optional<sim::Action> anyOwnAct(const sim::World& world, Dice& dice)
 {
     const auto& members = world.setup()->members;
     const auto clients = world.clients();
@@ -128,7 +128,7 @@ SeedPlan planOf(const Parameters& parameters)
     plan.settings.clientPatience = 1500ms;
     plan.request = parameters.mode == Mode::Multi ? anyCommand : anyProposal;
     plan.judge = parameters.mode == Mode::Multi ? judgeLog : judgeDecree;
-    plan.extraAct = anyWish;
+    plan.extraAct = anyOwnAct;
     return plan;
 }
 

@@ -196,7 +196,7 @@ Problem hasWhatWasReplaced(const Reading& read, const std::vector<Written>& writ
 Problem whyNotLinearizable(const test::History& operations)
 {
     const auto history = historyOf(operations);
-    checking::Patience patience;
+    checking::SearchLimits patience;
     patience.steps = 300'000;
     const auto judgement = checking::judge(history, checking::Model::Kv, patience);
     if (!judgement) {

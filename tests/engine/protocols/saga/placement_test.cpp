@@ -1,5 +1,5 @@
 #include "engine/scenario/plan.h"
-#include "engine/session/recording.h"
+#include "engine/session/runner/recording.h"
 
 #include <gtest/gtest.h>
 

@@ -108,7 +108,7 @@ std::optional<Outcome> decisionOn(const sim::World& world, TransactionId id)
 
 /// An operator decides for a participant in doubt, with the real decision, or sends an impossible
 /// request.
-std::optional<sim::Action> anyWish(const sim::World& world, Dice& dice)
+std::optional<sim::Action> anyOwnAct(const sim::World& world, Dice& dice)
 {
     const auto place = dice.below(world.sights().size());
     const auto& machine = machineAt(world, place);
@@ -157,7 +157,7 @@ SeedPlan planOf(Variant variant)
     plan.settings.clientPatience = 1500ms;
     plan.request = anyBusiness;
     plan.vary = vary;
-    plan.extraAct = anyWish;
+    plan.extraAct = anyOwnAct;
     plan.extraGap = 100ms;
     plan.judge = judge;
     return plan;

@@ -1,0 +1,203 @@
+#include "engine/cluster/admin/admin.h"
+
+#include <boost/json.hpp>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace lightcone::cluster {
+
+/// The connection to one node. It carries one question at a time, and is not used after a failure.
+class Admin::Line final : public Receiver, public std::enable_shared_from_this<Line>
+{
+public:
+    void dial(boost::asio::io_context& io, const AdminPlan& plan, const std::string& text)
+    {
+        const auto address = parseAddress(text);
+        if (!address) {
+            close(text.empty() ? "it has no control port" : address.error().message);
+            return;
+        }
+        m_dial = Dial::start(
+            io.get_executor(), {*address, plan.tls, {}, plan.hello, {}},
+            [this](const ConnectionPtr& connection, const Welcome& welcome) {
+                m_connection = connection;
+                m_answer.welcome = welcome;
+                return shared_from_this();
+            },
+            [this](const std::string& why, std::optional<Rejection>) { close(why); });
+    }
+
+    void ask(const ExplorerMessage& message)
+    {
+        m_question = toBody(message);
+        m_answer.body.clear();
+        m_waits = !m_closed;
+        if (m_connection) {
+            m_connection->send(FrameKind::Control, m_question);
+        }
+    }
+
+    void close(const std::string& why)
+    {
+        if (!std::exchange(m_closed, true)) {
+            m_answer.whyNot = m_waits || !m_connection ? printable(why) : "";
+            m_waits = false;
+        }
+        if (const auto connection = std::exchange(m_connection, nullptr)) {
+            connection->close(why);
+        }
+        m_dial.reset();
+    }
+
+    Result<void> onFrame(FrameKind kind, BytesView body) override
+    {
+        auto message = readNodeMessage(body);
+        if (kind != FrameKind::Control || !message || !m_connection) {
+            return fail("expected the answer of a control port");
+        }
+        if (const auto* terms = std::get_if<Terms>(&*message)) {
+            m_answer.terms = *terms;
+            m_connection->send(FrameKind::Control, m_question);
+        } else if (const auto* part = std::get_if<CheckpointPart>(&*message)) {
+            if (m_answer.body.size() + part->bytes.size() > mostCheckpointBytes) {
+                return fail("expected a state of at most 1 GiB");
+            }
+            m_answer.body += part->bytes;
+            m_waits = !part->last;
+        } else if (const auto* rejected = std::get_if<CommandRejected>(&*message)) {
+            close(rejected->why);
+        } else {
+            const auto* reply = std::get_if<TextReply>(&*message);
+            m_answer.body = reply != nullptr ? reply->text : "";
+            m_waits = false;
+        }
+        return {};
+    }
+
+    void onClosed(const std::string& why) override { close(why); }
+
+    [[nodiscard]] bool waits() const { return m_waits; }
+    [[nodiscard]] bool closed() const { return m_closed; }
+    [[nodiscard]] const AdminAnswer& answer() const { return m_answer; }
+
+private:
+    std::unique_ptr<Dial> m_dial;
+    ConnectionPtr m_connection;
+    Bytes m_question;
+    AdminAnswer m_answer;
+    bool m_waits = false;
+    bool m_closed = false;
+};
+
+Admin::Admin(AdminPlan plan)
+    : m_plan(std::move(plan))
+{
+}
+
+Admin::~Admin()
+{
+    for (const auto& [address, line] : m_lines) {
+        line->close("the operator has finished");
+    }
+    m_io.restart();
+    m_io.poll();
+}
+
+std::vector<AdminAnswer> Admin::ask(const std::vector<std::string>& addresses,
+                                    const ExplorerMessage& message, Duration patience)
+{
+    // Notices the connections that have ended since the last call.
+    m_io.restart();
+    m_io.poll();
+    for (const auto& address : std::set(addresses.begin(), addresses.end())) {
+        auto& line = m_lines[address];
+        if (!line || line->closed()) {
+            line = std::make_shared<Line>();
+            line->dial(m_io, m_plan, address);
+        }
+        line->ask(message);
+    }
+    const auto waits = [](const auto& each) { return each.second->waits(); };
+    const auto end = std::chrono::steady_clock::now() + patience;
+    m_io.restart();
+    while (std::ranges::any_of(m_lines, waits) && m_io.run_one_until(end) != 0) { }
+    std::vector<AdminAnswer> answers;
+    for (const auto& address : addresses) {
+        auto& line = *m_lines[address];
+        if (line.waits()) {
+            line.close("no answer within " + toText(patience));
+        }
+        answers.push_back(line.answer());
+    }
+    return answers;
+}
+
+/// Asks each known address that has not been asked yet.
+void Admin::askConfigurations(std::map<std::string, AdminAnswer>& byAddress)
+{
+    auto addresses = m_plan.addresses;
+    for (const auto& member : m_known.welcome.members) {
+        addresses.push_back(member.control);
+    }
+    std::erase_if(addresses, [&](const auto& each) { return byAddress.contains(each); });
+    const auto answers = ask(addresses, Inspect{1, Topic::Configuration}, m_plan.patience);
+    for (std::size_t i = 0; i < answers.size(); ++i) {
+        const auto& answer = byAddress[addresses[i]] = answers[i];
+        if (answer.whyNot.empty()
+            && answer.welcome.members.size() >= m_known.welcome.members.size()) {
+            m_known = answer;
+        }
+    }
+}
+
+Result<ClusterHealth> Admin::health()
+{
+    std::map<std::string, AdminAnswer> answers;
+    askConfigurations(answers);
+    askConfigurations(answers); // the members that the first ones have named
+    std::map<NodeId, const AdminAnswer*> byNode;
+    std::string whyNone = "no node could be reached";
+    for (const auto& [address, answer] : answers) {
+        whyNone += "; " + printable(address) + ": " + answer.whyNot;
+        if (answer.whyNot.empty()) {
+            byNode[answer.welcome.node] = &answer;
+        }
+    }
+    if (byNode.empty()) {
+        return fail(whyNone);
+    }
+    ClusterHealth health{printable(m_known.welcome.cluster), printable(m_known.welcome.protocol)};
+    for (const auto& each : m_known.welcome.members) {
+        MemberHealth member{printable(each.name), printable(each.peer), printable(each.control)};
+        if (const auto* answer = byNode[each.id]) {
+            member.software = printable(answer->welcome.software);
+            boost::system::error_code ignored;
+            const auto json = boost::json::parse(answer->body, ignored);
+            if (const auto* status = json.find_pointer("/status", ignored);
+                status != nullptr && status->is_object()) {
+                member.status = statusFrom(status->get_object());
+            }
+        } else {
+            const auto& why = answers[each.control].whyNot;
+            member.whyDown = why.empty() ? "another member answers at its address" : why;
+        }
+        health.members.push_back(std::move(member));
+    }
+    conclude(health);
+    return health;
+}
+
+std::vector<Address> Admin::peerAddresses() const
+{
+    std::vector<Address> addresses;
+    for (const auto& member : m_known.welcome.members) {
+        if (const auto address = parseAddress(member.peer); address && member.takesRequests) {
+            addresses.push_back(*address);
+        }
+    }
+    return addresses;
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,94 @@
+#include "engine/cluster/admin/health.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <tuple>
+
+namespace lightcone::cluster {
+
+namespace {
+
+/// Whether a member has been behind for `stallSeconds` without any progress.
+bool isStalled(const NodeStatus& status, std::int64_t othersBefore)
+{
+    // Some roles, such as a monitor, keep no log and stay at 0.
+    const bool follows = status.committed > 0 || status.role == "follower"
+        || status.role == "learner" || status.role == "joining";
+    return follows && status.committed == status.committedBefore && status.committed < othersBefore;
+}
+
+} // namespace
+
+void conclude(ClusterHealth& health)
+{
+    if (health.members.empty()) {
+        return;
+    }
+    // A deposed leader may not know it yet, so the newest term decides.
+    const auto& best = *std::ranges::max_element(health.members, {}, [](const MemberHealth& each) {
+        return std::tuple(each.status.leads, each.status.termNumber, each.status.committed);
+    });
+    health.leader = best.status.leads ? best.name : "";
+    std::int64_t committed = -1;
+    std::int64_t committedBefore = -1;
+    bool allReport = true;
+    for (auto& member : health.members) {
+        committed = std::max(committed, member.status.committed);
+        committedBefore = std::max(committedBefore, member.status.committedBefore);
+        allReport = allReport && (!member.whyDown.empty() || member.status.upSeconds >= 0);
+        member.removed = std::ranges::any_of(health.members, [&](const MemberHealth& other) {
+            return std::ranges::count(other.status.removed, member.name) != 0;
+        });
+        member.votes = !member.removed
+            && (best.status.voters.empty()
+                || std::ranges::count(best.status.voters, member.name) != 0);
+    }
+    // Leaderless strategies commit no log, and Paxos needs no leader for a single value.
+    const bool isSingle = std::ranges::any_of(
+        health.members, [](const MemberHealth& each) { return each.status.role == "proposer"; });
+    if (health.leader.empty() && allReport && !isSingle
+        && (committed > 0 || !best.status.voters.empty())) {
+        health.problems.emplace_back("no member leads");
+    }
+    for (auto& member : health.members) {
+        const auto& status = member.status;
+        member.lag =
+            status.committed > 0 || !status.voters.empty() ? committed - status.committed : -1;
+        if (member.votes && !member.whyDown.empty()) {
+            health.problems.push_back(member.name + " is not reached: " + member.whyDown);
+        }
+        // An election takes less than a second.
+        if (!health.leader.empty() && member.votes && status.roleSeconds >= 2
+            && (status.role == "candidate" || status.role == "preCandidate")) {
+            health.problems.push_back(member.name + " does not hear the leader " + health.leader);
+        } else if (member.votes && isStalled(status, committedBefore)) {
+            health.problems.push_back(
+                fmt::format("{} has stayed at entry {} of {} for at least {} s", member.name,
+                            status.committed, committed, stallSeconds));
+        }
+        if (member.whyDown.empty() && status.upSeconds < 0) {
+            health.problems.push_back(member.name + " answers, but its build reports no status");
+        }
+        for (const auto& alarm : status.alarms) {
+            health.problems.push_back(member.name + ": " + alarm);
+        }
+        for (const auto& name : status.unreached) {
+            if (const auto* other = health.member(name);
+                other != nullptr && other->whyDown.empty()) {
+                health.problems.push_back(member.name + " has no connection to " + name);
+            }
+        }
+    }
+}
+
+std::string ageText(std::int64_t seconds)
+{
+    for (const auto& [size, unit] : {std::pair(86400, "d"), {3600, "h"}, {60, "min"}}) {
+        if (seconds / size >= 2) {
+            return fmt::format("{} {}", seconds / size, unit);
+        }
+    }
+    return seconds < 0 ? "-" : fmt::format("{} s", seconds);
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,47 @@
+#pragma once
+
+#include "engine/cluster/host/status.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace lightcone::cluster {
+
+struct MemberHealth
+{
+    std::string name{};
+    std::string peer{};
+    std::string control{};
+    std::string whyDown{}; ///< empty: it answered
+    std::string software{};
+    NodeStatus status{}; ///< empty for release 0.1.0, which reports none
+    std::int64_t lag = -1; ///< committed entries behind the newest member; -1: not known
+    bool votes = true; ///< false for a spare, and for a member that is still joining
+    bool removed = false;
+};
+
+/// What the members of a cluster say about themselves at one moment.
+struct ClusterHealth
+{
+    std::string cluster{};
+    std::string protocol{};
+    std::vector<MemberHealth> members{};
+    std::string leader{}; ///< empty: no member that answered leads
+    std::vector<std::string> problems{}; ///< one sentence each; none: the cluster is healthy
+
+    [[nodiscard]] const MemberHealth* member(const std::string& name) const
+    {
+        const auto found = std::ranges::find(members, name, &MemberHealth::name);
+        return found == members.end() ? nullptr : &*found;
+    }
+};
+
+/// Derives the leader, each member's lag and vote, and the problems from the members' answers.
+void conclude(ClusterHealth&);
+
+/// "12 s", "3 min", "5 h", "40 d"; "-" if not known.
+std::string ageText(std::int64_t seconds);
+
+} // namespace lightcone::cluster

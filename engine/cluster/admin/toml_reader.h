@@ -1,0 +1,85 @@
+#pragma once
+
+#include "engine/core/error.h"
+
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+/// Reads TOML strictly: the caller asks for each key by name, an unknown key is an error, and every
+/// error has file, line and column.
+namespace lightcone::cluster {
+
+class TomlTable;
+
+/// A value and its position in the file.
+template <class T>
+struct Placed
+{
+    T value{};
+    std::size_t line = 0;
+    std::size_t column = 0;
+};
+
+class TomlFile
+{
+public:
+    static Result<TomlFile> read(const std::string& path);
+    static Result<TomlFile> parse(std::string_view text, const std::string& path);
+
+    [[nodiscard]] TomlTable root() const;
+
+    /// Resolves a path in the file, relative to the file's folder. `~/` is the user's home folder.
+    [[nodiscard]] std::string pathOf(const std::string& relative) const;
+
+private:
+    friend class TomlTable;
+    struct Inside;
+    std::shared_ptr<const Inside> m_inside;
+};
+
+/// One table of a file. Call finish() at the end: it reports keys that were never asked for.
+class TomlTable
+{
+public:
+    Result<std::optional<Placed<std::string>>> text(std::string_view key);
+    Result<std::optional<Placed<bool>>> flag(std::string_view key);
+
+    /// Any single value, as the text that a person would write: 3, 0.5, true or a string.
+    Result<std::optional<Placed<std::string>>> word(std::string_view key);
+
+    /// [key]; an empty table if it is missing.
+    Result<TomlTable> table(std::string_view key);
+
+    /// [[key]]
+    Result<std::vector<TomlTable>> tables(std::string_view key);
+
+    /// All keys, for tables whose keys are data.
+    [[nodiscard]] std::vector<std::string> keys() const;
+
+    /// Fails on the first key that was never asked for.
+    [[nodiscard]] Result<void> finish() const;
+
+    /// An error at a value, or at the table when there is none.
+    template <class T>
+    [[nodiscard]] Error wrong(const Placed<T>& at, std::string message) const
+    {
+        return errorAt(at.line, at.column, std::move(message));
+    }
+    [[nodiscard]] Error wrong(std::string message) const;
+
+private:
+    friend class TomlFile;
+    struct Inside;
+
+    [[nodiscard]] Error errorAt(std::size_t line, std::size_t column, std::string message) const;
+
+    std::shared_ptr<Inside> m_inside;
+};
+
+} // namespace lightcone::cluster

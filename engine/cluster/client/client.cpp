@@ -1,0 +1,609 @@
+#include "engine/cluster/client/client.h"
+
+#include "engine/cluster/clocks.h"
+#include "engine/cluster/random_seed.h"
+#include "engine/cluster/transport/first_contact.h"
+#include "engine/core/check.h"
+#include "engine/describe/described.h"
+
+#include <boost/asio/post.hpp>
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <list>
+#include <utility>
+
+namespace lightcone::cluster {
+
+/// The state shared with pending callbacks, which may outlive the ClusterClient.
+class ClusterClient::Inside final : public std::enable_shared_from_this<Inside>
+{
+public:
+    Inside(boost::asio::any_io_executor executor, ClientPlan plan)
+        : m_executor(std::move(executor))
+        , m_plan(std::move(plan))
+        , m_dice(randomSeed())
+        , m_timer(m_executor)
+    {
+    }
+
+    void open(OnOpen onOpen)
+    {
+        check(!m_onOpen && !m_protocol, "a cluster is opened once");
+        m_onOpen = std::move(onOpen);
+        std::vector<Dial::Plan> plans;
+        for (const auto& address : m_plan.addresses) {
+            plans.push_back(dialPlan(address));
+        }
+        const auto contact = std::make_shared<FirstContact>(
+            m_executor, plans,
+            [this](const ConnectionPtr& connection, const Welcome& welcome) {
+                return onWelcome(connection, welcome);
+            },
+            [this](const Error& error) { opened(error); });
+        m_opening = contact;
+        contact->start(m_plan.settings.patience);
+    }
+
+    void close()
+    {
+        m_over = true;
+        m_timer.cancel();
+        m_opening.reset();
+        m_onOpen = nullptr;
+        for (auto& [id, server] : m_servers) {
+            server.dial.reset();
+            server.redialing.reset();
+            if (const auto connection = std::exchange(server.connection, nullptr)) {
+                connection->close("the client has finished");
+            }
+        }
+        for (auto& waiting : m_waiting) {
+            waiting.clear();
+        }
+    }
+
+    [[nodiscard]] const Welcome& welcome() const { return m_welcome; }
+    [[nodiscard]] const node::Protocol& protocol() const
+    {
+        check(m_protocol != nullptr, "a cluster that was opened");
+        return *m_protocol;
+    }
+    [[nodiscard]] const std::vector<NodeId>& servers() const { return m_order; }
+    [[nodiscard]] std::size_t clients() const { return m_clients.size(); }
+    [[nodiscard]] std::uint64_t silences() const { return m_silences; }
+
+    std::size_t addClient()
+    {
+        check(m_protocol != nullptr, "a cluster that was opened");
+        auto id = randomClient(m_dice);
+        while (m_places.find(id) != m_places.end()) {
+            id = randomClient(m_dice);
+        }
+        m_places[id] = m_clients.size();
+        m_clients.emplace_back(id, m_order, m_plan.settings, *m_protocol);
+        m_waiting.emplace_back();
+        return m_clients.size() - 1;
+    }
+
+    RequestId submit(std::size_t client, node::PayloadPtr body, OnAnswered onAnswered, NodeId only)
+    {
+        auto effects = spareEffects();
+        const auto request =
+            m_clients[client].submit(steadyNow(), std::move(body), only, {}, effects);
+        m_waiting[client].push_back({request, std::move(onAnswered), 0});
+        perform(client, std::move(effects));
+        return request;
+    }
+
+private:
+    /// The connection to one node, and the requests that wait for it.
+    struct Server
+    {
+        MemberAddress member{};
+        Address address{};
+        ConnectionPtr connection{};
+        std::unique_ptr<Dial> dial{};
+        std::vector<node::Client::Transmit> pending{}; ///< requests to send once connected
+        Redial redial{};
+        Instant notBefore{}; ///< do not dial before
+        std::unique_ptr<boost::asio::steady_timer> redialing{};
+    };
+
+    struct Waiting
+    {
+        RequestId request;
+        OnAnswered onAnswered;
+        std::uint32_t tries = 0;
+    };
+
+    class ReplyReceiver final : public Receiver
+    {
+    public:
+        ReplyReceiver(std::weak_ptr<Inside> inside, NodeId server)
+            : m_inside(std::move(inside))
+            , m_server(server)
+        {
+        }
+        Result<void> onFrame(FrameKind kind, BytesView body) override
+        {
+            const auto inside = m_inside.lock();
+            if (!inside || inside->m_over) {
+                return {};
+            }
+            if (kind == FrameKind::Roster) {
+                const auto roster = readRoster(body);
+                if (!roster) {
+                    return roster.error();
+                }
+                inside->meet(roster->added);
+                return {};
+            }
+            if (kind != FrameKind::Reply) {
+                return fail(fmt::format("a client expects replies, not a frame of kind {}",
+                                        static_cast<int>(kind)));
+            }
+            return inside->onReply(m_server, body);
+        }
+        void onClosed(const std::string&) override
+        {
+            if (const auto inside = m_inside.lock(); inside && !inside->m_over) {
+                inside->onClosed(m_server);
+            }
+        }
+
+    private:
+        std::weak_ptr<Inside> m_inside;
+        NodeId m_server;
+    };
+
+    [[nodiscard]] Dial::Plan dialPlan(const Address& address) const
+    {
+        Dial::Plan plan;
+        plan.address = address;
+        plan.tls = m_plan.tls;
+        plan.hello.purpose = Purpose::Client;
+        plan.hello.software = m_plan.software;
+        plan.hello.cluster = m_plan.cluster;
+        plan.hello.belongs.clusterId = m_plan.clusterId;
+        plan.hello.protocol = m_plan.protocol;
+        plan.settings = m_plan.transport;
+        return plan;
+    }
+
+    // Finding the cluster
+
+    ReceiverPtr onWelcome(const ConnectionPtr& connection, const Welcome& welcome)
+    {
+        m_welcome = welcome;
+        if (auto known = learn(); !known) {
+            // Posted, because the callback may destroy this object.
+            boost::asio::post(m_executor, [self = weak_from_this(), error = known.error()] {
+                if (const auto inside = self.lock(); inside && !inside->m_over) {
+                    inside->opened(error);
+                }
+            });
+            return nullptr;
+        }
+        auto& server = m_servers[welcome.node];
+        server.connection = connection;
+        boost::asio::post(m_executor, [self = weak_from_this()] {
+            if (const auto inside = self.lock(); inside && !inside->m_over) {
+                inside->opened({});
+            }
+        });
+        return std::make_shared<ReplyReceiver>(weak_from_this(), welcome.node);
+    }
+
+    /// Reads the members and the protocol from the Welcome.
+    Result<void> learn()
+    {
+        const auto* protocol =
+            m_plan.findProtocol ? m_plan.findProtocol(m_welcome.protocol) : nullptr;
+        if (protocol == nullptr) {
+            return fail("the cluster runs '" + m_welcome.protocol
+                        + "', a protocol that this build does not know");
+        }
+        if (m_welcome.shapes != exchangedShapes(protocol->card())
+            && m_welcome.belongs.exchanged != messageShapes(protocol->card())) {
+            return fail("the cluster runs an incompatible build of " + m_welcome.protocol + " ("
+                        + m_welcome.software + "), which has other requests");
+        }
+        for (const auto& member : m_welcome.members) {
+            if (!member.takesRequests) {
+                continue;
+            }
+            const auto address = parseAddress(member.peer);
+            if (!address) {
+                return fail("the cluster gives an invalid address for " + member.name + ": "
+                            + address.error().message);
+            }
+            addServer(member, *address);
+        }
+        if (m_order.empty()) {
+            return fail("no member of the cluster takes requests");
+        }
+        // Among equal nodes, ask the quickest first. Nodes in tiers may give different answers, so
+        // there the first address keeps its place.
+        auto first = std::ranges::find_if(
+            m_order, [&](NodeId id) { return m_servers[id].address == m_plan.addresses.front(); });
+        if (first == m_order.end() || protocol->card().layout == node::Layout::Ring) {
+            first = std::ranges::find(m_order, m_welcome.node);
+        }
+        if (first != m_order.end()) {
+            std::rotate(m_order.begin(), first, m_order.end());
+        }
+        m_protocol = protocol;
+        return {};
+    }
+
+    void addServer(const MemberAddress& member, const Address& address)
+    {
+        auto& server = m_servers[member.id];
+        server.member = member;
+        server.address = address;
+        server.redial = Redial(m_plan.redial);
+        m_order.push_back(member.id);
+    }
+
+    void opened(const Result<void>& result)
+    {
+        if (const auto onOpen = std::exchange(m_onOpen, nullptr)) {
+            onOpen(result);
+        }
+    }
+
+    // Talking to one node
+
+    void transmit(const node::Client::Transmit& what)
+    {
+        auto& server = m_servers[what.to];
+        if (server.connection) {
+            send(server, what);
+            return;
+        }
+        if (!server.dial && steadyNow() < server.notBefore) {
+            unreachable(what.to, what.request);
+            return;
+        }
+        server.pending.push_back(what);
+        if (!server.dial) {
+            dial(what.to);
+        }
+    }
+
+    void send(Server& server, const node::Client::Transmit& what)
+    {
+        m_head.clear();
+        m_body.clear();
+        append(RequestHeader{what.request}, m_head);
+        what.body->encode(m_body);
+        // When the queue is full, the request is dropped and its time-out follows: the node cannot
+        // keep up.
+        server.connection->send(FrameKind::Request, m_head, m_body);
+    }
+
+    void dial(NodeId id)
+    {
+        auto& server = m_servers[id];
+        auto plan = dialPlan(server.address);
+        plan.hello.cluster = m_welcome.cluster;
+        if (!m_welcome.belongs.clusterId.empty()) {
+            plan.hello.belongs.clusterId = m_welcome.belongs.clusterId;
+        }
+        plan.hello.protocol = m_welcome.protocol;
+        plan.hello.shapes = m_welcome.shapes;
+        plan.hello.belongs.exchanged = messageShapes(m_protocol->card());
+        plan.hello.to = id;
+        plan.name = m_plan.tls ? server.member.name : "";
+        server.dial = Dial::start(
+            m_executor, std::move(plan),
+            [self = weak_from_this(), id](const ConnectionPtr& connection,
+                                          const Welcome& welcome) -> ReceiverPtr {
+                const auto inside = self.lock();
+                if (!inside || inside->m_over) {
+                    return nullptr;
+                }
+                inside->meet(welcome.members);
+                inside->m_servers[id].connection = connection;
+                boost::asio::post(inside->m_executor, [self, id] {
+                    if (const auto still = self.lock(); still && !still->m_over) {
+                        still->connected(id);
+                    }
+                });
+                return std::make_shared<ReplyReceiver>(self, id);
+            },
+            [self = weak_from_this(), id](const std::string&,
+                                          const std::optional<Rejection>& rejected) {
+                if (const auto inside = self.lock(); inside && !inside->m_over) {
+                    inside->notConnected(id, rejected.has_value());
+                }
+            });
+    }
+
+    void connected(NodeId id)
+    {
+        auto& server = m_servers[id];
+        server.dial.reset();
+        server.redial.succeeded();
+        const auto pending = std::exchange(server.pending, {});
+        for (const auto& each : pending) {
+            if (server.connection && isCurrent(each.request)) {
+                send(server, each);
+            }
+        }
+    }
+
+    void notConnected(NodeId id, bool wasRejected)
+    {
+        auto& server = m_servers[id];
+        server.dial.reset();
+        server.notBefore = steadyNow() + server.redial.failed(m_dice, wasRejected);
+        for (const auto& each : std::exchange(server.pending, {})) {
+            unreachable(id, each.request);
+        }
+    }
+
+    void onClosed(NodeId id)
+    {
+        m_servers[id].connection = nullptr;
+        for (std::size_t place = 0; place < m_clients.size(); ++place) {
+            if (const auto request = m_clients[place].current()) {
+                unreachable(id, *request);
+            }
+        }
+    }
+
+    void unreachable(NodeId id, RequestId request)
+    {
+        const auto place = m_places.find(request.client);
+        auto effects = spareEffects();
+        m_clients[place->second].onUnreachable(steadyNow(), id, request, effects);
+        perform(place->second, std::move(effects));
+    }
+
+    [[nodiscard]] bool isCurrent(RequestId request) const
+    {
+        return m_clients[m_places.at(request.client)].current() == request;
+    }
+
+    Result<void> onReply(NodeId from, BytesView frame)
+    {
+        const auto reply = readReply(frame);
+        if (!reply) {
+            return reply.error();
+        }
+        const auto& header = reply->header;
+        const auto place = m_places.find(header.request.client);
+        if (place == m_places.end()) {
+            return fail("the reply is for an unknown client");
+        }
+        if (m_clients[place->second].current() != header.request) {
+            return {}; // a reply to an earlier attempt
+        }
+        const auto body = bodyOf(header.answer, reply->rest);
+        if (!body) {
+            return body.error();
+        }
+        auto effects = spareEffects();
+        m_clients[place->second].onReply(steadyNow(), from, header.request, header.answer, *body,
+                                         effects);
+        perform(place->second, std::move(effects));
+        return {};
+    }
+
+    /// Adds the members that have joined since this client connected.
+    void meet(const std::vector<MemberAddress>& members)
+    {
+        for (const auto& member : members) {
+            const auto address = parseAddress(member.peer);
+            if (!address || !member.takesRequests || m_servers.contains(member.id)) {
+                continue;
+            }
+            addServer(member, *address);
+            for (auto& client : m_clients) {
+                client.addServer(member.id);
+            }
+        }
+    }
+
+    [[nodiscard]] Result<node::PayloadPtr> bodyOf(node::Answer answer, BytesView bytes) const
+    {
+        switch (answer) {
+        case node::Answer::Done:
+            return m_protocol->payload(node::PayloadRole::Reply, bytes);
+        case node::Answer::Redirected:
+            return typed<node::Redirect>(bytes);
+        case node::Answer::Refused:
+            return typed<node::Refusal>(bytes);
+        case node::Answer::Unknown:
+            break;
+        }
+        return fail("expected done, refused or redirected in a reply, found unknown");
+    }
+
+    template <class T>
+    static Result<node::PayloadPtr> typed(BytesView bytes)
+    {
+        auto value = describe::fromBytes<T>(bytes);
+        return value ? Result<node::PayloadPtr>(node::makePayload(std::move(*value)))
+                     : value.error();
+    }
+
+    // Operations of the clients
+
+    /// An empty list whose memory was used before. Callbacks submit while effects are performed,
+    /// so several lists can be in use.
+    node::Client::Effects spareEffects()
+    {
+        if (m_spareEffects.empty()) {
+            return {};
+        }
+        auto effects = std::move(m_spareEffects.back());
+        m_spareEffects.pop_back();
+        return effects;
+    }
+
+    void perform(std::size_t place, node::Client::Effects effects)
+    {
+        for (const auto& effect : effects) {
+            if (m_over) {
+                return;
+            }
+            std::visit([&](const auto& what) { carryOut(place, what); }, effect);
+        }
+        effects.clear();
+        m_spareEffects.push_back(std::move(effects));
+        if (!m_over) {
+            wakeFor(m_clients[place]);
+        }
+    }
+
+    void carryOut(std::size_t /*place*/, const node::Client::Begin&) { }
+
+    void carryOut(std::size_t place, const node::Client::Transmit& what)
+    {
+        auto& open = m_waiting[place];
+        if (const auto waiting = std::ranges::find(open, what.request, &Waiting::request);
+            waiting != open.end()) {
+            ++waiting->tries;
+        }
+        transmit(what);
+    }
+
+    void carryOut(std::size_t /*place*/, const node::Client::TimedOut&) { ++m_silences; }
+
+    void carryOut(std::size_t place, const node::Client::Finish& what)
+    {
+        auto& open = m_waiting[place];
+        const auto waiting = std::ranges::find(open, what.request, &Waiting::request);
+        if (waiting == open.end()) {
+            return;
+        }
+        const auto told = std::move(*waiting);
+        open.erase(waiting);
+        const auto* refusal = node::payloadIf<node::Refusal>(what.body.get());
+        const bool mayBeExecuted = refusal != nullptr
+            && (refusal->reason.starts_with(largeAnswerRefusal)
+                || (told.tries > 1 && refusal->reason.starts_with(diskFullRefusal)));
+        if (told.onAnswered) {
+            told.onAnswered({what.request, mayBeExecuted ? node::Answer::Unknown : what.answer,
+                             what.by, what.body, told.tries});
+        }
+    }
+
+    void wakeFor(const node::Client& client)
+    {
+        const auto due = client.due();
+        if (due && (!m_timerAt || *due < *m_timerAt)) {
+            wakeAt(*due);
+        }
+    }
+
+    void wakeAt(Instant due)
+    {
+        m_timerAt = due;
+        m_timer.expires_after(std::max(due - steadyNow(), Duration::zero()));
+        m_timer.async_wait([self = weak_from_this()](const boost::system::error_code& cancelled) {
+            if (const auto inside = self.lock(); inside && !cancelled && !inside->m_over) {
+                inside->onTimer();
+            }
+        });
+    }
+
+    void onTimer()
+    {
+        m_timerAt.reset();
+        const auto now = steadyNow();
+        std::optional<Instant> next;
+        for (std::size_t place = 0; place < m_clients.size() && !m_over; ++place) {
+            if (const auto due = m_clients[place].due(); due && *due <= now) {
+                auto effects = spareEffects();
+                m_clients[place].onDue(now, effects);
+                perform(place, std::move(effects));
+            }
+            if (m_over) {
+                return;
+            }
+            if (const auto due = m_clients[place].due(); due && (!next || *due < *next)) {
+                next = due;
+            }
+        }
+        if (next && (!m_timerAt || *next < *m_timerAt)) {
+            wakeAt(*next);
+        }
+    }
+
+    boost::asio::any_io_executor m_executor;
+    ClientPlan m_plan;
+    Dice m_dice;
+    boost::asio::steady_timer m_timer;
+    std::optional<Instant> m_timerAt;
+    OnOpen m_onOpen;
+    std::shared_ptr<FirstContact> m_opening;
+    Welcome m_welcome;
+    const node::Protocol* m_protocol = nullptr;
+    std::map<NodeId, Server> m_servers;
+    std::vector<NodeId> m_order;
+    std::vector<node::Client> m_clients;
+    std::unordered_map<NodeId, std::size_t> m_places;
+    std::vector<std::list<Waiting>> m_waiting; ///< for each client, oldest first
+    std::vector<node::Client::Effects> m_spareEffects;
+    Bytes m_head;
+    Bytes m_body;
+    std::uint64_t m_silences = 0;
+    bool m_over = false;
+};
+
+ClusterClient::ClusterClient(boost::asio::any_io_executor executor, ClientPlan plan)
+    : m_inside(std::make_shared<Inside>(std::move(executor), std::move(plan)))
+{
+}
+
+ClusterClient::~ClusterClient()
+{
+    m_inside->close();
+}
+
+void ClusterClient::open(OnOpen onOpen)
+{
+    m_inside->open(std::move(onOpen));
+}
+
+const Welcome& ClusterClient::welcome() const
+{
+    return m_inside->welcome();
+}
+
+const node::Protocol& ClusterClient::protocol() const
+{
+    return m_inside->protocol();
+}
+
+const std::vector<NodeId>& ClusterClient::servers() const
+{
+    return m_inside->servers();
+}
+
+std::size_t ClusterClient::addClient()
+{
+    return m_inside->addClient();
+}
+
+std::size_t ClusterClient::clients() const
+{
+    return m_inside->clients();
+}
+
+RequestId ClusterClient::submit(std::size_t client, node::PayloadPtr body, OnAnswered onAnswered,
+                                NodeId only)
+{
+    return m_inside->submit(client, std::move(body), std::move(onAnswered), only);
+}
+
+std::uint64_t ClusterClient::silences() const
+{
+    return m_inside->silences();
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,262 @@
+#pragma once
+
+#include "engine/cluster/host/armed_timers.h"
+#include "engine/cluster/host/faults.h"
+#include "engine/cluster/host/input_log.h"
+#include "engine/cluster/host/role_watch.h"
+#include "engine/cluster/log.h"
+#include "engine/cluster/storage/committer.h"
+#include "engine/cluster/transport/turn.h"
+#include "engine/cluster/wire/fault.h"
+#include "engine/cluster/wire/hybrid_clock.h"
+#include "engine/cluster/wire/messages.h"
+#include "engine/core/error.h"
+#include "engine/node/node.h"
+#include "engine/node/protocol.h"
+
+#include <boost/asio/any_io_executor.hpp>
+#include <boost/asio/steady_timer.hpp>
+
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+namespace lightcone::cluster {
+
+/// Sends a node's messages to its peers.
+class MessageSender
+{
+public:
+    MessageSender() = default;
+    MessageSender(const MessageSender&) = delete;
+    MessageSender& operator=(const MessageSender&) = delete;
+    virtual ~MessageSender() = default;
+
+    /// Returns false when the peer is not connected or its queue is full. The message is then lost.
+    virtual bool send(NodeId to, const MessageHeader&, const node::PayloadPtr&) = 0;
+};
+
+/// Receives the answer to a request.
+class Requester
+{
+public:
+    Requester() = default;
+    Requester(const Requester&) = delete;
+    Requester& operator=(const Requester&) = delete;
+    virtual ~Requester() = default;
+
+    virtual void onAnswer(RequestId, node::Answer, const node::PayloadPtr& body) = 0;
+};
+
+/// Encodes an answer into the empty `out`. An answer that is too large for a frame becomes a
+/// refusal. Returns Refused in that case, and otherwise the given kind.
+node::Answer encodeAnswer(node::Answer, const node::Payload& body, Bytes& out);
+
+struct HostPlan
+{
+    const node::Protocol* protocol = nullptr;
+    node::SetupPtr setup{};
+    NodeId self{};
+    std::uint64_t seed = 0; ///< the seed of the node's dice for this boot
+    InputLogLimits feed{};
+    Duration quickCommit = cluster::quickCommit; ///< see Committer
+};
+
+/// Runs one node of a protocol on this machine: timers, messages of peers, requests of clients,
+/// writes to a disk. It keeps the durability rule, records all inputs in the input log and injects
+/// faults. Runs on the executor's single thread.
+class Host
+{
+public:
+    Host(const boost::asio::any_io_executor&, HostPlan, std::unique_ptr<Storage>, MessageSender&,
+         Log);
+    Host(const Host&) = delete;
+    Host& operator=(const Host&) = delete;
+    ~Host();
+
+    /// Called at most once, when the disk has failed. No message leaves afterwards.
+    std::function<void(const Error&)> onFailed;
+
+    /// Called when an operator crashes the node. The process ends.
+    std::function<void()> onCrash;
+
+    /// Called when messages and requests are accepted again after a pause.
+    std::function<void()> onResumed;
+
+    /// Called when alarm() has changed.
+    std::function<void()> onAlarm;
+
+    /// Boots the node from its disk.
+    void start();
+
+    /// Records the last entry of the input log and stops the node.
+    void stop(const std::string& why);
+
+    /// Whether the node is paused. Then deliver() and ask() must not be called.
+    [[nodiscard]] bool paused() const { return m_paused; }
+
+    /// A message arrived. The error: it is not a message of this protocol.
+    Result<void> deliver(NodeId from, std::uint64_t incarnation, const MessageHeader&,
+                         BytesView body);
+
+    /// A client sent a request. The error: it is not a request of this protocol.
+    Result<void> ask(RequestId, BytesView body, const std::shared_ptr<Requester>&);
+
+    /// The same, but also allowed while the node is paused: the request then waits.
+    Result<void> askAnytime(RequestId, BytesView body,
+                            std::function<void(node::Answer, Bytes body)> answered);
+
+    /// The connection to a peer opened or closed.
+    void contact(NodeId peer, bool up, const std::string& why);
+
+    Result<void> injectFault(const Fault&, const std::string& by, const std::string& line);
+
+    [[nodiscard]] const InputLog& feed() const { return m_feed; }
+    [[nodiscard]] const node::Node& node() const { return *m_node; } ///< after start()
+    [[nodiscard]] std::uint64_t incarnation() const { return m_feed.incarnation(); }
+    HybridTime tick();
+
+    /// What the peers must know about this node's disk.
+    [[nodiscard]] PeerReport report() const;
+
+    /// Requests are refused while any member's disk is full, because that member would have to
+    /// store them too.
+    void setPeerReport(NodeId peer, const PeerReport&);
+
+    /// Continues with the same state in a cluster that has more members.
+    Result<void> grow(node::SetupPtr);
+
+    struct Counters
+    {
+        std::int64_t requests = 0;
+        std::int64_t refused = 0; ///< because of a full disk
+        std::int64_t messages = 0; ///< received
+        std::int64_t commits = 0;
+    };
+    [[nodiscard]] const Counters& counters() const { return m_counters; }
+    [[nodiscard]] const RoleWatch& roles() const { return m_roles; }
+
+    /// Why the disk needs an operator; empty if it does not.
+    [[nodiscard]] const std::string& alarm() const { return m_alarm; }
+
+private:
+    struct Outgoing
+    {
+        std::uint64_t barrier = 0; ///< this write must be durable first
+        MessageHeader header{};
+        NodeId to{}; ///< the receiver of a message; none: this is a reply
+        node::PayloadPtr payload{};
+        RequestId request{};
+        node::Answer answer = node::Answer::Done;
+    };
+
+    /// A message that a fault delays or holds.
+    struct Detained
+    {
+        Outgoing outgoing;
+        std::uint32_t heldBy = 0;
+    };
+
+    struct Parked
+    {
+        RequestId request;
+        node::PayloadPtr body;
+    };
+
+    struct ToSelf
+    {
+        MessageHeader header;
+        node::PayloadPtr body;
+    };
+
+    [[nodiscard]] NodeSnapshot standing() const;
+    std::uint64_t append(Input, HybridTime);
+    template <class Handler>
+    void step(Input, HybridTime, Handler);
+    void perform(std::uint64_t step);
+    void say(Outgoing, node::Leaves);
+    void leave(Outgoing);
+    void transmit(const Outgoing&);
+    void answer(const Outgoing&);
+    void dropped(const Outgoing&, trace::DropReason);
+    void detain(Outgoing, const faults::Fate&);
+    void deliver(const MessageName&, HybridTime sent, const node::Payload&, Bytes encoded);
+    void deliverToSelf(const MessageHeader&, const node::PayloadPtr&);
+    void release(const std::vector<std::uint32_t>& rules);
+    void onSynced(std::uint64_t upTo);
+    void onDiskFailed(const Error&);
+    void flushOutbox();
+    void request(RequestId, const node::PayloadPtr&);
+    void request(RequestId, const node::PayloadPtr& body, Bytes encoded);
+    [[nodiscard]] std::string whyRefused(const node::Payload& request, std::size_t bytes) const;
+    void wakeAt();
+    void onWake();
+    void resume();
+    void forgetAskers();
+    void hintIfLeader(NodeId lost);
+
+    using Tell = std::function<void()>;
+    Result<void> apply(const faults::Crash&, const Tell&);
+    Result<void> apply(const faults::Pause&, const Tell&);
+    Result<void> apply(const faults::Resume&, const Tell&);
+    Result<void> apply(const faults::SetClock&, const Tell&);
+    Result<void> apply(const faults::SetDisk&, const Tell&);
+
+    /// A fault on links has no effect until the next message is sent.
+    template <class OnLinks>
+    Result<void> apply(const OnLinks& what, const Tell& tell)
+    {
+        const auto removedRules = m_faults.apply(what);
+        if (!removedRules) {
+            return removedRules.error();
+        }
+        tell();
+        release(*removedRules);
+        return {};
+    }
+    [[nodiscard]] Result<void> here(NodeId) const;
+
+    HostPlan m_plan;
+    std::shared_ptr<Turn> m_turn;
+    MessageSender* m_outlet;
+    Log m_log;
+    HybridClock m_clock;
+    SkewedClock m_local;
+    Dice m_dice;
+    Faults m_faults;
+    std::unique_ptr<node::Node> m_node;
+    RoleWatch m_roles;
+    Counters m_counters;
+    std::map<NodeId, PeerReport> m_fullPeers;
+    std::string m_alarm;
+    std::unique_ptr<Committer> m_committer;
+    InputLog m_feed;
+    node::Effects m_effects;
+    ArmedTimers m_alarms;
+    std::deque<NodeSnapshot::Waiting> m_unsynced;
+    std::deque<Outgoing> m_outbox;
+    std::multimap<Instant, Outgoing> m_delayed;
+    std::map<NodeId, Instant> m_lastArrival; ///< of delayed messages: a link keeps their order
+    std::vector<Detained> m_held;
+    std::unordered_map<NodeId, std::weak_ptr<Requester>> m_askers;
+    std::size_t m_askersChecked = 0;
+    std::map<RequestId, std::function<void(node::Answer, Bytes)>> m_answered;
+    std::deque<RequestId> m_asked; ///< the keys of m_answered, oldest first; some may be gone
+                                   ///< already
+    std::deque<Parked> m_parked;
+    std::deque<ToSelf> m_toSelf; ///< messages to itself that wait while it is paused
+    boost::asio::steady_timer m_timer;
+    std::optional<Instant> m_timerAt;
+    std::uint64_t m_syncedWhilePaused = 0;
+    bool m_paused = false;
+    bool m_over = false;
+    std::shared_ptr<Host*> m_self; ///< for late callbacks: empty when the host is gone
+};
+
+} // namespace lightcone::cluster

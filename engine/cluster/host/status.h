@@ -1,0 +1,60 @@
+#pragma once
+
+#include <boost/describe.hpp>
+#include <boost/json/value.hpp>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace lightcone::cluster {
+
+/// The health reports a member that is behind and commits nothing for this long.
+constexpr std::int64_t stallSeconds = 5;
+
+/// The status that a node reports on its control port and in its metrics. Numbers are -1 where they
+/// do not apply or are not known.
+struct NodeStatus
+{
+    std::string role{};
+    bool leads = false;
+    std::int64_t roleSeconds = -1; ///< how long it has had that role
+    std::string term{}; ///< or ballot, or epoch
+    std::int64_t termNumber = -1;
+    std::int64_t committed = -1; ///< an index of the replicated log
+    std::int64_t committedBefore = -1; ///< that index `stallSeconds` ago
+    std::int64_t applied = -1;
+    std::vector<std::string> voters{}; ///< empty if the protocol has fixed members
+    std::vector<std::string> removed{};
+    std::vector<std::string> unreached{}; ///< the peers that it has no connection to
+    std::int64_t dataBytes = -1;
+    std::int64_t freeBytes = -1;
+    bool diskFull = false;
+    std::int64_t certificateExpires = -1; ///< seconds since the Unix epoch
+    std::vector<std::string> alarms{}; ///< one sentence each
+    std::int64_t upSeconds = -1;
+    // Since the node's start:
+    std::int64_t leaderChanges = -1;
+    std::int64_t requests = -1;
+    std::int64_t refused = -1; ///< because of a full disk, or their size
+    std::int64_t messages = -1;
+    std::int64_t commits = -1;
+};
+BOOST_DESCRIBE_STRUCT(NodeStatus, (),
+                      (role, leads, roleSeconds, term, termNumber, committed, committedBefore,
+                       applied, voters, removed, unreached, dataBytes, freeBytes, diskFull,
+                       certificateExpires, alarms, upSeconds, leaderChanges, requests, refused,
+                       messages, commits))
+
+boost::json::object statusJson(const NodeStatus&);
+
+/// Accepts any input, so that builds can differ. Unknown keys and wrong types are ignored.
+NodeStatus statusFrom(const boost::json::object&);
+
+/// The status in Prometheus' text format, version 0.0.4.
+std::string metricsText(const NodeStatus&, const std::string& software);
+
+/// Replaces control characters, so that a text from another machine is safe on a terminal.
+std::string printable(std::string text);
+
+} // namespace lightcone::cluster

@@ -1,0 +1,44 @@
+#pragma once
+
+#include <functional>
+#include <span>
+#include <string>
+#include <string_view>
+
+namespace lightcone::cluster {
+
+enum class LogLevel : unsigned char { Debug, Info, Warning, Error };
+
+struct LogField
+{
+    std::string_view key;
+    std::string value;
+};
+
+/// `what` names the event in a few fixed words; `fields` are its details.
+using LogSink =
+    std::function<void(LogLevel, std::string_view what, std::span<const LogField> fields)>;
+
+/// Passes entries to a sink, if there is one.
+class Log
+{
+public:
+    Log() = default;
+    explicit Log(LogSink sink)
+        : m_sink(std::move(sink))
+    {
+    }
+
+    void operator()(LogLevel level, std::string_view what,
+                    std::initializer_list<LogField> fields = {}) const
+    {
+        if (m_sink) {
+            m_sink(level, what, std::span<const LogField>(fields.begin(), fields.size()));
+        }
+    }
+
+private:
+    LogSink m_sink;
+};
+
+} // namespace lightcone::cluster

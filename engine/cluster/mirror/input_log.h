@@ -1,0 +1,58 @@
+#pragma once
+
+#include "engine/cluster/mirror/input.h"
+#include "engine/core/bytes.h"
+#include "engine/core/error.h"
+
+#include <cstdint>
+#include <cstdio>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <vector>
+
+namespace lightcone::mirror {
+
+/// All inputs of a live run, in order. Older ones are kept in an unnamed temporary file, so that
+/// hours of watching do not fill the memory; without such a file they stay in memory. One thread
+/// appends; any thread reads.
+class InputLog
+{
+public:
+    InputLog();
+    InputLog(const InputLog&) = delete;
+    InputLog& operator=(const InputLog&) = delete;
+    ~InputLog();
+
+    void append(const Input&);
+    [[nodiscard]] std::uint64_t size() const;
+
+    /// Visits the inputs from index `from`, until the visitor returns false or there are no more.
+    void forEach(std::uint64_t from, const std::function<bool(const Input&)>& visit) const;
+
+    /// Bytes that are in memory.
+    [[nodiscard]] std::size_t memory() const;
+
+    static constexpr std::uint64_t blockSize = 256;
+
+private:
+    struct Block
+    {
+        std::shared_ptr<const Bytes> bytes{}; ///< nullptr: it is in the file
+        long offset = 0;
+        std::size_t size = 0;
+    };
+
+    [[nodiscard]] std::shared_ptr<const Bytes> load(const Block&) const;
+    void seal();
+
+    mutable std::mutex m_mutex;
+    std::vector<Block> m_blocks; ///< full blocks
+    Bytes m_open;
+    std::uint64_t m_count = 0;
+    std::size_t m_sealed = 0; ///< bytes of full blocks in memory
+    std::FILE* m_file = nullptr;
+    long m_end = 0;
+};
+
+} // namespace lightcone::mirror

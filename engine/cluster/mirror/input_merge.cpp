@@ -1,0 +1,377 @@
+#include "engine/cluster/mirror/input_merge.h"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+namespace lightcone::mirror {
+
+namespace {
+
+constexpr cluster::HybridTime endOfTime{std::numeric_limits<std::int64_t>::max(), 0};
+
+/// Corrected times that are closer than this do not change the order of hybrid times.
+constexpr Duration clearlyEarlier = std::chrono::milliseconds(100);
+
+} // namespace
+
+InputMerge::InputMerge(const std::vector<NodeId>& members, Duration now, MergeSettings settings)
+    : m_settings(settings)
+    , m_created(now)
+{
+    for (const auto member : members) {
+        NodeLog log;
+        log.node = member;
+        log.lastHeard = now;
+        m_logs.push_back(std::move(log));
+    }
+}
+
+InputMerge::NodeLog* InputMerge::find(NodeId node)
+{
+    const auto found = std::ranges::find(m_logs, node, &NodeLog::node);
+    return found == m_logs.end() ? nullptr : &*found;
+}
+
+void InputMerge::push(NodeLog& log, const cluster::HybridTime& time, Duration now,
+                      decltype(Input::what) what)
+{
+    log.known = std::max(log.known, time);
+    log.lastHeard = now;
+    log.items.push_back({time, now, !log.live, std::move(what), NodeClock::Reading(time)});
+    ++m_waiting;
+}
+
+void InputMerge::joined(NodeId node, cluster::Checkpoint checkpoint, Duration now)
+{
+    if (auto* log = find(node)) {
+        const auto time = checkpoint.time;
+        log->clock = {};
+        log->incarnation = checkpoint.incarnation;
+        push(*log, time, now, NodeJoined{std::move(checkpoint)});
+    }
+}
+
+void InputMerge::told(NodeId node, std::vector<cluster::Entry> entries, Duration now)
+{
+    if (auto* log = find(node)) {
+        for (auto& entry : entries) {
+            const auto time = entry.time;
+            log->newest = log->clock.read(entry);
+            push(*log, time, now, InputRecorded{std::move(entry)});
+            log->items.back().reading = log->newest;
+        }
+    }
+}
+
+void InputMerge::missed(NodeId node, std::string why, Duration now)
+{
+    if (auto* log = find(node)) {
+        push(*log, log->known, now, InputsLost{std::move(why)});
+    }
+}
+
+void InputMerge::watermark(NodeId node, const cluster::Watermark& mark, Duration now,
+                           std::optional<Duration> offset)
+{
+    auto* log = find(node);
+    if (log == nullptr) {
+        return;
+    }
+    log->known = std::max(log->known, mark.time);
+    log->lastHeard = now;
+    log->live = true; // a node sends a watermark when it has sent all its entries
+    log->offset = offset ? offset : log->offset;
+    log->awaited = std::max(log->awaited, log->incarnation);
+    log->ahead = offset.value_or(log->ahead);
+    const auto time = std::max(believable(mark.time.physical), log->newest.corrected());
+    log->hybridAhead = log->ahead + Duration(time - believable(mark.wall));
+    m_fastest = *log->hybridAhead;
+    for (const auto& each : m_logs) {
+        m_fastest = std::max(m_fastest, each.hybridAhead.value_or(m_fastest));
+    }
+    // A node that no message has reached knows nothing of faster clocks.
+    if (m_fastest - *log->hybridAhead < leastClockError) {
+        m_clock.watermark(node, {time, 0}, now);
+    } else {
+        m_clock.forget(node);
+    }
+}
+
+void InputMerge::touch(NodeId node, Duration now)
+{
+    if (auto* log = find(node)) {
+        log->lastHeard = now;
+    }
+}
+
+void InputMerge::opened(NodeId node, Duration now)
+{
+    if (auto* log = find(node)) {
+        log->expected = false;
+        log->open = true;
+        log->live = false;
+        log->lastHeard = now;
+        if (std::exchange(log->lost, false)) {
+            push(*log, log->known, now, ReachabilityChanged{true, {}});
+        }
+    }
+}
+
+void InputMerge::closed(NodeId node, std::string why, Duration now)
+{
+    if (auto* log = find(node)) {
+        m_clock.forget(node);
+        log->expected = false;
+        log->hybridAhead.reset();
+        log->open = false;
+        if (!std::exchange(log->lost, true)) {
+            push(*log, log->known, now, ReachabilityChanged{false, std::move(why)});
+        }
+    }
+}
+
+void InputMerge::gone(NodeId node, std::string why, Duration now)
+{
+    if (auto* log = find(node)) {
+        push(*log, log->known, now, ProcessEnded{std::move(why)});
+    }
+}
+
+void InputMerge::add(UserActed acted)
+{
+    m_own.emplace_back(std::move(acted));
+}
+
+void InputMerge::add(RequestTimedOut gaveUp)
+{
+    m_own.emplace_back(gaveUp);
+}
+
+/// All inputs up to this time have arrived from all nodes that it waits for.
+cluster::HybridTime InputMerge::horizon(Duration now) const
+{
+    auto horizon = endOfTime;
+    for (const auto& log : m_logs) {
+        if ((log.open || log.expected) && now - log.lastHeard <= m_settings.silence) {
+            horizon = std::min(horizon, log.known);
+        }
+    }
+    return horizon;
+}
+
+/// Whether the item is the arrival of a message whose sending is not yet known.
+bool InputMerge::waits(const Item& item, const World& world, Duration now) const
+{
+    const auto* message = messageOf(item);
+    if (message == nullptr || now - std::max(item.came, m_heldUntil) > m_settings.hold
+        || world.needNotWait(*message)) {
+        return false;
+    }
+    // An ended process reports nothing more.
+    const auto sender = std::ranges::find(m_logs, message->from, &NodeLog::node);
+    return sender == m_logs.end() || sender->items.empty() || !sender->items.front().placed
+        || message->incarnation > world.incarnation(message->from);
+}
+
+const cluster::MessageName* InputMerge::messageOf(const Item& item)
+{
+    const auto* happened = std::get_if<InputRecorded>(&item.what);
+    const auto* delivered = happened != nullptr
+        ? std::get_if<cluster::MessageDelivered>(&happened->entry.what)
+        : nullptr;
+    return delivered != nullptr ? &delivered->message : nullptr;
+}
+
+/// The first input needs the later ones of all nodes, which tell how wrong the clocks are.
+bool InputMerge::mayBegin(Duration now)
+{
+    m_begun = m_begun
+        || std::ranges::all_of(m_logs,
+                               [&](const NodeLog& log) {
+                                   return log.live || !(log.open || log.expected)
+                                       || now - log.lastHeard > m_settings.silence;
+                               })
+        || now - m_created > m_settings.catchUp;
+    return m_begun;
+}
+
+/// A killed process has not reported its last steps, so only their receivers know of its last
+/// messages. Moves the end of the process behind them. Returns false while more may be reported.
+bool InputMerge::placeEnd(NodeLog& log, const World& world, Duration now)
+{
+    if (log.items.empty()) {
+        return true;
+    }
+    auto& end = log.items.front();
+    if (!std::holds_alternative<ProcessEnded>(end.what) || end.placed
+        || world.life(log.node) == trace::Life::Crashed) {
+        return true;
+    }
+    if (now - end.came < m_settings.lastMessages) {
+        return false;
+    }
+    for (const auto& other : m_logs) {
+        for (const auto& item : other.items) {
+            const auto* message = messageOf(item);
+            if (&other != &log && message != nullptr && message->from == log.node
+                && message->incarnation == world.incarnation(log.node)
+                && !world.needNotWait(*message)) {
+                end.time = std::max(end.time, {item.time.physical, item.time.logical + 1});
+            }
+        }
+    }
+    end.placed = true;
+    return true;
+}
+
+/// Peers can find a restarted node before the explorer does. Its messages then wait for its boot.
+bool InputMerge::awaitsRestart(const Item& item, Duration now)
+{
+    const auto* message = messageOf(item);
+    auto* sender = message != nullptr ? find(message->from) : nullptr;
+    if (sender == nullptr || sender->awaited == 0 || message->incarnation <= sender->awaited) {
+        return false;
+    }
+    if (now - item.came > m_settings.catchUp) {
+        sender->awaited = message->incarnation;
+    }
+    return message->incarnation > sender->awaited;
+}
+
+std::int64_t InputMerge::timeOfNext(const NodeLog& log) const
+{
+    const auto& item = log.items.front();
+    const bool measured = item.past && log.hybridAhead;
+    const auto behind = measured ? m_fastest - log.ahead : Duration{};
+    // A checkpoint has no monotonic time, so the entry after it stands in.
+    if (std::holds_alternative<NodeJoined>(item.what) && item.time.physical != 0
+        && log.items.size() > 1) {
+        const auto& next = log.items[1];
+        const auto time = next.reading.corrected(behind);
+        if (time != next.time.physical) {
+            return time;
+        }
+    }
+    return item.reading.corrected(behind);
+}
+
+/// Before its first contact, a node with a slow clock has the earliest hybrid times, even if it
+/// started last. Inputs of other nodes go first if they are earlier and do not depend on it.
+InputMerge::NodeLog& InputMerge::earliestByClock(NodeLog& byHybridTime, const World& world)
+{
+    auto* best = &byHybridTime;
+    auto earliest = timeOfNext(byHybridTime) - clearlyEarlier.count();
+    if (earliest < byHybridTime.items.front().time.physical) {
+        return byHybridTime;
+    }
+    for (auto& log : m_logs) {
+        if (log.items.empty() || !log.items.front().past) {
+            continue;
+        }
+        const auto* message = messageOf(log.items.front());
+        const bool free =
+            message == nullptr || (world.follows(message->from) && world.needNotWait(*message));
+        if (const auto time = timeOfNext(log); free && time < earliest) {
+            earliest = time;
+            best = &log;
+            byHybridTime.yielded = true;
+        }
+    }
+    return *best;
+}
+
+/// Whether the item brings a state that was not repeated here.
+bool InputMerge::isArrival(const Item& item)
+{
+    const auto* happened = std::get_if<InputRecorded>(&item.what);
+    return std::holds_alternative<NodeJoined>(item.what)
+        || (happened != nullptr && std::holds_alternative<cluster::Booted>(happened->entry.what));
+}
+
+std::vector<NodeId> InputMerge::untoldAt(const cluster::HybridTime& time) const
+{
+    std::vector<NodeId> untold;
+    for (const auto& log : m_logs) {
+        if (log.known < time || (!log.items.empty() && log.items.front().time < time)) {
+            untold.push_back(log.node);
+        }
+    }
+    return untold;
+}
+
+std::optional<Input> InputMerge::next(const World& world, Duration now)
+{
+    Input input;
+    if (!m_own.empty()) {
+        input.at = m_clock.now(now);
+        input.what = std::move(m_own.front());
+        m_own.pop_front();
+        return input;
+    }
+    for (auto& log : m_logs) {
+        log.live = log.live && now - log.lastHeard <= m_settings.silence;
+    }
+    if (!mayBegin(now)
+        || !std::ranges::all_of(m_logs, [&](NodeLog& log) { return placeEnd(log, world, now); })) {
+        m_heldUntil = now;
+        return std::nullopt;
+    }
+    const auto end = horizon(now);
+    NodeLog* best = nullptr;
+    for (auto& log : m_logs) {
+        if (log.items.empty()) {
+            continue;
+        }
+        const auto& item = log.items.front();
+        if (awaitsRestart(item, now)) {
+            m_heldUntil = now;
+            return std::nullopt;
+        }
+        const bool due =
+            item.time <= end || now - std::max(item.came, m_heldUntil) > m_settings.hold;
+        const bool earlier = best == nullptr || item.time < best->items.front().time;
+        if (due && earlier && !waits(item, world, now)) {
+            best = &log;
+        }
+    }
+    if (best == nullptr) {
+        return std::nullopt;
+    }
+    return pop(earliestByClock(*best, world));
+}
+
+Input InputMerge::pop(NodeLog& log)
+{
+    const auto time = timeOfNext(log);
+    auto item = std::move(log.items.front());
+    log.items.pop_front();
+    --m_waiting;
+    Input input;
+    input.node = log.node;
+    input.at = m_clock.at({time, 0}, item.came, item.past);
+    if (time != 0 && !std::exchange(m_dated, true)) {
+        input.began = believable(
+            time - (std::chrono::abs(m_fastest) < leastClockError ? 0 : m_fastest.count()));
+    }
+    if (m_dated) {
+        input.offset = std::exchange(log.offset, std::nullopt);
+    }
+    // An entry that let others go first was not reported late.
+    auto* happened = std::get_if<InputRecorded>(&item.what);
+    if (happened != nullptr && time != item.time.physical
+        && Duration(m_latest.physical - time) < clearlyEarlier && log.yielded) {
+        happened->entry.time = std::max(item.time, m_latest);
+    } else {
+        log.yielded = false;
+    }
+    m_latest = std::max(m_latest, item.time);
+    input.past = item.past;
+    if (isArrival(item)) {
+        input.untold = untoldAt(item.time);
+    }
+    input.what = std::move(item.what);
+    return input;
+}
+
+} // namespace lightcone::mirror

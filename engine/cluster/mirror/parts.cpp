@@ -1,0 +1,194 @@
+#include "engine/cluster/mirror/world.h"
+
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::mirror {
+
+using trace::Event;
+using trace::Kind;
+using trace::Life;
+
+World World::withoutPast() const
+{
+    auto world = *this;
+    const auto passed = m_now.time_since_epoch();
+    world.m_last = {};
+    world.m_now = {};
+    world.m_copied.clear();
+    world.m_acts.clear();
+    // The first input brings these back, with their events.
+    world.m_began.reset();
+    world.m_faults.clear();
+    world.m_operations.clear();
+    world.m_network = World(m_plan).m_network;
+    for (auto& member : world.m_members) {
+        member.anchor = member.lastStep = member.act = {};
+        member.toldOffset = {};
+        for (auto& alarm : member.alarms) {
+            alarm = {alarm.id, {}, alarm.armed - passed, alarm.due - passed};
+        }
+    }
+    return world;
+}
+
+Input World::partBegins() const
+{
+    PartBegan part;
+    part.faults = m_faults;
+    for (const auto& [id, operation] : m_operations) {
+        if (operation.body) {
+            part.requests.push_back({id, operation.at, {}});
+            operation.body->encode(part.requests.back().body);
+        }
+    }
+    return {.at = inputTime(), .what = std::move(part), .began = m_began};
+}
+
+Input World::image() const
+{
+    auto input = partBegins();
+    for (const auto& member : m_members) {
+        std::get<PartBegan>(input.what)
+            .members.push_back({member.id, member.life,
+                                member.known ? std::optional(checkpointOf(member)) : std::nullopt,
+                                member.offset, member.ahead.first, member.ahead.second,
+                                member.aheadSynced, member.doubted});
+    }
+    return input;
+}
+
+cluster::Checkpoint World::checkpointOf(const Member& member) const
+{
+    cluster::Checkpoint checkpoint;
+    checkpoint.incarnation = member.incarnation;
+    checkpoint.entry = member.entry;
+    if (member.node) {
+        member.node->encode(checkpoint.state);
+    }
+    member.disk->encode(checkpoint.disk);
+    checkpoint.dice = cluster::stateOf(member.dice);
+    for (const auto& [timer, left] : timersOf(member.id)) {
+        checkpoint.alarms.push_back({timer.kind, timer.about, left});
+    }
+    checkpoint.synced = member.synced;
+    for (auto number = member.synced; const auto& writing : member.writing) {
+        auto& write = checkpoint.unsynced.emplace_back();
+        write.sync = ++number == member.forced ? node::Sync::Forced : node::Sync::Lazy;
+        writing.record->encode(write.record);
+    }
+    return checkpoint;
+}
+
+void World::take(const PartBegan& part, trace::Sink* sink)
+{
+    const auto first =
+        note({}, {},
+             fmt::format("this is a later part of a run: its first {} are not included",
+                         toText(m_origin)),
+             sink);
+    repeatVerdicts(first, sink);
+    for (const auto& image : part.members) {
+        restore(image, sink);
+    }
+    for (auto& member : m_members) {
+        introduce(member, sink);
+    }
+    for (const auto& line : part.faults) {
+        consequences(line, note({}, first, "before this part: " + line, sink), sink);
+    }
+    for (auto& each : m_flights) {
+        auto& flight = each.second;
+        flight.sent = m_now;
+        flight.send = record(sink, [&] {
+            Event event{find(each.first.from)->anchor, m_now, each.first.from, flight.to,
+                        Kind::Send};
+            event.tag = flight.payload->tag();
+            event.payload = flight.payload;
+            return event;
+        });
+    }
+    for (const auto& request : part.requests) {
+        const auto body =
+            m_plan->protocol->payload(node::PayloadRole::Request, BytesView(request.body));
+        if (!body || !isClient(request.id.client) || find(request.at) == nullptr) {
+            continue;
+        }
+        const auto begun = record(sink, [&] {
+            Event event{{}, m_now, request.id.client, request.at, Kind::Request};
+            event.tag = (*body)->tag();
+            event.request = request.id;
+            event.payload = *body;
+            return event;
+        });
+        m_operations[request.id] = {begun, {}, request.at, *body};
+    }
+}
+
+/// An invariant that was broken, or is not judged, stays so.
+void World::repeatVerdicts(EventId cause, trace::Sink* sink)
+{
+    for (std::size_t place = 0; place < m_monitor.verdicts().size(); ++place) {
+        const auto& verdict = m_monitor.verdicts()[place];
+        const bool broken = bool(verdict.brokenBy);
+        if (!broken && verdict.notJudged.empty()) {
+            continue;
+        }
+        const auto told = record(sink, [&] {
+            Event event{cause, m_now, {}, {}, broken ? Kind::Violation : Kind::Note};
+            event.detail = broken ? 0 : trace::notJudged;
+            event.tag = static_cast<std::uint16_t>(place);
+            event.payload = node::makePayload(
+                node::Text{broken ? "before this part: " + verdict.how : verdict.notJudged});
+            return event;
+        });
+        m_monitor.recorded(place, told);
+    }
+}
+
+void World::restore(const MemberImage& image, trace::Sink* sink)
+{
+    auto* member = find(image.node);
+    if (member == nullptr) {
+        return;
+    }
+    suspend(*member, "ran before this part of the run", sink);
+    if (image.checkpoint) {
+        if (const auto done = restore(*member, *image.checkpoint); !done) {
+            lose(*member, done.error().message, sink);
+        }
+    }
+    member->life = image.life;
+    member->offset = image.offset;
+    member->ahead = {image.aheadIncarnation, image.aheadEntry};
+    member->aheadSynced = image.aheadSynced;
+    member->doubted = image.doubted;
+    m_sights[placeOf(image.node)].up =
+        member->node && (image.life == Life::Up || image.life == Life::Paused);
+}
+
+/// Records the event that stands for the node's past.
+void World::introduce(Member& member, trace::Sink* sink)
+{
+    if (member.life == Life::NotStarted) {
+        return;
+    }
+    tellClock(member, sink);
+    const auto anchor = note(member.id, {}, "ran before this part of the run", sink);
+    member.anchor = member.lastStep = anchor;
+    for (auto& alarm : member.alarms) {
+        alarm.cause = anchor;
+    }
+    for (auto& writing : member.writing) {
+        writing.event = anchor;
+    }
+    for (auto& outgoing : member.outbox) {
+        outgoing.cause = anchor;
+    }
+    if (member.life != Life::Up) {
+        const auto kind = member.life == Life::Paused ? Kind::Pause : Kind::Crash;
+        record(sink, [&] { return Event{anchor, m_now, member.id, {}, kind}; });
+    }
+}
+
+} // namespace lightcone::mirror

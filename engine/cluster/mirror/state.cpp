@@ -1,0 +1,98 @@
+#include "engine/cluster/mirror/world.h"
+#include "engine/core/check.h"
+#include "engine/sim/lines.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+
+/// The described state of a live cluster, for views.
+namespace lightcone::mirror {
+
+using trace::ClusterState;
+using trace::Life;
+using trace::NodeState;
+
+sim::DiskCondition World::diskConditionOf(NodeId id) const
+{
+    const auto* member = find(id);
+    return member != nullptr ? member->diskCondition : sim::DiskCondition{};
+}
+
+NodeState World::conditionOf(NodeId id) const
+{
+    NodeState state{id};
+    const auto* member = find(id);
+    if (member == nullptr) {
+        state.life = Life::Up; // a client
+        return state;
+    }
+    state.life = member->life;
+    const auto& names = m_plan->protocol->card().timers;
+    for (const auto& armed : member->alarms) {
+        const auto kind = armed.id.kind;
+        auto name = kind < names.size() ? names[kind] : std::to_string(kind);
+        state.timers.push_back(
+            {std::move(name), armed.id.about, armed.armed, armed.due, armed.cause});
+    }
+    state.lastStep = member->lastStep;
+    state.unsyncedWrites = member->writing.size();
+    state.clockOffset = member->offset + member->clock.offset;
+    state.clockRate = member->clock.rate;
+    state.disk = sim::toText(member->diskCondition);
+    return state;
+}
+
+describe::ShapePtr World::encodeState(NodeId id, Bytes& out) const
+{
+    const auto* member = find(id);
+    if (member == nullptr || !member->node) {
+        return nullptr;
+    }
+    member->node->encode(out);
+    return m_plan->protocol->card().state;
+}
+
+ClusterState World::state() const
+{
+    ClusterState state;
+    state.event = m_last;
+    state.now = m_now;
+    for (const auto& member : m_members) {
+        auto& node = state.nodes.emplace_back(conditionOf(member.id));
+        if (member.node) {
+            node.state = member.node->describe();
+        }
+    }
+    std::set<NodeId> clients;
+    for (const auto& [request, operation] : m_operations) {
+        clients.insert(request.client);
+    }
+    for (const auto client : clients) {
+        state.nodes.push_back(conditionOf(client));
+    }
+    for (const auto& [name, flight] : m_flights) {
+        // The arrival is not known yet; a view finds it in the trace later.
+        state.flights.push_back({flight.send,
+                                 name.from,
+                                 flight.to,
+                                 trace::Channel::Message,
+                                 flight.payload,
+                                 {},
+                                 flight.sent,
+                                 flight.sent + std::chrono::milliseconds(1),
+                                 false});
+    }
+    std::ranges::sort(state.flights, {},
+                      [](const auto& each) { return std::tie(each.due, each.message); });
+    state.links = m_network.links();
+    const auto names = m_plan->about.names();
+    for (const auto& active : m_network.rules()) {
+        state.rules.push_back(sim::toLine(active.rule, names));
+    }
+    return state;
+}
+
+} // namespace lightcone::mirror

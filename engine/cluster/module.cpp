@@ -1,0 +1,22 @@
+#include "engine/cluster/module.h"
+
+#include "engine/cluster/recorder/flight_file.h"
+
+extern "C" const void* lightconeModule()
+{
+    namespace session = lightcone::session;
+    static constexpr lightcone::cluster::Module module{
+        session::readConnectPlan,    session::wrongAddress,
+        session::needsPassphrase,    session::connect,
+        session::isOtherBuild,       session::monitorCluster,
+        lightcone::cluster::ageText, session::startLocalCluster,
+        session::flightEntries,      session::acknowledge,
+        session::removeFlightEntry};
+    return &module;
+}
+
+extern "C" const void* lightconeFileReader()
+{
+    static constexpr lightcone::session::FileReader reader{lightcone::session::openFlight};
+    return &reader;
+}

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "engine/cluster/recorder/flight_entries.h"
+#include "engine/cluster/source/cluster_monitor.h"
+#include "engine/cluster/source/connect.h"
+#include "engine/cluster/source/local_cluster.h"
+
+namespace lightcone::cluster {
+
+/// The functions for real nodes, for a program that loads them with modules::load().
+struct Module
+{
+    static constexpr const char* name = "cluster";
+
+    decltype(&session::readConnectPlan) readConnectPlan;
+    decltype(&session::wrongAddress) wrongAddress;
+    decltype(&session::needsPassphrase) needsPassphrase;
+    decltype(&session::connect) connect;
+    decltype(&session::isOtherBuild) isOtherBuild;
+    decltype(&session::monitorCluster) monitorCluster;
+    decltype(&cluster::ageText) ageText;
+    decltype(&session::startLocalCluster) startLocalCluster;
+    decltype(&session::flightEntries) flightEntries;
+    decltype(&session::acknowledge) acknowledge;
+    decltype(&session::removeFlightEntry) removeFlightEntry;
+};
+
+} // namespace lightcone::cluster

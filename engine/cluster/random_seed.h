@@ -1,0 +1,28 @@
+#pragma once
+
+#include "engine/core/dice.h"
+#include "engine/core/ids.h"
+#include "engine/trace/drawn_clients.h"
+
+#include <cstdint>
+#include <limits>
+#include <random>
+
+namespace lightcone::cluster {
+
+/// A seed from the machine's random device, for real nodes and their clients.
+inline std::uint64_t randomSeed()
+{
+    std::random_device device;
+    return (std::uint64_t{device()} << 32) | device();
+}
+
+/// A random client id, so that clients of different programs do not share one.
+inline NodeId randomClient(Dice& dice)
+{
+    constexpr auto least = firstClient + trace::mostPlannedClients + 1;
+    return NodeId(
+        static_cast<std::uint32_t>(dice.between(least, std::numeric_limits<std::uint32_t>::max())));
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,59 @@
+#pragma once
+
+#include "engine/cluster/mirror/world.h"
+#include "engine/cluster/storage/filesystem.h"
+#include "engine/core/progress.h"
+#include "engine/session/runner/recording.h"
+
+#include <filesystem>
+#include <future>
+#include <memory>
+#include <string>
+
+namespace lightcone::session {
+
+/// The name of a part of a flight recording, counted from 1: "000012.flight".
+std::string flightPartName(std::uint64_t number);
+
+/// Writes one part of a flight recording: the cluster at its beginning, then the inputs. Another
+/// thread makes their events and states, which are written one flush later.
+class FlightFile
+{
+public:
+    /// continues: no input is missing between the previous part and this one.
+    static Result<FlightFile> create(cluster::Filesystem&, const std::filesystem::path&,
+                                     const mirror::World&, bool continues);
+
+    void append(const mirror::Input&);
+
+    /// Hands the new inputs to the system. From then on they survive the end of this process.
+    Result<void> flush();
+
+    /// Writes the remaining inputs, events and states.
+    Result<void> finish();
+
+    [[nodiscard]] std::size_t waitingBytes() const { return m_waiting.size(); }
+    [[nodiscard]] std::uint64_t headBytes() const { return m_head; }
+    [[nodiscard]] std::uint64_t inputBytes() const { return m_inputs; }
+
+private:
+    class Transcriber;
+
+    Result<void> write(BytesView);
+    void transcribe(Bytes inputs);
+
+    std::unique_ptr<cluster::File> m_file;
+    Bytes m_waiting;
+    std::uint64_t m_head = 0;
+    std::uint64_t m_inputs = 0;
+    std::uint64_t m_size = 0;
+    std::shared_ptr<Transcriber> m_transcriber;
+    std::future<Bytes> m_transcribed;
+};
+
+/// Opens a part, up to its first damage. If this build takes the same steps, the part before it is
+/// included, because the last part may be very short. A part of release 0.2 has only inputs: it
+/// opens up to the first step that this build takes differently.
+Result<Recording> openFlight(const std::filesystem::path&, const Progress& = {});
+
+} // namespace lightcone::session

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "engine/cluster/recorder/flight_entries.h"
+#include "engine/cluster/recorder/flight_file.h"
+#include "engine/session/live_watch.h"
+
+#include <optional>
+
+namespace lightcone::session {
+
+/// Writes a live run to a folder of its own, part after part. After an error it tries
+/// again with a new part. For one thread.
+class FlightRecorder
+{
+public:
+    FlightRecorder(WatchSettings, const std::string& cluster,
+                   cluster::Filesystem& = cluster::posixFilesystem());
+    FlightRecorder(const FlightRecorder&) = delete;
+    FlightRecorder& operator=(const FlightRecorder&) = delete;
+    ~FlightRecorder();
+
+    /// Call this before the world takes the input. events: of the whole run so far.
+    void record(const mirror::Input&, const mirror::World&, std::uint64_t events);
+    void flush();
+
+    /// Empty if nothing is recorded.
+    [[nodiscard]] const std::filesystem::path& folder() const { return m_folder; }
+
+    /// Why inputs are not recorded at present; empty if they are.
+    [[nodiscard]] const std::string& problem() const { return m_problem; }
+
+private:
+    Result<void> beginPart(const mirror::World&);
+    void finishPart();
+    Result<void> claimFolder();
+    void failed(const Error&);
+    void removeOldest() const;
+
+    WatchSettings m_settings;
+    cluster::Filesystem* m_files;
+    std::filesystem::path m_folder;
+    std::unique_ptr<cluster::DirectoryLock> m_lock;
+    std::optional<FlightFile> m_part;
+    std::uint64_t m_parts = 0;
+    std::uint64_t m_partBegan = 0; ///< the number of events before this part
+    Instant m_now{};
+    Instant m_nextTry{};
+    std::string m_problem;
+};
+
+} // namespace lightcone::session

@@ -1,0 +1,149 @@
+#include "engine/cluster/released.h"
+
+#include "engine/cluster/wire/messages.h"
+#include "engine/describe/text.h"
+#include "engine/node/parameters.h"
+
+#include <algorithm>
+#include <string_view>
+
+namespace lightcone::cluster {
+
+namespace {
+
+/// A protocol in release 0.2. New parameters and new values of enums come after those that it had.
+struct ReleasedProtocol
+{
+    std::string_view id;
+    std::uint32_t behaviour;
+    std::size_t parameters;
+};
+constexpr ReleasedProtocol releasedProtocols[] = {
+    {"load_balancer", 1, 43},
+    {"partitioning", 4, 21},
+    {"paxos", 7, 24},
+    {"raft", 6, 17},
+    {"replication", 6, 27},
+    {"saga", 1, 11},
+    {"two_phase_commit", 3, 15},
+};
+
+/// A change of a protocol's steps since release 0.2. Each raise of Card::behaviour has a row.
+struct StepChange
+{
+    std::string_view id;
+    std::uint32_t behaviour; ///< after the change
+    std::string_view when; ///< the settings under which steps differ; empty: any
+    std::string_view restoredBy; ///< the settings that take the old steps; empty: none do
+};
+constexpr StepChange stepChanges[] = {
+    {"load_balancer", 2, "", "keepsTurns=false forgiveEvery=0s"},
+    {"paxos", 8, "reads=lease", ""},
+    {"raft", 7, "readMode=lease", "mistake=leaseGuardsOnlyHigherTerms"},
+    {"replication", 7, "", "fallBack=true dropAfter=0s"},
+};
+
+const ReleasedProtocol* releasedOf(const node::Card& card)
+{
+    const auto* found = std::ranges::find(releasedProtocols, card.id, &ReleasedProtocol::id);
+    return found == std::end(releasedProtocols) ? nullptr : found;
+}
+
+bool appliesTo(const StepChange& change, const describe::Value& parameters)
+{
+    const auto under = describe::parseFields(parameters, change.when);
+    return !under || *under == parameters;
+}
+
+/// Nothing if no settings take the old steps, or if they would replace a mistake.
+std::optional<describe::Value> withOldSteps(const StepChange& change,
+                                            const describe::Value& parameters)
+{
+    auto restored = describe::parseFields(parameters, change.restoredBy);
+    if (change.restoredBy.empty() || !restored) {
+        return std::nullopt;
+    }
+    const auto* mistake = parameters.find("mistake");
+    const bool replaces = mistake != nullptr && describe::toText(*mistake) != "none"
+        && *restored->find("mistake") != *mistake;
+    return replaces ? std::nullopt : std::optional(std::move(*restored));
+}
+
+Repetition repetitionOfRelease(const node::Card& card, const ReleasedProtocol& released,
+                               const describe::Value& parameters)
+{
+    Repetition repetition{parameters};
+    auto behaviour = released.behaviour;
+    for (const auto& change : stepChanges) {
+        if (change.id != card.id || change.behaviour != behaviour + 1
+            || change.behaviour > card.behaviour) {
+            continue;
+        }
+        behaviour = change.behaviour;
+        if (appliesTo(change, parameters)) {
+            const auto restored = withOldSteps(change, repetition.parameters);
+            repetition.exact = repetition.exact && restored.has_value();
+            repetition.parameters = restored.value_or(repetition.parameters);
+        }
+    }
+    repetition.exact = repetition.exact && behaviour == card.behaviour;
+    return repetition;
+}
+
+/// A test pins the types, so this is the number that the release computed.
+std::uint64_t shapesInRelease(node::Card card, const ReleasedProtocol& released)
+{
+    card.behaviour = released.behaviour;
+    return watchedShapes(card);
+}
+
+bool isReleased(const node::Card& card, std::uint64_t shapes)
+{
+    const auto* released = releasedOf(card);
+    return released != nullptr && shapesInRelease(card, *released) == shapes;
+}
+
+} // namespace
+
+bool hasOurTypes(const node::Card& card, std::uint64_t shapes)
+{
+    return shapes == watchedShapes(card) || isReleased(card, shapes);
+}
+
+std::uint64_t announcedShapes(const node::Card& card, const describe::Value& parameters)
+{
+    const auto* released = releasedOf(card);
+    if (released == nullptr || released->parameters != card.parameters.size()) {
+        return watchedShapes(card);
+    }
+    const auto repetition = repetitionOfRelease(card, *released, parameters);
+    return repetition.exact && repetition.parameters == parameters
+        ? shapesInRelease(card, *released)
+        : watchedShapes(card);
+}
+
+Result<Repetition> repetitionOf(const node::Protocol& protocol, std::uint64_t shapes,
+                                BytesView parameters)
+{
+    const auto& card = protocol.card();
+    const auto setup = protocol.setup(node::Parameters(card).value());
+    if (!setup) {
+        return setup.error();
+    }
+    const auto& defaults = (*setup)->parameters; // in the order of their encoding
+    const auto* released = isReleased(card, shapes) ? releasedOf(card) : nullptr;
+    auto values = defaults.children();
+    const auto given = released != nullptr ? released->parameters : values.size();
+    ByteReader reader(parameters);
+    for (std::size_t i = 0; i < values.size() && (i < given || !reader.atEnd()); ++i) {
+        values[i] = describe::decodeValue(values[i].shape(), reader);
+    }
+    if (!reader.ok() || !reader.atEnd()) {
+        return fail("its parameters cannot be read: they are invalid from byte "
+                    + std::to_string(reader.position()));
+    }
+    const auto all = describe::Value::list(defaults.shape(), std::move(values));
+    return released != nullptr ? repetitionOfRelease(card, *released, all) : Repetition{all};
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "engine/core/bytes.h"
+#include "engine/core/error.h"
+#include "engine/describe/value.h"
+#include "engine/node/protocol.h"
+
+#include <cstdint>
+
+/// How this build takes the steps of release 0.2, whose nodes and flight recordings give only
+/// their inputs.
+namespace lightcone::cluster {
+
+/// Whether a node that announces `shapes` to explorers has this build's types of state and writes.
+bool hasOurTypes(const node::Card&, std::uint64_t shapes);
+
+/// What a node announces to explorers: the number of release 0.2 if it has the parameters of that
+/// release and takes its steps, otherwise watchedShapes().
+std::uint64_t announcedShapes(const node::Card&, const describe::Value& parameters);
+
+/// The parameters with which this build repeats a node.
+struct Repetition
+{
+    describe::Value parameters;
+    bool exact = true; ///< if not, some steps may differ from the node's
+};
+
+/// From what the node announces, for which hasOurTypes() must hold, and its encoded parameters.
+Result<Repetition> repetitionOf(const node::Protocol&, std::uint64_t shapes, BytesView parameters);
+
+} // namespace lightcone::cluster

@@ -1,0 +1,252 @@
+#include "engine/cluster/source/node_connection.h"
+#include "engine/describe/described.h"
+#include "engine/scenario/binding.h"
+#include "engine/sim/lines.h"
+
+#include <algorithm>
+#include <charconv>
+#include <fmt/format.h>
+#include <utility>
+
+/// Commands of the user for real nodes.
+namespace lightcone::session {
+
+void LiveSource::complain(const std::string& line, const std::string& why)
+{
+    news().problem = "Cannot " + line + ": " + why;
+}
+
+cluster::Explorer* LiveSource::explorerOf(NodeId id)
+{
+    const auto found =
+        std::ranges::find_if(m_connections, [&](const auto& each) { return each->id() == id; });
+    return found == m_connections.end() ? nullptr : (*found)->explorer();
+}
+
+Result<sim::Action> LiveMoment::resolve(const scenario::PlannedLine& planned) const
+{
+    LiveQueryView asked;
+    asked.update(world);
+    return actionOf(std::get<scenario::Act>(planned.line.statement),
+                    scenario::BindingContext{&plan, &asked.cluster});
+}
+
+Result<NodeCommand> LiveMoment::commandOf(const sim::Action& action) const
+{
+    auto command = nodeCommandOf(action, plan);
+    if (const auto why = command ? whyNot(*command) : std::nullopt) {
+        return fail(*why);
+    }
+    return command;
+}
+
+std::optional<std::string> LiveMoment::whyNot(const NodeCommand& command) const
+{
+    if (command.kind == NodeCommand::Kind::Restart) {
+        const auto name = plan.about.nameOf(command.targets.front());
+        if (world.life(command.targets.front()) == trace::Life::Up) {
+            return name + " is up";
+        }
+        return supervised
+            ? std::nullopt
+            : std::optional(name + " was not started by this program: start it where it runs");
+    }
+    if (command.kind == NodeCommand::Kind::Crash && supervised) {
+        const auto life = world.life(command.targets.front());
+        const bool up = life == trace::Life::Up || life == trace::Life::Paused;
+        return up ? std::nullopt : std::optional(std::string("its process is not running"));
+    }
+    std::optional<std::string> why;
+    for (const auto target : command.targets) {
+        const auto node = std::ranges::find(nodes, target, &LiveNode::id);
+        std::string wrong;
+        if (node == nodes.end()) {
+            wrong = "it is not a member";
+        } else if (node->state != LiveNode::State::Connected) {
+            wrong = node->name + " is not connected";
+        } else {
+            const auto& denied = command.kind == NodeCommand::Kind::Request ? node->whyNoRequests
+                                                                            : node->whyNoFaults;
+            wrong = denied.empty() ? denied : node->name + ": " + denied;
+        }
+        if (wrong.empty()) {
+            return std::nullopt; // unreachable nodes get the command later: see injectFault
+        }
+        why = why ? why : std::optional(wrong);
+    }
+    return why;
+}
+
+std::optional<std::string> LiveSource::whyNotAt(const UserAct& act, EventId) const
+{
+    return "Cannot " + act.name
+        + ": the past of real nodes cannot be changed: go to the end, or continue as a simulation "
+          "from there";
+}
+
+void LiveSource::act(const UserAct& act, Playback& playback)
+{
+    const auto members = nodes();
+    const LiveMoment present{*m_plan, world(), members, m_cluster.keeper != nullptr};
+    const auto planned = readAct(*m_plan, act.line);
+    const auto action = planned ? present.resolve(*planned) : planned.error();
+    auto command = action ? present.commandOf(*action) : action.error();
+    if (!command) {
+        complain(act.name, command.error().message);
+        return;
+    }
+    const auto line = sim::toLine(*action, m_plan->about.names(), m_plan->protocol->card().timers);
+    m_follows = m_follows || !playback.running(); // show the result of the user's act
+    using Kind = NodeCommand::Kind;
+    if (command->kind == Kind::Request) {
+        performRequest(*command, act.name);
+        return;
+    }
+    if (command->kind != Kind::Fault) {
+        m_merge.add(mirror::UserActed{line, {}, command->targets.front()});
+    }
+    if (command->kind == Kind::Fault || !m_cluster.keeper) {
+        injectFault(std::move(*command), line);
+    } else if (const auto node = command->targets.front(); command->kind == Kind::Crash) {
+        m_cluster.keeper->kill(m_plan->about.nameOf(node));
+    } else {
+        m_cluster.keeper->start(m_plan->about.nameOf(node));
+        if (auto* explorer = explorerOf(node)) {
+            explorer->connectNow();
+        }
+    }
+}
+
+/// Finds a rule of this explorer by its name, or by its number from 1.
+std::vector<LiveSource::AddedRule>::iterator LiveSource::ruleOf(const std::string& nameOrNumber)
+{
+    std::size_t number = 0;
+    const auto* end = nameOrNumber.data() + nameOrNumber.size();
+    if (std::from_chars(nameOrNumber.data(), end, number) == std::from_chars_result{end, {}}) {
+        return number >= 1 && number <= m_rules.size()
+            ? m_rules.begin() + static_cast<std::ptrdiff_t>(number - 1)
+            : m_rules.end();
+    }
+    return std::ranges::find(m_rules, nameOrNumber, &AddedRule::name);
+}
+
+void LiveSource::injectFault(NodeCommand command, const std::string& line)
+{
+    if (auto* add = std::get_if<faults::AddRule>(&command.fault)) {
+        const auto id = fmt::format("explorer {} rule {}", m_client.self().value, m_ids + 1);
+        m_rules.push_back({std::exchange(add->name, id), id});
+    } else if (auto* remove = std::get_if<faults::RemoveRule>(&command.fault)) {
+        const auto found = ruleOf(remove->rule);
+        if (found == m_rules.end()) {
+            complain(line, "this explorer has not added that rule");
+            return;
+        }
+        remove->rule = found->id;
+        m_rules.erase(found);
+    } else if (std::holds_alternative<faults::ClearRules>(command.fault)) {
+        m_rules.clear();
+    }
+    std::string unreached;
+    for (const auto target : command.targets) {
+        auto* explorer = explorerOf(target);
+        const bool said = explorer != nullptr
+            && explorer->say(cluster::InjectFault{++m_ids, command.fault, line});
+        if (said) {
+            m_pending[m_ids] = {line, target, {}};
+        } else if (!command.anyone) {
+            unreached += (unreached.empty() ? "" : ", ") + m_plan->about.nameOf(target);
+        }
+    }
+    if (!unreached.empty()) {
+        complain(line, "not all nodes could be reached: " + unreached + " is not connected");
+    }
+}
+
+void LiveSource::performRequest(const NodeCommand& command, const std::string& line)
+{
+    node::Client::Effects effects;
+    const auto request =
+        m_client.submit(Instant(realTime()), command.request, command.only, {}, effects);
+    m_merge.add(mirror::UserActed{line, request, {}});
+    clientEffects(effects);
+}
+
+void LiveSource::clientEffects(node::Client::Effects& effects)
+{
+    for (const auto& effect : effects) {
+        if (const auto* transmit = std::get_if<node::Client::Transmit>(&effect)) {
+            auto* explorer = explorerOf(transmit->to);
+            Bytes body;
+            transmit->body->encode(body);
+            if (explorer != nullptr
+                && explorer->say(cluster::Submit{++m_ids, transmit->request, std::move(body)})) {
+                m_pending[m_ids] = {{}, transmit->to, transmit->request};
+            }
+        } else if (const auto* finish = std::get_if<node::Client::Finish>(&effect)) {
+            if (finish->answer == node::Answer::Unknown) {
+                m_merge.add(mirror::RequestTimedOut{finish->request});
+            }
+            std::erase_if(m_pending,
+                          [&](const auto& each) { return each.second.request == finish->request; });
+        }
+    }
+    effects.clear();
+}
+
+void LiveSource::tickClient()
+{
+    const Instant time(realTime());
+    node::Client::Effects effects;
+    if (const auto due = m_client.due(); due && *due <= time) {
+        m_client.onDue(time, effects);
+        clientEffects(effects);
+    }
+}
+
+/// Handles an answer to one of our commands; false if the message is something else.
+bool LiveSource::answers(NodeId from, const cluster::NodeMessage& word)
+{
+    const auto take = [&](std::uint64_t id) -> std::optional<Pending> {
+        auto pending = m_pending.extract(id);
+        return pending && pending.mapped().node == from ? std::optional(pending.mapped())
+                                                        : std::nullopt;
+    };
+    if (const auto* denied = std::get_if<cluster::CommandRejected>(&word)) {
+        if (const auto pending = take(denied->id)) {
+            complain(pending->line.empty() ? "ask" : pending->line,
+                     m_plan->about.nameOf(from) + ": " + denied->why);
+        }
+        return true;
+    }
+    if (const auto* obeyed = std::get_if<cluster::CommandAccepted>(&word)) {
+        (void)take(obeyed->id);
+        return true;
+    }
+    const auto* replied = std::get_if<cluster::RequestReply>(&word);
+    if (replied == nullptr) {
+        return false;
+    }
+    const auto pending = take(replied->id);
+    if (!pending) {
+        return true;
+    }
+    Result<node::PayloadPtr> body = fail("");
+    if (replied->answer == node::Answer::Done) {
+        body = m_plan->protocol->payload(node::PayloadRole::Reply, BytesView(replied->body));
+    } else if (replied->answer == node::Answer::Redirected) {
+        const auto redirect = describe::fromBytes<node::Redirect>(replied->body);
+        body = redirect ? Result<node::PayloadPtr>(node::makePayload(*redirect)) : redirect.error();
+    } else {
+        const auto refusal = describe::fromBytes<node::Refusal>(replied->body);
+        body = refusal ? Result<node::PayloadPtr>(node::makePayload(*refusal)) : refusal.error();
+    }
+    if (body) {
+        node::Client::Effects effects;
+        m_client.onReply(Instant(realTime()), from, pending->request, replied->answer, *body,
+                         effects);
+        clientEffects(effects);
+    }
+    return true;
+}
+
+} // namespace lightcone::session

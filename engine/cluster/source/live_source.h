@@ -1,0 +1,173 @@
+#pragma once
+
+#include "engine/cluster/admin/explorer.h"
+#include "engine/cluster/mirror/input_merge.h"
+#include "engine/cluster/mirror/mirrored_run.h"
+#include "engine/cluster/recorder/live_record.h"
+#include "engine/cluster/source/connect.h"
+#include "engine/cluster/source/node_command.h"
+#include "engine/node/client.h"
+#include "engine/scenario/plan.h"
+#include "engine/session/sources/source.h"
+
+#include <boost/asio/io_context.hpp>
+
+#include <atomic>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lightcone::session {
+
+/// What one node reports about its cluster: enough to watch all members.
+struct WatchedCluster
+{
+    scenario::PlanPtr plan{};
+    std::string name{};
+    std::vector<cluster::MemberAddress> members{};
+    cluster::TlsPtr tls{};
+    std::string token{};
+    bool fromOldest = true;
+    std::shared_ptr<ProcessSupervisor> keeper{};
+    std::string software{};
+    WatchSettings watch{};
+};
+
+/// A session that watches real nodes. It is also a LiveWatch.
+std::unique_ptr<Session> liveSession(WatchedCluster);
+
+/// Serves the sockets while the session's thread sleeps.
+struct SocketLoop final : EventLoop
+{
+    boost::asio::io_context io{1};
+
+    void sleep(Duration most) override;
+    void wake() override;
+};
+
+/// What decides whether real nodes take a command.
+struct LiveMoment
+{
+    const scenario::Plan& plan;
+    const mirror::World& world;
+    const std::vector<LiveNode>& nodes;
+    bool supervised = false; ///< this program has started their processes
+
+    /// The line with its roles and queries resolved, because nodes receive names.
+    [[nodiscard]] Result<sim::Action> resolve(const scenario::PlannedLine&) const;
+
+    /// The error says why the nodes would not take it.
+    [[nodiscard]] Result<NodeCommand> commandOf(const sim::Action&) const;
+
+private:
+    [[nodiscard]] std::optional<std::string> whyNot(const NodeCommand&) const;
+};
+
+/// The branch of real nodes. It receives their input logs and repeats their steps, whatever the
+/// user looks at. Playback only moves the end that is shown. Its forks are simulations.
+class LiveSource final : public Source
+{
+public:
+    LiveSource(WatchedCluster, std::shared_ptr<SocketLoop>);
+    ~LiveSource() override;
+
+    [[nodiscard]] EventId last() const override { return m_head; }
+    [[nodiscard]] Instant now() const override;
+
+    void start(Playback&) override;
+    Duration advance(Playback&) override;
+    Tended tend(bool hasForks) override;
+    void halt(const Playback&, Halt) override;
+    void close() override;
+
+    // live_commands.cpp
+    void act(const UserAct&, Playback&) override;
+    [[nodiscard]] std::optional<std::string> whyNotAt(const UserAct&, EventId) const override;
+
+    // what_if.cpp
+    [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
+                                    const std::string& parent) const override;
+
+    [[nodiscard]] SourceViewPtr view(const Playback*) override;
+    void describe(Snapshot&) const override;
+
+    void setAttention(Attention attention) { m_attention = attention; }
+    LiveRecord& record() { return m_record; }
+
+    /// Safe on any thread.
+    [[nodiscard]] RecorderStatus recorder() const;
+
+private:
+    class NodeConnection;
+
+    [[nodiscard]] static Duration realTime();
+    [[nodiscard]] const mirror::World& world() const { return m_record.mirrored().world(); }
+    [[nodiscard]] std::vector<LiveNode> nodes() const;
+    bool listen();
+    void disconnect();
+    bool walk(Playback&);
+    void flush();
+    [[nodiscard]] Duration betweenViews() const;
+
+    // live_commands.cpp
+    void performRequest(const NodeCommand&, const std::string& line);
+    void injectFault(NodeCommand, const std::string& line);
+    void clientEffects(node::Client::Effects&);
+    void tickClient();
+    bool answers(NodeId from, const cluster::NodeMessage&);
+    void complain(const std::string& line, const std::string& why);
+    cluster::Explorer* explorerOf(NodeId);
+
+    WatchedCluster m_cluster;
+    scenario::PlanPtr m_plan;
+    std::shared_ptr<SocketLoop> m_loop;
+    LiveRecord m_record;
+    mirror::InputMerge m_merge;
+    std::vector<std::unique_ptr<NodeConnection>> m_connections;
+    std::optional<std::string> m_full; ///< why no more events can be recorded
+    Attention m_attention = Attention::Present;
+
+    EventId m_head{}; ///< the last event that is shown
+    bool m_follows = true; ///< the head is the newest event, also while a fork is current
+    std::unique_ptr<mirror::Keyframe> m_walker; ///< moves the head towards a goal
+    LiveQueryView m_asked;
+
+    // Of the last view:
+    EventId m_viewedHead{};
+    Duration m_viewedAt{};
+    std::uint64_t m_notable = 0; ///< LiveRecord::notableEvents()
+    std::shared_ptr<const mirror::World> m_moment; ///< slightly out of date
+    Duration m_momentAt{};
+
+    /// How long the last state took to find.
+    std::shared_ptr<std::atomic<Duration>> m_stateTime = std::make_shared<std::atomic<Duration>>();
+
+    node::Client m_client;
+    std::uint64_t m_ids = 0;
+    struct Pending
+    {
+        std::string line;
+        NodeId node{}; ///< the node that got the command
+        RequestId request{}; ///< for a request
+    };
+    std::map<std::uint64_t, Pending> m_pending; ///< commands without an answer yet, by id
+
+    /// A rule that this explorer has added.
+    struct AddedRule
+    {
+        std::string name; ///< as the user calls it; may be empty
+        std::string id; ///< unique among all explorers
+    };
+    std::vector<AddedRule> m_rules;
+    std::vector<AddedRule>::iterator ruleOf(const std::string& nameOrNumber);
+
+    Duration m_flushedAt{};
+    mutable std::mutex m_recorderMutex;
+    RecorderStatus m_recorder; ///< as of the last flush
+};
+
+} // namespace lightcone::session

@@ -1,0 +1,156 @@
+#include "engine/cluster/source/node_connection.h"
+
+#include "engine/cluster/clocks.h"
+#include "engine/cluster/released.h"
+#include "engine/describe/described.h"
+
+#include <utility>
+
+namespace lightcone::session {
+
+namespace {
+
+/// Nodes send a watermark twenty times a second.
+constexpr Duration silentAfter = std::chrono::seconds(2);
+constexpr Duration betweenNewBeginnings = std::chrono::seconds(2);
+
+} // namespace
+
+LiveSource::NodeConnection::NodeConnection(LiveSource& source, const cluster::MemberAddress& member)
+    : m_source(&source)
+    , m_subscription(member.id, source.m_merge,
+                     source.m_cluster.fromOldest ? cluster::WatchFrom::Oldest
+                                                 : cluster::WatchFrom::Now)
+{
+    m_status.id = member.id;
+    m_status.name = member.name;
+    m_status.address = member.control;
+    m_status.whyNoFaults = "it is not connected";
+    const auto address = cluster::parseAddress(member.control);
+    if (!address) {
+        turn(LiveNode::State::Refused,
+             member.control.empty() ? "the address of its control port is not known"
+                                    : address.error().message);
+        m_subscription.end(m_status.why, {});
+        return;
+    }
+    cluster::Explorer::Plan plan;
+    plan.address = *address;
+    plan.tls = source.m_cluster.tls;
+    plan.nodeName = member.name;
+    plan.hello = cluster::explorersHello(source.m_cluster.software, source.m_cluster.name,
+                                         source.m_cluster.token);
+    plan.hello.to = member.id;
+    plan.seed = member.id.value;
+    plan.redial.most = std::chrono::milliseconds(250); // the run waits for a restarted node
+    m_explorer.emplace(source.m_loop->io.get_executor(), std::move(plan), *this);
+    m_explorer->start();
+}
+
+void LiveSource::NodeConnection::turn(LiveNode::State state, std::string why)
+{
+    m_status.state = state;
+    m_status.why = std::move(why);
+    m_source->invalidate();
+}
+
+Result<cluster::ExplorerMessage>
+LiveSource::NodeConnection::onOpened(const cluster::Welcome& welcome)
+{
+    const auto& card = m_source->m_plan->protocol->card();
+    if (welcome.protocol != card.id || welcome.node != m_status.id) {
+        return fail("expected " + m_status.name + " of a cluster of " + card.id
+                    + " at that address, found node " + std::to_string(welcome.node.value) + " of "
+                    + welcome.protocol);
+    }
+    if (!cluster::hasOurTypes(card, welcome.shapes)) {
+        return fail("it runs an incompatible build of " + card.id + " (" + welcome.software
+                    + "), whose steps this build cannot repeat");
+    }
+    m_shapes = welcome.shapes;
+    m_wasHeard = true;
+    m_lastHeard = realTime();
+    return cluster::ExplorerMessage(m_subscription.begin(realTime()));
+}
+
+Result<void> LiveSource::NodeConnection::onNodeMessage(cluster::NodeMessage& word)
+{
+    m_lastHeard = realTime();
+    // A node counts as connected from its first message, whose terms say which commands it takes.
+    if (m_status.state != LiveNode::State::Connected) {
+        turn(LiveNode::State::Connected, {});
+    }
+    if (const auto* terms = std::get_if<cluster::Terms>(&word)) {
+        const auto& plan = *m_source->m_plan;
+        const auto theirs = cluster::repetitionOf(*plan.protocol, m_shapes, terms->parameters);
+        if (theirs && !theirs->exact) {
+            return fail(
+                "it runs release 0.2, whose steps this build cannot repeat with these parameters");
+        }
+        if (!theirs || theirs->parameters != plan.setup->parameters) {
+            return fail("its parameters differ from those of this run; if a member was added or "
+                        "upgraded, connect again");
+        }
+        m_status.whyNoFaults = terms->whyNoFaults;
+        m_status.whyNoRequests = terms->whyNoRequests;
+        m_source->invalidate();
+        return {};
+    }
+    const auto heard = m_subscription.hear(word, m_lastHeard, cluster::wallNow());
+    if (!heard) {
+        m_subscription.startOver();
+        return heard.error();
+    }
+    if (!*heard) {
+        m_source->answers(m_status.id, word);
+    }
+    if (m_status.clockOffset != m_subscription.clockOffset()) {
+        m_status.clockOffset = m_subscription.clockOffset();
+        if (m_source->m_attention != Attention::Away) {
+            m_source->invalidate();
+        }
+    }
+    return {};
+}
+
+void LiveSource::NodeConnection::onClosed(const std::string& why)
+{
+    m_status.whyNoFaults = "it is not connected";
+    turn(LiveNode::State::Unreachable, why);
+    m_subscription.end(why, realTime());
+}
+
+void LiveSource::NodeConnection::onFailed(const std::string& why, bool absent, bool rejected)
+{
+    if (absent && std::exchange(m_wasHeard, false)) {
+        m_subscription.gone({}, realTime());
+    }
+    const auto state = rejected ? LiveNode::State::Refused
+        : absent                ? LiveNode::State::Ended
+                                : LiveNode::State::Unreachable;
+    if (m_status.state == LiveNode::State::Connecting) {
+        m_subscription.end(why, realTime());
+    }
+    if (m_status.state != state || m_status.why != why) {
+        turn(state, why);
+    }
+}
+
+void LiveSource::NodeConnection::checkFollowed()
+{
+    const auto now = realTime();
+    const bool open = m_explorer && m_explorer->isOpen();
+    if (open && m_status.state != LiveNode::State::Silent && now - m_lastHeard > silentAfter) {
+        turn(LiveNode::State::Silent, "it is connected but sends nothing");
+    }
+    const auto& world = m_source->world();
+    const bool lost = open && m_source->m_merge.waiting() == 0 && bool(world.entry(m_status.id))
+        && !world.follows(m_status.id);
+    if (lost && now - m_beganAnew > betweenNewBeginnings) {
+        m_beganAnew = now;
+        m_subscription.startOver();
+        m_explorer->reconnect("its input log could not be followed");
+    }
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "engine/cluster/mirror/node_subscription.h"
+#include "engine/cluster/source/live_source.h"
+
+#include <string>
+
+namespace lightcone::session {
+
+/// The connection to one node. It passes inputs to the subscription and answers to the caller.
+class LiveSource::NodeConnection final : public cluster::NodeObserver
+{
+public:
+    NodeConnection(LiveSource& source, const cluster::MemberAddress& member);
+
+    Result<cluster::ExplorerMessage> onOpened(const cluster::Welcome&) override;
+    Result<void> onNodeMessage(cluster::NodeMessage&) override;
+    void onClosed(const std::string& why) override;
+    void onFailed(const std::string& why, bool absent, bool rejected) override;
+
+    /// Reconnects if the node's steps can no longer be repeated.
+    void checkFollowed();
+
+    [[nodiscard]] const LiveNode& status() const { return m_status; }
+    [[nodiscard]] cluster::Explorer* explorer() { return m_explorer ? &*m_explorer : nullptr; }
+    [[nodiscard]] NodeId id() const { return m_status.id; }
+
+private:
+    void turn(LiveNode::State state, std::string why);
+
+    LiveSource* m_source;
+    LiveNode m_status;
+    mirror::NodeSubscription m_subscription;
+    std::uint64_t m_shapes = 0; ///< what the node has announced
+    bool m_wasHeard = false; ///< connected at least once since its process last ended
+    Duration m_lastHeard{};
+    Duration m_beganAnew{};
+    std::optional<cluster::Explorer> m_explorer;
+};
+
+} // namespace lightcone::session

@@ -1,0 +1,36 @@
+#pragma once
+
+#include <condition_variable>
+#include <deque>
+#include <memory>
+#include <mutex>
+#include <thread>
+
+namespace lightcone::cluster {
+
+/// Frees large objects on a thread of its own, in small portions (see FreePacer).
+class Discarder
+{
+public:
+    Discarder() = default;
+    Discarder(const Discarder&) = delete;
+    Discarder& operator=(const Discarder&) = delete;
+
+    /// Frees the remaining objects without pauses.
+    ~Discarder();
+
+    /// Returns at once. The first call starts the thread.
+    void discard(std::shared_ptr<const void> object);
+
+private:
+    void run();
+    void pause();
+
+    std::mutex m_mutex;
+    std::condition_variable m_changed;
+    std::deque<std::shared_ptr<const void>> m_objects;
+    bool m_stopping = false;
+    std::thread m_thread;
+};
+
+} // namespace lightcone::cluster

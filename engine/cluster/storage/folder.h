@@ -1,0 +1,48 @@
+#pragma once
+
+#include "engine/cluster/storage/filesystem.h"
+#include "engine/core/error.h"
+
+#include <boost/describe.hpp>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+/// The identity of a data directory. It has its own file, because earlier builds compare the owner
+/// in their checkpoints as a whole.
+namespace lightcone::cluster {
+
+struct FolderIdentity
+{
+    /// The id that `init` drew for the cluster, and the fingerprints of its authorities' keys. A
+    /// cluster can have several while its authority is being replaced; one in common is enough.
+    std::vector<std::string> clusters{};
+    std::string folder{}; ///< drawn at random when the directory was new
+    std::int64_t replaced = 0; ///< when an operator let it replace a lost one, in nanoseconds since
+                               ///< the Unix epoch; 0: never
+    std::string outdated{}; ///< why a peer has refused this data; empty: none has
+    friend bool operator==(const FolderIdentity&, const FolderIdentity&) = default;
+};
+BOOST_DESCRIBE_STRUCT(FolderIdentity, (), (clusters, folder, replaced, outdated))
+
+/// A random id of 128 bits, in hexadecimal digits.
+std::string drawId();
+
+/// Reads the identity and writes nothing. Generates a new one if the directory has none. Fails if
+/// the directory belongs to another cluster. A cluster without any id matches every directory.
+Result<FolderIdentity> identityOf(Filesystem&, const std::string& directory,
+                                  const std::vector<std::string>& clusters);
+
+/// Makes the identity durable, unless it is there already.
+Result<void> keepIdentity(Filesystem&, const std::string& directory, const FolderIdentity&);
+
+/// Prevents further boots on this directory. Each boot adds records, so an old copy would otherwise
+/// look new enough after some attempts.
+Result<void> markOutdated(Filesystem&, const std::string& directory, const std::string& why);
+
+/// Prepares an empty directory whose node replaces a member that has lost its data. `now` is
+/// FolderIdentity::replaced.
+Result<void> beginReplacement(Filesystem&, const std::string& directory, std::int64_t now);
+
+} // namespace lightcone::cluster

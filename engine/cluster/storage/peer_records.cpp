@@ -1,0 +1,131 @@
+#include "engine/cluster/storage/peer_records.h"
+
+#include "engine/cluster/storage/log_format.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::cluster {
+
+namespace {
+
+constexpr const char* recordsName = "peers";
+
+// A record fills a sector, which a disk writes completely or not at all.
+constexpr std::size_t recordBytes = 512;
+
+} // namespace
+
+Result<std::unique_ptr<PeerRecords>> PeerRecords::open(Filesystem& files,
+                                                       const std::string& directory)
+{
+    const auto path = directory + "/" + recordsName;
+    const auto names = files.list(directory);
+    if (!names) {
+        return names.error();
+    }
+    const bool exists = std::ranges::find(*names, recordsName) != names->end();
+    auto file = exists ? files.open(path) : files.create(path);
+    if (!file) {
+        return file.error();
+    }
+    std::unique_ptr<PeerRecords> records(new PeerRecords(std::move(*file)));
+    if (!exists) {
+        if (const auto synced = files.syncDirectory(directory); !synced) {
+            return synced.error();
+        }
+        return records;
+    }
+    const auto bytes = files.read(path);
+    if (!bytes) {
+        return bytes.error();
+    }
+    for (std::size_t at = 0; at < bytes->size(); at += recordBytes) {
+        if (auto record = decodePeerRecord(BytesView(*bytes).substr(at, recordBytes))) {
+            records->m_records[record->peer] = std::move(*record);
+        }
+    }
+    return records;
+}
+
+std::string PeerRecords::whyNot(const std::string& name, const Hello& hello) const
+{
+    const auto found = m_records.find(hello.from);
+    const auto& now = hello.belongs;
+    if (found == m_records.end() || now.replaced > found->second.data.replaced) {
+        return {};
+    }
+    const auto& [peer, incarnation, before] = found->second;
+    if (now.folder != before.folder) {
+        return fmt::format("{} comes with another data directory than before, so it has forgotten "
+                           "what it promised: give it back its data, or replace the member",
+                           name);
+    }
+    if (hello.incarnation < incarnation
+        || (hello.incarnation == incarnation && now.boot != before.boot)) {
+        return fmt::format("{} has started on an older copy of its data, or runs twice: its data "
+                           "directory has been started {} times already",
+                           name, incarnation);
+    }
+    if (now.boot != before.boot && now.durable < before.durable) {
+        return fmt::format("{} has lost writes that it confirmed: it had {}, and it has {}. Give "
+                           "it back its data, or replace the member",
+                           name, before.durable, now.durable);
+    }
+    return {};
+}
+
+Result<std::string> PeerRecords::meet(const std::string& name, const Hello& hello)
+{
+    // Result<std::string> cannot tell a text from an Error.
+    const auto text = [](std::string why) {
+        return Result<std::string>(boost::system::in_place_value, std::move(why));
+    };
+    if (hello.belongs.folder.empty()) {
+        return text({});
+    }
+    if (hello.belongs.folder.size() > recordBytes / 2) {
+        return text("the id of its data directory is too long");
+    }
+    if (auto why = whyNot(name, hello); !why.empty()) {
+        return text(std::move(why));
+    }
+    auto& record = m_records[hello.from];
+    if (record.data.boot == hello.belongs.boot && record.data.folder == hello.belongs.folder) {
+        return text({});
+    }
+    record = {hello.from, hello.incarnation, hello.belongs};
+    record.data.clusterId.clear(); // it has no limit, and a record must fit its sector
+    m_changed.insert(hello.from);
+    if (const auto written = flush(); !written) {
+        return written.error();
+    }
+    if (const auto synced = m_file->sync(); !synced) {
+        return synced.error();
+    }
+    return text({});
+}
+
+void PeerRecords::advance(NodeId peer, std::uint64_t durable)
+{
+    const auto found = m_records.find(peer);
+    if (found != m_records.end() && durable > found->second.data.durable) {
+        found->second.data.durable = durable;
+        m_changed.insert(peer);
+    }
+}
+
+Result<void> PeerRecords::flush()
+{
+    for (const auto peer : m_changed) {
+        auto bytes = encodePeerRecord(m_records.at(peer));
+        bytes.resize(recordBytes, '\0');
+        if (const auto written = m_file->writeAt(peer.value * recordBytes, bytes); !written) {
+            return written.error();
+        }
+    }
+    m_changed.clear();
+    return {};
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,192 @@
+#pragma once
+
+#include "engine/core/bytes.h"
+#include "engine/core/dice.h"
+#include "engine/core/ids.h"
+#include "engine/core/time.h"
+#include "engine/node/effects.h"
+#include "engine/trace/event.h"
+
+#include <boost/describe.hpp>
+
+#include <compare>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+namespace lightcone::cluster {
+
+/// A time that respects causality even when the machines' clocks differ: nanoseconds since the Unix
+/// epoch, and a counter for events with the same nanoseconds (Kulkarni et al. 2014, Logical
+/// Physical Clocks).
+struct HybridTime
+{
+    std::int64_t physical = 0;
+    std::uint32_t logical = 0;
+    friend auto operator<=>(const HybridTime&, const HybridTime&) = default;
+};
+BOOST_DESCRIBE_STRUCT(HybridTime, (), (physical, logical))
+
+/// Identifies a message permanently: the step that sent it and its index among that step's sends.
+struct MessageName
+{
+    NodeId from{};
+    std::uint64_t incarnation = 0; ///< how often the sender had booted
+    std::uint64_t step = 0; ///< the number of the entry in the sender's input log
+    std::uint32_t index = 0; ///< 0 for the first Send among the step's effects
+    friend auto operator<=>(const MessageName&, const MessageName&) = default;
+};
+BOOST_DESCRIBE_STRUCT(MessageName, (), (from, incarnation, step, index))
+
+// A node's input log contains what caused its steps, not its states. A protocol is deterministic,
+// so an explorer that has one state and the later inputs can repeat every later state, message,
+// write and note exactly. The node only pays for recording its inputs.
+
+/// A step: the node booted.
+struct Booted
+{
+    bool again = false; ///< it had run before on this data directory
+    Bytes disk{}; ///< node::Disk::encode()
+};
+BOOST_DESCRIBE_STRUCT(Booted, (), (again, disk))
+
+/// A step: a message of a peer arrived.
+struct MessageDelivered
+{
+    MessageName message{};
+    Bytes body{}; ///< node::Payload::encode()
+};
+BOOST_DESCRIBE_STRUCT(MessageDelivered, (), (message, body))
+
+/// A step: a timer fired.
+struct TimerFired
+{
+    std::uint16_t kind = 0;
+    std::uint64_t about = 0;
+};
+BOOST_DESCRIBE_STRUCT(TimerFired, (), (kind, about))
+
+/// A step: a client's request arrived.
+struct RequestReceived
+{
+    RequestId request{};
+    Bytes body{};
+};
+BOOST_DESCRIBE_STRUCT(RequestReceived, (), (request, body))
+
+/// All writes of this incarnation up to this number are durable. Numbers start at 1.
+struct WritesSynced
+{
+    std::uint64_t writes = 0;
+};
+BOOST_DESCRIBE_STRUCT(WritesSynced, (), (writes))
+
+/// A message was lost before it left the sender. Messages without this entry left.
+struct MessageDropped
+{
+    MessageName message{};
+    NodeId to{};
+    trace::DropReason reason = trace::DropReason::Down;
+};
+BOOST_DESCRIBE_STRUCT(MessageDropped, (), (message, to, reason))
+
+/// The connection to a peer opened or closed.
+struct ContactChanged
+{
+    NodeId peer{};
+    bool up = false;
+    std::string why{};
+};
+BOOST_DESCRIBE_STRUCT(ContactChanged, (), (peer, up, why))
+
+/// An operator injected a fault. Its consequences follow.
+struct FaultInjected
+{
+    std::string by{}; ///< the certificate's name, or "token"
+    std::string line{}; ///< the scenario line: "cut n1 n2 oneway"
+};
+BOOST_DESCRIBE_STRUCT(FaultInjected, (), (by, line))
+
+enum class LifeChange : std::uint8_t { Paused, Resumed, Stopping };
+BOOST_DESCRIBE_ENUM(LifeChange, Paused, Resumed, Stopping)
+
+/// The node paused, resumed, or is about to stop.
+struct LifeChanged
+{
+    LifeChange pulse = LifeChange::Paused;
+    std::string why{};
+};
+BOOST_DESCRIBE_STRUCT(LifeChanged, (), (pulse, why))
+
+using Input = std::variant<Booted, MessageDelivered, TimerFired, RequestReceived, WritesSynced,
+                           MessageDropped, ContactChanged, FaultInjected, LifeChanged>;
+
+/// One entry of a node's input log. Numbers start at 1 in each incarnation and have no gaps.
+struct Entry
+{
+    std::uint64_t number = 0;
+    HybridTime time{};
+    Instant now{}; ///< for a step: Moment::now, on the node's own clock, which may be wrong
+    Input what{};
+};
+BOOST_DESCRIBE_STRUCT(Entry, (), (number, time, now, what))
+
+constexpr bool hasCompiledCodec(describe::Tag<Entry>)
+{
+    return true;
+}
+
+/// Dice in transit: Dice::state() and Dice::seed().
+struct DiceState
+{
+    std::uint64_t a = 0;
+    std::uint64_t b = 0;
+    std::uint64_t c = 0;
+    std::uint64_t d = 0;
+    std::uint64_t seed = 0;
+};
+BOOST_DESCRIBE_STRUCT(DiceState, (), (a, b, c, d, seed))
+
+DiceState stateOf(const Dice&);
+
+/// Nothing when the state is not valid.
+std::optional<Dice> diceOf(const DiceState&);
+
+/// An armed timer and its remaining time on the node's own clock.
+struct ArmedTimer
+{
+    std::uint16_t kind = 0;
+    std::uint64_t about = 0;
+    Duration left{};
+};
+BOOST_DESCRIBE_STRUCT(ArmedTimer, (), (kind, about, left))
+
+/// A write that was handed to the disk and is not yet durable.
+struct PendingWrite
+{
+    node::Sync sync = node::Sync::Forced;
+    Bytes record{}; ///< node::Payload::encode()
+};
+BOOST_DESCRIBE_STRUCT(PendingWrite, (), (sync, record))
+
+/// A node's state right after an entry. Its later steps can be repeated from here.
+struct Checkpoint
+{
+    std::uint64_t incarnation = 0;
+    std::uint64_t entry = 0; ///< 0: before the first entry
+    HybridTime time{};
+    Bytes state{}; ///< node::Node::encode(); empty when it has not booted
+    Bytes disk{}; ///< node::Disk::encode() of the durable content
+    DiceState dice{}; ///< their state before the next step
+    std::vector<ArmedTimer> alarms{};
+    std::uint64_t synced = 0; ///< durable writes of this incarnation
+    std::vector<PendingWrite> unsynced{}; ///< later writes, in order
+    bool paused = false;
+};
+BOOST_DESCRIBE_STRUCT(Checkpoint, (),
+                      (incarnation, entry, time, state, disk, dice, alarms, synced, unsynced,
+                       paused))
+
+} // namespace lightcone::cluster

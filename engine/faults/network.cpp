@@ -1,0 +1,317 @@
+#include "engine/faults/network.h"
+
+#include "engine/core/check.h"
+#include "engine/faults/links.h"
+#include "engine/node/payload.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace lightcone::faults {
+
+using trace::Direction;
+
+/// What each fault does to the network.
+struct Network::Applier
+{
+    Network& network;
+    std::vector<Change> changes{};
+
+    template <class Fault>
+    void operator()(const Fault& fault)
+    {
+        std::vector<NodeId> members;
+        std::vector<NodeId> others = unlistedEnds(fault);
+        for (const auto end : *network.m_ends) {
+            (isClient(end) ? others : members).push_back(end);
+        }
+        for (const auto& link : linksOf(fault, {members, others})) {
+            if (exists(link.from, link.to) && link.from != link.to) {
+                setCut(link);
+            }
+        }
+    }
+
+    void operator()(const ChangeNetwork& all) { changeAll(all.change.over(network.m_change)); }
+    void operator()(const ChangeLink& link) { change(link, &link.change); }
+    void operator()(const ResetLink& link) { change(link, nullptr); }
+
+    void operator()(const ResetNetwork&)
+    {
+        network.m_changes.clear();
+        changeAll({});
+    }
+
+    void operator()(const AddRule& add)
+    {
+        network.m_rules.push_back({++network.m_ruleIds, 0, add.rule, add.name});
+        tell(trace::Kind::Rule, {}, 1, node::makePayload(add.rule));
+    }
+
+    void operator()(const RemoveRule& remove)
+    {
+        if (const auto index = network.findRule(remove.rule)) {
+            removeRule(*index);
+        }
+    }
+
+    void operator()(const ClearRules&)
+    {
+        while (!network.m_rules.empty()) {
+            removeRule(0);
+        }
+    }
+
+    [[nodiscard]] bool isListed(NodeId end) const
+    {
+        return network.placeOf(end) < network.m_ends->size();
+    }
+
+    [[nodiscard]] bool exists(NodeId from, NodeId to) const
+    {
+        return network.m_kind == Kind::Open || (isListed(from) && isListed(to));
+    }
+
+    /// The clients and services of an open network that have a cut, or that a partition names.
+    template <class Fault>
+    [[nodiscard]] std::vector<NodeId> unlistedEnds(const Fault& fault) const
+    {
+        boost::container::flat_set<NodeId> ends;
+        if constexpr (std::is_same_v<Fault, Partition>) {
+            for (const auto& group : fault.groups) {
+                ends.insert(group.begin(), group.end());
+            }
+        } else if (network.m_kind == Kind::Open) {
+            for (const auto& [from, to] : network.m_cuts) {
+                ends.insert({from, to});
+            }
+        }
+        std::vector<NodeId> unlisted(ends.begin(), ends.end());
+        std::erase_if(unlisted, [this](NodeId end) { return isListed(end); });
+        return unlisted;
+    }
+
+    void setCut(const LinkCut& link)
+    {
+        const auto set = [&](const Link& way) {
+            return link.cut ? network.m_cuts.insert(way).second : network.m_cuts.erase(way) > 0;
+        };
+        const Link there{link.from, link.to};
+        const Link back{link.to, link.from};
+        const bool changesThere = set(there);
+        const bool changesBack = link.direction == Direction::Both && set(back);
+        if (changesThere || changesBack) {
+            const auto ways = changesThere && changesBack ? Direction::Both : Direction::OneWay;
+            tell(link.cut ? trace::Kind::Cut : trace::Kind::Heal, changesThere ? there : back,
+                 static_cast<std::uint8_t>(ways), {});
+        }
+    }
+
+    void changeAll(const LinkChange& all)
+    {
+        network.m_change = all;
+        network.m_usual = all.appliedTo(network.m_plan);
+        tell(trace::Kind::Link, {}, 0, node::makePayload(network.m_usual));
+    }
+
+    /// Without a change, the link gets the network's settings again.
+    template <class Fault>
+    void change(const Fault& link, const LinkChange* how)
+    {
+        if (!exists(link.from, link.to)) {
+            return;
+        }
+        const Link there{link.from, link.to};
+        const auto back = link.direction == Direction::Both ? Link{link.to, link.from} : there;
+        for (const auto& way : {there, back}) {
+            if (how != nullptr) {
+                network.m_changes[way] = how->over(network.m_changes[way]);
+            } else {
+                network.m_changes.erase(way);
+            }
+        }
+        tell(trace::Kind::Link, there, static_cast<std::uint8_t>(link.direction),
+             node::makePayload(network.model(link.from, link.to)));
+    }
+
+    void removeRule(std::size_t index)
+    {
+        const auto rule = network.m_rules.begin() + static_cast<std::ptrdiff_t>(index);
+        tell(trace::Kind::Rule, {}, 0, node::makePayload(rule->rule));
+        changes.back().releases = rule->id;
+        network.m_rules.erase(rule);
+    }
+
+    void tell(trace::Kind kind, const Link& link, std::uint8_t detail, node::PayloadPtr payload)
+    {
+        changes.push_back({kind, link.first, link.second, detail, std::move(payload)});
+    }
+};
+
+Network::Network(std::vector<NodeId> ends, const LinkModel& plan, const Dice& dice, Kind kind)
+    : m_kind(kind)
+    , m_ends(std::make_shared<const std::vector<NodeId>>(std::move(ends)))
+    , m_dice(dice)
+    , m_plan(plan)
+    , m_usual(plan)
+{
+    const auto links = kind == Kind::Closed ? m_ends->size() * m_ends->size() : 0;
+    m_closedTraffic.reserve(links);
+    for (std::uint64_t i = 0; i < links; ++i) {
+        m_closedTraffic.push_back({dice.fork(i + 1)});
+    }
+}
+
+std::vector<Network::Change> Network::apply(const NetworkFault& fault)
+{
+    Applier applier{*this};
+    std::visit(applier, fault);
+    return std::move(applier.changes);
+}
+
+/// The number of ends if it is none of them.
+std::size_t Network::placeOf(NodeId end) const
+{
+    // Every message comes here. Members count up from the first place, clients up to the last.
+    const auto& ends = *m_ends;
+    const std::size_t usual = isClient(end) && !ends.empty()
+        ? ends.size() - 1 - (ends.back().value - end.value)
+        : end.value - std::size_t{1};
+    return usual < ends.size() && ends[usual] == end
+        ? usual
+        : static_cast<std::size_t>(std::ranges::find(ends, end) - ends.begin());
+}
+
+Network::Traffic& Network::trafficOn(NodeId from, NodeId to)
+{
+    if (m_kind == Kind::Closed) {
+        return m_closedTraffic[placeOf(from) * m_ends->size() + placeOf(to)];
+    }
+    const auto purpose = std::uint64_t{from.value} << 32 | to.value;
+    return m_openTraffic.try_emplace({from, to}, Traffic{m_dice.fork(purpose)}).first->second;
+}
+
+bool Network::isPerfect(NodeId from, NodeId to) const
+{
+    return m_kind == Kind::Open && (isClient(from) || isClient(to) || from == to);
+}
+
+LinkModel Network::model(NodeId from, NodeId to) const
+{
+    const auto usual = isPerfect(from, to) ? LinkModel{LatencyModel{}} : m_usual;
+    const auto own = m_changes.find({from, to});
+    return own == m_changes.end() ? usual : own->second.appliedTo(usual);
+}
+
+const Network::ActiveRule* Network::ruleFor(NodeId from, NodeId to, std::string_view type,
+                                            Dice& dice)
+{
+    for (auto& active : m_rules) {
+        const auto& rule = active.rule;
+        const bool matches = (rule.limit == 0 || active.decided < rule.limit)
+            && rule.from.value_or(from) == from && rule.to.value_or(to) == to
+            && (rule.message.empty() || rule.message == type);
+        if (matches && dice.chance(rule.chance)) {
+            ++active.decided;
+            return &active;
+        }
+    }
+    return nullptr;
+}
+
+// The order of the draws is part of every simulated run: rule, loss, duplicate, order, latency.
+Fate Network::send(NodeId from, NodeId to, std::string_view type, Instant now)
+{
+    auto& [dice, lastArrival] = trafficOn(from, to);
+    const auto* active = ruleFor(from, to, type, dice);
+    const auto does = [active](RuleAction action) {
+        return active != nullptr && active->rule.action == action;
+    };
+    Fate fate{{}, now, does(RuleAction::Hold) ? active->id : 0, does(RuleAction::Duplicate)};
+    if (from != to) {
+        const auto how = model(from, to);
+        if (dice.chance(how.loss)) {
+            fate.lost = trace::DropReason::Loss;
+        }
+        fate.twice = fate.twice || dice.chance(how.duplicate);
+        const bool reordered = dice.chance(how.reorder);
+        fate.due += how.latency.draw(dice);
+        if (reordered) {
+            fate.due += dice.between(Duration::zero(), how.reorderBy);
+        } else if (m_kind == Kind::Closed) {
+            fate.due = lastArrival = std::max(fate.due, lastArrival);
+        }
+    }
+    if (does(RuleAction::Drop)) {
+        fate.lost = trace::DropReason::Rule;
+    } else if (does(RuleAction::Delay)) {
+        fate.due += active->rule.delay;
+    }
+    return fate;
+}
+
+Duration Network::drawLatency(NodeId from, NodeId to)
+{
+    return model(from, to).latency.draw(trafficOn(from, to).dice);
+}
+
+void Network::inherit(const Network& other)
+{
+    m_change = other.m_change;
+    m_usual = m_change.appliedTo(m_plan);
+    m_changes = other.m_changes;
+    m_cuts = other.m_cuts;
+    m_rules = other.m_rules;
+    m_ruleIds = other.m_ruleIds;
+}
+
+void Network::setMembers(std::vector<NodeId> members)
+{
+    check(m_kind == Kind::Open, "a network whose members can change");
+    m_ends = std::make_shared<const std::vector<NodeId>>(std::move(members));
+}
+
+std::vector<trace::LinkState> Network::links() const
+{
+    std::vector<Link> all(m_cuts.begin(), m_cuts.end());
+    for (const auto& changed : m_changes) {
+        all.push_back(changed.first);
+    }
+    for (const auto from : m_change.empty() ? std::vector<NodeId>() : *m_ends) {
+        for (const auto to : *m_ends) {
+            all.emplace_back(from, to);
+        }
+    }
+    const auto places = [this](const Link& link) {
+        return std::tuple(placeOf(link.first), placeOf(link.second), link);
+    };
+    std::ranges::sort(all, {}, places);
+    all.erase(std::unique(all.begin(), all.end()), all.end());
+    // Describing a model is slow, and most links have the same one.
+    const auto usual = difference(m_usual, m_plan);
+    std::vector<trace::LinkState> links;
+    for (const auto& [from, to] : all) {
+        auto text = isPerfect(from, to)      ? difference(model(from, to), {LatencyModel{}})
+            : m_changes.contains({from, to}) ? difference(model(from, to), m_plan)
+                                             : usual;
+        if (from != to && (isCut(from, to) || !text.empty())) {
+            links.push_back({from, to, isCut(from, to), std::move(text)});
+        }
+    }
+    return links;
+}
+
+std::optional<std::size_t> Network::findRule(std::string_view nameOrNumber) const
+{
+    auto index = static_cast<std::size_t>(
+        std::ranges::find(m_rules, nameOrNumber, &ActiveRule::name) - m_rules.begin());
+    std::size_t number = 0;
+    const auto* end = nameOrNumber.data() + nameOrNumber.size();
+    if (index == m_rules.size()
+        && std::from_chars(nameOrNumber.data(), end, number) == std::from_chars_result{end, {}}) {
+        index = number - 1;
+    }
+    return index < m_rules.size() ? std::optional(index) : std::nullopt;
+}
+
+} // namespace lightcone::faults

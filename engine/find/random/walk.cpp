@@ -1,0 +1,487 @@
+#include "engine/find/random/walk.h"
+
+#include "engine/find/search.h"
+#include "engine/scenario/binding.h"
+#include "engine/sim/lines.h"
+
+#include <algorithm>
+#include <chrono>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::find {
+namespace {
+
+using namespace std::chrono_literals;
+
+std::optional<sim::Action> boundLoad(const scenario::PlannedLine& line, const scenario::Plan& plan)
+{
+    const auto& act = std::get<scenario::Act>(line.line.statement);
+    if (!std::holds_alternative<scenario::Load>(act)) {
+        return std::nullopt;
+    }
+    auto action = actionOf(act, {&plan, nullptr});
+    return action ? std::optional(std::move(*action)) : std::nullopt;
+}
+
+std::vector<scenario::PlannedLine> loadsFor(const scenario::Plan& plan)
+{
+    const auto mix = mixFor(plan);
+    std::vector<scenario::PlannedLine> loads;
+    for (const auto* rate : {"50/s", "300/s"}) {
+        if (auto load = readAct(plan, fmt::format("load rate={} keys=2 mix=\"{}\"", rate, mix))) {
+            loads.push_back(std::move(*load));
+        }
+    }
+    return loads;
+}
+
+std::string lineOf(const sim::Action& action, const scenario::Plan& plan)
+{
+    return sim::toLine(action, plan.about.names(), plan.protocol->card().timers);
+}
+
+/// The scenario's acts with another seed; nothing if it does not do the same acts in time.
+std::optional<Past> pastWith(const scenario::PlanPtr& seeded, const SearchContext& context)
+{
+    const bool waits = std::ranges::any_of(seeded->lines, [](const scenario::PlannedLine& line) {
+        return std::holds_alternative<scenario::Until>(line.line.statement);
+    });
+    if (!waits || !seeded->interventions.empty() || context.past.acts.empty()
+        || seeded->settings.seed == context.plan->settings.seed) {
+        return context.past;
+    }
+    auto past = pastOf(seeded, {.until = context.end});
+    const bool same = past
+        && std::ranges::equal(past->acts, context.past.acts, {}, &TimedAct::text, &TimedAct::text)
+        && past->acts.back().at <= context.end;
+    return same ? std::optional(std::move(*past)) : std::nullopt;
+}
+
+} // namespace
+
+Result<SearchContext> contextOf(const scenario::PlanPtr& plan, const Search& goal)
+{
+    auto past = pastOf(plan);
+    if (!past) {
+        return past.error();
+    }
+    auto requests = Requests::make(plan, goal.requests);
+    if (!requests) {
+        return requests.error();
+    }
+    if (goal.question.empty() && goal.within != Duration::zero()) {
+        return fail("expected a query that is to hold after the repairs");
+    }
+    if (goal.anyNetwork && goal.strategy != Strategy::All) {
+        return fail("a network without bounds needs the search of all states");
+    }
+    std::optional<query::Query> question;
+    if (!goal.question.empty()) {
+        auto read =
+            query::Query::parse(goal.question, query::Context::of(plan->about, query::Scope::Both));
+        if (!read) {
+            return read.error();
+        }
+        question = std::move(*read);
+    }
+    SearchContext context{plan,
+                          std::move(*past),
+                          {},
+                          loadsFor(*plan),
+                          std::move(question),
+                          Picker(std::move(*requests)),
+                          StateHash(*plan),
+                          goal.budget,
+                          Instant(goal.from),
+                          {}};
+    for (const auto& act : context.past.acts) {
+        auto line = readAct(*plan, act.text);
+        if (!line) {
+            return line.error();
+        }
+        context.own.push_back(std::move(*line));
+    }
+    context.end = std::max(context.past.end, context.from) + goal.settle;
+    context.within = goal.within;
+    context.repairs = goal.leavesFaults ? Repairs::None
+        : goal.budget.restarts == 0     ? Repairs::AllButCrashes
+                                        : Repairs::All;
+    return context;
+}
+
+Origin::Origin(const SearchContext& context, std::uint64_t seed)
+{
+    auto seeded = std::make_shared<scenario::Plan>(*context.plan);
+    seeded->settings.seed = seed;
+    const auto past = pastWith(seeded, context);
+    plan = past ? std::move(seeded) : context.plan;
+    for (const auto& act : past ? past->acts : context.past.acts) {
+        times.push_back(act.at);
+    }
+    for (const auto& line : context.own) {
+        own.push_back(boundLoad(line, *plan));
+    }
+    for (const auto& line : context.loads) {
+        loads.push_back(boundLoad(line, *plan));
+    }
+}
+
+Moment::Moment(const SearchContext& context, std::shared_ptr<const Origin> begin)
+    : origin(std::move(begin))
+    , world(*origin->plan->protocol, origin->plan->setup, origin->plan->settings)
+    , left(context.budget)
+    , paused(origin->plan->setup->members.size(), false)
+{
+    if (!context.question) {
+        monitor = checking::Monitor(*origin->plan->protocol, origin->plan->setup);
+    }
+}
+
+std::vector<TimedAct> Moment::lines() const
+{
+    std::vector<TimedAct> lines;
+    for (const auto& act : acts) {
+        const auto* text = std::get_if<std::string>(&act.what);
+        lines.push_back(
+            {act.at,
+             text != nullptr ? *text : lineOf(std::get<sim::Action>(act.what), *origin->plan)});
+    }
+    return lines;
+}
+
+Walk::Walk(const SearchContext& context, Moment start, Dice dice,
+           const std::unordered_set<std::uint64_t>& known)
+    : m_context(context)
+    , m_at(std::move(start))
+    , m_dice(dice)
+    , m_known(known)
+{
+    if (context.question && context.question->asksEvents()) {
+        m_trace = std::make_shared<trace::Trace>(context.plan->about);
+        m_filter.emplace(*context.question, m_trace);
+    }
+}
+
+WalkResult Walk::run(Kind kind)
+{
+    const auto first = m_at.world.last();
+    const auto swarm = m_context.picker.swarm(m_dice);
+    if (kind == Kind::Random && m_at.acts.empty() && m_context.from == Instant{}
+        && m_dice.chance(0.25)) {
+        beginLoad();
+    }
+    if (kind != Kind::Undisturbed) {
+        m_nextAct = std::max(m_context.from, later(swarm.gap));
+    }
+    if (kind == Kind::HoldsElection) {
+        m_election.emplace(*m_context.plan, m_context.picker.requests());
+    } else if (kind == Kind::Random && swarm.aims) {
+        m_trigger.emplace(m_context.plan->protocol->card(), m_dice);
+    }
+    bool found = judge();
+    const auto& own = m_at.origin->times;
+    while (!found && m_at.world.instant() < m_context.end && m_result.steps < mostStepsOfRun) {
+        const auto ownAt = m_at.next < own.size() ? own[m_at.next] : Instant::max();
+        if (passTime(std::min(ownAt, m_context.end))) {
+            break;
+        }
+        const auto now = m_at.world.instant();
+        if (ownAt <= now) {
+            found = performOwn();
+        } else if (m_nextAct <= now && now < m_context.end) {
+            found = m_election ? holdElection(swarm) : act(swarm);
+        }
+    }
+    // Without time to settle, the last acts are at the very end.
+    while (!found && !m_result.breach && m_at.next < own.size()
+           && own[m_at.next] <= m_at.world.instant()) {
+        found = performOwn();
+    }
+    if (m_context.within != Duration::zero() && m_result.steps < mostStepsOfRun) {
+        awaitRecovery();
+    }
+    m_result.events = m_at.world.last().value - first.value;
+    return finish();
+}
+
+std::optional<WalkResult> Walk::runUntil(Instant until)
+{
+    const auto& own = m_context.past.acts;
+    bool found = judge();
+    while (!found && m_at.world.instant() < until) {
+        const auto next = m_at.next < own.size() ? std::min(own[m_at.next].at, until) : until;
+        m_result.steps = 0; // the scenario has run before, so it needs no limit
+        found = passTime(next) || (m_result.steps < mostStepsOfRun && next < until && performOwn());
+    }
+    return found ? std::optional(finish()) : std::nullopt;
+}
+
+std::vector<std::pair<TimedAct, sim::Action>> Walk::remainingActs()
+{
+    std::vector<std::pair<TimedAct, sim::Action>> acts;
+    m_at.monitor = {};
+    for (; m_at.next < m_context.past.acts.size(); ++m_at.next) {
+        const auto& act = m_context.past.acts[m_at.next];
+        m_at.world.advanceTo(act.at - 1ns, nullptr);
+        m_at.world.waitUntil(act.at);
+        if (const auto action = ownAction(m_at.next)) {
+            acts.emplace_back(act, *action);
+            perform(*action, act.text);
+        }
+    }
+    return acts;
+}
+
+WalkResult Walk::finish()
+{
+    m_result.seed = m_at.origin->plan->settings.seed;
+    if (m_result.breach) {
+        m_result.acts = m_at.lines();
+    }
+    return std::move(m_result);
+}
+
+bool Walk::act(const Swarm& swarm)
+{
+    const auto& picker = m_context.picker;
+    m_nextAct = later(swarm.gap);
+    std::optional<sim::Action> action;
+    if (m_target && m_dice.chance(swarm.aimedRequest)) {
+        // The fault follows while the node works on this request.
+        action = picker.requestTo(m_target, m_at.world, swarm, m_at.left, m_dice);
+        m_nextAct = m_dice.chance(0.5) ? m_at.world.instant() : later(10ms);
+    } else if (m_target) {
+        action = Picker::faultAt(std::exchange(m_target, {}), m_at.world, swarm, m_at.left, m_dice);
+    }
+    for (int tries = 0; !action && tries < 4; ++tries) {
+        action = picker.pick(m_at.world, m_at.traffic, swarm, m_at.left, m_dice);
+    }
+    if (!action) {
+        m_nextAct = m_target ? m_nextAct : later(3 * swarm.gap);
+        return false;
+    }
+    if (perform(*action)) {
+        return true;
+    }
+    noteState();
+    return false;
+}
+
+bool Walk::holdElection(const Swarm& swarm)
+{
+    const auto move = m_election->next(m_at.world, m_at.left, m_dice);
+    m_nextAct = std::chrono::ceil<std::chrono::milliseconds>(m_at.world.instant() + move.pause);
+    if (m_election->isOver()) {
+        m_election.reset();
+        m_nextAct += later(swarm.gap) - m_at.world.instant();
+    }
+    if (!move.action) {
+        return false;
+    }
+    if (move.text.empty() ? perform(*move.action) : perform(*move.action, move.text)) {
+        return true;
+    }
+    noteState();
+    return false;
+}
+
+/// Makes the repairs. The run is a finding if the question does not hold in time.
+void Walk::awaitRecovery()
+{
+    m_trigger.reset();
+    m_election.reset();
+    m_nextAct = Instant::max();
+    for (const auto& repair : repairsFor(m_at.world, m_context.repairs)) {
+        perform(repair);
+        m_result.repaired = true;
+    }
+    m_repaired = true;
+    const auto deadline = m_at.world.instant() + m_context.within;
+    const bool recovers = ask({}) || passTime(deadline + 1ns);
+    if (!recovers && m_result.steps < mostStepsOfRun) {
+        m_result.breach = Breach{"expect eventually " + m_context.question->text() + " within "
+                                     + toScenarioText(m_context.within),
+                                 false,
+                                 {},
+                                 deadline,
+                                 true,
+                                 m_context.repairs};
+    }
+}
+
+bool Walk::perform(const sim::Action& action)
+{
+    if (m_trace) {
+        return perform(action, lineOf(action, *m_context.plan));
+    }
+    if (!m_at.world.apply(action, {}, nullptr)) {
+        return false;
+    }
+    m_at.acts.push_back({m_at.world.instant(), action});
+    notePause(action);
+    return judge();
+}
+
+/// The time of the next act. Whole milliseconds are easy to read.
+Instant Walk::later(Duration gap)
+{
+    return std::chrono::ceil<std::chrono::milliseconds>(m_at.world.instant()
+                                                        + m_dice.exponential(gap));
+}
+
+/// Executes everything that is due before that instant and the next act. An act at that instant
+/// precedes the events at that instant, as in a scenario.
+bool Walk::passTime(Instant until)
+{
+    for (auto due = m_at.world.nextDue(); due && *due < std::min(until, m_nextAct);
+         due = m_at.world.nextDue()) {
+        m_at.world.step(m_trace.get());
+        if (judge()) {
+            return true;
+        }
+        if (++m_result.steps >= mostStepsOfRun) {
+            return false;
+        }
+    }
+    m_at.world.waitUntil(std::min(until, m_nextAct));
+    return false;
+}
+
+bool Walk::performOwn()
+{
+    const auto place = m_at.next++;
+    const auto action = ownAction(place);
+    return action && perform(*action, m_context.past.acts[place].text);
+}
+
+Result<sim::Action> Walk::ownAction(std::size_t place)
+{
+    if (const auto& load = m_at.origin->own[place]) {
+        return *load;
+    }
+    const auto& act = std::get<scenario::Act>(m_context.own[place].line.statement);
+    return actionOf(act, {m_context.plan.get(), &cluster({}), &m_at.world});
+}
+
+void Walk::beginLoad()
+{
+    const auto& loads = m_at.origin->loads;
+    if (loads.empty() || m_at.left.requests == 0) {
+        return;
+    }
+    const auto choice = m_dice.below(loads.size());
+    if (loads[choice]) {
+        perform(*loads[choice], m_context.loads[choice].text);
+    }
+}
+
+/// An act that is impossible now is left out.
+bool Walk::perform(const sim::Action& action, const std::string& text)
+{
+    if (!m_at.world.apply(action, text, m_trace.get())) {
+        return false;
+    }
+    m_at.acts.push_back({m_at.world.instant(), text});
+    notePause(action);
+    return judge();
+}
+
+void Walk::notePause(const sim::Action& action)
+{
+    const auto setPaused = [&](NodeId node, bool paused) {
+        const auto sights = m_at.world.sights();
+        const auto place = std::ranges::find(sights, node, &node::Sight::id);
+        m_at.paused[static_cast<std::size_t>(place - sights.begin())] = paused;
+    };
+    if (const auto* pause = std::get_if<sim::Pause>(&action)) {
+        setPaused(pause->node, true);
+    } else if (const auto* resume = std::get_if<sim::Resume>(&action)) {
+        setPaused(resume->node, false);
+    } else if (const auto* crash = std::get_if<sim::Crash>(&action)) {
+        setPaused(crash->node, false);
+    }
+}
+
+/// Checks the invariants, or evaluates the query, on the newest step.
+bool Walk::judge()
+{
+    const auto seen = m_at.world.observation();
+    const bool isNew = seen && seen->event > m_at.observed;
+    if (isNew) {
+        m_at.observed = seen->event;
+        m_at.traffic.observe(*seen);
+        if (m_trigger && m_trigger->fires(*seen, m_dice) && seen->at >= m_context.from) {
+            m_target = seen->node;
+            m_nextAct = std::chrono::ceil<std::chrono::milliseconds>(seen->at + 1ns);
+        }
+        if (m_election && m_election->awaits(*seen)) {
+            m_nextAct = std::chrono::ceil<std::chrono::milliseconds>(seen->at + 1ns);
+        }
+    }
+    if (m_context.question) {
+        return ask(isNew ? seen->node : NodeId{});
+    }
+    if (!isNew) {
+        return false;
+    }
+    const auto broken = m_at.monitor.observe(*seen);
+    if (broken.empty()) {
+        return false;
+    }
+    const auto& verdict = m_at.monitor.verdicts()[broken.front()];
+    m_result.breach = Breach{verdict.card.name, true, verdict.how, m_at.world.instant()};
+    return true;
+}
+
+bool Walk::ask(NodeId stepped)
+{
+    const auto& question = *m_context.question;
+    bool holds = false;
+    const bool awaited = m_context.within != Duration::zero();
+    if (awaited && !m_repaired) {
+        if (m_filter) {
+            m_filter->pass(m_at.world.last(), question.asksCluster() ? &cluster(stepped) : nullptr);
+        }
+        return false;
+    }
+    if (question.asksEvents()) {
+        const auto* states = question.asksCluster() ? &cluster(stepped) : nullptr;
+        while (!holds && m_filter->judged() < m_at.world.last().value) {
+            holds = m_filter->next(states);
+        }
+        m_result.problem = m_filter->problem() ? m_filter->problem()->message : std::string{};
+    } else {
+        const auto answer = question.answer(cluster(stepped));
+        holds = answer && *answer;
+        m_result.problem = answer ? std::string{} : answer.error().message;
+    }
+    if (holds && !awaited) {
+        m_result.breach =
+            Breach{"expect never " + question.text(), false, {}, m_at.world.instant()};
+    }
+    return holds || !m_result.problem.empty();
+}
+
+const query::Cluster& Walk::cluster(NodeId stepped)
+{
+    m_cluster.update(m_at.world.sights(), {m_at.paused.data(), m_at.paused.size()},
+                     m_at.world.instant(), stepped);
+    return m_cluster;
+}
+
+void Walk::noteState()
+{
+    const auto hash = m_context.hash(m_at.world);
+    if (m_known.contains(hash)
+        || std::ranges::find(m_result.states, hash) != m_result.states.end()) {
+        return;
+    }
+    m_result.states.push_back(hash);
+    // A question about events needs the whole trace, so these runs always begin at the start.
+    if (!m_trace && m_dice.below(m_result.states.size()) == 0) {
+        m_result.kept = std::make_shared<const Moment>(m_at);
+    }
+}
+
+} // namespace lightcone::find

@@ -1,0 +1,50 @@
+#pragma once
+
+#include "engine/hosting/workloads/clients.h"
+#include "engine/hosting/workloads/workload.h"
+#include "engine/hosting/world/trouble.h"
+#include "engine/process/program.h"
+#include "engine/scenario/scenario.h"
+#include "engine/sim/settings.h"
+
+#include <chrono>
+#include <string>
+#include <vector>
+
+namespace lightcone::hosting {
+
+struct Settings
+{
+    process::Program program;
+    const Workload* workload = nullptr;
+    std::uint32_t nodes = 3;
+    std::uint64_t seed = 1;
+    Duration time = std::chrono::seconds(10); ///< how long clients send requests
+    Duration settle = std::chrono::seconds(10); ///< how long nodes may take to agree after that
+    Duration patience = std::chrono::seconds(20); ///< how long a node may take to start
+    Demand demand{};
+    sim::LinkModel network{sim::LatencyModel{}};
+    std::vector<Trouble> troubles{};
+    Duration interval{}; ///< of the troubles
+    std::string topology = "grid";
+    scenario::Scenario scenario{}; ///< its lines run when all nodes have answered init
+};
+
+/// Reads a scenario that begins with `cluster program`, finds its program and checks its lines. It
+/// starts nothing. Overrides replace settings of the cluster line.
+Result<Settings> settingsOf(scenario::Scenario,
+                            const std::vector<scenario::Setting>& overrides = {});
+
+/// "50/s" or "50"; 0 for no requests at all.
+Result<double> readRate(std::string_view);
+
+/// No time of a run is longer, so that sums of times cannot overflow.
+constexpr Duration longestTime = std::chrono::hours(24);
+
+/// What is known of a run before its programs start.
+trace::About aboutOf(const Settings&);
+
+/// The rule that a program breaks by ending, by a line that is no message, or by ignoring init.
+constexpr std::string_view programRule = "the programs keep to the protocol";
+
+} // namespace lightcone::hosting

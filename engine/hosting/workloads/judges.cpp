@@ -1,0 +1,449 @@
+#include "engine/check/linearizability.h"
+#include "engine/hosting/maelstrom/message.h"
+#include "engine/hosting/workloads/workload.h"
+
+#include <boost/json/serialize.hpp>
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace lightcone::hosting {
+
+namespace json = boost::json;
+using checking::Ending;
+using node::InvariantCard;
+
+namespace {
+
+constexpr std::size_t mostBreaches = 1000;
+
+bool asks(const Operation& operation, std::string_view type)
+{
+    const auto* found = operation.asked.if_contains("type");
+    return found != nullptr && *found == json::string_view(type.data(), type.size());
+}
+
+const json::value& valueIn(const json::object& object, std::string_view name)
+{
+    static const json::value none;
+    const auto* found = object.if_contains(name);
+    return found != nullptr ? *found : none;
+}
+
+/// "n1, n2 and n5"
+std::string namesOf(const std::vector<NodeId>& nodes)
+{
+    std::string text;
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        text += fmt::format("{}n{}",
+                            i == 0                      ? ""
+                                : i + 1 == nodes.size() ? " and "
+                                                        : ", ",
+                            nodes[i].value);
+    }
+    return text;
+}
+
+/// Collects the breaches that are certain at once.
+class CollectingJudge : public Judge
+{
+protected:
+    void breach(std::string_view rule, EventId event, std::string text)
+    {
+        if (m_breaches.size() < mostBreaches) {
+            m_breaches.push_back({std::string(rule), event, std::move(text), {}, {}});
+        }
+    }
+
+    /// The answer lacks what the workload asks for.
+    void malformed(const Operation& operation, std::string_view expected)
+    {
+        breach(formRule, operation.reply,
+               fmt::format("n{} answered {}; expected {}", operation.node.value,
+                           quoteLine(json::serialize(operation.answer)), expected));
+    }
+
+    std::vector<Breach> m_breaches; // NOLINT: for the judges below
+};
+
+class EchoJudge final : public CollectingJudge
+{
+public:
+    [[nodiscard]] std::vector<InvariantCard> rules() const override
+    {
+        return {{"the answer is the question", "echo_ok has the value that was sent.", {}}};
+    }
+
+    void ended(const Operation& operation) override
+    {
+        if (operation.ending != Ending::Ok) {
+            return;
+        }
+        ++m_count;
+        const auto& sent = valueIn(operation.asked, "echo");
+        const auto& came = valueIn(operation.answer, "echo");
+        if (sent != came) {
+            breach("the answer is the question", operation.reply,
+                   fmt::format("n{} was sent {} and answered {}", operation.node.value,
+                               jsonText(sent), quoteLine(jsonText(came))));
+        }
+    }
+
+    [[nodiscard]] Verdict verdict() const override
+    {
+        return {m_breaches, fmt::format("{} answers were compared", m_count)};
+    }
+
+private:
+    std::uint64_t m_count = 0;
+};
+
+class UniqueJudge final : public CollectingJudge
+{
+public:
+    [[nodiscard]] std::vector<InvariantCard> rules() const override
+    {
+        return {{"no id comes twice", "All ids of a run are different.", {}}};
+    }
+
+    void ended(const Operation& operation) override
+    {
+        if (operation.ending != Ending::Ok) {
+            return;
+        }
+        if (!operation.answer.contains("id")) {
+            malformed(operation, "an \"id\"");
+            return;
+        }
+        const auto id = jsonText(valueIn(operation.answer, "id"));
+        const auto [first, isNew] = m_ids.try_emplace(id, operation.reply, operation.node);
+        if (!isNew) {
+            breach("no id comes twice", operation.reply,
+                   fmt::format("n{} made the id {}, which n{} had made at #{}",
+                               operation.node.value, quoteLine(id), first->second.second.value,
+                               first->second.first.value));
+        }
+    }
+
+    [[nodiscard]] Verdict verdict() const override
+    {
+        return {m_breaches, fmt::format("{} different ids", m_ids.size())};
+    }
+
+private:
+    std::map<std::string, std::pair<EventId, NodeId>> m_ids;
+};
+
+/// Judges sets that grow until all nodes hold the same, as Jepsen's set-full does.
+class SetJudge final : public CollectingJudge
+{
+public:
+    SetJudge(std::string_view add, std::string_view element, std::string_view elements)
+        : m_add(add)
+        , m_element(element)
+        , m_elements(elements)
+    {
+    }
+
+    [[nodiscard]] std::vector<InvariantCard> rules() const override
+    {
+        return {{std::string(lost),
+                 "What a node has acknowledged, or a client has read, is in the last read of every "
+                 "node.",
+                 {}},
+                {std::string(twice), "A read has each value once.", {}},
+                {std::string(invented), "A read has only values that clients have sent.", {}}};
+    }
+
+    void begun(const Operation& operation) override
+    {
+        if (asks(operation, m_add)) {
+            m_values[jsonText(valueIn(operation.asked, m_element))].request = operation.request;
+        }
+    }
+
+    void ended(const Operation& operation) override
+    {
+        if (operation.ending != Ending::Ok) {
+            return;
+        }
+        if (asks(operation, m_add)) {
+            auto& value = m_values[jsonText(valueIn(operation.asked, m_element))];
+            value.known = true;
+            value.by = operation.node;
+            return;
+        }
+        const auto* elements = valueIn(operation.answer, m_elements).if_array();
+        if (elements == nullptr) {
+            malformed(operation, fmt::format("a list \"{}\"", m_elements));
+            return;
+        }
+        std::set<std::string> read;
+        for (const auto& element : *elements) {
+            auto text = jsonText(element);
+            const auto known = m_values.find(text);
+            if (known == m_values.end()) {
+                breach(invented, operation.reply,
+                       fmt::format("n{} returned {}, which no client has sent",
+                                   operation.node.value, quoteLine(text)));
+            } else {
+                known->second.known = true;
+            }
+            if (!read.insert(std::move(text)).second) {
+                breach(twice, operation.reply,
+                       fmt::format("n{} returned {} twice in one read", operation.node.value,
+                                   jsonText(element)));
+            }
+        }
+        if (operation.last) {
+            m_last[operation.node] = std::move(read);
+        }
+    }
+
+    [[nodiscard]] Verdict verdict() const override
+    {
+        Verdict verdict{m_breaches, {}};
+        std::size_t count = 0;
+        for (const auto& [text, value] : m_values) {
+            std::vector<NodeId> missing;
+            for (const auto& [node, read] : m_last) {
+                if (!read.contains(text)) {
+                    missing.push_back(node);
+                }
+            }
+            count += value.known ? 1 : 0;
+            if (!value.known || missing.empty()) {
+                continue;
+            }
+            const auto how = value.by ? fmt::format("n{} acknowledged it", value.by.value)
+                                      : "a client has read it";
+            Breach breach{std::string(lost), value.request,
+                          fmt::format("{} is missing in the last read of {}, although {}", text,
+                                      namesOf(missing), how),
+                          std::stoll(text), std::move(missing)};
+            verdict.breaches.push_back(std::move(breach));
+        }
+        verdict.summary = fmt::format("{} values were looked for in the last read of {} nodes",
+                                      count, m_last.size());
+        return verdict;
+    }
+
+private:
+    static constexpr std::string_view lost = "no value is lost";
+    static constexpr std::string_view twice = "no value comes twice";
+    static constexpr std::string_view invented = "no value is invented";
+
+    struct Value
+    {
+        EventId request{};
+        bool known = false; ///< acknowledged or read
+        NodeId by{}; ///< who acknowledged it
+    };
+
+    std::string m_add;
+    std::string m_element;
+    std::string m_elements;
+    std::map<std::string, Value> m_values; ///< the keys are numbers that our clients chose
+    std::map<NodeId, std::set<std::string>> m_last;
+};
+
+class CounterJudge final : public CollectingJudge
+{
+public:
+    [[nodiscard]] std::vector<InvariantCard> rules() const override
+    {
+        return {{std::string(sum),
+                 "The last read of every node is the sum of all acknowledged additions, with or "
+                 "without those whose end is unknown.",
+                 {}}};
+    }
+
+    void ended(const Operation& operation) override
+    {
+        if (asks(operation, "add")) {
+            const auto delta = valueIn(operation.asked, "delta").as_int64();
+            if (operation.ending == Ending::Ok) {
+                m_sum += delta;
+                ++m_count;
+            } else if (operation.ending == Ending::Unknown) {
+                m_unknown.push_back(delta);
+            }
+            return;
+        }
+        if (operation.ending != Ending::Ok) {
+            return;
+        }
+        const auto* value = valueIn(operation.answer, "value").if_int64();
+        if (value == nullptr) {
+            malformed(operation, "a whole number \"value\"");
+        } else if (operation.last) {
+            m_last[operation.node] = {operation.reply, *value};
+        }
+    }
+
+    [[nodiscard]] Verdict verdict() const override
+    {
+        std::set<std::int64_t> sums{m_sum};
+        for (const auto delta : m_unknown) {
+            const auto before = sums;
+            for (const auto each : before) {
+                sums.insert(each + delta);
+            }
+        }
+        Verdict verdict{m_breaches, {}};
+        const auto expected = sums.size() == 1
+            ? fmt::format("{}", m_sum)
+            : fmt::format("a sum from {} to {}", *sums.begin(), *sums.rbegin());
+        for (const auto& [node, read] : m_last) {
+            if (!sums.contains(read.second)) {
+                verdict.breaches.push_back(
+                    {std::string(sum),
+                     read.first,
+                     fmt::format("n{} returned {} at the end; the acknowledged additions give {}",
+                                 node.value, read.second, expected),
+                     {},
+                     {}});
+            }
+        }
+        verdict.summary = fmt::format("{} additions were compared with the last read of {} nodes",
+                                      m_count, m_last.size());
+        return verdict;
+    }
+
+private:
+    static constexpr std::string_view sum = "no addition is lost";
+
+    std::int64_t m_sum = 0;
+    std::uint64_t m_count = 0;
+    std::vector<std::int64_t> m_unknown;
+    std::map<NodeId, std::pair<EventId, std::int64_t>> m_last;
+};
+
+class StoreJudge final : public CollectingJudge
+{
+public:
+    [[nodiscard]] std::vector<InvariantCard> rules() const override
+    {
+        return {{std::string(linearizable),
+                 "There is an order of all operations on a key that explains every answer, and in "
+                 "which each operation lies between its request and its answer.",
+                 "Herlihy and Wing 1990"}};
+    }
+
+    void begun(const Operation& operation) override
+    {
+        checking::Operation begun;
+        begun.process = operation.process;
+        begun.at = operation.at;
+        begun.request = operation.request;
+        begun.key = checking::datum(jsonText(valueIn(operation.asked, "key")));
+        if (asks(operation, "write")) {
+            begun.name = "write";
+            begun.action = checking::Action::Write;
+            begun.value = checking::datum(jsonText(valueIn(operation.asked, "value")));
+        } else if (asks(operation, "cas")) {
+            begun.name = "cas";
+            begun.action = checking::Action::Cas;
+            begun.expected = checking::datum(jsonText(valueIn(operation.asked, "from")));
+            begun.value = checking::datum(jsonText(valueIn(operation.asked, "to")));
+        } else {
+            begun.name = "read";
+        }
+        m_open[operation.process] = m_history.invoke(std::move(begun));
+    }
+
+    void ended(const Operation& operation) override
+    {
+        const auto place = m_open.at(operation.process);
+        m_history.operation(place).reply = operation.reply;
+        checking::Datum read;
+        if (operation.ending == Ending::Ok && asks(operation, "read")) {
+            if (!operation.answer.contains("value")) {
+                malformed(operation, "a \"value\"");
+            }
+            const auto& value = valueIn(operation.answer, "value");
+            if (!value.is_null()) {
+                read = checking::datum(jsonText(value));
+            }
+        }
+        m_history.end(place, operation.ending, operation.until, std::move(read));
+    }
+
+    [[nodiscard]] Verdict verdict() const override
+    {
+        Verdict verdict{m_breaches, {}};
+        if (checking::whyNothingToJudge(m_history)) {
+            return verdict; // another rule reports this case
+        }
+        checking::SearchLimits limits;
+        limits.steps = 50'000'000;
+        limits.memory = std::size_t{1} << 30;
+        const auto judged = checking::judge(m_history, checking::Model::CasRegister, limits);
+        if (!judged) {
+            verdict.breaches.push_back(
+                {std::string(linearizable), {}, judged.error().text(), {}, {}});
+            return verdict;
+        }
+        for (const auto& key : judged->keys) {
+            if (key.finding == checking::Finding::GaveUp) {
+                verdict.breaches.push_back(
+                    {std::string(linearizable),
+                     {},
+                     fmt::format("key {} could not be judged: its history is too hard", key.key),
+                     {},
+                     {}});
+            } else if (key.finding == checking::Finding::Impossible) {
+                const auto event =
+                    key.culprit ? m_history.operations()[*key.culprit].reply : EventId{};
+                verdict.breaches.push_back(
+                    {std::string(linearizable), event, checking::sentence(m_history, key), {}, {}});
+            }
+        }
+        verdict.summary = fmt::format("{} operations on {} keys were put in order",
+                                      m_history.operations().size(), judged->keys.size());
+        return verdict;
+    }
+
+private:
+    static constexpr std::string_view linearizable = "linearizability";
+
+    checking::History m_history;
+    std::map<std::uint64_t, std::size_t> m_open; ///< by process
+};
+
+} // namespace
+
+std::unique_ptr<Judge> echoJudge()
+{
+    return std::make_unique<EchoJudge>();
+}
+
+std::unique_ptr<Judge> uniqueJudge()
+{
+    return std::make_unique<UniqueJudge>();
+}
+
+std::unique_ptr<Judge> broadcastJudge()
+{
+    return std::make_unique<SetJudge>("broadcast", "message", "messages");
+}
+
+std::unique_ptr<Judge> setJudge()
+{
+    return std::make_unique<SetJudge>("add", "element", "value");
+}
+
+std::unique_ptr<Judge> counterJudge()
+{
+    return std::make_unique<CounterJudge>();
+}
+
+std::unique_ptr<Judge> storeJudge()
+{
+    return std::make_unique<StoreJudge>();
+}
+
+} // namespace lightcone::hosting

@@ -1,0 +1,201 @@
+#include "engine/hosting/world/trouble.h"
+
+#include <algorithm>
+#include <charconv>
+#include <fmt/format.h>
+#include <optional>
+#include <utility>
+
+namespace lightcone::hosting {
+
+namespace {
+
+std::optional<NodeId> memberNamed(std::string_view name, std::uint32_t nodes)
+{
+    std::uint32_t number = 0;
+    const auto* end = name.data() + name.size();
+    if (!name.starts_with('n')) {
+        return std::nullopt;
+    }
+    const auto [last, error] = std::from_chars(name.data() + 1, end, number);
+    const bool known = error == std::errc() && last == end && number >= 1 && number <= nodes;
+    return known ? std::optional(NodeId(number)) : std::nullopt;
+}
+
+Error unknownNode(std::string_view name, std::uint32_t nodes)
+{
+    return fail(fmt::format("expected a node from n1 to n{}, found '{}'", nodes, name));
+}
+
+} // namespace
+
+Result<Trouble> readPartition(std::string_view text, std::uint32_t nodes)
+{
+    Trouble trouble;
+    if (text == "random") {
+        return trouble;
+    }
+    const auto wrong =
+        fail(fmt::format("expected random, or groups such as {{n1 n2}} {{n3}}, found '{}'", text));
+    std::vector<NodeId> named;
+    while (!text.empty()) {
+        if (text.front() == ' ') {
+            text.remove_prefix(1);
+            continue;
+        }
+        const auto end = text.find('}');
+        if (text.front() != '{' || end == std::string_view::npos) {
+            return wrong;
+        }
+        auto inside = text.substr(1, end - 1);
+        text.remove_prefix(end + 1);
+        std::vector<NodeId> group;
+        while (!inside.empty()) {
+            const auto length = std::min(inside.find_first_of(" ,"), inside.size());
+            if (length > 0) {
+                const auto name = inside.substr(0, length);
+                const auto node = memberNamed(name, nodes);
+                if (!node) {
+                    return unknownNode(name, nodes);
+                }
+                if (std::ranges::find(named, *node) != named.end()) {
+                    return fail(fmt::format("{} is in two groups", name));
+                }
+                named.push_back(*node);
+                group.push_back(*node);
+            }
+            inside.remove_prefix(std::min(length + 1, inside.size()));
+        }
+        trouble.groups.push_back(std::move(group));
+    }
+    if (trouble.groups.empty()) {
+        return wrong;
+    }
+    return trouble;
+}
+
+Result<Trouble> readNodeTrouble(Trouble::Kind kind, std::string_view text, std::uint32_t nodes)
+{
+    Trouble trouble;
+    trouble.kind = kind;
+    if (text == "random") {
+        return trouble;
+    }
+    const auto node = memberNamed(text, nodes);
+    if (!node) {
+        return unknownNode(text, nodes);
+    }
+    trouble.node = *node;
+    return trouble;
+}
+
+Troubles::Troubles(std::vector<Trouble> troubles, Duration interval, const Dice& dice,
+                   Cluster& cluster, Journal& journal, std::function<void(NodeId)> restarted)
+    : m_troubles(std::move(troubles))
+    , m_interval(interval)
+    , m_dice(dice)
+    , m_cluster(&cluster)
+    , m_journal(&journal)
+    , m_restarted(std::move(restarted))
+{
+}
+
+void Troubles::begin()
+{
+    if (!m_troubles.empty()) {
+        m_due = m_journal->played() + m_interval;
+    }
+}
+
+EventId Troubles::act(const std::string& line)
+{
+    return m_journal->say(trace::Kind::Act, {}, {}, line);
+}
+
+/// A node that is not in trouble yet; none if there is no such node.
+NodeId Troubles::draw(NodeId given)
+{
+    std::vector<NodeId> free;
+    for (const auto node : m_cluster->nodes()) {
+        const bool hit = std::ranges::find(m_crashed, node) != m_crashed.end()
+            || std::ranges::find(m_paused, node) != m_paused.end();
+        if (!hit && (!given || given == node)) {
+            free.push_back(node);
+        }
+    }
+    return free.empty() ? NodeId{} : free[m_dice.below(free.size())];
+}
+
+void Troubles::cause(const Trouble& trouble)
+{
+    if (trouble.kind == Trouble::Kind::Partition) {
+        auto groups = trouble.groups;
+        if (groups.empty()) {
+            auto nodes = m_cluster->nodes();
+            for (auto i = nodes.size(); i > 1; --i) {
+                std::swap(nodes[i - 1], nodes[m_dice.below(i)]);
+            }
+            const auto middle = nodes.begin() + static_cast<std::ptrdiff_t>(nodes.size() / 2);
+            groups = {{nodes.begin(), middle}, {middle, nodes.end()}};
+        }
+        std::string line = "partition";
+        for (auto& group : groups) {
+            std::ranges::sort(group);
+            std::string names;
+            for (const auto node : group) {
+                names += (names.empty() ? "" : " ") + m_cluster->nameOf(node);
+            }
+            line += " {" + names + "}";
+        }
+        m_cluster->apply(faults::Partition{groups}, act(line));
+        m_split = true;
+        return;
+    }
+    const auto node = draw(trouble.node);
+    if (!node) {
+        return;
+    }
+    if (trouble.kind == Trouble::Kind::Crash) {
+        m_cluster->apply(sim::Crash{node}, act("crash " + m_cluster->nameOf(node)));
+        m_crashed.push_back(node);
+    } else {
+        m_cluster->apply(sim::Pause{node}, act("pause " + m_cluster->nameOf(node)));
+        m_paused.push_back(node);
+    }
+}
+
+void Troubles::serve()
+{
+    if (m_journal->played() < m_due) {
+        return;
+    }
+    m_due += m_interval;
+    if (m_active) {
+        const auto next = m_due;
+        end();
+        m_due = next;
+        return;
+    }
+    m_active = true;
+    for (const auto& trouble : m_troubles) {
+        cause(trouble);
+    }
+}
+
+void Troubles::end()
+{
+    m_due = Instant::max();
+    m_active = false;
+    if (std::exchange(m_split, false)) {
+        m_cluster->apply(faults::HealAll{}, act("heal"));
+    }
+    for (const auto node : std::exchange(m_paused, {})) {
+        m_cluster->apply(sim::Resume{node}, act("resume " + m_cluster->nameOf(node)));
+    }
+    for (const auto node : std::exchange(m_crashed, {})) {
+        m_cluster->apply(sim::Restart{node}, act("restart " + m_cluster->nameOf(node)));
+        m_restarted(node);
+    }
+}
+
+} // namespace lightcone::hosting

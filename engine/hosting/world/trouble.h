@@ -1,0 +1,68 @@
+#pragma once
+
+#include "engine/core/dice.h"
+#include "engine/core/error.h"
+#include "engine/hosting/world/cluster.h"
+#include "engine/hosting/world/journal.h"
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::hosting {
+
+/// A fault that comes and goes during a run.
+struct Trouble
+{
+    enum class Kind : std::uint8_t { Partition, Crash, Pause };
+
+    Kind kind = Kind::Partition;
+    std::vector<std::vector<NodeId>> groups{}; ///< of a partition; empty: drawn each time
+    NodeId node{}; ///< that crashes or pauses; none: drawn each time
+};
+
+/// Reads "random" or "{n1 n2} {n3}".
+Result<Trouble> readPartition(std::string_view text, std::uint32_t nodes);
+
+/// Reads "random" or "n2".
+Result<Trouble> readNodeTrouble(Trouble::Kind, std::string_view text, std::uint32_t nodes);
+
+/// Begins and ends the faults alternately: the cluster is healthy for one interval, faulty for the
+/// next, and so on.
+class Troubles
+{
+public:
+    /// restarted: a callback that initialises a node after its restart.
+    Troubles(std::vector<Trouble>, Duration interval, const Dice&, Cluster&, Journal&,
+             std::function<void(NodeId)> restarted);
+
+    void begin();
+    [[nodiscard]] Instant due() const { return m_due; }
+
+    /// Begins or ends the faults if the interval is over.
+    void serve();
+
+    /// Ends the faults permanently.
+    void end();
+
+private:
+    void cause(const Trouble&);
+    [[nodiscard]] NodeId draw(NodeId given);
+    EventId act(const std::string& line);
+
+    std::vector<Trouble> m_troubles;
+    Duration m_interval;
+    Dice m_dice;
+    Cluster* m_cluster;
+    Journal* m_journal;
+    std::function<void(NodeId)> m_restarted;
+    Instant m_due = Instant::max();
+    bool m_active = false;
+    bool m_split = false;
+    std::vector<NodeId> m_crashed;
+    std::vector<NodeId> m_paused;
+};
+
+} // namespace lightcone::hosting

@@ -1,0 +1,124 @@
+#pragma once
+
+#include "engine/core/ids.h"
+#include "engine/core/time.h"
+#include "engine/picture/drawing/drawing.h"
+#include "engine/picture/drawing/words.h"
+#include "engine/picture/timeline/cone.h"
+#include "engine/picture/timeline/linearization.h"
+#include "engine/picture/timeline/timeline_index.h"
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace lightcone::picture {
+
+/// A stretch of time that is drawn as one narrow mark.
+struct Fold
+{
+    Instant from{};
+    Instant to{};
+    static constexpr double width = 26; ///< pixels, at most
+    friend bool operator==(const Fold&, const Fold&) = default;
+};
+
+/// The longest stretches up to `last` that have only routine messages: no fault, note, request or
+/// change of role. In order.
+std::vector<Fold> quietStretches(const trace::Trace&, EventId last);
+
+/// Maps instants to x coordinates, in the drawing's own pixels.
+struct Scale
+{
+    Instant first{}; ///< at the left edge of the plot
+    double nanosecondsPerPixel = 100'000;
+    double width = 800;
+    double height = 400;
+    double gutter = 54; ///< room for the lanes' names, left of the plot
+    std::vector<Fold> folds{}; ///< in order, without overlaps
+
+    [[nodiscard]] double x(Instant) const;
+    [[nodiscard]] Instant at(double x) const;
+    [[nodiscard]] Instant last() const { return at(width); }
+    [[nodiscard]] double plotWidth() const { return width > gutter ? width - gutter : 1; }
+
+    /// Zooms around x; a factor below 1 shows a shorter time.
+    [[nodiscard]] Scale zoomed(double x, double factor) const;
+    [[nodiscard]] Scale panned(double pixels) const;
+
+    /// Shows everything from first to last with a small margin.
+    [[nodiscard]] Scale fitted(Instant first, Instant last) const;
+
+    static constexpr double finest = 0.01; ///< nanoseconds per pixel
+    static constexpr double coarsest = 1e12;
+    friend bool operator==(const Scale&, const Scale&) = default;
+};
+
+/// Whether many clients share one lane.
+enum class Clients : std::uint8_t { Together, Apart };
+
+/// The id of the lane that many clients share; neither a member nor a client.
+constexpr NodeId clientsLane(firstClient - 1);
+
+struct TimelineOptions
+{
+    std::vector<NodeId> lanes{}; ///< from top to bottom; see allLanes()
+    Clients clients = Clients::Together; ///< for `lanes` that leave out clients
+    EventId selected{};
+    NodeId selectedNode{};
+    Instant cursor{};
+    bool showCursor = true;
+    bool lightCone = false;
+    bool pastOnly = false; ///< shows only the causal past of the selected event
+    Cone cone{}; ///< the cone of the selected event
+    /// The events that match the filter, in order; nullptr without a filter.
+    const std::vector<std::uint32_t>* matches = nullptr;
+    /// When clients' operations took effect; nullptr if unknown.
+    std::shared_ptr<const Linearization> linearization{};
+    double scroll = 0; ///< how many pixels the lanes are scrolled up
+    Words words{};
+    /// Members that share the lane of the first of them; `lanes` has only that one.
+    std::vector<std::vector<NodeId>> groups{};
+
+    /// nullptr if the node is in no group.
+    [[nodiscard]] const std::vector<NodeId>* groupOf(NodeId) const;
+
+    /// The node, or the first of its group.
+    [[nodiscard]] NodeId laneOf(NodeId) const;
+};
+
+/// Members in the plan's order, then clients with events. If there are more than a dozen clients,
+/// they share clientsLane or are listed below it.
+std::vector<NodeId> allLanes(const TimelineIndex&, Clients = Clients::Together);
+
+/// The same, with one lane for each group.
+std::vector<NodeId> allLanes(const TimelineIndex&, const TimelineOptions&);
+
+/// The width of the gutter for the lanes' names.
+double gutterFor(const TimelineIndex&, const TimelineOptions&, const TextMeasure&);
+
+/// The height of each lane, and the scroll range.
+struct LanePlaces
+{
+    double spacing = 0;
+    double top = 0; ///< of the first lane, before scrolling
+    double mostScroll = 0;
+    [[nodiscard]] double y(std::size_t lane, double scroll) const
+    {
+        return top + spacing * static_cast<double>(lane) - scroll;
+    }
+};
+LanePlaces placeLanes(std::size_t count, double height);
+
+/// The space-time diagram: a lane for each node, tinted by epoch, an arrow for each message, marks,
+/// notes, ruler and cursor. Arrows that are too dense are combined into bundles with a count;
+/// nothing is left out. The cost depends on the picture's size, not on the trace's.
+Drawing timeline(const TimelineIndex&, const Scale&, const TimelineOptions&, const TextMeasure&);
+
+/// Only the cursor, which moves while everything else stays. `events`: how much of the trace may be
+/// read.
+Drawing timelineCursor(const trace::Trace&, std::uint64_t events, const Scale&,
+                       const TimelineOptions&);
+
+} // namespace lightcone::picture

@@ -1,0 +1,101 @@
+#pragma once
+
+#include "engine/core/ids.h"
+#include "engine/core/time.h"
+#include "engine/picture/drawing/drawing.h"
+#include "engine/picture/drawing/words.h"
+#include "engine/trace/state.h"
+#include "engine/trace/trace.h"
+
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace lightcone::picture {
+
+/// How much a node's card shows; small clusters have large cards.
+enum class CardSize : std::uint8_t {
+    Large, ///< name, role, epoch, log strip, commit line, timer, badges
+    Medium, ///< name, role, epoch and a bar for the log
+    Small, ///< name and epoch; the border shows the role
+};
+
+/// What a text is about. It lights up while people read the text, and the rest of the picture dims.
+struct Lit
+{
+    std::vector<NodeId> nodes{};
+    std::vector<std::pair<NodeId, NodeId>> links{}; ///< in either direction
+    std::vector<EventId> messages{}; ///< Sends: the message, and the log entry that it carries
+
+    [[nodiscard]] bool empty() const { return nodes.empty() && links.empty() && messages.empty(); }
+    friend bool operator==(const Lit&, const Lit&) = default;
+};
+
+/// The part of the picture that a user has zoomed to. The sizes are those of the picture.
+struct Zoom
+{
+    static constexpr double most = 8;
+
+    double factor = 1; ///< from 1, the whole picture, to `most`
+    Point centre{0.5, 0.5}; ///< shares of the picture's width and height
+
+    /// Where a point of the whole picture appears, and back.
+    [[nodiscard]] Point seen(Point whole, double width, double height) const;
+    [[nodiscard]] Point whole(Point seen, double width, double height) const;
+
+    /// The zoom by another factor at which that visible point stays where it is.
+    [[nodiscard]] Zoom around(Point seen, double newFactor, double width, double height) const;
+    /// The same factor, with the picture moved by that many pixels.
+    [[nodiscard]] Zoom moved(Point by, double width, double height) const;
+
+    friend bool operator==(const Zoom& a, const Zoom& b)
+    {
+        return a.factor == b.factor && a.centre.x == b.centre.x && a.centre.y == b.centre.y;
+    }
+};
+
+struct TopologyOptions
+{
+    double width = 800;
+    double height = 400;
+    std::string title{}; ///< "Raft · 5 nodes · seed 42"
+    std::string subtitle{};
+    Instant now{}; ///< at or after the state's event; determines the positions of messages
+    Duration falling{}; ///< how long a lost message remains visible; zero: not at all
+    NodeId selected{};
+    Subject hovered{};
+    /// Cards that the user has moved: shares of the picture's width and height.
+    std::map<NodeId, Point> positions{};
+    Lit lit{};
+    /// The names of state fields that cards hide behind a "?" while a question about them is open.
+    std::vector<std::string> covered{};
+    /// The size of cards and their type, compared with the window's other texts. Zero: as large as
+    /// the room allows.
+    double scale = 1;
+    Zoom zoom{};
+    Words words{};
+};
+
+/// The positions of all elements, for dragging and for avoiding overlaps.
+struct TopologyLayout
+{
+    CardSize size = CardSize::Large;
+    std::map<NodeId, Rect> nodes; ///< members
+    std::map<NodeId, Rect> clients;
+    Rect crowd{}; ///< a single card for all clients, if there are too many
+    std::uint64_t crowdCount = 0;
+    Rect keySpace{}; ///< for the ring (a square) or row of keys; empty if there is none
+    double scale = 1; ///< the size of type, including the zoom
+
+    [[nodiscard]] const Rect* find(NodeId) const;
+};
+
+TopologyLayout placeNodes(const trace::About&, const trace::ClusterState&, const TopologyOptions&);
+
+/// The cluster at one instant: cards, links and messages under way. The trace contains recently
+/// lost messages; it may be nullptr.
+Drawing topology(const trace::About&, const trace::ClusterState&, const trace::Trace*,
+                 const TopologyOptions&, const TextMeasure&);
+
+} // namespace lightcone::picture

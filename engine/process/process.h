@@ -1,0 +1,127 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/core/time.h"
+#include "engine/process/lines.h"
+#include "engine/process/program.h"
+
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace lightcone::process {
+
+/// An open file descriptor.
+class Descriptor
+{
+public:
+    Descriptor() = default;
+    explicit Descriptor(int number)
+        : m_number(number)
+    {
+    }
+    Descriptor(Descriptor&& other) noexcept
+        : m_number(std::exchange(other.m_number, -1))
+    {
+    }
+    Descriptor& operator=(Descriptor&& other) noexcept
+    {
+        std::swap(m_number, other.m_number);
+        return *this;
+    }
+    Descriptor(const Descriptor&) = delete;
+    Descriptor& operator=(const Descriptor&) = delete;
+    ~Descriptor() { close(); }
+
+    [[nodiscard]] int number() const { return m_number; }
+    [[nodiscard]] bool isOpen() const { return m_number >= 0; }
+    void close();
+
+private:
+    int m_number = -1;
+};
+
+/// A small process that kills all programs, and what they have started, when this process ends in
+/// any way, even by SIGKILL. Create it before the first program.
+class Keeper
+{
+public:
+    Keeper();
+    Keeper(const Keeper&) = delete;
+    Keeper& operator=(const Keeper&) = delete;
+    ~Keeper();
+
+    void watch(int group) const { tell(group); }
+    void forget(int group) const { tell(-group); }
+
+private:
+    void tell(int group) const;
+
+    Descriptor m_orders;
+    int m_id = -1;
+};
+
+/// A running program. What it writes is read in lines. It ends with this object.
+class Process
+{
+public:
+    /// The calling thread must live as long as the program, because the system kills the program
+    /// when that thread ends.
+    static Result<std::unique_ptr<Process>> start(const Program&, const Keeper&);
+
+    Process(const Process&) = delete;
+    Process& operator=(const Process&) = delete;
+    ~Process();
+
+    /// Writes to the program's stdin. Bytes that do not fit in the pipe are buffered.
+    void send(std::string_view text);
+
+    /// The bytes that the program has not read yet, without those in the pipe.
+    [[nodiscard]] std::size_t unread() const { return m_unsent.size(); }
+
+    std::optional<std::string> nextLine(); ///< of its stdout
+    std::optional<std::string> nextNote(); ///< of its stderr; long lines come in parts
+
+    /// After nextLine() has returned nothing: its line is longer than allowed.
+    [[nodiscard]] bool writesTooLong() const { return m_lines.tooLong(); }
+
+    void pause() const; ///< SIGSTOP
+    void resume() const; ///< SIGCONT
+    void terminate() const; ///< SIGTERM
+
+    struct Ending
+    {
+        int status = 0;
+        int signal = 0; ///< 0 if it ended by itself
+    };
+
+    /// How the program exited. Available only when all its output can be read.
+    [[nodiscard]] const std::optional<Ending>& ended() const { return m_ending; }
+
+    /// Waits until a program writes output or exits, at most for the given time.
+    static void wait(std::span<Process* const>, Duration most);
+
+    static constexpr std::size_t longestLine = std::size_t{16} << 20;
+    static constexpr std::size_t longestNote = std::size_t{1} << 20; ///< a state is one line
+
+private:
+    Process(int id, const Keeper&, Descriptor input, Descriptor output, Descriptor errors);
+    void flush();
+    void reap();
+
+    int m_id;
+    const Keeper* m_keeper;
+    Descriptor m_input;
+    Descriptor m_output;
+    Descriptor m_errors;
+    std::string m_unsent;
+    Lines m_lines{longestLine};
+    Lines m_notes{longestNote};
+    std::optional<Ending> m_ending;
+};
+
+} // namespace lightcone::process

@@ -1,0 +1,37 @@
+#pragma once
+
+#include "engine/core/ids.h"
+#include "engine/core/time.h"
+#include "engine/scenario/narration.h"
+#include "engine/session/runner/recording.h"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace lightcone::session {
+
+/// A text at which a lesson stops.
+struct ToldText
+{
+    enum class Kind : std::uint8_t { Text, Question, Verdict };
+    Kind kind = Kind::Text;
+    std::string text;
+    EventId at{};
+    Duration comes{}; ///< from the beginning of the lesson
+    Duration stands{}; ///< its reading time, with a question's choices and a verdict's answer
+};
+
+/// How a lesson is told at the automatic pace.
+struct LessonSchedule
+{
+    std::vector<ToldText> texts;
+    Duration longestWait{}; ///< the longest time in which the picture stands still and there is
+                            ///< nothing to read
+    Duration length{};
+};
+
+/// The recording must come from recordScenario(). The texts are translated.
+LessonSchedule scheduleOf(const Recording&, const scenario::Narration& = {});
+
+} // namespace lightcone::session

@@ -1,0 +1,107 @@
+#pragma once
+
+#include "engine/core/check.h"
+#include "engine/core/ids.h"
+#include "engine/node/invariant.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <iterator>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <span>
+#include <utility>
+
+namespace lightcone::session {
+
+/// The encoded size of all nodes' states and disks.
+std::size_t encodedSize(std::span<const node::Sight> nodes);
+
+/// Copies of a run at some events: any other moment is found by running on from the one before it.
+/// Their number and memory stay bounded as the run grows. Thread-safe.
+template <class Run>
+class Keyframes
+{
+public:
+    using Frame = std::shared_ptr<const Run>;
+
+    Keyframes(EventId at, Frame first) { m_frames.emplace(at, std::move(first)); }
+
+    /// Whether the run has advanced enough since the last keyframe.
+    [[nodiscard]] bool isDue(EventId now) const
+    {
+        const std::lock_guard lock(m_mutex);
+        return now.value >= m_frames.rbegin()->first.value + m_interval;
+    }
+
+    /// size: the bytes of the nodes' states, as an estimate of the copy's memory.
+    void add(EventId at, Frame frame, std::size_t size)
+    {
+        const std::lock_guard lock(m_mutex);
+        m_frames.emplace(at, std::move(frame));
+        m_frameSize = size;
+        while (m_frames.size() > leastFrames
+               && (m_frames.size() > mostFrames || m_frames.size() * size > mostBytes)) {
+            thin();
+        }
+    }
+
+    /// The last keyframe at or before that event.
+    [[nodiscard]] Frame before(EventId event) const
+    {
+        const std::lock_guard lock(m_mutex);
+        const auto after = m_frames.upper_bound(event);
+        check(after != m_frames.begin(), "a keyframe before every event");
+        return std::prev(after)->second;
+    }
+
+    /// The keyframes up to that event, for a branch that begins there.
+    [[nodiscard]] std::shared_ptr<Keyframes> fork(EventId event) const
+    {
+        const std::lock_guard lock(m_mutex);
+        const auto& [first, frame] = *m_frames.begin();
+        auto result = std::make_shared<Keyframes>(first, frame);
+        result->m_frames.insert(m_frames.begin(), m_frames.upper_bound(event));
+        result->m_interval = m_interval;
+        result->m_frameSize = m_frameSize;
+        return result;
+    }
+
+    /// The size that was passed with the newest keyframe.
+    [[nodiscard]] std::size_t frameSize() const
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_frameSize;
+    }
+
+    [[nodiscard]] std::size_t count() const
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_frames.size();
+    }
+
+private:
+    static constexpr std::size_t leastFrames = 8;
+    static constexpr std::size_t mostFrames = 256;
+    static constexpr std::size_t mostBytes = std::size_t{256} << 20;
+
+    /// Drops every second keyframe except the first, so the distance between two doubles.
+    void thin()
+    {
+        for (auto frame = std::next(m_frames.begin()); frame != m_frames.end();) {
+            frame = m_frames.erase(frame);
+            if (frame != m_frames.end()) {
+                ++frame;
+            }
+        }
+        m_interval *= 2;
+    }
+
+    mutable std::mutex m_mutex;
+    std::map<EventId, Frame> m_frames;
+    std::uint64_t m_interval = 1024; ///< events between two keyframes
+    std::size_t m_frameSize = 0;
+};
+
+} // namespace lightcone::session

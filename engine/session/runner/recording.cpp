@@ -1,0 +1,141 @@
+#include "engine/session/runner/recording.h"
+
+#include "engine/modules/modules.h"
+#include "engine/session/runner/simulation.h"
+#include "engine/session/runner/simulation_states.h"
+#include "engine/session/saving/realign.h"
+#include "engine/trace/formats/lightcone_file.h"
+#include "engine/trace/hash.h"
+
+#include <fmt/format.h>
+#include <fstream>
+#include <iterator>
+
+namespace lightcone::session {
+
+namespace {
+
+constexpr std::uint64_t betweenReports = 8192;
+
+} // namespace
+
+Result<std::string> scenarioTextOf(const std::string& path)
+{
+    std::ifstream in(path, std::ios::binary);
+    if (!in) {
+        return Error{"the file cannot be read", path};
+    }
+    std::string text;
+    text.resize(mostScenarioBytes + 1);
+    in.read(text.data(), static_cast<std::streamsize>(text.size()));
+    text.resize(static_cast<std::size_t>(in.gcount()));
+    if (text.size() > mostScenarioBytes) {
+        return Error{"a scenario can have at most 1 MiB", path};
+    }
+    return Result<std::string>(boost::system::in_place_value, std::move(text));
+}
+
+Result<scenario::PlanPtr> planOf(const std::string& path,
+                                 const std::vector<scenario::Setting>& overrides)
+{
+    const auto text = scenarioTextOf(path);
+    if (!text) {
+        return text.error();
+    }
+    auto scenario = scenario::parseScenario(*text, path);
+    return scenario ? realigned(prepare(std::move(*scenario), overrides)) : scenario.error();
+}
+
+Result<Recording> recordScenario(const scenario::PlanPtr& plan, const Progress& work)
+{
+    Simulation simulation(plan);
+    std::uint64_t nextReport = betweenReports;
+    while (!simulation.run().over() && simulation.advance()) {
+        if (simulation.run().last().value < nextReport) {
+            continue;
+        }
+        nextReport = simulation.run().last().value + betweenReports;
+        work.describe(fmt::format("{} events, {}", simulation.run().last().value,
+                                  toText(simulation.run().now())));
+        if (work.cancelled()) {
+            return fail("cancelled");
+        }
+    }
+    Recording recording;
+    recording.trace = simulation.trace();
+    recording.states = std::make_shared<SimulationStates>(simulation.view());
+    recording.run = std::make_shared<const Runner>(simulation.run());
+    return recording;
+}
+
+Result<Recording> openRecording(const std::string& path, const Progress& work)
+{
+    if (path.ends_with(".scenario")) {
+        const auto plan = planOf(path);
+        return plan ? recordScenario(*plan, work) : plan.error();
+    }
+    if (path.ends_with(".flight")) {
+        const auto reader = modules::load("cluster", "lightconeFileReader");
+        return reader ? static_cast<const FileReader*>(*reader)->open(path, work) : reader.error();
+    }
+    auto opened = trace::formats::openLightcone(path, work);
+    if (!opened) {
+        return opened.error();
+    }
+    Recording recording;
+    recording.trace = std::move(opened->trace);
+    recording.states = std::move(opened->states);
+    recording.savedHash = opened->hash;
+    recording.damage = std::move(opened->damage);
+    return recording;
+}
+
+Result<void> saveRecording(const Recording& recording, const std::string& path,
+                           const Progress& work)
+{
+    trace::formats::SaveOptions options;
+    options.states = recording.states.get();
+    options.progress = work;
+    return trace::formats::saveLightcone(path, *recording.trace, EventId(recording.trace->size()),
+                                         options);
+}
+
+Result<Replayed> replay(const Recording& recording, const Progress& work)
+{
+    const auto& about = recording.trace->about();
+    if (about.scenario.empty()) {
+        return fail("the run was not simulated, so it cannot be repeated");
+    }
+    auto scenario = scenario::parseScenario(about.scenario, about.origin);
+    if (!scenario) {
+        return scenario.error();
+    }
+    const auto plan = prepare(std::move(*scenario));
+    if (!plan) {
+        return plan.error();
+    }
+    Simulation simulation(*plan);
+    std::uint64_t nextReport = betweenReports;
+    const auto end = recording.trace->size();
+    while (simulation.run().last().value < end && simulation.advance()) {
+        if (simulation.run().last().value >= nextReport) {
+            nextReport += betweenReports;
+            work.describe(fmt::format("{} of {} events", simulation.run().last().value, end));
+            if (work.cancelled()) {
+                return fail("cancelled");
+            }
+        }
+    }
+    Replayed replayed;
+    replayed.again = simulation.trace();
+    replayed.firstDifference = trace::firstDifference(
+        *recording.trace, EventId(end), *replayed.again, EventId(replayed.again->size()));
+    // A step makes several events. Events beyond the end of the recording are not a difference.
+    if (replayed.firstDifference && replayed.firstDifference->value == end + 1
+        && replayed.again->size() > end) {
+        replayed.firstDifference.reset();
+    }
+    return replayed;
+}
+
+} // namespace lightcone::session

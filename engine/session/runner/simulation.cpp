@@ -1,0 +1,178 @@
+#include "engine/session/runner/simulation.h"
+
+#include "engine/core/check.h"
+#include "engine/session/saving/saved_marks.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::session {
+
+EventId SimulationView::momentOf(EventId event) const
+{
+    if (event && (*trace)[event].kind == trace::Kind::Act) {
+        return EventId(event.value - 1);
+    }
+    return event;
+}
+
+std::unique_ptr<Runner> SimulationView::runAt(EventId event, std::unique_ptr<Runner> from,
+                                              const std::function<bool()>& stop) const
+{
+    const auto frame = keyframes->before(event);
+    if (!from || from->last() > event || from->last() < frame->last()) {
+        from = std::make_unique<Runner>(*frame);
+    }
+    from->setInterventions(interventions);
+    const RunOutput output{nullptr, trace};
+    std::uint64_t steps = 0;
+    while (from->last() < event) {
+        if (++steps % 64 == 0 && stop()) {
+            return nullptr;
+        }
+        const bool moved = from->advance(output);
+        check(moved, "a run that repeats what its trace holds");
+    }
+    return from;
+}
+
+StatePtr SimulationView::stateAt(EventId event, const Runner& run) const
+{
+    auto state = std::make_shared<trace::ClusterState>(run.world().state());
+    state->event = event;
+    state->now = event ? (*trace)[event].at : Instant{};
+    // Messages that the rest of the step sends have not left yet.
+    std::erase_if(state->flights, [&](const trace::Flight& each) { return each.message > event; });
+    return state;
+}
+
+Simulation::Simulation(const scenario::PlanPtr& plan)
+    : m_trace(std::make_shared<trace::Trace>(plan->about))
+    , m_lanes(m_trace->lanes(), plan->protocol->card().state)
+    , m_run(std::make_unique<Runner>(plan))
+{
+    m_keyframes =
+        std::make_shared<Keyframes<Runner>>(m_run->last(), std::make_shared<const Runner>(*m_run));
+    m_trace->annotations().put(readMarks(plan->scenario.text).annotations);
+}
+
+Simulation::Simulation(const trace::Trace& past, std::unique_ptr<Runner> at, std::string origin)
+    : m_trace(past.fork(at->last(), std::move(origin)))
+    , m_lanes(m_trace->lanes(), at->plan().protocol->card().state)
+    , m_keyframes(
+          std::make_shared<Keyframes<Runner>>(at->last(), std::make_shared<const Runner>(*at)))
+    , m_run(std::move(at))
+{
+}
+
+Simulation::Simulation(const SimulationView& from, std::unique_ptr<Runner> at, std::string origin)
+    : m_trace(from.trace->fork(at->last(), std::move(origin)))
+    , m_lanes(m_trace->lanes(), at->plan().protocol->card().state)
+    , m_keyframes(from.keyframes->fork(at->last()))
+    , m_run(std::make_unique<Runner>(*at)) // without its caches for the other trace
+{
+    auto done = *m_run->interventions();
+    done.resize(m_run->interventionsDone());
+    m_run->setInterventions(
+        std::make_shared<const std::vector<scenario::PlannedLine>>(std::move(done)));
+}
+
+SimulationView Simulation::view() const
+{
+    return {m_trace, m_keyframes, m_run->interventions(), m_run->last().value, &m_run->plan()};
+}
+
+bool Simulation::advance()
+{
+    const auto before = m_run->last();
+    const bool moved = m_run->advance(output());
+    watchLanes(before);
+    if (m_run->last() >= m_paidFor && m_keyframes->isDue(m_run->last())) {
+        addKeyframe();
+    }
+    return moved;
+}
+
+/// A copy of the run grows with the nodes' states, the scenario's lines and the queued requests.
+/// Larger copies lie further apart, so that their cost for each event does not grow. The distance
+/// stays a small part of the run, because a search for a state repeats it.
+void Simulation::addKeyframe()
+{
+    constexpr std::uint64_t bytesForAnEvent = 64;
+    constexpr std::uint64_t leastParts = 8;
+    const auto states = encodedSize(m_run->world().sights());
+    const auto bytes = states + m_run->lines().size() * sizeof(LineState)
+        + m_run->world().openRequests() * sizeof(node::Client::Operation);
+    const auto last = m_run->last();
+    m_keyframes->add(last, std::make_shared<const Runner>(*m_run), states);
+    m_paidFor = EventId(last.value + std::min(bytes / bytesForAnEvent, last.value / leastParts));
+}
+
+Result<void> Simulation::intervene(scenario::PlannedLine line)
+{
+    const auto before = m_run->last();
+    auto done = m_run->intervene(std::move(line), output());
+    watchLanes(before);
+    return done;
+}
+
+/// Records how the nodes' lanes look after the newest events.
+void Simulation::watchLanes(EventId before)
+{
+    using trace::Kind;
+    for (auto number = before.value + 1; number <= m_run->last().value; ++number) {
+        const auto& event = (*m_trace)[EventId(number)];
+        switch (event.kind) {
+        case Kind::Start:
+        case Kind::Crash:
+        case Kind::Restart:
+        case Kind::Pause:
+        case Kind::Resume:
+            m_lanes.lived(EventId(number), event.node, event.kind);
+            break;
+        default:
+            break;
+        }
+        if (!trace::isStep(event)) {
+            continue;
+        }
+        for (const auto& sight : m_run->world().sights()) {
+            if (sight.id == event.node && sight.node != nullptr) {
+                m_lanes.stepped(EventId(number), sight.id, sight.node->field(m_lanes.roleField()),
+                                sight.node->field(m_lanes.epochField()));
+            }
+        }
+    }
+}
+
+std::unique_ptr<Simulation> openedSimulation(const scenario::PlanPtr& plan)
+{
+    auto simulation = std::make_unique<Simulation>(plan);
+    const auto opensAt = readMarks(plan->scenario.text).opensAt;
+    const auto& run = simulation->run();
+    const auto ends = [&] {
+        return run.last() >= opensAt && run.interventionsDone() == run.interventions()->size();
+    };
+    while (opensAt && !ends() && run.last() < lastMarkedEvent && simulation->advance()) {
+        simulation->answered();
+    }
+    return simulation;
+}
+
+std::string scenarioOf(const scenario::Plan& plan, const SimulationView& view)
+{
+    const auto& interventions = *view.interventions;
+    const EventId end(view.events);
+    auto text = textOf(plan.scenario, false);
+    for (const auto& intervention : interventions) {
+        if (intervention.line.when->event < end
+            && !std::holds_alternative<scenario::Stop>(intervention.line.statement)) {
+            text += toText(intervention.line) + "\n";
+        }
+    }
+    text += fmt::format("at #{} stop\n", end.value);
+    return withMarks(text, marksOf(*view.trace, interventions, end));
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,226 @@
+#include "engine/session/runner/simulation_states.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
+
+namespace lightcone::session {
+
+namespace {
+
+using trace::Kind;
+
+/// Reports what one step of a run changed.
+class Teller
+{
+public:
+    Teller(const trace::Trace& trace, trace::StateRecorder& recorder)
+        : m_trace(&trace)
+        , m_recorder(&recorder)
+    {
+    }
+
+    void step(const Runner& run, EventId first, EventId last)
+    {
+        // An act is shown before its consequences; they appear with the next event.
+        const bool act = (*m_trace)[first].kind == Kind::Act;
+        const auto shown = act && first < last ? EventId(first.value + 1) : first;
+        collect(first, last);
+        tell(run, shown, last);
+    }
+
+    void everything(const Runner& run, EventId at)
+    {
+        m_touched = run.world().everyone();
+        m_network = true;
+        tell(run, at, at);
+    }
+
+private:
+    void tell(const Runner& run, EventId shown, EventId last)
+    {
+        const auto sights = run.world().sights();
+        const bool details = m_recorder->needsDetails();
+        for (const auto node : m_touched) {
+            if (!details && isClient(node)) {
+                continue;
+            }
+            const auto sight = std::ranges::find(sights, node, &node::Sight::id);
+            if (sight != sights.end() && sight->node != nullptr) {
+                auto condition = details ? run.world().conditionOf(node) : trace::NodeState{node};
+                condition.life = run.world().lifeOf(node);
+                m_recorder->machine(shown, condition, run.plan().protocol->card().state,
+                                    sight->node->object());
+                continue;
+            }
+            m_bytes.clear();
+            const auto shape = run.world().encodeState(node, m_bytes);
+            m_recorder->node(shown, run.world().conditionOf(node), shape, m_bytes);
+        }
+        if (m_network) {
+            const auto state = run.world().networkState();
+            m_recorder->links(shown, state.links);
+            m_recorder->rules(shown, state.rules);
+            tellFlights(state.flights, shown, last);
+        }
+    }
+
+    /// Messages that the step itself sent can be reported only after their Send.
+    void tellFlights(const std::vector<trace::Flight>& flights, EventId shown, EventId last)
+    {
+        for (const auto& flight : flights) {
+            if (flight.message <= shown) {
+                m_recorder->flight(shown, flight.message, flight.due, flight.held);
+            }
+        }
+        for (const auto& flight : flights) {
+            if (flight.message > shown && flight.message <= last) {
+                m_recorder->flight(last, flight.message, flight.due, flight.held);
+            }
+        }
+    }
+
+    void collect(EventId first, EventId last)
+    {
+        m_touched.clear();
+        m_network = false;
+        for (auto number = first.value; number <= last.value; ++number) {
+            const auto& event = (*m_trace)[EventId(number)];
+            // An act can have effects without events of their own: a delayed message, the timers of
+            // a changed clock.
+            m_network = m_network || event.kind == Kind::Cut || event.kind == Kind::Heal
+                || event.kind == Kind::Rule || event.kind == Kind::Link || event.kind == Kind::Act;
+            if (event.node
+                && std::find(m_touched.begin(), m_touched.end(), event.node) == m_touched.end()) {
+                m_touched.push_back(event.node);
+            }
+        }
+    }
+
+    const trace::Trace* m_trace;
+    trace::StateRecorder* m_recorder;
+    std::vector<NodeId> m_touched;
+    bool m_network = false;
+    Bytes m_bytes;
+};
+
+/// Asks the nodes of a run for their fields.
+class RunFields final : public trace::MemberFields
+{
+public:
+    explicit RunFields(const trace::Trace& trace)
+        : m_trace(&trace)
+    {
+    }
+
+    /// `run` must continue the run of the previous call, or a copy of that run.
+    void follow(const Runner& run)
+    {
+        const auto sights = run.world().sights();
+        const auto last = std::min(run.last(), EventId(m_trace->size()));
+        std::set<NodeId> touched;
+        trace::forEach(*m_trace, EventId(m_known.value + 1), last,
+                       [&](EventId, const trace::Event& event) { touched.insert(event.node); });
+        m_changed.clear();
+        for (const auto& sight : sights) {
+            if (m_sights.empty() || touched.contains(sight.id)) {
+                m_changed.push_back(sight.id);
+            }
+        }
+        m_sights = sights;
+        m_known = last;
+    }
+
+    [[nodiscard]] std::span<const NodeId> changed() const override { return m_changed; }
+
+    [[nodiscard]] describe::Value field(NodeId member, std::string_view name) const override
+    {
+        const auto sight = std::ranges::find(m_sights, member, &node::Sight::id);
+        const bool up = sight != m_sights.end() && sight->up && sight->node != nullptr;
+        return up ? sight->node->field(name) : describe::Value();
+    }
+
+private:
+    const trace::Trace* m_trace;
+    EventId m_known{};
+    std::span<const node::Sight> m_sights;
+    std::vector<NodeId> m_changed;
+};
+
+} // namespace
+
+SimulationStates::SimulationStates(SimulationView view)
+    : m_view(std::move(view))
+{
+}
+
+trace::ClusterState SimulationStates::at(EventId event) const
+{
+    const auto run = m_view.runAt(m_view.momentOf(event));
+    return *m_view.stateAt(event, *run);
+}
+
+void SimulationStates::visit(
+    std::span<const EventId> events,
+    const std::function<bool(EventId, const trace::ClusterState&)>& see) const
+{
+    std::unique_ptr<Runner> run;
+    for (const auto event : events) {
+        if (!run || run->last() < m_view.momentOf(event)) {
+            run = m_view.runAt(m_view.momentOf(event), std::move(run));
+        }
+        if (!see(event, *m_view.stateAt(event, *run))) {
+            return;
+        }
+    }
+}
+
+void SimulationStates::visitFields(
+    std::span<const EventId> events,
+    const std::function<bool(EventId, const trace::MemberFields&)>& see) const
+{
+    std::unique_ptr<Runner> run;
+    RunFields fields(*m_view.trace);
+    for (const auto event : events) {
+        if (!run || run->last() < m_view.momentOf(event)) {
+            run = m_view.runAt(m_view.momentOf(event), std::move(run));
+        }
+        fields.follow(*run);
+        if (!see(event, fields)) {
+            return;
+        }
+    }
+}
+
+void SimulationStates::tell(EventId first, EventId last, trace::StateRecorder& recorder) const
+{
+    const EventId before(first.value - 1);
+    auto run = m_view.runAt(before);
+    bool violated = false;
+    trace::forEach(*m_view.trace, first, std::min(last, EventId(m_view.events)),
+                   [&](EventId, const trace::Event& event) {
+                       violated = violated || event.kind == Kind::Violation;
+                   });
+    if (!violated) {
+        run->dropInvariants();
+    }
+    Teller teller(*m_view.trace, recorder);
+    teller.everything(*run, before);
+    const RunOutput output{nullptr, m_view.trace};
+    while (run->last() < last) {
+        const EventId next(run->last().value + 1);
+        if (!run->advance(output)) {
+            break;
+        }
+        teller.step(*run, next, std::min(run->last(), last));
+    }
+    // The trace does not contain the arrival of messages that are still under way.
+    for (const auto& flight : run->world().networkState().flights) {
+        if (flight.message <= last) {
+            recorder.flight(last, flight.message, flight.due, flight.held);
+        }
+    }
+}
+
+} // namespace lightcone::session

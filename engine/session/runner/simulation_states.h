@@ -1,0 +1,32 @@
+#pragma once
+
+#include "engine/session/runner/simulation.h"
+#include "engine/trace/state_source.h"
+
+namespace lightcone::session {
+
+/// The states of a branch at any event. They are found by repeating the run from the keyframe
+/// before.
+class SimulationStates final : public trace::StateSource
+{
+public:
+    explicit SimulationStates(SimulationView view);
+
+    [[nodiscard]] trace::ClusterState at(EventId) const override;
+
+    /// Continues from one event to the next, or from a closer keyframe.
+    void visit(std::span<const EventId>,
+               const std::function<bool(EventId, const trace::ClusterState&)>& see) const override;
+
+    void
+    visitFields(std::span<const EventId>,
+                const std::function<bool(EventId, const trace::MemberFields&)>& see) const override;
+
+    /// Repeats the whole run once and reports only the nodes that each step changed.
+    void tell(EventId first, EventId last, trace::StateRecorder&) const override;
+
+private:
+    SimulationView m_view;
+};
+
+} // namespace lightcone::session

@@ -1,0 +1,21 @@
+#pragma once
+
+#include "engine/core/time.h"
+#include "engine/scenario/plan.h"
+
+#include <chrono>
+#include <variant>
+
+namespace lightcone::session {
+
+/// The time-out of a line that waits for a query and has no `within`.
+constexpr Duration longestWait = std::chrono::minutes(10);
+
+/// The statement of a line if it is of that type, otherwise nullptr.
+template <class T>
+const T* statementOf(const scenario::PlannedLine& line)
+{
+    return std::get_if<T>(&line.line.statement);
+}
+
+} // namespace lightcone::session

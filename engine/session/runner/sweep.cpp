@@ -1,0 +1,304 @@
+#include "engine/session/runner/sweep.h"
+
+#include "engine/describe/text.h"
+#include "engine/scenario/binding.h"
+#include "engine/session/runner/simulation.h"
+#include "engine/trace/formats/wording.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <optional>
+#include <utility>
+
+namespace lightcone::session {
+namespace {
+
+/// A moment of the undisturbed run at which a node could crash.
+struct Moment
+{
+    EventId after{};
+    EventId event{}; ///< the event of the last step, for the report
+    NodeId victim{};
+};
+
+/// Measures a run while it runs.
+class Gauge
+{
+public:
+    explicit Gauge(const SweepRequest& request)
+        : m_request(&request)
+        , m_held(request.whiles.size(), false)
+        , m_lasted(request.whiles.size())
+    {
+    }
+
+    void look(const Runner& run)
+    {
+        for (std::size_t i = 0; i < m_held.size(); ++i) {
+            m_lasted[i] += m_held[i] ? run.now() - m_since : Duration{};
+            m_held[i] = holds(m_request->whiles[i], run);
+        }
+        m_since = run.now();
+    }
+
+    /// Whether a column's question holds now.
+    bool holds(const SweepColumn& column, const Runner& run)
+    {
+        const auto answer = column.query.answer(run.cluster());
+        if (!answer && !m_problem) {
+            m_problem = fail(fmt::format("'{}' cannot be judged at {}: {}", column.query.text(),
+                                         toText(run.now()), answer.error().message));
+        }
+        return answer && *answer;
+    }
+
+    /// Why a column cannot be filled in.
+    [[nodiscard]] const std::optional<Error>& problem() const { return m_problem; }
+    [[nodiscard]] const std::vector<Duration>& lasted() const { return m_lasted; }
+
+private:
+    const SweepRequest* m_request;
+    std::vector<bool> m_held;
+    std::vector<Duration> m_lasted;
+    Instant m_since{};
+    std::optional<Error> m_problem;
+};
+
+/// Adds the numbers of a trace to a row.
+void count(const trace::Trace& trace, SweepRow& row)
+{
+    const describe::NodeNames names = trace.about().names();
+    std::map<RequestId, std::size_t> places;
+    bool asked = false;
+    trace::forEach(trace, EventId(1), EventId(trace.size()),
+                   [&](EventId, const trace::Event& event) { asked = asked || event.request; });
+    bool counts = !asked;
+    trace::forEach(trace, EventId(1), EventId(trace.size()), [&](EventId, const auto& event) {
+        using trace::Kind;
+        if (event.kind == Kind::Request) {
+            counts = true;
+            places[event.request] = row.answers.size();
+            row.answers.emplace_back("no answer");
+        } else if (event.kind == Kind::Reply) {
+            const auto answer = static_cast<node::Answer>(event.detail);
+            row.answers[places.at(event.request)] = answer == node::Answer::Done && event.payload
+                ? describe::brief(event.payload->describe(), names)
+                : describe::nameOf(answer);
+        } else if (counts && event.kind == Kind::Send) {
+            const auto channel = static_cast<trace::Channel>(event.detail);
+            row.messages += channel == trace::Channel::Message ? 1 : 0;
+        } else if (counts && event.kind == Kind::Write) {
+            const auto sync = static_cast<node::Sync>(event.detail);
+            row.forcedWrites += sync == node::Sync::Forced ? 1 : 0;
+        }
+    });
+}
+
+class Sweeper
+{
+public:
+    Sweeper(scenario::PlanPtr plan, const SweepRequest& request, const Progress& work)
+        : m_plan(std::move(plan))
+        , m_request(&request)
+        , m_work(&work)
+    {
+    }
+
+    Result<std::vector<SweepRow>> run()
+    {
+        const auto crash = readAct(*m_plan, "crash " + m_request->who);
+        if (!crash) {
+            return fail("no node to crash: " + crash.error().message);
+        }
+        std::vector<SweepRow> rows;
+        std::vector<Moment> moments;
+        {
+            Simulation simulation(m_plan);
+            auto row =
+                undisturbed(simulation, std::get<scenario::Act>(crash->line.statement), moments);
+            if (!row) {
+                return row.error();
+            }
+            rows.push_back(std::move(*row));
+            const trace::formats::Wording wording(simulation.trace()->about());
+            for (const auto& moment : moments) {
+                const auto& event = (*simulation.trace())[moment.event];
+                SweepRow row;
+                row.victim = moment.victim;
+                row.after = moment.after;
+                row.at = event.at;
+                row.what = wording.name(event.node) + " " + wording.sentence(event);
+                rows.push_back(std::move(row));
+            }
+        }
+        if (moments.empty()) {
+            return fail("there is no moment at which " + m_request->who + " does something");
+        }
+        for (std::size_t i = 1; i < rows.size(); ++i) {
+            m_work->describe(fmt::format("{} of {} crashes", i, rows.size() - 1));
+            if (m_work->cancelled()) {
+                return fail("cancelled");
+            }
+            if (auto done = disturbed(rows[i]); !done) {
+                return done.error();
+            }
+        }
+        return rows;
+    }
+
+private:
+    Result<SweepRow> undisturbed(Simulation& simulation, const scenario::Act& crash,
+                                 std::vector<Moment>& moments) const
+    {
+        Gauge gauge(*m_request);
+        std::optional<std::size_t> firstAsked;
+        std::optional<Moment> early; // a request that came before the nodes had started
+        while (!simulation.run().over()) {
+            const auto before = simulation.run().last();
+            if (!simulation.advance()) {
+                break;
+            }
+            gauge.look(simulation.run());
+            if (early) {
+                if (!simulation.run().booting()) {
+                    add(moments, simulation.run(), early->event, early->victim);
+                    early.reset();
+                }
+                continue;
+            }
+            const auto action = actionOf(crash, {m_plan.get(), &simulation.run().cluster()});
+            const auto* victim = action ? std::get_if<sim::Crash>(&*action) : nullptr;
+            if (victim == nullptr) {
+                continue; // No node matches at this moment.
+            }
+            const auto told = eventOf(*simulation.trace(), before, victim->node, !firstAsked);
+            if (!told) {
+                continue;
+            }
+            if (!firstAsked && (*simulation.trace())[*told].kind == trace::Kind::Request) {
+                firstAsked = moments.size();
+                if (simulation.run().booting()) {
+                    early = {{}, *told, victim->node};
+                    continue;
+                }
+            }
+            add(moments, simulation.run(), *told, victim->node);
+        }
+        moments.erase(moments.begin(),
+                      moments.begin() + static_cast<std::ptrdiff_t>(firstAsked.value_or(0)));
+        SweepRow row;
+        if (auto done = finish(simulation, gauge, row); !done) {
+            return done.error();
+        }
+        return row;
+    }
+
+    /// Adds the present moment, if the node can crash now.
+    static void add(std::vector<Moment>& moments, const Runner& run, EventId event, NodeId victim)
+    {
+        if (!run.world().whyNot(sim::Crash{victim})) {
+            moments.push_back({run.last(), event, victim});
+        }
+    }
+
+    /// The first event after `before` that gives a new crash point: a step of the node or a sync of
+    /// its disk. At the beginning, the first request also counts.
+    static std::optional<EventId> eventOf(const trace::Trace& trace, EventId before, NodeId node,
+                                          bool requests)
+    {
+        for (auto number = before.value + 1; number <= trace.size(); ++number) {
+            const auto& event = trace[EventId(number)];
+            const bool own =
+                event.node == node && (trace::isStep(event) || event.kind == trace::Kind::Sync);
+            if (own || (requests && event.kind == trace::Kind::Request)) {
+                return EventId(number);
+            }
+        }
+        return std::nullopt;
+    }
+
+    Result<void> disturbed(SweepRow& row) const
+    {
+        Simulation simulation(m_plan);
+        Gauge gauge(*m_request);
+        while (simulation.run().last() < row.after && simulation.advance()) {
+            gauge.look(simulation.run());
+        }
+        const auto name = m_plan->about.nameOf(row.victim);
+        if (auto done = act(simulation, "crash " + name); !done) {
+            return done;
+        }
+        gauge.look(simulation.run());
+        if (m_request->down > Duration::zero()) {
+            goOn(simulation, gauge, simulation.run().now() + m_request->down);
+            const auto restart = readAct(*m_plan, "restart " + name);
+            if (restart && !simulation.run().whyNot(*restart)) {
+                if (auto done = act(simulation, "restart " + name); !done) {
+                    return done;
+                }
+                gauge.look(simulation.run());
+            }
+        }
+        while (!simulation.run().over() && simulation.advance()) {
+            gauge.look(simulation.run());
+        }
+        return finish(simulation, gauge, row);
+    }
+
+    Result<void> act(Simulation& simulation, const std::string& text) const
+    {
+        auto line = readAct(*m_plan, text);
+        return line ? simulation.intervene(std::move(*line)) : line.error();
+    }
+
+    static void goOn(Simulation& simulation, Gauge& gauge, Instant until)
+    {
+        for (auto next = simulation.nextAt(); next && *next <= until; next = simulation.nextAt()) {
+            if (!simulation.advance()) {
+                break;
+            }
+            gauge.look(simulation.run());
+        }
+        simulation.waitUntil(until);
+    }
+
+    Result<void> finish(Simulation& simulation, Gauge& gauge, SweepRow& row) const
+    {
+        goOn(simulation, gauge, simulation.run().now() + m_request->settle);
+        gauge.look(simulation.run());
+        row.whiles = gauge.lasted();
+        for (const auto& column : m_request->ends) {
+            row.ends.push_back(gauge.holds(column, simulation.run()));
+        }
+        row.failures = simulation.run().failures();
+        count(*simulation.trace(), row);
+        return gauge.problem() ? Result<void>(*gauge.problem()) : Result<void>();
+    }
+
+    scenario::PlanPtr m_plan;
+    const SweepRequest* m_request;
+    const Progress* m_work;
+};
+
+} // namespace
+
+Result<SweepColumn> sweepColumn(const scenario::Plan& plan, std::string_view text)
+{
+    const auto colon = text.find(": ");
+    const auto question = colon == std::string_view::npos ? text : text.substr(colon + 2);
+    auto query =
+        query::Query::parse(question, query::Context::of(plan.about, query::Scope::Cluster));
+    if (!query) {
+        return query.error();
+    }
+    return SweepColumn{std::string(text.substr(0, colon)), std::move(*query)};
+}
+
+Result<std::vector<SweepRow>> sweep(const scenario::PlanPtr& plan, const SweepRequest& request,
+                                    const Progress& work)
+{
+    return Sweeper(plan, request, work).run();
+}
+
+} // namespace lightcone::session

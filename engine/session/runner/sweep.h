@@ -1,0 +1,56 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/core/time.h"
+#include "engine/query/query.h"
+#include "engine/scenario/plan.h"
+#include "engine/session/runner/recording.h"
+#include "engine/session/runner/runner.h"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::session {
+
+/// A query that is evaluated in every run of a sweep: "in doubt: any(inDoubt)", or only the query.
+struct SweepColumn
+{
+    std::string label;
+    query::Query query;
+};
+Result<SweepColumn> sweepColumn(const scenario::Plan&, std::string_view text);
+
+/// Repeats a scenario, each time with a crash at another moment.
+struct SweepRequest
+{
+    std::string who; ///< as in a scenario: a node's name, a role, or a query in parentheses
+    Duration down = std::chrono::milliseconds(500); ///< the time until it restarts; zero: never
+    Duration settle = std::chrono::seconds(2); ///< how long the run continues after its last line
+    std::vector<SweepColumn> whiles{}; ///< measures how long each one held
+    std::vector<SweepColumn> ends{}; ///< whether each one holds at the end
+};
+
+/// The result of one run. Messages and writes count from the first request on.
+struct SweepRow
+{
+    NodeId victim{}; ///< none: no node crashed
+    EventId after{}; ///< the event right before the crash
+    Instant at{};
+    std::string what{}; ///< that event in words: "tm1 hears from p1: VoteYes 1"
+    std::vector<std::string> answers{}; ///< how the clients' operations ended, in order
+    std::vector<Duration> whiles{};
+    std::vector<bool> ends{};
+    std::uint64_t messages = 0;
+    std::uint64_t forcedWrites = 0;
+    std::vector<Failure> failures{};
+};
+
+/// The first run has no crash. Then one run follows for each crash point: each step of the node and
+/// each change of its disk, from the first request on. Fails if the SweepRequest is invalid or the
+/// work was cancelled.
+Result<std::vector<SweepRow>> sweep(const scenario::PlanPtr&, const SweepRequest&,
+                                    const Progress& = {});
+
+} // namespace lightcone::session

@@ -1,0 +1,179 @@
+#include "engine/session/runner/unserved.h"
+
+#include "engine/describe/text.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <tuple>
+#include <utility>
+#include <variant>
+
+namespace lightcone::session {
+namespace {
+
+using trace::Event;
+using trace::Kind;
+
+/// A scenario line that issued client requests. It is looked up by its Act event.
+struct Asking
+{
+    const scenario::PlannedLine* line = nullptr;
+    bool isLoad = false;
+    bool begun = false; ///< a client has started one of its requests
+};
+
+class Unanswered
+{
+public:
+    Unanswered(const Runner& run, const trace::Trace& trace)
+        : m_run(&run)
+        , m_trace(&trace)
+    {
+        const auto& plan = run.plan();
+        for (std::size_t i = 0; i < plan.lines.size(); ++i) {
+            if (run.lines()[i].is == LineState::Is::Done
+                && std::holds_alternative<scenario::Act>(plan.lines[i].line.statement)) {
+                add(plan.lines[i], actBefore(run.lines()[i].at));
+            }
+        }
+        const auto& interventions = *run.interventions();
+        for (std::size_t i = 0; i < run.interventionsDone(); ++i) {
+            add(interventions[i], EventId(interventions[i].line.when->event.value + 1));
+        }
+    }
+
+    std::vector<Unserved> find()
+    {
+        trace::forEach(*m_trace, EventId(1), EventId(m_trace->size()),
+                       [this](EventId id, const Event& event) { see(id, event); });
+        for (const auto& [request, begun] : m_open) {
+            leftOpen(begun);
+        }
+        for (const auto& [act, asking] : m_askings) {
+            if (!asking.begun && !asking.isLoad) {
+                count(act, {Unserved::How::Waiting}, act,
+                      "its client was busy with an older request when the run ended");
+            }
+        }
+        std::ranges::sort(m_found, {}, &Unserved::event);
+        return std::move(m_found);
+    }
+
+private:
+    /// The newest Act up to that event. The immediate effects of an act follow it directly in the
+    /// trace.
+    [[nodiscard]] EventId actBefore(EventId event) const
+    {
+        while (event && (*m_trace)[event].kind != Kind::Act) {
+            --event.value;
+        }
+        return event;
+    }
+
+    void add(const scenario::PlannedLine& line, EventId act)
+    {
+        const auto* statement = std::get_if<scenario::Act>(&line.line.statement);
+        const auto* load = statement != nullptr ? std::get_if<scenario::Load>(statement) : nullptr;
+        const bool asks = statement != nullptr
+            && (std::holds_alternative<scenario::Request>(*statement) || load != nullptr);
+        if (!asks || !act || act.value > m_trace->size()) {
+            return;
+        }
+        // A failed intervention has no Act event.
+        const auto& event = (*m_trace)[act];
+        const auto* text = node::payloadIf<node::Text>(event.payload.get());
+        if (event.kind == Kind::Act && text != nullptr && text->text == line.text) {
+            m_askings[act] = {&line, load != nullptr};
+        }
+    }
+
+    void see(EventId id, const Event& event)
+    {
+        if (event.kind == Kind::Request) {
+            // A request of an open-loop load may have been queued. Its cause is then a Note.
+            const auto& cause = event.cause ? (*m_trace)[event.cause] : event;
+            const auto act = cause.kind == Kind::Note ? cause.cause : event.cause;
+            if (const auto asking = m_askings.find(act); asking != m_askings.end()) {
+                asking->second.begun = true;
+                m_open[event.request] = {act, id};
+            }
+            return;
+        }
+        if (event.kind != Kind::Reply) {
+            return;
+        }
+        const auto begun = m_open.extract(event.request);
+        const auto answer = static_cast<node::Answer>(event.detail);
+        if (!begun || answer == node::Answer::Done) {
+            return;
+        }
+        Unserved unserved;
+        unserved.how = answer == node::Answer::Refused ? Unserved::How::Refused
+            : answer == node::Answer::Redirected       ? Unserved::How::Redirected
+                                                       : Unserved::How::Unknown;
+        unserved.by = event.peer ? m_trace->about().nameOf(event.peer) : std::string();
+        count(begun.mapped().first, std::move(unserved), id, whyOf(answer, event));
+    }
+
+    /// An operation that nobody has answered.
+    void leftOpen(const std::pair<EventId, EventId>& begun)
+    {
+        const auto waited = m_run->now() - (*m_trace)[begun.second].at;
+        const bool isLoad = m_askings.at(begun.first).isLoad;
+        if (!isLoad || waited > m_run->plan().settings.client().timeout) {
+            count(begun.first, {Unserved::How::Open}, begun.second,
+                  "nobody had answered when the run ended");
+        }
+    }
+
+    [[nodiscard]] std::string whyOf(node::Answer answer, const Event& event) const
+    {
+        if (answer == node::Answer::Unknown || !event.payload) {
+            return fmt::format("nobody answered within {}: it may still be done, or never",
+                               lightcone::toText(m_run->plan().settings.client().patience));
+        }
+        if (const auto* refusal = node::payloadIf<node::Refusal>(event.payload.get())) {
+            return refusal->reason;
+        }
+        if (const auto* redirect = node::payloadIf<node::Redirect>(event.payload.get())) {
+            return redirect->to ? "it is for " + m_trace->about().nameOf(redirect->to) + " to do"
+                                : std::string("it is for another node to do");
+        }
+        return describe::brief(event.payload->describe(), m_trace->about().names());
+    }
+
+    void count(EventId act, Unserved unserved, EventId event, std::string why)
+    {
+        const auto [known, isNew] =
+            m_groups.try_emplace({act, unserved.how, unserved.by, why}, m_found.size());
+        if (!isNew) {
+            auto& group = m_found[known->second];
+            ++group.operations;
+            group.event = std::min(group.event, event);
+            return;
+        }
+        const auto& line = *m_askings.at(act).line;
+        unserved.line = line.line.place.line;
+        unserved.text = line.text;
+        unserved.event = event;
+        unserved.why = std::move(why);
+        m_found.push_back(std::move(unserved));
+    }
+
+    const Runner* m_run;
+    const trace::Trace* m_trace;
+    std::map<EventId, Asking> m_askings;
+    std::map<RequestId, std::pair<EventId, EventId>> m_open; ///< its act and its Request
+    std::map<std::tuple<EventId, Unserved::How, std::string, std::string>, std::size_t> m_groups;
+    std::vector<Unserved> m_found;
+};
+
+} // namespace
+
+std::vector<Unserved> unservedOf(const Runner& run, const trace::Trace& trace)
+{
+    return Unanswered(run, trace).find();
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "engine/core/ids.h"
+#include "engine/session/runner/runner.h"
+#include "engine/trace/trace.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace lightcone::session {
+
+/// A client request that was not served. Operations of one load with the same outcome share an
+/// entry.
+struct Unserved
+{
+    enum class How : std::uint8_t {
+        Refused,
+        Redirected, ///< by the one node that it was meant for
+        Unknown, ///< nobody answered in time
+        Open, ///< nobody had answered when the run ended
+        Waiting, ///< its client was busy with an older request when the run ended
+    };
+    How how = How::Refused;
+    std::size_t line = 0; ///< of the scenario's text
+    std::string text{}; ///< that line: "request put x 1"
+    EventId event{}; ///< the first answer, request or act that shows it
+    std::string by{}; ///< who answered; empty: nobody
+    std::string why{}; ///< in words
+    std::uint64_t operations = 1;
+};
+
+/// The unserved requests of a finished run, in event order. Operations of a load that began just
+/// before the end do not count.
+std::vector<Unserved> unservedOf(const Runner&, const trace::Trace&);
+
+} // namespace lightcone::session

@@ -1,0 +1,214 @@
+#include "engine/session/saving/realign.h"
+
+#include "engine/session/runner/simulation.h"
+#include "engine/session/saving/saved_marks.h"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+
+namespace lightcone::session {
+
+namespace {
+
+constexpr EventId longestRealigned(5 * lastMarkedEvent.value);
+
+/// Where the run leaves the saved one, as the beginning of a sentence; empty if it does not.
+std::string differenceFromSaved(const scenario::PlanPtr& plan, const SavedMarks& marks)
+{
+    Simulation simulation(plan);
+    const auto& trace = *simulation.trace();
+    EventId same;
+    for (const auto& [event, print] : marks.fingerprints) {
+        while (simulation.run().last() < event && simulation.advance()) { }
+        if (simulation.run().last() < event || fingerprintOf(trace, same, event) != print) {
+            return fmt::format(
+                "this run differs from the saved one from an event between #{} ({}) and #{} on",
+                same.value + 1, toText(same ? trace[same].at : Instant{}), event.value);
+        }
+        same = event;
+    }
+    return {};
+}
+
+/// Runs the scenario, and gives each intervention its new place.
+class Realignment
+{
+public:
+    Realignment(const scenario::PlanPtr& plan, const SavedMarks& marks)
+        : m_marks(marks)
+        , m_simulation(plan)
+    {
+        m_simulation.setInterventions({});
+    }
+
+    /// Returns the line at its new place, after executing it.
+    scenario::Line place(scenario::PlannedLine planned)
+    {
+        auto& when = *planned.line.when;
+        const auto anchor = m_marks.steps.find(when.event);
+        if (anchor != m_marks.steps.end()) {
+            runTo(stepLike(anchor->second));
+            m_shifts[anchor->second.at] = lastInstant() - anchor->second.at;
+        } else {
+            runTo(when.event);
+        }
+        when.event = m_simulation.run().last();
+        if (const auto next = m_simulation.nextAt()) {
+            when.time = std::min(when.time, *next - lastInstant());
+        }
+        if (auto* act = std::get_if<scenario::MessageAction>(
+                std::get_if<scenario::Act>(&planned.line.statement));
+            act != nullptr && !act->name) {
+            act->message = messageLike(act->message);
+        }
+        auto all = *m_simulation.run().interventions();
+        all.push_back(planned);
+        const auto count = all.size();
+        m_simulation.setInterventions(std::move(all));
+        while (m_simulation.run().interventionsDone() < count && m_simulation.advance()) { }
+        return planned.line;
+    }
+
+    /// The event that corresponds to a saved one; otherwise the one at the same time.
+    [[nodiscard]] EventId eventLike(EventId saved) const
+    {
+        const auto anchor = m_marks.events.find(saved);
+        if (anchor == m_marks.events.end()) {
+            return saved;
+        }
+        constexpr std::uint64_t around = 2000;
+        const auto& trace = *m_simulation.trace();
+        const auto middle = std::max(eventAt(trace, expected(anchor->second)), EventId(1));
+        std::vector<EventId> candidates;
+        for (auto number = middle.value - std::min(middle.value - 1, around);
+             number <= std::min(middle.value + around, trace.size()); ++number) {
+            candidates.emplace_back(number);
+        }
+        return nearest(candidates, anchor->second).value_or(middle);
+    }
+
+    [[nodiscard]] bool isTooLong() const { return m_simulation.run().last() >= longestRealigned; }
+
+private:
+    [[nodiscard]] Instant lastInstant() const
+    {
+        const auto last = m_simulation.run().last();
+        return last ? (*m_simulation.trace())[last].at : Instant{};
+    }
+
+    /// The saved time, moved as far as the intervention before it has moved.
+    [[nodiscard]] Instant expected(const Anchor& anchor) const
+    {
+        return anchor.at + std::prev(m_shifts.upper_bound(anchor.at))->second;
+    }
+
+    void runTo(EventId event)
+    {
+        while (m_simulation.run().last() < event && !isTooLong() && m_simulation.advance()) { }
+    }
+
+    /// The end of the step with this signature that is nearest in time; otherwise of the last step
+    /// before that time.
+    [[nodiscard]] EventId stepLike(const Anchor& anchor) const
+    {
+        const auto wanted = expected(anchor);
+        auto distance = std::max<Duration>(wanted - lastInstant(), std::chrono::seconds(1));
+        Simulation ahead(m_simulation.view(), std::make_unique<Runner>(m_simulation.run()), {});
+        const auto& trace = *ahead.trace();
+        std::optional<EventId> best;
+        auto inTime = ahead.run().last();
+        for (bool moved = true; moved && ahead.run().last() < longestRealigned;
+             moved = ahead.advance()) {
+            const auto last = ahead.run().last();
+            const auto late = (last ? trace[last].at : Instant{}) - wanted;
+            if (late > distance) {
+                break;
+            }
+            inTime = late <= Duration::zero() ? last : inTime;
+            if (last && abs(late) < distance && signatureOfStep(trace, last) == anchor.signature) {
+                best = last;
+                distance = abs(late);
+            }
+        }
+        return ahead.run().last() < longestRealigned ? best.value_or(inTime) : longestRealigned;
+    }
+
+    /// Without such a message the result names none, so that the line fails and hits no other.
+    [[nodiscard]] EventId messageLike(EventId saved) const
+    {
+        const auto anchor = m_marks.events.find(saved);
+        if (anchor == m_marks.events.end()) {
+            return saved;
+        }
+        std::vector<EventId> underWay;
+        for (const auto& flight : m_simulation.run().world().networkState().flights) {
+            underWay.push_back(flight.message);
+        }
+        return nearest(underWay, anchor->second)
+            .value_or(EventId(m_simulation.run().last().value + 1));
+    }
+
+    [[nodiscard]] std::optional<EventId> nearest(const std::vector<EventId>& candidates,
+                                                 const Anchor& anchor) const
+    {
+        std::optional<EventId> best;
+        auto distance = Duration::max();
+        const auto wanted = expected(anchor);
+        for (const auto id : candidates) {
+            const auto& event = (*m_simulation.trace())[id];
+            if (abs(event.at - wanted) < distance && signatureOf(event) == anchor.signature) {
+                best = id;
+                distance = abs(event.at - wanted);
+            }
+        }
+        return best;
+    }
+
+    const SavedMarks& m_marks;
+    Simulation m_simulation;
+    std::map<Instant, Duration> m_shifts{{Instant{}, Duration{}}}; ///< from a saved time on
+};
+
+} // namespace
+
+Result<scenario::PlanPtr> realigned(Result<scenario::PlanPtr> prepared)
+{
+    if (!prepared) {
+        return prepared;
+    }
+    const auto& plan = *prepared;
+    const auto marks = readMarks(plan->scenario.text);
+    const auto difference =
+        marks.fingerprints.empty() ? std::string() : differenceFromSaved(plan, marks);
+    if (difference.empty()) {
+        return prepared;
+    }
+    Realignment realignment(plan, marks);
+    auto text = textOf(plan->scenario, false);
+    for (const auto& each : plan->interventions) {
+        text += toText(realignment.place(each)) + "\n";
+        if (realignment.isTooLong()) {
+            return Error{difference
+                             + ", and only runs of up to 10 million events can be adapted: remove "
+                               "the line '#: trace' to run it by its event numbers",
+                         plan->scenario.file};
+        }
+    }
+    SavedMarks moved{marks.annotations, realignment.eventLike(marks.opensAt)};
+    for (auto& each : moved.annotations) {
+        each.event = realignment.eventLike(each.event);
+        each.to = realignment.eventLike(each.to);
+    }
+    auto parsed = scenario::parseScenario(withMarks(text, moved), plan->scenario.file);
+    const auto again =
+        parsed ? prepare(std::move(*parsed), {}, std::array{plan->protocol}) : parsed.error();
+    if (!again) {
+        return again.error();
+    }
+    auto result = std::make_shared<scenario::Plan>(**again);
+    result->notice = difference + "; what was done by hand happens at the corresponding steps";
+    return scenario::PlanPtr(std::move(result));
+}
+
+} // namespace lightcone::session

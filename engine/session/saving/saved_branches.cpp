@@ -1,0 +1,282 @@
+#include "engine/session/saving/saved_branches.h"
+
+#include "engine/session/memory_limit.h"
+#include "engine/session/runner/statement.h"
+#include "engine/session/saving/realign.h"
+#include "engine/session/saving/saved_marks.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <sstream>
+
+namespace lightcone::session {
+namespace {
+
+constexpr std::string_view branchHead = "#: branch ";
+constexpr std::string_view branchLine = "#: | ";
+
+// Where the lines of a branch stand.
+constexpr std::string_view inTheFile = "current";
+constexpr std::string_view actsBelow = "acts";
+constexpr std::string_view scenarioBelow = "scenario";
+
+template <class Visit>
+void forEachLine(std::string_view text, Visit visit)
+{
+    while (!text.empty()) {
+        const auto line = text.substr(0, text.find('\n'));
+        text.remove_prefix(std::min(line.size() + 1, text.size()));
+        visit(line.ends_with('\r') ? line.substr(0, line.size() - 1) : line);
+    }
+}
+
+/// A scenario without its interventions and marks; empty if it cannot be read.
+std::string storyOf(const std::string& text)
+{
+    const auto parsed = scenario::parseScenario(text);
+    return parsed ? withMarks(textOf(*parsed, false), {}) : std::string();
+}
+
+/// Reads "2 from 1 #812 acts what if". False if the words do not fit.
+bool readBranchHead(std::string_view words, std::size_t place, SavedBranch& branch,
+                    std::string& where)
+{
+    std::istringstream in{std::string(words)};
+    std::size_t number = 0;
+    std::string from;
+    char mark = 0;
+    in >> number >> from >> branch.parent >> mark >> branch.forkedAt.value >> where;
+    const bool fits = in && number == place && from == "from" && mark == '#'
+        && branch.parent < place && (branch.parent == 0) == (place == 1)
+        && (where == inTheFile || where == actsBelow || where == scenarioBelow);
+    in.ignore(1);
+    std::getline(in, branch.name);
+    branch.current = where == inTheFile;
+    return fits;
+}
+
+/// The run of the parent at the fork, if the branch has the same past; otherwise nullptr.
+std::unique_ptr<Runner> commonPast(const Simulation& parent, EventId at,
+                                   const std::vector<scenario::PlannedLine>& acts)
+{
+    const auto view = parent.view();
+    if (at.value > view.events) {
+        return nullptr;
+    }
+    auto run = view.runAt(at);
+    const auto done = run->interventionsDone();
+    const auto same = [](const auto& one, const auto& other) { return one.line == other.line; };
+    const auto own = std::ranges::count_if(
+        acts, [&](const auto& each) { return each.line.when->event < run->last(); });
+    const bool shared = static_cast<std::size_t>(own) == done
+        && std::equal(acts.begin(), acts.begin() + own, view.interventions->begin(), same);
+    return shared ? std::move(run) : nullptr;
+}
+
+/// Runs the plan up to its `at #N stop`, and leaves that line out, so that the run can go on.
+Result<void> runToSavedEnd(RestoredBranch& branch, const RestoredBranch* parent,
+                           const Progress& progress)
+{
+    auto acts = branch.plan->interventions;
+    EventId end;
+    if (!acts.empty() && statementOf<scenario::Stop>(acts.back()) != nullptr) {
+        end = acts.back().line.when->event;
+        acts.pop_back();
+    }
+    auto past = parent != nullptr && branch.saved.forkedAt <= end
+        ? commonPast(*parent->simulation, branch.saved.forkedAt, acts)
+        : nullptr;
+    branch.simulation = parent != nullptr && past
+        ? std::make_unique<Simulation>(parent->simulation->view(), std::move(past),
+                                       "branch of " + parent->saved.name)
+        : std::make_unique<Simulation>(branch.plan);
+    auto& simulation = *branch.simulation;
+    const auto count = acts.size();
+    simulation.setInterventions(std::move(acts));
+    const auto& run = simulation.run();
+    for (std::uint64_t steps = 1; run.last() < end || run.interventionsDone() < count; ++steps) {
+        const auto before = run.last();
+        simulation.answered();
+        if (!simulation.advance()) {
+            break;
+        }
+        if (fillsTheMemory(before, run.last())) {
+            branch.notice =
+                fmt::format("the branch '{}' ends early, at event {}: it fills the memory",
+                            branch.saved.name, run.last().value);
+            break;
+        }
+        if (steps % 4096 == 0) {
+            progress.report(static_cast<double>(before.value)
+                            / static_cast<double>(std::max(end, run.last()).value));
+            if (progress.cancelled()) {
+                return fail("cancelled");
+            }
+        }
+    }
+    return {};
+}
+
+bool runsAsSaved(const trace::Trace& trace, const SavedMarks& marks)
+{
+    EventId same;
+    for (const auto& [event, print] : marks.fingerprints) {
+        if (event.value > trace.size() || fingerprintOf(trace, same, event) != print) {
+            return false;
+        }
+        same = event;
+    }
+    return true;
+}
+
+Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
+                           const std::string& file, const Progress& progress)
+{
+    auto parsed = scenario::parseScenario(branch.saved.scenario, file);
+    auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+    if (!plan) {
+        return plan.error();
+    }
+    branch.plan = *plan;
+    branch.ownStory =
+        parent != nullptr && storyOf(parent->saved.scenario) != storyOf(branch.saved.scenario);
+    auto done = runToSavedEnd(branch, branch.ownStory ? nullptr : parent, progress);
+    if (done && branch.notice.empty()
+        && !runsAsSaved(*branch.simulation->trace(), readMarks(branch.saved.scenario))) {
+        plan = realigned(plan);
+        if (!plan) {
+            return plan.error();
+        }
+        branch.plan = *plan;
+        branch.notice = branch.plan->notice;
+        done = runToSavedEnd(branch, nullptr, progress);
+    }
+    // A fork has the notes of its parent, but people may have changed them since.
+    auto& notes = branch.simulation->trace()->annotations();
+    for (const auto& each : notes.upTo(EventId(trace::Trace::mostEvents))) {
+        notes.remove(each.event, each.to);
+    }
+    notes.put(readMarks(branch.plan->scenario.text).annotations);
+    return done;
+}
+
+} // namespace
+
+std::string sessionText(const std::vector<SavedBranch>& branches)
+{
+    auto text = std::ranges::find(branches, true, &SavedBranch::current)->scenario;
+    const auto story = storyOf(text);
+    for (std::size_t place = 1; const auto& branch : branches) {
+        const bool sameStory = !story.empty() && branch.scenario.starts_with(story)
+            && storyOf(branch.scenario) == story;
+        const auto where = branch.current ? inTheFile : sameStory ? actsBelow : scenarioBelow;
+        auto name = branch.name;
+        std::ranges::replace_if(
+            name, [](char c) { return c == '\n' || c == '\r'; }, ' ');
+        text += fmt::format("{}{} from {} #{} {} {}\n", branchHead, place++, branch.parent,
+                            branch.forkedAt.value, where, name);
+        if (!branch.current) {
+            forEachLine(
+                std::string_view(branch.scenario).substr(sameStory ? story.size() : 0),
+                [&](std::string_view line) { text.append(branchLine).append(line).append("\n"); });
+        }
+    }
+    return text;
+}
+
+Result<std::vector<SavedBranch>> readBranches(std::string_view text, const std::string& file)
+{
+    std::string own;
+    std::vector<SavedBranch> branches;
+    std::vector<std::string> wheres;
+    std::size_t number = 0;
+    std::size_t wrong = 0;
+    forEachLine(text, [&](std::string_view line) {
+        ++number;
+        if (line.starts_with(branchHead)) {
+            auto& branch = branches.emplace_back();
+            const bool fits = readBranchHead(line.substr(branchHead.size()), branches.size(),
+                                             branch, wheres.emplace_back());
+            wrong = fits || wrong != 0 ? wrong : number;
+        } else if (!branches.empty() && line.starts_with(branchLine.substr(0, 4))) {
+            branches.back()
+                .scenario.append(line.substr(std::min(line.size(), branchLine.size())))
+                .append("\n");
+        } else {
+            own.append(line).append("\n");
+        }
+    });
+    if (wrong != 0) {
+        return Error{"expected a branch such as '#: branch 2 from 1 #812 acts NAME', numbered in "
+                     "order and after its parent",
+                     file, wrong, 1};
+    }
+    if (branches.empty()) {
+        return std::vector<SavedBranch>{{"main", 0, {}, true, std::move(own)}};
+    }
+    if (std::ranges::count(branches, true, &SavedBranch::current) != 1) {
+        return Error{"expected exactly one line '#: branch' with the word 'current'", file};
+    }
+    const auto story = storyOf(own);
+    for (std::size_t i = 0; i < branches.size(); ++i) {
+        auto& lines = branches[i].scenario;
+        lines = branches[i].current ? own : wheres[i] == actsBelow ? story + lines : lines;
+    }
+    return branches;
+}
+
+std::string workIn(std::string_view text)
+{
+    const auto branches = readBranches(text, {});
+    if (!branches) {
+        return std::string(text);
+    }
+    std::string work;
+    for (const auto& branch : *branches) {
+        work += fmt::format("{} {}\n", branch.parent, branch.name);
+        forEachLine(withMarks(branch.scenario, {readMarks(branch.scenario).annotations}),
+                    [&](std::string_view line) {
+                        if (!line.starts_with("at #") || !line.ends_with(" stop")) {
+                            work.append(line).append("\n");
+                        }
+                    });
+    }
+    return work;
+}
+
+Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const std::string& file,
+                                                    const Progress& progress)
+{
+    // An error in the file's own lines comes first, because the other branches depend on them.
+    auto parsed = scenario::parseScenario(text, file);
+    const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+    auto saved = plan ? readBranches(text, file) : plan.error();
+    if (!saved) {
+        return saved.error();
+    }
+    std::vector<RestoredBranch> branches;
+    branches.reserve(saved->size());
+    for (auto& each : *saved) {
+        const auto* parent = each.parent == 0 ? nullptr : &branches[each.parent - 1];
+        auto& branch = branches.emplace_back(RestoredBranch{std::move(each)});
+        if (const auto done = restoreBranch(branch, parent, file, progress); !done) {
+            return branch.saved.current
+                ? done.error()
+                : Error{
+                    fmt::format("in the branch '{}': {}", branch.saved.name, done.error().message),
+                    file};
+        }
+    }
+    return branches;
+}
+
+bool fillsTheMemory(EventId before, EventId now)
+{
+    constexpr std::uint64_t mostEvents = 40'000'000;
+    constexpr std::uint64_t between = 1 << 15;
+    const auto kept = (std::uint64_t{256} << 20) + 32 * now.value; // indexes of the views grow too
+    return now.value >= mostEvents
+        || (before.value / between != now.value / between && memoryLeft().value_or(kept) < kept);
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,34 @@
+#pragma once
+
+#include "engine/core/ids.h"
+#include "engine/core/time.h"
+#include "engine/node/effects.h"
+#include "engine/node/payload.h"
+#include "engine/trace/event.h"
+
+#include <cstdint>
+#include <optional>
+
+namespace lightcone::sim {
+
+/// The index of a node or client in the world's lists: members first, then clients.
+using Slot = std::uint32_t;
+
+/// A message under way.
+struct Packet
+{
+    EventId name{}; ///< the number of its Send or Duplicate event; none: the slot is free
+    Slot from = 0;
+    Slot to = 0;
+    trace::Channel channel = trace::Channel::Message;
+    node::Answer answer = node::Answer::Done; ///< for a reply
+    std::optional<trace::DropReason> lost{}; ///< why it will not arrive
+    std::uint32_t heldBy = 0; ///< the rule that holds it
+    RequestId request{};
+    node::PayloadPtr payload{};
+    Instant sent{};
+    Instant due{};
+    std::uint64_t order = 0; ///< the order number of its agenda entry; 0: it has none
+};
+
+} // namespace lightcone::sim

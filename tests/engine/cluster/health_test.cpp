@@ -1,0 +1,78 @@
+#include "engine/cluster/admin/health.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace lightcone::cluster {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
+
+std::vector<std::string> problemsBesideALeader(const std::string& role, std::int64_t seconds)
+{
+    ClusterHealth health;
+    health.members = {
+        {.name = "n1", .status = {.role = "leader", .leads = true, .upSeconds = 9}},
+        {.name = "n2", .status = {.role = role, .roleSeconds = seconds, .upSeconds = 9}}};
+    conclude(health);
+    return health.problems;
+}
+
+TEST(Health, AMemberThatKeepsCampaigningIsAProblem)
+{
+    EXPECT_THAT(problemsBesideALeader("preCandidate", 5),
+                ElementsAre("n2 does not hear the leader n1"));
+    EXPECT_THAT(problemsBesideALeader("candidate", 0), IsEmpty());
+    EXPECT_THAT(problemsBesideALeader("follower", 5), IsEmpty());
+}
+
+TEST(Health, OnlyALogNeedsALeader)
+{
+    const auto problems = [](const std::string& role) {
+        ClusterHealth health;
+        health.members = {{.name = "n1", .status = {.role = role, .committed = 1, .upSeconds = 9}}};
+        conclude(health);
+        return health.problems;
+    };
+    EXPECT_THAT(problems("follower"), ElementsAre("no member leads"));
+    EXPECT_THAT(problems("proposer"), IsEmpty());
+}
+
+/// The leader is at entry 90. Five seconds ago it was at `leaderBefore`.
+std::vector<std::string> problemsOf(NodeStatus member, std::int64_t leaderBefore)
+{
+    member.upSeconds = 9;
+    const NodeStatus leader{
+        .leads = true, .committed = 90, .committedBefore = leaderBefore, .upSeconds = 9};
+    ClusterHealth health;
+    health.members = {{.name = "n1", .status = leader}, {.name = "n2", .status = member}};
+    conclude(health);
+    return health.problems;
+}
+
+TEST(Health, AMemberThatStaysBehindIsAProblem)
+{
+    EXPECT_THAT(problemsOf({.role = "backup", .committed = 7, .committedBefore = 7}, 8),
+                ElementsAre("n2 has stayed at entry 7 of 90 for at least 5 s"));
+    EXPECT_THAT(problemsOf({.role = "joining", .committed = 0, .committedBefore = 0}, 90),
+                ElementsAre("n2 has stayed at entry 0 of 90 for at least 5 s"));
+}
+
+TEST(Health, OtherLagIsNoProblem)
+{
+    EXPECT_THAT(problemsOf({.role = "follower", .committed = 7, .committedBefore = 6}, 8),
+                IsEmpty())
+        << "it catches up";
+    EXPECT_THAT(problemsOf({.role = "follower", .committed = 7, .committedBefore = 7}, 7),
+                IsEmpty())
+        << "an idle cluster has just taken writes";
+    EXPECT_THAT(problemsOf({.role = "follower", .committed = 0}, 90), IsEmpty())
+        << "it has just started";
+    EXPECT_THAT(problemsOf({.role = "monitor", .committed = 0, .committedBefore = 0}, 90),
+                IsEmpty())
+        << "it keeps no log";
+}
+
+} // namespace
+} // namespace lightcone::cluster

@@ -1,0 +1,221 @@
+#include "engine/core/check.h"
+#include "engine/scenario/binding.h"
+#include "engine/scenario/plan.h"
+#include "tests/engine/cluster/mirror/live_watcher.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+/// Which invariants an explorer judges for real nodes that it has not watched all the time.
+namespace lightcone::mirror {
+namespace {
+
+using std::chrono::milliseconds;
+using testing::HasSubstr;
+
+/// Paxos: "validity" compares accepted values with earlier requests, "agreement" does not.
+class LiveChecks : public testing::Test
+{
+protected:
+    void watch(cluster::WatchFrom first) { watcher.emplace(cluster, plan, first); }
+
+    void boot()
+    {
+        for (auto& node : cluster.nodes) {
+            node->boot(false);
+        }
+    }
+
+    /// Lets time pass, with a request from time to time.
+    void goOn(int rounds)
+    {
+        for (int i = 0; i < rounds; ++i) {
+            if (i % 10 == 5) {
+                ask(1 + static_cast<std::uint32_t>(i / 10 % 3));
+            }
+            cluster.pass(milliseconds(10));
+            if (watcher) {
+                watcher->poll();
+            }
+        }
+    }
+
+    void ask(std::uint32_t node)
+    {
+        Bytes body;
+        requestOf(scenario::SourceText{"put x " + std::to_string(++m_sequence)}, *plan)
+            .value()
+            ->encode(body);
+        cluster.node(NodeId(node)).ask({clientId(1), m_sequence}, body);
+    }
+
+    [[nodiscard]] const checking::Verdict& verdict(const std::string& name) const
+    {
+        const auto& all = watcher->world.monitor().verdicts();
+        const auto found = std::ranges::find_if(
+            all, [&](const checking::Verdict& each) { return each.card.name == name; });
+        check(found != all.end(), "an invariant of Paxos");
+        return *found;
+    }
+
+    /// Validity is no longer judged for this reason, and the trace says so.
+    void expectNotJudged(const std::string& why) const
+    {
+        const auto& validity = verdict("validity");
+        EXPECT_THAT(validity.notJudged, HasSubstr(why));
+        EXPECT_EQ(verdict("agreement").notJudged, "") << "it only sees less";
+        ASSERT_TRUE(validity.notJudgedFrom);
+        const auto& event = (*watcher->trace)[validity.notJudgedFrom];
+        ASSERT_TRUE(trace::isNotJudged(event));
+        EXPECT_FALSE(event.node);
+        EXPECT_EQ(event.tag, &validity - watcher->world.monitor().verdicts().data());
+        EXPECT_EQ(node::payloadAs<node::Text>(*event.payload).text, validity.notJudged);
+        EXPECT_TRUE(watcher->world.monitor().allHold());
+    }
+
+    scenario::PlanPtr plan =
+        prepare(scenario::parseScenario("cluster paxos nodes=3\n").value()).value();
+    LiveCluster cluster{*plan->protocol, plan->setup, 7,
+                        cluster::InputLogLimits{20'000, 500, 1000}};
+    std::optional<LiveWatcher> watcher;
+
+private:
+    std::uint32_t m_sequence = 0;
+};
+
+TEST_F(LiveChecks, JudgesACompletelyObservedRun)
+{
+    watch(cluster::WatchFrom::Oldest);
+    boot();
+    goOn(200);
+    for (const auto& each : watcher->world.monitor().verdicts()) {
+        EXPECT_EQ(each.notJudged, "") << each.card.name;
+        EXPECT_FALSE(each.brokenBy) << each.card.name << ": " << each.how;
+    }
+    EXPECT_GT(watcher->trace->size(), 200U);
+}
+
+TEST_F(LiveChecks, LateExplorerDoesNotJudgeWholeRunInvariants)
+{
+    boot();
+    goOn(100);
+    watch(cluster::WatchFrom::Now);
+    goOn(100);
+    expectNotJudged("was already running, and its run so far is unknown");
+}
+
+TEST_F(LiveChecks, GapStopsWholeRunInvariants)
+{
+    watch(cluster::WatchFrom::Oldest);
+    boot();
+    goOn(50);
+    ASSERT_EQ(verdict("validity").notJudged, "");
+    watcher->setConnected(1, false);
+    for (int i = 0; i < 6000; ++i) { // longer than a node keeps its inputs
+        cluster.pass(milliseconds(10));
+        watcher->poll();
+    }
+    watcher->setConnected(1, true);
+    goOn(50);
+    expectNotJudged("n2 was unreachable for a while");
+}
+
+TEST_F(LiveChecks, KilledNodeMayHaveUnreportedInputs)
+{
+    watch(cluster::WatchFrom::Oldest);
+    boot();
+    goOn(50);
+    ASSERT_EQ(verdict("validity").notJudged, "");
+    cluster.node(NodeId(3)).crash();
+    goOn(50);
+    expectNotJudged("n3 was killed, and its last inputs may be missing");
+}
+
+TEST_F(LiveChecks, EarlyRequestsStopWholeRunInvariants)
+{
+    watch(cluster::WatchFrom::Oldest);
+    watcher->setConnected(2, false);
+    boot();
+    goOn(200);
+    watcher->setConnected(2, true);
+    goOn(200);
+    expectNotJudged("received a request while some nodes were unreachable");
+}
+
+TEST_F(LiveChecks, UsedDataDirectoryStopsWholeRunInvariants)
+{
+    boot();
+    goOn(100);
+    for (auto& node : cluster.nodes) {
+        node->crash();
+    }
+    for (auto& node : cluster.nodes) {
+        node->boot(true);
+    }
+    watch(cluster::WatchFrom::Oldest);
+    goOn(100);
+    expectNotJudged("has run before, and that part of its run is unknown");
+}
+
+/// The last link of a chain is killed and comes back while the other nodes are not connected. Its
+/// disk has a write that the previous link is not known to have.
+TEST(LiveChecksOfAChain, ReturningNodeMayHoldUnreportedWrites)
+{
+    const auto plan =
+        prepare(scenario::parseScenario("cluster replication nodes=3 strategy=chain\n").value())
+            .value();
+    LiveCluster cluster{*plan->protocol, plan->setup, 7};
+    LiveWatcher watcher{cluster, plan, cluster::WatchFrom::Oldest};
+    const auto goOn = [&](int rounds) {
+        for (int i = 0; i < rounds; ++i) {
+            cluster.pass(milliseconds(10));
+            watcher.poll();
+        }
+    };
+    std::uint32_t sequence = 0;
+    const auto put = [&] {
+        Bytes body;
+        requestOf(scenario::SourceText{"put x " + std::to_string(++sequence)}, *plan)
+            .value()
+            ->encode(body);
+        cluster.node(NodeId(1)).ask({clientId(1), sequence}, body);
+    };
+    for (auto& node : cluster.nodes) {
+        node->boot(false);
+    }
+    goOn(50);
+    put();
+    goOn(50);
+    ASSERT_TRUE(watcher.world.seesAll());
+
+    for (std::size_t i = 0; i < cluster.nodes.size(); ++i) {
+        watcher.setConnected(i, false);
+    }
+    goOn(1);
+    put();
+    goOn(20);
+    cluster.node(NodeId(3)).crash();
+    goOn(1);
+    cluster.node(NodeId(3)).boot(true);
+    watcher.setConnected(2, true);
+    goOn(40);
+    EXPECT_EQ(watcher.world.life(NodeId(3)), trace::Life::Up);
+    EXPECT_FALSE(watcher.world.seesAll());
+
+    for (std::size_t i = 0; i < cluster.nodes.size(); ++i) {
+        watcher.setConnected(i, true);
+    }
+    goOn(100);
+    EXPECT_TRUE(watcher.world.seesAll());
+    for (const auto& each : watcher.world.monitor().verdicts()) {
+        EXPECT_FALSE(each.brokenBy) << each.card.name << ": " << each.how;
+    }
+}
+
+} // namespace
+} // namespace lightcone::mirror

@@ -1,0 +1,175 @@
+#pragma once
+
+#include "engine/cluster/host/control_port.h"
+#include "engine/cluster/mirror/input_merge.h"
+#include "engine/cluster/mirror/node_subscription.h"
+#include "engine/cluster/mirror/world.h"
+#include "engine/trace/trace.h"
+#include "tests/engine/cluster/mirror/live_cluster.h"
+
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace lightcone::mirror {
+
+/// An explorer that watches a LiveCluster through its nodes' control ports, without sockets.
+class LiveWatcher
+{
+public:
+    LiveWatcher(LiveCluster& cluster, const scenario::PlanPtr& plan, cluster::WatchFrom first)
+        : world(plan)
+        , trace(std::make_shared<trace::Trace>(plan->about))
+        , m_cluster(&cluster)
+        , m_merge(idsOf(*plan), cluster.now)
+    {
+        for (const auto& each : cluster.nodes) {
+            m_talks.push_back(std::make_unique<Subscription>(*each));
+            m_talks.back()->subscription.emplace(plan->setup->members[m_talks.size() - 1].id,
+                                                 m_merge, first);
+        }
+    }
+
+    /// Sends all new data to the explorer, as far as it is connected.
+    void poll()
+    {
+        for (auto& talk : m_talks) {
+            listen(*talk);
+        }
+        while (auto input = m_merge.next(world, m_cluster->now)) {
+            take(std::move(*input));
+        }
+    }
+
+    void take(Input input)
+    {
+        world.take(input, trace.get());
+        inputs.push_back(std::move(input));
+    }
+
+    void setConnected(std::size_t place, bool connected) { m_talks[place]->wanted = connected; }
+    [[nodiscard]] bool connected(std::size_t place) const { return m_talks[place]->wanted; }
+    void act(UserActed acted) { m_merge.add(std::move(acted)); }
+    [[nodiscard]] std::size_t waiting() const { return m_merge.waiting(); }
+
+    World world;
+    std::shared_ptr<trace::Trace> trace;
+    std::vector<Input> inputs;
+
+private:
+    class Port final : public cluster::ObservedNode
+    {
+    public:
+        explicit Port(ClusterNode& node)
+            : m_node(&node)
+        {
+        }
+        [[nodiscard]] const cluster::InputLog& feed() const override { return *m_node->feed(); }
+        cluster::HybridTime tick() override { return m_node->watermark(); }
+        [[nodiscard]] std::int64_t wall() const override { return m_node->wall(); }
+        [[nodiscard]] Bytes parameters() const override { return {}; }
+        [[nodiscard]] std::string configuration() const override { return {}; }
+        [[nodiscard]] bool allowsFaults() const override { return false; }
+        Result<void> injectFault(const cluster::Fault&, const std::string&,
+                                 const std::string&) override
+        {
+            return {};
+        }
+        Result<void> submit(RequestId, BytesView, Answered) override { return {}; }
+
+    private:
+        ClusterNode* m_node;
+    };
+
+    class Wire final : public cluster::Connection
+    {
+    public:
+        [[nodiscard]] const cluster::RemoteIdentity& visitor() const override { return m_visitor; }
+        bool send(cluster::FrameKind, BytesView body) override
+        {
+            words.push_back(cluster::readNodeMessage(body).value());
+            return true;
+        }
+        bool send(cluster::FrameKind kind, BytesView header, BytesView rest) override
+        {
+            return send(kind, Bytes(header) + Bytes(rest));
+        }
+        [[nodiscard]] std::size_t queued() const override { return 0; }
+        void close(std::string) override { closed = true; }
+        void wake() override { }
+
+        std::vector<cluster::NodeMessage> words;
+        bool closed = false;
+
+    private:
+        cluster::RemoteIdentity m_visitor;
+    };
+
+    struct Subscription
+    {
+        explicit Subscription(ClusterNode& node)
+            : node(&node)
+        {
+        }
+        ClusterNode* node;
+        std::optional<NodeSubscription> subscription;
+        bool wanted = true;
+        std::uint64_t incarnation = 0;
+        std::unique_ptr<Port> port;
+        std::unique_ptr<cluster::ControlPort> control;
+        std::shared_ptr<Wire> wire;
+        cluster::ReceiverPtr receiver;
+    };
+
+    static std::vector<NodeId> idsOf(const scenario::Plan& plan)
+    {
+        std::vector<NodeId> ids;
+        for (const auto& member : plan.setup->members) {
+            ids.push_back(member.id);
+        }
+        return ids;
+    }
+
+    void listen(Subscription& talk)
+    {
+        const auto now = m_cluster->now;
+        const bool same =
+            talk.wire && talk.node->up() && talk.node->incarnation() == talk.incarnation;
+        if (talk.wire && (!talk.wanted || !same)) {
+            talk.control.reset();
+            talk.wire.reset();
+            talk.subscription->end("the connection broke", now);
+            if (!talk.node->up()) {
+                talk.subscription->gone("", now);
+            }
+        }
+        if (!talk.wire && talk.wanted && talk.node->up()) {
+            talk.incarnation = talk.node->incarnation();
+            talk.port = std::make_unique<Port>(*talk.node);
+            talk.control = std::make_unique<cluster::ControlPort>(*talk.port);
+            talk.wire = std::make_shared<Wire>();
+            talk.receiver = talk.control->enter(talk.wire);
+            const auto watch = talk.subscription->begin(now);
+            (void)talk.receiver->onFrame(cluster::FrameKind::Control,
+                                         cluster::toBody(cluster::ExplorerMessage(watch)));
+        }
+        if (!talk.wire) {
+            return;
+        }
+        talk.control->flush(std::chrono::duration_cast<std::chrono::milliseconds>(now));
+        for (auto& word : std::exchange(talk.wire->words, {})) {
+            const auto heard = talk.subscription->hear(word, now, m_cluster->wall());
+            ASSERT_TRUE(heard) << heard.error().text();
+        }
+    }
+
+    LiveCluster* m_cluster;
+    InputMerge m_merge;
+    std::vector<std::unique_ptr<Subscription>> m_talks;
+};
+
+} // namespace lightcone::mirror

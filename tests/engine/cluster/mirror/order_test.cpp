@@ -1,0 +1,110 @@
+#include "engine/trace/time_of_day.h"
+#include "tests/engine/cluster/mirror/watched_raft.h"
+
+#include <gmock/gmock.h>
+
+namespace lightcone::mirror {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+using trace::Kind;
+
+class WrongClock : public WatchedRaft, public testing::WithParamInterface<int>
+{
+protected:
+    /// n1, n2 and n3 start two seconds after each other.
+    void expectTrueTimes()
+    {
+        cluster.nodes[1]->setSkew(std::chrono::minutes(GetParam()));
+        for (auto& each : cluster.nodes) {
+            each->boot(false);
+            cluster.pass(2s);
+        }
+        watch(2s);
+        const auto& trace = *watcher->trace;
+        const auto starts = eventsOf(trace, Kind::Start);
+        ASSERT_EQ(starts.size(), 3U);
+        for (const auto& start : starts) {
+            EXPECT_LT(std::chrono::abs(start.at - Instant(2s * (start.node.value - 1))), 110ms)
+                << start.node.value << " " << toText(start.at);
+        }
+        EXPECT_LT(std::chrono::abs(watcher->world.now() - Instant(8s)), 700ms)
+            << toText(watcher->world.now());
+        EXPECT_LT(
+            std::chrono::abs(trace::beginningOf(trace).value() - trace::TimeOfDay(1'700'000'000s)),
+            20ms);
+        EXPECT_THAT(notesOf(trace),
+                    testing::HasSubstr(GetParam() < 0 ? "behind the explorer's"
+                                                      : "ahead of the explorer's"));
+        EXPECT_TRUE(watcher->world.monitor().allHold());
+    }
+};
+
+TEST_P(WrongClock, IsPutRightFromTheFirstEvent)
+{
+    expectTrueTimes();
+}
+
+TEST_P(WrongClock, IsPutRightWithoutAnyMessage)
+{
+    cluster.loss = 1;
+    expectTrueTimes();
+}
+
+INSTANTIATE_TEST_SUITE_P(Minutes, WrongClock, testing::Values(-30, 30));
+
+TEST_F(WatchedRaft, AClockThatWasSetForwardLeavesNoGap)
+{
+    cluster.nodes[0]->setSkew(-24h);
+    bootAll();
+    cluster.pass(50ms);
+    cluster.nodes[0]->setSkew({});
+    cluster.pass(1s);
+    watch(1s);
+    EXPECT_LT(watcher->world.now(), Instant(3s));
+    EXPECT_EQ(trace::toIso(trace::beginningOf(*watcher->trace).value()),
+              "2023-11-14T22:13:20.000000Z");
+}
+
+TEST_F(WatchedRaft, ADeadNodeSendsNothing)
+{
+    bootAll();
+    watch(1s);
+    for (std::size_t place = 0; place < 3; ++place) {
+        cluster.pass(120ms); // steps that it never reports
+        cluster.nodes[place]->crash();
+        watch(1s);
+        watcher->setConnected(place, false); // its peers find it first
+        cluster.nodes[place]->boot(true);
+        watch(1s);
+        watcher->setConnected(place, true);
+        watch(1s);
+    }
+    const auto& trace = *watcher->trace;
+    ASSERT_EQ(eventsOf(trace, Kind::Restart).size(), 3U);
+    NodeId dead;
+    trace::forEach(trace, EventId(1), EventId(trace.size()), [&](EventId id, const auto& event) {
+        dead = event.kind == Kind::Crash  ? event.node
+            : event.kind == Kind::Restart ? NodeId{}
+                                          : dead;
+        EXPECT_FALSE(event.kind == Kind::Send && event.node == dead) << id.value;
+    });
+}
+
+TEST_F(WatchedRaft, TheRunGoesOnIfARestartedNodeIsNeverReached)
+{
+    bootAll();
+    watch(1s);
+    cluster.nodes[0]->crash();
+    watcher->setConnected(0, false);
+    watch(1s);
+    cluster.nodes[0]->boot(true);
+    watch(6s);
+    EXPECT_GT(watcher->world.now(), Instant(7s));
+}
+
+} // namespace
+
+} // namespace lightcone::mirror

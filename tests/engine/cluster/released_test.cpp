@@ -1,0 +1,155 @@
+#include "engine/cluster/released.h"
+#include "engine/cluster/wire/messages.h"
+#include "engine/describe/text.h"
+#include "engine/node/catalog.h"
+#include "engine/node/parameters.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+namespace lightcone::cluster {
+
+namespace {
+
+/// A protocol in release 0.2. Do not change a number: peers, data directories and flight
+/// recordings of that release depend on it. Fingerprints cover names, fields, facets and tones.
+struct Pinned
+{
+    std::string id;
+    std::uint32_t behaviour;
+    std::size_t parameters;
+    std::size_t mistakes;
+    std::uint64_t exchanged; ///< messages, requests and replies
+    std::uint64_t watched; ///< these, and state, writes and behaviour
+    std::uint64_t disk;
+    std::uint64_t parameterTypes;
+};
+
+const std::vector<Pinned> pinned{
+    {"load_balancer", 1, 43, 6, 0xF48D7352239E9FE6, 0x9800CAF30DA1A5C1, 0x5A486FA4A8236D2A,
+     0x7FA0AE432EC350E8},
+    {"partitioning", 4, 21, 3, 0x81158AF0A73D97AE, 0x8ACA51932A258EAD, 0x718A0341E8BB7B50,
+     0x93F9868BFE3870C4},
+    {"paxos", 7, 24, 7, 0x26F87225B1C34B6B, 0x36070CC3C8F58B7C, 0x3AF9861D24AB807B,
+     0x1633BBF12EFE4289},
+    {"raft", 6, 17, 10, 0xACEECDE8AAF40238, 0xFEC9117D989648AC, 0xC7D45D7CEF10BBE3,
+     0x720181FA6185C46E},
+    {"replication", 6, 27, 6, 0x4127F99AB8C469D3, 0x976794C91EC2B177, 0x179D4917A46975BD,
+     0x6EEE651E22C43C13},
+    {"saga", 1, 11, 8, 0x46AC72DCA4D87A3B, 0x52C81A8771AFDEE1, 0xB0CB04FB472B32C8,
+     0x5972C5B22D2B165C},
+    {"two_phase_commit", 3, 15, 5, 0x850BC3F72795F2AC, 0x0291278987D3F727, 0x52C414BD20F890AD,
+     0x7B6DEB0B97F55CD9},
+};
+
+const Pinned& pinnedOf(const std::string& id)
+{
+    return *std::ranges::find(pinned, id, &Pinned::id);
+}
+
+describe::Value parametersOf(const std::string& id, std::string_view settings)
+{
+    const auto& protocol = *node::findProtocol(id);
+    const auto setup = protocol.setup(node::Parameters(protocol.card()).value()).value();
+    return describe::parseFields(setup->parameters, settings).value();
+}
+
+/// How this build repeats a node of release 0.2 with these settings.
+Repetition repeated(const std::string& id, std::string_view settings)
+{
+    const auto parameters = parametersOf(id, settings);
+    Bytes bytes;
+    for (std::size_t i = 0; i < pinnedOf(id).parameters; ++i) {
+        describe::encode(parameters.children()[i], bytes);
+    }
+    return repetitionOf(*node::findProtocol(id), pinnedOf(id).watched, bytes).value();
+}
+
+TEST(Fingerprints, AreThoseOfTheRelease)
+{
+    for (const auto& each : pinned) {
+        const auto& protocol = *node::findProtocol(each.id);
+        auto card = protocol.card();
+        EXPECT_TRUE(hasOurTypes(card, each.watched)) << each.id;
+        EXPECT_FALSE(hasOurTypes(card, each.watched + 1)) << each.id;
+        card.behaviour = each.behaviour;
+        EXPECT_EQ(messageShapes(card), each.exchanged) << each.id;
+        EXPECT_EQ(watchedShapes(card), each.watched) << each.id;
+        EXPECT_EQ(describe::fingerprint(*protocol.makeDisk()->describe().shape()), each.disk)
+            << each.id;
+    }
+}
+
+// Parameters are encoded by position, and the values of an enum by number.
+TEST(Fingerprints, NewParametersAndMistakesComeLast)
+{
+    for (const auto& each : pinned) {
+        auto shape = *parametersOf(each.id, "").shape();
+        ASSERT_GE(shape.fields.size(), each.parameters) << each.id;
+        shape.fields.resize(each.parameters);
+        auto& field = shape.fields[shape.fieldIndex("mistake").value()];
+        auto mistake = std::make_shared<describe::Shape>(*field.shape);
+        mistake->enumerators.resize(each.mistakes + 1);
+        field.shape = mistake;
+        EXPECT_EQ(describe::fingerprint(shape), each.parameterTypes) << each.id;
+    }
+}
+
+// If this fails after a raise of Card::behaviour, add a row to stepChanges in released.cpp.
+TEST(ReleasedSteps, AreRepeatedForEachProtocol)
+{
+    for (const auto& each : pinned) {
+        EXPECT_TRUE(repeated(each.id, "").exact) << each.id;
+    }
+}
+
+TEST(ReleasedSteps, NeedSettingsWhereAStepWasCorrected)
+{
+    const auto expect = [](const std::string& id, const std::string& recorded,
+                           const std::string& added) {
+        const auto repetition = repeated(id, recorded);
+        EXPECT_TRUE(repetition.exact) << id;
+        EXPECT_TRUE(repetition.parameters == parametersOf(id, recorded + " " + added))
+            << describe::toText(repetition.parameters);
+    };
+    expect("raft", "nodes=3 mistake=forgetsVote", "");
+    expect("raft", "readMode=lease", "mistake=leaseGuardsOnlyHigherTerms");
+    expect("replication", "acknowledge=semiSync", "fallBack=true dropAfter=0s");
+    expect("load_balancer", "backends=4", "keepsTurns=false forgiveEvery=0s");
+}
+
+TEST(ReleasedSteps, MayDifferWhereNoSettingRestoresThem)
+{
+    EXPECT_FALSE(repeated("paxos", "reads=lease").exact);
+    const auto mistaken = repeated("raft", "readMode=lease mistake=forgetsVote");
+    EXPECT_FALSE(mistaken.exact);
+    EXPECT_EQ(describe::toText(*mistaken.parameters.find("mistake")), "forgetsVote");
+}
+
+TEST(ReleasedSteps, AreAnnouncedByNodesThatStillTakeThem)
+{
+    for (const auto& [id, changed] :
+         {std::pair("raft", "readMode=lease"), std::pair("paxos", "reads=lease")}) {
+        const auto& card = node::findProtocol(id)->card();
+        EXPECT_EQ(announcedShapes(card, parametersOf(id, "")), pinnedOf(id).watched);
+        EXPECT_EQ(announcedShapes(card, parametersOf(id, changed)), watchedShapes(card));
+        EXPECT_NE(watchedShapes(card), pinnedOf(id).watched);
+        auto later = card;
+        ++later.behaviour;
+        EXPECT_EQ(announcedShapes(later, parametersOf(id, "")), watchedShapes(later));
+    }
+}
+
+TEST(ReleasedSteps, AreNotGuessedFromInvalidParameters)
+{
+    Bytes bytes;
+    describe::encode(parametersOf("raft", ""), bytes);
+    for (const auto& wrong : {Bytes(), bytes.substr(0, bytes.size() - 1), bytes + "more"}) {
+        EXPECT_FALSE(repetitionOf(*node::findProtocol("raft"), pinnedOf("raft").watched, wrong));
+    }
+}
+
+} // namespace
+
+} // namespace lightcone::cluster

@@ -1,0 +1,123 @@
+#include "engine/process/process.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <csignal>
+#include <filesystem>
+#include <fstream>
+#include <string>
+#include <sys/wait.h>
+#include <thread>
+#include <unistd.h>
+
+namespace lightcone::process {
+namespace {
+
+using namespace std::chrono_literals;
+using testing::HasSubstr;
+
+Program shellProgram(const std::string& script)
+{
+    return findProgram({"sh", "-c", script}, std::filesystem::temp_directory_path()).value();
+}
+
+/// Waits for the program's end, at most for 20 seconds.
+void waitForEnd(Process& process)
+{
+    Process* const one = &process;
+    for (int i = 0; i < 400 && !process.ended(); ++i) {
+        Process::wait({&one, 1}, 50ms);
+    }
+}
+
+TEST(Programs, AreFoundAsAShellFindsThem)
+{
+    const auto folder = std::filesystem::temp_directory_path();
+    EXPECT_TRUE(findProgram({"sh"}, folder)->file.is_absolute());
+    EXPECT_EQ(shellProgram("echo 1").text(), "sh -c \"echo 1\"");
+    const auto whyNot = [&](const std::string& name) {
+        return findProgram({name}, folder).error().message;
+    };
+    EXPECT_THAT(whyNot("no-such-program"), HasSubstr("in PATH"));
+    EXPECT_THAT(whyNot("./no-such-program"), HasSubstr("there is no program"));
+    EXPECT_FALSE(findProgram({}, folder));
+}
+
+TEST(Processes, ReadAndWriteLines)
+{
+    const Keeper keeper;
+    auto process = Process::start(
+        shellProgram("read x; echo \"got $x\"; echo note >&2; printf rest >&2; exit 3"), keeper);
+    ASSERT_TRUE(process);
+    (*process)->send("tea\n");
+    waitForEnd(**process);
+    ASSERT_TRUE((*process)->ended());
+    EXPECT_EQ((*process)->ended()->status, 3);
+    EXPECT_EQ((*process)->nextLine(), "got tea");
+    EXPECT_EQ((*process)->nextLine(), std::nullopt);
+    EXPECT_EQ((*process)->nextNote(), "note");
+    EXPECT_EQ((*process)->nextNote(), "rest");
+    EXPECT_EQ((*process)->nextNote(), std::nullopt);
+    (*process)->send("it has ended\n"); // and that is no error
+}
+
+TEST(Processes, SayWhyAProgramDoesNotStart)
+{
+    const Keeper keeper;
+    auto program = shellProgram("true");
+    program.folder = "/no/such/folder";
+    const auto process = Process::start(program, keeper);
+    ASSERT_FALSE(process);
+    EXPECT_THAT(process.error().message, HasSubstr("No such file or directory"));
+}
+
+#ifdef __linux__
+
+/// Whether that process runs; one that has ended may still wait for its parent.
+bool stillRuns(const std::string& id)
+{
+    std::ifstream file("/proc/" + id + "/stat");
+    std::string number;
+    std::string name;
+    std::string state;
+    return static_cast<bool>(file >> number >> name >> state) && state != "Z" && state != "X";
+}
+
+// The program has started a child process that only it knows about.
+TEST(Processes, DoNotOutliveUsWhenWeAreKilled)
+{
+    const auto path = std::filesystem::temp_directory_path()
+        / ("lightcone_foreign_" + std::to_string(::getpid()));
+    const auto program = shellProgram("sleep 1000 & echo $! > " + path.string() + ".new; mv "
+                                      + path.string() + ".new " + path.string() + "; wait");
+    const auto host = ::fork();
+    ASSERT_GE(host, 0);
+    if (host == 0) {
+        const Keeper keeper;
+        const auto process = Process::start(program, keeper);
+        while (true) {
+            ::pause();
+        }
+    }
+    for (int i = 0; i < 2000 && !std::filesystem::exists(path); ++i) {
+        std::this_thread::sleep_for(10ms);
+    }
+    std::string sleeper;
+    std::ifstream(path) >> sleeper;
+    std::filesystem::remove(path);
+    ASSERT_FALSE(sleeper.empty());
+    EXPECT_TRUE(stillRuns(sleeper));
+    ::kill(host, SIGKILL);
+    ::waitpid(host, nullptr, 0);
+    for (int i = 0; i < 2000 && stillRuns(sleeper); ++i) {
+        std::this_thread::sleep_for(10ms);
+    }
+    EXPECT_FALSE(stillRuns(sleeper));
+}
+
+#endif
+
+} // namespace
+} // namespace lightcone::process

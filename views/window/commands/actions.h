@@ -1,0 +1,70 @@
+#pragma once
+
+#include "views/theme/theme.h"
+
+#include <QAction>
+#include <QHash>
+#include <QKeySequence>
+#include <QObject>
+#include <QWidget>
+
+#include <functional>
+#include <vector>
+
+namespace lightcone::window {
+
+/// All commands of the window. Each has one action with its shortcut, for menus, buttons, keys and
+/// the command palette.
+class Actions final : public QObject
+{
+    Q_OBJECT
+
+public:
+    struct Group
+    {
+        QString title;
+        std::vector<QAction*> actions;
+    };
+
+    Actions(const theme::Theme& theme, QWidget& window);
+
+    /// Starts a group for the following actions; the keyboard help shows it.
+    void begin(const QString& title);
+
+    QAction* add(const QString& id, const QString& text, const QList<QKeySequence>& keys,
+                 std::function<void()> command, const QString& icon = {},
+                 picture::Ink ink = picture::Ink::Text);
+
+    /// These commands run only when the module is there. Until then they say so.
+    void need(const char* module, std::initializer_list<const char*> ids);
+
+    /// Enables an action, or disables it with the reason.
+    void allow(const QString& id, bool can, const QString& whyNot);
+
+    [[nodiscard]] QAction* operator[](const QString& id) const;
+    [[nodiscard]] const std::vector<Group>& groups() const { return m_groups; }
+
+    /// The text without mnemonic and dots.
+    static QString plainText(const QAction& action);
+
+private:
+    static void explain(QAction& action);
+    void paintIcons();
+
+    struct Icon
+    {
+        QAction* action;
+        QString name;
+        picture::Ink ink;
+    };
+
+    const theme::Theme& m_theme;
+    QWidget& m_window;
+    QHash<QString, QAction*> m_byId;
+    QHash<QString, const char*> m_modules; ///< by the id of the action that needs it
+    std::vector<Group> m_groups;
+    std::size_t m_group = 0; ///< the index of the current group
+    std::vector<Icon> m_icons;
+};
+
+} // namespace lightcone::window

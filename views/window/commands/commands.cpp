@@ -1,0 +1,301 @@
+#include "engine/find/module.h"
+#include "engine/modules/modules.h"
+#include "views/run/wording.h"
+#include "views/theme/text.h"
+#include "views/window/dialogs/find_dialog.h"
+#include "views/window/dialogs/help.h"
+#include "views/window/dialogs/until_dialog.h"
+#include "views/window/main_window.h"
+
+#include <QInputDialog>
+#include <QMessageBox>
+
+namespace lightcone::window {
+
+using run::Wording;
+
+void MainWindow::refreshActions()
+{
+    const auto& run = m_shared.run;
+    const bool open = run.isOpen() && run.trace();
+    const bool acts = run.takesActs();
+    const bool real = run.showsRealNodes();
+    for (const auto* id : {"export", "toStart", "toEnd", "step", "stepBack", "goTo", "filter",
+                           "renameBranch", "cone"}) {
+        m_actions[QString::fromLatin1(id)]->setEnabled(open);
+    }
+    for (const auto* id : {"nextOfNode", "previousOfNode"}) {
+        m_actions[QString::fromLatin1(id)]->setEnabled(open && m_shared.cursor.node());
+    }
+    m_actions["until"]->setEnabled(open);
+    m_actions["runFor"]->setEnabled(acts);
+    m_actions["find"]->setEnabled(acts && run.can().repeat);
+    m_actions["shrink"]->setEnabled(open && run.can().simulate);
+    for (const auto* id : {"request", "send"}) {
+        m_actions.allow(QString::fromLatin1(id), true, m_shared.transport.whyNotRequest());
+    }
+    m_actions["lesson"]->setEnabled(open && m_lesson->player().hasTexts());
+    m_actions["lesson"]->setChecked(m_lesson->player().isNarrating());
+    m_files->refresh();
+    m_live->refresh();
+    m_compare->refresh();
+    m_faults->refresh();
+    // A recording that cannot continue cannot be forked.
+    m_actions.allow(QStringLiteral("fork"), open && !real, acts ? QString() : m_faults->whyNot());
+    m_actions["removeBranch"]->setEnabled(open && run.snapshot().branches.size() > 1);
+    m_actions["byHand"]->setEnabled(acts && !real);
+    m_actions["byHand"]->setChecked(m_shared.transport.isByHand());
+    m_actions["cone"]->setChecked(m_shared.cursor.cone());
+}
+
+void MainWindow::connectTopology()
+{
+    using topology::Topology;
+    connect(m_topology, &Topology::clockWanted, this, [this](NodeId node) {
+        m_shared.cursor.setNode(node);
+        m_faults->askClock();
+    });
+    connect(m_topology, &Topology::diskWanted, this, [this](NodeId node) {
+        m_shared.cursor.setNode(node);
+        m_faults->askDisk();
+    });
+    connect(m_topology, &Topology::requestWanted, m_faults, &FaultCommands::askRequestOf);
+    connect(m_topology, &Topology::linkWanted, m_faults, &FaultCommands::askLinkBetween);
+    const auto protocol = [this] { return q(m_shared.run.trace()->about().card.id); };
+    connect(m_topology, &Topology::placementChanged, this, [this, protocol] {
+        if (m_shared.run.isOpen()) {
+            m_shared.settings.setPlacement(protocol(), m_topology->placement());
+        }
+    });
+    connect(&m_shared.run, &run::RunView::opened, this, [this, protocol] {
+        if (m_shared.run.isOpen()) {
+            m_topology->setPlacement(m_shared.settings.placement(protocol()));
+        }
+    });
+}
+
+void MainWindow::askUntil(const QString& question)
+{
+    auto* dialog = new UntilDialog(m_shared.theme, m_shared.cursor, m_shared.run,
+                                   m_shared.settings.questions(), question, this);
+    connect(dialog, &UntilDialog::reached, this, [this](const QString& asked, EventId event) {
+        m_shared.settings.asked(asked);
+        m_shared.transport.goTo(event);
+    });
+    connect(dialog, &UntilDialog::watched, this, [this](const QString& asked) {
+        m_shared.settings.asked(asked);
+        (void)m_timeline->watch(asked.toStdString());
+        m_timelineDock->show();
+        m_timelineDock->raise();
+    });
+    connect(dialog, &UntilDialog::started, this, [this](const QString& asked) {
+        m_shared.settings.asked(asked);
+        m_shared.transport.toEnd();
+    });
+    dialog->show();
+}
+
+void MainWindow::askFind()
+{
+    m_shared.transport.pause();
+    auto* dialog = new FindDialog(m_shared.theme, m_shared.run, m_shared.cursor.instant(), this);
+    connect(dialog, &FindDialog::wanted, this, [this, dialog](const QString& scenario) {
+        const auto open = [&](const Progress&) {
+            return m_shared.services.openText(scenario.toStdString());
+        };
+        dialog->hide();
+        if (m_shared.run.addBranch(scenario.toStdString(), tr("found run"))
+            || m_files->replaceRun(
+                {{}, tr("Starting the run…"), tr("The run cannot start"), open})) {
+            dialog->deleteLater();
+            emit m_files->opened();
+        } else {
+            dialog->show();
+        }
+    });
+    dialog->show();
+}
+
+void MainWindow::shrinkRun()
+{
+    m_shared.transport.pause();
+    const auto text = m_shared.run.session().asScenario();
+    const auto trace = m_shared.run.trace();
+    const EventId last(m_shared.run.events());
+    const auto open = [&](const Progress& progress) {
+        auto parsed = text ? scenario::parseScenario(*text) : text.error();
+        const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+        const auto lesson = plan ? modules::loaded<find::Module>().shrink(*plan, progress)
+                                 : modules::loaded<find::Module>().reenact(trace, last, progress);
+        return lesson ? m_shared.services.openText(lesson->scenario) : lesson.error();
+    };
+    if (m_files->replaceRun({{}, tr("Shrinking the run…"), tr("The run cannot be shrunk"), open})) {
+        emit m_files->opened();
+    }
+}
+
+void MainWindow::askRunFor()
+{
+    bool accepted = false;
+    const auto text =
+        QInputDialog::getText(this, tr("Run for a time"), tr("Virtual time, such as 200ms or 5s:"),
+                              QLineEdit::Normal, QStringLiteral("1s"), &accepted);
+    if (!accepted) {
+        return;
+    }
+    const auto time = parseDuration(text.toStdString());
+    if (!time) {
+        QMessageBox::warning(this, tr("Run for a time"), q(time.error().message));
+        return;
+    }
+    m_shared.transport.toEnd();
+    m_shared.run.session().runFor(*time);
+    m_shared.run.soon();
+}
+
+void MainWindow::askGoTo()
+{
+    const auto most = static_cast<int>(
+        std::min<std::uint64_t>(m_shared.run.events(), std::numeric_limits<int>::max()));
+    bool accepted = false;
+    const auto now = static_cast<int>(m_shared.cursor.event().value);
+    const int event = QInputDialog::getInt(
+        this, tr("Go to event"),
+        tr("Its number, from 1 to %1:").arg(Wording::count(static_cast<std::uint64_t>(most))),
+        std::max(now, 1), 1, std::max(most, 1), 1, &accepted);
+    if (accepted) {
+        m_shared.transport.goTo(EventId(static_cast<std::uint64_t>(event)));
+    }
+}
+
+void MainWindow::fork()
+{
+    const auto at = m_shared.cursor.event();
+    bool accepted = false;
+    const auto suggested = tr("what if %1").arg(m_shared.run.snapshot().branches.size());
+    const auto name = QInputDialog::getText(
+        this, tr("Fork here"),
+        tr("Name of the new branch after event %1:").arg(Wording::count(at.value)),
+        QLineEdit::Normal, suggested, &accepted);
+    if (accepted) {
+        if (name != suggested) {
+            m_files->keep();
+        }
+        m_shared.cursor.setFollowsEnd(true);
+        m_shared.run.session().fork(at, name.trimmed().toStdString());
+        m_shared.run.soon();
+    }
+}
+
+void MainWindow::renameBranch()
+{
+    const auto branch = m_shared.run.snapshot().branch(); // a copy: the run goes on meanwhile
+    bool accepted = false;
+    const auto name = QInputDialog::getText(this, tr("Rename the branch"), tr("Its new name:"),
+                                            QLineEdit::Normal, q(branch.name), &accepted);
+    if (accepted && !name.trimmed().isEmpty()) {
+        m_files->keep();
+        m_shared.run.session().rename(branch.id, name.trimmed().toStdString());
+        m_shared.run.soon();
+    }
+}
+
+void MainWindow::removeBranch()
+{
+    const auto branch = m_shared.run.snapshot().branch();
+    const auto answer = QMessageBox::question(
+        this, tr("Remove the branch"),
+        tr("Remove the branch %1 and all events that only it has?").arg(q(branch.name)));
+    if (answer == QMessageBox::Yes) {
+        m_shared.run.session().remove(branch.id);
+        m_shared.run.soon();
+    }
+}
+
+std::vector<Command> MainWindow::commands()
+{
+    std::vector<Command> commands;
+    for (const auto& group : m_actions.groups()) {
+        for (auto* action : group.actions) {
+            if (action->isEnabled() && action->objectName() != QStringLiteral("palette")) {
+                const auto text = Actions::plainText(*action);
+                commands.push_back({text, group.title,
+                                    action->shortcut().toString(QKeySequence::NativeText),
+                                    [action, text] {
+                                        // The run may have gone on: "Pause" must not play.
+                                        if (Actions::plainText(*action) == text) {
+                                            action->trigger();
+                                        }
+                                    }});
+            }
+        }
+    }
+    const auto& run = m_shared.run;
+    if (run.takesActs()) {
+        const auto& about = run.trace()->about();
+        for (const auto& member : about.members) {
+            for (const auto& line : m_faults->linesFor(member.id)) {
+                commands.push_back({line, tr("Faults"), {}, [this, line] { m_faults->act(line); }});
+            }
+        }
+        for (const auto& request : about.card.requests) {
+            const auto line = "request " + request.sample;
+            commands.push_back(
+                {q(line), tr("Requests"), {}, [this, line] { m_faults->act(q(line)); }});
+        }
+        for (const auto& branch : run.snapshot().branches) {
+            if (branch.id != run.snapshot().current) {
+                commands.push_back({q(branch.name), tr("Branches"), {}, [this, id = branch.id] {
+                                        m_shared.run.session().switchTo(id);
+                                        m_shared.run.soon();
+                                    }});
+            }
+        }
+    }
+    for (const auto& shelf : m_shared.services.shelves(QLocale().name())) {
+        for (const auto& item : shelf.items) {
+            commands.push_back(
+                {item.title, shelf.title, {}, [this, path = item.path] { open(path); }});
+        }
+    }
+    for (auto* dock : m_docks) {
+        commands.push_back({dock->windowTitle(), tr("Panels"), {}, [dock] {
+                                dock->show();
+                                dock->raise();
+                            }});
+    }
+    return commands;
+}
+
+void MainWindow::showPalette()
+{
+    auto* palette = new CommandPalette(m_shared.theme, commands(), this);
+    palette->show();
+}
+
+void MainWindow::showKeys()
+{
+    auto* sheet = new KeySheet(m_shared.theme, m_actions, this);
+    sheet->show();
+}
+
+void MainWindow::showQuestions()
+{
+    auto* sheet = new QuestionSheet(m_shared.theme, m_shared.run, this);
+    sheet->show();
+}
+
+void MainWindow::showAbout()
+{
+    QMessageBox box(QMessageBox::NoIcon, tr("About Lightcone"), {}, QMessageBox::Ok, this);
+    box.setIconPixmap(windowIcon().pixmap(64, 64));
+    box.setTextFormat(Qt::RichText);
+    box.setText(
+        tr("<b>Lightcone %1</b><p>An explorer for distributed protocols: click through a run, "
+           "crash nodes, cut links, step back, branch, compare.</p>"
+           "<p>GPL-3.0-or-later</p>")
+            .arg(m_shared.services.version.toHtmlEscaped()));
+    box.exec();
+}
+
+} // namespace lightcone::window

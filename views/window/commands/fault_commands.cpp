@@ -1,0 +1,343 @@
+#include "views/window/commands/fault_commands.h"
+
+#include "views/run/wording.h"
+#include "views/theme/text.h"
+#include "views/window/dialogs/fault_dialogs.h"
+#include "views/window/dialogs/rule_dialog.h"
+
+#include <QCursor>
+#include <QInputDialog>
+
+#include <algorithm>
+
+namespace lightcone::window {
+
+using trace::Life;
+
+namespace {
+
+/// Returns the verb that replaces `verb` when the node's state rules it out. For example, "crash"
+/// becomes "restart" for a crashed node.
+QString verbIn(Life life, const QString& verb)
+{
+    if (verb == QStringLiteral("crash")) {
+        return life == Life::Crashed   ? QStringLiteral("restart")
+            : life == Life::NotStarted ? QStringLiteral("start")
+                                       : verb;
+    }
+    if (verb == QStringLiteral("pause") && life == Life::Paused) {
+        return QStringLiteral("resume");
+    }
+    return verb;
+}
+
+} // namespace
+
+FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWidget& window)
+    : QObject(&window)
+    , m_shared(shared)
+    , m_actions(actions)
+    , m_window(window)
+{
+    actions.begin(tr("Faults"));
+    actions.add(
+        "crash", tr("Crash"), {Qt::CTRL | Qt::Key_D}, [this] { onSelected(m_crashes); },
+        QStringLiteral("crash"));
+    actions.add(
+        "pauseNode", tr("Pause node"), {Qt::CTRL | Qt::SHIFT | Qt::Key_D},
+        [this] { onSelected(m_pauses); }, QStringLiteral("pause"));
+    actions.add(
+        "partition", tr("Partition"), {Qt::CTRL | Qt::Key_P}, [this] { askPartition(); },
+        QStringLiteral("partition"));
+    actions.add("isolate", tr("Isolate"), {Qt::CTRL | Qt::Key_I},
+                [this] { onSelected(QStringLiteral("isolate")); });
+    actions.add(
+        "slowLink", tr("Slow link"), {Qt::CTRL | Qt::SHIFT | Qt::Key_L}, [this] { askLink(); },
+        QStringLiteral("slow"));
+    actions.add("rules", tr("&Messages of a type…"), {Qt::CTRL | Qt::Key_M}, [this] {
+        RuleDialog dialog(m_shared.run, &m_window);
+        if (dialog.exec() == QDialog::Accepted) {
+            act(dialog.line());
+        }
+    });
+    actions.add("heal", tr("&Heal everything"), {Qt::CTRL | Qt::SHIFT | Qt::Key_H},
+                [this] { act(QStringLiteral("heal")); });
+    actions.add("clock", {}, {}, [this] { askClock(); });
+    actions.add("diskSlow", {}, {},
+                [this] { act(QStringLiteral("disk %1 slow=10").arg(selectedName())); });
+    actions.add("diskFull", {}, {},
+                [this] { act(QStringLiteral("disk %1 full").arg(selectedName())); });
+    actions.add("diskOk", {}, {},
+                [this] { act(QStringLiteral("disk %1 ok").arg(selectedName())); });
+    actions.add("line", tr("Run a &line of the scenario language…"),
+                {Qt::CTRL | Qt::SHIFT | Qt::Key_Return}, [this] { askLine(); });
+    actions.add("undo", tr("&Undo"), {QKeySequence::Undo}, [this] { undo(); });
+    connect(&shared.run, &run::RunView::branchChanged, this, &FaultCommands::tellUndone);
+    actions.add("redo", tr("&Redo"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z, Qt::CTRL | Qt::Key_Y},
+                [this] {
+                    m_shared.run.session().redo();
+                    m_shared.run.soon();
+                });
+}
+
+void FaultCommands::undo()
+{
+    m_undone = m_shared.run.snapshot().branch();
+    m_shared.run.session().undo();
+    m_shared.run.soon();
+}
+
+/// An undo can take a long run and its notes away, so it says how much.
+void FaultCommands::tellUndone()
+{
+    const auto before = std::exchange(m_undone, std::nullopt);
+    const auto& run = m_shared.run;
+    if (!before || !run.trace() || !run.session().canRedo()) {
+        return;
+    }
+    const auto kept =
+        before->id == run.snapshot().current ? EventId(run.events()) : before->forkedAt;
+    if (kept.value >= before->events) {
+        return;
+    }
+    const auto& notes = before->trace->annotations();
+    const auto lost = notes.upTo(EventId(before->events)).size() - notes.upTo(kept).size();
+    const auto events = run::Wording::count(before->events - kept.value);
+    emit told(
+        lost == 0
+            ? tr("Your last action is undone, with %1 events. Redo brings them back.").arg(events)
+            : tr("Your last action is undone, with %1 events and %2 of your notes. Redo brings "
+                 "them back, until you act again.")
+                  .arg(events, run::Wording::count(lost)));
+}
+
+QString FaultCommands::translated(const std::string& reason) const
+{
+    const auto& trace = m_shared.run.trace();
+    return trace ? run::Wording::said(trace->about(), reason) : q(reason);
+}
+
+/// If a user may not heal links, the other faults are not allowed either.
+QString FaultCommands::whyNot() const
+{
+    const auto refused =
+        m_shared.run.isOpen() ? m_shared.run.session().whyNot("heal") : std::nullopt;
+    return refused ? translated(*refused) : QString();
+}
+
+void FaultCommands::refresh()
+{
+    const bool acts = m_shared.run.takesActs();
+    const auto why = whyNot();
+    for (const auto* id : {"partition", "isolate", "slowLink", "rules", "heal"}) {
+        m_actions.allow(QString::fromLatin1(id), acts, why);
+    }
+    const auto name = selectedName();
+    const auto whose = name.isEmpty() ? tr("the selected node") : name;
+    m_actions["clock"]->setText(tr("Skew the &clock of %1…").arg(whose));
+    m_actions["diskSlow"]->setText(tr("Slow down the disk of %1").arg(whose));
+    m_actions["diskFull"]->setText(tr("Fill the disk of %1").arg(whose));
+    m_actions["diskOk"]->setText(tr("Restore the disk of %1").arg(whose));
+    const auto whyNone = !m_shared.run.can().simulate ? tr("A program has its own clock and disk.")
+        : name.isEmpty()                              ? tr("Select a node first.")
+                                                      : QString();
+    for (const auto* id : {"clock", "diskSlow", "diskFull", "diskOk"}) {
+        m_actions.allow(QString::fromLatin1(id), acts, why.isEmpty() ? whyNone : why);
+    }
+    m_actions["line"]->setEnabled(acts);
+    m_actions["undo"]->setEnabled(acts && m_shared.run.session().canUndo());
+    m_actions["redo"]->setEnabled(acts && m_shared.run.session().canRedo());
+    refreshCrashAndPause(acts, why);
+}
+
+/// These two change their meaning with the state of the selected node. They do what their texts
+/// say, even if the node has changed since.
+void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
+{
+    const auto name = selectedName();
+    const auto life = lifeOf(m_shared.cursor.node());
+    m_crashes = verbIn(life, QStringLiteral("crash"));
+    m_pauses = verbIn(life, QStringLiteral("pause"));
+    m_actions["crash"]->setText(life == Life::Crashed          ? tr("Restart")
+                                    : life == Life::NotStarted ? tr("Start")
+                                                               : tr("Crash"));
+    m_actions["pauseNode"]->setText(life == Life::Paused ? tr("Resume node") : tr("Pause node"));
+    if (!acts || name.isEmpty()) {
+        m_actions.allow(QStringLiteral("crash"), acts, why);
+        m_actions.allow(QStringLiteral("pauseNode"), acts, why);
+        return;
+    }
+    const auto offer = [&](const char* id, const QString& verb) {
+        const auto line = verb + QLatin1Char(' ') + name;
+        const auto refused = m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event());
+        auto* action = m_actions[QString::fromLatin1(id)];
+        action->setEnabled(!refused);
+        const bool kills = verb == QStringLiteral("crash") && m_shared.run.can().endProcesses;
+        action->setToolTip(plainTip(refused     ? translated(*refused)
+                                        : kills ? tr("Crash %1: this ends its process").arg(name)
+                                                : sentenceOf(verb, name)));
+    };
+    offer("crash", m_crashes);
+    offer("pauseNode", m_pauses);
+}
+
+QString FaultCommands::sentenceOf(const QString& verb, const QString& name)
+{
+    return verb == QStringLiteral("crash")  ? tr("Crash %1").arg(name)
+        : verb == QStringLiteral("restart") ? tr("Restart %1 from its disk").arg(name)
+        : verb == QStringLiteral("start")   ? tr("Start %1").arg(name)
+        : verb == QStringLiteral("pause")   ? tr("Pause %1").arg(name)
+        : verb == QStringLiteral("resume")  ? tr("Resume %1").arg(name)
+                                            : name;
+}
+
+/// The node's lifecycle state at the cursor. A node that starts automatically counts as up even
+/// before it starts. A node with an unknown state also counts as up.
+Life FaultCommands::lifeOf(NodeId node) const
+{
+    const auto& state = m_shared.run.state();
+    const auto* known = state && node ? state->node(node) : nullptr;
+    if (known == nullptr) {
+        return Life::Up;
+    }
+    const auto& members = m_shared.run.trace()->about().members;
+    const auto member = std::ranges::find(members, node, &node::Member::id);
+    const bool isSpare = member != members.end() && member->spare;
+    return known->life == Life::NotStarted && !isSpare ? Life::Up : known->life;
+}
+
+QString FaultCommands::selectedName() const
+{
+    const auto node = m_shared.cursor.node();
+    return node && m_shared.run.trace() ? q(m_shared.run.trace()->about().nameOf(node)) : QString();
+}
+
+void FaultCommands::act(const QString& line)
+{
+    m_shared.run.act(line.toStdString(), m_shared.cursor.event());
+}
+
+void FaultCommands::onSelected(const QString& verb)
+{
+    if (!selectedName().isEmpty()) {
+        act(verb + QLatin1Char(' ') + selectedName());
+        return;
+    }
+    auto* menu = new QMenu(&m_window);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    fillNodes(*menu, verb);
+    menu->popup(QCursor::pos());
+}
+
+void FaultCommands::askPartition()
+{
+    const auto trace = m_shared.run.trace(); // the window may show another one meanwhile
+    PartitionDialog dialog(trace->about(), m_shared.cursor.node(), &m_window);
+    if (dialog.exec() == QDialog::Accepted) {
+        act(q(dialog.line()));
+    }
+}
+
+void FaultCommands::askLink()
+{
+    askLinkBetween(m_shared.cursor.node(), {});
+}
+
+void FaultCommands::askLinkBetween(NodeId from, NodeId to)
+{
+    const auto trace = m_shared.run.trace();
+    LinkDialog dialog(trace->about(), from, to, &m_window);
+    if (dialog.exec() == QDialog::Accepted) {
+        act(q(dialog.line()));
+    }
+}
+
+void FaultCommands::askClock()
+{
+    bool accepted = false;
+    const auto text =
+        QInputDialog::getText(&m_window, tr("Skew the clock of %1").arg(selectedName()),
+                              tr("How far ahead of the run's time, such as 50ms or -1s:"),
+                              QLineEdit::Normal, QStringLiteral("50ms"), &accepted);
+    if (accepted && !text.trimmed().isEmpty()) {
+        auto skew = text.trimmed();
+        if (!skew.startsWith(QLatin1Char('-')) && !skew.startsWith(QLatin1Char('+'))) {
+            skew.prepend(QLatin1Char('+'));
+        }
+        act(QStringLiteral("clock %1 skew=%2").arg(selectedName(), skew));
+    }
+}
+
+void FaultCommands::askDisk()
+{
+    bool accepted = false;
+    const auto text = QInputDialog::getText(
+        &m_window, tr("The disk of %1").arg(selectedName()),
+        tr("slow=10 (times slower), full, forgets=3 (writes that a crash takes) or ok:"),
+        QLineEdit::Normal, QStringLiteral("slow=10"), &accepted);
+    if (accepted && !text.trimmed().isEmpty()) {
+        act(QStringLiteral("disk %1 %2").arg(selectedName(), text.trimmed()));
+    }
+}
+
+void FaultCommands::askRequestOf(NodeId node)
+{
+    const auto& about = m_shared.run.trace()->about();
+    const auto name = q(about.nameOf(node));
+    QStringList samples;
+    for (const auto& request : about.card.requests) {
+        samples << q(request.sample);
+    }
+    bool accepted = false;
+    const auto text =
+        QInputDialog::getItem(&m_window, tr("Send a request to %1").arg(name),
+                              tr("Only this node is asked:"), samples, 0, true, &accepted);
+    if (accepted && !text.trimmed().isEmpty()) {
+        act(QStringLiteral("request %1 to %2").arg(text.trimmed(), name));
+    }
+}
+
+void FaultCommands::askLine()
+{
+    bool accepted = false;
+    const auto line = QInputDialog::getText(
+        &m_window, tr("Run a line of the scenario language"),
+        tr("Such as: cut n1 -> n2 · rule hold Vote from n3 · request put x 1"), QLineEdit::Normal,
+        {}, &accepted);
+    if (accepted && !line.trimmed().isEmpty()) {
+        act(line.trimmed());
+    }
+}
+
+void FaultCommands::fillNodes(QMenu& menu, const QString& verb)
+{
+    menu.clear();
+    if (!m_shared.run.trace()) {
+        return;
+    }
+    for (const auto& member : m_shared.run.trace()->about().members) {
+        const auto name = q(member.name);
+        const auto now = verbIn(lifeOf(member.id), verb);
+        const auto line = now + QLatin1Char(' ') + name;
+        const auto refused = m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event());
+        auto* action = menu.addAction(sentenceOf(now, name), this, [this, line] { act(line); });
+        action->setEnabled(!refused);
+        action->setToolTip(refused ? plainTip(translated(*refused)) : QString());
+    }
+}
+
+QStringList FaultCommands::linesFor(NodeId node) const
+{
+    QStringList lines;
+    const auto life = lifeOf(node);
+    const auto name = q(m_shared.run.trace()->about().nameOf(node));
+    for (const auto* each : {"crash", "pause", "isolate"}) {
+        const auto line = verbIn(life, QString::fromLatin1(each)) + QLatin1Char(' ') + name;
+        if (!m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event())) {
+            lines << line;
+        }
+    }
+    return lines;
+}
+
+} // namespace lightcone::window

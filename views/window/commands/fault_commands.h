@@ -1,0 +1,71 @@
+#pragma once
+
+#include "engine/core/ids.h"
+#include "engine/trace/state.h"
+#include "views/window/commands/actions.h"
+#include "views/window/window_context.h"
+
+#include <QMenu>
+#include <QObject>
+#include <QString>
+#include <QStringList>
+#include <QWidget>
+
+namespace lightcone::window {
+
+/// The commands that act on the cluster: faults, requests, any scenario line, undo and redo.
+class FaultCommands final : public QObject
+{
+    Q_OBJECT
+
+public:
+    FaultCommands(const WindowContext& shared, Actions& actions, QWidget& window);
+
+    /// Executes a scenario line at the cursor.
+    void act(const QString& line);
+
+    void askClock();
+    void askDisk();
+    void askRequestOf(NodeId node);
+    void askLinkBetween(NodeId from, NodeId to);
+
+    /// Fills a menu with one entry for each node. For "crash" and "pause", a node that is down or
+    /// paused gets the opposite.
+    void fillNodes(QMenu& menu, const QString& verb);
+
+    /// The faults of one node that are possible at the cursor: "crash n1", "pause n1".
+    [[nodiscard]] QStringList linesFor(NodeId node) const;
+
+    /// Why no faults can be injected; empty if they can.
+    [[nodiscard]] QString whyNot() const;
+    /// The engine's reason in the window's language.
+    [[nodiscard]] QString translated(const std::string& reason) const;
+
+    void refresh();
+
+signals:
+    void told(const QString& sentence);
+
+private:
+    void undo();
+    void tellUndone();
+    void refreshCrashAndPause(bool acts, const QString& why);
+    void onSelected(const QString& verb);
+    void askPartition();
+    void askLink();
+    void askLine();
+    [[nodiscard]] trace::Life lifeOf(NodeId node) const;
+
+    /// "Restart n3 from its disk"; for another verb only the name.
+    static QString sentenceOf(const QString& verb, const QString& name);
+    [[nodiscard]] QString selectedName() const;
+
+    WindowContext m_shared;
+    Actions& m_actions;
+    QWidget& m_window;
+    std::optional<session::Branch> m_undone; ///< the branch before an undo that is under way
+    QString m_crashes; ///< what "crash" does now: "crash", "restart" or "start"
+    QString m_pauses; ///< what "pauseNode" does now: "pause" or "resume"
+};
+
+} // namespace lightcone::window

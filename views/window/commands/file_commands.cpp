@@ -1,0 +1,363 @@
+#include "views/window/commands/file_commands.h"
+
+#include "engine/core/output_file.h"
+#include "engine/modules/modules.h"
+#include "engine/session/open.h"
+#include "engine/session/runner/recording.h"
+#include "engine/session/saving/saved_marks.h"
+#include "engine/trace/formats/lightcone_file.h"
+#include "views/theme/text.h"
+#include "views/window/dialogs/program_dialogs.h"
+#include "views/window/dialogs/progress_task.h"
+
+#include <QApplication>
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QMessageBox>
+#include <QScopedValueRollback>
+
+#include <algorithm>
+
+namespace lightcone::window {
+namespace {
+
+/// Asks for a file name; empty if the user cancels. Adds a missing extension before asking whether
+/// to overwrite.
+QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
+                 const QString& filter)
+{
+    QFileDialog dialog(parent, title, QDir::homePath(), filter);
+    dialog.setAcceptMode(QFileDialog::AcceptSave);
+    dialog.setDefaultSuffix(QFileInfo(suggested).suffix());
+    dialog.selectFile(suggested);
+    return dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().value(0) : QString();
+}
+
+bool isSavedSession(const QString& path)
+{
+    const auto text = session::scenarioTextOf(path.toStdString());
+    return text && !session::readMarks(*text).fingerprints.empty();
+}
+
+} // namespace
+
+QString suggestedFile(const QString& path)
+{
+    const auto name = path.isEmpty() ? QStringLiteral("run") : QFileInfo(path).completeBaseName();
+    return QDir::homePath() + QLatin1Char('/') + name;
+}
+
+FileCommands::FileCommands(const WindowContext& shared, Actions& actions, QWidget& window)
+    : QObject(&window)
+    , m_shared(shared)
+    , m_actions(actions)
+    , m_window(window)
+{
+    actions.begin(tr("File"));
+    actions.add("open", tr("&Open…"), {QKeySequence::Open}, [this] { askOpen(); });
+    actions.add("reload", tr("Run it from the star&t again"), {Qt::CTRL | Qt::Key_R},
+                [this] { reload(); });
+    actions.add("saveScenario", tr("&Save the session"), {QKeySequence::Save}, [this] { save(); });
+    actions.add("saveScenarioAs", tr("Save the session &as…"), {}, [this] { saveSession(true); });
+    actions.add("saveRun", tr("Save the recor&ded run…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_S},
+                [this] { saveBranch(session::Branch(m_shared.run.snapshot().branch())); });
+}
+
+void FileCommands::askOpen()
+{
+    const auto path = QFileDialog::getOpenFileName(
+        &m_window, tr("Open"), m_path.isEmpty() ? QDir::homePath() : QFileInfo(m_path).path(),
+        tr("Runs (*.scenario *.lightcone *.flight);;Scenarios (*.scenario);;Recorded runs "
+           "(*.lightcone *.flight);;"
+           "All files (*)"));
+    if (!path.isEmpty()) {
+        open(path);
+    }
+}
+
+void FileCommands::open(const QString& wanted)
+{
+    if (wanted.isEmpty()) {
+        return;
+    }
+    const QString path = wanted; // the caller's text can change while the run is replaced
+    const auto name = QFileInfo(path).fileName();
+    // What starts is the plan that was shown: the file is not read again.
+    const auto scenario = session::programScenarioIn(path.toStdString());
+    std::optional<Result<session::ProgramPlan>> plan;
+    if (scenario) {
+        const auto module = modules::load<hosting::Module>();
+        plan = module ? (*module)->planPrograms(*scenario) : module.error();
+    }
+    if (plan && *plan && ConsentDialog(name, **plan, &m_window).exec() != QDialog::Accepted) {
+        return;
+    }
+    const auto read = [&](const Progress& progress) {
+        using Opened = Result<std::unique_ptr<session::Session>>;
+        if (plan) {
+            return *plan ? Opened(modules::loaded<hosting::Module>().startPrograms(**plan))
+                         : Opened(plan->error());
+        }
+        return m_shared.services.open(path.toStdString(), progress);
+    };
+    if (replaceRun({path, tr("Opening %1…").arg(name), tr("Cannot open %1").arg(name), read})) {
+        // A scenario that somebody wrote by hand is never replaced without a question.
+        if (m_shared.run.snapshot().opensAt && !isLesson(path) && QFileInfo(path).isWritable()
+            && isSavedSession(path)) {
+            m_sessionPath = path;
+        }
+        m_shared.settings.opened(path);
+        emit recentChanged();
+        emit opened();
+    }
+}
+
+void FileCommands::reload()
+{
+    const auto before = m_shared.run.trace();
+    open(m_path);
+    if (m_shared.run.trace() != before && m_shared.run.snapshot().opensAt) {
+        m_shared.transport.toStart();
+    }
+}
+
+void FileCommands::takeOver(const FileCommands& old)
+{
+    m_sessionPath = old.m_sessionPath;
+    m_unsaved = old.m_unsaved;
+    setPath(old.m_path);
+}
+
+bool FileCommands::replaceRun(const Source& source)
+{
+    if (m_opening || m_saving || !mayLeave()) {
+        return false;
+    }
+    setOpening(true);
+    Result<std::unique_ptr<session::Session>> result(fail("not opened"));
+    ProgressTask work(&m_window, source.progress);
+    work.run([&](const Progress& progress) { result = source.open(progress); });
+    setOpening(false);
+    if (work.cancelled()) {
+        return false;
+    }
+    if (!result) {
+        if (!source.recover || !source.recover(result.error())) {
+            QMessageBox box(QMessageBox::Warning, source.problem, {}, QMessageBox::Ok, &m_window);
+            box.setTextFormat(Qt::PlainText);
+            box.setText(q(result.error().text()));
+            box.exec();
+        }
+        return false;
+    }
+    emit replacing();
+    m_shared.run.open(std::move(*result));
+    m_unsaved.begin(m_shared.run);
+    m_sessionPath.clear();
+    setPath(source.path);
+    return true;
+}
+
+void FileCommands::setOpening(bool opening)
+{
+    m_opening = opening;
+    emit openingChanged();
+}
+
+void FileCommands::setPath(const QString& path)
+{
+    m_path = path;
+    emit pathChanged(path);
+}
+
+QString FileCommands::titleOf(const QString& path) const
+{
+    for (const auto& shelf : m_shared.services.shelves(QLocale().name())) {
+        for (const auto& item : shelf.items) {
+            if (item.path == path) {
+                return item.title;
+            }
+        }
+    }
+    return QFileInfo(path).completeBaseName();
+}
+
+bool FileCommands::isLesson(const QString& path) const
+{
+    const QFileInfo file(path);
+    const auto shelves = m_shared.services.shelves(QLocale().name());
+    return std::ranges::any_of(shelves, [&](const auto& shelf) {
+        return std::ranges::any_of(shelf.items,
+                                   [&](const auto& item) { return QFileInfo(item.path) == file; });
+    });
+}
+
+void FileCommands::fillRecent(QMenu& menu)
+{
+    menu.clear();
+    const auto recent = m_shared.settings.recent();
+    for (const auto& path : recent) {
+        auto* action = menu.addAction(plainEntry(QFileInfo(path).fileName()), this,
+                                      [this, path] { open(path); });
+        action->setToolTip(plainTip(path));
+    }
+    if (recent.isEmpty()) {
+        menu.addAction(tr("None yet"))->setEnabled(false);
+        return;
+    }
+    menu.addSeparator();
+    menu.addAction(tr("Forget them"), this, [this] {
+        m_shared.settings.forgetRecent();
+        emit recentChanged();
+    });
+}
+
+void FileCommands::refresh()
+{
+    const auto& run = m_shared.run;
+    const bool open = run.isOpen() && run.trace();
+    m_actions["reload"]->setEnabled(open && (run.can().writeScenario || !m_path.isEmpty()));
+    m_actions["saveScenario"]->setEnabled(run.takesActs());
+    m_actions["saveScenarioAs"]->setEnabled(run.takesActs() && run.can().writeScenario);
+    m_actions["saveRun"]->setEnabled(open);
+}
+
+/// No scenario can repeat real nodes, so each of their branches becomes a recording.
+void FileCommands::save()
+{
+    if (m_shared.run.can().writeScenario) {
+        saveSession(false);
+    } else {
+        saveBranches();
+    }
+}
+
+bool FileCommands::saveBranches()
+{
+    return std::ranges::all_of(m_unsaved.branches(m_shared.run),
+                               [this](const auto& each) { return saveBranch(each); });
+}
+
+bool FileCommands::saveSession(bool askName)
+{
+    const auto title = tr("Save the session");
+    auto text = m_shared.run.session().asSession(m_shared.cursor.event());
+    if (text && text->size() > session::mostScenarioBytes) {
+        text = fail(tr("This session needs more than the 1 MiB that a scenario can have: remove a "
+                       "branch, or save each as a recorded run.")
+                        .toStdString());
+    }
+    auto path = m_sessionPath;
+    if (text && (askName || path.isEmpty())) {
+        path =
+            askWhere(&m_window, title,
+                     m_sessionPath.isEmpty() ? suggestedFile(m_path) + ".scenario" : m_sessionPath,
+                     tr("Scenarios (*.scenario)"));
+        if (path.isEmpty()) {
+            return false;
+        }
+    }
+    const auto written = text ? writeFile(path.toStdString(), *text) : text.error();
+    if (!written) {
+        QMessageBox::warning(&m_window, title, q(written.error().text()));
+        return false;
+    }
+    m_unsaved.savedScenario(*text);
+    m_sessionPath = path;
+    const bool several = m_shared.run.snapshot().branches.size() > 1;
+    if (m_shared.run.can().repeat) {
+        announce(path,
+                 several ? tr("Saved as %1, with all branches.")
+                         : tr("Saved as %1. It replays exactly this run."));
+    } else {
+        announce(path,
+                 several ? tr("Saved as %1. It causes the faults of this branch at the same times. "
+                              "Other branches can only be saved as recorded runs.")
+                         : tr("Saved as %1. It causes the same faults at the same times."));
+    }
+    return true;
+}
+
+bool FileCommands::saveBranch(const session::Branch& branch)
+{
+    auto& run = m_shared.run;
+    const auto title = run.snapshot().branches.size() > 1
+        ? tr("Save the recorded run of the branch %1").arg(q(branch.name))
+        : tr("Save the recorded run");
+    const bool isCurrent = branch.id == run.snapshot().current;
+    const auto name = suggestedFile(m_path)
+        + (isCurrent ? QString() : QStringLiteral("-%1").arg(branch.id.value));
+    const auto path =
+        askWhere(&m_window, title, name + ".lightcone", tr("Recorded runs (*.lightcone)"));
+    if (path.isEmpty()) {
+        return false;
+    }
+    const auto notes = UnsavedWork::notesOf(branch);
+    Result<void> done;
+    const QScopedValueRollback saving(m_saving, true);
+    ProgressTask work(&m_window, tr("Saving %1…").arg(QFileInfo(path).fileName()));
+    work.run([&](const Progress& progress) {
+        if (isCurrent) {
+            done = run.session().save(path.toStdString(), progress);
+            return;
+        }
+        trace::formats::SaveOptions options;
+        options.states = branch.states.get();
+        options.progress = progress;
+        done = trace::formats::saveLightcone(path.toStdString(), *branch.trace,
+                                             EventId(branch.events), options);
+    });
+    if (work.cancelled()) {
+        return false;
+    }
+    if (!done) {
+        QMessageBox::warning(&m_window, title, q(done.error().text()));
+        return false;
+    }
+    m_unsaved.savedRecording(run, branch, notes);
+    announce(path, tr("Saved as %1."));
+    return true;
+}
+
+void FileCommands::announce(const QString& path, const QString& sentence)
+{
+    m_shared.settings.opened(path);
+    emit saved();
+    emit recentChanged();
+    emit told(sentence.arg(path));
+}
+
+bool FileCommands::hasUnsavedWork() const
+{
+    return m_unsaved.any(m_shared.run, isLesson(m_path));
+}
+
+bool FileCommands::mayLeave()
+{
+    if (!hasUnsavedWork()) {
+        return true;
+    }
+    const bool records = !UnsavedWork::fitsInAScenario(m_shared.run);
+    QMessageBox box(QMessageBox::Question, tr("Unsaved changes"),
+                    records && !m_shared.run.isRecorded()
+                        ? tr("A run of real nodes cannot be repeated. Save its recording?")
+                        : records
+                        ? tr("Your changes to this recording are not saved. Save it?")
+                        : tr("Your actions, branches or notes are not saved. Save the session?"),
+                    QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_window);
+    box.button(QMessageBox::Save)
+        ->setText(records ? tr("Save the recording…") : tr("Save the session"));
+    box.button(QMessageBox::Discard)->setText(tr("Discard"));
+    box.button(QMessageBox::Cancel)->setText(tr("Cancel"));
+    switch (box.exec()) {
+    case QMessageBox::Save:
+        return records ? saveBranches() : saveSession(false);
+    case QMessageBox::Discard:
+        return true;
+    default:
+        return false;
+    }
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,114 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/core/progress.h"
+#include "engine/session/session.h"
+#include "views/window/commands/actions.h"
+#include "views/window/unsaved_work.h"
+#include "views/window/window_context.h"
+
+#include <QMenu>
+#include <QObject>
+#include <QString>
+#include <QWidget>
+
+#include <functional>
+#include <memory>
+
+namespace lightcone::window {
+
+/// A name in the home directory for a file that belongs to this one, without an extension.
+QString suggestedFile(const QString& path);
+
+/// The commands that open and save runs. Knows the file of the open run and whether it has unsaved
+/// actions.
+class FileCommands final : public QObject
+{
+    Q_OBJECT
+
+public:
+    FileCommands(const WindowContext& shared, Actions& actions, QWidget& window);
+
+    void open(const QString& wanted);
+
+    /// The file of the open run; empty if it has none.
+    [[nodiscard]] const QString& path() const { return m_path; }
+    void setPath(const QString& path);
+
+    /// The file to which the session was saved; before that, path().
+    [[nodiscard]] const QString& shownPath() const
+    {
+        return m_sessionPath.isEmpty() ? m_path : m_sessionPath;
+    }
+
+    /// Continues with the files and the unsaved work of another window.
+    void takeOver(const FileCommands& old);
+
+    /// The title of a file in the library, or its name.
+    [[nodiscard]] QString titleOf(const QString& path) const;
+
+    /// Whether the file is in the library.
+    [[nodiscard]] bool isLesson(const QString& path) const;
+
+    /// Whether a run is being opened.
+    [[nodiscard]] bool isOpening() const { return m_opening; }
+
+    /// Asks what to do with unsaved work; false if the user wants to keep the run open.
+    [[nodiscard]] bool mayLeave();
+
+    /// Whether leaving the run loses actions that the user wants to keep. Experiments in a lesson
+    /// count only if the user has saved the run before, named a branch or written a note.
+    [[nodiscard]] bool hasUnsavedWork() const;
+
+    /// Marks this run as containing work that the user wants to keep.
+    void keep() { m_unsaved.keep(); }
+
+    struct Source
+    {
+        QString path; ///< empty if the run is not a file
+        QString progress; ///< shown while the run is being opened
+        QString problem; ///< the title of the message if it cannot be opened
+        std::function<Result<std::unique_ptr<session::Session>>(const Progress&)> open;
+        /// Returns true if it has dealt with the error, so that no message is needed.
+        std::function<bool(const Error&)> recover{};
+    };
+
+    /// Replaces the open run; `open` is called on another thread. Returns false if the old run
+    /// stays: the user kept it or cancelled, or the new one cannot be opened.
+    bool replaceRun(const Source& source);
+
+    void fillRecent(QMenu& menu);
+    void refresh();
+
+signals:
+    void pathChanged(const QString& path);
+    void openingChanged();
+    /// The open run is about to be replaced.
+    void replacing();
+    /// A file was opened by the user.
+    void opened();
+    void saved();
+    void recentChanged();
+    void told(const QString& message);
+
+private:
+    void askOpen();
+    void reload();
+    void save();
+    bool saveBranches();
+    bool saveSession(bool askName);
+    bool saveBranch(const session::Branch& branch);
+    void announce(const QString& path, const QString& sentence);
+    void setOpening(bool opening);
+
+    WindowContext m_shared;
+    Actions& m_actions;
+    QWidget& m_window;
+    QString m_path;
+    QString m_sessionPath; ///< where Save writes without asking
+    UnsavedWork m_unsaved;
+    bool m_opening = false;
+    bool m_saving = false; ///< another thread uses the session
+};
+
+} // namespace lightcone::window

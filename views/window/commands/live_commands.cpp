@@ -1,0 +1,210 @@
+#include "views/window/commands/live_commands.h"
+
+#include "engine/modules/modules.h"
+#include "views/connect/connect_dialog.h"
+#include "views/connect/health_dialog.h"
+#include "views/connect/recorder_dialog.h"
+#include "views/connect/start_dialog.h"
+#include "views/theme/text.h"
+#include "views/window/dialogs/progress_task.h"
+#include "views/window/long_watch.h"
+
+#include <QCoreApplication>
+#include <QInputDialog>
+#include <QMessageBox>
+#include <QPointer>
+#include <QStandardPaths>
+
+namespace lightcone::window {
+
+LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+                           QWidget& window)
+    : QObject(&window)
+    , m_shared(shared)
+    , m_actions(actions)
+    , m_files(files)
+    , m_window(window)
+{
+    actions.begin(tr("File"));
+    actions.add("connect", tr("&Connect to nodes…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_N},
+                [this] { askConnect(); });
+    actions.add("startCluster", tr("Start a real cluster &here…"),
+                {Qt::CTRL | Qt::SHIFT | Qt::Key_R}, [this] { askStartCluster(); });
+    actions.add("health", tr("Cluster health…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Y},
+                [this] { showHealth(*m_shared.settings.lastCluster, {}); });
+    actions.add("flightRecorder", tr("Flight recorder…"), {}, [this] { showRecorder(); });
+    actions.need(cluster::Module::name, {"connect", "startCluster", "flightRecorder"});
+    actions.begin(tr("Timeline"));
+    actions.add("continueAsSimulation", tr("Continue as &simulation"),
+                {Qt::CTRL | Qt::SHIFT | Qt::Key_M}, [this] { continueAsSimulation(); });
+    auto* watch = new LongWatch(shared.run, shared.cursor, this);
+    connect(watch, &LongWatch::told, this, &LiveCommands::told);
+    connect(watch, &LongWatch::warned, this, &LiveCommands::warned);
+}
+
+void LiveCommands::refresh()
+{
+    const auto& run = m_shared.run;
+    m_actions["health"]->setEnabled(m_shared.settings.lastCluster.has_value());
+    m_actions["continueAsSimulation"]->setEnabled(run.showsRealNodes() && run.events() > 0);
+}
+
+void LiveCommands::askConnect()
+{
+    auto* dialog =
+        new connecting::ConnectDialog(m_shared.theme, m_shared.settings.connection(), &m_window);
+    connect(dialog, &connecting::ConnectDialog::wanted, this,
+            [this, dialog](const session::ConnectPlan& plan) {
+                m_shared.settings.connected(dialog->remembered());
+                connectTo(plan, plan.cluster.empty() ? q(plan.addresses.front()) : q(plan.cluster));
+            });
+    dialog->show();
+}
+
+void LiveCommands::connectTo(session::ConnectPlan plan, const QString& title)
+{
+    plan.software = "lightcone " + m_shared.services.version.toStdString();
+    plan.watch.folder = m_shared.services.flights.toStdString();
+    if (!unlock(plan)) {
+        return;
+    }
+    const auto remember = [this, &plan] {
+        m_shared.settings.lastCluster = plan;
+        m_shared.settings.lastCluster->keeper = nullptr; // the processes end with the run
+        refresh();
+    };
+    const auto offerHealth = [&](const Error& error) {
+        if (!modules::loaded<cluster::Module>().isOtherBuild(error)) {
+            return false;
+        }
+        remember();
+        showHealth(plan,
+                   tr("These nodes run another version of the protocol, so this window cannot "
+                      "show their steps. You can see their status and send requests."));
+        return true;
+    };
+    const auto connectNow = [this, &plan](const Progress& progress) {
+        return m_shared.services.connect(plan, progress);
+    };
+    if (m_files.replaceRun({{},
+                            tr("Connecting to %1…").arg(title),
+                            tr("Cannot connect to %1").arg(title),
+                            connectNow,
+                            offerHealth})) {
+        remember();
+        emit connected(title);
+    }
+}
+
+/// Asks until the passphrase opens the key. Returns false if the user cancels.
+bool LiveCommands::unlock(session::ConnectPlan& plan)
+{
+    auto question = tr("The key %1 is encrypted. Its passphrase:").arg(q(plan.key));
+    bool accepted = true;
+    while (accepted && modules::loaded<cluster::Module>().needsPassphrase(plan)) {
+        plan.passphrase = QInputDialog::getText(&m_window, tr("Passphrase"), question,
+                                                QLineEdit::Password, {}, &accepted)
+                              .toStdString();
+        question = tr("That passphrase is wrong. Try again:");
+    }
+    return accepted;
+}
+
+void LiveCommands::showHealth(const session::ConnectPlan& plan, const QString& notice)
+{
+    (new connecting::HealthDialog(m_shared.theme, plan, notice, &m_window))->show();
+}
+
+void LiveCommands::showRecorder()
+{
+    auto* dialog = new connecting::RecorderDialog(
+        m_shared.run, m_shared.services.flights.toStdString(), &m_window);
+    connect(dialog, &connecting::RecorderDialog::wanted, &m_files, &FileCommands::open,
+            Qt::QueuedConnection);
+    dialog->show();
+}
+
+void LiveCommands::offerInterrupted()
+{
+    using session::FlightEntry;
+    if (!modules::load<cluster::Module>()) {
+        return; // the next start offers it
+    }
+    const auto entries =
+        modules::loaded<cluster::Module>().flightEntries(m_shared.services.flights.toStdString());
+    const auto entry =
+        std::ranges::find(entries, FlightEntry::Kind::Interrupted, &FlightEntry::kind);
+    if (entry == entries.end()) {
+        return;
+    }
+    QMessageBox box(
+        QMessageBox::Question, tr("Flight recorder"),
+        tr("Lightcone ended unexpectedly at %1, while it watched %2. Open what it had seen?")
+            .arg(connecting::writtenAt(*entry), q(entry->cluster)),
+        QMessageBox::Yes | QMessageBox::No, &m_window);
+    box.setTextFormat(Qt::PlainText);
+    box.setInformativeText(tr("You can also open it later under File, Flight recorder."));
+    box.setDefaultButton(QMessageBox::Yes);
+    const bool wanted = box.exec() == QMessageBox::Yes;
+    modules::loaded<cluster::Module>().acknowledge(*entry);
+    if (wanted) {
+        m_files.open(q(entry->path.string()));
+    }
+}
+
+void LiveCommands::askStartCluster()
+{
+    auto* dialog = new connecting::StartDialog(m_shared.theme, m_shared.services.offers,
+                                               m_shared.settings.cluster(), &m_window);
+    connect(dialog, &connecting::StartDialog::wanted, this, &LiveCommands::startCluster);
+    dialog->show();
+}
+
+void LiveCommands::startCluster(const connecting::StartPlan& plan)
+{
+    const auto name = QStringLiteral("lightcone-node");
+    auto program = QStandardPaths::findExecutable(name, {QCoreApplication::applicationDirPath()});
+    program = program.isEmpty() ? QStandardPaths::findExecutable(name) : program;
+    const auto title = tr("Start a real cluster here");
+    if (program.isEmpty()) {
+        QMessageBox::warning(&m_window, title,
+                             tr("The program lightcone-node was not found, neither beside this "
+                                "program nor in PATH."));
+        return;
+    }
+    m_shared.settings.started(plan);
+    const auto onEnded = [self = QPointer(this)](const std::string& node, bool killed,
+                                                 const std::string& why) {
+        QMetaObject::invokeMethod(qApp, [=] {
+            const auto reason = killed ? tr("it was killed")
+                : why.empty()          ? tr("it said nothing")
+                                       : q(why);
+            if (self) {
+                emit self->warned(tr("%1 ended: %2").arg(q(node), reason));
+            }
+        });
+    };
+    Result<session::ConnectPlan> started(fail("not started"));
+    ProgressTask work(&m_window, tr("Making certificates and configurations…"));
+    work.run([&](const Progress&) {
+        started = modules::loaded<cluster::Module>().startLocalCluster(
+            {program.toStdString(), plan.directory.toStdString(), plan.protocol.toStdString(),
+             plan.nodes, onEnded});
+    });
+    if (!started) {
+        QMessageBox::warning(&m_window, title, q(started.error().text()));
+        return;
+    }
+    const auto cluster = q(started->cluster);
+    connectTo(std::move(*started), cluster);
+}
+
+void LiveCommands::continueAsSimulation()
+{
+    const auto at = m_shared.cursor.event();
+    m_shared.cursor.setFollowsEnd(true);
+    m_shared.run.session().fork(at, tr("what if from event %1").arg(at.value).toStdString());
+    m_shared.run.soon();
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,50 @@
+#pragma once
+
+#include "engine/cluster/module.h"
+#include "views/connect/start_dialog.h"
+#include "views/window/commands/actions.h"
+#include "views/window/commands/file_commands.h"
+#include "views/window/window_context.h"
+
+#include <QObject>
+#include <QWidget>
+
+namespace lightcone::window {
+
+/// The commands that connect to real nodes, start them on this machine, and continue their run as a
+/// simulation.
+class LiveCommands final : public QObject
+{
+    Q_OBJECT
+
+public:
+    LiveCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+                 QWidget& window);
+
+    void refresh();
+
+    /// Offers to open the recording of a window that crashed, once.
+    void offerInterrupted();
+
+signals:
+    void connected(const QString& title);
+    void told(const QString& message);
+    void warned(const QString& message);
+
+private:
+    void askConnect();
+    void connectTo(session::ConnectPlan plan, const QString& title);
+    [[nodiscard]] bool unlock(session::ConnectPlan& plan);
+    void showHealth(const session::ConnectPlan& plan, const QString& notice);
+    void askStartCluster();
+    void showRecorder();
+    void startCluster(const connecting::StartPlan& plan);
+    void continueAsSimulation();
+
+    WindowContext m_shared;
+    Actions& m_actions;
+    FileCommands& m_files;
+    QWidget& m_window;
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,190 @@
+#include "views/window/commands/start_commands.h"
+
+#include "engine/session/runner/recording.h"
+#include "views/start/new_run_dialog.h"
+#include "views/theme/text.h"
+#include "views/window/parts/module_watch.h"
+
+#include <QEvent>
+#include <QLocale>
+#include <QMenuBar>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace lightcone::window {
+namespace {
+
+constexpr int mostInColumn = 5;
+
+/// What a lesson asks: its summary up to the first full stop or question mark.
+QString firstSentence(const QString& text)
+{
+    static const QRegularExpression end(QStringLiteral("[.?!](?=\\s|$)|[。？！]"));
+    const auto found = end.match(text);
+    return found.hasMatch() ? text.left(found.capturedEnd()) : text;
+}
+
+} // namespace
+
+StartCommands::StartCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+                             QMainWindow& window)
+    : QObject(&window)
+    , m_shared(shared)
+    , m_actions(actions)
+    , m_files(files)
+    , m_window(window)
+{
+    actions.begin(tr("File"));
+    actions.add("startPage", tr("Start pa&ge"), {Qt::ALT | Qt::Key_Home}, [this] { show(); });
+    actions.add("newRun", tr("&New run…"), {QKeySequence::New}, [this] { askNewRun(); });
+    m_page = new start::StartPage(
+        shared.theme,
+        std::vector<start::Way>{
+            {actions["newRun"], tr("New run"), tr("Choose a protocol, nodes and settings")},
+            {actions["ownNodes"], tr("Run my own nodes"),
+             tr("A program of yours, in any language")},
+            {actions["startCluster"], tr("Start a real cluster"),
+             tr("Real processes, sockets and disks, here")},
+            {actions["connect"], tr("Connect to nodes"), tr("Watch a cluster on other machines")},
+            {actions["open"], tr("Open"), tr("A scenario or a recorded run")}},
+        &window);
+    m_page->hide();
+    window.installEventFilter(this);
+    connect(m_page, &start::StartPage::fileWanted, &files, &FileCommands::open,
+            Qt::QueuedConnection);
+    connect(m_page, &start::StartPage::leaveWanted, this, &StartCommands::leave);
+    connect(&files, &FileCommands::replacing, this, &StartCommands::hide);
+    connect(&files, &FileCommands::recentChanged, this, [this] {
+        if (m_shown) {
+            refresh();
+        }
+    });
+}
+
+void StartCommands::refresh()
+{
+    std::vector<start::Path> paths;
+    for (const auto& shelf : m_shared.services.shelves(QLocale().name())) {
+        start::Path path{
+            shelf.title, shelf.subtitle.isEmpty() ? shelf.summary : shelf.subtitle, {}, {}};
+        if (!shelf.items.empty()) {
+            path.cluster = clusterOf(shelf.items.front().path);
+        }
+        for (const auto& item : shelf.items) {
+            path.lessons.push_back({item.title, firstSentence(item.summary), item.path,
+                                    item.minutes, m_shared.settings.hasFinished(item.path)});
+        }
+        paths.push_back(std::move(path));
+    }
+    m_page->setPaths(std::move(paths));
+    m_page->setMissing(ModuleWatch::missingText());
+    m_page->setRecent(m_shared.settings.recent());
+}
+
+/// The cluster that a lesson starts, as a picture of its protocol.
+start::Cluster StartCommands::clusterOf(const QString& lesson)
+{
+    if (const auto known = m_clusters.find(lesson); known != m_clusters.end()) {
+        return known->second;
+    }
+    start::Cluster cluster;
+    if (const auto plan = session::planOf(lesson.toStdString())) {
+        const auto& about = (*plan)->about;
+        std::map<std::uint32_t, int> tiers;
+        cluster.ring = about.card.layout == node::Layout::Ring;
+        for (const auto& member : about.members) {
+            auto& count = tiers[cluster.ring ? 0 : member.tier];
+            count = std::min(count + (member.spare ? 0 : 1), mostInColumn);
+        }
+        cluster.columns.clear();
+        for (const auto& [tier, count] : tiers) {
+            cluster.columns.push_back(count);
+        }
+    }
+    return m_clusters[lesson] = cluster;
+}
+
+void StartCommands::show()
+{
+    refresh();
+    if (m_live == nullptr && m_shared.services.openText) {
+        m_live = new LiveCluster(m_shared.theme, m_shared.services, m_page);
+        m_page->setPicture(m_live);
+    }
+    m_shown = true;
+    m_shared.transport.pause();
+    place();
+    m_page->show();
+    m_page->raise();
+    m_page->takeFocus();
+}
+
+void StartCommands::hide()
+{
+    m_shown = false;
+    m_page->hide();
+}
+
+void StartCommands::leave()
+{
+    if (m_shared.run.isOpen()) {
+        hide();
+        return;
+    }
+    // No run is open yet.
+    const auto* lesson = m_page->next();
+    m_files.open(lesson != nullptr ? lesson->file : m_shared.services.first);
+}
+
+bool StartCommands::covers(const QWidget& widget) const
+{
+    return m_shown && &widget != m_page && !m_page->isAncestorOf(&widget);
+}
+
+void StartCommands::place()
+{
+    const auto* menu = m_window.menuBar();
+    const int top = menu->isHidden() ? 0 : menu->geometry().bottom() + 1;
+    m_page->setGeometry(0, top, m_window.width(), m_window.height() - top);
+}
+
+/// Keeps the page over all panels.
+bool StartCommands::eventFilter(QObject* watched, QEvent* event)
+{
+    if (m_shown && (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)) {
+        place();
+        m_page->raise();
+    }
+    return QObject::eventFilter(watched, event);
+}
+
+bool StartCommands::run(const QString& scenario)
+{
+    const auto open = [this, text = scenario.toStdString()](const Progress&) {
+        return m_shared.services.openText(text);
+    };
+    if (!m_files.replaceRun({{}, tr("Starting the run…"), tr("The run cannot start"), open})) {
+        return false;
+    }
+    m_shared.transport.play();
+    return true;
+}
+
+void StartCommands::askNewRun()
+{
+    auto* dialog = new start::NewRunDialog(m_shared.services.protocols, &m_window);
+    if (m_shared.run.isOpen() && m_shared.run.trace()) {
+        dialog->choose(q(m_shared.run.trace()->about().card.id));
+    }
+    connect(dialog, &start::NewRunDialog::wanted, this, [this, dialog](const QString& scenario) {
+        if (run(scenario)) {
+            dialog->accept();
+        }
+    });
+    dialog->show();
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,61 @@
+#pragma once
+
+#include "views/start/start_page.h"
+#include "views/window/commands/actions.h"
+#include "views/window/commands/file_commands.h"
+#include "views/window/parts/live_cluster.h"
+#include "views/window/window_context.h"
+
+#include <QMainWindow>
+#include <QObject>
+
+#include <map>
+
+namespace lightcone::window {
+
+/// The start page, which covers the panels until something is opened, and the command for a new
+/// run.
+class StartCommands final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// Needs the commands of FileCommands and LiveCommands.
+    StartCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+                  QMainWindow& window);
+
+    void show();
+    /// Shows the open run. If there is none, opens the next lesson.
+    void leave();
+    [[nodiscard]] bool isShown() const { return m_shown; }
+    [[nodiscard]] start::StartPage& page() { return *m_page; }
+
+    /// Whether the page hides this widget.
+    [[nodiscard]] bool covers(const QWidget& widget) const;
+
+    /// Reads the lessons, what the person has finished, and the recent files.
+    void refresh();
+
+    /// Starts a run from the text of a scenario. Returns false if the old run stays.
+    bool run(const QString& scenario);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void hide();
+    void place();
+    void askNewRun();
+    [[nodiscard]] start::Cluster clusterOf(const QString& lesson);
+
+    WindowContext m_shared;
+    Actions& m_actions;
+    FileCommands& m_files;
+    QMainWindow& m_window;
+    start::StartPage* m_page = nullptr;
+    std::map<QString, start::Cluster> m_clusters; ///< keyed by lesson
+    LiveCluster* m_live = nullptr;
+    bool m_shown = false;
+};
+
+} // namespace lightcone::window

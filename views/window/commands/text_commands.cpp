@@ -1,0 +1,62 @@
+#include "views/window/commands/text_commands.h"
+
+#include "engine/session/saving/saved_marks.h"
+#include "views/run/wording.h"
+#include "views/theme/text.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QRegularExpression>
+
+namespace lightcone::window {
+
+TextCommands::TextCommands(const WindowContext& shared, Actions& actions, FileCommands& files)
+    : QObject(&files)
+    , m_shared(shared)
+    , m_files(files)
+{
+    auto* copies = actions.add("copyText", tr("Copy as text"), {Qt::CTRL | Qt::SHIFT | Qt::Key_C},
+                               [this] { copy(); });
+    actions.add("pasteText", tr("Open the copied text"), {Qt::CTRL | Qt::SHIFT | Qt::Key_V},
+                [this] { paste(); });
+    const auto refresh = [this, copies] {
+        copies->setEnabled(m_shared.run.trace() && m_shared.run.can().simulate);
+    };
+    connect(&shared.run, &run::RunView::branchChanged, this, refresh);
+    refresh();
+}
+
+void TextCommands::copy()
+{
+    auto& run = m_shared.run;
+    const auto scenario = run.session().asScenario();
+    const auto here = m_shared.cursor.event();
+    if (!scenario || here > session::lastMarkedEvent) {
+        emit run.failed(scenario ? tr("A text opens only within the first two million events. Save "
+                                      "the recorded run instead.")
+                                 : q(scenario.error().message));
+        return;
+    }
+    QGuiApplication::clipboard()->setText(q(session::openingAt(*scenario, *run.trace(), here)));
+    emit m_files.told(tr("Copied. File ▸ Open the copied text shows it at event %1.")
+                          .arg(run::Wording::count(here.value)));
+}
+
+void TextCommands::paste()
+{
+    auto text = QGuiApplication::clipboard()->text();
+    // Chats put code between fences.
+    const QRegularExpression fenced(QStringLiteral(R"((?ms)^```(?:\w*\r?\n)?(.*?)```\s*$)"));
+    if (const auto match = fenced.match(text); match.hasMatch()) {
+        text = match.captured(1);
+    }
+    const auto open = [&](const Progress&) {
+        return m_shared.services.openText(text.toStdString());
+    };
+    if (m_files.replaceRun(
+            {{}, tr("Starting the run…"), tr("The copied text is not a scenario"), open})) {
+        emit m_files.opened();
+    }
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,241 @@
+#include "views/window/commands/timeline_commands.h"
+
+#include "views/theme/text.h"
+
+#include <QDialogButtonBox>
+#include <QInputDialog>
+#include <QLabel>
+#include <QListWidget>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace lightcone::window {
+
+namespace {
+
+/// Lets the user tick some names; nothing if the user cancels. A tick applies to all selected rows.
+std::optional<QStringList> askSome(QWidget& parent, const QString& question,
+                                   const QStringList& names, const QStringList& ticked)
+{
+    QDialog dialog(&parent);
+    dialog.setWindowTitle(QStringLiteral("Lightcone"));
+    auto* list = new QListWidget(&dialog);
+    list->setAccessibleName(question);
+    list->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    for (const auto& name : names) {
+        list->addItem(name);
+        list->item(list->count() - 1)
+            ->setCheckState(ticked.contains(name) ? Qt::Checked : Qt::Unchecked);
+    }
+    QObject::connect(list, &QListWidget::itemChanged, list, [list](const QListWidgetItem* item) {
+        const QSignalBlocker quiet(list);
+        for (auto* other : item->isSelected() ? list->selectedItems() : QList<QListWidgetItem*>()) {
+            other->setCheckState(item->checkState());
+        }
+    });
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, &dialog);
+    QObject::connect(buttons, &QDialogButtonBox::accepted, &dialog, &QDialog::accept);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
+    auto* column = new QVBoxLayout(&dialog);
+    column->addWidget(new QLabel(question, &dialog));
+    column->addWidget(list);
+    column->addWidget(buttons);
+    if (dialog.exec() != QDialog::Accepted) {
+        return std::nullopt;
+    }
+    QStringList chosen;
+    for (int row = 0; row < list->count(); ++row) {
+        if (list->item(row)->checkState() == Qt::Checked) {
+            chosen << names[row];
+        }
+    }
+    return chosen;
+}
+
+QStringList typeNames(const picture::MessageTypes& types)
+{
+    QStringList names;
+    for (const auto& type : types) {
+        names << q(type);
+    }
+    return names;
+}
+
+} // namespace
+
+TimelineCommands::TimelineCommands(const WindowContext& shared, Actions& actions,
+                                   timeline::Canvas& canvas)
+    : QObject(&canvas)
+    , m_shared(shared)
+    , m_actions(actions)
+    , m_canvas(canvas)
+{
+    actions.add("hideTypes", tr("Hide types of messages…"), {}, [this] { askTypes(); });
+    actions.add("foldNodes", tr("Fold nodes into one lane…"), {}, [this] { askNodes(); });
+    actions.add("foldQuiet", tr("Fold all quiet stretches"), {}, [this] { foldQuiet({}); });
+    actions.add("showAll", tr("Show everything again"), {}, [this] { m_canvas.showEverything(); });
+    actions.add("note", tr("Write a note at this event…"), {Qt::CTRL | Qt::Key_T},
+                [this] { askText(m_shared.cursor.event(), {}); });
+    actions.add("arrow", tr("Draw an arrow from this event"), {Qt::CTRL | Qt::SHIFT | Qt::Key_T},
+                [this] { beginArrow(m_shared.cursor.event()); });
+    canvas.setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(&canvas, &QWidget::customContextMenuRequested, this, [this](QPoint at) {
+        if (m_shared.run.trace()) {
+            QMenu menu(&m_canvas);
+            fill(menu, at);
+            menu.exec(m_canvas.mapToGlobal(at));
+        }
+    });
+    connect(&canvas, &timeline::Canvas::picked, this,
+            [this](EventId to) { askText(m_arrowFrom, to == m_arrowFrom ? EventId{} : to); });
+    connect(&canvas, &timeline::Canvas::annotationOpened, this, &TimelineCommands::askText);
+    connect(&canvas, &timeline::Canvas::shownChanged, this, &TimelineCommands::refresh);
+    connect(&shared.cursor, &theme::Cursor::changed, this, &TimelineCommands::refresh);
+    refresh();
+}
+
+void TimelineCommands::refresh()
+{
+    const bool open = m_shared.run.trace() && m_canvas.prepared();
+    for (const auto* id : {"hideTypes", "foldNodes", "foldQuiet"}) {
+        m_actions[id]->setEnabled(open);
+    }
+    for (const auto* id : {"note", "arrow"}) {
+        m_actions[id]->setEnabled(open && m_shared.cursor.event());
+    }
+    m_actions["showAll"]->setEnabled(m_canvas.isReduced());
+}
+
+void TimelineCommands::fill(QMenu& menu, QPoint at)
+{
+    using Kind = picture::Subject::Kind;
+    const auto subject = m_canvas.subjectAt(at);
+    const auto event = m_canvas.eventAt(at);
+    const auto trace = m_shared.run.trace();
+    const auto& checks = m_shared.run.snapshot().checks;
+    const auto& linearity = m_shared.run.linearity();
+    if ((linearity && linearity->state == session::Linearity::State::Broken)
+        || std::ranges::any_of(checks, [](const auto& each) { return bool(each.brokenAt); })) {
+        menu.addAction(m_actions["shrink"]);
+        menu.addSeparator();
+    }
+    if (subject.kind == Kind::Annotation) {
+        menu.addAction(tr("Change the text…"), this,
+                       [this, subject] { askText(subject.event, subject.last); });
+        menu.addAction(tr("Remove"), this, [this, trace, subject] {
+            trace->annotations().remove(subject.event, subject.last);
+            m_canvas.redraw();
+        });
+    } else if (event) {
+        menu.addAction(m_actions["note"]->text(), this, [this, event] { askText(event, {}); });
+        menu.addAction(m_actions["arrow"]->text(), this, [this, event] { beginArrow(event); });
+    }
+    menu.addSeparator();
+    if (subject.kind == Kind::Message && event && (*trace)[subject.event].payload) {
+        const std::string type((*trace)[subject.event].payload->name());
+        menu.addAction(tr("Hide all %1").arg(plainEntry(q(type))), this, [this, type] {
+            auto hidden = m_canvas.hidden();
+            hidden.insert(type);
+            m_canvas.hideTypes(std::move(hidden));
+        });
+    }
+    menu.addActions({m_actions["hideTypes"], m_actions["foldNodes"]});
+    menu.addAction(tr("Fold this quiet stretch"), this,
+                   [this, around = m_canvas.scale().at(at.x())] { foldQuiet(around); });
+    menu.addActions({m_actions["foldQuiet"], m_actions["showAll"]});
+}
+
+void TimelineCommands::askTypes()
+{
+    const auto chosen =
+        askSome(m_canvas, tr("Hide these types of messages:"),
+                typeNames(m_canvas.prepared()->types), typeNames(m_canvas.hidden()));
+    if (chosen) {
+        picture::MessageTypes hidden;
+        for (const auto& name : *chosen) {
+            hidden.insert(name.toStdString());
+        }
+        m_canvas.hideTypes(std::move(hidden));
+    }
+}
+
+void TimelineCommands::askNodes()
+{
+    const auto trace = m_shared.run.trace();
+    const auto shown = m_canvas.pictureOptions().look;
+    QStringList names;
+    std::vector<NodeId> members;
+    for (const auto& member : trace->about().members) {
+        if (std::ranges::count(m_canvas.prepared()->lanes, shown.laneOf(member.id)) > 0) {
+            names << q(trace->about().nameOf(member.id));
+            members.push_back(member.id);
+        }
+    }
+    if (const auto chosen = askSome(
+            m_canvas, tr("Fold these nodes into one lane (select several and press Space):"), names,
+            {})) {
+        std::erase_if(members, [&](NodeId node) {
+            return !chosen->contains(q(trace->about().nameOf(node)));
+        });
+        m_canvas.foldNodes(std::move(members));
+    }
+}
+
+/// Without an instant it folds all of them.
+void TimelineCommands::foldQuiet(std::optional<Instant> around)
+{
+    auto folds = picture::quietStretches(*m_shared.run.trace(), EventId(m_shared.run.events()));
+    const auto isWanted = [&](const picture::Fold& fold) {
+        return !around || (fold.from <= *around && *around <= fold.to);
+    };
+    if (std::ranges::none_of(folds, isWanted)) {
+        emit told(tr("Nothing to fold: a quiet stretch has 60 ms without a request, fault, note or "
+                     "change of role."));
+        return;
+    }
+    std::erase_if(folds, [&](const picture::Fold& fold) {
+        return !isWanted(fold)
+            && std::ranges::count(m_canvas.scale().folds, fold.from, &picture::Fold::from) == 0;
+    });
+    m_canvas.foldTime(std::move(folds));
+}
+
+void TimelineCommands::beginArrow(EventId from)
+{
+    m_arrowFrom = from;
+    m_canvas.pick();
+    emit told(
+        tr("Click the event at which the arrow points, or go there and press Enter. Esc cancels."));
+}
+
+void TimelineCommands::askText(EventId event, EventId to)
+{
+    const auto trace = m_shared.run.trace();
+    if (std::max(event, to).value > m_shared.run.events()) {
+        return; // the branch has changed while a menu was open
+    }
+    auto& all = trace->annotations();
+    QString text;
+    for (const auto& each : all.upTo(EventId(trace->size()))) {
+        text = each.event == event && each.to == to ? q(each.text) : text;
+    }
+    auto question =
+        to ? tr("The arrow's text, if it needs one:") : tr("Your note; an empty one is removed:");
+    while (true) {
+        bool accepted = false;
+        text = QInputDialog::getText(&m_canvas, to ? tr("Arrow") : tr("Note"), question,
+                                     QLineEdit::Normal, text, &accepted)
+                   .trimmed();
+        if (accepted && text.isEmpty() && !to) {
+            all.remove(event, to);
+        } else if (accepted && !all.put({event, to, text.toStdString()})) {
+            question = tr("A run keeps at most 10,000 notes of 4,000 bytes each:");
+            continue;
+        }
+        break;
+    }
+    m_canvas.redraw();
+}
+
+} // namespace lightcone::window

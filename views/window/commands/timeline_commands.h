@@ -1,0 +1,40 @@
+#pragma once
+
+#include "views/timeline/canvas.h"
+#include "views/window/commands/actions.h"
+#include "views/window/window_context.h"
+
+#include <QMenu>
+#include <QObject>
+
+namespace lightcone::window {
+
+/// The commands that hide and fold parts of the timeline or write on it, and its context menu.
+class TimelineCommands final : public QObject
+{
+    Q_OBJECT
+
+public:
+    TimelineCommands(const WindowContext& shared, Actions& actions, timeline::Canvas& canvas);
+
+    /// The commands for what is at this point of the timeline.
+    void fill(QMenu& menu, QPoint at);
+
+signals:
+    void told(const QString& message);
+
+private:
+    void refresh();
+    void askTypes();
+    void askNodes();
+    void foldQuiet(std::optional<Instant> around);
+    void askText(EventId event, EventId to);
+    void beginArrow(EventId from);
+
+    WindowContext m_shared;
+    Actions& m_actions;
+    timeline::Canvas& m_canvas;
+    EventId m_arrowFrom{};
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "views/run/run_view.h"
+#include "views/theme/theme.h"
+#include "views/window/commands/actions.h"
+
+#include <QDialog>
+
+namespace lightcone::window {
+
+/// All shortcuts, by group.
+class KeySheet final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    KeySheet(const theme::Theme& theme, const Actions& interventions, QWidget* parent);
+};
+
+/// Help for the query language, with the names of the open run.
+class QuestionSheet final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    QuestionSheet(const theme::Theme& theme, const run::RunView& run, QWidget* parent);
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "engine/hosting/module.h"
+
+#include <QComboBox>
+#include <QDialog>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QSpinBox>
+
+#include <optional>
+
+namespace lightcone::window {
+
+/// Asks whether a file may start its program. The answer is not remembered.
+class ConsentDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    ConsentDialog(const QString& file, const session::ProgramPlan& plan, QWidget* parent);
+
+    /// The program, each argument and the folder on a line of its own, with nothing invisible.
+    static QString describe(const session::ProgramPlan& plan);
+};
+
+/// Asks for a person's own program and its workload.
+class ProgramDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    /// last: the cluster line to begin with; if it is empty, a sample in that folder.
+    ProgramDialog(const QString& last, const QString& samples, QWidget* parent);
+
+    /// The choices as the first line of a scenario.
+    [[nodiscard]] QString line() const;
+
+    /// What the dialog shows; nothing while that cannot run.
+    [[nodiscard]] const std::optional<session::ProgramPlan>& plan() const { return m_plan; }
+
+signals:
+    void helpWanted();
+
+private:
+    QLayout* makeForm();
+    void fillIn(const QString& line);
+    void chooseFile();
+    void refresh();
+
+    QLineEdit* m_command;
+    QLineEdit* m_folder;
+    QComboBox* m_workload;
+    QSpinBox* m_nodes;
+    QSpinBox* m_rate;
+    QLineEdit* m_time;
+    QLineEdit* m_latency;
+    QSpinBox* m_seed;
+    QPlainTextEdit* m_found;
+    QPushButton* m_start = nullptr;
+    std::optional<session::ProgramPlan> m_plan;
+};
+
+} // namespace lightcone::window

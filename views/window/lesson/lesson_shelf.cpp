@@ -1,0 +1,52 @@
+#include "views/window/lesson/lesson_shelf.h"
+
+#include "engine/scenario/scenario.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace lightcone::window {
+
+lessons::LessonCard lessonCard(const std::vector<library::ProtocolGroup>& shelves,
+                               const QString& path, const std::string& scenario,
+                               const Translation& translation)
+{
+    lessons::LessonCard card;
+    if (const auto parsed = scenario::parseScenario(scenario)) {
+        const auto add = [&](const std::vector<std::string>& texts, QStringList& to) {
+            for (const auto& text : texts) {
+                to << translation.of(QString::fromStdString(text));
+            }
+        };
+        card.title = translation.of(QString::fromStdString(parsed->title));
+        add(parsed->learned, card.learned);
+        add(parsed->toTry, card.toTry);
+    }
+    if (card.title.isEmpty()) {
+        card.title = QFileInfo(path).completeBaseName();
+    }
+    const auto here = QFileInfo(path).absoluteFilePath();
+    const auto isIt = [](const QString& wanted) {
+        return [wanted](const library::Item& item) {
+            return QFileInfo(item.path).absoluteFilePath() == wanted;
+        };
+    };
+    const auto shelf = std::ranges::find_if(shelves, [&](const library::ProtocolGroup& group) {
+        return std::ranges::any_of(group.items, isIt(here));
+    });
+    if (shelf == shelves.end()) {
+        return card;
+    }
+    const auto item = std::ranges::find_if(shelf->items, isIt(here));
+    card.protocol = shelf->title;
+    card.number = static_cast<int>(item - shelf->items.begin()) + 1;
+    card.count = static_cast<int>(shelf->items.size());
+    if (const auto next = item + 1; next != shelf->items.end()) {
+        card.nextTitle = next->title;
+        card.nextPath = next->path;
+    }
+    return card;
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "views/lesson/lesson_card.h"
+#include "views/library/library.h"
+#include "views/window/lesson/narration.h"
+
+#include <string>
+#include <vector>
+
+namespace lightcone::window {
+
+/// What the library and the scenario's text say about a lesson. Its number and the next lesson
+/// follow the order of the library.
+lessons::LessonCard lessonCard(const std::vector<library::ProtocolGroup>& shelves,
+                               const QString& path, const std::string& scenario,
+                               const Translation& translation);
+
+} // namespace lightcone::window

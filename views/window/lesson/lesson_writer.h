@@ -1,0 +1,42 @@
+#pragma once
+
+#include "views/window/commands/actions.h"
+#include "views/window/commands/file_commands.h"
+#include "views/window/parts/stage.h"
+#include "views/window/window_context.h"
+
+#include <QFileSystemWatcher>
+#include <QObject>
+#include <QTimer>
+
+namespace lightcone::window {
+
+/// Helps to write a lesson: the manual of the language, and a file that the window follows while it
+/// is written in another program.
+class LessonWriter final : public QObject
+{
+    Q_OBJECT
+
+public:
+    LessonWriter(const WindowContext& shared, Actions& actions, FileCommands& files, Notice& notice,
+                 QWidget& window);
+
+    /// Writes a template if there is no such file, and runs the file now and after each change.
+    bool follow(const QString& path);
+
+    [[nodiscard]] const QString& followed() const { return m_path; }
+
+private:
+    void askNew();
+    void read();
+
+    WindowContext m_shared;
+    FileCommands& m_files;
+    Notice& m_notice;
+    QWidget& m_window;
+    QString m_path;
+    QFileSystemWatcher m_watcher;
+    QTimer m_soon; ///< editors write a file in several steps
+};
+
+} // namespace lightcone::window

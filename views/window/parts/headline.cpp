@@ -1,0 +1,164 @@
+#include "views/window/parts/headline.h"
+
+#include "engine/describe/text.h"
+#include "views/run/wording.h"
+#include "views/theme/text.h"
+#include "views/theme/theme.h"
+
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace lightcone::window {
+
+using describe::Facet;
+using describe::Tone;
+using run::Wording;
+using theme::Space;
+using trace::Kind;
+
+namespace {
+
+constexpr std::uint64_t farthestBack = 20000;
+constexpr qsizetype mostNamed = 3; ///< more nodes are counted instead
+
+bool standsOut(const describe::Value& role)
+{
+    if (role.kind() != describe::ShapeKind::Enum) {
+        return false;
+    }
+    const auto& all = role.shape()->enumerators;
+    const auto which = role.asUInt();
+    return which < all.size() && all[which].tone != Tone::Neutral && all[which].tone != Tone::Calm;
+}
+
+/// "term 2"; empty if the protocol has no such number.
+QString epochOf(const trace::About& about, const describe::Value& state)
+{
+    const auto place = state.shape()->fieldWith(Facet::Epoch);
+    const auto* epoch = state.findFacet(Facet::Epoch);
+    return place && epoch != nullptr && epoch->exists()
+        ? Wording::said(about, state.shape()->fields[*place].name) + QLatin1Char(' ')
+            + q(describe::toText(*epoch, about.names()))
+        : QString();
+}
+
+} // namespace
+
+Headline::Headline(theme::Cursor& cursor, run::RunView& run, QWidget* parent)
+    : QWidget(parent)
+    , m_cursor(cursor)
+    , m_run(run)
+    , m_title(new QLabel(this))
+    , m_now(new QLabel(this))
+{
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(Space::wide, Space::medium + 2, Space::wide, Space::tight);
+    layout->setSpacing(3);
+    m_title->setProperty("kind", "title");
+    m_now->setProperty("kind", "small");
+    for (auto* label : {m_title, m_now}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+        layout->addWidget(label);
+    }
+    connect(&run, &run::RunView::opened, this, &Headline::refresh);
+    connect(&run, &run::RunView::stateChanged, this, &Headline::refresh);
+    connect(&run, &run::RunView::changed, this, &Headline::refresh);
+    refresh();
+}
+
+void Headline::refresh()
+{
+    if (!m_run.trace()) {
+        m_title->setText(tr("No run is open"));
+        m_now->setText(tr("Choose one from the library, or drop a file here."));
+        return;
+    }
+    const auto& about = m_run.trace()->about();
+    const auto title = Wording::said(about, about.card.title);
+    const auto nodes = static_cast<int>(about.members.size());
+    const auto origin = m_run.showsRealNodes()           ? tr("live")
+        : m_run.can().grow && !m_run.can().writeScenario ? tr("simulated")
+        : m_run.isRecorded() && about.scenario.empty()   ? tr("recorded")
+                                                         : tr("seed %1").arg(about.seed);
+    m_title->setText(tr("%1 · %n nodes · %2", nullptr, nodes).arg(title, origin));
+    if (m_run.snapshot().question) {
+        m_now->setText(
+            Wording::said(about, about.card.summary)); // the situation could reveal the answer
+        return;
+    }
+    const auto now = m_run.state() ? situation(about, *m_run.state()) : QString();
+    m_now->setText(now.isEmpty() ? news() : now);
+}
+
+QString Headline::situation(const trace::About& about, const trace::ClusterState& state)
+{
+    const auto names = about.names();
+    QStringList roles;
+    QStringList crashed;
+    QStringList paused;
+    for (const auto& member : about.members) {
+        const auto* node = state.node(member.id);
+        if (node == nullptr) {
+            continue;
+        }
+        const auto name = q(member.name);
+        if (node->life == trace::Life::Crashed) {
+            crashed << name;
+            continue;
+        }
+        if (node->life == trace::Life::Paused) {
+            paused << name;
+        }
+        const auto* role = node->state.exists() ? node->state.findFacet(Facet::Role) : nullptr;
+        if (role == nullptr || !standsOut(*role) || describe::toText(*role, names) == member.role) {
+            continue;
+        }
+        const auto epoch = epochOf(about, node->state);
+        const auto what = Wording::said(about, describe::toText(*role, names));
+        roles << (epoch.isEmpty() ? tr("%1 is %2").arg(name, what)
+                                  : tr("%1 is %2 in %3").arg(name, what, epoch));
+    }
+    QStringList parts = roles.size() <= mostNamed ? roles : QStringList();
+    if (!crashed.isEmpty()) {
+        parts << (crashed.size() <= mostNamed
+                      ? tr("crashed: %1").arg(crashed.join(QStringLiteral(", ")))
+                      : tr("%n nodes are crashed", nullptr, static_cast<int>(crashed.size())));
+    }
+    if (!paused.isEmpty()) {
+        parts << (paused.size() <= mostNamed
+                      ? tr("paused: %1").arg(paused.join(QStringLiteral(", ")))
+                      : tr("%n nodes are paused", nullptr, static_cast<int>(paused.size())));
+    }
+    std::set<std::pair<NodeId, NodeId>> cut; // both directions of a link are one
+    for (const auto& link : state.links) {
+        if (link.cut) {
+            cut.insert(std::minmax(link.from, link.to));
+        }
+    }
+    if (!cut.empty()) {
+        parts << tr("%n links are cut", nullptr, static_cast<int>(cut.size()));
+    }
+    return parts.join(QStringLiteral(" · "));
+}
+
+/// The latest explanation from a node, with its time. Until there is one, the protocol's summary.
+QString Headline::news() const
+{
+    const auto& trace = *m_run.trace();
+    const auto last = std::min(m_cursor.event().value, m_run.events());
+    const auto end = last > farthestBack ? last - farthestBack : 0;
+    for (auto id = last; id > end; --id) {
+        const auto& event = trace[EventId(id)];
+        if (event.kind == Kind::Violation || (event.kind == Kind::Note && !isClient(event.node))) {
+            return tr("%1, at %2")
+                .arg(Wording::sentence(trace, EventId(id)), Wording::at(event.at));
+        }
+    }
+    return Wording::said(trace.about(), trace.about().card.summary);
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,67 @@
+#include "views/window/parts/module_watch.h"
+
+#include "engine/modules/modules.h"
+#include "views/theme/text.h"
+
+#include <QStringList>
+
+#include <algorithm>
+
+namespace lightcone::window {
+
+namespace {
+
+QString titleOfModule(const std::string& name)
+{
+    return name == "find"   ? ModuleWatch::tr("the search")
+        : name == "cluster" ? ModuleWatch::tr("real nodes")
+        : name == "hosting" ? ModuleWatch::tr("your own nodes")
+                            : q(name).section(u'_', 1).replace(u'_', u' ');
+}
+
+} // namespace
+
+ModuleWatch::ModuleWatch(QObject* parent)
+    : QObject(parent)
+{
+    modules::refresh();
+    m_missing = modules::missing();
+    connect(&m_timer, &QTimer::timeout, this, [this] {
+        modules::refresh();
+        if (auto now = modules::missing(); now != m_missing) {
+            m_missing = std::move(now);
+            emit changed();
+        }
+        if (m_missing.empty()) {
+            m_timer.stop();
+        }
+    });
+    if (!m_missing.empty()) {
+        m_timer.start(500);
+    }
+}
+
+QString ModuleWatch::missingText()
+{
+    QStringList titles;
+    for (const auto& name : modules::missing()) {
+        titles << titleOfModule(name);
+    }
+    return titles.isEmpty()
+        ? QString()
+        : tr("Not built yet: %1. Each appears by itself when installer/run has built it.")
+              .arg(titles.join(QStringLiteral(", ")));
+}
+
+QString ModuleWatch::whyNot(const char* module)
+{
+    const auto loaded = modules::load(module, "lightconeModule");
+    return loaded ? QString()
+        : std::ranges::count(modules::missing(), module) > 0
+        ? tr("This needs a part that is not built yet: %1. Try again when installer/run has built "
+             "it.")
+              .arg(titleOfModule(module))
+        : q(loaded.error().text());
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,76 @@
+#include "views/window/parts/stage.h"
+
+#include <QHBoxLayout>
+#include <QStyle>
+
+namespace lightcone::window {
+
+using picture::Ink;
+using theme::Space;
+
+namespace {
+
+constexpr int awayAfter = 12000;
+
+QToolButton* quietButton(const theme::Theme& theme, const QString& icon, const QString& hint,
+                         QWidget* parent)
+{
+    auto* button = new QToolButton(parent);
+    button->setProperty("quiet", true);
+    button->setFixedSize(22, 22);
+    button->setIconSize(QSize(12, 12));
+    button->setToolTip(hint);
+    button->setAccessibleName(hint);
+    const auto paint = [&theme, button, icon] { button->setIcon(theme.icon(icon, Ink::Muted)); };
+    QObject::connect(&theme, &theme::Theme::changed, button, paint);
+    paint();
+    return button;
+}
+
+} // namespace
+
+Notice::Notice(const theme::Theme& theme, QWidget* parent)
+    : QFrame(parent)
+    , m_text(new QLabel(this))
+{
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(Space::medium, Space::tight + 2, Space::tight + 2, Space::tight + 2);
+    m_text->setWordWrap(true);
+    m_text->setTextFormat(Qt::PlainText);
+    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    row->addWidget(m_text, 1);
+    auto* close = quietButton(theme, QStringLiteral("close"), tr("Put away"), this);
+    connect(close, &QToolButton::clicked, this, &QWidget::hide);
+    row->addWidget(close, 0, Qt::AlignTop);
+    m_away.setSingleShot(true);
+    m_away.setInterval(awayAfter);
+    connect(&m_away, &QTimer::timeout, this, &QWidget::hide);
+    hide();
+}
+
+void Notice::warn(const QString& sentence)
+{
+    show(sentence, QStringLiteral("problem"));
+}
+
+void Notice::tell(const QString& sentence)
+{
+    show(sentence, QStringLiteral("told"));
+}
+
+void Notice::show(const QString& sentence, const QString& kind)
+{
+    if (sentence.isEmpty()) {
+        return;
+    }
+    if (property("kind") != kind) {
+        setProperty("kind", kind);
+        style()->unpolish(this);
+        style()->polish(this);
+    }
+    m_text->setText(sentence);
+    QFrame::show();
+    m_away.start();
+}
+
+} // namespace lightcone::window

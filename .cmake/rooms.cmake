@@ -63,11 +63,16 @@ function(lightcone_add_pch side)
     endif()
 endfunction()
 
-# For code that is not hot: a release build compiles it in two thirds of the time.
+# For code that is not hot: a release build compiles it in two thirds of the time. GCC can crash if a
+# precompiled header has another level than its user, so sources of the engine's side go without one.
 function(lightcone_optimise_less)
     foreach(target IN LISTS ARGN)
         if(TARGET ${target})
             target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-Og>)
+            get_target_property(header ${target} PRECOMPILE_HEADERS_REUSE_FROM)
+            if(header STREQUAL "lightcone_engine_pch" AND CMAKE_BUILD_TYPE STREQUAL "Release")
+                set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+            endif()
         endif()
     endforeach()
 endfunction()

@@ -3,21 +3,47 @@
 #include <algorithm>
 #include <cstring>
 #include <dlfcn.h>
+#include <fcntl.h>
 #include <fstream>
 #include <link.h>
-#include <sstream>
+#include <sys/mman.h>
 #include <unistd.h>
 
 namespace lightcone::modules {
 
 namespace {
 
-std::string contentOf(const std::filesystem::path& file)
+/// The bytes of a file; none if it cannot be read.
+class MappedFile
 {
-    std::ostringstream content;
-    content << std::ifstream(file, std::ios::binary).rdbuf();
-    return std::move(content).str();
-}
+public:
+    explicit MappedFile(const std::filesystem::path& path)
+    {
+        std::error_code error;
+        const auto size = std::filesystem::file_size(path, error);
+        const int file = error ? -1 : ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+        if (file < 0) {
+            return;
+        }
+        if (void* at = ::mmap(nullptr, size, PROT_READ, MAP_PRIVATE, file, 0); at != MAP_FAILED) {
+            m_bytes = {static_cast<const char*>(at), size};
+        }
+        ::close(file);
+    }
+    MappedFile(const MappedFile&) = delete;
+    MappedFile& operator=(const MappedFile&) = delete;
+    ~MappedFile()
+    {
+        if (!m_bytes.empty()) {
+            ::munmap(const_cast<char*>(m_bytes.data()), m_bytes.size());
+        }
+    }
+
+    [[nodiscard]] std::string_view bytes() const { return m_bytes; }
+
+private:
+    std::string_view m_bytes;
+};
 
 /// A library whose end is missing would end the process that loads it.
 bool isWholeLibrary(std::string_view bytes)
@@ -44,24 +70,25 @@ std::string takeField(std::string_view& mark)
 // The mark is "lightcone protocol module;NAME;HEADERS;ABI".
 Result<std::string> protocolIn(const std::filesystem::path& file)
 {
-    constexpr std::uintmax_t largest = std::uintmax_t{1} << 30;
     constexpr std::size_t longestMark = 400;
     const auto refuse = [&file](std::string why) { return Error{std::move(why), file.string()}; };
-    std::error_code error;
-    const auto size = std::filesystem::file_size(file, error);
-    if (error || ::access(file.c_str(), R_OK) != 0) {
+    const MappedFile mapped(file);
+    const auto bytes = mapped.bytes();
+    if (bytes.empty()) {
         return refuse("the module cannot be read: expected a file that lightcone_add_protocol() "
                       "has built");
     }
-    const auto bytes = size <= largest ? contentOf(file) : std::string();
     // In two parts, so that the engine itself does not hold the mark's beginning.
     const auto beginning = std::string("lightcone protocol module") + ';';
-    const auto at = bytes.find(beginning);
-    if (!isWholeLibrary(bytes) || at == std::string::npos) {
+    const void* found = isWholeLibrary(bytes)
+        ? ::memmem(bytes.data(), bytes.size(), beginning.data(), beginning.size())
+        : nullptr;
+    if (found == nullptr) {
         return refuse("this is not the whole module of a protocol: expected a file that "
                       "lightcone_add_protocol() has built");
     }
-    auto mark = std::string_view(bytes).substr(at + beginning.size(), longestMark);
+    const auto at = static_cast<std::size_t>(static_cast<const char*>(found) - bytes.data());
+    auto mark = bytes.substr(at + beginning.size(), longestMark);
     mark = mark.substr(0, mark.find('\0'));
     const auto name = takeField(mark);
     if (takeField(mark) != headersHash()) {
@@ -95,7 +122,8 @@ Result<void> unpack(std::span<const node::CarriedFile> files, const std::filesys
     std::filesystem::create_directories(folder, error);
     for (const auto& file : files) {
         const auto path = folder / file.name;
-        if (error || (std::filesystem::exists(path, error) && contentOf(path) == file.content)) {
+        if (error
+            || (std::filesystem::exists(path, error) && MappedFile(path).bytes() == file.content)) {
             continue;
         }
         // Several of our programs may start at the same time.

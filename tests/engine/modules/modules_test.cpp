@@ -48,6 +48,30 @@ TEST(Modules, WhatIsNotBuiltSaysSoAndAppearsLater)
     EXPECT_THAT(refusals(), testing::IsEmpty());
 }
 
+TEST(Modules, ARecordingCanGoOnWhenItsProtocolHasCome)
+{
+    const auto file = testing::TempDir() + "lightcone_late_protocol.lightcone";
+    if (const auto plan = prepare(*scenario::parseScenario("cluster paxos\nrun 100ms\n"))) {
+        ASSERT_TRUE(session::saveRecording(*session::recordScenario(*plan), file));
+    }
+    if (!PartialBuild::begin()) {
+        std::filesystem::remove(file);
+        return;
+    }
+    const auto opened = session::openFile(file);
+    ASSERT_TRUE(opened);
+    auto& run = **opened;
+    EXPECT_THAT(run.whyNot("crash n1").value_or(""), HasSubstr("not built yet"));
+    PartialBuild::finish("protocol_paxos");
+    refresh();
+    EXPECT_FALSE(run.whyNot("crash n1"));
+    EXPECT_TRUE(run.act("crash n1", EventId(10)));
+    for (int i = 0; i < 3000 && run.snapshot().branches.size() < 2; ++i) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    }
+    EXPECT_EQ(run.snapshot().branches.size(), 2U) << run.snapshot().problem;
+}
+
 TEST(Modules, TheFlagEndsWhereAProgramsArgumentsBegin)
 {
     EXPECT_THAT(*start({"host", "--", "./node", "--protocol-module", "x"}),

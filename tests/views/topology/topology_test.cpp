@@ -23,7 +23,7 @@ using testing_support::FakeSession;
 class ShownTopology : public testing::Test
 {
 protected:
-    Shown()
+    ShownTopology()
     {
         theme.setMode(theme::Mode::Dark);
         auto made = std::make_unique<FakeSession>();

@@ -90,6 +90,13 @@ Result<std::unique_ptr<Simulation>> repeatRecorded(const trace::Trace& recorded,
 struct RecordedView final : SourceView
 {
     std::string whyNoPlan;
+    bool lackedProtocol = false;
+
+    /// Whether the protocol's module has been built since the run was opened.
+    [[nodiscard]] bool hasLateProtocol() const
+    {
+        return lackedProtocol && node::findProtocol(trace->about().card.id) != nullptr;
+    }
 
     /// Without a plan every act fails later, and not by its syntax.
     [[nodiscard]] Result<std::string> read(std::string_view line) const override
@@ -100,7 +107,7 @@ struct RecordedView final : SourceView
 
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
     {
-        const auto name = plan ? read(line) : fail(whyNoPlan);
+        const auto name = plan || hasLateProtocol() ? read(line) : fail(whyNoPlan);
         return name ? std::nullopt : std::optional(name.error().message);
     }
 
@@ -127,6 +134,7 @@ public:
         const auto plan = planOfRecorded(trace.about().scenario, known);
         m_view->plan = plan ? *plan : nullptr;
         m_view->whyNoPlan = plan ? "" : plan.error().message;
+        m_view->lackedProtocol = !plan && node::findProtocol(trace.about().card.id) == nullptr;
         m_view->trace = recording.trace;
         m_view->states = recording.states;
         m_view->last = EventId(trace.size());
@@ -149,8 +157,11 @@ public:
 
     Result<SourcePtr> prepare(const Progress& progress) override
     {
-        auto simulation = m_view->plan ? repeatRecorded(*m_view->trace, m_view->plan, progress)
-                                       : fail(m_view->whyNoPlan);
+        const auto& trace = *m_view->trace;
+        const auto plan = m_view->plan  ? Result<scenario::PlanPtr>(m_view->plan)
+            : m_view->hasLateProtocol() ? planOfRecorded(trace.about().scenario, node::catalog())
+                                        : fail(m_view->whyNoPlan);
+        auto simulation = plan ? repeatRecorded(trace, *plan, progress) : plan.error();
         if (!simulation) {
             return simulation.error();
         }

@@ -48,6 +48,7 @@ struct Registry
 {
     struct Known
     {
+        fs::path file;
         std::span<const node::CarriedFile> files;
         std::optional<fs::path> lessons{};
     };
@@ -96,7 +97,7 @@ struct Registry
             return Error{error.what(), file.string()};
         }
         const auto& id = protocol->card().id;
-        if (!protocols.try_emplace(id, Known{module.files}).second) {
+        if (!protocols.try_emplace(id, Known{file, module.files}).second) {
             return taken(id, file);
         }
         auto& table = tables.emplace_back(tables.back());
@@ -111,17 +112,19 @@ struct Registry
     }
 
     /// Two builds of one protocol must not be loaded together: they would share their statics.
-    Result<void> addOwn(const fs::path& file, const std::set<std::string, std::less<>>& replaced)
+    /// flagged: for a file in the user's folder, the modules that flags have loaded.
+    Result<void> addOwn(const fs::path& file, const std::set<std::string, std::less<>>* flagged)
     {
         const auto name = protocolIn(file);
         if (!name) {
             return name.error();
         }
         const auto module = std::string(protocolPrefix) + *name;
-        if (replaced.contains(module)) {
+        if (flagged != nullptr && flagged->contains(module)) {
             return {};
         }
-        return tried.insert(module).second ? add(file) : taken(*name, file);
+        const bool isShipped = flagged != nullptr && std::ranges::count(shipped, module) > 0;
+        return !isShipped && tried.insert(module).second ? add(file) : taken(*name, file);
     }
 
     void note(const Result<void>& done)
@@ -170,7 +173,7 @@ Result<std::vector<std::string>> start(const std::vector<std::string>& arguments
         }
         std::error_code ignored;
         const auto file = fs::absolute(word->substr(joined ? moduleFlag.size() + 1 : 0), ignored);
-        if (const auto done = all.addOwn(file, {}); !done) {
+        if (const auto done = all.addOwn(file, nullptr); !done) {
             return done.error();
         }
         all.flags.insert(all.flags.end(), {std::string(moduleFlag), file.string()});
@@ -182,7 +185,7 @@ Result<std::vector<std::string>> start(const std::vector<std::string>& arguments
     const std::set<fs::path> files(fs::directory_iterator(userFolder(), missing), {});
     for (const auto& file : files) {
         if (file.extension() == ".so") {
-            all.note(all.addOwn(file, flagged));
+            all.note(all.addOwn(file, &flagged));
         }
     }
     all.newest = &all.tables.back();
@@ -235,7 +238,9 @@ fs::path lessonsOf(std::string_view protocol)
     }
     auto& lessons = found->second.lessons;
     if (!lessons) {
-        const auto folder = cache / "lessons" / protocol;
+        // Two builds of a protocol may be in use at the same time.
+        const auto build = std::to_string(fs::hash_value(found->second.file) % 1'000'000);
+        const auto folder = cache / "lessons" / build / protocol;
         const auto done = unpack(found->second.files, folder);
         all.note(done);
         lessons = done ? folder : fs::path();

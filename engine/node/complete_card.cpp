@@ -11,10 +11,15 @@ namespace lightcone::node {
 
 namespace {
 
+[[noreturn]] void refuseCard(const std::string& expected)
+{
+    throw std::invalid_argument("the protocol's card is incomplete: expected that " + expected);
+}
+
 void require(bool holds, const std::string& what)
 {
     if (!holds) {
-        throw std::invalid_argument("the protocol's card is incomplete: expected that " + what);
+        refuseCard(what);
     }
 }
 
@@ -31,9 +36,10 @@ void completeParameters(Card& card, const describe::Value& defaults)
 {
     for (auto& parameter : card.parameters) {
         const auto* byDefault = defaults.find(parameter.name);
-        require(
-            byDefault != nullptr,
-            fmt::format("'{}', which has a card, is a parameter of {}", parameter.name, card.id));
+        if (byDefault == nullptr) {
+            refuseCard(fmt::format("'{}', which has a card, is a parameter of {}", parameter.name,
+                                   card.id));
+        }
         parameter.byDefault = *byDefault;
     }
     for (const auto& field : defaults.shape()->fields) {

@@ -183,21 +183,23 @@ void Keeper::tell(int group) const
     }
 }
 
-Process::Process(int id, const Keeper& keeper, Descriptor input, Descriptor output,
+Process::Process(int id, const Keeper* keeper, Descriptor input, Descriptor output,
                  Descriptor errors)
     : m_id(id)
-    , m_keeper(&keeper)
+    , m_keeper(keeper)
     , m_input(std::move(input))
     , m_output(std::move(output))
     , m_errors(std::move(errors))
 {
-    m_keeper->watch(m_id);
+    if (m_keeper != nullptr) {
+        m_keeper->watch(m_id);
+    }
     doNotBlock(m_input);
     doNotBlock(m_output);
     doNotBlock(m_errors);
 }
 
-Result<std::unique_ptr<Process>> Process::start(const Program& program, const Keeper& keeper)
+Result<std::unique_ptr<Process>> Process::start(const Program& program, const Keeper* keeper)
 {
     auto input = openPipe();
     auto output = openPipe();
@@ -247,6 +249,13 @@ Process::~Process()
         ::kill(-m_id, SIGKILL);
         ::kill(m_id, SIGKILL);
         ::waitpid(m_id, nullptr, 0);
+        forget();
+    }
+}
+
+void Process::forget() const
+{
+    if (m_keeper != nullptr) {
         m_keeper->forget(m_id);
     }
 }
@@ -327,7 +336,7 @@ void Process::reap()
     ::kill(-m_id, SIGKILL);
     int status = 0;
     ::waitpid(m_id, &status, 0);
-    m_keeper->forget(m_id);
+    forget();
     readSome(m_output, m_lines);
     readSome(m_errors, m_notes);
     m_ending = WIFSIGNALED(status) ? Ending{0, WTERMSIG(status)} : Ending{WEXITSTATUS(status), 0};

@@ -70,8 +70,8 @@ class Process
 {
 public:
     /// The calling thread must live as long as the program, because the system kills the program
-    /// when that thread ends.
-    static Result<std::unique_ptr<Process>> start(const Program&, const Keeper&);
+    /// when that thread ends. A program that starts no others needs no keeper.
+    static Result<std::unique_ptr<Process>> start(const Program&, const Keeper* = nullptr);
 
     Process(const Process&) = delete;
     Process& operator=(const Process&) = delete;
@@ -109,9 +109,10 @@ public:
     static constexpr std::size_t longestNote = std::size_t{1} << 20; ///< a state is one line
 
 private:
-    Process(int id, const Keeper&, Descriptor input, Descriptor output, Descriptor errors);
+    Process(int id, const Keeper*, Descriptor input, Descriptor output, Descriptor errors);
     void flush();
     void reap();
+    void forget() const;
 
     int m_id;
     const Keeper* m_keeper;

@@ -69,9 +69,10 @@ bool Annotations::decode(BytesView bytes)
 {
     ByteReader reader(bytes);
     while (!reader.atEnd()) {
-        Annotation each{EventId(reader.varint()), EventId(reader.varint()),
-                        std::string(reader.text())};
-        if (!reader.ok() || !put(std::move(each))) {
+        const EventId from(reader.varint());
+        const EventId to(reader.varint());
+        const auto text = reader.text();
+        if (!reader.ok() || !put(Annotation{from, to, std::string(text)})) {
             return false;
         }
     }

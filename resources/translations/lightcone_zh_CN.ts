@@ -3120,10 +3120,6 @@
         <translation>在本机启动真实集群</translation>
     </message>
     <message>
-        <source>The program lightcone-node was not found, neither beside this program nor in PATH.</source>
-        <translation>在本程序旁边和搜索路径中都找不到 lightcone-node 程序。</translation>
-    </message>
-    <message>
         <source>Making certificates and configurations…</source>
         <translation>正在生成证书和配置…</translation>
     </message>
@@ -3178,6 +3174,10 @@
     <message>
         <source>it was killed</source>
         <translation>它被强制结束了</translation>
+    </message>
+    <message>
+        <source>The program lightcone-node was not found, neither beside this program nor in PATH. If installer/run is still building, try again soon.</source>
+        <translation>在本程序旁和 PATH 中都找不到 lightcone-node。如果 installer/run 仍在构建，请稍后再试。</translation>
     </message>
 </context>
 <context>

@@ -181,7 +181,7 @@ private:
     void step(Input, HybridTime, Handler);
     void perform(std::uint64_t step);
     void say(Outgoing, node::Leaves);
-    void leave(Outgoing);
+    void leave(const Outgoing&);
     void transmit(const Outgoing&);
     void answer(const Outgoing&);
     void dropped(const Outgoing&, trace::DropReason);

@@ -68,7 +68,7 @@ void Host::say(Outgoing outgoing, node::Leaves leaves)
 {
     const bool isFree = m_outbox.empty() && m_committer->synced() >= outgoing.barrier;
     if (isFree || leaves == node::Leaves::AtOnce) {
-        leave(std::move(outgoing));
+        leave(outgoing);
     } else {
         m_outbox.push_back(std::move(outgoing));
     }
@@ -80,11 +80,11 @@ void Host::flushOutbox()
     while (!m_outbox.empty() && m_outbox.front().barrier <= durable) {
         auto outgoing = std::move(m_outbox.front());
         m_outbox.pop_front();
-        leave(std::move(outgoing));
+        leave(outgoing);
     }
 }
 
-void Host::leave(Outgoing outgoing)
+void Host::leave(const Outgoing& outgoing)
 {
     if (!outgoing.to) {
         answer(outgoing);
@@ -97,11 +97,12 @@ void Host::leave(Outgoing outgoing)
     const auto fate = m_faults.fateOf(outgoing.to, outgoing.payload->name());
     if (fate.lost) {
         dropped(outgoing, *fate.lost);
-    } else if (fate.heldBy != 0 || fate.due > Instant()) {
-        detain(std::move(outgoing), fate);
-    } else {
-        transmit(outgoing);
-        if (fate.twice) {
+        return;
+    }
+    for (int copies = fate.twice ? 2 : 1; copies > 0; --copies) {
+        if (fate.heldBy != 0 || fate.due > Instant()) {
+            detain(outgoing, fate);
+        } else {
             transmit(outgoing);
         }
     }

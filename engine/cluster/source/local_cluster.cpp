@@ -40,13 +40,12 @@ struct NodeProcess
     }
 };
 
-Result<NodeProcess> runNodeProgram(const LocalPlan& plan, std::vector<std::string> arguments,
-                                   const process::Keeper& keeper)
+Result<NodeProcess> runNodeProgram(const LocalPlan& plan, std::vector<std::string> arguments)
 {
     for (auto& word : modules::flags()) {
         arguments.push_back(std::move(word));
     }
-    auto started = Process::start({plan.program, std::move(arguments), "."}, keeper);
+    auto started = Process::start({plan.program, std::move(arguments), "."});
     return started ? Result<NodeProcess>(NodeProcess{std::move(*started)}) : started.error();
 }
 
@@ -58,8 +57,7 @@ Result<void> initialize(const LocalPlan& plan, const cluster::PortRange& ports)
     if (plan.nodes != 0) {
         arguments.insert(arguments.end(), {"--nodes", std::to_string(plan.nodes)});
     }
-    const process::Keeper keeper;
-    auto init = runNodeProgram(plan, std::move(arguments), keeper);
+    auto init = runNodeProgram(plan, std::move(arguments));
     if (!init) {
         return init.error();
     }
@@ -111,7 +109,6 @@ private:
 
     void supervise(const std::stop_token& stop)
     {
-        const process::Keeper keeper;
         std::map<std::string, NodeProcess> nodes;
         while (!stop.stop_requested()) {
             for (const auto& [node, runs] : takeOrders()) {
@@ -120,8 +117,7 @@ private:
                     nodes.erase(node);
                 } else if (nodes.contains(node)) {
                     continue;
-                } else if (auto made =
-                               runNodeProgram(m_plan, {"--config", configuration}, keeper)) {
+                } else if (auto made = runNodeProgram(m_plan, {"--config", configuration})) {
                     nodes.emplace(node, std::move(*made));
                 } else {
                     tell(node, false, made.error().message);

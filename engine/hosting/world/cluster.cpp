@@ -115,7 +115,7 @@ void Cluster::close()
 
 void Cluster::boot(Node& node, EventId cause)
 {
-    auto process = process::Process::start(m_program, *m_keeper);
+    auto process = process::Process::start(m_program, m_keeper);
     if (!process) {
         fail(process.error().message, cause);
         return;

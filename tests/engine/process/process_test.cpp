@@ -49,7 +49,7 @@ TEST(Processes, ReadAndWriteLines)
 {
     const Keeper keeper;
     auto process = Process::start(
-        shellProgram("read x; echo \"got $x\"; echo note >&2; printf rest >&2; exit 3"), keeper);
+        shellProgram("read x; echo \"got $x\"; echo note >&2; printf rest >&2; exit 3"), &keeper);
     ASSERT_TRUE(process);
     (*process)->send("tea\n");
     waitForEnd(**process);
@@ -68,7 +68,7 @@ TEST(Processes, SayWhyAProgramDoesNotStart)
     const Keeper keeper;
     auto program = shellProgram("true");
     program.folder = "/no/such/folder";
-    const auto process = Process::start(program, keeper);
+    const auto process = Process::start(program, &keeper);
     ASSERT_FALSE(process);
     EXPECT_THAT(process.error().message, HasSubstr("No such file or directory"));
 }
@@ -96,7 +96,7 @@ TEST(Processes, DoNotOutliveUsWhenWeAreKilled)
     ASSERT_GE(host, 0);
     if (host == 0) {
         const Keeper keeper;
-        const auto process = Process::start(program, keeper);
+        const auto process = Process::start(program, &keeper);
         while (true) {
             ::pause();
         }

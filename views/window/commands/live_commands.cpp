@@ -167,9 +167,10 @@ void LiveCommands::startCluster(const connecting::StartPlan& plan)
     program = program.isEmpty() ? QStandardPaths::findExecutable(name) : program;
     const auto title = tr("Start a real cluster here");
     if (program.isEmpty()) {
-        QMessageBox::warning(&m_window, title,
-                             tr("The program lightcone-node was not found, neither beside this "
-                                "program nor in PATH."));
+        QMessageBox::warning(
+            &m_window, title,
+            tr("The program lightcone-node was not found, neither beside this "
+               "program nor in PATH. If installer/run is still building, try again soon."));
         return;
     }
     m_shared.settings.started(plan);

@@ -16,7 +16,7 @@ QString titleOfModule(const std::string& name)
     return name == "find"   ? ModuleWatch::tr("the search")
         : name == "cluster" ? ModuleWatch::tr("real nodes")
         : name == "hosting" ? ModuleWatch::tr("your own nodes")
-                            : q(name).section(u'_', 1).replace(u'_', u' ');
+                            : q(name).remove(QStringLiteral("protocol_")).replace(u'_', u' ');
 }
 
 } // namespace

@@ -391,6 +391,14 @@ TEST_F(HostTest, ASlowLinkKeepsItsOrder)
     EXPECT_EQ(notes.said, expected);
 }
 
+TEST_F(HostTest, ASlowLinkDuplicatesToo)
+{
+    ASSERT_TRUE(injectFault(ChangeLink{self, n2, false, 5ms, {}, 0, false}));
+    ASSERT_TRUE(injectFault(faults::AddRule{{faults::RuleAction::Duplicate}}));
+    ask("say 2 twice");
+    EXPECT_TRUE(until([&] { return notes.said.size() == 2; }));
+}
+
 TEST_F(HostTest, CutDropsMessagesInBothDirections)
 {
     ASSERT_TRUE(injectFault(faults::Cut{self, n2}));

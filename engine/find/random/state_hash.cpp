@@ -1,4 +1,4 @@
-#include "engine/find/systematic/state_hash.h"
+#include "engine/find/random/state_hash.h"
 
 #include <boost/container/small_vector.hpp>
 

@@ -64,7 +64,8 @@ TEST_F(ClusterFileTest, ATildeIsTheHomeFolder)
         "cluster.toml",
         "[tls]\nauthority = \"~/a.pem\"\ncertificate = \"~other/c.pem\"\nkey = \"~\"\n" + member));
     ASSERT_TRUE(read) << read.error().text();
-    const std::string home = std::getenv("HOME");
+    const char* variable = std::getenv("HOME");
+    const std::string home = variable != nullptr ? variable : "";
     EXPECT_EQ(read->tls.authority, home + "/a.pem");
     EXPECT_EQ(read->tls.certificate, (directory.path / "~other/c.pem").string());
     EXPECT_EQ(read->tls.key, home);

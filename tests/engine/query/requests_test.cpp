@@ -56,7 +56,7 @@ protected:
         about.card.message = describe::shapeOf<BatchMessage>();
         about.members = {{first, "n1", ""}, {second, "n2", ""}};
         about.clients = {"c1"};
-        m_trace = std::make_shared<trace::Trace>(std::move(about));
+        recorded = std::make_shared<trace::Trace>(std::move(about));
         for (std::uint32_t sequence = 1; sequence <= 3; ++sequence) { // #1 to #3
             event(1ms, Kind::Request, client, first, 0, {client, sequence});
         }
@@ -75,7 +75,7 @@ protected:
 
     void record(trace::Event made)
     {
-        m_trace->record(EventId(m_trace->size() + 1), std::move(made));
+        recorded->record(EventId(recorded->size() + 1), std::move(made));
     }
 
     void event(Duration at, Kind kind, NodeId node, NodeId peer, std::uint64_t cause,
@@ -103,12 +103,12 @@ protected:
 
     Numbers matches(std::string_view text) const
     {
-        auto query = Query::parse(text, Context::of(m_trace->about(), Scope::Events));
+        auto query = Query::parse(text, Context::of(recorded->about(), Scope::Events));
         EXPECT_TRUE(query) << text << ": " << (query ? "" : query.error().text());
         Numbers found;
         if (query) {
-            EventFilter filter(std::move(*query), m_trace);
-            while (filter.judged() < m_trace->size()) {
+            EventFilter filter(std::move(*query), recorded);
+            while (filter.judged() < recorded->size()) {
                 if (filter.next()) {
                     found.push_back(filter.judged());
                 }
@@ -119,11 +119,11 @@ protected:
 
     std::string error(std::string_view text) const
     {
-        const auto query = Query::parse(text, Context::of(m_trace->about(), Scope::Events));
+        const auto query = Query::parse(text, Context::of(recorded->about(), Scope::Events));
         return query ? "understood" : query.error().text();
     }
 
-    std::shared_ptr<trace::Trace> m_trace;
+    std::shared_ptr<trace::Trace> recorded;
 };
 
 TEST_F(RequestsTest, OneRequestIsToldFromItsNeighbours)
@@ -138,13 +138,13 @@ TEST_F(RequestsTest, OneRequestIsToldFromItsNeighbours)
 TEST_F(RequestsTest, TheIndexGivesTheSameAnswers)
 {
     trace::RequestIndex index;
-    index.grow(*m_trace, EventId(5));
-    index.grow(*m_trace, EventId(m_trace->size()));
-    for (std::uint64_t number = 1; number <= m_trace->size(); ++number) {
+    index.grow(*recorded, EventId(5));
+    index.grow(*recorded, EventId(recorded->size()));
+    for (std::uint64_t number = 1; number <= recorded->size(); ++number) {
         for (std::uint32_t sequence = 1; sequence <= 3; ++sequence) {
             const RequestId request{client, sequence};
             EXPECT_EQ(index.isFor(EventId(number), request),
-                      trace::wasMadeFor(*m_trace, EventId(number), request))
+                      trace::wasMadeFor(*recorded, EventId(number), request))
                 << number << " for " << sequence;
         }
     }

@@ -21,7 +21,8 @@ void checkPlace(const Error& error, std::string_view text)
     const auto lines = static_cast<std::size_t>(std::ranges::count(text, '\n')) + 1;
     check(!error.message.empty(), "an error that says something");
     check(error.line >= 1 && error.line <= lines, "a line of the text");
-    check(error.column >= 1 && error.column <= text.size() + 1, "a column of the text");
+    // An error about a whole operation has no column.
+    check(error.column <= text.size() + 1, "a column of the text");
 }
 
 /// A written value reads back the same.

@@ -169,7 +169,7 @@ std::vector<Network::Change> Network::apply(const NetworkFault& fault)
     return std::move(applier.changes);
 }
 
-/// The number of ends if it is none of them.
+/// The index of an end; for an unknown one, the count of all ends.
 std::size_t Network::placeOf(NodeId end) const
 {
     // Every message comes here. Members count up from the first place, clients up to the last.

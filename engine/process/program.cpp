@@ -3,6 +3,7 @@
 #include "engine/describe/words.h"
 
 #include <cstdlib>
+#include <fmt/format.h>
 #include <string_view>
 #include <system_error>
 #include <unistd.h>
@@ -108,7 +109,7 @@ Result<std::vector<std::string>> splitCommand(std::string_view command)
         }
     }
     if (quote != 0) {
-        return fail(std::string("expected a closing ") + quote + " in the command");
+        return fail(fmt::format("expected a closing {} in the command", quote));
     }
     if (words.empty() || words.front().empty()) {
         return fail("expected a program and its arguments, such as: python3 node.py");

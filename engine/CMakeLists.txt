@@ -71,6 +71,8 @@ endforeach()
 lightcone_unit(NAME lightcone_process TYPE STATIC FOLDERS engine/process LIBRARIES lightcone_engine)
 lightcone_unit(NAME lightcone_find TYPE SHARED FOLDERS engine/find LIBRARIES lightcone_runs)
 lightcone_unit(NAME lightcone_web TYPE SHARED FOLDERS engine/web LIBRARIES lightcone_runs ZLIB::ZLIB)
+lightcone_unit(NAME lightcone_import TYPE SHARED FOLDERS engine/import
+               LIBRARIES lightcone_runs PkgConfig::pcre2 ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_hosting TYPE SHARED FOLDERS engine/hosting
                LIBRARIES lightcone_runs lightcone_process)
 lightcone_unit(NAME lightcone_cluster TYPE SHARED FOLDERS engine/cluster
@@ -80,7 +82,7 @@ lightcone_unit(NAME lightcone_cluster TYPE SHARED FOLDERS engine/cluster
 target_compile_definitions(lightcone_cluster PUBLIC BOOST_ASIO_SEPARATE_COMPILATION)
 add_library(lightcone_modules INTERFACE)
 target_link_libraries(lightcone_modules INTERFACE lightcone_catalog)
-foreach(name find web hosting cluster)
+foreach(name find web import hosting cluster)
     lightcone_publish(${name})
     add_dependencies(lightcone_modules module_${name})
     # These modules have no mark that says whether they fit, so they go when their ground changes.

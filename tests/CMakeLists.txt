@@ -46,7 +46,7 @@ set(everything lightcone_test_support lightcone_modules)
 foreach(room node modules query check sim picture measure lesson scenario session)
     lightcone_test(NAME test_${room} FOLDER tests/engine/${room} LIBRARIES ${protocols})
 endforeach()
-foreach(module find web hosting cluster)
+foreach(module find web import hosting cluster)
     lightcone_test(NAME test_${module} FOLDER tests/engine/${module}
                    LIBRARIES ${protocols} lightcone_${module})
     add_dependencies(test_${module} module_${module})

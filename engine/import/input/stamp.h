@@ -1,0 +1,31 @@
+#pragma once
+
+#include "engine/core/time.h"
+
+#include <optional>
+#include <string_view>
+
+namespace lightcone::importing {
+
+/// A time as a log writes it.
+struct Stamp
+{
+    /// What the stamp counts from.
+    enum class Since : std::uint8_t { Anything, Midnight, NewYear, Epoch };
+
+    Duration time{};
+    Duration grain{1}; ///< its last digit: the true time may be up to this much later
+    Since since = Since::Anything;
+};
+
+/// Reads a date and time at the start of the text, and removes it: "2026-03-01T14:05:09.25+01:00",
+/// "2021/08/29 13:59:48", "2016-12-13 16:30:08,798", "10/13/2014 04:23:20.113", "Apr 29 10:17:50",
+/// "17:07:59.527067". Without a zone it is taken as UTC.
+std::optional<Stamp> takeStamp(std::string_view& text);
+
+/// The whole text as such a time, or as a decimal number of `unit`s, without rounding. With a unit
+/// of zero, a number that can be a time since 1970 in s, ms, µs or ns is one; others are ms if they
+/// are whole, and s if not.
+std::optional<Stamp> readStamp(std::string_view text, Duration unit = {});
+
+} // namespace lightcone::importing

@@ -1,0 +1,7 @@
+#include "engine/import/run/builder.h"
+
+namespace lightcone::importing {
+
+void judgeRaft(Builder&) { }
+
+} // namespace lightcone::importing

@@ -1,0 +1,19 @@
+#pragma once
+
+#include "engine/trace/logged.h"
+#include "engine/trace/state_source.h"
+#include "engine/trace/trace.h"
+
+#include <memory>
+
+namespace lightcone::importing {
+
+/// One imported run. session::Recording {run.trace, run.states} opens it.
+struct Run
+{
+    trace::TracePtr trace;
+    std::shared_ptr<const trace::StateSource> states;
+    trace::ImportReport report{}; ///< as trace::reportOf() gives it
+};
+
+} // namespace lightcone::importing

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/core/time.h"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::importing {
+
+/// Gives a meaning a value. In Mapping::fields the value is a path in a JSON object.
+struct Assignment
+{
+    std::string meaning;
+    std::string value;
+    friend bool operator==(const Assignment&, const Assignment&) = default;
+};
+
+/// A pattern that is searched in each line. Its named groups are meanings.
+struct MappingRule
+{
+    std::string pattern;
+    std::vector<Assignment> sets{}; ///< what a match means besides: role = leader
+    friend bool operator==(const MappingRule&, const MappingRule&) = default;
+};
+
+/// How to read a text log, or JSON lines. resources/manual/reference/mapping.md is its manual.
+struct Mapping
+{
+    std::string name{};
+
+    /// The forms of a line, with the groups time, node, topic and text. The first that matches
+    /// counts. A form with "\n" reads several lines.
+    std::vector<std::string> lines{};
+
+    std::vector<Assignment> fields{}; ///< if there are any, lines are JSON objects
+    std::vector<MappingRule> rules{};
+    std::vector<std::string> ignored{}; ///< lines that are understood, and are no events
+    std::string run{}; ///< a line that begins another run; its group `name` names it
+    std::string nodePrefix{}; ///< stands before nodes that are only a number: "S"
+    Duration unit{}; ///< of times that are numbers; zero: guessed
+    bool oneClock = false; ///< all nodes read the same clock
+    bool judged = true; ///< by Raft's rules, where Raft's meanings are used
+
+    friend bool operator==(const Mapping&, const Mapping&) = default;
+};
+
+/// What a named group can say. Any other name is a field of the node's state.
+struct Meaning
+{
+    std::string_view name; ///< "to"
+    std::string_view text; ///< after "this is": "the receiver"
+};
+std::vector<Meaning> meanings();
+
+/// Also compiles the patterns. The error has file, line and column.
+Result<Mapping> parseMapping(std::string_view text, const std::string& file = {});
+Result<Mapping> readMapping(const std::string& path);
+
+/// parseMapping() reads it back.
+std::string mappingText(const Mapping&);
+Result<void> writeMapping(const Mapping&, const std::string& path);
+
+} // namespace lightcone::importing

@@ -1,0 +1,3 @@
+#include "engine/import/input/stamp.h"
+
+#include <gtest/gtest.h>

@@ -32,6 +32,9 @@ struct Options
     std::string format{}; ///< an Importer::id or a preset; empty: by content
 };
 
+/// What Options::format may be.
+std::vector<std::string> formatNames();
+
 /// All runs of the inputs, at least one; ImportReport::name tells them apart. The error is
 /// "cancelled" if the work was.
 Result<std::vector<Run>> importRuns(std::span<const Input>, const Options& = {},

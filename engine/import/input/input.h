@@ -15,7 +15,7 @@ namespace limits {
 constexpr std::uint64_t bytes = std::uint64_t{1} << 30; ///< of all inputs together, unpacked
 constexpr std::size_t files = 10'000;
 constexpr std::size_t folderDepth = 8;
-constexpr std::size_t lineBytes = 1 << 16; ///< of a line that patterns read; the rest is left out
+constexpr std::size_t lineBytes = 1 << 14; ///< of a line, that patterns search
 constexpr std::size_t nesting = 64; ///< of JSON
 constexpr std::size_t lanes = 1'000; ///< nodes; and as many clients
 constexpr std::size_t events = 20'000'000;
@@ -33,6 +33,7 @@ struct Input
     bool binary = false; ///< then `text` has the first bytes, as they are
     bool cut = false; ///< the packed file ends too early
     bool inFolder = false; ///< nobody named this file
+    std::vector<std::string> remarks{}; ///< for the report of each run that is read from it
 
     [[nodiscard]] std::string_view fileName() const; ///< without folders and ".gz"
 

@@ -2,6 +2,7 @@
 
 #include "engine/core/error.h"
 
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -14,8 +15,11 @@ namespace lightcone::importing {
 class Pattern
 {
 public:
-    /// `^` and `$` match at each line. The error's column is in the pattern.
-    static Result<Pattern> compile(std::string_view);
+    /// Where `^` and `$` match. A search for a pattern with `^` is quicker with Text.
+    enum class Ends : std::uint8_t { EachLine, Text };
+
+    /// The error's column is in the pattern.
+    static Result<Pattern> compile(std::string_view, Ends = Ends::EachLine);
     Pattern(Pattern&&) noexcept;
     Pattern& operator=(Pattern&&) noexcept;
     ~Pattern();
@@ -29,7 +33,7 @@ public:
     /// The named groups. Several may have one name.
     [[nodiscard]] const std::vector<Group>& groups() const;
 
-    /// False also if the search was given up.
+    /// Searches the first limits::lineBytes. False also if the search was given up.
     bool search(std::string_view text);
 
     /// Of the last match; 0 is the whole. Its data() is nullptr if the group took no part.

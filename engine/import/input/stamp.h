@@ -2,6 +2,7 @@
 
 #include "engine/core/time.h"
 
+#include <cstdint>
 #include <optional>
 #include <string_view>
 
@@ -18,14 +19,20 @@ struct Stamp
     Since since = Since::Anything;
 };
 
+/// Stamps that count from NewYear have this leap year's calendar.
+constexpr int yearOfYearless = 2000;
+
+/// No stamp is later: a day of the year 2116.
+constexpr Duration latestStamp(std::int64_t{1} << 62);
+
 /// Reads a date and time at the start of the text, and removes it: "2026-03-01T14:05:09.25+01:00",
 /// "2021/08/29 13:59:48", "2016-12-13 16:30:08,798", "10/13/2014 04:23:20.113", "Apr 29 10:17:50",
-/// "17:07:59.527067". Without a zone it is taken as UTC.
+/// "0429 10:17:50.1" (glog), "17:07:59.527067". Without a zone it is taken as UTC.
 std::optional<Stamp> takeStamp(std::string_view& text);
 
 /// The whole text as such a time, or as a decimal number of `unit`s, without rounding. With a unit
 /// of zero, a number that can be a time since 1970 in s, ms, µs or ns is one; others are ms if they
-/// are whole, and s if not.
+/// are whole (ns from 13 digits on), and s if not. A number may bring its unit: "12.5ms".
 std::optional<Stamp> readStamp(std::string_view text, Duration unit = {});
 
 } // namespace lightcone::importing

@@ -56,7 +56,8 @@ struct Message
     NodeId peer; ///< the other end. A receipt with a key may leave it out, and so may its send
     Content content;
 
-    /// Sends and receipts with the same nodes and key are paired, first in, first out.
+    /// Sends and receipts with the same nodes and key are paired, first in, first out. A send
+    /// without a peer reaches all that receive its key.
     std::string_view key{};
 
     /// The arrow is a guess even if both ends have a line.
@@ -68,6 +69,17 @@ struct Message
 
     trace::Channel channel = trace::Channel::Message;
     RequestId request{};
+
+    /// Many messages have this key, and some are lost. So a receipt is not paired with the first
+    /// send, but with the newest one before it. If no line receives the key, the send `arrives`.
+    bool lossy = false;
+};
+
+/// An entry of a vector clock.
+struct Tick
+{
+    NodeId node;
+    std::uint64_t count = 0;
 };
 
 /// Collects what an importer reads, in any order of lanes, and makes a run of it. The events of
@@ -127,6 +139,9 @@ public:
     /// Puts the effect after the cause, which may be on another lane. It draws no arrow.
     void cause(Mark cause, Mark effect);
 
+    /// The vector clock of a note. The clocks order each lane, and give the messages.
+    void clock(Mark, std::span<const Tick>);
+
     /// Adds a line of a stack trace to the event's text.
     void extend(Mark, std::string_view text);
 
@@ -139,6 +154,9 @@ public:
 
     /// Sets Raft's fields of the state, and keeps the facts for Raft's rules.
     void raft(Mark, RaftFacts);
+
+    /// Raft's fields are only state: judgeRaft() is not called.
+    void leaveUnjudged();
 
     // Verdicts. They stand directly after the event; with Mark {}, at the run's end.
     std::uint16_t rule(node::InvariantCard); ///< its index on the card

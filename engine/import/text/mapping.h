@@ -38,7 +38,8 @@ struct Mapping
     std::vector<MappingRule> rules{};
     std::vector<std::string> ignored{}; ///< lines that are understood, and are no events
     std::string run{}; ///< a line that begins another run; its group `name` names it
-    std::string nodePrefix{}; ///< stands before nodes that are only a number: "S"
+    std::string end{}; ///< a line that ends a run; what follows it belongs to the next one
+    std::string nodePrefix{}; ///< stands before nodes that are only a number: "S"; empty: "n"
     Duration unit{}; ///< of times that are numbers; zero: guessed
     bool oneClock = false; ///< all nodes read the same clock
     bool judged = true; ///< by Raft's rules, where Raft's meanings are used

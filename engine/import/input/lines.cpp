@@ -1,0 +1,178 @@
+#include "engine/import/input/lines.h"
+
+#include <algorithm>
+#include <array>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr unsigned journalPrefix = 1; ///< Apr 29 10:17:50 HOST etcd[1224]:
+constexpr unsigned composePrefix = 2; ///< etcd-1  |
+constexpr unsigned podPrefix = 4; ///< [pod/etcd-0/etcd]
+constexpr unsigned containerStampPrefix = 8; ///< 2026-03-01T14:05:09.250000000Z [stderr F]
+constexpr std::size_t linesForPrefixes = 200;
+constexpr auto noPlace = std::string_view::npos;
+
+bool isBlankLine(std::string_view text)
+{
+    return std::ranges::all_of(text, [](char letter) { return letter == ' ' || letter == '\t'; });
+}
+
+bool isOfServiceName(char letter)
+{
+    return (letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9') || letter == '-'
+        || letter == '_' || letter == '.';
+}
+
+bool takeJournalPrefix(TextLine& line)
+{
+    auto rest = line.text;
+    const auto stamp = takeStamp(rest);
+    // The journal writes "Apr 29 …", or ISO's form with a zone.
+    const auto written = line.text.substr(0, line.text.size() - rest.size());
+    if (!stamp || !rest.starts_with(' ') || written.size() < 15
+        || (written.front() < 'A' && written[10] != 'T')) {
+        return false;
+    }
+    const auto hostEnd = rest.find(' ', 1);
+    const auto unitEnd =
+        hostEnd == noPlace ? noPlace : std::min(rest.find(' ', hostEnd + 1), rest.size());
+    if (unitEnd == noPlace || hostEnd == 1 || !rest.substr(0, unitEnd).ends_with("]:")) {
+        return false;
+    }
+    const auto unit = rest.substr(hostEnd + 1, unitEnd - hostEnd - 3);
+    const auto process = unit.find_last_not_of("0123456789");
+    if (process == noPlace || process == 0 || process + 1 == unit.size() || unit[process] != '[') {
+        return false;
+    }
+    line.stamp = stamp;
+    line.source = rest.substr(1, hostEnd - 1);
+    line.text = rest.substr(std::min(unitEnd + 1, rest.size()));
+    return true;
+}
+
+bool takeComposePrefix(TextLine& line)
+{
+    constexpr std::array<std::string_view, 6> levels{"trace", "debug",   "info",
+                                                     "warn",  "warning", "error"};
+    const auto text = line.text;
+    const auto name = text.substr(
+        0,
+        static_cast<std::size_t>(std::ranges::find_if_not(text, isOfServiceName) - text.begin()));
+    const auto bar = text.find_first_not_of(' ', name.size());
+    if (name.empty() || name.front() < 'a' || bar == noPlace || bar == name.size()
+        || text[bar] != '|' || (bar + 1 < text.size() && text[bar + 1] != ' ')
+        || std::ranges::count(levels, name) > 0) {
+        return false;
+    }
+    line.source = name;
+    line.text = text.substr(std::min(bar + 2, text.size()));
+    return true;
+}
+
+bool takePodPrefix(TextLine& line)
+{
+    const auto end = line.text.starts_with("[pod/") ? line.text.find(']') : noPlace;
+    if (end == noPlace) {
+        return false;
+    }
+    line.source = line.text.substr(5, line.text.find_first_of("/]", 5) - 5);
+    line.text = line.text.substr(std::min(end + 2, line.text.size()));
+    return true;
+}
+
+bool takeContainerStamp(TextLine& line)
+{
+    auto rest = line.text;
+    const auto stamp = rest.size() >= 30 && rest[10] == 'T' ? takeStamp(rest) : std::nullopt;
+    if (!stamp || (!rest.empty() && rest.front() != ' ')) {
+        return false;
+    }
+    const bool hasStream = (rest.starts_with(" stdout ") || rest.starts_with(" stderr "))
+        && rest.size() > 8 && (rest[8] == 'F' || rest[8] == 'P');
+    if (!hasStream && stamp->grain != Duration(1)) {
+        return false;
+    }
+    line.stamp = stamp;
+    line.text = rest.substr(std::min<std::size_t>(hasStream ? 10 : 1, rest.size()));
+    return true;
+}
+
+/// Returns the kinds that it has taken.
+unsigned takePrefixes(TextLine& line, unsigned kinds)
+{
+    unsigned taken = 0;
+    const auto take = [&](unsigned kind, bool (*taker)(TextLine&)) {
+        taken |= (kinds & kind) != 0 && taker(line) ? kind : 0;
+    };
+    take(journalPrefix, takeJournalPrefix);
+    take(composePrefix, takeComposePrefix);
+    take(podPrefix, takePodPrefix);
+    take(containerStampPrefix, takeContainerStamp);
+    return taken;
+}
+
+} // namespace
+
+Lines::Lines(std::string_view text)
+    : m_text(text)
+{
+    std::size_t lines = 0;
+    std::size_t composed = 0;
+    unsigned found = 0;
+    for (TextLine line; lines < linesForPrefixes && next(line); ++lines) {
+        const auto taken = takePrefixes(line, ~0U);
+        found |= taken;
+        composed += (taken & composePrefix) != 0 ? 1 : 0;
+    }
+    // Other lines can look like those of docker compose by chance.
+    m_prefixes = composed * 3 >= lines ? found : found & ~composePrefix;
+    m_offset = 0;
+    m_number = 0;
+}
+
+bool Lines::next(TextLine& line)
+{
+    while (m_offset < m_text.size()) {
+        const auto end = std::min(m_text.find('\n', m_offset), m_text.size());
+        const auto whole = m_text.substr(m_offset, end - m_offset);
+        m_offset = std::min(end + 1, m_text.size());
+        line = {++m_number, whole, whole, {}, {}, end == m_text.size()};
+        if (m_prefixes != 0) {
+            takePrefixes(line, m_prefixes);
+        }
+        if (!isBlankLine(line.text)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool continuesLine(std::string_view text)
+{
+    constexpr std::array<std::string_view, 14> beginnings{" ",
+                                                          "\t",
+                                                          "goroutine ",
+                                                          "created by ",
+                                                          "panic: ",
+                                                          "fatal error: ",
+                                                          "[signal ",
+                                                          "Caused by: ",
+                                                          "Exception in thread ",
+                                                          "Traceback (most",
+                                                          "thread '",
+                                                          "stack backtrace:",
+                                                          "note: run with ",
+                                                          "During handling of"};
+    if (std::ranges::any_of(beginnings, [&](auto each) { return text.starts_with(each); })) {
+        return true;
+    }
+    // A call in Go's trace, "main.(*Raft).tick(0xc000, …)", or the name of an exception.
+    const auto word = text.substr(0, text.find_first_of(" :"));
+    const auto call = word.find('(');
+    return (call != noPlace && text.ends_with(')')
+            && (word.find('.') < call || word.starts_with("panic(")))
+        || word.ends_with("Exception") || (word.ends_with("Error") && word != "Error");
+}
+
+} // namespace lightcone::importing

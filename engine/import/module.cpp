@@ -1,0 +1,10 @@
+#include "engine/import/module.h"
+
+extern "C" const void* lightconeModule()
+{
+    using namespace lightcone::importing;
+    static constexpr Module module{readInputs,   inputOf,        recognise,   importRuns,  presets,
+                                   meanings,     proposeMapping, samples,     markWord,    preview,
+                                   parseMapping, mappingText,    readMapping, writeMapping};
+    return &module;
+}

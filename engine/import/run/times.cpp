@@ -1,0 +1,113 @@
+#include "engine/import/run/draft.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace lightcone::importing {
+namespace {
+
+/// The time that is nearest to `near`, of all that a stamp without a day or a year can mean.
+Duration completedStamp(const Entry& entry, Duration near)
+{
+    using namespace std::chrono;
+    if (entry.since == Stamp::Since::Midnight) {
+        const auto time = entry.stamp % days(1);
+        return time + round<days>(near - time);
+    }
+    const auto time = entry.stamp % days(366);
+    const year_month_day written(sys_days(year(yearOfYearless) / January / 1) + floor<days>(time));
+    const auto around = year_month_day(sys_days(floor<days>(near))).year();
+    Duration best = Duration::max() / 2;
+    for (const auto each : {around - years(1), around, around + years(1)}) {
+        const Duration meant =
+            sys_days(each / written.month() / written.day()).time_since_epoch() + time % days(1);
+        best = abs(meant - near) < abs(best - near) ? meant : best;
+    }
+    return best;
+}
+
+/// A stamp is completed by the one before it on its lane; the first by the run's fullest stamp.
+void completeStamps(Draft& draft, const Entry& fullest)
+{
+    using namespace std::chrono;
+    constexpr Duration middle = sys_days(year(yearOfYearless) / July / 1).time_since_epoch();
+    const bool counts = fullest.since == Stamp::Since::Anything;
+    const auto anchor = counts || fullest.since == Stamp::Since::Epoch
+        ? fullest.stamp
+        : completedStamp(fullest, middle);
+    std::vector<Duration> near(draft.laneCount(), anchor);
+    std::optional<Duration> firstCount;
+    for (auto& entry : draft.archive->entries) {
+        if (entry.grain == 0 || counts) {
+            continue;
+        }
+        auto& before = near[draft.laneNumber(entry.lane)];
+        if (entry.since == Stamp::Since::Anything) {
+            firstCount = firstCount.value_or(entry.stamp);
+            entry.stamp = anchor + (entry.stamp - *firstCount);
+        } else if (entry.since != Stamp::Since::Epoch) {
+            entry.stamp = completedStamp(entry, before);
+        }
+        before = entry.stamp = std::clamp(entry.stamp, Duration{}, latestStamp - days(400));
+    }
+}
+
+/// An event without a stamp follows the one before it in its file, where that says anything. The
+/// first ones of a lane stand at its first stamp.
+void fillMissingStamps(Draft& draft)
+{
+    const Entry* before = nullptr;
+    for (auto& entry : draft.archive->entries) {
+        if (entry.grain != 0) {
+            before = &entry;
+        } else if (before != nullptr && before->place.input == entry.place.input
+                   && (draft.oneClock || !entry.lane || !entry.previous)) {
+            entry.stamp = before->stamp;
+        }
+    }
+    for (std::size_t lane = 1; lane < draft.laneCount() && !draft.oneClock; ++lane) {
+        auto first = draft.lane(lane).first;
+        while (first && draft[first].grain == 0) {
+            first = draft[first].next;
+        }
+        for (auto mark = first ? draft[first].previous : Mark(); mark;
+             mark = draft[mark].previous) {
+            draft[mark].stamp = draft[first].stamp;
+        }
+    }
+}
+
+} // namespace
+
+void placeInTime(Draft& draft)
+{
+    auto& entries = draft.archive->entries;
+    const Entry* fullest = nullptr;
+    for (const auto& entry : entries) {
+        if (entry.grain != 0 && (fullest == nullptr || entry.since > fullest->since)) {
+            fullest = &entry;
+        }
+    }
+    if (fullest == nullptr) {
+        return;
+    }
+    draft.archive->hasTimes = true;
+    completeStamps(draft, Entry(*fullest));
+    auto first = Duration::max();
+    for (const auto& entry : entries) {
+        first = entry.grain != 0 ? std::min(first, entry.stamp) : first;
+    }
+    bool missing = false;
+    for (auto& entry : entries) {
+        entry.stamp -= entry.grain != 0 ? first : Duration{};
+        missing |= entry.grain == 0;
+    }
+    if (fullest->since == Stamp::Since::Epoch) {
+        draft.beginning = first;
+    }
+    if (missing) {
+        fillMissingStamps(draft);
+    }
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,246 @@
+#include "engine/import/text/line_events.h"
+
+#include "engine/import/input/json_line.h"
+#include "engine/import/run/scalar.h"
+
+#include <algorithm>
+#include <charconv>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr std::uint32_t raftSlots = (1U << slotCount) - (1U << static_cast<unsigned>(Slot::Role));
+
+std::optional<std::uint64_t> countIn(std::string_view text)
+{
+    std::uint64_t count = 0;
+    const auto read = std::from_chars(text.data(), text.data() + text.size(), count);
+    return !text.empty() && read.ec == std::errc{} && read.ptr == text.data() + text.size()
+        ? std::optional(count)
+        : std::nullopt;
+}
+
+std::string inLowerCase(std::string_view text)
+{
+    std::string lower(text);
+    for (auto& letter : lower) {
+        letter = letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
+    }
+    return lower;
+}
+
+/// "Leader", "LEADER", "StateLeader", "pre-candidate".
+std::optional<RaftRole> raftRoleIn(std::string_view written)
+{
+    auto word = inLowerCase(written);
+    std::erase_if(word, [](char letter) { return letter == '-' || letter == '_'; });
+    word.erase(0, word.starts_with("state") ? 5 : word.starts_with("role") ? 4 : 0);
+    return word == "follower"    ? std::optional(RaftRole::Follower)
+        : word == "precandidate" ? std::optional(RaftRole::PreCandidate)
+        : word == "candidate"    ? std::optional(RaftRole::Candidate)
+        : word == "leader"       ? std::optional(RaftRole::Leader)
+        : word == "learner"      ? std::optional(RaftRole::Learner)
+                                 : std::nullopt;
+}
+
+/// A value at the very end of a line that is cut may be the beginning of another: 1 of 12.
+bool mayBeCut(const Reading& reading, Slot slot)
+{
+    const auto value = reading[slot];
+    return reading.cut && slot != Slot::Role && !isFlag(slot) && !value.empty()
+        && value.data() + value.size() == reading.searched.data() + reading.searched.size();
+}
+
+} // namespace
+
+std::string_view laneName(const Mapping& mapping, std::string_view written, std::string& room)
+{
+    if (written.empty()
+        || !std::ranges::all_of(written, [](char each) { return each >= '0' && each <= '9'; })) {
+        return written;
+    }
+    room = mapping.nodePrefix.empty() ? std::string_view("n") : mapping.nodePrefix;
+    return room.append(written);
+}
+
+std::string_view writerOf(const Reading& reading)
+{
+    if (reading.has(Slot::Node) || !reading.has(Slot::From) || !reading.has(Slot::To)) {
+        return reading[Slot::Node];
+    }
+    return reading[reading.has(Slot::Received) ? Slot::To : Slot::From];
+}
+
+LineEvents::LineEvents(const Mapping& mapping, const LineReader& reader, Builder made)
+    : builder(std::move(made))
+    , m_mapping(&mapping)
+    , m_logsReceipts(
+          reader.knows(Slot::Received)
+          || (reader.knows(Slot::From) && (reader.knows(Slot::Node) || !reader.knows(Slot::To))))
+    , m_seen(limits::lanes + 1)
+{
+    if (mapping.oneClock) {
+        builder.setOneClock();
+    }
+    if (!mapping.judged) {
+        builder.leaveUnjudged();
+    }
+}
+
+NodeId LineEvents::nodeOf(std::string_view written)
+{
+    return written.empty() ? NodeId() : builder.node(laneName(*m_mapping, written, m_room));
+}
+
+/// Programs have many words for nobody.
+NodeId LineEvents::peerOf(std::string_view written)
+{
+    constexpr std::array<std::string_view, 7> nobody{"-1",    "none",   "null", "nil",
+                                                     "<nil>", "nobody", "-"};
+    return std::ranges::count(nobody, inLowerCase(written)) > 0 ? NodeId() : nodeOf(written);
+}
+
+bool LineEvents::readClock(std::string_view written)
+{
+    std::string unescaped;
+    if (written.find('"') == written.find("\\\"") + 1) { // it is JSON within a string
+        unescaped = written;
+        std::erase(unescaped, '\\');
+        written = unescaped;
+    }
+    m_ticks.clear();
+    bool counts = true;
+    const auto take = [&](std::string_view node, std::string_view value) {
+        const auto count = countIn(value);
+        counts = counts && count && !node.empty();
+        if (counts && *count > 0) {
+            m_ticks.push_back({nodeOf(node), *count});
+        }
+    };
+    if (written.starts_with('[')) { // the counts of the nodes 0, 1, …
+        written = written.substr(1, written.size() - 2);
+        for (std::size_t node = 0; !written.empty(); ++node) {
+            const auto value = written.substr(0, written.find_first_of(", "));
+            take(std::to_string(node), value);
+            written.remove_prefix(
+                std::min(written.find_first_not_of(", ", value.size()), written.size()));
+        }
+        return counts;
+    }
+    return visitJsonObject(written, std::ref(take)) && counts;
+}
+
+Content LineEvents::contentOf(const Reading& reading)
+{
+    m_fields.clear();
+    for (const auto& [name, value] : reading.others) {
+        if (name.starts_with(messageField) && name != "msg_logged" && name != messageField) {
+            m_fields.push_back({name.substr(messageField.size()), scalarOfText(value)});
+        }
+    }
+    return builder.content(reading[Slot::Message], m_fields);
+}
+
+/// A line that names a sender and a receiver, neither of which is its node, passes a message on.
+Mark LineEvents::addMessages(const Reading& reading, const Line& line)
+{
+    const auto peer = reading[Slot::Peer];
+    const bool sent = reading.has(Slot::Sent);
+    const bool received = reading.has(Slot::Received);
+    const auto to = peerOf(reading.has(Slot::To) || !sent ? reading[Slot::To] : peer);
+    const auto from = peerOf(reading.has(Slot::From) || !received ? reading[Slot::From] : peer);
+    const bool hasId = reading.has(Slot::Id);
+    const bool sends =
+        sent || received ? sent && (to || hasId) : to && (to != line.node || from == line.node);
+    const bool receives =
+        sent || received ? received && (from || hasId) : from && from != line.node;
+    if (!sends && !receives) {
+        return {};
+    }
+    const auto key = std::string(reading[Slot::Message]).append("\n").append(reading[Slot::Id]);
+    Message message{.peer = from, .content = contentOf(reading), .key = key, .lossy = !hasId};
+    const auto receipt = receives ? builder.receive(line, message) : Mark();
+    message.peer = to;
+    message.arrives = !m_logsReceipts;
+    const auto send = sends ? builder.send(line, message) : Mark();
+    return receipt ? receipt : send;
+}
+
+void LineEvents::addRaft(const Reading& reading, Mark mark)
+{
+    const auto whole = [&](Slot slot) {
+        return mayBeCut(reading, slot) ? std::string_view() : reading[slot];
+    };
+    const auto node = [&](Slot slot) {
+        return whole(slot).empty() ? std::nullopt : std::optional(peerOf(whole(slot)));
+    };
+    RaftFacts facts;
+    if (reading.has(Slot::Role)) {
+        facts.role = raftRoleIn(reading[Slot::Role]);
+    }
+    if (reading.has(Slot::Role) && !facts.role) {
+        builder.set(mark, "role", std::string_view(inLowerCase(reading[Slot::Role])),
+                    describe::Facet::Role);
+        if ((reading.given & raftSlots) == 1U << static_cast<unsigned>(Slot::Role)) {
+            return;
+        }
+    }
+    facts.term = countIn(whole(Slot::Term));
+    facts.vote = node(Slot::Vote);
+    facts.leader = node(Slot::Leader);
+    facts.commit = countIn(whole(Slot::Commit));
+    facts.lastIndex = countIn(whole(Slot::LastIndex));
+    facts.lastTerm = countIn(whole(Slot::LastTerm));
+    facts.candidateIndex = countIn(whole(Slot::CandidateIndex));
+    facts.candidateTerm = countIn(whole(Slot::CandidateTerm));
+    facts.refused = node(Slot::Refused).value_or(NodeId());
+    facts.why = facts.refused ? reading[Slot::Text].substr(0, 200) : "";
+    facts.timedOut = reading.has(Slot::TimedOut);
+    builder.raft(mark, std::move(facts));
+}
+
+Mark LineEvents::add(const Reading& reading, std::uint32_t input, std::string_view writer,
+                     bool judged)
+{
+    using trace::Kind;
+    const auto stamp = reading.has(Slot::Time) ? readStamp(reading[Slot::Time], m_mapping->unit)
+                                               : reading.line.stamp;
+    if ((reading.has(Slot::Time) && !stamp)
+        || (reading.has(Slot::Clock) && !readClock(reading[Slot::Clock]))) {
+        return {};
+    }
+    const auto named = writerOf(reading);
+    const Line line{nodeOf(named.empty() ? writer : named),
+                    {input, reading.line.number},
+                    stamp,
+                    reading.has(Slot::Text) ? reading[Slot::Text] : reading.searched,
+                    reading[Slot::Topic]};
+    hasLines = true;
+    if (!line.node) {
+        return builder.note(line);
+    }
+    Mark mark;
+    if (reading.has(Slot::Started) || reading.has(Slot::Crashed)) {
+        const auto starts = m_seen[line.node.value] ? Kind::Restart : Kind::Start;
+        mark = builder.event(line, reading.has(Slot::Crashed) ? Kind::Crash : starts);
+    } else if (reading.has(Slot::Clock)) {
+        mark = builder.note(line);
+        builder.clock(mark, m_ticks);
+    } else if (reading.has(Slot::To) || reading.has(Slot::From) || reading.has(Slot::Sent)
+               || reading.has(Slot::Received)) {
+        mark = addMessages(reading, line);
+    }
+    mark = mark ? mark : builder.note(line);
+    m_seen[line.node.value] = true;
+    for (const auto& [name, value] : reading.others) {
+        if (!name.starts_with(messageField)) {
+            builder.set(mark, name, scalarOfText(value));
+        }
+    }
+    if (judged && (reading.given & raftSlots) != 0) {
+        addRaft(reading, mark);
+    }
+    return mark;
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "engine/import/run/builder.h"
+#include "engine/import/text/line_reader.h"
+
+namespace lightcone::importing {
+
+/// The lane's name for what a line calls a node: "2" is "S2". `room` may hold it.
+std::string_view laneName(const Mapping&, std::string_view written, std::string& room);
+
+/// The node that a line says it is from; empty if it says none.
+std::string_view writerOf(const Reading&);
+
+/// Turns what a mapping reads into the events of one run.
+class LineEvents
+{
+public:
+    LineEvents(const Mapping&, const LineReader&, Builder);
+
+    /// writer: the node, if the line names none; may be empty. The first event of the line; none if
+    /// its time or its clock cannot be read. A line that is not `judged` says nothing to the rules.
+    Mark add(const Reading&, std::uint32_t input, std::string_view writer, bool judged);
+
+    Builder builder;
+    bool hasLines = false; ///< that a form has read
+
+private:
+    NodeId nodeOf(std::string_view written);
+    NodeId peerOf(std::string_view written);
+    bool readClock(std::string_view written);
+    Mark addMessages(const Reading&, const Line&);
+    Content contentOf(const Reading&);
+    void addRaft(const Reading&, Mark);
+
+    const Mapping* m_mapping;
+    bool m_logsReceipts;
+    std::string m_room;
+    std::vector<Tick> m_ticks;
+    std::vector<Field> m_fields;
+    std::vector<bool> m_seen; ///< by node: whether it has a line
+};
+
+} // namespace lightcone::importing

@@ -1,0 +1,254 @@
+#include "engine/import/text/line_reader.h"
+
+#include "engine/import/input/json_line.h"
+
+#include <algorithm>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr std::size_t mostFurtherLines = 31;
+
+/// Counts each "\n" that is outside square brackets.
+std::size_t lineEndsIn(std::string_view pattern)
+{
+    std::size_t count = 0;
+    bool inClass = false;
+    for (std::size_t at = 0; at < pattern.size(); ++at) {
+        inClass = pattern[at] == '[' || (inClass && pattern[at] != ']');
+        if (pattern[at] == '\\' && ++at < pattern.size()) {
+            count += pattern[at] == 'n' && !inClass ? 1 : 0;
+        }
+    }
+    return std::min(count, mostFurtherLines);
+}
+
+const char* endOfView(std::string_view text)
+{
+    return text.data() + text.size();
+}
+
+} // namespace
+
+LineReader::Target LineReader::targetOf(std::string_view meaning, unsigned group,
+                                        std::string_view value)
+{
+    const auto slot = slotOf(meaning);
+    m_known |= 1U << static_cast<unsigned>(slot);
+    return {slot, meaning, group, value};
+}
+
+Result<void> LineReader::add(std::vector<Search>& searches, const std::string& source,
+                             Pattern::Ends ends)
+{
+    auto pattern = Pattern::compile(source, ends);
+    if (!pattern) {
+        return fail(pattern.error().message + ", in " + source);
+    }
+    searches.push_back({source, std::move(*pattern), {}, lineEndsIn(source)});
+    if (&searches == &m_forms || &searches == &m_rules) {
+        for (const auto& group : searches.back().pattern.groups()) {
+            searches.back().targets.push_back(targetOf(group.name, group.number, {}));
+        }
+    }
+    return {};
+}
+
+Result<LineReader> LineReader::of(const Mapping& mapping, Depth depth)
+{
+    LineReader reader;
+    Result<void> added;
+    const auto add = [&](std::vector<Search>& searches, const std::string& source, bool manyLines) {
+        if (added && !source.empty()) {
+            added = reader.add(searches, source,
+                               manyLines ? Pattern::Ends::EachLine : Pattern::Ends::Text);
+        }
+        return added && !source.empty();
+    };
+    bool manyLines = false;
+    for (const auto& form : mapping.lines) {
+        add(reader.m_forms, form, lineEndsIn(form) > 0);
+        manyLines = manyLines || lineEndsIn(form) > 0;
+    }
+    for (const auto& rule : mapping.rules) {
+        if (depth == Depth::Rules && add(reader.m_rules, rule.pattern, manyLines)) {
+            for (const auto& each : rule.sets) {
+                reader.m_rules.back().targets.push_back(
+                    reader.targetOf(each.meaning, 0, each.value));
+            }
+        }
+    }
+    for (const auto& pattern : mapping.ignored) {
+        add(reader.m_ignored, pattern, false);
+    }
+    add(reader.m_run, mapping.run, false);
+    add(reader.m_end, mapping.end, false);
+    for (const auto& field : mapping.fields) {
+        reader.m_fields.push_back(reader.targetOf(field.meaning, 0, field.value));
+    }
+    reader.m_fieldRooms.resize(reader.m_fields.size());
+    return added ? Result<LineReader>(std::move(reader)) : added.error();
+}
+
+void LineReader::put(const Target& target, std::string_view value, Reading& reading)
+{
+    if (value.data() == nullptr || (value.empty() && target.slot != Slot::Text)) {
+        return;
+    }
+    if (target.slot == Slot::Other) {
+        const auto isIt = [&](const auto& each) { return each.first == target.meaning; };
+        if (std::ranges::none_of(reading.others, isIt)) {
+            reading.others.emplace_back(target.meaning, value);
+        }
+    } else if (!reading.has(target.slot)) {
+        reading.values[static_cast<std::size_t>(target.slot)] = value;
+        reading.given |= 1U << static_cast<unsigned>(target.slot);
+    }
+}
+
+void LineReader::putAll(const Search& search, Reading& reading)
+{
+    const auto* searchedEnd =
+        reading.searched.data() + std::min(reading.searched.size(), limits::lineBytes - 3);
+    for (const auto& target : search.targets) {
+        auto value = target.group != 0 ? search.pattern.group(target.group) : target.value;
+        // The text goes on where the search had to end.
+        if (target.slot == Slot::Text && target.group != 0
+            && reading.searched.size() > limits::lineBytes && value.data() != nullptr
+            && endOfView(value) >= searchedEnd) {
+            value = {value.data(),
+                     static_cast<std::size_t>(endOfView(reading.searched) - value.data())};
+        }
+        put(target, value, reading);
+    }
+}
+
+bool LineReader::readForm(Search& form, Lines& lines, Reading& reading)
+{
+    const auto& first = reading.line;
+    if (form.further == 0) {
+        // A pattern may also describe the prefix itself.
+        const bool fits = form.pattern.search(first.text);
+        reading.searched = fits ? first.text : first.whole;
+        return fits
+            || (first.whole.size() != first.text.size() && form.pattern.search(first.whole));
+    }
+    m_window = first.text.substr(0, limits::lineBytes);
+    auto ahead = lines;
+    auto number = first.number;
+    for (TextLine line; ahead.next(line) && line.number <= first.number + form.further;
+         number = line.number) {
+        m_window.append(line.number - number, '\n').append(line.text.substr(0, limits::lineBytes));
+    }
+    m_window.append(first.number + form.further - number, '\n');
+    if (!form.pattern.search(m_window)
+        || form.pattern.group(0U).data() > m_window.data() + first.text.size()) {
+        return false;
+    }
+    const auto length =
+        static_cast<std::size_t>(endOfView(form.pattern.group(0U)) - m_window.data());
+    reading.searched = std::string_view(m_window).substr(0, m_window.find('\n', length));
+    const auto last = first.number + std::ranges::count(reading.searched, '\n');
+    ahead = lines;
+    for (TextLine line; ahead.next(line) && line.number <= last; lines = ahead) {
+        ++reading.lines;
+        reading.cut = line.cut;
+    }
+    return true;
+}
+
+bool LineReader::readJson(Reading& reading)
+{
+    reading.searched = reading.line.text;
+    m_fieldValues.assign(m_fields.size(), {});
+    return visitJsonObject(reading.searched,
+                           [this](std::string_view path, std::string_view written) {
+                               for (std::size_t i = 0; i < m_fields.size(); ++i) {
+                                   if (m_fields[i].value == path && written != "null"
+                                       && (written != "false" || !isFlag(m_fields[i].slot))) {
+                                       m_fieldValues[i] = plainJson(written, m_fieldRooms[i]);
+                                   }
+                               }
+                           });
+}
+
+std::string_view LineReader::nameOfRun()
+{
+    const auto& pattern = m_run.front().pattern;
+    for (const auto name : {pattern.group("name"), pattern.group("trace")}) {
+        if (name.data() != nullptr) {
+            return name;
+        }
+    }
+    return pattern.group(0U);
+}
+
+bool LineReader::read(Lines& lines, Reading& reading)
+{
+    if (!lines.next(reading.line)) {
+        return false;
+    }
+    reading.given = 0;
+    reading.others.clear();
+    reading.lines = 1;
+    reading.cut = reading.line.cut;
+    const auto text = reading.searched = reading.line.text;
+    const auto any = [&](std::vector<Search>& searches) {
+        return std::ranges::any_of(searches,
+                                   [&](Search& each) { return each.pattern.search(text); });
+    };
+    using Is = Reading::Is;
+    reading.is = any(m_run) ? Is::Begins
+        : any(m_end)        ? Is::Ends
+        : any(m_ignored)    ? Is::Ignored
+                            : Is::Event;
+    if (reading.is != Is::Event) {
+        reading.name = reading.is == Is::Begins ? nameOfRun() : "";
+        return true;
+    }
+    const auto form =
+        std::ranges::find_if(m_forms, [&](Search& each) { return readForm(each, lines, reading); });
+    if (form == m_forms.end() && (m_fields.empty() || !readJson(reading))) {
+        reading.searched = text;
+        reading.is = Is::NotUnderstood;
+        return true;
+    }
+    for (auto& rule : m_rules) {
+        if (rule.pattern.search(reading.searched)) {
+            putAll(rule, reading);
+        }
+    }
+    if (form != m_forms.end()) {
+        putAll(*form, reading);
+    }
+    for (std::size_t i = 0; form == m_forms.end() && i < m_fields.size(); ++i) {
+        put(m_fields[i], m_fieldValues[i], reading);
+    }
+    return true;
+}
+
+std::optional<std::string> LineReader::nextRun(Lines lines)
+{
+    for (TextLine line; !m_run.empty() && lines.next(line);) {
+        if (m_run.front().pattern.search(line.text)) {
+            return std::string(nameOfRun());
+        }
+    }
+    return std::nullopt;
+}
+
+std::pair<std::size_t, std::string_view> LineReader::givenUp() const
+{
+    std::size_t all = 0;
+    const Search* worst = nullptr;
+    for (const auto* searches : {&m_forms, &m_rules, &m_ignored, &m_run, &m_end}) {
+        for (const auto& each : *searches) {
+            all += each.pattern.givenUp();
+            worst = worst == nullptr || each.pattern.givenUp() > worst->pattern.givenUp() ? &each
+                                                                                          : worst;
+        }
+    }
+    return {all, worst != nullptr ? worst->source : ""};
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,255 @@
+#include "engine/import/text/presets.h"
+
+#include "engine/import/import.h"
+#include "engine/import/text/line_reader.h"
+#include "engine/import/text/text_log.h"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr std::string_view studentsName = "6.824";
+constexpr std::string_view goLogName = "Go's log";
+constexpr std::string_view shivizName = "ShiViz";
+constexpr std::string_view clockFirstName = "ShiViz, clock first";
+constexpr std::string_view clockLastName = "ShiViz, clock last";
+constexpr std::size_t linesForPresets = 400;
+constexpr std::size_t inputsForPresets = 50;
+
+constexpr std::string_view shivizClockLine = R"((?<node>\S+) (?<clock>\{ ?".*\}) *$)";
+
+/// What students write about Raft. A verdict rests on these, so they take only phrases that are
+/// about the line's own node, and leave out any that is in doubt.
+std::vector<MappingRule> raftPhrases()
+{
+    // Not after "not", "if", or the name of another node.
+    const std::string own = R"((?<![a-z,] S\d )(?<!not )(?<!n't )(?<!to )(?<!will )(?<!if ))";
+    const std::string term = R"((?:(?:in|at|for|of|with) (?:T|[Tt]erm[ :=]*)(?<term>\d+))?)";
+    return {
+        {R"([rRe]->(?<role>Follower|Candidate|Leader),? ?term T\d+->T(?<term>\d+))"},
+        {own
+         + R"(\b(?:[Bb]ec[ao]m(?:es?|ing)|[Cc]onvert(?:s|ed|ing)? to) (?:the |a |new )*)"
+           R"((?<role>(?i)leader|candidate|follower)\b,? ?)"
+         + term},
+        {own + R"(\bw(?:on|ins) (?:the )?election ?)" + term, {{"role", "leader"}}},
+        {own + R"(\b[Ss]tepp?(?:s|ed|ing)? down\b)", {{"role", "follower"}}},
+        {own + R"(\b(?<timedOut>[Ss]tart(?:s|ing)? (?:an? |new |to join )*election) ?)" + term,
+         {{"role", "candidate"}}},
+        {own
+         + R"(\b(?:[Vv]ote[sd]? for|[Gg]rant(?:s|ed|ing)? (?:its |a )?[Vv]ote to) S(?<vote>\d+) ?)"
+         + term},
+        {R"(\b[Uu]pdate[sd]? (?:[Tt]he )?commit ?[Ii]ndex (?:as |to |= ?|\d+ ?-> ?)(?<commit>\d+))"},
+        {R"(\d (?<started>is made|starting\.\.\.|started|restart(?:s|ed))(?: *$| (?:at|in|with) ))"},
+    };
+}
+
+Mapping studentsPreset()
+{
+    Mapping mapping{std::string(studentsName)};
+    mapping.lines = {R"(^(?<time>\d{6,}) (?:T(?<term>\d+) )?(?<topic>[A-Z][A-Z0-9]{2,5}) +)"
+                     R"((?:\[?S(?<node>\d+)(?:\|T(?<term>\d+))?\]?[:,]?(?: +|$))?(?<text>.*))"};
+    mapping.rules = raftPhrases();
+    mapping.nodePrefix = "S";
+    mapping.unit = std::chrono::microseconds(100);
+    mapping.oneClock = true;
+    addGoTests(mapping);
+    return mapping;
+}
+
+Mapping goLogPreset()
+{
+    Mapping mapping{std::string(goLogName)};
+    mapping.lines = {
+        R"(^(?:\[?(?<topic>[A-Z]+)\]?:? *)?(?<time>\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(?:\.\d+)?) )"
+        R"((?:\S+\.go:\d+: )?(?:\[?(?<topic>[A-Z]{4,7})\]?:? )?(?<text>.*))"};
+    mapping.rules = raftPhrases();
+    mapping.rules.insert(mapping.rules.begin(), nodeInSentence());
+    mapping.nodePrefix = "S";
+    mapping.oneClock = true;
+    addGoTests(mapping);
+    return mapping;
+}
+
+Mapping shivizPreset(std::string_view name, std::string form)
+{
+    Mapping mapping{std::string(name), {std::move(form)}};
+    mapping.run = "^=== (?<name>.*) ===$";
+    return mapping;
+}
+
+/// A file for ShiViz may have its own pattern in the first line, and in the second the one that
+/// separates its runs.
+std::optional<Mapping> mappingInHeader(std::string_view head)
+{
+    const auto first = head.substr(0, head.find('\n'));
+    if (first.find("(?<clock>") == first.npos || first.find("(?<host>") == first.npos
+        || !Pattern::compile(first)) {
+        return std::nullopt;
+    }
+    head.remove_prefix(std::min(first.size() + 1, head.size()));
+    auto second = head.substr(0, head.find('\n'));
+    second = second.substr(0, second.find_last_not_of(' ') + 1);
+    Mapping mapping{"ShiViz, with its own pattern", {std::string(first)}};
+    mapping.ignored = {R"(\(\?<clock>)"};
+    if (!second.empty() && Pattern::compile(second)) {
+        // That line must not begin a run itself.
+        mapping.run = fmt::format("^(?!{}$)(?:{})", Pattern::escape(second), second);
+        mapping.ignored.push_back("^" + Pattern::escape(second) + "$");
+    }
+    return mapping;
+}
+
+/// The two layouts read each other's files, with each text at the wrong event. So the first lines
+/// decide, and after a preamble the last.
+bool hasClockFirst(const Input& input)
+{
+    auto clock = Pattern::compile("^(?:\\d+ )?" + std::string(shivizClockLine)).value();
+    Lines lines(input.head());
+    std::size_t texts = 0;
+    for (TextLine line; lines.next(line) && !clock.search(line.text);) {
+        texts += line.text.starts_with("=== ") ? 0 : 1;
+    }
+    auto last = std::string_view(input.text);
+    last = last.substr(0, last.find_last_not_of(" \n") + 1);
+    return texts == 0 || (texts > 1 && !clock.search(last.substr(last.rfind('\n') + 1)));
+}
+
+/// How many of the first lines the mapping makes events of; 0 if they are less than a third.
+std::size_t linesReadBy(LineReader& reader, const Input& input)
+{
+    Lines lines(input.head());
+    std::size_t read = 0;
+    std::size_t unread = 0;
+    for (Reading reading; read + unread < linesForPresets && reader.read(lines, reading);) {
+        read += reading.is == Reading::Is::Event ? reading.lines : 0;
+        unread +=
+            reading.is == Reading::Is::NotUnderstood && !continuesLine(reading.line.text) ? 1 : 0;
+    }
+    return read * 2 >= unread ? read : 0;
+}
+
+/// Go's log does not say which node writes. With a file or a prefix for each, that does.
+Mapping fittedTo(Mapping mapping, std::span<const Input> inputs)
+{
+    const auto hasTests = [](const Input& input) {
+        return input.head().find("Test") != std::string_view::npos
+            && input.head().find(" ...\n") != std::string_view::npos;
+    };
+    if (mapping.name != goLogName || std::ranges::any_of(inputs, hasTests)) {
+        return mapping;
+    }
+    if (const auto origins = originsOf(inputs); !origins.empty()) {
+        mapping.rules.erase(mapping.rules.begin());
+        mapping.oneClock = false;
+        mapping.nodePrefix = prefixOfNodes(origins);
+    }
+    return mapping;
+}
+
+std::optional<Mapping> bestPreset(std::span<const Input> inputs, std::string_view family)
+{
+    inputs = inputs.first(std::min(inputs.size(), inputsForPresets));
+    for (const auto& input : inputs) {
+        if (auto own = mappingInHeader(input.head()); own && own->name.starts_with(family)) {
+            return own;
+        }
+    }
+    std::optional<Mapping> best;
+    std::size_t most = 0;
+    for (auto& preset : presets()) {
+        auto reader = LineReader::of(preset, LineReader::Depth::Forms).value();
+        const bool twoLines = preset.name == clockFirstName || preset.name == clockLastName;
+        std::size_t read = 0;
+        for (const auto& input : preset.name.starts_with(family) ? inputs : inputs.first(0)) {
+            const auto lines = linesReadBy(reader, input);
+            read +=
+                lines > 0 && (!twoLines || hasClockFirst(input) == (preset.name == clockFirstName))
+                ? lines
+                : 0;
+        }
+        if (read > most) {
+            most = read;
+            best = preset;
+        }
+    }
+    return best;
+}
+
+} // namespace
+
+MappingRule nodeInSentence()
+{
+    return {
+        R"(\b(?:(?i:raft|node|server|peer|leader|follower|candidate|replica|me)[ :=#_\[(-]{0,2}|S)(?<node>\d{1,3})\b)"};
+}
+
+void addGoTests(Mapping& mapping)
+{
+    mapping.run = R"(^(?<name>Test(?: \(.*\))?: .*?) *\.\.\. *$)";
+    mapping.end = R"(^(?: +\.\.\. Passed|--- FAIL))";
+    mapping.ignored = {R"(^(?:PASS$|FAIL\b|ok\s|exit status \d|=== RUN |--- PASS))"};
+}
+
+std::string prefixOfNodes(const std::vector<std::string>& nodes)
+{
+    const auto prefixOf = [](const std::string& node) {
+        return node.substr(0, node.find_last_not_of("0123456789") + 1);
+    };
+    const bool shared = std::ranges::all_of(nodes, [&](const std::string& node) {
+        return prefixOf(node) != node && prefixOf(node) == prefixOf(nodes.front());
+    });
+    return shared && !nodes.empty() ? prefixOf(nodes.front()) : "";
+}
+
+std::vector<Mapping> presets()
+{
+    const std::string clock(shivizClockLine);
+    const std::string date =
+        R"((?<time>\d+[-/]\d+[-/]\d+[ T]\d+:\d\d:\d\d(?:[.,]\d+)?(?: [AP]M)?))";
+    const std::string timed = R"(^(?:(?<time>\d{12,}) |(?=(?:\S+ )?\[?)" + date + "))?";
+    auto tlc = shivizPreset(
+        "ShiViz, from TLC",
+        R"x(^State \d+: <(?<text>\w+).*\n/\\ Host = (?<node>\S+)\n/\\ Clock = "(?<clock>.*)")x");
+    tlc.ignored = {R"(^/\\ \w+ = )"};
+    return {
+        studentsPreset(),
+        goLogPreset(),
+        shivizPreset(clockFirstName, R"(^(?:(?<time>\d{12,}) )?)" + clock + R"(\n(?<text>.*))"),
+        shivizPreset(clockLastName, timed + R"((?<text>.*)\n)" + clock),
+        shivizPreset(
+            "ShiViz, one line",
+            R"(^(?:\[(?<topic>[A-Z]+)\] )?(?:\[?)" + date
+                + R"(\]? )?(?:\[\S+\] )*?(?:\[\S*/)?(?<node>[^\s/\[\]]+)\]? (?<clock>\{ ?"[^{}]+\d ?\}) (?<text>\S.*))"),
+        std::move(tlc),
+    };
+}
+
+std::optional<Mapping> presetFor(std::span<const Input> inputs)
+{
+    const auto best = bestPreset(inputs, {});
+    return best ? std::optional(fittedTo(*best, inputs)) : std::nullopt;
+}
+
+std::optional<Mapping> presetNamed(std::string_view name, std::span<const Input> inputs)
+{
+    if (name == "shiviz") {
+        return bestPreset(inputs, shivizName).value_or(presets()[2]);
+    }
+    return name == "6.824" ? std::optional(studentsPreset())
+        : name == "go"     ? std::optional(fittedTo(goLogPreset(), inputs))
+                           : std::nullopt;
+}
+
+std::string titleOf(const Mapping& mapping)
+{
+    return mapping.name == studentsName        ? "a log of MIT's 6.824"
+        : mapping.name == goLogName            ? "a log of Go's package log"
+        : mapping.name.starts_with(shivizName) ? "a ShiViz log"
+        : mapping.fields.empty()               ? "a text log"
+                                               : "a log of JSON lines";
+}
+
+} // namespace lightcone::importing

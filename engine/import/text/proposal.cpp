@@ -1,0 +1,316 @@
+#include "engine/import/import.h"
+#include "engine/import/input/json_line.h"
+#include "engine/import/input/lines.h"
+#include "engine/import/input/pattern.h"
+#include "engine/import/text/presets.h"
+#include "engine/import/text/text_log.h"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <map>
+#include <set>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr std::size_t linesForProposal = 600;
+constexpr std::size_t mostColumns = 7;
+constexpr std::size_t mostWordsBeforeTime = 3;
+
+using LineTexts = std::vector<std::string_view>;
+
+/// The first lines of the inputs, in equal parts, without stack traces.
+LineTexts linesToJudge(std::span<const Input> inputs)
+{
+    LineTexts texts;
+    for (const auto& input : inputs) {
+        const auto end = texts.size() + std::max<std::size_t>(linesForProposal / inputs.size(), 1);
+        Lines lines(input.binary ? "" : input.head());
+        for (TextLine line; texts.size() < end && lines.next(line);) {
+            if (!continuesLine(line.text)) {
+                texts.push_back(line.text.substr(0, 2000));
+            }
+        }
+    }
+    return texts;
+}
+
+/// Guesses the form of a line from the left, column by column.
+class FormGuesser
+{
+public:
+    FormGuesser(LineTexts lines, bool needsNode)
+        : m_lines(std::move(lines))
+        , m_needsNode(needsNode)
+    {
+    }
+
+    std::string form()
+    {
+        const auto time = findTime();
+        for (std::size_t column = 0; column < mostColumns; ++column) {
+            if (!time.second.empty() && column == time.first) {
+                m_lines = linesThatFit(time.second);
+                m_form += time.second;
+            } else if (!addColumn()) {
+                if (time.second.empty() || column > time.first) {
+                    break;
+                }
+                m_form += "\\S+\\s+";
+            }
+        }
+        return m_form + "(?<text>.*)";
+    }
+
+    std::vector<std::string> nodes;
+
+private:
+    /// A column may stand in brackets, have a key, and end with a colon or a bar.
+    static std::string column(std::string_view value)
+    {
+        return fmt::format(R"({}(?:\s*[|:,-]\s+|\s+))", value);
+    }
+
+    [[nodiscard]] LineTexts linesThatFit(const std::string& more) const
+    {
+        auto pattern = Pattern::compile(m_form + more, Pattern::Ends::Text).value();
+        LineTexts fitting;
+        std::ranges::copy_if(m_lines, std::back_inserter(fitting),
+                             [&](auto line) { return pattern.search(line); });
+        return fitting;
+    }
+
+    /// The ways in which a value is written as a column.
+    static std::array<std::string, 5> columnsOf(std::string_view value)
+    {
+        return {column(value), fmt::format(R"(\[ *{} *\]:?\s*)", value),
+                column(fmt::format(R"(\({}\))", value)), column(fmt::format("<{}>", value)),
+                column(fmt::format(R"(\w+="?{}"?)", value))};
+    }
+
+    /// After how many words the time stands, and its pattern; that is empty if there is none.
+    [[nodiscard]] std::pair<std::size_t, std::string> findTime() const
+    {
+        const std::string ofDay = R"(\d\d?:\d\d:\d\d(?:[.,]\d+)?)";
+        const std::array times{
+            R"(\d{4}[-/.]\d\d[-/.]\d\d[T _])" + ofDay + R"((?:Z| ?[-+]\d\d:?\d\d)?)",
+            R"(\d\d?[-/. ]\w{1,3}[-/. ]\d{4}[ :])" + ofDay + R"((?: [AP]M| [-+]\d{4})?)",
+            R"([A-Z][a-z]{2} +\d\d?,? (?:\d{4} )?)" + ofDay,
+            ofDay,
+            std::string(R"(\d+(?:\.\d+)?(?:ns|us|µs|ms|s)\b)"),
+            std::string(R"(\d+(?:\.\d+)?)"),
+        };
+        const auto glog = column(R"((?<topic>[IWEF])(?<time>\d{4} )" + ofDay + ")");
+        if (linesThatFit(glog).size() * 2 > m_lines.size()) {
+            return {0, glog};
+        }
+        for (const auto& time : times) {
+            std::string words;
+            for (std::size_t before = 0; before <= mostWordsBeforeTime;
+                 ++before, words += "\\S+\\s+") {
+                for (const auto& each : columnsOf("(?<time>" + time + ")")) {
+                    if (linesThatFit(words + each).size() * 2 > m_lines.size()
+                        && mostlyRises(words + each)) {
+                        return {before, each};
+                    }
+                }
+            }
+        }
+        return {};
+    }
+
+    /// Other numbers than times go up and down, or take few values.
+    [[nodiscard]] bool mostlyRises(const std::string& more) const
+    {
+        auto pattern = Pattern::compile(m_form + more, Pattern::Ends::Text).value();
+        std::optional<Stamp> before;
+        std::size_t rises = 0;
+        std::size_t falls = 0;
+        for (const auto line : m_lines) {
+            if (const auto stamp =
+                    pattern.search(line) ? readStamp(pattern.group("time")) : std::nullopt) {
+                rises += before && stamp->time > before->time ? 1 : 0;
+                falls += before && stamp->time < before->time ? 1 : 0;
+                before = stamp;
+            }
+        }
+        return before
+            && (before->since != Stamp::Since::Anything
+                || (rises > falls * 3 && rises * 20 > m_lines.size()));
+    }
+
+    /// The column with the values that it takes, if nearly all lines have it.
+    [[nodiscard]] std::pair<std::string, std::set<std::string>> find(std::string_view name,
+                                                                     std::string_view value) const
+    {
+        const auto group =
+            name.empty() ? fmt::format("(?:{})", value) : fmt::format("(?<{}>{})", name, value);
+        for (const auto& each : columnsOf(group)) {
+            auto pattern = Pattern::compile(m_form + each, Pattern::Ends::Text).value();
+            std::set<std::string> values;
+            std::size_t fitting = 0;
+            for (const auto line : m_lines) {
+                if (pattern.search(line)) {
+                    ++fitting;
+                    values.emplace(pattern.group(name));
+                }
+            }
+            if (fitting > 0 && fitting * 10 >= m_lines.size() * 7) {
+                // After the time, the other lines are understood without it.
+                const bool optional =
+                    fitting < m_lines.size() && m_form.find("(?<time>") != std::string::npos;
+                return {optional ? "(?:" + each + ")?" : each, std::move(values)};
+            }
+        }
+        return {};
+    }
+
+    bool addColumn()
+    {
+        const bool hasTopic = m_form.find("(?<topic>") != std::string::npos;
+        const auto topic =
+            find("topic", "[A-Z]{3,}\\d?|(?i:trace|debug|info|warn|warning|error|fatal)");
+        if (!hasTopic && !topic.first.empty() && topic.second.size() <= 40) {
+            m_form += topic.first;
+            return true;
+        }
+        for (const auto* value :
+             {R"([A-Za-z][\w.-]*\d)", R"([\w.]*:\d+|\d+(?:\.\d+){3})", R"([0-9a-f]{8,})",
+              R"((?i:raft|node|server|peer|replica) (?<node>\d+))", R"(\d{1,3})"}) {
+            const bool hasGroup =
+                std::string_view(value).find("(?<node>") != std::string_view::npos;
+            auto node =
+                m_needsNode ? find(hasGroup ? "" : "node", value) : decltype(find("", ""))();
+            const bool isFile = std::ranges::any_of(node.second, [](const std::string& each) {
+                return each.find(".go:") != each.npos;
+            });
+            if (!node.first.empty() && !isFile
+                && (hasGroup || (node.second.size() > 1 && node.second.size() <= 100))) {
+                m_form += node.first;
+                nodes.assign(node.second.begin(), node.second.end());
+                m_needsNode = false;
+                return true;
+            }
+        }
+        // A place in the source code, or the number of a process.
+        const auto skipped = find("", R"([\w./-]+\.[a-z]{1,4}:\d+\]?|\d+)").first;
+        m_form += skipped;
+        return !skipped.empty();
+    }
+
+    LineTexts m_lines;
+    bool m_needsNode;
+    std::string m_form = "^";
+};
+
+/// The usual keys for a meaning, the likeliest first.
+struct UsualKeys
+{
+    std::string_view meaning;
+    std::string_view keys; ///< each between blanks
+};
+
+constexpr std::array usualKeys{
+    UsualKeys{"time", " time ts timestamp @timestamp t date datetime at when "},
+    UsualKeys{"node",
+              " node node_id nodeid node.id server server_id serverid replica member host hostname "
+              "instance pod me self process service "},
+    UsualKeys{"topic", " topic level severity lvl category logger "},
+    UsualKeys{"text", " msg message text event log fields.message "},
+    UsualKeys{"from", " from src sender "},
+    UsualKeys{"to", " to dest dst receiver "},
+    UsualKeys{"message", " body.type msg.type message.type msg_type msgtype rpc "},
+    UsualKeys{"id", " msg_id msgid message_id messageid body.msg_id "},
+    UsualKeys{"clock", " vector_clock vectorclock vclock vc "},
+    UsualKeys{"role", " role "},
+};
+
+std::optional<Mapping> proposeForJson(std::span<const Input> inputs, bool needsNode)
+{
+    std::map<std::string, std::pair<std::string, std::size_t>> paths; // by the path in lower case
+    std::size_t objects = 0;
+    std::size_t others = 0;
+    const auto count = [&](std::string_view path, std::string_view written) {
+        std::string lower(path);
+        std::ranges::transform(lower, lower.begin(), [](char each) {
+            return each >= 'A' && each <= 'Z' ? static_cast<char>(each + 32) : each;
+        });
+        if (lower.find("clock") != std::string::npos || lower == "vc"
+            || (written[0] != '{' && written[0] != '[')) {
+            ++paths.try_emplace(lower, path, 0).first->second.second;
+        }
+    };
+    for (const auto& input : inputs) {
+        Lines lines(input.binary ? "" : std::string_view(input.text));
+        std::size_t left = std::max<std::size_t>(linesForProposal / inputs.size(), 1);
+        for (TextLine line; left-- > 0 && lines.next(line);) {
+            const bool isObject = visitJsonObject(line.text, count);
+            objects += isObject ? 1 : 0;
+            others += isObject || continuesLine(line.text) ? 0 : 1;
+        }
+    }
+    if (objects == 0 || objects < others) {
+        return std::nullopt;
+    }
+    Mapping mapping;
+    for (const auto& usual : usualKeys) {
+        auto best = paths.end();
+        const auto rank = [&](auto path) {
+            return path == paths.end() ? std::string_view::npos
+                                       : usual.keys.find(" " + path->first + " ");
+        };
+        for (auto path = paths.begin(); path != paths.end(); ++path) {
+            best = rank(path) < rank(best) ? path : best;
+        }
+        // With a file for each node, only a key that clearly names it is better than the file.
+        if (best != paths.end()
+            && (needsNode || usual.meaning != "node" || best->first.starts_with("node"))) {
+            mapping.fields.push_back({std::string(usual.meaning), best->second.first});
+        }
+    }
+    if (mapping.fields.empty()) {
+        mapping.fields.push_back({"text", "msg"});
+    }
+    return mapping;
+}
+
+} // namespace
+
+Mapping proposeMapping(std::span<const Input> inputs)
+{
+    if (auto preset = presetFor(inputs)) {
+        return std::move(*preset);
+    }
+    auto nodes = originsOf(inputs);
+    const bool oneOrigin = nodes.empty();
+    if (auto mapping = proposeForJson(inputs, oneOrigin)) {
+        mapping->nodePrefix = prefixOfNodes(nodes);
+        return std::move(*mapping);
+    }
+    const auto lines = linesToJudge(inputs);
+    FormGuesser guesser(lines, true);
+    Mapping mapping;
+    mapping.lines = {guesser.form()};
+    const auto share = [&](const std::string& source) {
+        auto pattern = Pattern::compile(source).value();
+        return static_cast<double>(
+                   std::ranges::count_if(lines, [&](auto line) { return pattern.search(line); }))
+            / static_cast<double>(std::max<std::size_t>(lines.size(), 1));
+    };
+    if (oneOrigin && mapping.lines.front().find("(?<node>") == std::string::npos
+        && share(nodeInSentence().pattern) >= 0.3) {
+        mapping.rules = {nodeInSentence()};
+    }
+    mapping.nodePrefix = prefixOfNodes(guesser.nodes.empty() ? nodes : guesser.nodes);
+    mapping.oneClock = oneOrigin && mapping.lines.front().find("(?<time>") == std::string::npos;
+    Mapping tests;
+    addGoTests(tests);
+    if (share(tests.run) > 0) {
+        addGoTests(mapping);
+        mapping.oneClock = true;
+    }
+    return mapping;
+}
+
+} // namespace lightcone::importing

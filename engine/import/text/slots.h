@@ -1,0 +1,61 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+namespace lightcone::importing {
+
+/// The meanings that a mapping knows, in the order of meanings().
+enum class Slot : std::uint8_t {
+    Time,
+    Node,
+    Topic,
+    Text,
+    To,
+    From,
+    Peer,
+    Sent,
+    Received,
+    Message,
+    Id,
+    Clock,
+    Started,
+    Crashed,
+    Role,
+    Term,
+    Vote,
+    Leader,
+    Commit,
+    LastIndex,
+    LastTerm,
+    CandidateIndex,
+    CandidateTerm,
+    Refused,
+    TimedOut,
+    Other, ///< a field of the state, or with `messageField` before its name, of the message
+};
+constexpr std::size_t slotCount = static_cast<std::size_t>(Slot::Other);
+constexpr std::string_view messageField = "msg_";
+
+/// It also knows ShiViz' names: host, event, date and timestamp.
+Slot slotOf(std::string_view meaning);
+
+std::string_view nameOf(Slot);
+
+/// Whether only its presence counts, not its value.
+constexpr bool isFlag(Slot slot)
+{
+    return slot == Slot::Sent || slot == Slot::Received || slot == Slot::Started
+        || slot == Slot::Crashed || slot == Slot::TimedOut;
+}
+
+constexpr bool isCount(Slot slot)
+{
+    return slot == Slot::Term || (slot >= Slot::Commit && slot <= Slot::CandidateTerm);
+}
+
+/// Whether it can name a group: letters, digits and "_", at most 32, and no digit first.
+bool isMeaningName(std::string_view);
+
+} // namespace lightcone::importing

@@ -1,0 +1,323 @@
+#include "engine/import/text/text_log.h"
+
+#include "engine/import/import.h"
+#include "engine/import/text/line_events.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fmt/format.h>
+#include <map>
+#include <numeric>
+#include <set>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr std::size_t eventsOfGlance = 300;
+constexpr std::size_t linesOfGlance = 5'000;
+constexpr std::size_t mostSearchesGivenUp = 200;
+
+/// What the first lines of an input show.
+struct Glance
+{
+    std::size_t events = 0;
+    std::optional<Stamp> first{};
+    std::set<std::string> nodes{};
+
+    /// By the source in the lines' prefix, which is empty without one.
+    std::map<std::string, std::set<std::string>, std::less<>> nodesBySource{};
+};
+
+Glance glanceAt(const Input& input, const Mapping& mapping, LineReader& reader)
+{
+    Glance glance;
+    Lines lines(input.text);
+    Reading reading;
+    std::string room;
+    for (std::size_t i = 0; i < linesOfGlance && glance.events < eventsOfGlance
+         && reader.givenUp().first <= mostSearchesGivenUp && reader.read(lines, reading);
+         ++i) {
+        if (reading.is != Reading::Is::Event) {
+            continue;
+        }
+        ++glance.events;
+        if (!glance.first) {
+            glance.first = reading.has(Slot::Time) ? readStamp(reading[Slot::Time], mapping.unit)
+                                                   : reading.line.stamp;
+        }
+        if (const auto node = laneName(mapping, writerOf(reading), room); !node.empty()) {
+            glance.nodes.emplace(node);
+            glance.nodesBySource[std::string(reading.line.source)].emplace(node);
+        }
+    }
+    return glance;
+}
+
+/// Reads all inputs by one mapping. The n-th runs of the files are one run, unless each file has
+/// a whole cluster.
+class TextLogReader
+{
+public:
+    TextLogReader(const Job& job, const Mapping& mapping, LineReader reader)
+        : m_job(job)
+        , m_mapping(mapping)
+        , m_reader(std::move(reader))
+        , m_fileNodes(nodesOfFiles(job.inputs))
+    {
+        for (const auto& input : job.inputs) {
+            m_glances.push_back(glanceAt(input, mapping, m_reader));
+        }
+    }
+
+    Result<std::vector<Run>> read()
+    {
+        m_apart = filesAreRuns();
+        for (const auto input : orderOfInputs()) {
+            if (m_job.inputs[input].inFolder && m_glances[input].events == 0) {
+                m_remarks.push_back(fmt::format("{} is left out: its first lines do not fit.",
+                                                m_job.inputs[input].name));
+            } else if (const auto done = readInput(input); !done) {
+                return done.error();
+            }
+        }
+        if (const auto count = m_reader.givenUp().first; count > 0) {
+            m_remarks.push_back(
+                fmt::format("Searches that took too many steps and count as no match: {}.", count));
+        }
+        return finish();
+    }
+
+private:
+    /// Files that have the same several nodes are what several runs of a test have written.
+    [[nodiscard]] bool filesAreRuns() const
+    {
+        std::set<std::string> all;
+        return !m_mapping.run.empty() && std::ranges::any_of(m_glances, [&](const Glance& glance) {
+            const auto before = all.size();
+            all.insert(glance.nodes.begin(), glance.nodes.end());
+            return glance.nodes.size() > 1 && all.size() < before + glance.nodes.size();
+        });
+    }
+
+    /// A node's files are read by their first times: log.1 is older than log.
+    [[nodiscard]] std::vector<std::uint32_t> orderOfInputs() const
+    {
+        std::vector<std::uint32_t> order(m_glances.size());
+        std::iota(order.begin(), order.end(), 0);
+        if (!m_apart) {
+            std::ranges::stable_sort(order, {}, [&](std::uint32_t input) {
+                return m_glances[input].first.value_or(Stamp{}).time;
+            });
+        }
+        return order;
+    }
+
+    /// The node of a line that names none. It is empty if the line belongs to the whole cluster.
+    [[nodiscard]] std::string_view writerFor(std::uint32_t input, std::string_view source) const
+    {
+        const auto& glance = m_glances[input];
+        if (glance.nodes.empty()) {
+            return source.empty() ? m_fileNodes[input] : source;
+        }
+        const auto known = glance.nodesBySource.find(source);
+        const bool isOwn = !source.empty() || (m_glances.size() > 1 && !m_apart);
+        return isOwn && known != glance.nodesBySource.end() && known->second.size() == 1
+            ? std::string_view(*known->second.begin())
+            : std::string_view();
+    }
+
+    /// Where the reading of one input stands.
+    struct Position
+    {
+        std::uint32_t input = 0;
+        std::size_t run = 0;
+        bool named = false; ///< the run's own line has been read
+        bool begun = false; ///< the run has a line of this input
+        bool ended = false; ///< the next event belongs to the next run
+        bool between = false; ///< nodes of the run before may still be writing
+        bool moreRuns = true;
+        Mark last{}; ///< the event that a stack trace belongs to
+    };
+
+    LineEvents& runAt(const Position& at)
+    {
+        while (m_runs.size() <= at.run) {
+            m_runs.emplace_back(m_mapping, m_reader, Builder(titleOf(m_mapping), m_job.inputs));
+            m_runs.back().builder.report().name = m_apart ? m_job.inputs[at.input].fileName() : "";
+        }
+        return m_runs[at.run];
+    }
+
+    void beginRun(const Reading& reading, Position& at)
+    {
+        if (at.ended || at.named || (at.begun && m_mapping.end.empty())) {
+            ++at.run;
+        }
+        at = {.input = at.input, .run = at.run, .named = true};
+        auto& name = runAt(at).builder.report().name;
+        if (m_apart || name.empty()) {
+            name += (name.empty() ? "" : ": ") + std::string(reading.name.substr(0, 200));
+        }
+    }
+
+    void take(const Reading& reading, const Lines& lines, Position& at)
+    {
+        using Is = Reading::Is;
+        const Place place{at.input, reading.line.number};
+        const auto text = reading.line.text;
+        // A form that takes any line would make events of a stack trace.
+        const bool isBare = (reading.given & ~(1U << static_cast<unsigned>(Slot::Text))) == 0;
+        if (reading.is == Is::Begins) {
+            beginRun(reading, at);
+        } else if (reading.is == Is::Ends) {
+            at.last = runAt(at).builder.note({.place = place, .text = text});
+            at.moreRuns =
+                at.moreRuns && (at.ended || m_mapping.run.empty() || m_reader.nextRun(lines));
+            at.ended = at.moreRuns;
+            at.between = !m_mapping.run.empty();
+        } else if (reading.is != Is::Ignored && isBare && at.last && continuesLine(text)) {
+            runAt(at).builder.extend(at.last, text);
+        } else if (reading.is != Is::Ignored) {
+            if (reading.is == Is::Event && at.ended) {
+                at = {.input = at.input, .run = at.run + 1, .between = at.between};
+            }
+            at.last = reading.is == Is::Event ? runAt(at).add(
+                          reading, at.input, writerFor(at.input, reading.line.source), !at.between)
+                                              : Mark();
+            at.begun = at.begun || at.last;
+            if (!at.last) {
+                runAt(at).builder.notUnderstood(place, reading.line.whole);
+                return;
+            }
+        }
+        runAt(at).builder.understood(reading.lines);
+    }
+
+    Result<void> readInput(std::uint32_t input)
+    {
+        Position at{input, m_apart ? m_runs.size() : 0};
+        Lines lines(m_job.inputs[input].text);
+        Reading reading;
+        for (std::size_t count = 0; m_reader.read(lines, reading); ++count) {
+            take(reading, lines, at);
+            const auto& file = m_job.inputs[input].name;
+            if (m_runs.size() > limits::runs) {
+                return Error{"expected at most 1,000 runs", file, reading.line.number};
+            }
+            if (runAt(at).builder.failed()) {
+                return runAt(at).builder.finish().error();
+            }
+            if (count % 64 == 0 && m_reader.givenUp().first > mostSearchesGivenUp) {
+                return Error{fmt::format("expected a pattern that needs fewer steps, found {}",
+                                         m_reader.givenUp().second),
+                             file, reading.line.number};
+            }
+            if ((count % 1024 == 0 || reading.line.text.size() > 4096)
+                && !m_job.goesOn(input, lines.offset())) {
+                return cancelled();
+            }
+        }
+        return {};
+    }
+
+    Result<std::vector<Run>> finish()
+    {
+        std::erase_if(m_runs, [](const LineEvents& run) { return !run.hasLines; });
+        if (m_runs.empty()) {
+            return Error{fmt::format("no line is one of {}", titleOf(m_mapping)),
+                         m_job.inputs.front().name};
+        }
+        const auto whole = m_job.finishing();
+        std::vector<Run> runs;
+        for (auto& each : m_runs) {
+            auto part = whole;
+            part.report = [&](double share) {
+                whole.report((static_cast<double>(runs.size()) + share)
+                             / static_cast<double>(m_runs.size()));
+            };
+            auto builder = std::move(each.builder);
+            auto& remarks = builder.report().remarks;
+            remarks.insert(remarks.end(), m_remarks.begin(), m_remarks.end());
+            auto run = builder.finish(part);
+            if (!run) {
+                return run.error();
+            }
+            runs.push_back(std::move(*run));
+        }
+        return runs;
+    }
+
+    const Job& m_job;
+    const Mapping& m_mapping;
+    LineReader m_reader;
+    std::vector<std::string> m_fileNodes;
+    std::vector<Glance> m_glances;
+    bool m_apart = false;
+    std::vector<LineEvents> m_runs;
+    std::vector<std::string> m_remarks;
+};
+
+/// "raft" for raft.log.2.
+std::string stemOfLog(std::string_view file)
+{
+    const auto rotated = file.find(".log");
+    file = file.substr(0, rotated != file.npos && rotated > 0 ? rotated : file.size());
+    const auto dot = file.rfind('.');
+    const bool isExtension = rotated == file.npos && dot != file.npos && dot > 0
+        && dot + 1 < file.size() && file[dot + 1] > '9';
+    return std::string(file.substr(0, isExtension ? dot : file.size()));
+}
+
+} // namespace
+
+std::vector<std::string> nodesOfFiles(std::span<const Input> inputs)
+{
+    std::vector<std::string> nodes;
+    std::vector<std::string> folders;
+    std::map<std::string, std::set<std::string>> foldersOfStems;
+    std::map<std::string, std::set<std::string>> stemsOfFolders;
+    for (const auto& input : inputs) {
+        nodes.push_back(stemOfLog(input.fileName()));
+        folders.push_back(std::filesystem::path(input.name).parent_path().filename().string());
+        foldersOfStems[nodes.back()].insert(folders.back());
+        stemsOfFolders[folders.back()].insert(nodes.back());
+    }
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        if (foldersOfStems[nodes[i]].size() > 1 && !folders[i].empty()) {
+            nodes[i] =
+                stemsOfFolders[folders[i]].size() > 1 ? folders[i] + "/" + nodes[i] : folders[i];
+        }
+    }
+    return nodes;
+}
+
+std::vector<std::string> originsOf(std::span<const Input> inputs)
+{
+    const auto files = nodesOfFiles(inputs);
+    std::set<std::string> origins;
+    for (std::size_t i = 0; i < inputs.size(); ++i) {
+        Lines lines(inputs[i].head());
+        std::set<std::string> sources;
+        for (TextLine line; lines.next(line);) {
+            sources.emplace(line.source);
+        }
+        sources.erase("");
+        origins.merge(sources.empty() ? std::set{files[i]} : sources);
+    }
+    return origins.size() > 1 ? std::vector(origins.begin(), origins.end())
+                              : std::vector<std::string>();
+}
+
+Fit recogniseTextLog(const Input& input)
+{
+    return presetFor({&input, 1}) ? Fit::Likely : Fit::Possible;
+}
+
+Result<std::vector<Run>> readTextLog(const Job& job)
+{
+    const auto mapping = job.mapping != nullptr ? *job.mapping : proposeMapping(job.inputs);
+    auto reader = LineReader::of(mapping);
+    return reader ? TextLogReader(job, mapping, std::move(*reader)).read() : reader.error();
+}
+
+} // namespace lightcone::importing

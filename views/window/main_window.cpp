@@ -68,7 +68,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     takeFirstSize();
     resetLayout();
     restoreGeometry(m_shared.settings.geometry());
-    m_fresh = !restoreState(m_shared.settings.layout(), layoutVersion);
+    m_fresh = !m_calm.restore(m_shared.settings.layout());
     m_nodesDock->setVisible(false);
     for (auto* dock : m_docks) {
         dock->settle();
@@ -86,7 +86,7 @@ void MainWindow::takeOver(MainWindow& old)
     m_cluster = old.m_cluster;
     m_files->takeOver(*old.m_files);
     restoreGeometry(m_shared.settings.geometry());
-    m_fresh = !restoreState(m_shared.settings.layout(), layoutVersion);
+    m_fresh = !m_calm.restore(m_shared.settings.layout());
     m_nodesDock->setVisible(false);
     showNodes();
     show();

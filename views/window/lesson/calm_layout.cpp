@@ -46,8 +46,23 @@ void CalmLayout::leave()
 {
     if (m_on) {
         m_on = false;
-        m_window.restoreState(m_usual, m_version);
+        restore(m_usual);
     }
+}
+
+/// Qt 6.4 keeps a copy of a layout that is too large for a hidden, maximized window, and applies it
+/// when the window appears. The copy points to freed memory if the panels have changed meanwhile.
+/// So a hidden window is not maximized while it restores.
+bool CalmLayout::restore(const QByteArray& saved)
+{
+    if (m_window.isVisible()) {
+        return m_window.restoreState(saved, m_version);
+    }
+    const auto state = m_window.windowState();
+    m_window.setWindowState(Qt::WindowNoState);
+    const bool restored = m_window.restoreState(saved, m_version);
+    m_window.setWindowState(state);
+    return restored;
 }
 
 QByteArray CalmLayout::usual() const

@@ -35,6 +35,10 @@ public:
     /// The user's own arrangement, to be remembered.
     [[nodiscard]] QByteArray usual() const;
 
+    /// Arranges the panels as they were saved; false if the bytes are of another version. Use it
+    /// instead of QMainWindow::restoreState().
+    bool restore(const QByteArray& saved);
+
 private:
     QMainWindow& m_window;
     int m_version;

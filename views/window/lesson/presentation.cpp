@@ -43,7 +43,7 @@ void MainWindow::hidePanels()
 
 void MainWindow::showPanels()
 {
-    restoreState(m_panelsBefore, layoutVersion);
+    m_calm.restore(m_panelsBefore);
 }
 
 } // namespace lightcone::window

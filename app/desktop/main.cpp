@@ -11,6 +11,7 @@
 #include "engine/session/open.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
+#include "views/run/file_set.h"
 #include "views/run/glossary.h"
 #include "views/window/desktop.h"
 #include "views/window/lesson/narration.h"
@@ -186,10 +187,15 @@ QString understand(const QCommandLineParser& parser, const Options& options,
                    window::CommandLine& commandLine)
 {
     const auto files = parser.positionalArguments();
-    if (files.size() > 1) {
-        return QStringLiteral("one file at a time, but %1 were given.").arg(files.size());
+    const auto isOwn = [](const QString& file) {
+        return file.endsWith(QStringLiteral(".scenario"))
+            || file.endsWith(QStringLiteral(".lightcone"));
+    };
+    if (files.size() > 1 && std::ranges::any_of(files, isOwn)) {
+        return QStringLiteral("one file at a time, unless they are logs, but %1 were given.")
+            .arg(files.size());
     }
-    commandLine.file = files.value(0);
+    commandLine.file = run::fileSetOf(files);
     commandLine.picture = parser.value(options.picture);
     commandLine.language = parser.value(options.language);
     if (!commandLine.language.isEmpty() && commandLine.language != QStringLiteral("en")
@@ -234,8 +240,9 @@ public:
         parser.addHelpOption();
         parser.addVersionOption();
         parser.addPositionalArgument(QStringLiteral("FILE"),
-                                     QStringLiteral("A .scenario or .lightcone file to open."),
-                                     QStringLiteral("[FILE]"));
+                                     QStringLiteral("A .scenario or .lightcone file to open; or "
+                                                    "logs, a folder of them, and their .mapping."),
+                                     QStringLiteral("[FILE...]"));
         parser.addOptions({options.picture, options.look, options.size, options.at,
                            options.language, options.module});
     }

@@ -3,6 +3,8 @@
 #include "engine/describe/text.h"
 #include "engine/describe/words.h"
 #include "engine/picture/drawing/label.h"
+#include "engine/trace/guessed_causes.h"
+#include "views/run/evidence.h"
 #include "views/run/local_time.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
@@ -222,7 +224,9 @@ QString EventModel::cell(EventId id, int column) const
         return text;
     }
     default:
-        return event.cause ? Wording::count(event.cause.value) : QString();
+        return !event.cause                    ? QString()
+            : trace::isCauseGuessed(trace, id) ? Wording::count(event.cause.value) + u'?'
+                                               : Wording::count(event.cause.value);
     }
 }
 
@@ -286,7 +290,8 @@ QVariant EventModel::data(const QModelIndex& index, int role) const
             return plainTip(cell(id, Content) + u'\n'
                             + q(describe::toText(event.payload->describe(), names)));
         }
-        return {};
+        return index.column() == Cause ? run::Evidence::guessedCause(*m_run.trace(), id)
+                                       : QString();
     case Qt::TextAlignmentRole:
         return static_cast<int>(
             Qt::AlignVCenter

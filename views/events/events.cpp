@@ -1,5 +1,6 @@
 #include "views/events/events.h"
 
+#include "engine/trace/guessed_causes.h"
 #include "views/run/examples.h"
 #include "views/run/word_completer.h"
 #include "views/run/wording.h"
@@ -175,7 +176,9 @@ void Events::showMenu(const QModelIndex& index, const QPoint& at)
     const auto cause = (*m_run.trace())[event].cause;
     if (cause) {
         menu.addSeparator();
-        menu.addAction(tr("Go to its cause"), this,
+        menu.addAction(trace::isCauseGuessed(*m_run.trace(), event) ? tr("Go to its guessed cause")
+                                                                    : tr("Go to its cause"),
+                       this,
                        [this, cause] { m_cursor.setEvent(cause, (*m_run.trace())[cause].at); });
     }
     menu.exec(at);

@@ -1,5 +1,7 @@
 #include "views/inspector/check_model.h"
 
+#include "engine/trace/logged.h"
+#include "views/run/standing.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
@@ -42,7 +44,7 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
             Wording::said(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
         row.state = stateOf(check);
         row.at = told(check);
-        row.how = Wording::said(about, row.state == State::Broken ? check.how : check.notJudged);
+        row.how = Wording::said(about, run::reasonOf(check));
         rows.push_back(std::move(row));
         addFindings(rows, check.brokenAt);
     }
@@ -154,7 +156,7 @@ int CheckModel::settled() const
 
 int CheckModel::notJudged() const
 {
-    return count(State::NotJudged);
+    return count(State::NotJudged) + count(State::Suspect);
 }
 
 CheckModel::State CheckModel::stateOf(const session::Check& check)
@@ -162,7 +164,12 @@ CheckModel::State CheckModel::stateOf(const session::Check& check)
     if (check.pending) {
         return State::Ahead;
     }
-    return check.brokenAt ? State::Broken : check.notJudgedFrom ? State::NotJudged : State::Holds;
+    using run::Standing;
+    const auto standing = run::standingOf(check);
+    return standing == Standing::Broken ? State::Broken
+        : standing == Standing::Suspect ? State::Suspect
+        : standing == Standing::Holds   ? State::Holds
+                                        : State::NotJudged;
 }
 
 EventId CheckModel::told(const session::Check& check)
@@ -179,6 +186,7 @@ QIcon CheckModel::icon(const theme::Theme& theme, State state)
         return theme.icon(QStringLiteral("broken"), Ink::Bad);
     case State::NotJudged:
         return theme.icon(QStringLiteral("not-judged"), Ink::Muted);
+    case State::Suspect:
     case State::Remark:
         return theme.icon(QStringLiteral("not-judged"), Ink::Cursor);
     case State::Finding:
@@ -197,7 +205,12 @@ QString CheckModel::outcome(const Row& row) const
     case State::Broken:
         return row.at ? tr("broken at event %1").arg(Wording::count(row.at.value)) : tr("broken");
     case State::NotJudged:
-        return tr("not judged from event %1 on").arg(Wording::count(row.at.value));
+        // A log lacks its evidence from the beginning.
+        return m_run.trace() && trace::isImported(m_run.trace()->about())
+            ? tr("not judged")
+            : tr("not judged from event %1 on").arg(Wording::count(row.at.value));
+    case State::Suspect:
+        return tr("suspect at event %1").arg(Wording::count(row.at.value));
     case State::Ahead:
         return tr("not yet judged");
     case State::Finding:

@@ -21,6 +21,7 @@ public:
         Holds,
         Broken,
         NotJudged, ///< no longer judged, because part of the run is unknown
+        Suspect, ///< the evidence contradicts it, but not beyond doubt
         Ahead,
         GaveUp, ///< no result within the limits
         NotApplicable,

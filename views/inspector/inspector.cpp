@@ -1,8 +1,12 @@
 #include "views/inspector/inspector.h"
 
 #include "engine/describe/text.h"
+#include "engine/trace/guessed_causes.h"
+#include "engine/trace/logged.h"
 #include "views/inspector/reasons.h"
 #include "views/inspector/upcoming_event.h"
+#include "views/run/local_time.h"
+#include "views/run/standing.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
@@ -267,7 +271,7 @@ void Inspector::refreshHeader()
     const auto ink = node.life == trace::Life::Crashed ? Ink::Bad : Ink::Strong;
     m_role->setStyleSheet(QStringLiteral("color: %1;").arg(m_theme.colour(ink).name()));
     m_when->setFont(m_theme.font(Typeface::Data, Type::small));
-    m_when->setText(Wording::at(m_run.state()->now));
+    m_when->setText(run::timeIn(*m_run.trace(), m_run.state()->now));
     if (!last) {
         m_because->setText(tr("It has done nothing yet."));
         m_because->show();
@@ -280,16 +284,20 @@ void Inspector::refreshHeader()
     const auto reason = stopped ? stoppedAt(trace, node, m_run.state()->event) : last;
     const auto data = m_theme.font(Typeface::Data, Type::small);
     const auto because = reason ? Wording::because(trace, reason) : QString();
+    // A program's state and its end are only known to come after the step.
+    const bool guessed = stopped ? reason && trace::isCauseGuessed(trace, reason)
+                                 : trace::guessesCauses(about) || trace::isImported(about);
     m_because->setVisible(!because.isEmpty());
     m_because->setText(QStringLiteral("<span style=\"color:%1\">%2</span> "
                                       "<span style=\"font-family:'%3';font-size:%4pt\">%5</span>")
-                           .arg(m_theme.colour(Ink::Muted).name(), tr("because").toHtmlEscaped(),
+                           .arg(m_theme.colour(Ink::Muted).name(),
+                                (guessed ? tr("after") : tr("because")).toHtmlEscaped(),
                                 data.families().first(), QString::number(data.pointSizeF()),
                                 shortened(because).toHtmlEscaped()));
     m_because->setToolTip(because.size() > longestCause
                               ? QStringLiteral("<p>%1</p>").arg(because.toHtmlEscaped())
                               : QString());
-    m_stale->setVisible(stopped ? bool(reason) : !here);
+    m_stale->setVisible((stopped ? bool(reason) : !here) && trace::hasTimes(about));
     const auto since = m_run.state()->now - trace[reason ? reason : last].at;
     if (stopped) {
         m_stale->setText(since == Duration{}
@@ -443,7 +451,7 @@ void Inspector::refreshSafety()
             name[0] = name[0].toUpper();
         }
         const auto at = CheckModel::told(check);
-        const auto& why = check.brokenAt ? check.how : check.notJudged;
+        const auto why = run::reasonOf(check);
         const auto text =
             Wording::said(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
         m_safety[i]->show(

@@ -1,6 +1,8 @@
 #include "views/inspector/reasons.h"
 
 #include "engine/picture/drawing/label.h"
+#include "views/run/evidence.h"
+#include "views/run/local_time.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
@@ -46,7 +48,7 @@ QString Reasons::line(EventId id, picture::Ink ink) const
     return QStringLiteral("<a href=\"%1\" style=\"color:%2\">%3</a> %4 "
                           "<span style=\"color:%5\">%6</span>")
         .arg(QString::number(id.value), m_theme.colour(picture::Ink::Muted).name(),
-             run::Wording::at(event.at), ends.join(QStringLiteral(" → ")),
+             run::timeIn(trace, event.at), ends.join(QStringLiteral(" → ")),
              m_theme.colour(ink).name(), run::Wording::words(trace, id).toHtmlEscaped());
 }
 
@@ -71,6 +73,12 @@ void Reasons::showFor(NodeId node)
             picture::voiceOf(trace, here) == node::Voice::Refusal || picture::reasonOf(trace, here);
         lines << line(here, refuses ? picture::Ink::Bad : picture::Ink::Text);
         lines.removeDuplicates();
+    }
+    if (here && !m_run.snapshot().running && trace[here].node == node) {
+        for (const auto& known : run::Evidence::linesOf(trace, here)) {
+            lines << QStringLiteral("<i style=\"color:%1\">%2</i>")
+                         .arg(m_theme.colour(picture::Ink::Muted).name(), known.toHtmlEscaped());
+        }
     }
     setText(lines.join(QStringLiteral("<br>")));
     setVisible(!lines.isEmpty());

@@ -1,5 +1,6 @@
 #include "views/library/library.h"
 
+#include "views/run/file_set.h"
 #include "views/theme/text.h"
 
 #include <QCoreApplication>
@@ -163,7 +164,7 @@ void LibraryModel::show(std::vector<ProtocolGroup> shelves, const QStringList& r
     if (!recent.isEmpty()) {
         auto* files = add(*m_root, Level::Family, tr("Recent files"), {}, {});
         for (const auto& path : recent) {
-            add(*files, Level::Item, QFileInfo(path).fileName(), path, path);
+            add(*files, Level::Item, run::nameOfFileSet(path), path, path);
         }
     }
     endResetModel();

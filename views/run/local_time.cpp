@@ -1,5 +1,7 @@
 #include "views/run/local_time.h"
 
+#include "engine/picture/timeline/guesses.h"
+#include "engine/trace/logged.h"
 #include "engine/trace/time_of_day.h"
 #include "views/run/wording.h"
 
@@ -17,10 +19,17 @@ QString localTime(const trace::Trace& trace, Instant at)
         .toString(QStringLiteral("HH:mm:ss.zzz"));
 }
 
+QString timeIn(const trace::Trace& trace, Instant at)
+{
+    return trace::hasTimes(trace.about())
+        ? Wording::at(at)
+        : Wording::tr("step %1").arg(Wording::count(picture::stepAt(at)));
+}
+
 QString bothTimes(const trace::Trace& trace, Instant at)
 {
     const auto local = localTime(trace, at);
-    return local.isEmpty() ? Wording::at(at) : Wording::at(at) + QStringLiteral(" · ") + local;
+    return local.isEmpty() ? timeIn(trace, at) : Wording::at(at) + QStringLiteral(" · ") + local;
 }
 
 } // namespace lightcone::run

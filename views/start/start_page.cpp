@@ -1,5 +1,6 @@
 #include "views/start/start_page.h"
 
+#include "views/run/file_set.h"
 #include "views/run/lesson_search.h"
 #include "views/theme/text.h"
 
@@ -258,7 +259,7 @@ void StartPage::setRecent(const QStringList& files)
     }
     m_recent->addWidget(label(tr("Recent"), "section", this));
     for (const auto& file : files.mid(0, mostRecent)) {
-        auto* button = new QPushButton(QFileInfo(file).fileName(), this);
+        auto* button = new QPushButton(run::nameOfFileSet(file), this);
         button->setProperty("link", true);
         button->setToolTip(plainTip(file));
         // Postponed, because opening a file replaces these buttons.

@@ -82,7 +82,7 @@ void Canvas::begin()
     m_fitted = live;
     m_whole = false;
     m_view.room = 1;
-    m_steps = m_lesson || (m_prefersSteps && !live);
+    m_steps = m_lesson || !hasTimes() || (m_prefersSteps && !live);
     restart();
 }
 
@@ -142,8 +142,8 @@ void Canvas::chooseFirstView()
 {
     constexpr std::uint64_t mostForSteps = 3'000;
     m_fitted = true;
-    m_whole = m_run.isRecorded() && !m_run.showsRealNodes() && !m_lesson;
-    m_steps = m_steps && (m_lesson || m_run.events() <= mostForSteps);
+    m_whole = m_run.isRecorded() && !m_run.showsRealNodes() && !m_lesson && hasTimes();
+    m_steps = m_steps && (m_lesson || !hasTimes() || m_run.events() <= mostForSteps);
     if (!m_steps) {
         m_scale.steps.reset();
         const auto whole = static_cast<double>(m_run.now().time_since_epoch().count());

@@ -42,6 +42,9 @@ public:
     void show(Instant first, Instant last);
     void centreOn(Instant instant);
 
+    /// Shows what led to the event and what followed, with room for their words.
+    void showStepsAround(EventId event);
+
     /// Moves the cursor by that many events, on the given node or on any.
     void stepEvents(int by, NodeId on);
     void goToStart();
@@ -120,6 +123,7 @@ private:
     void order();
     void orderNow(bool glides);
     void chooseFirstView();
+    [[nodiscard]] bool hasTimes() const;
     void setSteps(bool steps);
     void anchorAt(EventId event, double share);
     void holdSteps();

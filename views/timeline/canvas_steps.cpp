@@ -1,3 +1,4 @@
+#include "engine/trace/logged.h"
 #include "views/timeline/canvas.h"
 
 #include <algorithm>
@@ -22,6 +23,20 @@ void Canvas::chooseSteps(bool steps)
     }
     setSteps(steps);
     setScale(m_scale);
+}
+
+void Canvas::showStepsAround(EventId event)
+{
+    takeSize();
+    m_fitted = true;
+    setSteps(true);
+    anchorAt(event, 0.2);
+    setScale(m_scale);
+}
+
+bool Canvas::hasTimes() const
+{
+    return !m_run.trace() || trace::hasTimes(m_run.trace()->about());
 }
 
 /// Time takes over the stretch that the steps showed.

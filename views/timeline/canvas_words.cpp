@@ -1,5 +1,8 @@
 #include "engine/describe/text.h"
 #include "engine/picture/drawing/label.h"
+#include "engine/trace/logged.h"
+#include "views/run/evidence.h"
+#include "views/run/local_time.h"
 #include "views/run/wording.h"
 #include "views/timeline/canvas.h"
 
@@ -8,6 +11,19 @@ namespace lightcone::timeline {
 
 using picture::Subject;
 using run::Wording;
+
+namespace {
+
+QString evidenceInTip(const trace::Trace& trace, EventId id, EventId end = {})
+{
+    QString text;
+    for (const auto& line : run::Evidence::linesOf(trace, id, end)) {
+        text += QStringLiteral("<br><i>%1</i>").arg(line.toHtmlEscaped());
+    }
+    return text;
+}
+
+} // namespace
 
 /// A line that says why the step, or the step behind a message, refused or ignored something.
 QString Canvas::describeReason(EventId event) const
@@ -38,10 +54,11 @@ void Canvas::announceSelection()
         && (m_selecting || !m_cursor.followsEnd())
         && (*m_run.trace())[event].at == m_cursor.instant()) {
         const auto& trace = *m_run.trace();
-        name += QStringLiteral(": %1, %2")
-                    .arg(Wording::sentence(trace, event),
-                         tr("event %1 at %2")
-                             .arg(Wording::count(event.value), Wording::at(trace[event].at)));
+        name +=
+            QStringLiteral(": %1, %2")
+                .arg(Wording::sentence(trace, event),
+                     tr("event %1 at %2")
+                         .arg(Wording::count(event.value), run::timeIn(trace, trace[event].at)));
         if (const auto reason = picture::reasonOf(trace, event)) {
             name += QString::fromStdString(", " + picture::textOf(*reason, options().words));
         }
@@ -72,6 +89,9 @@ QString Canvas::describeMessage(EventId send, EventId end) const
         }
         text += QStringLiteral("<br><code>%1</code>").arg(value.toHtmlEscaped());
     }
+    if (!trace::hasTimes(about)) {
+        return text + describeReason(send);
+    }
     text += QStringLiteral("<br>") + tr("sent %1").arg(Wording::at(sent.at));
     if (end && end.value <= m_run.events()) {
         const auto& ended = trace[end];
@@ -92,10 +112,11 @@ QString Canvas::describeMessage(EventId send, EventId end) const
 QString Canvas::describeOperation(EventId request) const
 {
     const auto& trace = *m_run.trace();
-    auto text = QStringLiteral("%1<br>%2")
-                    .arg(Wording::sentence(trace, request).toHtmlEscaped(),
-                         tr("event %1 at %2")
-                             .arg(Wording::count(request.value), Wording::at(trace[request].at)));
+    auto text =
+        QStringLiteral("%1<br>%2")
+            .arg(Wording::sentence(trace, request).toHtmlEscaped(),
+                 tr("event %1 at %2")
+                     .arg(Wording::count(request.value), run::timeIn(trace, trace[request].at)));
     const auto& linearity = m_run.linearity();
     if (!linearity || !linearity->places) {
         return text;
@@ -126,17 +147,19 @@ QString Canvas::describe(const Subject& subject) const
     };
     switch (subject.kind) {
     case Subject::Kind::Message:
-        return describeMessage(subject.event, subject.last);
+        return describeMessage(subject.event, subject.last)
+            + evidenceInTip(trace, subject.event,
+                            subject.last.value <= m_run.events() ? subject.last : EventId{});
     case Subject::Kind::Operation:
-        return describeOperation(subject.event);
+        return describeOperation(subject.event) + evidenceInTip(trace, subject.event);
     case Subject::Kind::Event:
     case Subject::Kind::Fault:
         return QStringLiteral("%1<br>%2")
                    .arg(Wording::sentence(trace, subject.event).toHtmlEscaped(),
                         tr("event %1 at %2")
                             .arg(Wording::count(subject.event.value),
-                                 Wording::at(trace[subject.event].at)))
-            + describeReason(subject.event);
+                                 run::timeIn(trace, trace[subject.event].at)))
+            + describeReason(subject.event) + evidenceInTip(trace, subject.event);
     case Subject::Kind::Bundle: {
         const auto count = Wording::count(subject.count);
         const auto where = !subject.node ? QString()
@@ -150,8 +173,8 @@ QString Canvas::describe(const Subject& subject) const
         if (subject.event && subject.last) {
             text += QStringLiteral("<br>")
                 + tr("%1 to %2; double-click to zoom in")
-                      .arg(Wording::at(trace[subject.event].at),
-                           Wording::at(trace[subject.last].at));
+                      .arg(run::timeIn(trace, trace[subject.event].at),
+                           run::timeIn(trace, trace[subject.last].at));
         }
         return text;
     }

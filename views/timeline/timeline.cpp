@@ -1,5 +1,7 @@
 #include "views/timeline/timeline.h"
 
+#include "engine/picture/timeline/guesses.h"
+#include "engine/trace/logged.h"
 #include "views/run/examples.h"
 #include "views/run/word_completer.h"
 #include "views/run/wording.h"
@@ -103,11 +105,14 @@ QLayout* Timeline::makeAxisButtons()
     for (const bool steps : {true, false}) {
         auto* button = new QToolButton(m_head);
         button->setObjectName(steps ? "steps" : "time");
-        button->setText(steps ? tr("Steps") : tr("Time"));
-        button->setToolTip(steps ? tr("Gives each event room for its words, and shrinks idle time")
-                                 : tr("Draws equal times equally wide"));
         button->setCheckable(true);
         const auto refresh = [this, button, steps] {
+            const bool timeless = m_run.trace() && !trace::hasTimes(m_run.trace()->about());
+            button->setText(steps ? tr("Steps") : timeless ? tr("Overview") : tr("Time"));
+            button->setToolTip(
+                steps          ? tr("Gives each event room for its words, and shrinks idle time")
+                    : timeless ? tr("The log has no times: draws all steps equally wide")
+                               : tr("Draws equal times equally wide"));
             button->setChecked(m_canvas->showsSteps() == steps);
         };
         refresh();
@@ -149,6 +154,7 @@ void Timeline::makeHead()
     m_title->setIndent(theme::Space::medium);
     m_counts->setProperty("kind", "muted");
     m_counts->setTextFormat(Qt::PlainText);
+    m_counts->setMinimumWidth(1);
     m_counts->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_filter->setAccessibleName(tr("Filter of the timeline"));
     m_filter->setToolTip(tr("Highlights matching events and dims the rest"));
@@ -295,6 +301,13 @@ void Timeline::showCounts()
             text += QStringLiteral(" · ") + QString::fromStdString(shown->problem);
             m_counts->setToolTip(plainTip(text));
         }
+    }
+    picture::Words words;
+    run::Wording::translate(words);
+    if (const auto key = picture::keyOfGuesses(shown->drawing, m_run.trace()->about(), words);
+        !key.empty()) {
+        text = shown->found ? text + QStringLiteral(" · ") + q(key) : q(key);
+        m_counts->setToolTip(plainTip(text));
     }
     m_counts->setText(text);
 }

@@ -110,6 +110,11 @@ picture::LegendWords Legend::words()
     words.crashed = tr("A crashed node").toStdString();
     words.paused = tr("A paused node").toStdString();
     words.faulty = tr("A fault of its disk, or of its clock").toStdString();
+    words.logged = tr("In the timeline: a message whose two ends are logged").toStdString();
+    words.inferred = tr("In the timeline: a message that is inferred, not logged").toStdString();
+    words.guessed =
+        tr("In the timeline: a message whose cause is a guess. In the causal cone it is dotted.")
+            .toStdString();
     words.lit = tr("What the text is about").toStdString();
     words.covered = tr("Hidden until you have answered the question").toStdString();
     return words;

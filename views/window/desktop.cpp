@@ -1,10 +1,13 @@
 #include "views/window/desktop.h"
 
 #include "engine/modules/modules.h"
+#include "views/run/file_set.h"
 #include "views/theme/picture_file.h"
+#include "views/window/commands/log_commands.h"
 
 #include <QApplication>
 #include <QDeadlineTimer>
+#include <QDir>
 #include <QFileInfo>
 #include <QLibraryInfo>
 #include <QLocale>
@@ -125,8 +128,11 @@ void Desktop::changeLanguage()
 
 QString Desktop::fileToOpen() const
 {
-    return m_commandLine.file.isEmpty() ? m_services.first
-                                        : QFileInfo(m_commandLine.file).absoluteFilePath();
+    auto paths = run::pathsIn(m_commandLine.file);
+    for (auto& path : paths) {
+        path = QDir::cleanPath(QFileInfo(path).absoluteFilePath());
+    }
+    return m_commandLine.file.isEmpty() ? m_services.first : run::fileSetOf(paths);
 }
 
 int Desktop::run()
@@ -172,6 +178,23 @@ int Desktop::run()
     return QApplication::exec();
 }
 
+Result<void> Desktop::openForPicture(const QString& file)
+{
+    if (LogCommands::isForeign(file)) {
+        return m_window->logs().openUnasked(file);
+    }
+    auto opened = m_services.openToEnd(file.toStdString());
+    if (!opened) {
+        return opened.error();
+    }
+    m_run.open(std::move(*opened));
+    m_window->setPath(file);
+    if (!m_run.snapshot().opensAt) { // a saved session is at its end already
+        m_run.session().play({session::Pace::Kind::Unbounded, 1});
+    }
+    return {};
+}
+
 // Runs the file to its end, lets all views draw, and writes a picture of the window.
 int Desktop::drawPicture()
 {
@@ -182,21 +205,15 @@ int Desktop::drawPicture()
                  .arg(m_commandLine.picture));
         return 2;
     }
-    auto opened = m_services.openToEnd(file.toStdString());
-    if (!opened) {
-        tell(QString::fromStdString(opened.error().text()));
-        return 2;
-    }
     m_theme.setReducedMotion(true);
     m_window->resetLayout();
     m_window->setWindowState(Qt::WindowNoState);
     m_window->resize(m_commandLine.size);
     m_window->show();
     m_window->resetLayout();
-    m_run.open(std::move(*opened));
-    m_window->setPath(file);
-    if (!m_run.snapshot().opensAt) { // a saved session is at its end already
-        m_run.session().play({session::Pace::Kind::Unbounded, 1});
+    if (const auto opened = openForPicture(file); !opened) {
+        tell(QString::fromStdString(opened.error().text()));
+        return 2;
     }
     const auto wait = [](int milliseconds, const auto& done) {
         const QDeadlineTimer deadline(milliseconds);
@@ -220,8 +237,12 @@ int Desktop::drawPicture()
     });
     m_run.session().pause();
     wait(settleTime, [] { return false; });
-    m_transport.goTo(EventId(m_commandLine.at.value_or(m_run.events())));
-    m_window->frame();
+    wait(longestSettle, [this] { return m_window->settled(); });
+    // A log opens at what it has found.
+    if (m_commandLine.at || !LogCommands::isForeign(file)) {
+        m_transport.goTo(EventId(m_commandLine.at.value_or(m_run.events())));
+        m_window->frame();
+    }
     if (!m_cursor.node() && m_run.events() > 0) {
         for (auto id = m_cursor.event().value; id > 0; --id) {
             const auto& event = (*m_run.trace())[EventId(id)];

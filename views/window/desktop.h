@@ -20,7 +20,7 @@ namespace lightcone::window {
 /// The options of the command line.
 struct CommandLine
 {
-    QString file; ///< the file to open; empty: the start page
+    QString file; ///< the file to open, or a set of logs; empty: the start page
     QString picture; ///< where to write the window's picture; empty: show the window
     QSize size{1680, 1050}; ///< the size of that picture
     std::optional<theme::Mode> mode{};
@@ -50,6 +50,7 @@ private:
     void makeWindow();
     void changeLanguage();
     int drawPicture();
+    Result<void> openForPicture(const QString& file);
     [[nodiscard]] QString fileToOpen() const;
 
     Services m_services;

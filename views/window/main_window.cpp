@@ -2,6 +2,7 @@
 
 #include "engine/modules/modules.h"
 #include "views/export/event_formats.h"
+#include "views/run/file_set.h"
 #include "views/run/local_time.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
@@ -10,6 +11,7 @@
 #include "views/window/commands/timeline_commands.h"
 #include "views/window/lesson/narration.h"
 #include "views/window/parts/headline.h"
+#include "views/window/parts/log_panels.h"
 #include "views/window/parts/module_watch.h"
 #include "views/window/parts/space_key.h"
 
@@ -70,6 +72,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     restoreGeometry(m_shared.settings.geometry());
     m_fresh = !restoreState(m_shared.settings.layout(), layoutVersion);
     m_nodesDock->setVisible(false);
+    m_logPanels->place();
     for (auto* dock : m_docks) {
         dock->settle();
     }
@@ -89,6 +92,9 @@ void MainWindow::takeOver(MainWindow& old)
     m_fresh = !restoreState(m_shared.settings.layout(), layoutVersion);
     m_nodesDock->setVisible(false);
     showNodes();
+    m_logs->takeOver(*old.m_logs);
+    m_logPanels->place();
+    refreshActions();
     show();
     m_lesson->takeOver(*old.m_lesson);
     if (old.startPage().isShown()) {
@@ -168,6 +174,9 @@ void MainWindow::buildPanels()
     m_checksDock = dock("checks", tr("Checks"), m_checks);
     m_chartsDock = dock("charts", tr("Charts"), m_charts);
     m_nodesDock = dock("nodes", tr("Nodes"), m_nodes);
+    m_logPanels = new LogPanels(m_shared, {*m_inspectorDock, *m_eventsDock, *m_timeline}, *this);
+    connect(m_logPanels, &LogPanels::rearranged, this, &MainWindow::sizePanels,
+            Qt::QueuedConnection);
 }
 
 void MainWindow::addCommands()
@@ -177,6 +186,8 @@ void MainWindow::addCommands()
                   // Text fields use Ctrl+E to go to the end.
                   {Qt::CTRL | Qt::SHIFT | Qt::Key_E, Qt::CTRL | Qt::Key_E},
                   [this] { askExport(); });
+    m_logs = new LogCommands(m_shared, m_actions, *m_files, m_logPanels->digester(), *this);
+    m_logPanels->connectTo(*m_logs, *m_files, m_actions);
     new TextCommands(m_shared, m_actions, *m_files);
     m_actions.add("quit", tr("&Quit"), {QKeySequence::Quit}, [this] { close(); });
     m_live = new LiveCommands(m_shared, m_actions, *m_files, *this);
@@ -207,7 +218,9 @@ void MainWindow::addCommands()
     connect(m_files, &FileCommands::opened, this, [this] {
         m_timeline->setFocus(); // so that Space starts playing
         const auto event = m_shared.run.snapshot().opensAt;
-        if (!event) {
+        if (m_logPanels->areShown()) {
+            refreshActions();
+        } else if (!event) {
             m_lesson->begin();
         } else if (event.value < m_shared.run.events()) {
             m_shared.transport.goTo(event);
@@ -252,6 +265,7 @@ void MainWindow::resetLayout()
     tabifyDockWidget(m_chartsDock, m_nodesDock);
     m_nodesDock->setVisible(m_nodes->model().rowCount() > 0);
     m_inspectorDock->raise();
+    m_logPanels->reset();
     sizePanels();
     for (auto* bar : findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly)) {
         bar->setExpanding(false);
@@ -269,7 +283,9 @@ void MainWindow::sizePanels()
         return;
     }
     const int width = this->width();
-    const int right = std::clamp(width * 21 / 100, 345, 460); // wide enough for its tabs
+    const int right = m_logPanels->areShown()
+        ? width / 2
+        : std::clamp(width * 21 / 100, 345, 460); // wide enough for its tabs
     const int events = std::clamp(width * 32 / 100, 345, 800);
     resizeDocks({m_topologyDock, m_inspectorDock}, {width - right, right}, Qt::Horizontal);
     resizeDocks({m_timelineDock, m_eventsDock}, {width - events, events}, Qt::Horizontal);
@@ -457,7 +473,7 @@ void MainWindow::showPath(const QString& path)
 
 void MainWindow::showTitle()
 {
-    const auto name = QFileInfo(m_files->shownPath()).fileName();
+    const auto name = run::nameOfFileSet(m_files->shownPath());
     if (!m_cluster.isEmpty()) {
         setWindowTitle(m_shared.run.showsRealNodes()
                            ? tr("%1, live — Lightcone").arg(m_cluster)
@@ -565,6 +581,9 @@ QString MainWindow::originText() const
     if (run.can().endProcesses) {
         return tr("Requests and faults come from seed %1").arg(seed);
     }
+    if (m_logPanels->areShown()) {
+        return tr("Read from files: nothing is running");
+    }
     if (run.isRecorded()) {
         return tr("A recording: nothing is running");
     }
@@ -580,7 +599,7 @@ void MainWindow::frame()
 bool MainWindow::settled() const
 {
     return !m_files->isOpening() && m_shared.run.judged() && m_timeline->canvas().settled()
-        && m_charts->settled();
+        && m_charts->settled() && m_logPanels->digester().settled();
 }
 
 void MainWindow::askExport()
@@ -631,14 +650,14 @@ void MainWindow::closeEvent(QCloseEvent* event)
 
 void MainWindow::dragEnterEvent(QDragEnterEvent* event)
 {
-    if (event->mimeData()->hasUrls() && event->mimeData()->urls().first().isLocalFile()) {
+    if (!FileCommands::filesIn(*event->mimeData()).isEmpty()) {
         event->acceptProposedAction();
     }
 }
 
 void MainWindow::dropEvent(QDropEvent* event)
 {
-    const auto path = event->mimeData()->urls().first().toLocalFile();
+    const auto path = FileCommands::filesIn(*event->mimeData());
     event->acceptProposedAction();
     QTimer::singleShot(0, this, [this, path] { m_files->open(path); });
 }

@@ -41,6 +41,9 @@ class QProgressDialog;
 
 namespace lightcone::window {
 
+class LogCommands;
+class LogPanels;
+
 /// The main window: the panels around one run, and the commands.
 class MainWindow final : public QMainWindow
 {
@@ -83,6 +86,7 @@ public:
     [[nodiscard]] const lessons::Player& lesson() const { return m_lesson->player(); }
     void tellLesson() { m_lesson->tell(); }
 
+    [[nodiscard]] LogCommands& logs() { return *m_logs; }
     [[nodiscard]] StartCommands& startPage() { return *m_start; }
 
     /// Whether all views are up to date.
@@ -141,6 +145,7 @@ private:
 
     // commands.cpp
     void refreshActions();
+    void explainFixedRun(const QString& why);
     void connectTopology();
     void askUntil(const QString& question = {});
     void askRunFor();
@@ -158,6 +163,8 @@ private:
     WindowContext m_shared;
     Actions m_actions;
     FileCommands* m_files = nullptr;
+    LogCommands* m_logs = nullptr;
+    LogPanels* m_logPanels = nullptr;
     LiveCommands* m_live = nullptr;
     FaultCommands* m_faults = nullptr;
     CompareCommands* m_compare = nullptr;
@@ -202,6 +209,7 @@ private:
     QString m_lastProblem;
     std::size_t m_remarks = 0; ///< how many were told
     QString m_cluster; ///< the name of the real nodes that were connected last
+    bool m_fixed = false; ///< commands say that the run cannot be changed
     bool m_watchesNodes = false; ///< whether the run is one of real nodes
 };
 

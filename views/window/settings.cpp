@@ -1,8 +1,12 @@
 #include "views/window/settings.h"
 
+#include "views/run/file_set.h"
+
 #include <QDir>
 #include <QFileInfo>
 #include <QStandardPaths>
+
+#include <algorithm>
 
 namespace lightcone::window {
 namespace {
@@ -109,7 +113,8 @@ QStringList Settings::recent() const
 {
     QStringList there;
     for (const auto& path : m_settings.value(QStringLiteral("files/recent")).toStringList()) {
-        if (QFileInfo::exists(path)) {
+        if (std::ranges::all_of(run::pathsIn(path),
+                                qOverload<const QString&>(&QFileInfo::exists))) {
             there << path;
         }
     }
@@ -124,6 +129,23 @@ void Settings::opened(const QString& path)
 void Settings::forgetRecent()
 {
     m_settings.remove(QStringLiteral("files/recent"));
+    m_settings.remove(QStringLiteral("files/mappings"));
+}
+
+QString Settings::mappingOf(const QString& path) const
+{
+    return m_settings.value(QStringLiteral("files/mappings")).toMap().value(path).toString();
+}
+
+void Settings::setMappingOf(const QString& path, const QString& mapping)
+{
+    QVariantMap kept{{path, mapping}};
+    for (const auto& other : recent()) {
+        if (const auto its = mappingOf(other); other != path && !its.isEmpty()) {
+            kept.insert(other, its);
+        }
+    }
+    m_settings.setValue(QStringLiteral("files/mappings"), kept);
 }
 
 bool Settings::allFields() const

@@ -42,6 +42,10 @@ public:
     void opened(const QString& path);
     void forgetRecent();
 
+    /// The text of the mapping by which recent files were read; empty if there was none.
+    [[nodiscard]] QString mappingOf(const QString& path) const;
+    void setMappingOf(const QString& path, const QString& mapping);
+
     /// The positions of a protocol's nodes, from Topology::placement().
     [[nodiscard]] QString placement(const QString& protocol) const;
     void setPlacement(const QString& protocol, const QString& placement);

@@ -1,6 +1,9 @@
 #include "engine/picture/drawing/legend.h"
 
 #include "engine/picture/drawing/words.h"
+#include "engine/picture/timeline/guesses.h"
+#include "engine/trace/guessed_causes.h"
+#include "engine/trace/logged.h"
 
 #include <algorithm>
 #include <array>
@@ -173,6 +176,21 @@ void explainFaults(Samples& samples, const LegendWords& words)
     samples.mark(Mark::Clock, 14, Ink::Bad, 53);
 }
 
+void explainGuesses(Samples& samples, const trace::About& about, const LegendWords& words)
+{
+    if (trace::isImported(about)) {
+        samples.next(words.logged);
+        samples.link({Ink::Calm, 1.5}, true);
+        samples.next(words.inferred);
+        samples.link({Ink::Calm, 1.5, Dash::Dotted}, true);
+    }
+    if (trace::guessesCauses(about)) {
+        samples.next(words.guessed);
+        samples.link({Ink::Calm, 1.5}, true);
+        samples.add(guessedCauseMark({6, middle}, Ink::Calm));
+    }
+}
+
 } // namespace
 
 std::vector<LegendEntry> legend(const trace::About& about, const LegendWords& words,
@@ -183,6 +201,7 @@ std::vector<LegendEntry> legend(const trace::About& about, const LegendWords& wo
     if (about.card.state && about.card.state->kind == ShapeKind::Record) {
         explainCards(samples, about.card, words);
     }
+    explainGuesses(samples, about, words);
     explainMessages(samples, about.card, words);
     explainFaults(samples, words);
     samples.next(words.lit);

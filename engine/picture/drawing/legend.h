@@ -33,6 +33,10 @@ struct LegendWords
     std::string crashed = "A crashed node";
     std::string paused = "A paused node";
     std::string faulty = "A fault of its disk, or of its clock";
+    std::string logged = "In the timeline: a message whose two ends are logged";
+    std::string inferred = "In the timeline: a message that is inferred, not logged";
+    std::string guessed =
+        "In the timeline: a message whose cause is a guess. In the causal cone it is dotted.";
     std::string lit = "What the text is about";
     std::string covered = "Hidden until you have answered the question";
     Words terms{}; ///< name the protocol's roles and fields

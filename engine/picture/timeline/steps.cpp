@@ -2,6 +2,7 @@
 
 #include "engine/core/hash.h"
 #include "engine/picture/timeline/steps_layout.h"
+#include "engine/trace/logged.h"
 
 #include <algorithm>
 #include <cmath>
@@ -74,6 +75,9 @@ void drawIdleTimes(Frame& frame)
                               EventId(idle.to.event.value - 1)};
         frame.drawing.add(
             RectItem{{left, 22, right - left, scale.height - 23}, 5, {Ink::Faint, 0.13}}, subject);
+        if (!trace::hasTimes(frame.trace.about())) {
+            continue;
+        }
         const auto text = roughly(idle.to.at - idle.from.at);
         const double width = frame.measure.width(text, Typeface::Ui, 10.5);
         const Rect box{(idle.left + idle.right - width) / 2, scale.height - 13, width, 11};
@@ -289,7 +293,9 @@ StepAxisPicture timelineSteps(const TimelineIndex& index, const Scale& size,
     drawMatches(frame);
     drawAnnotations(frame);
     drawGutter(frame);
-    drawTimesOfSteps(frame);
+    if (trace::hasTimes(index.trace().about())) {
+        drawTimesOfSteps(frame);
+    }
     giveKeysBySubject(frame.drawing);
     if (options.showCursor) {
         frame.drawing.place(timelineCursor(index.trace(), frame.known.value, scale, options), {});

@@ -1,6 +1,8 @@
 #include "engine/picture/timeline/timeline.h"
 
+#include "engine/picture/timeline/guesses.h"
 #include "engine/picture/timeline/timeline_frame.h"
+#include "engine/trace/logged.h"
 
 #include <algorithm>
 #include <cmath>
@@ -367,7 +369,13 @@ void drawRuler(Frame& frame)
     const auto step = niceStep(scale.nanosecondsPerPixel, 96);
     std::string before;
     forEachTick(scale, step, [&](double x, Duration at) {
-        auto text = toText(at);
+        const bool counts = !trace::hasTimes(frame.trace.about());
+        if (counts && at % stepLength != Duration{}) {
+            return;
+        }
+        auto text = counts
+            ? fill(frame.options.words.said("step {}"), {grouped(stepAt(Instant(at)))})
+            : toText(at);
         // Six digits may not distinguish neighbours; then show the difference to the previous
         // label.
         if (text == before) {

@@ -1,4 +1,5 @@
 #include "engine/picture/timeline/timeline_frame.h"
+#include "engine/trace/guessed_causes.h"
 
 #include <algorithm>
 #include <cmath>
@@ -68,7 +69,7 @@ void drawDot(Frame& frame, EventId id, double y, double& free)
     switch (event.kind) {
     case Kind::Send:
     case Kind::Duplicate:
-        if (x >= free && !frame.index.hides(event)) {
+        if (x >= free && !frame.index.hides(event) && !trace::isCauseGuessed(frame.trace, id)) {
             frame.drawing.add(EllipseItem{{x, y}, 2.2, 2.2, {Ink::Muted}}, subject, dimmed);
             free = x + 1;
         }

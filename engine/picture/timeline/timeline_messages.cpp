@@ -1,4 +1,7 @@
+#include "engine/picture/timeline/guesses.h"
 #include "engine/picture/timeline/timeline_frame.h"
+#include "engine/trace/guessed_causes.h"
+#include "engine/trace/logged.h"
 
 #include <algorithm>
 #include <array>
@@ -143,6 +146,18 @@ bool isSpokenOf(const Frame& frame, const Arrow& arrow)
            });
 }
 
+/// Whether the arrow is in the causal cone, and a guess links it to its cause. The cone of a
+/// request follows causes all the way, so there the guess may be an earlier one.
+bool isGuessedInCone(const Frame& frame, const Arrow& arrow)
+{
+    const auto apex = frame.options.cone.apex();
+    if (!frame.options.lightCone || !arrow.lit || !apex) {
+        return false;
+    }
+    return isClient(frame.trace[apex].node) ? trace::restsOnGuess(frame.trace, arrow.begin)
+                                            : trace::isCauseGuessed(frame.trace, arrow.begin);
+}
+
 void drawArrow(Frame& frame, const Arrow& arrow, ArrowLook style)
 {
     const auto ink = style.ink;
@@ -151,6 +166,9 @@ void drawArrow(Frame& frame, const Arrow& arrow, ArrowLook style)
     const bool chosen = selected && (selected == arrow.begin || selected == arrow.end);
     Stroke stroke{ink, style.width, arrow.end ? Dash::Solid : Dash::Dashed,
                   arrow.end ? style.opacity : style.opacity * 0.75};
+    if (trace::isInferred(frame.trace, arrow.begin) || isGuessedInCone(frame, arrow)) {
+        stroke.dash = Dash::Dotted;
+    }
     if (chosen || (frame.dims() && arrow.lit)) {
         stroke.width = chosen ? 2.2 : style.width * 1.4;
         stroke.opacity = 1;
@@ -166,6 +184,9 @@ void drawArrow(Frame& frame, const Arrow& arrow, ArrowLook style)
     const bool seen = frame.line(tail, head, stroke, points, subject, dimmed);
     if (seen && arrow.dead && head.x >= frame.scale.gutter && head.x <= frame.scale.width) {
         frame.drawing.add(MarkItem{Mark::Death, head, 9, Ink::Bad}, subject, dimmed);
+    }
+    if (seen && tail.x >= frame.scale.gutter && trace::isCauseGuessed(frame.trace, arrow.begin)) {
+        frame.drawing.add(guessedCauseMark(tail, stroke.ink), subject, dimmed);
     }
 }
 
@@ -228,16 +249,17 @@ struct Bundle
     bool lit = false;
 };
 
-using Bundles = std::map<std::tuple<NodeId, NodeId, int, int, bool>, Bundle>;
+using Bundles = std::map<std::tuple<NodeId, NodeId, int, int, bool, bool>, Bundle>;
 
 Bundles bundlesOf(const Frame& frame, const std::vector<Arrow>& arrows, double column)
 {
     Bundles bundles;
     const auto columnOf = [&](double x) { return static_cast<int>(std::floor(x / column)); };
     for (const auto& arrow : arrows) {
-        auto& bundle = bundles[{frame.laneOf(arrow.from), frame.laneOf(arrow.to),
-                                columnOf(std::max(arrow.x1, -1e6)),
-                                columnOf(std::min(arrow.x2, 1e6)), arrow.dead}];
+        auto& bundle =
+            bundles[{frame.laneOf(arrow.from), frame.laneOf(arrow.to),
+                     columnOf(std::max(arrow.x1, -1e6)), columnOf(std::min(arrow.x2, 1e6)),
+                     arrow.dead, trace::isInferred(frame.trace, arrow.begin)}];
         if (bundle.count == 0) {
             bundle.first = arrow;
         }
@@ -275,8 +297,8 @@ void drawBundles(Frame& frame, const std::vector<Arrow>& arrows)
         // opacity.
         const double opacity = std::min(0.4 + 0.12 * std::log2(count), 1.0);
         const auto ink = voicedLook(frame, bundle.first.begin, 1, 1).ink;
-        if (!frame.line(tail, head, {ink, 1, Dash::Solid, opacity}, !middle.dead, subject,
-                        dimmed)) {
+        const auto dash = trace::isInferred(frame.trace, middle.begin) ? Dash::Dotted : Dash::Solid;
+        if (!frame.line(tail, head, {ink, 1, dash, opacity}, !middle.dead, subject, dimmed)) {
             continue;
         }
         if (middle.dead) {

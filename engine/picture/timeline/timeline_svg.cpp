@@ -1,6 +1,7 @@
 #include "engine/picture/timeline/timeline_svg.h"
 
 #include "engine/picture/drawing/svg.h"
+#include "engine/picture/timeline/guesses.h"
 #include "engine/picture/timeline/steps.h"
 
 #include <algorithm>
@@ -26,6 +27,16 @@ std::optional<Drawing> wholeSteps(const TimelineIndex& index, Scale scale, Event
     const double unused = widest.scale.x(first, index.trace()[first].at) - view.x;
     scale.width = std::min(scale.width, std::max(900.0, std::ceil(widest.extent - unused + 12)));
     return timelineSteps(index, scale, view, options, measure).drawing;
+}
+
+/// A picture that is handed on explains its guesses itself, in a line below it.
+Drawing withKeyOfGuesses(Drawing drawing, const trace::About& about, const Words& words)
+{
+    if (const auto key = keyOfGuesses(drawing, about, words); !key.empty()) {
+        drawing.height += 20;
+        drawing.add(TextItem{{4, drawing.height - 6}, key, Ink::Muted, 11.5});
+    }
+    return drawing;
 }
 
 } // namespace
@@ -77,12 +88,13 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
         auto room = scale;
         room.width = wanted.width > 0 ? wanted.width : 12'000;
         if (auto drawing = wholeSteps(index, room, first, last, options, measure)) {
-            return std::move(*drawing);
+            return withKeyOfGuesses(std::move(*drawing), trace->about(), options.words);
         }
     }
     const auto from = wanted.first ? (*trace)[first].at : Instant{};
     scale = scale.fitted(from, std::max((*trace)[last].at, from + Duration(1)));
-    return timeline(index, scale, options, measure);
+    return withKeyOfGuesses(timeline(index, scale, options, measure), trace->about(),
+                            options.words);
 }
 
 Result<std::string> timelineSvg(const trace::TracePtr& trace, const SvgOptions& wanted)

@@ -3,7 +3,9 @@
 #include "engine/trace/field_finder.h"
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/formats/writers.h"
+#include "engine/trace/guessed_causes.h"
 #include "engine/trace/index.h"
+#include "engine/trace/logged.h"
 
 #include <boost/json/serialize.hpp>
 #include <boost/json/string.hpp>
@@ -227,10 +229,14 @@ private:
     void slice(EventId id, const Event& event, int thread, const char* category)
     {
         row(fmt::format(
-            R"("ph":"X","cat":"{}","name":{},"pid":{},"tid":{},"ts":{},"dur":{},"args":{{"event":{},"cause":{},"payload":{}}})",
+            R"("ph":"X","cat":"{}","name":{},"pid":{},"tid":{},"ts":{},"dur":{},"args":{{"event":{},"cause":{}{},"payload":{}}})",
             category, jsonText(m_wording.sentence(event)), process(event.node), thread,
             microseconds(event.at), microseconds(Instant(length(id, event))), id.value,
-            event.cause.value, jsonText(m_wording.whole(event))));
+            event.cause.value,
+            isCauseGuessed(*m_excerpt->trace, id)   ? R"(,"causeIsGuess":true)"
+                : isInferred(*m_excerpt->trace, id) ? R"(,"inferred":true)"
+                                                    : "",
+            jsonText(m_wording.whole(event))));
     }
 
     void flow(char phase, EventId message, const Event& at, int thread)

@@ -3,6 +3,7 @@
 #include "engine/describe/printable.h"
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/formats/writers.h"
+#include "engine/trace/guessed_causes.h"
 #include "engine/trace/time_of_day.h"
 
 #include <fmt/format.h>
@@ -16,8 +17,9 @@ Result<void> writeCsv(const Excerpt& asked, std::ostream& out)
     const auto excerpt = bounded(asked);
     const Wording wording(excerpt.trace->about());
     const auto beginning = beginningOf(*excerpt.trace);
+    const bool guesses = guessesCauses(excerpt.trace->about());
     out << "event,nanoseconds,kind,node,peer,cause,detail,request,what,payload"
-        << (beginning ? ",timeOfDay\r\n" : "\r\n");
+        << (beginning ? ",timeOfDay" : "") << (guesses ? ",causeIsGuess\r\n" : "\r\n");
     return forEachAsked(excerpt, out, [&](EventId id, const Event& event) {
         const auto node = [&](NodeId each) { return each ? wording.name(each) : std::string{}; };
         const auto tag = wording.tag(event);
@@ -30,7 +32,11 @@ Result<void> writeCsv(const Excerpt& asked, std::ostream& out)
             event.cause ? std::to_string(event.cause.value) : "", wording.detail(event),
             csvField(wording.request(event)), csvField(what), csvField(wording.whole(event))));
         const auto time = timeOfDay(beginning, event.at);
-        out << (beginning ? "," : "") << (time ? toIso(*time) : "") << "\r\n";
+        out << (beginning ? "," : "") << (time ? toIso(*time) : "");
+        if (guesses) {
+            out << (isCauseGuessed(*excerpt.trace, id) ? ",true" : ",false");
+        }
+        out << "\r\n";
     });
 }
 

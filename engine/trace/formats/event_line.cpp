@@ -1,6 +1,7 @@
 #include "engine/trace/formats/event_line.h"
 
 #include "engine/describe/printable.h"
+#include "engine/trace/guessed_causes.h"
 #include "engine/trace/time_of_day.h"
 
 #include <fmt/format.h>
@@ -32,10 +33,12 @@ std::string eventLine(const Trace& trace, EventId id, const Wording& wording)
         what += part.empty() ? "" : " " + part;
     }
     const auto time = timeOfDay(beginningOf(trace), event.at);
+    const auto cause = event.cause ? fmt::format("  because #{}{}", event.cause.value,
+                                                 isCauseGuessed(trace, id) ? " (a guess)" : "")
+                                   : "";
     return describe::printableLine(
         fmt::format("{:>7} {:>12}{}  {:<10}  {}{}", fmt::format("#{}", id.value), toText(event.at),
-                    time ? "  " + toIso(*time) : "", ends(event, wording), what,
-                    event.cause ? fmt::format("  because #{}", event.cause.value) : ""));
+                    time ? "  " + toIso(*time) : "", ends(event, wording), what, cause));
 }
 
 } // namespace lightcone::trace::formats

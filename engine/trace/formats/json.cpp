@@ -3,6 +3,8 @@
 #include "engine/describe/printable.h"
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/formats/writers.h"
+#include "engine/trace/guessed_causes.h"
+#include "engine/trace/logged.h"
 #include "engine/trace/time_of_day.h"
 
 #include <boost/json/array.hpp>
@@ -82,6 +84,12 @@ Result<void> writeJson(const Excerpt& asked, std::ostream& out)
     const auto beginning = beginningOf(*excerpt.trace);
     auto written = forEachAsked(excerpt, out, [&](EventId id, const Event& event) {
         auto object = eventOf(id, event, wording);
+        if (isCauseGuessed(*excerpt.trace, id)) {
+            object["causeIsGuess"] = true;
+        }
+        if (isInferred(*excerpt.trace, id)) {
+            object["inferred"] = true;
+        }
         if (const auto time = timeOfDay(beginning, event.at)) {
             object["timeOfDay"] = toIso(*time);
         }

@@ -2,6 +2,7 @@
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/index.h"
+#include "engine/trace/logged.h"
 
 #include <algorithm>
 #include <array>
@@ -134,7 +135,11 @@ private:
     {
         switch (event.kind) {
         case Kind::Deliver:
-            arrow(event.peer, "->>", event.node, m_wording.brief(event));
+            if (isInferred(*m_excerpt->trace, id)) {
+                arrow(event.peer, "-->>", event.node, m_wording.brief(event) + " (inferred)");
+            } else {
+                arrow(event.peer, "->>", event.node, m_wording.brief(event));
+            }
             return;
         case Kind::Drop:
             arrow(event.node, "--x", event.peer,

@@ -1,14 +1,17 @@
 #include "engine/find/module.h"
 #include "engine/modules/modules.h"
+#include "views/run/evidence.h"
 #include "views/run/lesson_search.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
+#include "views/window/commands/log_commands.h"
 #include "views/window/dialogs/find_dialog.h"
 #include "views/window/dialogs/help.h"
 #include "views/window/dialogs/until_dialog.h"
 #include "views/window/main_window.h"
 
 #include <QInputDialog>
+#include <QMenuBar>
 #include <QMessageBox>
 
 namespace lightcone::window {
@@ -21,6 +24,10 @@ void MainWindow::refreshActions()
     const bool open = run.isOpen() && run.trace();
     const bool acts = run.takesActs();
     const bool real = run.showsRealNodes();
+    const auto whyFixed = run::Evidence::whyFixed(run.trace());
+    if (std::exchange(m_fixed, !whyFixed.isEmpty()) && !m_fixed) {
+        explainFixedRun({});
+    }
     for (const auto* id : {"export", "toStart", "toEnd", "step", "stepBack", "goTo", "filter",
                            "renameBranch", "cone"}) {
         m_actions[QString::fromLatin1(id)]->setEnabled(open);
@@ -47,6 +54,31 @@ void MainWindow::refreshActions()
     m_actions["byHand"]->setEnabled(acts && !real);
     m_actions["byHand"]->setChecked(m_shared.transport.isByHand());
     m_actions["cone"]->setChecked(m_shared.cursor.cone());
+    m_logs->refresh();
+    if (m_fixed) {
+        explainFixedRun(whyFixed);
+    }
+}
+
+/// Disables the commands that need nodes which run, with the reason. An empty one takes that back.
+void MainWindow::explainFixedRun(const QString& why)
+{
+    for (const auto* id : {"saveScenario", "saveScenarioAs", "copyText",
+                           "lesson",       "byHand",         "runFor",
+                           "find",         "shrink",         "request",
+                           "send",         "judge",          "crash",
+                           "pauseNode",    "isolate",        "partition",
+                           "slowLink",     "rules",          "heal",
+                           "clock",        "diskSlow",       "diskFull",
+                           "diskOk",       "line",           "undo",
+                           "redo",         "fork",           "continueAsSimulation",
+                           "breakIt"}) {
+        m_actions.allow(QString::fromLatin1(id), m_actions[QString::fromLatin1(id)]->isEnabled(),
+                        why);
+    }
+    for (auto* menu : menuBar()->findChildren<QMenu*>()) {
+        menu->setToolTipsVisible(!why.isEmpty());
+    }
 }
 
 void MainWindow::connectTopology()

@@ -6,7 +6,9 @@
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/trace/formats/lightcone_file.h"
+#include "views/run/file_set.h"
 #include "views/theme/text.h"
+#include "views/window/commands/log_commands.h"
 #include "views/window/dialogs/program_dialogs.h"
 #include "views/window/dialogs/progress_task.h"
 
@@ -44,7 +46,8 @@ bool isSavedSession(const QString& path)
 
 QString suggestedFile(const QString& path)
 {
-    const auto name = path.isEmpty() ? QStringLiteral("run") : QFileInfo(path).completeBaseName();
+    const auto name = path.isEmpty() ? QStringLiteral("run")
+                                     : QFileInfo(run::pathsIn(path).front()).completeBaseName();
     return QDir::homePath() + QLatin1Char('/') + name;
 }
 
@@ -64,16 +67,29 @@ FileCommands::FileCommands(const WindowContext& shared, Actions& actions, QWidge
                 [this] { saveBranch(session::Branch(m_shared.run.snapshot().branch())); });
 }
 
+QString FileCommands::folder() const
+{
+    return m_path.isEmpty() ? QDir::homePath() : QFileInfo(run::pathsIn(m_path).front()).path();
+}
+
+QString FileCommands::filesIn(const QMimeData& data)
+{
+    QStringList paths;
+    for (const auto& url : data.urls()) {
+        if (url.isLocalFile()) {
+            paths << QDir::cleanPath(url.toLocalFile());
+        }
+    }
+    // Of several scenarios or recordings, only one can be open.
+    const bool areLogs = std::ranges::any_of(paths, LogCommands::isForeign);
+    return areLogs ? run::fileSetOf(paths) : paths.value(0);
+}
+
 void FileCommands::askOpen()
 {
-    const auto path = QFileDialog::getOpenFileName(
-        &m_window, tr("Open"), m_path.isEmpty() ? QDir::homePath() : QFileInfo(m_path).path(),
-        tr("Runs (*.scenario *.lightcone *.flight);;Scenarios (*.scenario);;Recorded runs "
-           "(*.lightcone *.flight);;"
-           "All files (*)"));
-    if (!path.isEmpty()) {
-        open(path);
-    }
+    open(run::fileSetOf(QFileDialog::getOpenFileNames(
+        &m_window, tr("Open"), folder(),
+        tr("All files (*);;Scenarios (*.scenario);;Recorded runs (*.lightcone *.flight)"))));
 }
 
 void FileCommands::open(const QString& wanted)
@@ -82,6 +98,10 @@ void FileCommands::open(const QString& wanted)
         return;
     }
     const QString path = wanted; // the caller's text can change while the run is replaced
+    if (LogCommands::isForeign(path)) {
+        emit logsWanted(path);
+        return;
+    }
     const auto name = QFileInfo(path).fileName();
     // What starts is the plan that was shown: the file is not read again.
     const auto scenario = session::programScenarioIn(path.toStdString());
@@ -198,7 +218,7 @@ void FileCommands::fillRecent(QMenu& menu)
     menu.clear();
     const auto recent = m_shared.settings.recent();
     for (const auto& path : recent) {
-        auto* action = menu.addAction(plainEntry(QFileInfo(path).fileName()), this,
+        auto* action = menu.addAction(plainEntry(run::nameOfFileSet(path)), this,
                                       [this, path] { open(path); });
         action->setToolTip(plainTip(path));
     }

@@ -8,6 +8,7 @@
 #include "views/window/window_context.h"
 
 #include <QMenu>
+#include <QMimeData>
 #include <QObject>
 #include <QString>
 #include <QWidget>
@@ -29,7 +30,14 @@ class FileCommands final : public QObject
 public:
     FileCommands(const WindowContext& shared, Actions& actions, QWidget& window);
 
+    /// wanted: a path, or several as run::fileSetOf() joins them.
     void open(const QString& wanted);
+
+    /// The local files that are dropped or pasted, for open(); empty if there are none.
+    static QString filesIn(const QMimeData& data);
+
+    /// Where dialogs for files begin.
+    [[nodiscard]] QString folder() const;
 
     /// The file of the open run; empty if it has none.
     [[nodiscard]] const QString& path() const { return m_path; }
@@ -87,6 +95,9 @@ signals:
     void replacing();
     /// A file was opened by the user.
     void opened();
+    /// Other people's files are to be opened.
+    void logsWanted(const QString& set);
+    void logPasted(const QString& text);
     void saved();
     void recentChanged();
     void told(const QString& message);

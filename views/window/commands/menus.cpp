@@ -178,14 +178,15 @@ QMenu* MainWindow::addMenu(const QString& title, const QStringList& ids)
 
 void MainWindow::buildMenus()
 {
-    auto* file = addMenu(tr("&File"), {"startPage", "newRun", "ownNodes", "", "open"});
+    auto* file = addMenu(tr("&File"),
+                         {"startPage", "newRun", "ownNodes", "", "open", "openLogs", "openFolder"});
     m_recent = file->addMenu(tr("Open &recent"));
     for (const auto* id : {"connect", "startCluster", "health", "flightRecorder"}) {
         file->addAction(m_actions[QString::fromLatin1(id)]);
     }
     connect(m_recent, &QMenu::aboutToShow, this, [this] { m_files->fillRecent(*m_recent); });
-    for (const auto* id : {"reload", "", "saveScenario", "saveScenarioAs", "saveRun", "export",
-                           "copyText", "pasteText", "", "quit"}) {
+    for (const auto* id : {"reload", "mapping", "chooseRun", "", "saveScenario", "saveScenarioAs",
+                           "saveRun", "export", "copyText", "pasteText", "", "quit"}) {
         if (*id == '\0') {
             file->addSeparator();
         } else {

@@ -49,6 +49,7 @@ StartCommands::StartCommands(const WindowContext& shared, Actions& actions, File
             {actions["startCluster"], tr("Start a real cluster"),
              tr("Real processes, sockets and disks, here")},
             {actions["connect"], tr("Connect to nodes"), tr("Watch a cluster on other machines")},
+            {actions["openLogs"], tr("Open logs"), tr("etcd, Jepsen, traces, or any text log")},
             {actions["open"], tr("Open"), tr("A scenario or a recorded run")}},
         &window);
     m_page->hide();

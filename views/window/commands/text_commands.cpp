@@ -3,6 +3,7 @@
 #include "engine/session/saving/saved_marks.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
+#include "views/window/commands/log_commands.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
@@ -17,8 +18,8 @@ TextCommands::TextCommands(const WindowContext& shared, Actions& actions, FileCo
 {
     auto* copies = actions.add("copyText", tr("Copy as text"), {Qt::CTRL | Qt::SHIFT | Qt::Key_C},
                                [this] { copy(); });
-    actions.add("pasteText", tr("Open the copied text"), {Qt::CTRL | Qt::SHIFT | Qt::Key_V},
-                [this] { paste(); });
+    actions.add("pasteText", tr("Open the copied text"),
+                {Qt::CTRL | Qt::SHIFT | Qt::Key_V, Qt::CTRL | Qt::Key_V}, [this] { paste(); });
     const auto refresh = [this, copies] {
         copies->setEnabled(m_shared.run.trace() && m_shared.run.can().simulate);
     };
@@ -44,11 +45,24 @@ void TextCommands::copy()
 
 void TextCommands::paste()
 {
+    const auto* copied = QGuiApplication::clipboard()->mimeData();
+    if (const auto files = copied != nullptr ? FileCommands::filesIn(*copied) : QString();
+        !files.isEmpty()) {
+        m_files.open(files);
+        return;
+    }
     auto text = QGuiApplication::clipboard()->text();
     // Chats put code between fences.
     const QRegularExpression fenced(QStringLiteral(R"((?ms)^```(?:\w*\r?\n)?(.*?)```\s*$)"));
-    if (const auto match = fenced.match(text); match.hasMatch()) {
-        text = match.captured(1);
+    QStringList blocks; // an issue has one for each node
+    for (const auto& match : fenced.globalMatch(text)) {
+        blocks << match.captured(1);
+    }
+    const auto whole = blocks.isEmpty() ? text : blocks.join(u'\n');
+    text = blocks.value(0, text);
+    if (!whole.trimmed().isEmpty() && !LogCommands::isScenario(text)) {
+        emit m_files.logPasted(whole);
+        return;
     }
     const auto open = [&](const Progress&) {
         return m_shared.services.openText(text.toStdString());

@@ -2,6 +2,7 @@
 
 #include "engine/describe/text.h"
 #include "engine/picture/drawing/meaning.h"
+#include "engine/trace/logged.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/theme/theme.h"
@@ -84,6 +85,7 @@ void Headline::refresh()
     const auto title = Wording::said(about, about.card.title);
     const auto nodes = static_cast<int>(about.members.size());
     const auto origin = m_run.showsRealNodes()           ? tr("live")
+        : trace::isImported(about)                       ? tr("read from files")
         : m_run.can().grow && !m_run.can().writeScenario ? tr("simulated")
         : m_run.isRecorded() && about.scenario.empty()   ? tr("recorded")
                                                          : tr("seed %1").arg(about.seed);

@@ -16,6 +16,7 @@ QString titleOfModule(const std::string& name)
     return name == "find"   ? ModuleWatch::tr("the search")
         : name == "cluster" ? ModuleWatch::tr("real nodes")
         : name == "web"     ? ModuleWatch::tr("web pages and slides")
+        : name == "import"  ? ModuleWatch::tr("reading logs")
         : name == "hosting" ? ModuleWatch::tr("your own nodes")
                             : q(name).remove(QStringLiteral("protocol_")).replace(u'_', u' ');
 }

@@ -1,5 +1,6 @@
 #include "views/window/parts/transport.h"
 
+#include "views/run/evidence.h"
 #include "views/run/wording.h"
 
 #include <algorithm>
@@ -188,6 +189,9 @@ QString Transport::whyNotRequest() const
 {
     if (!m_run.isOpen() || !m_run.trace()) {
         return tr("Open a run first.");
+    }
+    if (auto why = run::Evidence::whyFixed(m_run.trace()); !why.isEmpty()) {
+        return why;
     }
     const auto& requests = m_run.trace()->about().card.requests;
     if (requests.empty()) {

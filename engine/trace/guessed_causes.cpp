@@ -1,0 +1,67 @@
+#include "engine/trace/guessed_causes.h"
+
+#include "engine/describe/value.h"
+
+#include <algorithm>
+
+namespace lightcone::trace {
+namespace {
+
+/// Services are ours, so their causes are known.
+bool isHostedProgram(const About& about, NodeId node)
+{
+    const auto member = std::ranges::find(about.members, node, &node::Member::id);
+    return member != about.members.end() && member->role != "service";
+}
+
+bool answersByItsId(const Event& answer, const Event& asked)
+{
+    // The answer to a request that was passed on goes to its client.
+    const bool toAsker = answer.peer == asked.peer || (answer.request && isClient(answer.peer));
+    if (!toAsker || !answer.payload || !asked.payload) {
+        return false;
+    }
+    const auto answerBody = answer.payload->describe();
+    const auto* answered = answerBody.find("in_reply_to");
+    if (answered == nullptr) {
+        return false;
+    }
+    const auto askedBody = asked.payload->describe();
+    const auto* id = askedBody.find("msg_id");
+    return id != nullptr && *id == *answered;
+}
+
+} // namespace
+
+bool guessesCauses(const About& about)
+{
+    return about.origin == "foreign";
+}
+
+bool isCauseGuessed(const Trace& trace, EventId id)
+{
+    const auto& event = trace[id];
+    if (!event.cause || !guessesCauses(trace.about())
+        || (event.kind != Kind::Send && event.kind != Kind::Note && event.kind != Kind::Crash)) {
+        return false;
+    }
+    const auto& cause = trace[event.cause];
+    return cause.kind == Kind::Deliver && cause.node == event.node
+        && isHostedProgram(trace.about(), event.node)
+        && !(event.kind == Kind::Send && answersByItsId(event, cause));
+}
+
+bool restsOnGuess(const Trace& trace, EventId id)
+{
+    if (!guessesCauses(trace.about())) {
+        return false;
+    }
+    for (; id && !trace[id].request; id = trace[id].cause) {
+        if (isCauseGuessed(trace, id)) {
+            return true;
+        }
+    }
+    return id && isCauseGuessed(trace, id);
+}
+
+} // namespace lightcone::trace

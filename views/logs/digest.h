@@ -1,0 +1,77 @@
+#pragma once
+
+#include "engine/import/module.h"
+#include "engine/trace/logged.h"
+#include "views/run/run_view.h"
+#include "views/run/worker.h"
+
+#include <QObject>
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace lightcone::logs {
+
+using InputsPtr = std::shared_ptr<const std::vector<importing::Input>>;
+
+/// One file of an imported run.
+struct LogFile
+{
+    /// Where a line is in `text`; empty if only the run is known, as in a saved one.
+    std::vector<std::uint32_t> starts{};
+    std::string_view text{};
+    std::vector<std::pair<std::uint64_t, EventId>> events{}; ///< by line
+    std::map<std::uint64_t, std::string> unread{}; ///< by line
+};
+
+/// What the panels need of an imported run, found in one pass over its events.
+struct Digest
+{
+    trace::TracePtr trace{};
+    InputsPtr inputs{}; ///< owns the files' texts; may be nullptr
+    trace::ImportReport report{};
+    std::map<std::string, LogFile> files{};
+    std::map<std::string, std::uint64_t> topics{}; ///< with their numbers of lines
+    std::vector<EventId> summaries{}; ///< what the import tells, such as each election
+};
+using DigestPtr = std::shared_ptr<const Digest>;
+
+/// Makes the digest of the open run on another thread.
+class Digester final : public QObject
+{
+    Q_OBJECT
+
+public:
+    explicit Digester(run::RunView& run, QObject* parent = nullptr);
+
+    /// The files from which that run was read. Call this before it is opened.
+    void expect(trace::TracePtr trace, InputsPtr inputs);
+
+    /// nullptr while it is being made, and if the run was not imported.
+    [[nodiscard]] const DigestPtr& digest() const { return m_digest; }
+    [[nodiscard]] bool settled() const { return !m_awaited; }
+
+    void begin();
+
+signals:
+    void changed();
+
+private:
+    struct Order
+    {
+        trace::TracePtr trace;
+        InputsPtr inputs;
+    };
+    bool work(const Order& order);
+
+    run::RunView& m_run;
+    Order m_expected{};
+    trace::TracePtr m_awaited;
+    DigestPtr m_digest;
+    run::Worker<Order> m_worker;
+};
+
+} // namespace lightcone::logs

@@ -1,0 +1,71 @@
+#pragma once
+
+#include "views/logs/digest.h"
+#include "views/run/standing.h"
+#include "views/theme/theme.h"
+
+#include <QTextBrowser>
+
+#include <string>
+#include <vector>
+
+namespace lightcone::logs {
+
+/// One page about an imported run: the verdict with its culprits, the elections, the topics, and
+/// how much was read and corrected. Each finding is a link to its place.
+class Findings final : public QTextBrowser
+{
+    Q_OBJECT
+
+public:
+    Findings(const theme::Theme& theme, run::RunView& run, const Digester& digester,
+             QWidget* parent = nullptr);
+
+    /// Which links the page offers. runs: how many the files hold.
+    void offer(bool mapping, std::size_t runs);
+
+    /// The filter that the views have now, whoever has set it.
+    void setFilter(const QString& query);
+
+    /// Where to look first: a culprit, else the last election; none if there is neither.
+    [[nodiscard]] EventId firstSight() const;
+
+    /// The worst standing of the rules; NotJudged if there are none.
+    static run::Standing verdictOf(const std::vector<session::Check>& checks);
+    static QString nameOf(run::Standing standing);
+
+signals:
+    void eventWanted(lightcone::EventId event);
+    void filterWanted(const QString& query);
+    void unreadWanted();
+    void mappingWanted();
+    void runWanted();
+
+private:
+    void refresh();
+    void follow(const QUrl& url);
+    void turnTopic(const std::string& topic);
+    [[nodiscard]] QString topicsQuery() const;
+    [[nodiscard]] QString source() const;
+    [[nodiscard]] QString verdict() const;
+    [[nodiscard]] QString rule(const session::Check& check) const;
+    [[nodiscard]] QString summaries() const;
+    [[nodiscard]] QString topics() const;
+    [[nodiscard]] QString corrections() const;
+    [[nodiscard]] QString link(const QString& target, const QString& text) const;
+    [[nodiscard]] QString linkTo(EventId event) const;
+    [[nodiscard]] QString inked(picture::Ink ink, const QString& text) const;
+    [[nodiscard]] QString section(const QString& title) const;
+    [[nodiscard]] QString said(const std::string& text) const;
+
+    const theme::Theme& m_theme;
+    run::RunView& m_run;
+    const Digester& m_digester;
+    bool m_offersMapping = false;
+    std::size_t m_runs = 0;
+    std::vector<std::string> m_topics; ///< those that are offered, the most frequent first
+    std::vector<std::string> m_chosen;
+    std::size_t m_summaries = 0; ///< how many are shown
+};
+
+} // namespace lightcone::logs

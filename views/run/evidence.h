@@ -1,0 +1,29 @@
+#pragma once
+
+#include "engine/trace/trace.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+namespace lightcone::run {
+
+/// Says how an event is known: which line tells of it, and what about it is only a guess.
+class Evidence
+{
+    Q_DECLARE_TR_FUNCTIONS(lightcone::run::Evidence)
+
+public:
+    /// A sentence if the event's cause is a guess; otherwise empty.
+    static QString guessedCause(const trace::Trace& trace, EventId id);
+
+    /// "n1.log, line 17", with the correction of its time. Empty if no file gave the event.
+    static QString place(const trace::Trace& trace, EventId id);
+
+    /// All of that, for a tooltip. `end`: of the message, if the event is a Send that has one.
+    static QStringList linesOf(const trace::Trace& trace, EventId id, EventId end = {});
+
+    /// Why commands that change a run do not work; empty unless the run was imported.
+    static QString whyFixed(const trace::TracePtr& trace);
+};
+
+} // namespace lightcone::run

@@ -1,0 +1,393 @@
+#include "views/window/commands/log_commands.h"
+
+#include "engine/modules/modules.h"
+#include "engine/session/checks.h"
+#include "engine/session/sources/recorded/recorded_source.h"
+#include "engine/trace/formats/blocks.h"
+#include "views/logs/findings.h"
+#include "views/run/file_set.h"
+#include "views/run/glossary.h"
+#include "views/run/wording.h"
+#include "views/theme/text.h"
+#include "views/window/dialogs/mapping_dialog.h"
+#include "views/window/dialogs/progress_task.h"
+#include "views/window/parts/module_watch.h"
+
+#include <QDialogButtonBox>
+#include <QFile>
+#include <QFileDialog>
+#include <QHeaderView>
+#include <QRegularExpression>
+#include <QScopedValueRollback>
+#include <QTreeWidget>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::window {
+
+using run::Wording;
+
+namespace {
+
+const importing::Module& importModule()
+{
+    return modules::loaded<importing::Module>();
+}
+
+run::Standing verdictOfRun(const trace::Trace& trace)
+{
+    std::vector<session::Check> checks;
+    for (const auto& card : trace.about().card.invariants) {
+        checks.push_back({card});
+    }
+    forEach(trace, EventId(1), EventId(trace.size()), [&](EventId id, const trace::Event& event) {
+        session::readVerdict(checks, id, event);
+    });
+    return logs::Findings::verdictOf(checks);
+}
+
+void complainOfLogs(QWidget& window, const QString& title, const QString& sentence)
+{
+    QMessageBox box(QMessageBox::Warning, title, {}, QMessageBox::Ok, &window);
+    box.setTextFormat(Qt::PlainText);
+    box.setText(sentence);
+    box.exec();
+}
+
+} // namespace
+
+LogCommands::LogCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+                         logs::Digester& digester, QWidget& window)
+    : QObject(&window)
+    , m_shared(shared)
+    , m_actions(actions)
+    , m_files(files)
+    , m_digester(digester)
+    , m_window(window)
+{
+    actions.begin(tr("File"));
+    actions.add("openLogs", tr("Open &logs…"), {}, [this] {
+        const auto paths =
+            QFileDialog::getOpenFileNames(&m_window, tr("Open logs"), m_files.folder());
+        m_files.open(run::fileSetOf(paths));
+    });
+    actions.add("openFolder", tr("Open a folder of logs…"), {}, [this] { askFolder(); });
+    actions.add("mapping", tr("How this log is read…"), {}, [this] { changeMapping(); });
+    actions.add("chooseRun", tr("Another run of this log…"), {}, [this] { changeRun(); });
+    actions.need(importing::Module::name, {"openLogs", "openFolder"});
+    connect(&files, &FileCommands::logsWanted, this, &LogCommands::open);
+    connect(&files, &FileCommands::logPasted, this, &LogCommands::openText);
+    connect(&shared.run, &run::RunView::opened, this, [this] {
+        if (m_open && m_open->runs[m_open->shown].trace != m_shared.run.trace()) {
+            m_open.reset();
+        }
+    });
+}
+
+bool LogCommands::isScenario(const QString& text)
+{
+    // Comments, a title and the like may stand before its cluster line.
+    static const QRegularExpression begins(
+        QStringLiteral(R"(\A\x{feff}?(\s*+#.*+\n)*+\s*+(cluster|title|summary)[ \t])"));
+    static const QRegularExpression hasCluster(
+        QStringLiteral(R"((?m)^[ \t]*cluster \w+( \w+=.*)?\r?$)"));
+    const auto head = text.left(1 << 16);
+    return head.contains(begins) || head.contains(hasCluster);
+}
+
+bool LogCommands::isForeign(const QString& set)
+{
+    const QFileInfo file(set);
+    if (run::pathsIn(set).size() > 1 || file.isDir()) {
+        return true;
+    }
+    // A pipe can be read only once, and a missing file gets the usual message.
+    QFile content(set);
+    if (QStringList{"scenario", "lightcone", "flight"}.contains(file.suffix()) || !file.isFile()
+        || !content.open(QIODevice::ReadOnly)) {
+        return false;
+    }
+    const auto head = content.read(1 << 16);
+    return !head.toStdString().starts_with(trace::formats::fileMark)
+        && !isScenario(QString::fromUtf8(head));
+}
+
+void LogCommands::takeOver(const LogCommands& old)
+{
+    m_open = old.m_open;
+    if (m_open) {
+        m_digester.expect(m_open->runs[m_open->shown].trace, m_open->inputs);
+    }
+    m_digester.begin();
+}
+
+void LogCommands::refresh()
+{
+    const auto& trace = m_shared.run.trace();
+    const auto why = m_open                          ? QString()
+        : trace && trace::isImported(trace->about()) ? tr("Open the log itself, not its saved run.")
+                                                     : tr("Open a log first.");
+    m_actions.allow("mapping", true,
+                    m_open && !hasMapping() ? tr("This format is read without a mapping.") : why);
+    m_actions.allow("chooseRun", true, runs() == 1 ? tr("These files hold one run.") : why);
+}
+
+void LogCommands::askFolder()
+{
+    m_files.open(QFileDialog::getExistingDirectory(&m_window, tr("Open a folder of logs"),
+                                                   m_files.folder()));
+}
+
+QString LogCommands::nameOf(const Logs& logs) const
+{
+    return logs.set.isEmpty() ? tr("the pasted text") : run::nameOfFileSet(logs.set);
+}
+
+Result<void> LogCommands::readFiles(Logs& logs, const Progress& progress)
+{
+    std::vector<std::string> paths;
+    for (const auto& path : run::pathsIn(logs.set)) {
+        if (!path.endsWith(QStringLiteral(".mapping"))) {
+            paths.push_back(path.toStdString());
+            continue;
+        }
+        const auto mapping = importModule().readMapping(path.toStdString());
+        if (!mapping) {
+            return mapping.error();
+        }
+        logs.mapping = q(importModule().mappingText(*mapping));
+    }
+    if (paths.empty()) {
+        return fail(
+            tr("A mapping says how logs are read: open it together with them.").toStdString());
+    }
+    auto inputs = importModule().readInputs(paths, progress);
+    if (!inputs) {
+        return inputs.error();
+    }
+    logs.inputs = std::make_shared<const std::vector<importing::Input>>(std::move(*inputs));
+    return recognise(logs);
+}
+
+/// What cannot be read is left to importRuns(), which says why.
+Result<void> LogCommands::recognise(Logs& logs)
+{
+    logs.byMapping = !logs.mapping.isEmpty();
+    const auto found =
+        logs.byMapping ? importing::Recognition{} : importModule().recognise(*logs.inputs);
+    logs.unknown = found.is == importing::Recognition::Is::Unknown;
+    if (logs.unknown || found.format == "text") {
+        logs.mapping = q(importModule().mappingText(importModule().proposeMapping(*logs.inputs)));
+    }
+    return {};
+}
+
+Result<void> LogCommands::importRuns(Logs& logs, const Progress& progress)
+{
+    importing::Options options;
+    if (logs.byMapping) {
+        auto mapping = importModule().parseMapping(logs.mapping.toStdString(), {});
+        if (!mapping) {
+            return mapping.error();
+        }
+        options.mapping = std::move(*mapping);
+    }
+    auto runs = importModule().importRuns(*logs.inputs, options, progress);
+    if (!runs) {
+        return runs.error();
+    }
+    logs.runs = std::move(*runs);
+    logs.shown = 0;
+    return {};
+}
+
+void LogCommands::open(const QString& set)
+{
+    begin({.set = set, .mapping = m_shared.settings.mappingOf(set)}, readFiles);
+}
+
+void LogCommands::openText(const QString& text)
+{
+    const auto name = tr("pasted text").toStdString();
+    begin({}, [&](Logs& logs, const Progress&) -> Result<void> {
+        auto input = importModule().inputOf(name, text.toStdString(), importing::limits::bytes);
+        if (!input) {
+            return input.error();
+        }
+        logs.inputs = std::make_shared<const std::vector<importing::Input>>(1, std::move(*input));
+        return recognise(logs);
+    });
+}
+
+Result<void> LogCommands::openUnasked(const QString& set)
+{
+    if (const auto why = ModuleWatch::whyNot(importing::Module::name); !why.isEmpty()) {
+        return fail(why.toStdString());
+    }
+    Logs logs{.set = set};
+    auto done = readFiles(logs, {});
+    done = done ? importRuns(logs, {}) : done;
+    if (done) {
+        show(std::move(logs));
+    }
+    return done;
+}
+
+void LogCommands::begin(Logs logs, const std::function<Result<void>(Logs&, const Progress&)>& read)
+{
+    if (m_busy) {
+        return;
+    }
+    const QScopedValueRollback busy(m_busy, true);
+    if (const auto why = ModuleWatch::whyNot(importing::Module::name); !why.isEmpty()) {
+        complainOfLogs(m_window, tr("Cannot open %1").arg(nameOf(logs)), why);
+        return;
+    }
+    // The same files again, as after another run of a test, stay with the run that was chosen.
+    const auto wanted = m_open && !logs.set.isEmpty() && m_open->set == logs.set
+        ? m_open->runs[m_open->shown].report.name
+        : std::string();
+    if (work(logs, [&](const Progress& progress) { return read(logs, progress); })
+        && (!logs.unknown || askMapping(logs))) {
+        finish(std::move(logs), wanted);
+    }
+}
+
+void LogCommands::finish(Logs logs, const std::string& wantedRun)
+{
+    if (!work(logs, [&](const Progress& progress) { return importRuns(logs, progress); })) {
+        return;
+    }
+    const auto same = std::ranges::find_if(logs.runs, [&](const importing::Run& each) {
+        return !wantedRun.empty() && each.report.name == wantedRun;
+    });
+    if (same != logs.runs.end()) {
+        logs.shown = static_cast<std::size_t>(same - logs.runs.begin());
+    }
+    if (logs.runs.size() == 1 || same != logs.runs.end() || askRun(logs)) {
+        show(std::move(logs));
+    }
+}
+
+bool LogCommands::work(const Logs& logs, const std::function<Result<void>(const Progress&)>& task)
+{
+    const auto name = nameOf(logs);
+    Result<void> done;
+    ProgressTask progress(&m_window, tr("Reading %1…").arg(name));
+    progress.run([&](const Progress& each) { done = task(each); });
+    if (!done && !progress.cancelled()) {
+        complainOfLogs(m_window, tr("Cannot open %1").arg(name),
+                       run::Glossary::text({}, done.error().text()));
+    }
+    return done && !progress.cancelled();
+}
+
+bool LogCommands::askMapping(Logs& logs)
+{
+    MappingDialog dialog(m_shared.theme, importModule(), logs.inputs, logs.mapping,
+                         suggestedFile(logs.set) + QStringLiteral(".mapping"), &m_window);
+    if (dialog.exec() != QDialog::Accepted) {
+        return false;
+    }
+    logs.mapping = dialog.text();
+    logs.byMapping = true;
+    return true;
+}
+
+/// The run that is offered first is the first with the worst verdict.
+bool LogCommands::askRun(Logs& logs)
+{
+    QDialog dialog(&m_window);
+    dialog.setObjectName(QStringLiteral("runs"));
+    dialog.setWindowTitle(tr("Which run?"));
+    auto* list = new QTreeWidget(&dialog);
+    list->setAccessibleName(dialog.windowTitle());
+    list->setRootIsDecorated(false);
+    list->setAllColumnsShowFocus(true);
+    list->setHeaderLabels({tr("Run"), tr("Lines"), tr("Nodes"), tr("Verdict")});
+    list->header()->setStretchLastSection(false);
+    list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
+    auto worst = run::Standing::Holds;
+    for (const auto& each : logs.runs) {
+        const auto verdict = verdictOfRun(*each.trace);
+        const auto number = list->topLevelItemCount() + 1;
+        auto* row = new QTreeWidgetItem(
+            list,
+            {each.report.name.empty() ? tr("Run %1").arg(number) : q(each.report.name),
+             Wording::count(each.report.lines), Wording::count(each.trace->about().members.size()),
+             logs::Findings::nameOf(verdict)});
+        if (verdict == run::Standing::Broken) {
+            row->setForeground(3, m_shared.theme.colour(picture::Ink::Bad));
+        }
+        if (number == 1 || verdict > worst) {
+            list->setCurrentItem(row);
+        }
+        worst = std::max(worst, verdict);
+    }
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, &dialog);
+    connect(buttons, &QDialogButtonBox::accepted, &dialog, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
+    connect(list, &QTreeWidget::itemDoubleClicked, &dialog, &QDialog::accept);
+    auto* column = new QVBoxLayout(&dialog);
+    column->addWidget(list);
+    column->addWidget(buttons);
+    dialog.resize(720, 360);
+    if (dialog.exec() != QDialog::Accepted) {
+        return false;
+    }
+    logs.shown = static_cast<std::size_t>(std::max(0, list->currentIndex().row()));
+    return true;
+}
+
+void LogCommands::show(Logs logs)
+{
+    const auto run = logs.runs[logs.shown];
+    const auto name = nameOf(logs);
+    m_digester.expect(run.trace, logs.inputs);
+    const auto open = [&](const Progress&) -> Result<std::unique_ptr<session::Session>> {
+        return session::recordedSession({run.trace, run.states});
+    };
+    if (!m_files.replaceRun(
+            {logs.set, tr("Reading %1…").arg(name), tr("Cannot open %1").arg(name), open})) {
+        m_digester.expect({}, {});
+        return;
+    }
+    if (!logs.set.isEmpty()) {
+        m_shared.settings.opened(logs.set);
+        if (logs.byMapping) {
+            m_shared.settings.setMappingOf(logs.set, logs.mapping);
+        }
+        emit m_files.recentChanged();
+    }
+    m_open = std::move(logs);
+    emit m_files.opened();
+}
+
+void LogCommands::changeMapping()
+{
+    if (!m_open || m_busy) {
+        return;
+    }
+    const QScopedValueRollback busy(m_busy, true);
+    auto logs = *m_open;
+    const auto wanted = logs.runs[logs.shown].report.name;
+    if (askMapping(logs)) {
+        finish(std::move(logs), wanted);
+    }
+}
+
+void LogCommands::changeRun()
+{
+    if (!m_open || m_busy) {
+        return;
+    }
+    const QScopedValueRollback busy(m_busy, true);
+    if (auto logs = *m_open; askRun(logs)) {
+        show(std::move(logs));
+    }
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,82 @@
+#pragma once
+
+#include "views/logs/digest.h"
+#include "views/window/commands/actions.h"
+#include "views/window/commands/file_commands.h"
+#include "views/window/window_context.h"
+
+#include <QMimeData>
+#include <QObject>
+#include <QStringList>
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace lightcone::window {
+
+/// Opens other people's files: logs, histories and traces. Keeps them while their run is open, for
+/// its lines, its mapping and its other runs.
+class LogCommands final : public QObject
+{
+    Q_OBJECT
+
+public:
+    LogCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+                logs::Digester& digester, QWidget& window);
+
+    /// Whether a path, or a set of them, is neither a scenario nor a recorded run.
+    static bool isForeign(const QString& set);
+    static bool isScenario(const QString& text);
+
+    /// A file among them that ends in .mapping says how the others are read.
+    void open(const QString& set);
+    void openText(const QString& text);
+
+    /// The same without any dialog: by the proposed mapping, and the first run.
+    Result<void> openUnasked(const QString& set);
+
+    void takeOver(const LogCommands& old);
+    void refresh();
+
+    /// Of the open run.
+    [[nodiscard]] bool hasMapping() const { return m_open && !m_open->mapping.isEmpty(); }
+    [[nodiscard]] std::size_t runs() const { return m_open ? m_open->runs.size() : 0; }
+
+private:
+    struct Logs
+    {
+        QString set{}; ///< empty for pasted text
+        logs::InputsPtr inputs{};
+        QString mapping{}; ///< its text; empty if the format needs none
+        bool unknown = false; ///< the mapping is only a proposal
+        bool byMapping = false; ///< otherwise the format is recognised by the content
+        std::vector<importing::Run> runs{};
+        std::size_t shown = 0;
+    };
+
+    [[nodiscard]] static Result<void> readFiles(Logs& logs, const Progress& progress);
+    [[nodiscard]] static Result<void> recognise(Logs& logs);
+    [[nodiscard]] static Result<void> importRuns(Logs& logs, const Progress& progress);
+    void begin(Logs logs, const std::function<Result<void>(Logs&, const Progress&)>& read);
+    void finish(Logs logs, const std::string& wantedRun);
+    bool work(const Logs& logs, const std::function<Result<void>(const Progress&)>& task);
+    bool askMapping(Logs& logs);
+    bool askRun(Logs& logs);
+    void show(Logs logs);
+    void askFolder();
+    void changeMapping();
+    void changeRun();
+    [[nodiscard]] QString nameOf(const Logs& logs) const;
+
+    WindowContext m_shared;
+    Actions& m_actions;
+    FileCommands& m_files;
+    logs::Digester& m_digester;
+    QWidget& m_window;
+    std::optional<Logs> m_open;
+    bool m_busy = false;
+};
+
+} // namespace lightcone::window

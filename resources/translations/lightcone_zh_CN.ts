@@ -764,6 +764,10 @@
 <context>
     <name>lightcone::events::Events</name>
     <message>
+        <source>Go to its guessed cause</source>
+        <translation>跳到推测的原因</translation>
+    </message>
+    <message>
         <source>Filter, such as %1</source>
         <translation>筛选，例如 %1</translation>
     </message>
@@ -913,6 +917,14 @@
 </context>
 <context>
     <name>lightcone::inspector::CheckModel</name>
+    <message>
+        <source>not judged</source>
+        <translation>未判定</translation>
+    </message>
+    <message>
+        <source>suspect at event %1</source>
+        <translation>在事件 %1 处可疑</translation>
+    </message>
     <message>
         <source>Expected by line %1 of the scenario</source>
         <translation>场景第 %1 行的期望</translation>
@@ -1149,6 +1161,10 @@
 </context>
 <context>
     <name>lightcone::inspector::Inspector</name>
+    <message>
+        <source>after</source>
+        <translation>在此之前：</translation>
+    </message>
     <message>
         <source>Show fewer fields</source>
         <translation>收起次要字段</translation>
@@ -1637,7 +1653,377 @@
     </message>
 </context>
 <context>
+    <name>lightcone::logs::Findings</name>
+    <message>
+        <source>Findings</source>
+        <translation>发现</translation>
+    </message>
+    <message>
+        <source>suspect</source>
+        <translation>可疑</translation>
+    </message>
+    <message>
+        <source>not judged</source>
+        <translation>未判定</translation>
+    </message>
+    <message>
+        <source>Read as %1: %2 of %3 lines understood</source>
+        <translation>按%1读取：%3 行中理解了 %2 行</translation>
+    </message>
+    <message>
+        <source>show the other %1</source>
+        <translation>显示其余 %1 行</translation>
+    </message>
+    <message>
+        <source>change the mapping</source>
+        <translation>修改映射</translation>
+    </message>
+    <message>
+        <source>choose among %1 runs</source>
+        <translation>在 %1 次运行中选择</translation>
+    </message>
+    <message>
+        <source>VERDICT</source>
+        <translation>判定</translation>
+    </message>
+    <message>
+        <source>Not judged. Mark Raft&apos;s term, role and vote in the mapping to have its rules judged.</source>
+        <translation>未判定。在映射中标出 Raft 的任期、角色和投票，即可按它的规则判定。</translation>
+    </message>
+    <message>
+        <source>Not judged: no rule applies to these files.</source>
+        <translation>未判定：没有适用于这些文件的规则。</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1:</source>
+        <translation>%1：</translation>
+    </message>
+    <message>
+        <source>ELECTIONS: %1, THE LAST FIRST</source>
+        <translation>选举：%1 次，最近的在前</translation>
+    </message>
+    <message>
+        <source>show earlier ones</source>
+        <translation>显示更早的</translation>
+    </message>
+    <message>
+        <source>TOPICS: A CLICK FILTERS</source>
+        <translation>主题：点击即可筛选</translation>
+    </message>
+    <message>
+        <source>%1: all its times are drawn %2 later.</source>
+        <translation>%1：它的所有时间都推后了 %2。</translation>
+    </message>
+    <message>
+        <source>%1: all its times are drawn %2 earlier.</source>
+        <translation>%1：它的所有时间都提前了 %2。</translation>
+    </message>
+    <message>
+        <source>%1: %2 of its events are moved by up to %3, so that they follow their causes.</source>
+        <translation>%1：有 %2 个事件移动了至多 %3，使其排在各自的原因之后。</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 项</translation>
+    </message>
+    <message>
+        <source>The log has no times. Events stand in the order of cause and effect.</source>
+        <translation>日志没有时间。事件按因果顺序排列。</translation>
+    </message>
+    <message>
+        <source>CLOCKS</source>
+        <translation>时钟</translation>
+    </message>
+    <message>
+        <source>REMARKS</source>
+        <translation>备注</translation>
+    </message>
+    <message>
+        <source>broken</source>
+        <translation>被破坏</translation>
+    </message>
+    <message>
+        <source>holds</source>
+        <translation>成立</translation>
+    </message>
+    <message>
+        <source>event %1</source>
+        <translation>事件 %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::LogCommands</name>
+    <message>
+        <source>Open &amp;logs…</source>
+        <translation>打开日志(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Open logs</source>
+        <translation>打开日志</translation>
+    </message>
+    <message>
+        <source>Open a folder of logs…</source>
+        <translation>打开日志文件夹…</translation>
+    </message>
+    <message>
+        <source>How this log is read…</source>
+        <translation>此日志的读法…</translation>
+    </message>
+    <message>
+        <source>Another run of this log…</source>
+        <translation>此日志中的另一次运行…</translation>
+    </message>
+    <message>
+        <source>Open the log itself, not its saved run.</source>
+        <translation>请打开日志本身，而不是由它保存的运行。</translation>
+    </message>
+    <message>
+        <source>Open a log first.</source>
+        <translation>请先打开日志。</translation>
+    </message>
+    <message>
+        <source>This format is read without a mapping.</source>
+        <translation>读取这种格式不用映射。</translation>
+    </message>
+    <message>
+        <source>These files hold one run.</source>
+        <translation>这些文件只包含一次运行。</translation>
+    </message>
+    <message>
+        <source>Open a folder of logs</source>
+        <translation>打开日志文件夹</translation>
+    </message>
+    <message>
+        <source>the pasted text</source>
+        <translation>粘贴的文本</translation>
+    </message>
+    <message>
+        <source>A mapping says how logs are read: open it together with them.</source>
+        <translation>映射说明如何读取日志：请把它和日志一起打开。</translation>
+    </message>
+    <message>
+        <source>pasted text</source>
+        <translation>粘贴的文本</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
+    </message>
+    <message>
+        <source>Which run?</source>
+        <translation>哪一次运行？</translation>
+    </message>
+    <message>
+        <source>Lines</source>
+        <translation>日志行</translation>
+    </message>
+    <message>
+        <source>Verdict</source>
+        <translation>判定</translation>
+    </message>
+    <message>
+        <source>Run %1</source>
+        <translation>运行 %1</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Cannot open %1</source>
+        <translation>无法打开 %1</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::MappingDialog</name>
+    <message>
+        <source>How to read this log</source>
+        <translation>如何读取此日志</translation>
+    </message>
+    <message>
+        <source>Sample lines</source>
+        <translation>示例行</translation>
+    </message>
+    <message>
+        <source>Click a word and say what it is</source>
+        <translation>点击一个词，说明它是什么</translation>
+    </message>
+    <message>
+        <source>One line of each kind is shown. What you mark holds for all lines like it. Drag to mark more or less than a word.</source>
+        <translation>每类行显示一行。你的标记适用于所有同类的行。拖动可标记任意一段文字。</translation>
+    </message>
+    <message>
+        <source>The mapping</source>
+        <translation>映射</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>The proposal</source>
+        <translation>建议的映射</translation>
+    </message>
+    <message>
+        <source>Begin with</source>
+        <translation>起点</translation>
+    </message>
+    <message>
+        <source>Load…</source>
+        <translation>载入…</translation>
+    </message>
+    <message>
+        <source>A small file that you can edit and share. The command line takes it too.</source>
+        <translation>一个可以编辑和分享的小文件，命令行也能使用。</translation>
+    </message>
+    <message>
+        <source>Open the log</source>
+        <translation>打开日志</translation>
+    </message>
+    <message>
+        <source>This is %1</source>
+        <translation>这是%1</translation>
+    </message>
+    <message>
+        <source>This is another field of the state…</source>
+        <translation>这是状态的另一个字段…</translation>
+    </message>
+    <message>
+        <source>A field of the state</source>
+        <translation>状态的字段</translation>
+    </message>
+    <message>
+        <source>Its name:</source>
+        <translation>名称：</translation>
+    </message>
+    <message>
+        <source>Faint lines are not understood.</source>
+        <translation>浅色的行未能理解。</translation>
+    </message>
+    <message>
+        <source>Of the first %1 lines, %2 are understood. Nodes: %3. Arrows: %4.</source>
+        <translation>前 %1 行中理解了 %2 行。节点：%3。箭头：%4。</translation>
+    </message>
+    <message>
+        <source>Load a mapping</source>
+        <translation>载入映射</translation>
+    </message>
+    <message>
+        <source>Mappings (*.mapping);;All files (*)</source>
+        <translation>映射 (*.mapping);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Save the mapping</source>
+        <translation>保存映射</translation>
+    </message>
+    <message>
+        <source>Mappings (*.mapping)</source>
+        <translation>映射 (*.mapping)</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>保存…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Saved as %1.</source>
+        <translation>已保存为 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::logs::LogLines</name>
+    <message>
+        <source>The lines of the file</source>
+        <translation>文件中的行</translation>
+    </message>
+    <message>
+        <source>Lines that were not understood</source>
+        <translation>未能理解的行</translation>
+    </message>
+    <message>
+        <source>%1, line %2, was not understood</source>
+        <translation>未能理解 %1 第 %2 行</translation>
+    </message>
+    <message>
+        <source>Not understood: %1</source>
+        <translation>未理解：%1</translation>
+    </message>
+    <message>
+        <source>This event has no line of its own.</source>
+        <translation>此事件没有对应的行。</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 项</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::run::Evidence</name>
+    <message>
+        <source>Its cause is a guess: %1 from %2 is only the newest message that %3 had received.</source>
+        <translation>其原因只是推测：来自 %2 的 %1 不过是 %3 当时最近收到的消息。</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1 第 %2 行</translation>
+    </message>
+    <message>
+        <source>inferred from %1</source>
+        <translation>由 %1推断</translation>
+    </message>
+    <message>
+        <source>%1, drawn %2 later than its time stamp</source>
+        <translation>%1，比其时间戳推后 %2 绘制</translation>
+    </message>
+    <message>
+        <source>%1, drawn %2 earlier than its time stamp</source>
+        <translation>%1，比其时间戳提前 %2 绘制</translation>
+    </message>
+    <message>
+        <source>This arrow is inferred: the log does not state both of its ends.</source>
+        <translation>此箭头是推断的：日志没有写明它的两端。</translation>
+    </message>
+    <message>
+        <source>This run was read from files. Its nodes do not run here, so it cannot go on or be changed.</source>
+        <translation>此运行读自文件。它的节点不在这里运行，因此不能继续，也不能改动。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::LogPanels</name>
+    <message>
+        <source>Findings</source>
+        <translation>发现</translation>
+    </message>
+    <message>
+        <source>Lines</source>
+        <translation>日志行</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::run::Wording</name>
+    <message>
+        <source>step %1</source>
+        <translation>第 %1 步</translation>
+    </message>
     <message>
         <source>start</source>
         <translation>启动</translation>
@@ -2127,6 +2513,14 @@
 <context>
     <name>lightcone::timeline::Timeline</name>
     <message>
+        <source>Overview</source>
+        <translation>总览</translation>
+    </message>
+    <message>
+        <source>The log has no times: draws all steps equally wide</source>
+        <translation>日志没有时间：每一步画得一样宽</translation>
+    </message>
+    <message>
         <source>Filter of the timeline</source>
         <translation>时间线筛选</translation>
     </message>
@@ -2189,6 +2583,18 @@
 </context>
 <context>
     <name>lightcone::topology::Legend</name>
+    <message>
+        <source>In the timeline: a message whose two ends are logged</source>
+        <translation>时间线中：两端都有日志记录的消息</translation>
+    </message>
+    <message>
+        <source>In the timeline: a message that is inferred, not logged</source>
+        <translation>时间线中：推断出的消息，日志没有写明</translation>
+    </message>
+    <message>
+        <source>In the timeline: a message whose cause is a guess. In the causal cone it is dotted.</source>
+        <translation>时间线中：原因只是推测的消息。在因果锥中它是点线。</translation>
+    </message>
     <message>
         <source>Legend</source>
         <translation>图例</translation>
@@ -2750,6 +3156,10 @@
 <context>
     <name>lightcone::window::Headline</name>
     <message>
+        <source>read from files</source>
+        <translation>读自文件</translation>
+    </message>
+    <message>
         <source>%1 is %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -3281,6 +3691,10 @@
 <context>
     <name>lightcone::window::FileCommands</name>
     <message>
+        <source>All files (*);;Scenarios (*.scenario);;Recorded runs (*.lightcone *.flight)</source>
+        <translation>所有文件 (*);;场景 (*.scenario);;录制的运行 (*.lightcone *.flight)</translation>
+    </message>
+    <message>
         <source>Open</source>
         <translation>打开</translation>
     </message>
@@ -3400,10 +3814,6 @@
         <source>Your actions, branches or notes are not saved. Save the session?</source>
         <translation>你的操作、分支或笔记尚未保存。要保存会话吗？</translation>
     </message>
-    <message>
-        <source>Runs (*.scenario *.lightcone *.flight);;Scenarios (*.scenario);;Recorded runs (*.lightcone *.flight);;All files (*)</source>
-        <translation>运行 (*.scenario *.lightcone *.flight);;场景 (*.scenario);;运行记录 (*.lightcone *.flight);;所有文件 (*)</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::window::LiveCommands</name>
@@ -3502,6 +3912,10 @@
 </context>
 <context>
     <name>lightcone::window::MainWindow</name>
+    <message>
+        <source>Read from files: nothing is running</source>
+        <translation>读自文件：没有任何东西在运行</translation>
+    </message>
     <message>
         <source>Run for a time</source>
         <translation>运行一段时间</translation>
@@ -4397,6 +4811,14 @@
 </context>
 <context>
     <name>lightcone::window::StartCommands</name>
+    <message>
+        <source>Open logs</source>
+        <translation>打开日志</translation>
+    </message>
+    <message>
+        <source>etcd, Jepsen, traces, or any text log</source>
+        <translation>etcd、Jepsen、链路追踪或任何文本日志</translation>
+    </message>
     <message>
         <source>File</source>
         <translation>文件</translation>
@@ -5303,6 +5725,10 @@
 </context>
 <context>
     <name>lightcone::window::ModuleWatch</name>
+    <message>
+        <source>reading logs</source>
+        <translation>读取日志</translation>
+    </message>
     <message>
         <source>the search</source>
         <translation>搜索</translation>

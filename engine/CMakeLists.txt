@@ -69,10 +69,11 @@ foreach(file IN LISTS protocolFiles)
 endforeach()
 
 lightcone_unit(NAME lightcone_process TYPE STATIC FOLDERS engine/process LIBRARIES lightcone_engine)
+lightcone_unit(NAME lightcone_rules TYPE STATIC FOLDERS engine/rules LIBRARIES lightcone_engine)
 lightcone_unit(NAME lightcone_find TYPE SHARED FOLDERS engine/find LIBRARIES lightcone_runs)
 lightcone_unit(NAME lightcone_web TYPE SHARED FOLDERS engine/web LIBRARIES lightcone_runs ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_import TYPE SHARED FOLDERS engine/import
-               LIBRARIES lightcone_runs PkgConfig::pcre2 ZLIB::ZLIB)
+               LIBRARIES lightcone_runs lightcone_rules PkgConfig::pcre2 ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_hosting TYPE SHARED FOLDERS engine/hosting
                LIBRARIES lightcone_runs lightcone_process)
 lightcone_unit(NAME lightcone_cluster TYPE SHARED FOLDERS engine/cluster

@@ -46,6 +46,7 @@ set(everything lightcone_test_support lightcone_modules)
 foreach(room node modules query check sim picture measure lesson scenario session)
     lightcone_test(NAME test_${room} FOLDER tests/engine/${room} LIBRARIES ${protocols})
 endforeach()
+lightcone_test(NAME test_rules FOLDER tests/engine/rules LIBRARIES lightcone_rules)
 foreach(module find web import hosting cluster)
     lightcone_test(NAME test_${module} FOLDER tests/engine/${module}
                    LIBRARIES ${protocols} lightcone_${module})

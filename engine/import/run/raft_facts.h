@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/core/ids.h"
+#include "engine/rules/fact.h"
 
 #include <cstdint>
 #include <optional>
@@ -30,6 +31,13 @@ struct RaftFacts
     std::string why{}; ///< it does not
     bool timedOut = false; ///< the node begins an election
     bool restarted = false; ///< the node has started again, or may have
+
+    // What an importer knows beyond a mapping's words. A deed takes the place of the last three.
+    rules::Deed deed = rules::Deed::None;
+    NodeId peer{};
+    std::optional<std::uint64_t> ballot{};
+    bool preVote = false;
+    rules::Deed seam = rules::Deed::None; ///< Gap or Overlap: the line begins another excerpt
 };
 
 } // namespace lightcone::importing

@@ -69,10 +69,11 @@ foreach(file IN LISTS protocolFiles)
 endforeach()
 
 lightcone_unit(NAME lightcone_process TYPE STATIC FOLDERS engine/process LIBRARIES lightcone_engine)
+lightcone_unit(NAME lightcone_anomalies TYPE STATIC FOLDERS engine/anomalies LIBRARIES lightcone_runs)
 lightcone_unit(NAME lightcone_find TYPE SHARED FOLDERS engine/find LIBRARIES lightcone_runs)
 lightcone_unit(NAME lightcone_web TYPE SHARED FOLDERS engine/web LIBRARIES lightcone_runs ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_hosting TYPE SHARED FOLDERS engine/hosting
-               LIBRARIES lightcone_runs lightcone_process)
+               LIBRARIES lightcone_runs lightcone_process lightcone_anomalies)
 lightcone_unit(NAME lightcone_cluster TYPE SHARED FOLDERS engine/cluster
                LIBRARIES lightcone_runs lightcone_process OpenSSL::SSL OpenSSL::Crypto
                          PkgConfig::tomlplusplus)

@@ -1,6 +1,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/check_input.h"
 #include "app/cli/check_report.h"
+#include "app/cli/check_workload.h"
 #include "app/cli/json_text.h"
 #include "engine/check/linearizability.h"
 #include "engine/session/memory_limit.h"
@@ -35,6 +36,7 @@ struct CheckOptions
 {
     CountedOrder order = CountedOrder::Both;
     std::optional<checking::Model> model{};
+    anomalies::HistoryOptions history{};
     std::vector<std::string> initials{};
     double seconds = defaultTimeout;
     std::string memory{}; ///< empty: the default
@@ -165,12 +167,29 @@ Result<void> compareOrders(CheckReport& report, const CheckOptions& wanted,
     return {};
 }
 
+/// Prints the verdict on a workload that needs no search.
+int reportJudged(const CheckInput& input, const CheckOptions& wanted, JsonStream& json)
+{
+    if (wanted.model || !wanted.initials.empty() || wanted.order == CountedOrder::Time) {
+        return complain("check",
+                        Error{"expected no --model, --initial or --order time for the workload "
+                                  + input.judged->workload,
+                              input.name});
+    }
+    std::cout << (wanted.several && !wanted.json ? input.name + ": " : "");
+    const int status = reportWorkload(*input.judged, wanted.json ? &json : nullptr);
+    return input.damaged ? wrong : status;
+}
+
 /// Checks one file and prints the result.
 int checkOne(const std::string& path, const CheckOptions& wanted, JsonStream& json)
 {
-    auto input = openCheckInput(path);
+    auto input = openCheckInput(path, wanted.history);
     if (!input) {
         return complain("check", input.error());
+    }
+    if (input->judged) {
+        return reportJudged(*input, wanted, json);
     }
     const auto refuse = [&](Error error) {
         error.file = input->name;
@@ -223,6 +242,32 @@ int checkOne(const std::string& path, const CheckOptions& wanted, JsonStream& js
     return input->damaged ? wrong : statusOf(report.judgement.finding);
 }
 
+/// The options of the search for an order imply its workload.
+Result<anomalies::HistoryOptions> historyOptionsOf(const Options& given)
+{
+    anomalies::HistoryOptions options;
+    const bool searches = given.has("model") || given.has("initial");
+    if (given.has("consistency-models")) {
+        const auto isolation = anomalies::isolationOf(given.get<std::string>("consistency-models"));
+        if (!isolation) {
+            return fail("--consistency-models: " + isolation.error().message);
+        }
+        if (searches) {
+            return fail("expected --consistency-models without --model and --initial");
+        }
+        options.isolation = *isolation;
+    }
+    if (given.has("workload")) {
+        options.workload = given.get<std::string>("workload");
+        if (const auto known = anomalies::checkWorkloadName(options.workload); !known) {
+            return known.error();
+        }
+    } else if (searches) {
+        options.workload = anomalies::linearizableWorkload;
+    }
+    return options;
+}
+
 Result<CheckOptions> checkOptionsOf(const Options& given)
 {
     CheckOptions wanted;
@@ -260,6 +305,11 @@ Result<CheckOptions> checkOptionsOf(const Options& given)
             return fail("expected --model " + checking::modelNames() + ", found '" + name + "'");
         }
     }
+    auto history = historyOptionsOf(given);
+    if (!history) {
+        return history.error();
+    }
+    wanted.history = std::move(*history);
     return wanted;
 }
 
@@ -272,6 +322,11 @@ int checkHistory(const Words& arguments)
     given.add()(
         "model", options::value<std::string>(),
         (checking::modelNames() + "; without it the least that knows every operation").c_str())(
+        "workload", options::value<std::string>(),
+        "one of Maelstrom's, such as broadcast or txn-rw-register; without it the operations tell")(
+        "consistency-models", options::value<std::string>(),
+        "for transactions: read-uncommitted, read-committed, snapshot-isolation, serializable or "
+        "strict-serializable")(
         "initial", options::value<std::vector<std::string>>(),
         "VALUE: what every key held before the first operation; KEY=VALUE: what one did")(
         "order", options::value<std::string>(),

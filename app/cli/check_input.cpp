@@ -27,8 +27,27 @@ bool isTrace(std::string_view beginning)
     return beginning.starts_with(trace::formats::fileMark.substr(0, 1));
 }
 
-Result<CheckInput> ofTrace(trace::TracePtr trace, bool damaged, const std::string& name)
+Result<CheckInput> ofJudged(Result<anomalies::JudgedHistory> judged, bool damaged,
+                            const std::string& name)
 {
+    if (!judged) {
+        auto error = judged.error();
+        error.file = name;
+        return error;
+    }
+    CheckInput input;
+    input.judged = std::move(*judged);
+    input.damaged = damaged;
+    input.name = name;
+    return input;
+}
+
+Result<CheckInput> ofTrace(trace::TracePtr trace, bool damaged, const std::string& name,
+                           const anomalies::HistoryOptions& options)
+{
+    if (anomalies::hasWorkload(trace->about())) {
+        return ofJudged(anomalies::judgeRun(*trace, options), damaged, name);
+    }
     CheckInput input;
     checking::TraceHistory gathered(trace);
     gathered.grow(EventId(trace->size()));
@@ -43,10 +62,37 @@ Result<CheckInput> ofTrace(trace::TracePtr trace, bool damaged, const std::strin
     return input;
 }
 
-Result<CheckInput> ofText(std::istream& in, const std::string& name)
+/// The stream may be a pipe: what is read to find the workload is kept, and read again.
+Result<CheckInput> ofText(std::istream& in, const std::string& name,
+                          anomalies::HistoryOptions options)
 {
+    const auto take = [&in](char* buffer, std::size_t size) {
+        in.read(buffer, static_cast<std::streamsize>(size));
+        return static_cast<std::size_t>(in.gcount());
+    };
+    std::string seen;
+    const describe::TextSource keeping([&](char* buffer, std::size_t size) {
+        const auto count = take(buffer, size);
+        seen.append(buffer, count);
+        return count;
+    });
+    const auto workload = anomalies::workloadOf(keeping, options);
+    if (!workload) {
+        return ofJudged(workload.error(), false, name);
+    }
+    if (*workload != anomalies::linearizableWorkload) {
+        options.workload = std::string(*workload);
+        seen.append(std::istreambuf_iterator<char>(in), {});
+        return ofJudged(anomalies::judgeHistory(seen, options), false, name);
+    }
+    std::string_view unread = seen;
+    const describe::TextSource again([&](char* buffer, std::size_t size) {
+        const auto count = unread.copy(buffer, size);
+        unread.remove_prefix(count);
+        return count + take(buffer + count, size - count);
+    });
     CheckInput input;
-    auto history = checking::readJepsen(describe::TextSource::of(in), &input.times);
+    auto history = checking::readJepsen(again, &input.times);
     if (!history) {
         auto error = history.error();
         error.file = name;
@@ -57,13 +103,13 @@ Result<CheckInput> ofText(std::istream& in, const std::string& name)
     return input;
 }
 
-Result<CheckInput> fromStdin()
+Result<CheckInput> fromStdin(const anomalies::HistoryOptions& options)
 {
     const std::string name = "the standard input";
     const auto first = std::cin.peek();
     if (first == std::istream::traits_type::eof()
         || !isTrace(std::string(1, static_cast<char>(first)))) {
-        return ofText(std::cin, name);
+        return ofText(std::cin, name, options);
     }
     std::string bytes(std::istreambuf_iterator<char>(std::cin), {});
     auto opened = trace::formats::readLightcone(std::move(bytes), name);
@@ -73,7 +119,7 @@ Result<CheckInput> fromStdin()
     if (opened->damage) {
         std::cerr << "lightcone-cli: " << name << ": " << *opened->damage << '\n';
     }
-    return ofTrace(opened->trace, opened->damage.has_value(), name);
+    return ofTrace(opened->trace, opened->damage.has_value(), name, options);
 }
 
 /// Parses a value from the command line as EDN. Any other input is taken as a string.
@@ -121,10 +167,10 @@ std::string CheckInput::place(const Operation& operation) const
         : fmt::format("from event #{}", operation.request.value);
 }
 
-Result<CheckInput> openCheckInput(const std::string& path)
+Result<CheckInput> openCheckInput(const std::string& path, const anomalies::HistoryOptions& options)
 {
     if (path == "-") {
-        return fromStdin();
+        return fromStdin(options);
     }
     std::ifstream in(path, std::ios::binary);
     if (!in || std::filesystem::is_directory(path)) {
@@ -141,10 +187,10 @@ Result<CheckInput> openCheckInput(const std::string& path)
         if (recording->damage) {
             std::cerr << "lightcone-cli: " << path << ": " << *recording->damage << '\n';
         }
-        return ofTrace(recording->trace, recording->damage.has_value(), path);
+        return ofTrace(recording->trace, recording->damage.has_value(), path, options);
     }
     in.clear();
-    return ofText(in, path);
+    return ofText(in, path, options);
 }
 
 Result<void> setInitials(checking::History& history, const std::vector<std::string>& values)

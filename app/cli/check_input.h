@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/cli/arguments.h"
+#include "engine/anomalies/histories.h"
 #include "engine/check/history.h"
 #include "engine/check/time_order.h"
 #include "engine/trace/trace.h"
@@ -19,6 +20,9 @@ struct CheckInput
     std::string name{}; ///< of the file
     std::vector<checking::WrittenTimes> times{}; ///< of a history file, in the order of its lines
 
+    /// Instead of the history, for a workload that is not judged by a search for an order.
+    std::optional<anomalies::JudgedHistory> judged{};
+
     [[nodiscard]] std::string process(const checking::Operation&) const;
 
     /// "lines 10 to 11", "events #10 to #19".
@@ -26,7 +30,7 @@ struct CheckInput
 };
 
 /// Reads a trace, runs a scenario or reads a history; "-" is the standard input.
-Result<CheckInput> openCheckInput(const std::string& path);
+Result<CheckInput> openCheckInput(const std::string& path, const anomalies::HistoryOptions&);
 
 /// Sets the initial values: "0" for every key, "x=0" for one key.
 Result<void> setInitials(checking::History&, const std::vector<std::string>& values);

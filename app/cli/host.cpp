@@ -1,6 +1,7 @@
 #include "app/cli/host.h"
 
 #include "app/cli/arguments.h"
+#include "app/cli/check_workload.h"
 #include "app/cli/json_text.h"
 #include "engine/core/output_file.h"
 #include "engine/hosting/run.h"
@@ -243,7 +244,8 @@ void print(const hosting::Settings& settings, const hosting::Finished& run)
     }
     for (std::size_t i = 0; i < std::min(breaches.size(), mostBreachesShown); ++i) {
         std::cout << fmt::format("  {}: {}{}\n", breaches[i].rule, breaches[i].text,
-                                 placeOf(run, breaches[i].event));
+                                 placeOf(run, breaches[i].event))
+                  << explanationText(breaches[i].explanation);
     }
     if (breaches.size() > mostBreachesShown) {
         std::cout << fmt::format("  … and {} more\n", breaches.size() - mostBreachesShown);
@@ -268,8 +270,7 @@ boost::json::object toJson(const hosting::Settings& settings, const hosting::Fin
 {
     boost::json::array breaches;
     for (const auto& breach : run.verdict.breaches) {
-        breaches.push_back(boost::json::object{
-            {"rule", breach.rule}, {"event", breach.event.value}, {"text", breach.text}});
+        breaches.push_back(breachJson(breach));
     }
     return {{"workload", settings.workload->name},
             {"program", settings.program.text()},

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/anomalies/judge.h"
 #include "engine/core/time.h"
 
 #include <cstdint>
@@ -9,19 +10,8 @@
 
 namespace lightcone::hosting {
 
-/// How long values took from their acknowledgement until no read lacked them any more, in whole
-/// milliseconds: Maelstrom's :stable-latencies.
-struct StableLatencies
-{
-    std::int64_t least = 0;
-    std::int64_t median = 0;
-    std::int64_t p95 = 0;
-    std::int64_t p99 = 0;
-    std::int64_t most = 0;
-};
-
-/// Nothing if there are no latencies.
-std::optional<StableLatencies> quantilesOf(std::vector<std::int64_t> milliseconds);
+using anomalies::quantilesOf;
+using anomalies::StableLatencies;
 
 /// What a run has cost and achieved, as Maelstrom defines it.
 struct Figures

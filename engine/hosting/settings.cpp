@@ -1,5 +1,6 @@
 #include "engine/hosting/settings.h"
 
+#include "engine/anomalies/anomaly.h"
 #include "engine/hosting/run.h"
 #include "engine/scenario/suggestion.h"
 
@@ -98,19 +99,11 @@ Result<double> readAvailability(const std::string& text)
 
 Result<std::vector<std::string>> readConsistencyModels(const std::string& text)
 {
-    const std::vector<std::string> known{"read-uncommitted", "read-committed", "snapshot-isolation",
-                                         "serializable", "strict-serializable"};
-    std::vector<std::string> models;
-    for (std::size_t from = 0; from <= text.size();) {
-        const auto end = std::min(text.find(',', from), text.size());
-        models.emplace_back(faults::trimmed(std::string_view(text).substr(from, end - from)));
-        if (std::ranges::find(known, models.back()) == known.end()) {
-            return fail(
-                fmt::format("expected {}, found '{}'", fmt::join(known, ", "), models.back()));
-        }
-        from = end + 1;
+    const auto strongest = anomalies::isolationOf(text);
+    if (!strongest) {
+        return strongest.error();
     }
-    return models;
+    return std::vector{std::string(nameOf(*strongest))};
 }
 
 /// "10", or "2n" for two clients for each node.

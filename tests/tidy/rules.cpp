@@ -23,7 +23,7 @@ const std::map<std::string, int>& engineFloors()
         {"node", 3},    {"trace", 4},    {"protocols", 4}, {"modules", 4}, {"faults", 5},
         {"query", 6},   {"check", 6},    {"sim", 6},       {"picture", 6}, {"measure", 6},
         {"lesson", 7},  {"scenario", 7}, {"session", 8},   {"find", 9},    {"cluster", 9},
-        {"hosting", 9}, {"web", 9},
+        {"hosting", 9}, {"web", 9},      {"anomalies", 7},
     };
     return floors;
 }

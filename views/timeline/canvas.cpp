@@ -1,6 +1,7 @@
 #include "views/timeline/canvas.h"
 
 #include "engine/core/time.h"
+#include "engine/picture/timeline/anomaly.h"
 #include "views/run/wording.h"
 
 #include <QPainter>
@@ -252,6 +253,13 @@ void Canvas::follow()
     const bool back = m_cursor.instant() < m_lastInstant; // from a later instant to its event
     m_lastCursor = m_cursor.event();
     m_lastInstant = m_cursor.instant();
+    const bool looks = moved && !m_cursor.followsEnd() && m_drag != Drag::Scrub;
+    if (const auto span =
+            looks ? picture::anomalyView(*m_run.trace(), m_cursor.event()) : std::nullopt) {
+        setSteps(false);
+        setScale(m_scale.fitted(span->first, span->second));
+        return;
+    }
     if (m_steps) {
         followSteps(moved || back);
         return;

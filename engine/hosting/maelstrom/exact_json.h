@@ -1,25 +1,13 @@
 #pragma once
 
-#include <boost/json/object.hpp>
-#include <boost/json/value.hpp>
+#include "engine/anomalies/exact_json.h"
 
-#include <string>
-#include <string_view>
-
-// JSON whose numbers stay what they are. Boost.JSON alone rounds fractions wrongly, and makes
-// fractions of whole numbers with more than 64 bits. Here such a wide number is a string that
-// begins with a byte that no text has, so write values with jsonText(), never with serialize().
 namespace lightcone::hosting {
 
-boost::json::value parseExactly(std::string_view, boost::system::error_code&);
-
-bool isWideNumber(const boost::json::value&);
-
-/// A JSON value as a text without blanks: `5`, `0.1`, `"a"`, `[1,2]`.
-std::string jsonText(const boost::json::value&);
-std::string jsonText(const boost::json::object&);
-
-/// The same with the members of objects in the order of their names, so equal values have one text.
-std::string identityOf(const boost::json::value&);
+using anomalies::identityOf;
+using anomalies::isWideNumber;
+using anomalies::jsonText;
+using anomalies::parseExactly;
+using anomalies::quoteLine;
 
 } // namespace lightcone::hosting

@@ -79,14 +79,4 @@ std::string whyNoAnswer(const Message& message, std::int64_t request)
                        request);
 }
 
-std::string quoteLine(std::string_view line)
-{
-    constexpr std::size_t most = 300;
-    if (line.ends_with('\n')) {
-        line.remove_suffix(1);
-    }
-    const auto shown = describe::quoted(describe::utf8Prefix(line, most));
-    return line.size() > most ? shown + "…" : shown;
-}
-
 } // namespace lightcone::hosting

@@ -35,7 +35,4 @@ void seal(Message&, std::uint64_t id);
 /// Why a message does not count as the answer to the request with that msg_id.
 std::string whyNoAnswer(const Message&, std::int64_t request);
 
-/// A line as it is quoted in reports: on one line, not too long.
-std::string quoteLine(std::string_view line);
-
 } // namespace lightcone::hosting

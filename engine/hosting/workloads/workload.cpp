@@ -1,6 +1,7 @@
 #include "engine/hosting/workloads/workload.h"
 
 #include "engine/describe/utf8.h"
+#include "engine/hosting/workloads/generators.h"
 #include "engine/process/program.h"
 #include "engine/scenario/suggestion.h"
 
@@ -120,6 +121,12 @@ constexpr std::array theWorkloads{
              &counting<&nextChange>, &counterJudge},
     Workload{"lin-kv", "a linearizable key-value store", 2, false, false, &counting<&nextOfStore>,
              &storeJudge},
+    Workload{"kafka", "logs that clients append to and poll", 1, false, true, &kafkaGenerator,
+             &anomalies::kafkaJudge},
+    Workload{"txn-rw-register", "transactions that read and write registers", 1, false, false,
+             &rwRegisterGenerator, &anomalies::rwRegisterJudge},
+    Workload{"txn-list-append", "transactions that read lists and append to them", 1, false, false,
+             &listAppendGenerator, &anomalies::listAppendJudge},
 };
 
 constexpr std::int64_t largestValue = 1'000'000'000;
@@ -150,6 +157,12 @@ constexpr std::array theForms{
     RequestForm{"lin-kv", "write 0 1", {"key", "value"}},
     RequestForm{"lin-kv", "read 0", {"key"}},
     RequestForm{"lin-kv", "cas 0 1 2", {"key", "from", "to"}},
+    RequestForm{"kafka", "send 0 1", {"key", "msg"}},
+    RequestForm{"kafka", "poll 0 0", {"key", "offset"}},
+    RequestForm{"kafka", "commit_offsets 0 0", {"key", "offset"}},
+    RequestForm{"kafka", "list_committed_offsets 0", {"key"}},
+    RequestForm{"txn-rw-register", "txn r 0 w 0 1"},
+    RequestForm{"txn-list-append", "txn r 0 append 0 1"},
 };
 
 Result<json::object> fillIn(const RequestForm& form, std::vector<std::string> words,
@@ -221,7 +234,12 @@ Result<json::object> readRequest(const Workload& workload, std::string_view word
             continue;
         }
         if (split && form.type() == type) {
-            return fillIn(form, *split, fresh);
+            auto body =
+                type == "txn" ? readTransaction(form.sample, *split) : fillIn(form, *split, fresh);
+            if (body && workload.name == "kafka") {
+                shapeKafkaRequest(*body);
+            }
+            return body;
         }
         known.emplace_back(form.type());
     }

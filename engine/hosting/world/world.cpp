@@ -401,8 +401,21 @@ void World::record(const Breach& breach)
     const auto& trace = *m_journal.trace();
     const auto& rules = trace.about().card.invariants;
     const auto rule = std::ranges::find(rules, breach.rule, &node::InvariantCard::name);
-    m_journal.say(Kind::Violation, breach.event ? trace[breach.event].node : NodeId{}, breach.event,
-                  breach.text, static_cast<std::uint16_t>(rule - rules.begin()));
+    const auto where = breach.event ? trace[breach.event].node : NodeId{};
+    const auto tag = static_cast<std::uint16_t>(rule - rules.begin());
+    if (breach.explanation.steps.empty()) {
+        m_journal.say(Kind::Violation, where, breach.event, breach.text, tag);
+        return;
+    }
+    m_journal.add({breach.event,
+                   {},
+                   where,
+                   {},
+                   Kind::Violation,
+                   0,
+                   tag,
+                   {},
+                   node::makePayload(trace::Explanation(breach.explanation))});
 }
 
 void World::measure()

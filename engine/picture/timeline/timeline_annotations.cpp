@@ -1,4 +1,5 @@
 #include "engine/describe/utf8.h"
+#include "engine/picture/timeline/anomaly.h"
 #include "engine/picture/timeline/timeline_frame.h"
 
 #include <algorithm>
@@ -81,6 +82,7 @@ void drawAnnotationCard(Frame& frame, Point at, const std::string& text, const S
 
 void drawAnnotations(Frame& frame)
 {
+    drawAnomaly(frame);
     const auto pointOf = [&](EventId id) {
         return Point{frame.xOf(id), frame.yOf(frame.trace[id].node).value_or(rulerHeight - 7)};
     };

@@ -22,7 +22,7 @@ class Trial
 {
 public:
     explicit Trial(std::string_view workload)
-        : m_judge(findWorkload(workload)->judge())
+        : m_judge(findWorkload(workload)->judge({}))
     {
     }
 

@@ -1,14 +1,15 @@
+#include "engine/anomalies/exact_json.h"
+#include "engine/anomalies/judge.h"
 #include "engine/check/linearizability.h"
-#include "engine/hosting/maelstrom/message.h"
-#include "engine/hosting/workloads/workload.h"
 
 #include <algorithm>
+#include <charconv>
 #include <fmt/format.h>
 #include <map>
 #include <set>
 #include <utility>
 
-namespace lightcone::hosting {
+namespace lightcone::anomalies {
 
 namespace json = boost::json;
 using checking::Ending;
@@ -29,6 +30,14 @@ const json::value& valueIn(const json::object& object, std::string_view name)
     static const json::value none;
     const auto* found = object.if_contains(name);
     return found != nullptr ? *found : none;
+}
+
+std::optional<std::int64_t> wholeNumberOf(std::string_view text)
+{
+    std::int64_t number = 0;
+    const auto* end = text.data() + text.size();
+    const auto [last, error] = std::from_chars(text.data(), end, number);
+    return error == std::errc() && last == end ? std::optional(number) : std::nullopt;
 }
 
 /// "n1, n2 and n5"
@@ -217,7 +226,7 @@ public:
             Breach breach{std::string(lost), value.request,
                           fmt::format("{} is missing in the last read of {}, although {}", text,
                                       namesOf(missing, terms().names), how),
-                          std::stoll(text), std::move(missing)};
+                          wholeNumberOf(text), std::move(missing)};
             verdict.breaches.push_back(std::move(breach));
         }
         verdict.summary = fmt::format("{} values were looked for in the last read of {} nodes",
@@ -298,7 +307,7 @@ private:
     std::string m_add;
     std::string m_element;
     std::string m_elements;
-    std::map<std::string, Value> m_values; ///< the keys are numbers that our clients chose
+    std::map<std::string, Value> m_values;
     std::map<NodeId, std::set<std::string>> m_last;
     std::optional<Remark> m_twice;
 };
@@ -343,6 +352,10 @@ public:
     {
         std::set<std::int64_t> sums{m_sum};
         for (const auto delta : m_unknown) {
+            constexpr std::size_t mostSums = 1'000'000;
+            if (sums.size() > mostSums) {
+                return {m_breaches, {}, {}, "too many additions have an unknown end"};
+            }
             const auto before = sums;
             for (const auto each : before) {
                 sums.insert(each + delta);
@@ -473,6 +486,18 @@ private:
 
 } // namespace
 
+std::optional<StableLatencies> quantilesOf(std::vector<std::int64_t> milliseconds)
+{
+    if (milliseconds.empty()) {
+        return std::nullopt;
+    }
+    std::ranges::sort(milliseconds);
+    const auto at = [&](std::size_t percent) {
+        return milliseconds[std::min(milliseconds.size() - 1, milliseconds.size() * percent / 100)];
+    };
+    return StableLatencies{at(0), at(50), at(95), at(99), at(100)};
+}
+
 std::unique_ptr<Judge> echoJudge(const Terms& terms)
 {
     return std::make_unique<EchoJudge>(terms);
@@ -503,4 +528,4 @@ std::unique_ptr<Judge> storeJudge(const Terms& terms)
     return std::make_unique<StoreJudge>(terms);
 }
 
-} // namespace lightcone::hosting
+} // namespace lightcone::anomalies

@@ -1,4 +1,7 @@
-#include "engine/hosting/maelstrom/exact_json.h"
+#include "engine/anomalies/exact_json.h"
+
+#include "engine/describe/utf8.h"
+#include "engine/describe/words.h"
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
@@ -8,7 +11,7 @@
 #include <charconv>
 #include <vector>
 
-namespace lightcone::hosting {
+namespace lightcone::anomalies {
 
 namespace json = boost::json;
 
@@ -178,4 +181,14 @@ std::string identityOf(const json::value& value)
     return text;
 }
 
-} // namespace lightcone::hosting
+std::string quoteLine(std::string_view line)
+{
+    constexpr std::size_t most = 300;
+    if (line.ends_with('\n')) {
+        line.remove_suffix(1);
+    }
+    const auto shown = describe::quoted(describe::utf8Prefix(line, most));
+    return line.size() > most ? shown + "…" : shown;
+}
+
+} // namespace lightcone::anomalies

@@ -1,0 +1,20 @@
+#pragma once
+
+#include "engine/trace/trace.h"
+
+#include <optional>
+#include <utility>
+
+namespace lightcone::picture {
+
+struct Frame;
+
+/// If the event is a violation with an explanation, or its cause: the time to show, which has the
+/// anomaly's operations and room for the card.
+std::optional<std::pair<Instant, Instant>> anomalyView(const trace::Trace&, EventId);
+
+/// The selected anomaly's operations on the lanes of the nodes that served them, an arrow for each
+/// step between two of them, and a card with the sentences.
+void drawAnomaly(Frame&);
+
+} // namespace lightcone::picture

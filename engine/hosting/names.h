@@ -1,0 +1,9 @@
+#pragma once
+
+#include "engine/anomalies/names.h"
+
+namespace lightcone::hosting {
+
+using anomalies::Names;
+
+} // namespace lightcone::hosting

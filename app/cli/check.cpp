@@ -3,6 +3,7 @@
 #include "app/cli/check_report.h"
 #include "app/cli/check_workload.h"
 #include "app/cli/json_text.h"
+#include "app/cli/logs.h"
 #include "engine/check/linearizability.h"
 #include "engine/session/memory_limit.h"
 
@@ -182,9 +183,10 @@ int reportJudged(const CheckInput& input, const CheckOptions& wanted, JsonStream
 }
 
 /// Checks one file and prints the result.
-int checkOne(const std::string& path, const CheckOptions& wanted, JsonStream& json)
+int checkOne(const std::string& path, const Options& given, const CheckOptions& wanted,
+             JsonStream& json)
 {
-    auto input = openCheckInput(path, wanted.history);
+    auto input = openCheckInput(path, given, wanted.history);
     if (!input) {
         return complain("check", input.error());
     }
@@ -338,6 +340,7 @@ int checkHistory(const Words& arguments)
         "json",
         "as JSON: an object with the order of every key; an array of them for "
         "several files");
+    addLogOptions(given);
     given.words("file");
     if (const auto status = given.parse(arguments)) {
         return *status;
@@ -352,7 +355,7 @@ int checkHistory(const Words& arguments)
     }
     int status = fine;
     for (const auto& path : given.list("file")) {
-        status = worseOf(status, checkOne(path, *wanted, json));
+        status = worseOf(status, checkOne(path, given, *wanted, json));
     }
     if (wanted->json && wanted->several) {
         json.end();

@@ -1,10 +1,12 @@
 #include "app/cli/check_input.h"
 
 #include "app/cli/load.h"
+#include "app/cli/logs.h"
 #include "engine/check/jepsen/edn.h"
 #include "engine/check/jepsen/jepsen.h"
 #include "engine/check/linearizability.h"
 #include "engine/check/trace_history.h"
+#include "engine/import/input/unreadable.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/lightcone_file.h"
 
@@ -13,6 +15,7 @@
 #include <fstream>
 #include <iostream>
 #include <iterator>
+#include <sstream>
 #include <utility>
 
 namespace lightcone::cli {
@@ -122,6 +125,58 @@ Result<CheckInput> fromStdin(const anomalies::HistoryOptions& options)
     return ofTrace(opened->trace, opened->damage.has_value(), name, options);
 }
 
+/// Of a folder of Jepsen's, its history is read as if it had been named.
+Result<CheckInput> ofLogs(const std::string& path, const Options& given,
+                          const anomalies::HistoryOptions& options)
+{
+    auto inputs = importing::readInputs({path}, ShownWork(path).work());
+    if (!inputs) {
+        return inputs.error();
+    }
+    const bool isHistory = !asksForLogs(given) && importing::recognise(*inputs).format == "jepsen";
+    const auto folder = std::filesystem::path(path);
+    for (const auto* name : {"history.edn", "history.txt", "jepsen.log", ""}) {
+        for (auto& input : *inputs) {
+            const bool isIt = input.inFolder ? input.fileName() == name
+                    && folder / input.name.substr(input.name.rfind('/') + 1) == input.name
+                                             : *name == 0;
+            if (isHistory && isIt) {
+                std::istringstream text(std::move(input.text));
+                return ofText(text, input.name, options);
+            }
+        }
+    }
+    const auto run = chosenRun(*inputs, given);
+    auto input = run ? ofTrace(run->trace, false, path, options) : run.error();
+    if (run && !input) {
+        return Error{
+            fmt::format(
+                "expected a history of clients, but this is {}: 'lightcone-cli import' judges it",
+                run->report.format),
+            path};
+    }
+    return input;
+}
+
+/// Whether a file that is no history as it stands is packed, or of a format that has a name.
+bool isForeignToCheck(const std::string& path)
+{
+    std::ifstream in(std::filesystem::is_regular_file(path) ? path : "", std::ios::binary);
+    std::string head(1 << 16, '\0');
+    head.resize(static_cast<std::size_t>(in.read(head.data(), 1 << 16).gcount()));
+    const auto input = importing::inputOf(path, head);
+    if (!input || input->text.empty()) {
+        return false;
+    }
+    using Is = importing::Recognition::Is;
+    const auto found = importing::recognise({&*input, 1});
+    if (found.format == "jepsen") {
+        return head.starts_with("\x1f\x8b") || head.find('\0') != std::string::npos;
+    }
+    return found.is == Is::Known
+        || (found.is == Is::Unreadable && !importing::mayBeHistory(*input));
+}
+
 /// Parses a value from the command line as EDN. Any other input is taken as a string.
 Datum valueOfWord(const std::string& word)
 {
@@ -167,13 +222,17 @@ std::string CheckInput::place(const Operation& operation) const
         : fmt::format("from event #{}", operation.request.value);
 }
 
-Result<CheckInput> openCheckInput(const std::string& path, const anomalies::HistoryOptions& options)
+Result<CheckInput> openCheckInput(const std::string& path, const Options& given,
+                                  const anomalies::HistoryOptions& options)
 {
     if (path == "-") {
         return fromStdin(options);
     }
+    if (std::filesystem::is_directory(path) || asksForLogs(given)) {
+        return ofLogs(path, given, options);
+    }
     std::ifstream in(path, std::ios::binary);
-    if (!in || std::filesystem::is_directory(path)) {
+    if (!in) {
         return Error{"the file cannot be read", path};
     }
     const auto first = in.peek();
@@ -190,7 +249,8 @@ Result<CheckInput> openCheckInput(const std::string& path, const anomalies::Hist
         return ofTrace(recording->trace, recording->damage.has_value(), path, options);
     }
     in.clear();
-    return ofText(in, path, options);
+    auto input = ofText(in, path, options);
+    return input || !isForeignToCheck(path) ? std::move(input) : ofLogs(path, given, options);
 }
 
 Result<void> setInitials(checking::History& history, const std::vector<std::string>& values)

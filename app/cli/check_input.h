@@ -30,7 +30,8 @@ struct CheckInput
 };
 
 /// Reads a trace, runs a scenario or reads a history; "-" is the standard input.
-Result<CheckInput> openCheckInput(const std::string& path, const anomalies::HistoryOptions&);
+Result<CheckInput> openCheckInput(const std::string& path, const Options&,
+                                  const anomalies::HistoryOptions&);
 
 /// Sets the initial values: "0" for every key, "x=0" for one key.
 Result<void> setInitials(checking::History&, const std::vector<std::string>& values);

@@ -1,6 +1,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
+#include "app/cli/logs.h"
 #include "app/cli/numbers.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
@@ -286,10 +287,10 @@ Result<session::Recording> open(const Options& given, const std::string& file,
     if (!overrides) {
         return overrides.error();
     }
-    const ShownWork shown(file);
     if (overrides->empty()) {
-        return session::openRecording(file, shown.work());
+        return openAnyRun(file, given);
     }
+    const ShownWork shown(file);
     if (!file.ends_with(".scenario")) {
         return fail(file + " is a trace: settings can be given to a scenario");
     }
@@ -318,6 +319,7 @@ int compare(const Words& arguments)
         "the time without an answer after which the cluster counts as unavailable")(
         "first", "only the first different leader, answer and outcome, without measuring")(
         "json", "as JSON: an object");
+    addLogOptions(given);
     given.words("file");
     if (const auto status = given.parse(arguments)) {
         return *status;

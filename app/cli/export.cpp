@@ -1,5 +1,6 @@
 #include "app/cli/arguments.h"
 #include "app/cli/load.h"
+#include "app/cli/logs.h"
 #include "engine/core/output_file.h"
 #include "engine/picture/drawing/svg.h"
 #include "engine/picture/timeline/timeline_svg.h"
@@ -213,6 +214,7 @@ int exportTrace(const Words& arguments)
                 "what svg shows: timeline; nodes, with their board; or slide, both in 16:9")(
         "language", options::value<std::string>(), "the language of html and svg: en or zh_CN")(
         "course", "html for all shipped lessons, or for those in the folder FILE; -o is a folder");
+    addLogOptions(given);
     given.word("file");
     if (const auto status = given.parse(arguments)) {
         return *status;
@@ -227,8 +229,9 @@ int exportTrace(const Words& arguments)
         return writeCourse(given);
     }
     if (given.has("output") && given.has("file")) {
-        const auto apart = checkNoInput(given.get<std::string>("output"), "-o",
-                                        filesBehind(given.list("file").front()));
+        auto read = filesBehind(given.list("file").front());
+        read.push_back(textOr(given, "mapping", ""));
+        const auto apart = checkNoInput(given.get<std::string>("output"), "-o", read);
         if (!apart) {
             return complain("export", apart.error());
         }

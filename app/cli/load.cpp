@@ -1,5 +1,6 @@
 #include "app/cli/load.h"
 
+#include "app/cli/logs.h"
 #include "engine/query/query.h"
 #include "engine/session/library/resources.h"
 
@@ -56,9 +57,10 @@ Result<session::Recording> loadOne(const Options& options)
 {
     const auto files = options.list("file");
     if (files.size() != 1) {
-        return fail("expected one file (a .lightcone trace or a .scenario)");
+        return fail(
+            "expected one file (a .lightcone trace, a .scenario, a log or a folder of logs)");
     }
-    auto recording = session::openRecording(files.front(), ShownWork(files.front()).work());
+    auto recording = openAnyRun(files.front(), options);
     if (recording && recording->damage) {
         std::cerr << "lightcone-cli: " << files.front() << ": " << *recording->damage << '\n';
     }
@@ -72,6 +74,10 @@ Result<session::Recording> loadOne(const Options& options)
 Words filesBehind(const std::string& file)
 {
     Words files{file};
+    if (std::error_code ignored; std::filesystem::is_directory(file, ignored)) {
+        const auto logs = importing::filesBelow(file);
+        files.insert(files.end(), logs.begin(), logs.end());
+    }
     if (file.ends_with(".flight")) {
         std::error_code ignored;
         const auto folder = std::filesystem::absolute(file, ignored).parent_path();

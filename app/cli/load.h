@@ -35,7 +35,8 @@ Result<std::vector<scenario::Setting>> overridesOf(const Options&);
 /// Opens the verb's file. Reports damaged parts on stderr.
 Result<session::Recording> loadOne(const Options&);
 
-/// The files that opening this one may read: a flight recording continues its other parts.
+/// The files that opening this one may read: a flight recording continues its other parts, and a
+/// folder stands for its logs.
 Words filesBehind(const std::string& file);
 
 /// The condition of --where; call it for all events in order. An empty function if the option is

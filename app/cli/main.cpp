@@ -40,6 +40,10 @@ constexpr std::array theVerbs{
          "Runs a recorded simulation again and compares event by event.", &replay},
     Verb{"export", "export FILE --to FORMAT [-o OUT] [--where QUERY] [--from TIME] [--until TIME]",
          "Writes a run as a web page, a picture or data.", &exportTrace},
+    Verb{"import",
+         "import FILE… [-o OUT.lightcone] [--mapping FILE] [--expect LINE]… [--unread] "
+         "[--propose] [--json]",
+         "Reads logs, histories or traces of other programs, and judges them.", &importLogs},
     Verb{"operations",
          "operations FILE [--sort latency] [--where QUERY] [--percentile P] [--limit N] [--json]",
          "Lists the clients' operations: how long each took, and where the time went.",

@@ -1,6 +1,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
+#include "app/cli/logs.h"
 #include "app/cli/numbers.h"
 #include "engine/describe/described.h"
 #include "engine/describe/naming.h"
@@ -152,6 +153,7 @@ int operations(const Words& arguments)
         "unanswered", "only operations that nobody answered")(
         "limit", options::value<std::uint64_t>(), "the largest number of operations")(
         "json", "as JSON: an array with an object for each operation");
+    addLogOptions(given);
     given.word("file");
     if (const auto status = given.parse(arguments)) {
         return *status;

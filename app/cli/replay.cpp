@@ -1,6 +1,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
+#include "app/cli/logs.h"
 #include "engine/trace/formats/event_line.h"
 #include "engine/trace/hash.h"
 
@@ -13,6 +14,7 @@ int replay(const Words& arguments)
 {
     Options given("replay");
     given.add()("json", "as JSON: identical, events, and the first event that differs");
+    addLogOptions(given);
     given.word("file");
     if (const auto status = given.parse(arguments)) {
         return *status;

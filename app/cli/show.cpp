@@ -1,5 +1,6 @@
 #include "app/cli/arguments.h"
 #include "app/cli/load.h"
+#include "app/cli/logs.h"
 #include "engine/trace/formats/event_line.h"
 #include "engine/trace/formats/format.h"
 
@@ -18,6 +19,7 @@ int show(const Words& arguments)
                 "only events that match this query (kind == drop and to == n3)")(
         "limit", options::value<std::uint64_t>(), "the largest number of events")(
         "json", "as the json export of those events: an object a line");
+    addLogOptions(given);
     given.word("file");
     if (const auto status = given.parse(arguments)) {
         return *status;

@@ -1,6 +1,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
+#include "app/cli/logs.h"
 #include "engine/describe/described.h"
 #include "engine/describe/json.h"
 #include "engine/describe/text.h"
@@ -58,6 +59,7 @@ int state(const Words& arguments)
     given.add()("at", options::value<std::uint64_t>(), "the event's number; 0 is before the first")(
         "node", options::value<std::string>(),
         "only this node")("json", "as JSON: an array with an object a node");
+    addLogOptions(given);
     given.word("file");
     if (const auto status = given.parse(arguments)) {
         return *status;

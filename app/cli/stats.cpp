@@ -1,6 +1,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
+#include "app/cli/logs.h"
 #include "app/cli/numbers.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
@@ -224,6 +225,7 @@ int stats(const Words& arguments)
                 "the time without an answer after which the cluster counts as unavailable")(
         "percentiles", "the latencies' whole distribution, as HdrHistogram writes it")(
         "json", "as JSON: an object");
+    addLogOptions(given);
     given.word("file");
     if (const auto status = given.parse(arguments)) {
         return *status;

@@ -37,6 +37,7 @@ int state(const Words& arguments);
 int when(const Words& arguments);
 int replay(const Words& arguments);
 int exportTrace(const Words& arguments);
+int importLogs(const Words& arguments);
 int operations(const Words& arguments);
 int stats(const Words& arguments);
 int compare(const Words& arguments);

@@ -1,6 +1,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
+#include "app/cli/logs.h"
 #include "engine/query/moment.h"
 #include "engine/trace/formats/event_line.h"
 #include "engine/trace/formats/wording.h"
@@ -55,6 +56,7 @@ int when(const Words& arguments)
     given.add()("after", options::value<std::string>(), "the next moment after this event")(
         "before", options::value<std::string>(),
         "the last moment before this event")("json", "as JSON: event and time, or null");
+    addLogOptions(given);
     given.word("file");
     given.word("query");
     if (const auto status = given.parse(arguments)) {

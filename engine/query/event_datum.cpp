@@ -3,6 +3,7 @@
 #include "engine/describe/described.h"
 #include "engine/describe/skim.h"
 #include "engine/node/effects.h"
+#include "engine/trace/logged.h"
 
 namespace lightcone::query {
 
@@ -127,6 +128,10 @@ Datum attributeOf(const trace::Trace& trace, EventId id, std::string_view name,
     }
     if (name == "text") {
         return payloadText(event, names);
+    }
+    if (name == "topic") {
+        const auto logged = trace::loggedOf(event);
+        return logged ? datumOf(describe::toValue(logged->topic)) : Datum{};
     }
     if (name == "event" || name == "cause") {
         return numberDatum(static_cast<double>((name == "event" ? id : event.cause).value),

@@ -177,6 +177,10 @@ std::optional<Expression> Parser::eventWord(const Token& token)
     if (attribute != nullptr && attribute->yields && yieldsToField(token)) {
         return std::nullopt;
     }
+    if (token.text == "topic" && hasTopics(*m_context.card) && !yieldsToField(token)) {
+        static constexpr Attribute topic{"topic", Sort::Word, "of a log's line"};
+        attribute = &topic;
+    }
     if (attribute == nullptr && head != "msg") {
         return std::nullopt;
     }

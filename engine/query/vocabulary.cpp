@@ -3,6 +3,7 @@
 #include "engine/describe/described.h"
 #include "engine/node/effects.h"
 #include "engine/query/sort.h"
+#include "engine/trace/logged.h"
 
 #include <algorithm>
 #include <array>
@@ -135,6 +136,11 @@ std::vector<std::string> messageNames(const node::Card& card)
     return names;
 }
 
+bool hasTopics(const node::Card& card)
+{
+    return card.family == trace::importedFamily;
+}
+
 bool isMessageField(const node::Card& card, std::string_view field)
 {
     bool found = false;
@@ -215,6 +221,9 @@ std::vector<std::string> vocabulary(const Context& context)
             words.emplace_back(attribute.name);
         }
         words.emplace_back("msg");
+        if (hasTopics(*context.card)) {
+            words.emplace_back("topic");
+        }
         for (auto& name : messageNames(*context.card)) {
             words.push_back(std::move(name));
         }

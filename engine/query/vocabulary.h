@@ -34,6 +34,10 @@ std::vector<std::string> wordsOf(std::string_view eventAttribute, const node::Ca
 /// The types of messages, requests, replies and writes, including those that all protocols share.
 std::vector<std::string> messageNames(const node::Card&);
 
+/// Whether events have the further attribute `topic`: those of imported runs. Elsewhere the word
+/// may be a key or a value.
+bool hasTopics(const node::Card&);
+
 /// Whether some message, request or reply has that field.
 bool isMessageField(const node::Card&, std::string_view field);
 

@@ -350,4 +350,13 @@ Result<std::vector<Input>> readInputs(const std::vector<std::string>& paths,
     return inputs;
 }
 
+std::vector<std::string> filesBelow(const std::string& folder)
+{
+    std::vector<std::string> paths;
+    if (const auto files = findFiles({folder})) {
+        std::ranges::transform(*files, std::back_inserter(paths), &FoundFile::path);
+    }
+    return paths;
+}
+
 } // namespace lightcone::importing

@@ -50,4 +50,7 @@ Result<Input> inputOf(std::string name, std::string bytes, std::uint64_t room = 
 /// hidden files inside a folder are left out.
 Result<std::vector<Input>> readInputs(const std::vector<std::string>& paths, const Progress& = {});
 
+/// The files that readInputs() would read for this folder; none if it would refuse it.
+std::vector<std::string> filesBelow(const std::string& folder);
+
 } // namespace lightcone::importing

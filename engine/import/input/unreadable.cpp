@@ -17,6 +17,8 @@ struct FileMagic
     Unreadable format;
 };
 
+constexpr std::string_view emptyTitle = "an empty file";
+constexpr std::string_view jsonTitle = "a JSON document";
 constexpr std::string_view unpackAdvice = "unpack it first";
 constexpr std::array fileMagics{
     FileMagic{0, "PK\3\4", {"a zip archive", unpackAdvice}},
@@ -74,7 +76,7 @@ Unreadable unreadableFormatOf(const Input& input)
     const auto has = [&](std::string_view text) { return head.find(text) != head.npos; };
     const auto begin = head.find_first_not_of(" \t\n");
     if (begin == head.npos) {
-        return {"an empty file"};
+        return {emptyTitle};
     }
     const auto start = head.substr(begin);
     constexpr std::string_view onlyStates = "it has states, but no nodes and no events";
@@ -92,9 +94,15 @@ Unreadable unreadableFormatOf(const Input& input)
         return {"a web page or an XML document"};
     }
     if (isJsonDocument(head)) {
-        return {"a JSON document", "'jq -c .[]' writes a list as one object for each line"};
+        return {jsonTitle, "'jq -c .[]' writes a list as one object for each line"};
     }
     return {};
+}
+
+bool mayBeHistory(const Input& input)
+{
+    const auto title = unreadableFormatOf(input).title;
+    return title == emptyTitle || title == jsonTitle;
 }
 
 } // namespace lightcone::importing

@@ -19,4 +19,7 @@ Unreadable binaryFormatOf(std::string_view bytes);
 /// For an input that no importer has claimed.
 Unreadable unreadableFormatOf(const Input&);
 
+/// Whether an unreadable input may also be a damaged history: it is empty, or any JSON or EDN.
+bool mayBeHistory(const Input&);
+
 } // namespace lightcone::importing

@@ -169,6 +169,7 @@ trace::About aboutOfDraft(Draft& draft, const describe::ShapePtr& state)
     if (about.card.title.empty()) {
         about.card.title = draft.report.name.empty() ? "Imported run" : draft.report.name;
     }
+    about.card.family = trace::importedFamily;
     about.card.state = about.card.state ? about.card.state : state;
     for (std::uint32_t id = 1; id < draft.members.size(); ++id) {
         about.members.push_back({NodeId(id), draft.members[id].name, {}});

@@ -65,8 +65,8 @@ Mapping goLogPreset()
     mapping.lines = {
         R"(^(?:\[?(?<topic>[A-Z]+)\]?:? *)?(?<time>\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(?:\.\d+)?) )"
         R"((?:\S+\.go:\d+: )?(?:\[?(?<topic>[A-Z]{4,7})\]?:? )?(?<text>.*))"};
-    mapping.rules = raftPhrases();
-    mapping.rules.insert(mapping.rules.begin(), nodeInSentence());
+    mapping.rules = {nodeInSentence()};
+    std::ranges::move(raftPhrases(), std::back_inserter(mapping.rules));
     mapping.nodePrefix = "S";
     mapping.oneClock = true;
     addGoTests(mapping);

@@ -2,6 +2,7 @@
 
 #include "engine/describe/printable.h"
 #include "engine/trace/guessed_causes.h"
+#include "engine/trace/logged.h"
 #include "engine/trace/time_of_day.h"
 
 #include <fmt/format.h>
@@ -23,6 +24,21 @@ std::string ends(const Event& event, const Wording& wording)
     return node + (arrives ? " <- " : " -> ") + wording.name(event.peer);
 }
 
+/// For an imported event: what its line says, and where that is.
+std::string evidenceOf(const Trace& trace, const Event& event)
+{
+    const auto logged = loggedOf(event);
+    if (!logged || logged->line == 0) {
+        return {};
+    }
+    const bool says = !Wording::isText(event) && !logged->text.empty();
+    const bool moved = logged->moved != Duration{} && hasTimes(trace.about());
+    return fmt::format("{}{}  [{}{}:{}{}]", says ? ": " : "", says ? logged->text : "",
+                       logged->inferred ? "inferred from " : "",
+                       logged->file.substr(logged->file.rfind('/') + 1), logged->line,
+                       moved ? ", moved by " + toText(logged->moved) : "");
+}
+
 } // namespace
 
 std::string eventLine(const Trace& trace, EventId id, const Wording& wording)
@@ -32,6 +48,7 @@ std::string eventLine(const Trace& trace, EventId id, const Wording& wording)
     for (const auto& part : {wording.detail(event), wording.tag(event), wording.whole(event)}) {
         what += part.empty() ? "" : " " + part;
     }
+    what += evidenceOf(trace, event);
     const auto time = timeOfDay(beginningOf(trace), event.at);
     const auto cause = event.cause ? fmt::format("  because #{}{}", event.cause.value,
                                                  isCauseGuessed(trace, id) ? " (a guess)" : "")

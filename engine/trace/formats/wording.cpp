@@ -2,6 +2,7 @@
 
 #include "engine/describe/described.h"
 #include "engine/node/effects.h"
+#include "engine/trace/logged.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -17,6 +18,19 @@ std::string named(std::uint8_t detail)
     const auto& shape = *describe::shapeOf<Enum>();
     return detail < shape.enumerators.size() ? shape.enumerators[detail].name
                                              : std::to_string(detail);
+}
+
+/// The content of an imported message, without the field that says where it comes from.
+describe::Value withoutLogged(const describe::Value& value)
+{
+    if (!carriesLogged(*value.shape())) {
+        return value;
+    }
+    auto shape = std::make_shared<describe::Shape>(*value.shape());
+    auto fields = value.children();
+    shape->fields.pop_back();
+    fields.pop_back();
+    return describe::Value::list(std::move(shape), std::move(fields));
 }
 
 } // namespace
@@ -71,7 +85,7 @@ std::string Wording::whole(const Event& event) const
     }
     const auto value = event.payload->describe();
     const auto* text = isText(event) ? value.find("text") : nullptr;
-    return text != nullptr ? text->asText() : describe::toText(value, m_names);
+    return text != nullptr ? text->asText() : describe::toText(withoutLogged(value), m_names);
 }
 
 bool Wording::isText(const Event& event)

@@ -1,0 +1,37 @@
+#pragma once
+
+#include "app/cli/arguments.h"
+#include "engine/import/import.h"
+#include "engine/session/runner/recording.h"
+
+#include <span>
+#include <string>
+#include <vector>
+
+/// Other people's files as the FILE of any verb.
+namespace lightcone::cli {
+
+/// --mapping, --format and --run.
+void addLogOptions(Options&);
+
+/// Whether one of them is given.
+bool asksForLogs(const Options&);
+
+/// A run of the inputs, with its number among them.
+struct NumberedRun
+{
+    importing::Run run;
+    std::size_t number = 1;
+    std::size_t of = 1;
+};
+
+/// All runs, or those that --run names. Says on stderr if the format had to be guessed.
+Result<std::vector<NumberedRun>> runsOfLogs(std::span<const importing::Input>, const Options&);
+
+/// The first of these. Says on stderr if there are others, or lines that were not understood.
+Result<importing::Run> chosenRun(std::span<const importing::Input>, const Options&);
+
+/// Opens a .lightcone file, runs a scenario, or imports a log or a folder.
+Result<session::Recording> openAnyRun(const std::string& path, const Options&);
+
+} // namespace lightcone::cli

@@ -1,3 +1,0 @@
-#include "engine/import/input/stamp.h"
-
-#include <gtest/gtest.h>

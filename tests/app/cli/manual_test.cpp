@@ -66,6 +66,9 @@ protected:
                 put("keyed.edn", std::regex_replace(block, std::regex(":value"), ":key x, :value"));
             }
         }
+        put("out.txt", "000100 VOTE S0|T1 votes for S0\n000200 LEAD S0|T1 becomes leader\n");
+        std::filesystem::create_directory(folder / "logs");
+        put("logs/n1.log", "2026/03/01 14:05:09 starts\n");
         EXPECT_EQ(cli("run " + lesson.string() + " --record " + at("run.lightcone")).status, 0);
         std::filesystem::current_path(folder);
     }
@@ -107,6 +110,24 @@ TEST_F(ManualTest, ItsCommandsDoWhatItSays)
         }
     }
     EXPECT_GE(tried, 25U);
+}
+
+TEST_F(ManualTest, ItsWayWithLogsWorks)
+{
+    const auto commands = commandsOf(pageOf("resources/manual/guides/logs.md"));
+    for (const auto& command : commands) {
+        const auto into = std::min(command.find(" > "), command.size());
+        const auto outcome = cli(command.substr(0, into));
+        EXPECT_EQ(outcome.status, 0) << command << "\n" << outcome.err;
+        EXPECT_NE(outcome.out, "") << command;
+        put(into < command.size() ? command.substr(into + 3) : "printed", outcome.out);
+    }
+    EXPECT_GE(commands.size(), 7U);
+    put("sample.mapping", blocksOf(pageOf("resources/manual/reference/mapping.md")).at(0));
+    put("sample.log",
+        "12:00:01.250 n1 INFO sent Vote to n2, term 3\n12:00:01.251 n2 INFO got Vote from n1\n");
+    EXPECT_THAT(cli("show sample.log --mapping sample.mapping --where 'msg.term == 3'").out,
+                testing::HasSubstr("n1 -> n2"));
 }
 
 TEST_F(ManualTest, ItsScenariosHold)

@@ -1,0 +1,154 @@
+#include "engine/core/dice.h"
+#include "engine/import/import.h"
+
+#include <benchmark/benchmark.h>
+#include <chrono>
+#include <cstdlib>
+#include <filesystem>
+#include <fmt/format.h>
+#include <fstream>
+#include <string>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+/// The cost of importing a text log, from the file to the run. The aims: at most ten times the time
+/// of `grep -cP` with the same pattern, and a tenth of the time of ShiViz' parser.
+namespace lightcone::importing {
+namespace {
+
+constexpr std::string_view form = R"(^(?<time>\d+) (?<topic>\w+) S(?<node>\d+)\S* (?<text>.*))";
+
+/// Five servers that elect a leader every 5,000 lines, and append between.
+std::filesystem::path writeLog(std::int64_t lines)
+{
+    auto path =
+        std::filesystem::temp_directory_path() / fmt::format("lightcone_import_{}.log", getpid());
+    std::ofstream out(path);
+    Dice dice(1);
+    for (std::int64_t i = 0; i < lines; ++i) {
+        const auto term = i / 5'000 + 1;
+        const auto leader = term % 5;
+        const auto peer = (leader + 1 + i / 2 % 4) % 5;
+        out << fmt::format("{:07} ", i * 3)
+            << (i % 5'000 == 0
+                    ? fmt::format("TIMR S{}|T{} timeout, starts a new election\n", leader, term)
+                    : i % 5'000 == 1 ? fmt::format(
+                          "LEAD S{}|T{} has a majority, converting to leader\n", leader, term)
+                    : i % 2 == 0
+                    ? fmt::format("LOG1 S{}|T{} -> S{} sending entries, prevIndex {} prevTerm {}\n",
+                                  leader, term, peer, dice.below(100'000), term)
+                    : fmt::format("LOG2 S{}|T{} <- S{} appended, the log has {} entries\n", peer,
+                                  term, leader, dice.below(100'000)));
+    }
+    return path;
+}
+
+template <class Work>
+double secondsOf(Work work)
+{
+    const auto begin = std::chrono::steady_clock::now();
+    work();
+    return std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+}
+
+/// What the command prints.
+std::string outputOf(const std::string& command)
+{
+    std::string output(100, '\0');
+    auto* pipe = popen(command.c_str(), "r");
+    output.resize(pipe != nullptr ? std::fread(output.data(), 1, output.size(), pipe) : 0);
+    return pipe != nullptr && pclose(pipe) == 0 ? output : "";
+}
+
+std::size_t importFile(const std::string& path, const Options& options)
+{
+    return importRuns(readInputs({path}).value(), options).value().front().trace->size();
+}
+
+/// A process of its own has a peak of its own.
+double peakBytesOf(const std::string& path, const Options& options)
+{
+    const auto child = fork();
+    if (child == 0) {
+        _exit(importFile(path, options) > 0 ? 0 : 1);
+    }
+    rusage usage{};
+    wait4(child, nullptr, 0, &usage);
+    return static_cast<double>(usage.ru_maxrss) * 1024;
+}
+
+/// Each round runs both programs. The least time of each counts, because the machine is shared.
+void importLog(benchmark::State& state, const std::string& mapping)
+{
+    const auto path = writeLog(state.range(0)).string();
+    Options options;
+    options.mapping = mapping.empty() ? std::nullopt : std::optional(parseMapping(mapping).value());
+    state.counters["bytesPerLine"] =
+        peakBytesOf(path, options) / static_cast<double>(state.range(0));
+    double ours = 1e9;
+    double grep = 1e9;
+    for (auto _ : state) {
+        ours =
+            std::min(ours, secondsOf([&] { benchmark::DoNotOptimize(importFile(path, options)); }));
+        grep = std::min(grep, secondsOf([&] {
+                            outputOf(fmt::format("LC_ALL=C grep -cP '{}' '{}'", form, path));
+                        }));
+        state.SetIterationTime(ours);
+    }
+    state.counters["leastMs"] = ours * 1000;
+    state.counters["grepMs"] = grep * 1000;
+    state.counters["timesGrep"] = ours / grep;
+    std::filesystem::remove(path);
+}
+
+void withSizes(benchmark::internal::Benchmark* each)
+{
+    each->Arg(100'000)->Arg(1'000'000)->Iterations(7)->UseManualTime()->Unit(
+        benchmark::kMillisecond);
+}
+
+BENCHMARK_CAPTURE(importLog, onePattern, fmt::format("line {}\nclocks one", form))
+    ->Apply(withSizes);
+BENCHMARK_CAPTURE(importLog, arrows,
+                  fmt::format("line {}\nclocks one\nmatch -> S(?<to>\\d)\nmatch <- S(?<from>\\d)",
+                              form))
+    ->Apply(withSizes);
+BENCHMARK_CAPTURE(importLog, presetAndRules, "")->Apply(withSizes);
+
+/// SHIVIZ names a checkout of ShiViz. shiviz_parse.js times its parser under Node.js.
+void shivizSample(benchmark::State& state, const std::string& sample)
+{
+    const char* checkout = std::getenv("SHIVIZ"); // NOLINT(concurrency-mt-unsafe): one thread
+    const auto theirs = checkout == nullptr
+        ? ""
+        : outputOf(fmt::format("node '{}/tests/bench/shiviz_parse.js' '{}' {}",
+                               LIGHTCONE_SOURCE_DIR, checkout, sample));
+    if (theirs.empty()) {
+        state.SkipWithError("needs node, and SHIVIZ with the folder of ShiViz");
+        return;
+    }
+    double ours = 1e9;
+    for (auto _ : state) {
+        ours = std::min(
+            ours, secondsOf([&] { importFile(fmt::format("{}/log/{}", checkout, sample), {}); }));
+    }
+    state.counters["leastMs"] = ours * 1000;
+    state.counters["shivizMs"] = std::stod(theirs);
+    state.counters["shareOfShiviz"] = ours * 1000 / std::stod(theirs);
+}
+
+BENCHMARK_CAPTURE(shivizSample, mostEvents, "tsviz_shared_var_4_threads.log")
+    ->Iterations(9)
+    ->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(shivizSample, mostHosts, "tsviz_fslock_24t_4sp.log")
+    ->Iterations(9)
+    ->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(shivizSample, mostBytes, "ewd998.log")
+    ->Iterations(9)
+    ->Unit(benchmark::kMillisecond);
+
+} // namespace
+} // namespace lightcone::importing
+
+BENCHMARK_MAIN();

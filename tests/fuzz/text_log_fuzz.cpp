@@ -1,0 +1,90 @@
+#include "engine/core/check.h"
+#include "engine/import/import.h"
+#include "engine/trace/formats/lightcone_file.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <sstream>
+#include <string>
+#include <string_view>
+
+namespace {
+
+using namespace lightcone;
+using namespace lightcone::importing;
+
+constexpr std::size_t longestText = 4096;
+constexpr std::uint64_t mostUnpacked = 1 << 16;
+
+/// Ends a mapping that stands before the log.
+constexpr std::string_view mappingEnd = "\n%%\n";
+
+void checkRun(const Run& run, const Input& input)
+{
+    const auto lines = static_cast<std::uint64_t>(std::ranges::count(input.text, '\n')) + 1;
+    check(run.report.notUnderstood <= run.report.lines && run.report.lines <= lines,
+          "each line counted once");
+    const EventId last(run.trace->size());
+    forEach(*run.trace, EventId(1), last, [&](EventId, const trace::Event& event) {
+        const auto logged = trace::loggedOf(event);
+        check(!logged || logged->line <= lines, "a line of the file");
+    });
+    std::ostringstream file;
+    check(trace::formats::saveLightcone(file, *run.trace, last, {run.states.get()}).has_value(),
+          "a run that can be saved");
+    const auto opened = trace::formats::readLightcone(file.str(), "saved");
+    check(opened && !opened->damage && opened->trace->size() == last.value,
+          "a file that opens whole");
+    check(opened->states->at(last).nodes.size() == run.states->at(last).nodes.size(), "all nodes");
+}
+
+void checkMarking(std::span<const Input> inputs, const Mapping& mapping, std::size_t choice)
+{
+    const auto found = samples(inputs, mapping, 3);
+    const auto all = meanings();
+    for (const auto& sample : found ? *found : std::vector<Sample>()) {
+        for (const auto& word : sample.words) {
+            check(word.begin < word.end && word.end <= sample.text.size(), "a word of its line");
+        }
+        const auto begin = choice % (sample.text.size() + 1);
+        const auto marked =
+            markWord(mapping, sample.text,
+                     {std::string(all[choice % all.size()].name), begin, begin + 1 + choice % 5});
+        check(!marked || samples(inputs, *marked, 1).has_value(),
+              "a marked word that gives a mapping");
+    }
+}
+
+} // namespace
+
+/// Any bytes, in any encoding, are runs that can be saved and opened, or one error. So is any
+/// mapping, and its text reads back.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
+{
+    std::string_view text(reinterpret_cast<const char*>(data), std::min(size, longestText));
+    Options options{.format = "text"};
+    if (const auto end = text.find(mappingEnd); end != std::string_view::npos) {
+        const auto mapping = parseMapping(text.substr(0, end));
+        if (!mapping) {
+            check(!mapping.error().message.empty(), "an error that says something");
+            return 0;
+        }
+        check(parseMapping(mappingText(*mapping)).has_value(),
+              "a written mapping that can be read");
+        options.mapping = *mapping;
+        text.remove_prefix(end + mappingEnd.size());
+    }
+    const auto input = inputOf("a.log", std::string(text), mostUnpacked);
+    if (!input) {
+        return 0;
+    }
+    const std::span inputs(&*input, 1);
+    options.mapping = options.mapping ? options.mapping : proposeMapping(inputs);
+    checkMarking(inputs, *options.mapping, size);
+    if (const auto runs = importRuns(inputs, options)) {
+        checkRun(runs->front(), *input);
+        checkRun(runs->back(), *input);
+    }
+    return 0;
+}

@@ -1,6 +1,7 @@
 #include "engine/picture/boards/board.h"
 
 #include "engine/picture/boards/sheet.h"
+#include "engine/trace/logged.h"
 
 #include <algorithm>
 #include <array>
@@ -28,6 +29,7 @@ constexpr std::array boardKinds{
     BoardKind{"keys", "Keys", drawKeys, Facet::KeySpace},
     BoardKind{"replicas", "Replicas", drawReplicas, Facet::Store},
     BoardKind{"queues", "Queues", drawQueues, Facet::Level},
+    BoardKind{"fields", "States", drawFields, Facet::None},
 };
 
 const BoardKind* kindNamed(std::string_view name)
@@ -77,6 +79,10 @@ std::vector<node::BoardCard> boardsOf(const trace::About& about)
             && about.card.state->fieldWith(kind.chosenBy)) {
             cards.push_back({std::string(kind.name)});
         }
+    }
+    if (cards.empty() && trace::isImported(about) && about.card.state
+        && !about.card.state->fields.empty()) {
+        cards.push_back({"fields"});
     }
     const auto wanted = std::ranges::find_if(cards, [&](const auto& card) {
         return cards.size() > 1

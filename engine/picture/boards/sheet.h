@@ -129,5 +129,6 @@ void drawSteps(Sheet&);
 void drawKeys(Sheet&);
 void drawReplicas(Sheet&);
 void drawQueues(Sheet&);
+void drawFields(Sheet&);
 
 } // namespace lightcone::picture

@@ -214,14 +214,14 @@ void Elections::addDeed(const Fact& fact, Voter& voter)
         // The role that follows tells the ballot for certain.
         voter.announced = voter.campaign = m_campaigns.size();
         m_campaigns.push_back(mentionOf(fact, fact.ballot.value_or(voter.term.value_or(0) + 1)));
-    } else if (!ballot || !fact.peer || fact.peer == fact.node) {
+    } else if (!fact.peer || fact.peer == fact.node) {
         return;
     } else if (fact.deed == Deed::Refuse || fact.deed == Deed::HearRefusal) {
-        m_refusals.push_back(mentionOf(fact, *ballot));
+        m_refusals.push_back(mentionOf(fact, ballot.value_or(0)));
         if (fact.deed == Deed::HearRefusal) {
             std::swap(m_refusals.back().node, m_refusals.back().peer);
         }
-    } else if (!fact.preVote && (fact.deed == Deed::Grant || fact.deed == Deed::HearGrant)) {
+    } else if (ballot && !fact.preVote && (fact.deed == Deed::Grant || fact.deed == Deed::HearGrant)) {
         const bool heard = fact.deed == Deed::HearGrant;
         addGrant(heard ? fact.peer : fact.node, heard ? fact.node : fact.peer, *ballot);
     }

@@ -1,0 +1,275 @@
+#include "engine/import/etcd/etcd.h"
+
+#include "engine/import/etcd/etcd_sentences.h"
+#include "engine/import/json/json_tree.h"
+#include "engine/import/members/sentence.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+
+namespace {
+
+/// A line without its prefix.
+struct EtcdLine
+{
+    std::optional<Stamp> stamp{};
+    std::string_view package{};
+    std::string_view text{};
+    std::optional<bool> warns{}; ///< the journal shows no level
+    std::string_view member{}; ///< of a line in JSON, as are the next two
+    std::string_view name{};
+    std::string_view cluster{};
+    std::string own{}; ///< takes the place of `text`, if it is not empty
+};
+
+/// zap's line. Its fields are put behind the sentence.
+std::optional<EtcdLine> splitEtcdJson(std::string_view text, JsonTree& tree)
+{
+    const auto read = tree.read(text);
+    if (!read || !read->isWhole() || !(*read)["msg"] || !(*read)["level"] || (*read)["event"]) {
+        return std::nullopt;
+    }
+    const auto json = *read;
+    const auto level = json["level"].raw();
+    const auto caller = json["caller"].raw();
+    EtcdLine line{.stamp = readStamp(json["ts"].raw()),
+                  .package = json["logger"] ? json["logger"].raw()
+                                            : caller.substr(0, caller.find_first_of("/@")),
+                  .text = json["msg"].raw(),
+                  .warns = level != "info" && level != "debug",
+                  .member = json["local-member-id"].raw(),
+                  .name = json["etcd-version"] ? json["name"].raw() : "",
+                  .cluster = json["cluster-id"].raw()};
+    constexpr std::array<std::string_view, 6> shown{"level",  "ts",  "caller",
+                                                    "logger", "msg", "local-member-id"};
+    for (const auto field : json) {
+        if (std::ranges::find(shown, field.name()) == shown.end()) {
+            line.own = line.own.empty() ? json["msg"].text() : std::move(line.own);
+            fmt::format_to(std::back_inserter(line.own), " {}={}", field.name(), field.text());
+        }
+    }
+    return line;
+}
+
+/// Takes "I | ", "raft.go:419: ", "INFO: " and "rafthttp: ", where they are.
+void takeEtcdLabels(std::string_view text, EtcdLine& line)
+{
+    Scan scan;
+    text = withoutIndent(text);
+    if (text.size() > 4 && text.substr(1, 3) == " | ") {
+        line.warns = hasPart("WEC", text.substr(0, 1));
+        text.remove_prefix(4);
+    }
+    if (scan(text, "%s.go:%d: ") && !hasPart(scan.word(0), " ")) {
+        text = scan.rest();
+    }
+    if (takePrefix(text, "INFO: ") || takePrefix(text, "DEBUG: ")) {
+        line.warns = false;
+    } else if (takePrefix(text, "WARN: ") || takePrefix(text, "ERROR: ")) {
+        line.warns = true;
+    }
+    if (scan(text, "%s: ") && !hasPart(scan.word(0), " ") && scan.word(0) != "raft.node") {
+        line.package = scan.word(0);
+        text = scan.rest();
+    }
+    line.text = text;
+}
+
+std::optional<EtcdLine> splitEtcdLine(const TextLine& given, JsonTree& tree)
+{
+    auto text = withoutIndent(given.text);
+    if (text.starts_with('{')) {
+        return splitEtcdJson(text, tree);
+    }
+    EtcdLine line;
+    Scan scan;
+    takePrefix(text, "> ");
+    text = scan(text, "Line %d: ") ? scan.rest() : text; // as editors show what they found
+    auto rest = text;
+    takePrefix(rest, "raft");
+    if ((line.stamp = takeStamp(rest))) {
+        text = withoutIndent(rest);
+        if (scan(text, "%s %s[%d]: ") && !hasPart(scan.word(1), " ")) {
+            text = scan.rest(); // The journal's prefix, among other text.
+        }
+    }
+    takeEtcdLabels(text, line);
+    const bool belongs = line.stamp || given.stamp || line.text.starts_with("[WARNING] ")
+        || readEtcdSentence(line.text);
+    return belongs ? std::optional(std::move(line)) : std::nullopt;
+}
+
+bool soundsLikeEtcdWarning(std::string_view text)
+{
+    constexpr std::array<std::string_view, 10> parts{
+        "lost the TCP",     "failed to",      "too long",  "sync duration", "overloaded",
+        "clock difference", "became inactive", "timed out", "dropped",       "could not connect"};
+    return std::ranges::any_of(parts, [&](auto part) { return hasPart(text, part); });
+}
+
+/// The place of a line among those of a start, from 1; 0 for other lines.
+int stageOfEtcdStart(std::string_view text)
+{
+    constexpr std::array<std::pair<std::string_view, int>, 8> stages{
+        {{"etcd Version: ", 1},
+         {"Running: ", 1},
+         {"server has been already initialized", 2},
+         {"configuring peer listeners", 3},
+         {"starting member ", 4},
+         {"restarting member ", 4},
+         {"starting local member", 4},
+         {"restarting local member", 4}}};
+    const auto* stage =
+        std::ranges::find_if(stages, [&](const auto& each) { return text.starts_with(each.first); });
+    return stage != stages.end() ? stage->second : 0;
+}
+
+class EtcdReader
+{
+public:
+    explicit EtcdReader(MemberLog& log)
+        : m_log(log)
+    {
+    }
+
+    bool read(const TextLine& given, MemberLine& line)
+    {
+        auto split = splitEtcdLine(given, m_tree);
+        if (!split) {
+            return false;
+        }
+        auto& stream = m_streams[line.stream];
+        auto sentence = readEtcdSentence(split->text);
+        line.stamp = split->stamp ? split->stamp : line.stamp;
+        line.text = split->own.empty() ? split->text : m_log.keep(std::move(split->own));
+        line.topic = sentence ? "raft" : split->package;
+        line.warns = split->warns ? *split->warns : soundsLikeEtcdWarning(split->text);
+        line.node = memberOf(sentence ? sentence->subject : split->member);
+        readNames(*split, line, stream);
+        if (const auto stage = stageOfEtcdStart(split->text); stage != 0) {
+            line.starts = stream.stage == 0 || stage <= stream.stage;
+            stream.stage = stage;
+        }
+        if (sentence) {
+            readSentence(*sentence, line, stream);
+        }
+        return true;
+    }
+
+private:
+    struct Stream
+    {
+        int stage = 0; ///< of a start that is under way
+        std::string_view name{}; ///< of the member that is starting
+    };
+
+    NodeId memberOf(std::string_view id) { return id == "0" ? NodeId() : m_log.member(id); }
+
+    void readNames(const EtcdLine& split, MemberLine& line, Stream& stream)
+    {
+        Scan scan;
+        auto cluster = split.cluster;
+        auto text = split.text;
+        if (takePrefix(text, "name = ") || !split.name.empty()) {
+            stream.name = split.name.empty() ? text : split.name;
+        }
+        takePrefix(text, "re");
+        if (scan(text, "starting member %x in cluster %x")) {
+            line.node = memberOf(scan.word(0));
+            cluster = scan.word(1);
+        }
+        if (line.node && stream.stage != 0 && !stream.name.empty()) {
+            m_log.name(line.node, std::exchange(stream.name, {}));
+        }
+        m_log.join(line.node, cluster);
+    }
+
+    void readSentence(EtcdSentence& read, MemberLine& line, Stream& stream)
+    {
+        auto& sentence = m_log.sentence() = std::move(read.meaning);
+        auto& facts = sentence.facts;
+        line.sentence = &sentence;
+        facts.peer = memberOf(read.peer);
+        facts.vote = read.vote ? std::optional(memberOf(*read.vote)) : std::nullopt;
+        facts.leader = read.leader ? std::optional(memberOf(*read.leader)) : std::nullopt;
+        if (read.boots && stream.stage == 0) {
+            markStart(line);
+        }
+        if (facts.term && facts.role != RaftRole::Follower) {
+            stream.stage = 0;
+        }
+        // Old versions call the sender of any message with a higher term their leader.
+        auto& doubted = m_doubted[line.node];
+        if (sentence.arrow == RaftSentence::Arrow::Receives && !sentence.ignored) {
+            const bool leads = sentence.message == "AppendEntries"
+                || sentence.message == "Heartbeat" || sentence.message == "InstallSnapshot";
+            doubted = {leads ? NodeId() : facts.peer, facts.ballot.value_or(0)};
+        } else if (facts.leader == doubted.first && facts.term == doubted.second) {
+            facts.leader.reset();
+        }
+    }
+
+    /// The library takes its role before it says that it is new.
+    void markStart(MemberLine& line)
+    {
+        auto& lines = m_log.lines();
+        constexpr std::size_t searched = 20;
+        for (std::size_t back = 1; back <= std::min(searched, lines.size()); ++back) {
+            auto& earlier = lines[lines.size() - back];
+            if (earlier.node == line.node && earlier.sentence != nullptr) {
+                const auto& facts = earlier.sentence->facts;
+                if (facts.role == RaftRole::Follower && facts.term == line.sentence->facts.term) {
+                    earlier.starts = true;
+                    return;
+                }
+                break;
+            }
+        }
+        line.starts = true;
+    }
+
+    MemberLog& m_log;
+    JsonTree m_tree;
+    std::map<std::uint32_t, Stream> m_streams;
+    std::map<NodeId, std::pair<NodeId, std::uint64_t>> m_doubted;
+};
+
+} // namespace
+
+Fit recogniseEtcd(const Input& input)
+{
+    constexpr std::array<std::string_view, 5> packages{"etcdserver", "rafthttp", "etcdmain", "embed",
+                                                       "mvcc"};
+    JsonTree tree;
+    Lines lines(input.head());
+    for (TextLine given; lines.next(given);) {
+        const auto line = splitEtcdLine(given, tree);
+        if (!line) {
+            continue;
+        }
+        // "2 became leader at term 3" could be anybody's sentence.
+        const auto sentence = readEtcdSentence(line->text);
+        constexpr std::size_t shortestId = 10;
+        if ((sentence
+             && (sentence->subject.size() >= shortestId || sentence->boots
+                 || hasPart(line->text, " Msg")))
+            || (line->warns && std::ranges::find(packages, line->package) != packages.end())) {
+            return Fit::Sure;
+        }
+    }
+    return Fit::No;
+}
+
+Result<std::vector<Run>> readEtcd(const Job& job)
+{
+    MemberLog log(job);
+    EtcdReader reader(log);
+    if (!log.read([&](const TextLine& given, MemberLine& line) { return reader.read(given, line); })) {
+        return cancelled();
+    }
+    return log.finish("a log of etcd");
+}
+
+} // namespace lightcone::importing

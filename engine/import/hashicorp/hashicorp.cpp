@@ -1,0 +1,317 @@
+#include "engine/import/hashicorp/hashicorp.h"
+
+#include "engine/import/json/json_tree.h"
+#include "engine/import/members/member_log.h"
+#include "engine/import/members/sentence.h"
+
+#include <algorithm>
+#include <cctype>
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+
+namespace {
+
+/// A line without its prefix.
+struct HashicorpLine
+{
+    std::optional<Stamp> stamp{};
+    std::string_view module{};
+    std::string_view text{};
+    bool warns = false;
+    std::string own{}; ///< takes the place of `text`, if it is not empty
+
+    [[nodiscard]] bool isRaft() const { return module == "raft" || module.ends_with(".raft"); }
+};
+
+/// Writes a line in JSON as the text form has it.
+std::optional<HashicorpLine> splitHashicorpJson(std::string_view text, JsonTree& tree)
+{
+    const auto read = tree.read(text);
+    if (!read || !read->isWhole() || !(*read)["@message"]) {
+        return std::nullopt;
+    }
+    const auto json = *read;
+    const auto level = json["@level"].raw();
+    HashicorpLine line{readStamp(json["@timestamp"].raw()), json["@module"].raw(), {},
+                       level == "warn" || level == "error", json["@message"].text()};
+    const auto* gap = ": ";
+    for (const auto field : json) {
+        if (field.name().starts_with('@') || field.raw() == "{}") {
+            continue;
+        }
+        const auto value = field["ID"]
+            ? fmt::format("{{Voter {} {}}}", field["ID"].raw(), field["Address"].raw())
+            : field.text();
+        const auto* quote = hasPart(value, " ") ? "\"" : "";
+        fmt::format_to(std::back_inserter(line.own), "{}{}={}{}{}", std::exchange(gap, " "),
+                       field.name(), quote, value, quote);
+    }
+    return line;
+}
+
+std::optional<HashicorpLine> splitHashicorpLine(const TextLine& given, JsonTree& tree)
+{
+    auto text = withoutIndent(given.text);
+    if (text.starts_with('{')) {
+        return splitHashicorpJson(text, tree);
+    }
+    HashicorpLine line{takeStamp(text)};
+    Scan scan;
+    constexpr std::array<std::string_view, 6> levels{"TRACE", "DEBUG", "INFO",
+                                                     "WARN",  "ERR",   "ERROR"};
+    if (!scan(withoutIndent(text), "[%s]")
+        || std::ranges::find(levels, scan.word(0)) == levels.end()) {
+        line.text = given.text;
+        return given.text.starts_with("==> ") ? std::optional(line) : std::nullopt;
+    }
+    line.warns = scan.word(0) == "WARN" || scan.word(0).starts_with("ERR");
+    line.text = withoutIndent(scan.rest());
+    if (scan(line.text, "%s: ") && !hasPart(scan.word(0), " ")) {
+        line.module = scan.word(0);
+        line.text = scan.rest();
+    }
+    return line;
+}
+
+/// The value of ` name=`, which may stand in quotes.
+std::string_view hashicorpField(std::string_view text, std::string_view name)
+{
+    for (auto at = text.find(name); at != std::string_view::npos; at = text.find(name, at + 1)) {
+        auto value = text.substr(at + name.size());
+        if (at > 0 && text[at - 1] == ' ' && takePrefix(value, "=")) {
+            const char end = takePrefix(value, "\"") ? '"' : ' ';
+            return value.substr(0, value.find(end));
+        }
+    }
+    return {};
+}
+
+/// "term=3", or "in term 3" in old versions.
+std::optional<std::uint64_t> hashicorpTerm(std::string_view text)
+{
+    Scan scan;
+    return scan(hashicorpField(text, "term"), "%d") || scan(textAfter(text, " in term "), "%d")
+        ? std::optional(scan.number(0))
+        : std::nullopt;
+}
+
+class HashicorpReader
+{
+public:
+    HashicorpReader(MemberLog& log, bool preVotes)
+        : m_log(log)
+        , m_preVotes(preVotes)
+    {
+    }
+
+    bool read(const TextLine& given, MemberLine& line)
+    {
+        auto split = splitHashicorpLine(given, m_tree);
+        if (!split) {
+            return false;
+        }
+        line.stamp = split->stamp ? split->stamp : line.stamp;
+        line.text = split->own.empty() ? split->text : m_log.keep(std::move(split->own));
+        line.topic = split->isRaft() ? "raft" : split->module;
+        line.warns = split->warns;
+        auto& stream = m_streams[line.stream];
+        if (std::exchange(stream.block, line.block) != line.block) {
+            stream.wanted.reset();
+        }
+        readNames(line, stream);
+        if (!split->isRaft()) {
+            return true;
+        }
+        // The sentences have kept their words through the versions, but not their case.
+        m_lower.assign(line.text.substr(0, limits::lineBytes));
+        std::ranges::transform(m_lower, m_lower.begin(), [](unsigned char c) {
+            return static_cast<char>(std::tolower(c));
+        });
+        line.starts = m_lower.starts_with("initial configuration");
+        stream.joins = stream.joins || line.starts;
+        RaftSentence sentence;
+        if (readRole(line.text, sentence, stream) || readCampaign(line.text, sentence)
+            || readRefusal(line.text, sentence)) {
+            line.sentence = &(m_log.sentence() = std::move(sentence));
+            line.warns = false;
+        }
+        return true;
+    }
+
+private:
+    struct Stream
+    {
+        bool joins = false; ///< the next member that joins the gossip is this one
+        std::optional<std::uint64_t> wanted{}; ///< the term of its last campaign
+        std::uint32_t block = 0;
+    };
+
+    /// The library names a member by its address or by its id, and the program by a name.
+    void readNames(MemberLine& line, Stream& stream)
+    {
+        Scan scan;
+        const auto text = line.text;
+        if (scan(textAfter(text, "Node at "), "%s [") && !scan.word(0).starts_with("0.0.0.0:")
+            && !scan.word(0).starts_with("[::]:") && !scan.word(0).starts_with(':')) {
+            line.node = m_log.member(scan.word(0));
+        }
+        for (auto rest = textAfter(text, " ID:"); scan(rest, "%s Address:%s}");
+             rest = textAfter(scan.rest(), " ID:")) {
+            m_log.alias(m_log.member(scan.word(0)), m_log.member(scan.word(1)));
+        }
+        if (scan(textAfter(text, "{Voter "), "%s %s}")) {
+            m_log.alias(m_log.member(scan.word(0)), m_log.member(scan.word(1)));
+        }
+        constexpr std::array<std::pair<std::string_view, std::string_view>, 4> pairs{
+            {{"from", "address"},
+             {"leader-id", "leader-address"},
+             {"last-leader-id", "last-leader-addr"},
+             {"server-id", "server-addr"}}};
+        for (const auto& [id, address] : pairs) {
+            if (const auto found = hashicorpField(text, address);
+                line.topic == "raft" && !found.empty()) {
+                m_log.alias(m_log.member(hashicorpField(text, id)), m_log.member(found));
+            }
+        }
+        if (scan(hashicorpField(text, "server"), "%s (Addr: %s)")) {
+            auto address = scan.word(1);
+            takePrefix(address, "tcp/");
+            m_log.alias(m_log.member(scan.word(0)), m_log.member(address));
+            m_log.name(m_log.member(address), scan.word(0).substr(0, scan.word(0).find('.')));
+        }
+        stream.joins = stream.joins && !line.node; // JSON does not print the node's address.
+        if (stream.joins && scan(textAfter(text, "EventMemberJoin: "), "%s ")) {
+            stream.joins = false;
+            line.node = m_log.member(scan.word(0));
+        }
+    }
+
+    bool readRole(std::string_view text, RaftSentence& sentence, Stream& stream)
+    {
+        auto& facts = sentence.facts;
+        const auto term = hashicorpTerm(text);
+        if (hasPart(m_lower, "entering follower state")) {
+            auto leader = hashicorpField(text, "leader-address");
+            leader = leader.empty() ? hashicorpField(text, "leader") : leader;
+            Scan scan;
+            leader = scan(textAfter(text, "(Leader: \""), "%s\"") ? scan.word(0) : leader;
+            facts.role = RaftRole::Follower;
+            facts.leader = m_log.member(leader);
+        } else if (hasPart(m_lower, "entering candidate state")) {
+            // It names the term that it wants, which a pre-vote does not begin yet.
+            const bool asksFirst = m_preVotes && term > 0U;
+            facts.role = asksFirst ? RaftRole::PreCandidate : RaftRole::Candidate;
+            facts.term = asksFirst ? std::optional(term.value_or(1) - 1) : term;
+            facts.leader = NodeId();
+            stream.wanted = term;
+        } else if (m_lower.starts_with("pre-vote successful")) {
+            facts.role = RaftRole::Candidate;
+            // The line has the term of an answer, which may be lower.
+            facts.term = stream.wanted == term ? term : std::nullopt;
+        } else if (m_lower.starts_with("election won")) {
+            facts.role = RaftRole::Leader;
+            facts.term = term;
+        } else if (hasPart(m_lower, "entering leader state")) {
+            facts.role = RaftRole::Leader;
+        }
+        return facts.role.has_value();
+    }
+
+    bool readCampaign(std::string_view text, RaftSentence& sentence)
+    {
+        auto& facts = sentence.facts;
+        Scan scan;
+        const auto from = scan(text, "Vote granted from %s ") ? scan.word(0)
+                                                              : hashicorpField(text, "from");
+        facts.preVote = hasPart(m_lower, "pre-vote");
+        if (m_lower.starts_with("asking for ")) {
+            facts.deed = rules::Deed::Ask;
+            sentence.arrow = RaftSentence::Arrow::Asks;
+        } else if (m_lower.starts_with("vote granted") || m_lower.starts_with("pre-vote granted")) {
+            // "pre-vote denied" is also logged for a member that could not be reached.
+            facts.deed = rules::Deed::HearGrant;
+            sentence.arrow = RaftSentence::Arrow::HearsAnswer;
+        } else if (hasPart(m_lower, "reached, starting election")
+                   || hasPart(m_lower, "reached, restarting election")) {
+            facts.deed = rules::Deed::Campaign;
+            return true;
+        } else {
+            return false;
+        }
+        facts.peer = m_log.member(from.substr(0, from.find_last_not_of('.') + 1));
+        facts.ballot = hashicorpTerm(text);
+        facts.term = facts.preVote ? std::nullopt : facts.ballot;
+        return true;
+    }
+
+    bool readRefusal(std::string_view text, RaftSentence& sentence)
+    {
+        constexpr std::array<std::pair<std::string_view, std::string_view>, 5> reasons{
+            {{"we have a leader", "it still had a leader"},
+             {"last term is greater", "its own log ends in a later term"},
+             {"last index is greater", "its own log is longer"},
+             {"not in configuration", "the candidate is no member"},
+             {"not a voter", "the candidate is no voter"}}};
+        const auto* reason = std::ranges::find_if(
+            reasons, [&](const auto& each) { return hasPart(m_lower, each.first); });
+        if (!m_lower.starts_with("rejecting ") || reason == reasons.end()) {
+            return false;
+        }
+        Scan scan;
+        auto from = hashicorpField(text, "from");
+        from = from.empty() ? hashicorpField(text, "candidate") : from;
+        from = scan(text, "Rejecting vote request from %s ") ? scan.word(0) : from;
+        sentence.arrow = RaftSentence::Arrow::IsAsked;
+        sentence.facts.deed = rules::Deed::Refuse;
+        sentence.facts.peer = m_log.member(from);
+        sentence.facts.why = reason->second;
+        return true;
+    }
+
+    MemberLog& m_log;
+    bool m_preVotes;
+    JsonTree m_tree;
+    std::string m_lower;
+    std::map<std::uint32_t, Stream> m_streams;
+};
+
+} // namespace
+
+Fit recogniseHashicorp(const Input& input)
+{
+    constexpr std::array<std::string_view, 9> parts{
+        "entering ",         "nitial configuration", "ejecting vote request",
+        "ailed to contact",  "eartbeat timeout",     "ailed to heartbeat",
+        "lection timeout reached", "ipelining replication", "ailed to make "};
+    JsonTree tree;
+    Lines lines(input.head());
+    for (TextLine given; lines.next(given);) {
+        const auto line = splitHashicorpLine(given, tree);
+        if (line
+            && (line->module.starts_with("agent.server") || line->module.starts_with("nomad.")
+                || line->module.ends_with("storage.raft")
+                || (line->isRaft() && std::ranges::any_of(parts, [&](auto part) {
+                        return hasPart(line->text, part) || hasPart(line->own, part);
+                    })))) {
+            return Fit::Sure;
+        }
+    }
+    return Fit::No;
+}
+
+Result<std::vector<Run>> readHashicorp(const Job& job)
+{
+    const bool preVotes = std::ranges::any_of(job.inputs, [](const Input& input) {
+        return hasPart(input.text, "pre-vote successful") || hasPart(input.text, "pre-vote campaign")
+            || hasPart(input.text, "pre-vote request") || hasPart(input.text, "for pre-vote");
+    });
+    MemberLog log(job);
+    HashicorpReader reader(log, preVotes);
+    if (!log.read([&](const TextLine& given, MemberLine& line) { return reader.read(given, line); })) {
+        return cancelled();
+    }
+    return log.finish("a log of hashicorp/raft");
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,322 @@
+#include "engine/check/jepsen/jepsen_log.h"
+#include "engine/import/input/lines.h"
+#include "engine/import/jepsen/jepsen_story.h"
+#include "engine/import/members/sentence.h"
+
+#include <algorithm>
+#include <cctype>
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+
+namespace edn = checking::edn;
+
+namespace {
+
+/// After so many mistakes the rest of a history is left unread.
+constexpr int mostHistoryMistakes = 100;
+
+/// A line of a client or of the nemesis.
+struct JepsenEntry
+{
+    std::uint32_t line = 0;
+    std::uint32_t lastLine = 0;
+    std::string process{};
+    std::string type{};
+    std::string function{};
+    std::optional<std::string> value{};
+    std::string error{};
+    std::optional<Stamp> stamp{};
+    std::unique_ptr<edn::Value> ofNemesis{};
+};
+
+std::size_t lastLineOfEdn(const edn::Value& value)
+{
+    return value.children.empty() ? value.line
+                                  : std::max(value.line, lastLineOfEdn(value.children.back()));
+}
+
+std::optional<JepsenEntry> jepsenEntryOf(const edn::Value& given, std::uint32_t linesBefore)
+{
+    if (given.kind == edn::Kind::Tagged) {
+        return jepsenEntryOf(given.children.front(), linesBefore);
+    }
+    const auto* process = given.kind == edn::Kind::Map ? given.find("process") : nullptr;
+    if (process == nullptr) {
+        return std::nullopt;
+    }
+    const auto word = [&](std::string_view key) {
+        const auto* value = given.find(key);
+        return value == nullptr ? "" : value->children.empty() ? value->text : edn::toText(*value);
+    };
+    JepsenEntry entry{linesBefore + static_cast<std::uint32_t>(given.line),
+                      linesBefore + static_cast<std::uint32_t>(lastLineOfEdn(given)),
+                      word("process"), word("type"), word("f")};
+    entry.error = word("error");
+    entry.stamp = readStamp(word("time"), Duration(1));
+    if (entry.process == "nemesis") {
+        entry.ofNemesis = std::make_unique<edn::Value>(given);
+    } else if (const auto* value = given.find("value");
+               value != nullptr && value->kind != edn::Kind::Nil) {
+        entry.value = edn::toText(*value);
+    }
+    return entry;
+}
+
+/// Adds what the reader gives. Returns the line of a mistake, or 0.
+template <class Reader>
+std::size_t takeJepsenEntries(Reader& reader, std::uint32_t linesBefore,
+                              std::vector<JepsenEntry>& entries, const Progress& progress)
+{
+    while (entries.size() < limits::events && (entries.size() % 4096 != 0 || !progress.cancelled())) {
+        const auto value = reader.next();
+        if (!value || !*value) {
+            return value ? 0 : std::max<std::size_t>(value.error().line, 1);
+        }
+        if (auto entry = jepsenEntryOf(**value, linesBefore)) {
+            entries.push_back(std::move(*entry));
+        }
+    }
+    return 0;
+}
+
+/// After a mistake it goes on with the next line.
+std::vector<JepsenEntry> jepsenEntriesOf(std::string_view text, JepsenForm form,
+                                         const Progress& progress)
+{
+    std::vector<JepsenEntry> entries;
+    std::uint32_t linesBefore = 0;
+    for (int mistakes = 0; mistakes < mostHistoryMistakes && !text.empty(); ++mistakes) {
+        std::size_t wrong = 0;
+        if (form == JepsenForm::Maps) {
+            edn::Reader reader(text);
+            wrong = reader.enter() ? takeJepsenEntries(reader, linesBefore, entries, progress) : 1;
+        } else {
+            checking::JepsenLog reader(describe::TextSource::of(text));
+            wrong = takeJepsenEntries(reader, linesBefore, entries, progress);
+        }
+        if (wrong == 0) {
+            break;
+        }
+        // A map that is not closed fails far below its line.
+        const auto good = std::max(entries.empty() ? 0 : entries.back().lastLine, linesBefore);
+        const auto next = form == JepsenForm::Maps ? good + 1 : linesBefore + wrong;
+        for (; linesBefore < next && !text.empty(); ++linesBefore) {
+            text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);
+        }
+    }
+    return entries;
+}
+
+/// The number of Jepsen's threads. After `:info` a thread goes on as a process whose number is
+/// higher by that many. 0 if the processes do not fit any number.
+std::uint64_t jepsenThreadsOf(const std::vector<JepsenEntry>& entries)
+{
+    std::map<std::uint64_t, std::pair<std::size_t, std::size_t>> lives; // first and last entry
+    std::set<std::uint64_t> retired;
+    Scan scan;
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+        if (scan(entries[i].process, "%d") && scan.rest().empty()) {
+            lives.try_emplace(scan.number(0), i, i).first->second.second = i;
+            if (entries[i].type == "info") {
+                retired.insert(scan.number(0));
+            }
+        }
+    }
+    for (std::uint64_t threads = 1; threads <= limits::lanes && !retired.empty(); ++threads) {
+        std::map<std::uint64_t, std::uint64_t> before; // by thread
+        const auto follows = [&](const auto& life) {
+            const auto [known, isNew] = before.try_emplace(life.first % threads, life.first);
+            const auto other = std::exchange(known->second, life.first);
+            return isNew || (retired.contains(other) && lives.at(other).second < life.second.first);
+        };
+        if (std::ranges::all_of(lives, follows)) {
+            return threads;
+        }
+    }
+    return 0;
+}
+
+class JepsenTelling
+{
+public:
+    JepsenTelling(Builder& builder, JepsenMarks& marks, std::uint64_t threads)
+        : m_builder(builder)
+        , m_marks(marks)
+        , m_nemesis(builder)
+        , m_threads(threads)
+    {
+    }
+
+    /// False if it is neither a beginning nor an end.
+    bool tell(const JepsenEntry& entry, Line line)
+    {
+        line.stamp = entry.stamp ? entry.stamp : line.stamp;
+        if (entry.ofNemesis) {
+            keepOrder(m_nemesis.tell(*entry.ofNemesis, line), line);
+            return true;
+        }
+        m_event = std::max<std::uint64_t>(m_event + 1, entry.line);
+        const bool begins = entry.type == "invoke";
+        if (!begins && entry.type != "ok" && entry.type != "fail" && entry.type != "info") {
+            return false;
+        }
+        Scan scan;
+        const bool folds = m_threads != 0 && scan(entry.process, "%d") && scan.rest().empty();
+        line.node = m_builder.client(
+            folds ? fmt::format("p{}", scan.number(0) % m_threads)
+                  : (scan(entry.process, "%d") ? "p" : "") + entry.process);
+        const auto open = m_open.find(entry.process);
+        Mark mark;
+        if (begins) {
+            mark = m_builder.request(line, {}, contentOf(entry));
+            m_open[entry.process] = m_marks.operations.size();
+            m_marks.operations.emplace_back(mark, Mark());
+        } else if (open != m_open.end()) {
+            using enum node::Answer;
+            auto& operation = m_marks.operations[open->second];
+            const auto answer = entry.type == "ok" ? Done : entry.type == "fail" ? Refused : Unknown;
+            mark = operation.second = m_builder.reply(line, operation.first, answer, contentOf(entry));
+            m_open.erase(open);
+        } else {
+            mark = m_builder.note(line);
+        }
+        m_marks.events.emplace_hint(m_marks.events.end(), m_event, mark);
+        keepOrder(mark, line);
+        return true;
+    }
+
+private:
+    /// `:f :read` is a Read, and it is answered by an Ok, a Fail or an Info.
+    Content contentOf(const JepsenEntry& entry)
+    {
+        const bool begins = entry.type == "invoke";
+        std::string name;
+        bool capital = true;
+        for (const unsigned char c : !begins ? entry.type : entry.function) {
+            const bool letter = std::isalnum(c) != 0;
+            name += letter ? std::string(1, static_cast<char>(capital ? std::toupper(c) : c)) : "";
+            capital = !letter;
+        }
+        std::vector<Field> fields;
+        if (entry.value && (begins || entry.type == "ok")) {
+            fields.push_back({"value", std::string_view(*entry.value)});
+        }
+        if (!entry.error.empty()) {
+            fields.push_back({"error", std::string_view(entry.error)});
+        }
+        return m_builder.content(name.empty() ? "Txn" : name, fields);
+    }
+
+    /// Times are taken a little before their lines are written. The lines are right.
+    void keepOrder(Mark mark, const Line& line)
+    {
+        if (line.stamp && m_latest && line.stamp->time < m_latestTime) {
+            m_builder.cause(m_latest, mark);
+        } else if (line.stamp) {
+            m_latest = mark;
+            m_latestTime = line.stamp->time;
+        }
+    }
+
+    Builder& m_builder;
+    JepsenMarks& m_marks;
+    Nemesis m_nemesis;
+    std::uint64_t m_threads;
+    std::map<std::string, std::size_t> m_open; ///< by process: its place in `operations`
+    std::uint64_t m_event = 0;
+    Mark m_latest;
+    Duration m_latestTime{};
+};
+
+/// A line of jepsen.log, or of the console. Without a stamp it continues the one before it.
+Line splitJepsenLogLine(std::string_view text, std::string_view& node)
+{
+    Line line{.text = text};
+    Scan scan;
+    std::string_view thread;
+    if (auto rest = text; (line.stamp = takeStamp(rest))) {
+        if (scan(textAfter(rest, "\t"), "%s\t[%s] ")) {
+            line = {.stamp = line.stamp, .text = scan.rest(), .topic = scan.word(0)};
+            thread = scan.word(1);
+        }
+    } else if (scan(text, "%s [%s] ") && (line.stamp = readStamp(scan.word(1)))) {
+        line.topic = scan.word(0);
+        line.text = hasPart(scan.rest(), " - ") ? textAfter(scan.rest(), " - ") : scan.rest();
+        thread = scan.rest().substr(0, scan.rest().find(" - "));
+    }
+    node = takePrefix(thread, "jepsen node ") ? thread : "jepsen";
+    return line;
+}
+
+} // namespace
+
+JepsenForm jepsenFormOf(const Input& input)
+{
+    const auto head = input.head();
+    edn::Reader reader(head);
+    const auto first = reader.enter() ? reader.next() : fail({});
+    const auto entry = first && *first ? jepsenEntryOf(**first, 0) : std::nullopt;
+    if (entry && (entry->type == "invoke" || entry->type == "ok" || entry->type == "info"
+                  || entry->type == "fail")) {
+        return JepsenForm::Maps;
+    }
+    if (checking::JepsenLog::hasLoggerLine(head)
+        && (hasPart(head, "] jepsen.") || hasPart(head, " - jepsen."))) {
+        return JepsenForm::Log;
+    }
+    checking::JepsenLog table(describe::TextSource::of(head));
+    const auto row = table.next();
+    return row && *row && (*row)->find("f") != nullptr ? JepsenForm::Table : JepsenForm::None;
+}
+
+std::optional<JepsenMarks> tellJepsenHistory(const Job& job, const JepsenFiles& files,
+                                             Builder& builder)
+{
+    const auto& input = job.inputs[files.history];
+    const auto form = jepsenFormOf(input);
+    JepsenMarks marks{input.text};
+    auto entries = jepsenEntriesOf(input.text, form, job.progress);
+    JepsenTelling telling(builder, marks, jepsenThreadsOf(entries));
+    auto entry = entries.begin();
+    std::uint32_t covered = 0;
+    std::size_t count = 0;
+    Mark note;
+    Lines lines(input.text);
+    for (TextLine given; !builder.failed() && lines.next(given);) {
+        if (count++ % 4096 == 0 && !job.goesOn(files.history, lines.offset())) {
+            return std::nullopt;
+        }
+        std::string_view node;
+        auto line = form == JepsenForm::Log ? splitJepsenLogLine(given.text, node)
+                                            : Line{.text = given.text};
+        line.place = {files.history, given.number};
+        const bool lacksEnd = given.cut && form != JepsenForm::Maps && marks.operations.size() > 1;
+        for (; entry != entries.end() && entry->line <= given.number && !lacksEnd; ++entry) {
+            const bool alone = std::next(entry) == entries.end() || std::next(entry)->line != entry->line;
+            line.text = alone && covered != given.number ? line.text : std::string_view();
+            line.topic = {};
+            covered = telling.tell(*entry, line) ? entry->lastLine : covered;
+            note = {};
+        }
+        if (given.number <= covered || given.text.find_first_not_of("[](){}, \t") == std::string::npos
+            || (form == JepsenForm::Maps && withoutIndent(given.text).starts_with(';'))) {
+            builder.understood();
+        } else if (form == JepsenForm::Log && line.stamp) {
+            line.node = builder.node(node);
+            note = builder.note(line);
+            builder.understood();
+        } else if (note) {
+            builder.extend(note, given.text);
+            builder.understood();
+        } else {
+            builder.notUnderstood(line.place, given.whole);
+        }
+        if (given.cut && given.number > covered) {
+            marks.text = marks.text.substr(0, marks.text.rfind('\n') + 1);
+        }
+    }
+    return marks;
+}
+
+} // namespace lightcone::importing

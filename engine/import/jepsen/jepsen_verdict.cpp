@@ -1,0 +1,183 @@
+#include "engine/anomalies/histories.h"
+#include "engine/check/jepsen/jepsen.h"
+#include "engine/check/linearizability.h"
+#include "engine/import/jepsen/jepsen_story.h"
+#include "engine/import/members/sentence.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+
+namespace {
+
+using checking::Finding;
+
+constexpr std::uint64_t mostStepsOfImport = 50'000'000;
+constexpr std::size_t mostMemoryOfImport = std::size_t{1} << 29U;
+constexpr std::size_t mostCulprits = 100;
+
+std::string withLineOf(const Error& error)
+{
+    return error.line != 0 ? fmt::format("line {}: {}", error.line, error.message) : error.message;
+}
+
+/// What Maelstrom was asked for. Its log begins with its command line.
+anomalies::HistoryOptions askedOfMaelstrom(std::string_view log)
+{
+    anomalies::HistoryOptions options;
+    auto command = textAfter(log, "Command line:\n");
+    command = command.substr(0, command.find('\n'));
+    const auto wordAfter = [&](std::string_view option) {
+        const auto rest = textAfter(command, option);
+        return rest.substr(0, rest.find(' '));
+    };
+    const auto workload = wordAfter(hasPart(command, " -w ") ? " -w " : " --workload ");
+    if (hasPart(command, " --bin ") && anomalies::checkWorkloadName(workload)) {
+        options.workload = workload;
+    }
+    if (const auto isolation = anomalies::isolationOf(wordAfter(" --consistency-models "));
+        isolation && hasPart(command, " --consistency-models ")) {
+        options.isolation = *isolation;
+    }
+    return options;
+}
+
+/// What could explain an impossible history, and is not in it; empty if nothing could.
+std::string doubtAbout(const checking::History& history,
+                       const std::vector<checking::WrittenTimes>& times,
+                       const checking::KeyJudgement& key, const checking::SearchLimits& limits)
+{
+    if (!key.couldStart.empty()) {
+        return fmt::format("all is explained if the value at the start was {}",
+                           checking::shown(key.couldStart.front().second));
+    }
+    const auto disagreement = checking::disagreementOf(history, times);
+    if (disagreement && disagreement->kind == checking::Disagreement::Kind::Opposite) {
+        const auto byTime = checking::judge(checking::inTimeOrder(history, times),
+                                            checking::modelFor(history), limits);
+        if (byTime && byTime->finding == Finding::Linearizable) {
+            return "lines and times disagree, and the order of the times explains all";
+        }
+    }
+    return {};
+}
+
+Result<void> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Builder& builder,
+                               std::uint16_t rule)
+{
+    std::vector<checking::WrittenTimes> times;
+    const auto history = checking::readJepsen(describe::TextSource::of(marks.text), &times);
+    if (!history) {
+        return history.error();
+    }
+    if (const auto why = checking::whyNothingToJudge(*history)) {
+        return fail(*why);
+    }
+    const checking::SearchLimits limits{mostStepsOfImport, job.progress.cancelled,
+                                        mostMemoryOfImport};
+    const auto model = checking::modelFor(*history);
+    auto judgement = checking::judge(*history, model, limits);
+    if (!judgement) {
+        return judgement.error();
+    }
+    if (judgement->finding == Finding::GaveUp) {
+        return fail("the search for an order gave up; lightcone-cli check can search longer");
+    }
+    checking::findStarts(*history, model, limits, *judgement);
+    std::size_t culprits = 0;
+    for (const auto& key : judgement->keys) {
+        if (!key.culprit || ++culprits > mostCulprits) {
+            continue;
+        }
+        const auto byLine = marks.events.find(history->operations()[*key.culprit].lineEnded);
+        const auto mark = marks.operations.size() == history->operations().size()
+            ? marks.operations[*key.culprit].second
+            : byLine != marks.events.end() ? byLine->second
+                                           : Mark();
+        const auto how = checking::sentence(*history, key);
+        if (const auto doubt = doubtAbout(*history, times, key, limits); !doubt.empty()) {
+            builder.notJudged(mark, rule, fmt::format("suspect: {}, but {}", how, doubt));
+        } else {
+            builder.violation(mark, rule, how);
+        }
+    }
+    return {};
+}
+
+void tellJudgedHistory(const anomalies::JudgedHistory& judged, const JepsenMarks& marks,
+                       Builder& builder)
+{
+    const auto& verdict = judged.verdict;
+    for (const auto& card : judged.rules) {
+        const auto rule = builder.rule(card);
+        if (!verdict.undecided.empty() && verdict.breaches.empty()) {
+            builder.notJudged({}, rule, verdict.undecided);
+        }
+    }
+    for (std::size_t i = 0; i < std::min(verdict.breaches.size(), mostCulprits); ++i) {
+        const auto& breach = verdict.breaches[i];
+        auto how = breach.text;
+        for (const auto& each : breach.explanation.operations) {
+            const auto line = judged.lines.find(each.request);
+            how += fmt::format("\n{}: {} (line {})", each.label, each.text,
+                               line != judged.lines.end() ? line->second : each.request);
+        }
+        for (const auto& step : breach.explanation.steps) {
+            how += "\n" + step.text;
+        }
+        const auto mark = marks.events.find(breach.event.value);
+        builder.violation(mark != marks.events.end() ? mark->second : Mark(),
+                          builder.rule({breach.rule, {}, {}}), how);
+    }
+    builder.report().remarks.push_back(
+        fmt::format("Judged as the workload {}{}.", judged.workload,
+                    judged.isolation ? fmt::format(", {}", nameOf(*judged.isolation)) : ""));
+}
+
+/// The top `:valid?` may be false only because some kind of request never succeeded.
+void tellJepsensOwnVerdict(const Input& results, Builder& builder)
+{
+    checking::edn::Reader reader(results.text);
+    const auto read = reader.next();
+    const auto* all = read && *read ? &**read : nullptr;
+    const auto* workload = all != nullptr ? all->find("workload") : nullptr;
+    for (const auto* part : {workload, all}) {
+        if (const auto* valid = part != nullptr ? part->find("valid?") : nullptr) {
+            builder.report().remarks.push_back(
+                fmt::format("results.edn says :valid? {} of the {}.", checking::edn::toText(*valid),
+                            part == all ? "whole test" : "workload"));
+        }
+    }
+}
+
+} // namespace
+
+void judgeJepsenHistory(const Job& job, const JepsenFiles& files, const JepsenMarks& marks,
+                        Builder& builder)
+{
+    if (files.results) {
+        tellJepsensOwnVerdict(job.inputs[*files.results], builder);
+    }
+    auto options = askedOfMaelstrom(files.log ? job.inputs[*files.log].head() : "");
+    const auto workload = anomalies::workloadOf(describe::TextSource::of(marks.text), options);
+    if (workload && *workload == anomalies::linearizableWorkload) {
+        const auto rule = builder.rule({"Linearizability",
+                                        "Each operation takes effect at one moment between its "
+                                        "request and its answer.",
+                                        "Herlihy and Wing 1990"});
+        if (const auto searched = searchJepsenOrder(job, marks, builder, rule); !searched) {
+            builder.notJudged({}, rule, withLineOf(searched.error()));
+        }
+        return;
+    }
+    const auto judged = workload ? anomalies::judgeHistory(marks.text, options) : workload.error();
+    if (judged) {
+        tellJudgedHistory(*judged, marks, builder);
+    } else {
+        builder.notJudged(
+            {}, builder.rule({"The workload's rules", "The answers are as the workload demands.", {}}),
+            withLineOf(judged.error()));
+    }
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,53 @@
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string_view>
+
+namespace lightcone::importing {
+
+/// Matches the start of a text against a form like those that programs print with.
+/// `%d` is a number, `%x` a hexadecimal id, and `%s` any text up to the form's next character.
+class Scan
+{
+public:
+    bool operator()(std::string_view text, std::string_view form);
+
+    /// What stood for the places of the last form that matched, from 0.
+    [[nodiscard]] std::string_view word(std::size_t place) const { return m_words.at(place); }
+    [[nodiscard]] std::uint64_t number(std::size_t place) const { return m_numbers.at(place); }
+    [[nodiscard]] std::string_view rest() const { return m_rest; }
+
+private:
+    std::array<std::string_view, 8> m_words{};
+    std::array<std::uint64_t, 8> m_numbers{};
+    std::string_view m_rest;
+};
+
+inline bool hasPart(std::string_view text, std::string_view part)
+{
+    return text.find(part) != std::string_view::npos;
+}
+
+/// Removes the prefix, if the text has it.
+inline bool takePrefix(std::string_view& text, std::string_view prefix)
+{
+    const bool has = text.starts_with(prefix);
+    text.remove_prefix(has ? prefix.size() : 0);
+    return has;
+}
+
+inline std::string_view withoutIndent(std::string_view text)
+{
+    const auto first = text.find_first_not_of(" \t");
+    return first == std::string_view::npos ? std::string_view() : text.substr(first);
+}
+
+/// What follows the first `part`; empty if there is none.
+inline std::string_view textAfter(std::string_view text, std::string_view part)
+{
+    const auto at = text.find(part);
+    return at == std::string_view::npos ? std::string_view() : text.substr(at + part.size());
+}
+
+} // namespace lightcone::importing

@@ -70,7 +70,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     takeFirstSize();
     resetLayout();
     restoreGeometry(m_shared.settings.geometry());
-    m_fresh = !restoreState(m_shared.settings.layout(), layoutVersion);
+    m_fresh = !m_calm.restore(m_shared.settings.layout());
     m_nodesDock->setVisible(false);
     m_logPanels->place();
     for (auto* dock : m_docks) {
@@ -89,7 +89,7 @@ void MainWindow::takeOver(MainWindow& old)
     m_cluster = old.m_cluster;
     m_files->takeOver(*old.m_files);
     restoreGeometry(m_shared.settings.geometry());
-    m_fresh = !restoreState(m_shared.settings.layout(), layoutVersion);
+    m_fresh = !m_calm.restore(m_shared.settings.layout());
     m_nodesDock->setVisible(false);
     showNodes();
     m_logs->takeOver(*old.m_logs);

@@ -1,6 +1,7 @@
 #include "engine/hosting/workloads/workload.h"
 
 #include "engine/describe/utf8.h"
+#include "engine/hosting/workloads/generators.h"
 #include "engine/process/program.h"
 #include "engine/scenario/suggestion.h"
 
@@ -9,7 +10,7 @@
 #include <charconv>
 #include <fmt/format.h>
 
-// Another workload (Kafka, transactions) is one more row here and one more judge.
+// Another workload is one more row here, with its generator and its judge.
 namespace lightcone::hosting {
 
 namespace json = boost::json;
@@ -38,10 +39,15 @@ json::object nextOfSet(Dice& dice, std::uint64_t number)
                             : json::object{{"type", "add"}, {"element", number}};
 }
 
+/// Maelstrom draws the same for both counters, and leaves out what a g-counter cannot add.
 json::object nextOfCounter(Dice& dice, std::int64_t least)
 {
-    return dice.chance(0.5) ? json::object{{"type", "read"}}
-                            : json::object{{"type", "add"}, {"delta", dice.between(least, 4)}};
+    while (!dice.chance(0.5)) {
+        if (const auto delta = dice.between(-5, 4); delta >= least) {
+            return {{"type", "add"}, {"delta", delta}};
+        }
+    }
+    return {{"type", "read"}};
 }
 
 json::object nextIncrement(Dice& dice, std::uint64_t /*number*/)
@@ -57,7 +63,7 @@ json::object nextChange(Dice& dice, std::uint64_t /*number*/)
 /// A new key now and then keeps each key's history short enough to be judged.
 json::object nextOfStore(Dice& dice, std::uint64_t number)
 {
-    constexpr std::uint64_t perKey = 100;
+    constexpr std::uint64_t perKey = 66;
     const auto key = number / perKey;
     const auto value = [&] { return dice.below(5); };
     switch (dice.below(3)) {
@@ -72,20 +78,55 @@ json::object nextOfStore(Dice& dice, std::uint64_t number)
     return {{"type", "cas"}, {"key", key}, {"from", from}, {"to", value()}};
 }
 
+using NextRequest = json::object (*)(Dice&, std::uint64_t number);
+
+/// Requests that depend only on the number of those before them that were no reads.
+class CountingGenerator final : public Generator
+{
+public:
+    explicit CountingGenerator(NextRequest request)
+        : m_request(request)
+    {
+    }
+
+    json::object next(const Asker& /*asker*/, Dice& dice) override
+    {
+        auto body = m_request(dice, m_number);
+        m_number += body.at("type") == "read" ? 0 : 1;
+        return body;
+    }
+
+private:
+    NextRequest m_request;
+    std::uint64_t m_number = 0;
+};
+
+template <NextRequest Request>
+std::unique_ptr<Generator> counting(const Terms& /*terms*/)
+{
+    return std::make_unique<CountingGenerator>(Request);
+}
+
 constexpr std::array theWorkloads{
-    Workload{"echo", "nodes answer with what they were sent", 1, false, false, &nextEcho,
+    Workload{"echo", "nodes answer with what they were sent", 1, false, false, &counting<&nextEcho>,
              &echoJudge},
-    Workload{"unique-ids", "nodes make ids that are never the same", 1, false, false, &nextId,
-             &uniqueJudge},
-    Workload{"broadcast", "every value reaches every node", 1, true, true, &nextBroadcast,
-             &broadcastJudge},
-    Workload{"g-set", "a set that only grows", 1, false, true, &nextOfSet, &setJudge},
-    Workload{"g-counter", "a counter that only grows", 1, false, true, &nextIncrement,
+    Workload{"unique-ids", "nodes make ids that are never the same", 1, false, false,
+             &counting<&nextId>, &uniqueJudge},
+    Workload{"broadcast", "every value reaches every node", 1, true, true,
+             &counting<&nextBroadcast>, &broadcastJudge},
+    Workload{"g-set", "a set that only grows", 1, false, true, &counting<&nextOfSet>, &setJudge},
+    Workload{"g-counter", "a counter that only grows", 1, false, true, &counting<&nextIncrement>,
              &counterJudge},
-    Workload{"pn-counter", "a counter that grows and shrinks", 1, false, true, &nextChange,
-             &counterJudge},
-    Workload{"lin-kv", "a linearizable key-value store", 2, false, false, &nextOfStore,
+    Workload{"pn-counter", "a counter that grows and shrinks", 1, false, true,
+             &counting<&nextChange>, &counterJudge},
+    Workload{"lin-kv", "a linearizable key-value store", 2, false, false, &counting<&nextOfStore>,
              &storeJudge},
+    Workload{"kafka", "logs that clients append to and poll", 1, false, true, &kafkaGenerator,
+             &anomalies::kafkaJudge},
+    Workload{"txn-rw-register", "transactions that read and write registers", 1, false, false,
+             &rwRegisterGenerator, &anomalies::rwRegisterJudge},
+    Workload{"txn-list-append", "transactions that read lists and append to them", 1, false, false,
+             &listAppendGenerator, &anomalies::listAppendJudge},
 };
 
 constexpr std::int64_t largestValue = 1'000'000'000;
@@ -116,6 +157,12 @@ constexpr std::array theForms{
     RequestForm{"lin-kv", "write 0 1", {"key", "value"}},
     RequestForm{"lin-kv", "read 0", {"key"}},
     RequestForm{"lin-kv", "cas 0 1 2", {"key", "from", "to"}},
+    RequestForm{"kafka", "send 0 1", {"key", "msg"}},
+    RequestForm{"kafka", "poll 0 0", {"key", "offset"}},
+    RequestForm{"kafka", "commit_offsets 0 0", {"key", "offset"}},
+    RequestForm{"kafka", "list_committed_offsets 0", {"key"}},
+    RequestForm{"txn-rw-register", "txn r 0 w 0 1"},
+    RequestForm{"txn-list-append", "txn r 0 append 0 1"},
 };
 
 Result<json::object> fillIn(const RequestForm& form, std::vector<std::string> words,
@@ -187,7 +234,12 @@ Result<json::object> readRequest(const Workload& workload, std::string_view word
             continue;
         }
         if (split && form.type() == type) {
-            return fillIn(form, *split, fresh);
+            auto body =
+                type == "txn" ? readTransaction(form.sample, *split) : fillIn(form, *split, fresh);
+            if (body && workload.name == "kafka") {
+                shapeKafkaRequest(*body);
+            }
+            return body;
         }
         known.emplace_back(form.type());
     }

@@ -1,10 +1,12 @@
 #pragma once
 
-#include "engine/check/history.h"
+#include "engine/anomalies/judge.h"
 #include "engine/core/dice.h"
 #include "engine/core/error.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
+#include "engine/hosting/figures.h"
+#include "engine/hosting/names.h"
 #include "engine/node/card.h"
 
 #include <boost/json/object.hpp>
@@ -15,62 +17,55 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace lightcone::hosting {
 
-/// What a client asked a node, and how it ended. Failed: it certainly did not happen.
-struct Operation
+using anomalies::Breach;
+using anomalies::broadcastJudge;
+using anomalies::counterJudge;
+using anomalies::echoJudge;
+using anomalies::Judge;
+using anomalies::Operation;
+using anomalies::Remark;
+using anomalies::setJudge;
+using anomalies::storeJudge;
+using anomalies::Terms;
+using anomalies::uniqueJudge;
+using anomalies::Verdict;
+
+/// The client that is about to ask. Its process changes after a request with an unknown end.
+struct Asker
 {
-    std::uint64_t process = 0; ///< runs one operation at a time
+    std::uint32_t client = 0;
+    std::uint64_t process = 0;
     NodeId node{};
-    boost::json::object asked{};
-    boost::json::object answer{}; ///< if it ended well
-    checking::Ending ending = checking::Ending::Unknown;
-    bool last = false; ///< one of the reads after the network has healed
-    EventId request{};
-    EventId reply{};
-    Instant at{};
-    Instant until{};
 };
 
-/// An operation that breaks a rule of the workload.
-struct Breach
-{
-    std::string rule; ///< the name of an InvariantCard
-    EventId event{}; ///< where to look
-    std::string text{};
-
-    /// A value that has not reached some nodes.
-    std::optional<std::int64_t> value{};
-    std::vector<NodeId> missing{};
-};
-
-struct Verdict
-{
-    std::vector<Breach> breaches{};
-    std::string summary{}; ///< what was judged: "248 values in the last read of 5 nodes"
-};
-
-/// Judges the operations of one run.
-class Judge
+/// What the clients of one run ask. It may depend only on its calls and the dice, because a run is
+/// repeated from its inputs.
+class Generator
 {
 public:
-    Judge() = default;
-    Judge(const Judge&) = delete;
-    Judge& operator=(const Judge&) = delete;
-    virtual ~Judge() = default;
+    Generator() = default;
+    Generator(const Generator&) = delete;
+    Generator& operator=(const Generator&) = delete;
+    virtual ~Generator() = default;
 
-    [[nodiscard]] virtual std::vector<node::InvariantCard> rules() const = 0;
-    virtual void begun(const Operation&) { }
-    virtual void ended(const Operation&) = 0;
+    /// The first request of the next operation.
+    virtual boost::json::object next(const Asker&, Dice&) = 0;
 
-    /// The verdict on everything so far.
-    [[nodiscard]] virtual Verdict verdict() const = 0;
+    /// Sees the end of every request. A request that it returns is sent at once by the same client,
+    /// and the figures count both as one operation.
+    virtual std::optional<boost::json::object> after(const Operation&) { return std::nullopt; }
 
-    /// Rules of all workloads.
-    static constexpr std::string_view formRule = "answers have the workload's form";
-    static constexpr std::string_view answerRule = "every kind of request is answered";
+    /// After the quiet wait, one client of each node asks this until it gives nothing, for at most
+    /// ten seconds. `made`: the operations that the client has begun in this phase.
+    virtual std::optional<boost::json::object> last(const Asker&, std::uint64_t made)
+    {
+        return made == 0 ? std::optional(boost::json::object{{"type", "read"}}) : std::nullopt;
+    }
 };
 
 /// A workload of Maelstrom: what clients ask, and how it is judged.
@@ -82,9 +77,8 @@ struct Workload
     bool topology = false; ///< nodes are told their neighbours
     bool readsAtEnd = false; ///< it is judged by what all nodes hold in the end
 
-    /// The request with that number.
-    boost::json::object (*next)(Dice&, std::uint64_t number) = nullptr;
-    std::unique_ptr<Judge> (*judge)() = nullptr;
+    std::unique_ptr<Generator> (*generator)(const Terms&) = nullptr;
+    std::unique_ptr<Judge> (*judge)(const Terms&) = nullptr;
 };
 
 std::span<const Workload> workloads();
@@ -99,13 +93,5 @@ std::vector<node::RequestCard> requestsOf(const Workload&);
 /// out.
 Result<boost::json::object> readRequest(const Workload&, std::string_view words,
                                         std::int64_t fresh);
-
-// The judges, for the table of workloads.
-std::unique_ptr<Judge> echoJudge();
-std::unique_ptr<Judge> uniqueJudge();
-std::unique_ptr<Judge> broadcastJudge();
-std::unique_ptr<Judge> setJudge();
-std::unique_ptr<Judge> counterJudge();
-std::unique_ptr<Judge> storeJudge();
 
 } // namespace lightcone::hosting

@@ -1,4 +1,10 @@
+#include "engine/import/etcd/etcd.h"
+#include "engine/import/etcd_trace/etcd_trace.h"
+#include "engine/import/exported/exported.h"
+#include "engine/import/hashicorp/hashicorp.h"
 #include "engine/import/importer.h"
+#include "engine/import/jepsen/jepsen.h"
+#include "engine/import/spans/spans.h"
 #include "engine/import/text/text_log.h"
 
 #include <array>
@@ -8,6 +14,16 @@ namespace lightcone::importing {
 std::span<const Importer> importers()
 {
     static constexpr std::array all{
+        Importer{"lightcone", "a JSON export of Lightcone", recogniseExported, readExported},
+        Importer{"opentelemetry", "an OpenTelemetry trace", recogniseOpenTelemetry,
+                 readOpenTelemetry},
+        Importer{"jaeger", "a Jaeger trace", recogniseJaeger, readJaeger},
+        Importer{"zipkin", "a Zipkin trace", recogniseZipkin, readZipkin},
+        // Before the logs, because its folder has those of the nodes.
+        Importer{"jepsen", "a run of Jepsen or Maelstrom", recogniseJepsen, readJepsenRuns},
+        Importer{"etcd-trace", "a trace of etcd/raft", recogniseEtcdTrace, readEtcdTrace},
+        Importer{"etcd", "a log of etcd", recogniseEtcd, readEtcd},
+        Importer{"hashicorp", "a log of hashicorp/raft", recogniseHashicorp, readHashicorp},
         Importer{"text", "a text log", recogniseTextLog, readTextLog},
     };
     return all;

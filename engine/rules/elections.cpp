@@ -221,7 +221,8 @@ void Elections::addDeed(const Fact& fact, Voter& voter)
         if (fact.deed == Deed::HearRefusal) {
             std::swap(m_refusals.back().node, m_refusals.back().peer);
         }
-    } else if (ballot && !fact.preVote && (fact.deed == Deed::Grant || fact.deed == Deed::HearGrant)) {
+    } else if (ballot && !fact.preVote
+               && (fact.deed == Deed::Grant || fact.deed == Deed::HearGrant)) {
         const bool heard = fact.deed == Deed::HearGrant;
         addGrant(heard ? fact.peer : fact.node, heard ? fact.node : fact.peer, *ballot);
     }

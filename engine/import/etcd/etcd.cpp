@@ -77,34 +77,49 @@ void takeEtcdLabels(std::string_view text, EtcdLine& line)
     line.text = text;
 }
 
-std::optional<EtcdLine> splitEtcdLine(const TextLine& given, JsonTree& tree)
+EtcdLine splitEtcdText(std::string_view text)
 {
-    auto text = withoutIndent(given.text);
-    if (text.starts_with('{')) {
-        return splitEtcdJson(text, tree);
-    }
     EtcdLine line;
-    Scan scan;
-    takePrefix(text, "> ");
-    text = scan(text, "Line %d: ") ? scan.rest() : text; // as editors show what they found
     auto rest = text;
     takePrefix(rest, "raft");
+    rest = withoutIndent(rest);
     if ((line.stamp = takeStamp(rest))) {
         text = withoutIndent(rest);
-        if (scan(text, "%s %s[%d]: ") && !hasPart(scan.word(1), " ")) {
-            text = scan.rest(); // The journal's prefix, among other text.
+        if (Scan scan; scan(text, "%s %s[%d]: ") && !hasPart(scan.word(1), " ")) {
+            text = scan.rest(); // the journal's prefix, among other text
         }
     }
     takeEtcdLabels(text, line);
-    const bool belongs = line.stamp || given.stamp || line.text.starts_with("[WARNING] ")
-        || readEtcdSentence(line.text);
-    return belongs ? std::optional(std::move(line)) : std::nullopt;
+    return line;
+}
+
+std::optional<EtcdLine> splitEtcdLine(const TextLine& given, JsonTree& tree)
+{
+    const auto text = withoutIndent(given.text);
+    if (text.starts_with('{')) {
+        return splitEtcdJson(text, tree);
+    }
+    auto line = splitEtcdText(text);
+    if (line.stamp || given.stamp || line.text.starts_with("[WARNING] ")) {
+        return line;
+    }
+    // grep, an editor or a test may have put something before the line.
+    constexpr std::size_t longestPrefix = 60;
+    for (std::size_t at = 1; at < std::min(text.size(), longestPrefix); ++at) {
+        if (text[at - 1] == ' ' || text[at - 1] == ':') {
+            auto inner = splitEtcdText(text.substr(at));
+            if (inner.stamp && (inner.warns || readEtcdSentence(inner.text))) {
+                return inner;
+            }
+        }
+    }
+    return readEtcdSentence(line.text) ? std::optional(std::move(line)) : std::nullopt;
 }
 
 bool soundsLikeEtcdWarning(std::string_view text)
 {
     constexpr std::array<std::string_view, 10> parts{
-        "lost the TCP",     "failed to",      "too long",  "sync duration", "overloaded",
+        "lost the TCP",     "failed to",       "too long",  "sync duration", "overloaded",
         "clock difference", "became inactive", "timed out", "dropped",       "could not connect"};
     return std::ranges::any_of(parts, [&](auto part) { return hasPart(text, part); });
 }
@@ -121,8 +136,8 @@ int stageOfEtcdStart(std::string_view text)
          {"restarting member ", 4},
          {"starting local member", 4},
          {"restarting local member", 4}}};
-    const auto* stage =
-        std::ranges::find_if(stages, [&](const auto& each) { return text.starts_with(each.first); });
+    const auto* stage = std::ranges::find_if(
+        stages, [&](const auto& each) { return text.starts_with(each.first); });
     return stage != stages.end() ? stage->second : 0;
 }
 
@@ -240,8 +255,8 @@ private:
 
 Fit recogniseEtcd(const Input& input)
 {
-    constexpr std::array<std::string_view, 5> packages{"etcdserver", "rafthttp", "etcdmain", "embed",
-                                                       "mvcc"};
+    constexpr std::array<std::string_view, 5> packages{"etcdserver", "rafthttp", "etcdmain",
+                                                       "embed", "mvcc"};
     JsonTree tree;
     Lines lines(input.head());
     for (TextLine given; lines.next(given);) {
@@ -266,7 +281,8 @@ Result<std::vector<Run>> readEtcd(const Job& job)
 {
     MemberLog log(job);
     EtcdReader reader(log);
-    if (!log.read([&](const TextLine& given, MemberLine& line) { return reader.read(given, line); })) {
+    if (!log.read(
+            [&](const TextLine& given, MemberLine& line) { return reader.read(given, line); })) {
         return cancelled();
     }
     return log.finish("a log of etcd");

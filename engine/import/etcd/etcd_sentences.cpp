@@ -29,7 +29,7 @@ std::string whyEtcdRefused(const EtcdSentence& read)
     if (facts.preVote) {
         return "the candidate's term is behind";
     }
-    return read.vote == "0"        ? "it already knows a leader of this term"
+    return read.vote == "0"         ? "it already knows a leader of this term"
         : read.vote == read.subject ? "it had voted for itself"
                                     : "it had voted for another";
 }
@@ -182,10 +182,15 @@ bool readEtcdState(std::string_view text, EtcdSentence& read)
     } else if (scan(text, "[commit: %d]")) {
         facts.commit = scan.number(0);
     } else {
-        constexpr std::array<std::string_view, 9> others{
-            "switched to configuration", "has received ", "[quorum:",
-            "[q:",                       "[term ",        "stepped down to follower",
-            "sends MsgTimeoutNow",       "is unpromotable", "cannot campaign"};
+        constexpr std::array<std::string_view, 9> others{"switched to configuration",
+                                                         "has received ",
+                                                         "[quorum:",
+                                                         "[q:",
+                                                         "[term ",
+                                                         "stepped down to follower",
+                                                         "sends MsgTimeoutNow",
+                                                         "is unpromotable",
+                                                         "cannot campaign"};
         return std::ranges::any_of(others, [&](auto each) { return text.starts_with(each); });
     }
     return true;
@@ -196,8 +201,9 @@ bool readEtcdState(std::string_view text, EtcdSentence& read)
 std::optional<EtcdSentence> readEtcdSentence(std::string_view text)
 {
     Scan scan;
-    if (scan(text, "newRaft %x [peers: [%s], term: %d, commit: %d, applied: %d, lastindex: %d, "
-                   "lastterm: %d]")) {
+    if (scan(text,
+             "newRaft %x [peers: [%s], term: %d, commit: %d, applied: %d, lastindex: %d, "
+             "lastterm: %d]")) {
         return EtcdSentence{.subject = scan.word(0),
                             .meaning = {{.term = scan.number(2),
                                          .lastIndex = scan.number(5),
@@ -222,7 +228,8 @@ std::optional<EtcdSentence> readEtcdSentence(std::string_view text)
         facts.term = scan.number(0);
         known = readEtcdOtherTerm(scan.rest(), read);
     } else {
-        known = readEtcdRole(text, read) || readEtcdCampaign(text, read) || readEtcdState(text, read);
+        known =
+            readEtcdRole(text, read) || readEtcdCampaign(text, read) || readEtcdState(text, read);
     }
     return known ? std::optional(std::move(read)) : std::nullopt;
 }

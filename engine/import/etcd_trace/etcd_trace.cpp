@@ -13,7 +13,9 @@ namespace {
 /// The event of a line; none if it has none.
 Json etcdTraceEventIn(const Result<Json>& line)
 {
-    const auto event = !line || !line->isWhole() ? Json() : (*line)["event"] ? (*line)["event"] : *line;
+    const auto event = !line || !line->isWhole() ? Json()
+        : (*line)["event"]                       ? (*line)["event"]
+                                                 : *line;
     return event["nid"] && event["name"] && event["state"]["term"].number() ? event : Json();
 }
 
@@ -119,10 +121,11 @@ private:
             return m_builder.content(
                 name, {term, field("lastLogIndex", "index"), field("lastLogTerm", "logTerm")});
         }
-        return name == "Vote"           ? m_builder.content(name, {term, {"granted", agrees}})
-            : name == "Heartbeat"       ? m_builder.content(name, {term, field("leaderCommit", "commit")})
-            : name == "InstallSnapshot" ? m_builder.content(name, {term, field("lastIndex", "entries")})
-                                        : m_builder.content(name, {term});
+        return name == "Vote"     ? m_builder.content(name, {term, {"granted", agrees}})
+            : name == "Heartbeat" ? m_builder.content(name, {term, field("leaderCommit", "commit")})
+            : name == "InstallSnapshot"
+            ? m_builder.content(name, {term, field("lastIndex", "entries")})
+            : m_builder.content(name, {term});
     }
 
     /// Messages have no id, so equal ones are paired in their order.

@@ -76,8 +76,9 @@ public:
             return false;
         }
         const auto payload = event["payload"];
-        const auto text = event["what"].raw() == "Text" || event["invariant"] ? payload["text"].text()
-                                                                              : std::string();
+        const auto text = event["what"].raw() == "Text" || event["invariant"]
+            ? payload["text"].text()
+            : std::string();
         const Line line{laneOf(event["node"]), place, Stamp{stamp->time}, text};
         const auto cause = m_marks.find(event["cause"].number().value_or(0));
         const auto before = cause != m_marks.end() ? cause->second : Mark();
@@ -160,14 +161,17 @@ private:
     {
         const auto peer = laneOf(event["peer"]);
         const auto detail = exportedDetail(kind, event["detail"].raw());
-        const auto causedBy = [&](Kind wanted) { return cause && m_builder.seen(cause).kind == wanted; };
+        const auto causedBy = [&](Kind wanted) {
+            return cause && m_builder.seen(cause).kind == wanted;
+        };
         const bool ofMember = line.node && !isClient(line.node);
         Mark mark;
         if (kind == Kind::Send || kind == Kind::Duplicate || kind == Kind::Deliver) {
             return addMessageEnd(kind, event, line, cause);
         }
         if (kind == Kind::Reply && causedBy(Kind::Request)) {
-            return m_builder.reply(line, cause, static_cast<node::Answer>(detail), contentOf(event));
+            return m_builder.reply(line, cause, static_cast<node::Answer>(detail),
+                                   contentOf(event));
         }
         if (kind == Kind::Violation || event["detail"].raw() == "not judged") {
             const auto rule = m_builder.rule({event["invariant"].text(), {}, {}});
@@ -181,7 +185,8 @@ private:
         if (kind == Kind::Request && line.node && event["what"]) {
             mark = m_builder.request(line, peer, contentOf(event));
             m_requests[event["request"].raw()] = m_builder.requestOf(mark);
-        } else if (kind == Kind::Note || kind == Kind::Gap || (kind >= Kind::Act && kind <= Kind::Expect)
+        } else if (kind == Kind::Note || kind == Kind::Gap
+                   || (kind >= Kind::Act && kind <= Kind::Expect)
                    || (kind <= Kind::Resume && ofMember)
                    || ((kind == Kind::Cut || kind == Kind::Heal) && line.node && peer)
                    || (kind == Kind::Drop && causedBy(Kind::Send) && peer)) {

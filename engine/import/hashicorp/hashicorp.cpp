@@ -33,8 +33,11 @@ std::optional<HashicorpLine> splitHashicorpJson(std::string_view text, JsonTree&
     }
     const auto json = *read;
     const auto level = json["@level"].raw();
-    HashicorpLine line{readStamp(json["@timestamp"].raw()), json["@module"].raw(), {},
-                       level == "warn" || level == "error", json["@message"].text()};
+    HashicorpLine line{readStamp(json["@timestamp"].raw()),
+                       json["@module"].raw(),
+                       {},
+                       level == "warn" || level == "error",
+                       json["@message"].text()};
     const auto* gap = ": ";
     for (const auto field : json) {
         if (field.name().starts_with('@') || field.raw() == "{}") {
@@ -125,9 +128,8 @@ public:
         }
         // The sentences have kept their words through the versions, but not their case.
         m_lower.assign(line.text.substr(0, limits::lineBytes));
-        std::ranges::transform(m_lower, m_lower.begin(), [](unsigned char c) {
-            return static_cast<char>(std::tolower(c));
-        });
+        std::ranges::transform(m_lower, m_lower.begin(),
+                               [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
         line.starts = m_lower.starts_with("initial configuration");
         stream.joins = stream.joins || line.starts;
         RaftSentence sentence;
@@ -222,8 +224,8 @@ private:
     {
         auto& facts = sentence.facts;
         Scan scan;
-        const auto from = scan(text, "Vote granted from %s ") ? scan.word(0)
-                                                              : hashicorpField(text, "from");
+        const auto from =
+            scan(text, "Vote granted from %s ") ? scan.word(0) : hashicorpField(text, "from");
         facts.preVote = hasPart(m_lower, "pre-vote");
         if (m_lower.starts_with("asking for ")) {
             facts.deed = rules::Deed::Ask;
@@ -280,10 +282,15 @@ private:
 
 Fit recogniseHashicorp(const Input& input)
 {
-    constexpr std::array<std::string_view, 9> parts{
-        "entering ",         "nitial configuration", "ejecting vote request",
-        "ailed to contact",  "eartbeat timeout",     "ailed to heartbeat",
-        "lection timeout reached", "ipelining replication", "ailed to make "};
+    constexpr std::array<std::string_view, 9> parts{"entering ",
+                                                    "nitial configuration",
+                                                    "ejecting vote request",
+                                                    "ailed to contact",
+                                                    "eartbeat timeout",
+                                                    "ailed to heartbeat",
+                                                    "lection timeout reached",
+                                                    "ipelining replication",
+                                                    "ailed to make "};
     JsonTree tree;
     Lines lines(input.head());
     for (TextLine given; lines.next(given);) {
@@ -303,12 +310,14 @@ Fit recogniseHashicorp(const Input& input)
 Result<std::vector<Run>> readHashicorp(const Job& job)
 {
     const bool preVotes = std::ranges::any_of(job.inputs, [](const Input& input) {
-        return hasPart(input.text, "pre-vote successful") || hasPart(input.text, "pre-vote campaign")
-            || hasPart(input.text, "pre-vote request") || hasPart(input.text, "for pre-vote");
+        return hasPart(input.text, "pre-vote successful")
+            || hasPart(input.text, "pre-vote campaign") || hasPart(input.text, "pre-vote request")
+            || hasPart(input.text, "for pre-vote");
     });
     MemberLog log(job);
     HashicorpReader reader(log, preVotes);
-    if (!log.read([&](const TextLine& given, MemberLine& line) { return reader.read(given, line); })) {
+    if (!log.read(
+            [&](const TextLine& given, MemberLine& line) { return reader.read(given, line); })) {
         return cancelled();
     }
     return log.finish("a log of hashicorp/raft");

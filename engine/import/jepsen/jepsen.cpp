@@ -28,8 +28,8 @@ std::map<std::string_view, JepsenFiles> jepsenRunsOf(std::span<const Input> inpu
     for (std::uint32_t i = 0; i < inputs.size(); ++i) {
         const auto& input = inputs[i];
         const auto form = jepsenFormOf(input);
-        auto& [files, best] =
-            found[hasJepsensName(input) ? jepsenFolderOf(input.name) : std::string_view(input.name)];
+        auto& [files, best] = found[hasJepsensName(input) ? jepsenFolderOf(input.name)
+                                                          : std::string_view(input.name)];
         if (form > best) {
             best = form;
             files.history = i;
@@ -54,8 +54,9 @@ std::string nameOfJepsenRun(std::string_view path)
 {
     path = path.substr(0, path.find_last_not_of('/') + 1);
     const auto last = path.rfind('/');
-    return std::string(
-        last == std::string_view::npos || last == 0 ? path : path.substr(path.rfind('/', last - 1) + 1));
+    return std::string(last == std::string_view::npos || last == 0
+                           ? path
+                           : path.substr(path.rfind('/', last - 1) + 1));
 }
 
 /// The test's map in the log names the nodes, which the history does only in faults.

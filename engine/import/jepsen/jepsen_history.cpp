@@ -68,7 +68,8 @@ template <class Reader>
 std::size_t takeJepsenEntries(Reader& reader, std::uint32_t linesBefore,
                               std::vector<JepsenEntry>& entries, const Progress& progress)
 {
-    while (entries.size() < limits::events && (entries.size() % 4096 != 0 || !progress.cancelled())) {
+    while (entries.size() < limits::events
+           && (entries.size() % 4096 != 0 || !progress.cancelled())) {
         const auto value = reader.next();
         if (!value || !*value) {
             return value ? 0 : std::max<std::size_t>(value.error().line, 1);
@@ -163,9 +164,9 @@ public:
         }
         Scan scan;
         const bool folds = m_threads != 0 && scan(entry.process, "%d") && scan.rest().empty();
-        line.node = m_builder.client(
-            folds ? fmt::format("p{}", scan.number(0) % m_threads)
-                  : (scan(entry.process, "%d") ? "p" : "") + entry.process);
+        line.node =
+            m_builder.client(folds ? fmt::format("p{}", scan.number(0) % m_threads)
+                                   : (scan(entry.process, "%d") ? "p" : "") + entry.process);
         const auto open = m_open.find(entry.process);
         Mark mark;
         if (begins) {
@@ -175,8 +176,11 @@ public:
         } else if (open != m_open.end()) {
             using enum node::Answer;
             auto& operation = m_marks.operations[open->second];
-            const auto answer = entry.type == "ok" ? Done : entry.type == "fail" ? Refused : Unknown;
-            mark = operation.second = m_builder.reply(line, operation.first, answer, contentOf(entry));
+            const auto answer = entry.type == "ok" ? Done
+                : entry.type == "fail"             ? Refused
+                                                   : Unknown;
+            mark = operation.second =
+                m_builder.reply(line, operation.first, answer, contentOf(entry));
             m_open.erase(open);
         } else {
             mark = m_builder.note(line);
@@ -257,8 +261,9 @@ JepsenForm jepsenFormOf(const Input& input)
     edn::Reader reader(head);
     const auto first = reader.enter() ? reader.next() : fail({});
     const auto entry = first && *first ? jepsenEntryOf(**first, 0) : std::nullopt;
-    if (entry && (entry->type == "invoke" || entry->type == "ok" || entry->type == "info"
-                  || entry->type == "fail")) {
+    if (entry
+        && (entry->type == "invoke" || entry->type == "ok" || entry->type == "info"
+            || entry->type == "fail")) {
         return JepsenForm::Maps;
     }
     if (checking::JepsenLog::hasLoggerLine(head)
@@ -293,13 +298,15 @@ std::optional<JepsenMarks> tellJepsenHistory(const Job& job, const JepsenFiles& 
         line.place = {files.history, given.number};
         const bool lacksEnd = given.cut && form != JepsenForm::Maps && marks.operations.size() > 1;
         for (; entry != entries.end() && entry->line <= given.number && !lacksEnd; ++entry) {
-            const bool alone = std::next(entry) == entries.end() || std::next(entry)->line != entry->line;
+            const bool alone =
+                std::next(entry) == entries.end() || std::next(entry)->line != entry->line;
             line.text = alone && covered != given.number ? line.text : std::string_view();
             line.topic = {};
             covered = telling.tell(*entry, line) ? entry->lastLine : covered;
             note = {};
         }
-        if (given.number <= covered || given.text.find_first_not_of("[](){}, \t") == std::string::npos
+        if (given.number <= covered
+            || given.text.find_first_not_of("[](){}, \t") == std::string::npos
             || (form == JepsenForm::Maps && withoutIndent(given.text).starts_with(';'))) {
             builder.understood();
         } else if (form == JepsenForm::Log && line.stamp) {

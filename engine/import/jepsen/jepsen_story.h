@@ -28,7 +28,8 @@ struct JepsenMarks
 {
     std::string_view text; ///< the history, without a last line that is cut
     std::map<std::uint64_t, Mark> events{}; ///< by their numbers in anomalies::JudgedHistory
-    std::vector<std::pair<Mark, Mark>> operations{}; ///< beginning and end, in the order of the first
+    std::vector<std::pair<Mark, Mark>>
+        operations{}; ///< beginning and end, in the order of the first
 };
 
 /// Adds the operations and faults. Nothing if the job was cancelled.

@@ -175,7 +175,8 @@ void judgeJepsenHistory(const Job& job, const JepsenFiles& files, const JepsenMa
         tellJudgedHistory(*judged, marks, builder);
     } else {
         builder.notJudged(
-            {}, builder.rule({"The workload's rules", "The answers are as the workload demands.", {}}),
+            {},
+            builder.rule({"The workload's rules", "The answers are as the workload demands.", {}}),
             withLineOf(judged.error()));
     }
 }

@@ -62,11 +62,13 @@ Mark Nemesis::tell(const edn::Value& operation, Line line)
 void Nemesis::cut(const edn::Value& grudge, const Line& line)
 {
     std::set<Link> links;
-    for (std::size_t i = 0; grudge.kind == edn::Kind::Map && i + 1 < grudge.children.size(); i += 2) {
+    for (std::size_t i = 0; grudge.kind == edn::Kind::Map && i + 1 < grudge.children.size();
+         i += 2) {
         const auto to = m_builder.node(grudge.children[i].text);
         for (const auto& each : grudge.children[i + 1].children) {
             const Link link{m_builder.node(each.text), to};
-            if (link.first && link.second && link.first != link.second && m_cut.insert(link).second) {
+            if (link.first && link.second && link.first != link.second
+                && m_cut.insert(link).second) {
                 links.insert(link);
             }
         }
@@ -82,7 +84,8 @@ void Nemesis::heal(const Line& line)
 {
     for (const auto& [from, to] : m_cut) {
         if (const bool both = m_cut.contains({to, from}); !both || from < to) {
-            m_builder.heal(line, from, to, both ? trace::Direction::Both : trace::Direction::OneWay);
+            m_builder.heal(line, from, to,
+                           both ? trace::Direction::Both : trace::Direction::OneWay);
         }
     }
     m_cut.clear();
@@ -96,13 +99,14 @@ void Nemesis::strike(std::string_view function, const edn::Value& outcome, const
         const auto& value = outcome.children[i + 1];
         if (key.kind == edn::Kind::Text) {
             const auto& word = value.children.empty() ? value : value.children.front();
-            const auto said = word.kind == edn::Kind::Keyword ? faultOfWord(word.text) : std::nullopt;
+            const auto said =
+                word.kind == edn::Kind::Keyword ? faultOfWord(word.text) : std::nullopt;
             if (const auto kind = said ? said : faultOfWord(function)) {
                 change(key.text, *kind, line);
             }
         } else if (const auto kind = faultOfWord(key.text)) {
-            for (const auto& node : value.children.empty() ? std::span(&value, 1)
-                                                           : std::span(value.children)) {
+            for (const auto& node :
+                 value.children.empty() ? std::span(&value, 1) : std::span(value.children)) {
                 if (node.kind == edn::Kind::Text) {
                     change(node.text, *kind, line);
                 }

@@ -12,7 +12,8 @@ using JsonDocumentReader =
     std::function<void(Json document, std::uint32_t input, std::vector<Json>& unread)>;
 
 /// Reads inputs that hold one JSON document each, or several in a row, and counts their lines. A
-/// line that is no JSON is passed over; only if the first document has a mistake, that is the error.
+/// line that is no JSON is passed over; only if the first document has a mistake, that is the
+/// error.
 Result<void> readJsonDocuments(const Job&, Builder&, const JsonDocumentReader&);
 
 /// The one run of a builder.

@@ -21,7 +21,8 @@ struct MemberExcerpt
 /// Threads write their lines a little out of order.
 bool stepsBack(const Stamp& before, const Stamp& after)
 {
-    return before.since == after.since && before.time - after.time > after.grain + std::chrono::seconds(1);
+    return before.since == after.since
+        && before.time - after.time > after.grain + std::chrono::seconds(1);
 }
 
 /// Turns an excerpt round that has the newest line first, as `journalctl -r` writes it.
@@ -158,7 +159,8 @@ void MemberTelling::gatherAsks(const std::vector<MemberLine*>& lines)
             const auto ballot = facts.ballot.value_or(0);
             asks.push_back({time, ballot, facts.preVote ? asks.size() + 1 : ballot});
         } else if (line->sentence->arrow == Arrow::HearsAnswer) {
-            m_answered.emplace(pair, facts.preVote ? m_asks[pair].size() : facts.ballot.value_or(0));
+            m_answered.emplace(pair,
+                               facts.preVote ? m_asks[pair].size() : facts.ballot.value_or(0));
         }
     }
 }
@@ -170,8 +172,8 @@ MemberTelling::Ask* MemberTelling::askBefore(const Pair& pair, const MemberLine&
         return nullptr;
     }
     auto& asks = m_asks[pair];
-    const auto after =
-        std::ranges::upper_bound(asks, line.stamp->time + line.stamp->grain - Duration(1), {}, &Ask::time);
+    const auto after = std::ranges::upper_bound(
+        asks, line.stamp->time + line.stamp->grain - Duration(1), {}, &Ask::time);
     if (after == asks.begin()) {
         return nullptr;
     }
@@ -250,7 +252,8 @@ Mark MemberTelling::tellArrows(const MemberLine& given, const Line& line, RaftFa
         ? tellRequest(given, line, facts, turn)
         : m_builder.receive(
             line,
-            {facts.peer, m_builder.content(sentence.message, {{"term", facts.ballot.value_or(0)}})});
+            {facts.peer,
+             m_builder.content(sentence.message, {{"term", facts.ballot.value_or(0)}})});
     if (sentence.ignored || facts.deed == rules::Deed::Refuse) {
         using enum node::Reason::Kind;
         m_builder.explain(asked ? turn.request : first,

@@ -191,6 +191,7 @@ public:
         Instant at; ///< corrected
         std::string_view text; ///< valid until the next call that adds something
         std::string_view topic;
+        bool onLane; ///< not the inferred end of a message
     };
 
     /// All facts in the order of the trace, which keeps each node's own order of lines. Each

@@ -96,7 +96,7 @@ public:
         std::vector<std::pair<Instant, Mark>> order;
         for (Mark mark(1); mark.value <= m_builder.size(); ++mark.value) {
             const auto seen = m_builder.seen(mark);
-            if (seen.node && !isClient(seen.node)) {
+            if (seen.onLane && seen.node && !isClient(seen.node)) {
                 order.emplace_back(seen.at, mark);
             }
         }
@@ -158,9 +158,6 @@ private:
     void hear(Mark mark, std::span<const Builder::Told* const> told)
     {
         const auto seen = m_builder.seen(mark);
-        if (told.empty() && seen.text.empty()) {
-            return; // No line shows it.
-        }
         const rules::Fact plain{.node = seen.node, .place = m_marks.size(), .at = seen.at};
         const auto add = [&](const rules::Fact& fact) {
             m_judge.add(fact);

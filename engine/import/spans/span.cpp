@@ -119,10 +119,11 @@ private:
             constexpr int searched = 16;
             auto best = noSpan;
             auto each = std::ranges::lower_bound(m_spans, std::tie(child.trace, id), {}, key);
-            for (int n = 0; n < searched && each != m_spans.end()
-                 && key(*each) == std::tie(child.trace, id);
+            for (int n = 0;
+                 n < searched && each != m_spans.end() && key(*each) == std::tie(child.trace, id);
                  ++n, ++each) {
-                if (&*each != &child && liking(*each) > (best == noSpan ? 0 : liking(m_spans[best]))) {
+                if (&*each != &child
+                    && liking(*each) > (best == noSpan ? 0 : liking(m_spans[best]))) {
                     best = static_cast<std::size_t>(each - m_spans.begin());
                 }
             }
@@ -197,18 +198,19 @@ private:
             freeFrom.resize(std::max(freeFrom.size(), lane + 1));
             freeFrom[lane] = endOf(i);
             auto line = lineOf(i, link.start);
-            const auto service = std::exchange(line.node, m_builder.client(fmt::format("t{}", lane + 1)));
-            link.request = m_builder.request(
-                line, service,
-                m_builder.content("Trace",
-                                  {{"name", std::string_view(span.name)},
-                                   {"id", std::string_view(span.trace)}}));
+            const auto service =
+                std::exchange(line.node, m_builder.client(fmt::format("t{}", lane + 1)));
+            link.request =
+                m_builder.request(line, service,
+                                  m_builder.content("Trace",
+                                                    {{"name", std::string_view(span.name)},
+                                                     {"id", std::string_view(span.trace)}}));
             m_operations[span.trace] = m_builder.requestOf(link.request);
             if (span.length) {
                 line.stamp = lineOf(i, endOf(i)).stamp;
-                link.reply = m_builder.reply(line, link.request,
-                                             span.failed ? node::Answer::Refused : node::Answer::Done,
-                                             returnOf(span));
+                link.reply = m_builder.reply(
+                    line, link.request, span.failed ? node::Answer::Refused : node::Answer::Done,
+                    returnOf(span));
             }
         }
     }
@@ -216,7 +218,9 @@ private:
     [[nodiscard]] Duration endOf(std::size_t i) const
     {
         const auto start = m_links[i].start;
-        return start + std::clamp(m_spans[i].length.value_or(Duration()), {}, std::max(latestStamp - start, Duration()));
+        return start
+            + std::clamp(m_spans[i].length.value_or(Duration()), {},
+                         std::max(latestStamp - start, Duration()));
     }
 
     [[nodiscard]] bool isCalled(std::size_t i) const
@@ -225,7 +229,8 @@ private:
         return parent != noSpan
             && (m_spans[parent].service != m_spans[i].service
                 || (callsOut(m_spans[parent])
-                    && (m_spans[i].kind == SpanKind::Server || m_spans[i].kind == SpanKind::Consumer)));
+                    && (m_spans[i].kind == SpanKind::Server
+                        || m_spans[i].kind == SpanKind::Consumer)));
     }
 
     /// A client whose server has no span of its own, such as a database.
@@ -252,7 +257,8 @@ private:
         const auto& link = m_links[i];
         const auto& span = m_spans[i];
         const auto add = [&](What what, Duration time) {
-            const auto rank = what <= What::Begin ? link.depth : (std::int64_t{1} << 40) - link.depth;
+            const auto rank =
+                what <= What::Begin ? link.depth : (std::int64_t{1} << 40) - link.depth;
             m_steps.push_back({time, rank, i, what});
         };
         const bool stated = link.parent != noSpan && callsOut(m_spans[link.parent]);
@@ -277,9 +283,9 @@ private:
         m_text = span.name + (span.length ? ", " + toText(*span.length) : "")
             + (span.failed ? ", failed" : "");
         return {m_builder.node(span.service.empty() ? "unknown" : span.service), span.place,
-                time < latestStamp
-                    ? std::optional(Stamp{time, span.start ? span.start->grain : Duration(1), Stamp::Since::Epoch})
-                    : std::nullopt,
+                time < latestStamp ? std::optional(
+                    Stamp{time, span.start ? span.start->grain : Duration(1), Stamp::Since::Epoch})
+                                   : std::nullopt,
                 m_text, span.failed ? "error" : ""};
     }
 
@@ -304,8 +310,8 @@ private:
             return;
         }
         const auto key = fmt::format("{}{}", forth ? 'c' : 'r', i);
-        const auto peer = untraced ? m_builder.node(span.remote)
-                                   : lineOf(atCaller ? i : link.parent, {}).node;
+        const auto peer =
+            untraced ? m_builder.node(span.remote) : lineOf(atCaller ? i : link.parent, {}).node;
         const auto line = lineOf(atCaller ? link.parent : i, step.time);
         const auto operation = m_operations.find(span.trace);
         const Message message{
@@ -340,7 +346,8 @@ private:
 void tellSpans(std::vector<TracedSpan> spans, Builder& builder)
 {
     mergeSpanPieces(spans);
-    if (const auto timeless = std::ranges::count_if(spans, [](auto& span) { return !span.start; })) {
+    if (const auto timeless =
+            std::ranges::count_if(spans, [](auto& span) { return !span.start; })) {
         builder.report().remarks.push_back(
             fmt::format("Spans without a time stand at that of their parent: {}.", timeless));
     }

@@ -99,17 +99,17 @@ std::string remoteOfSpan(Json attributes)
 TracedSpan openTelemetrySpanOf(Json json, const std::string& service)
 {
     const auto code = json["status"]["code"].raw();
-    TracedSpan span{
-        .trace = spanIdOf(eitherMember(json, "traceId", "trace_id")),
-        .id = spanIdOf(eitherMember(json, "spanId", "span_id")),
-        .parent = spanIdOf(eitherMember(json, "parentSpanId", "parent_span_id")),
-        .service = service,
-        .name = json["name"].text(),
-        .remote = remoteOfSpan(json["attributes"]),
-        .kind = spanKindOf(json["kind"].raw()),
-        .start = spanStampOf(eitherMember(json, "startTimeUnixNano", "start_time_unix_nano"),
-                             Duration(1)),
-        .failed = code == "2" || code == "STATUS_CODE_ERROR"};
+    TracedSpan span{.trace = spanIdOf(eitherMember(json, "traceId", "trace_id")),
+                    .id = spanIdOf(eitherMember(json, "spanId", "span_id")),
+                    .parent = spanIdOf(eitherMember(json, "parentSpanId", "parent_span_id")),
+                    .service = service,
+                    .name = json["name"].text(),
+                    .remote = remoteOfSpan(json["attributes"]),
+                    .kind = spanKindOf(json["kind"].raw()),
+                    .start =
+                        spanStampOf(eitherMember(json, "startTimeUnixNano", "start_time_unix_nano"),
+                                    Duration(1)),
+                    .failed = code == "2" || code == "STATUS_CODE_ERROR"};
     const auto end =
         spanStampOf(eitherMember(json, "endTimeUnixNano", "end_time_unix_nano"), Duration(1));
     if (span.start && end && end->time >= span.start->time) {
@@ -134,7 +134,8 @@ Json openTelemetryResources(Json document)
 void harvestOpenTelemetry(Json document, SpanHarvest& harvest)
 {
     for (const auto resource : openTelemetryResources(document)) {
-        const auto service = spanAttribute(resource["resource"]["attributes"], "service.name").text();
+        const auto service =
+            spanAttribute(resource["resource"]["attributes"], "service.name").text();
         for (const auto* scopes : {"scopeSpans", "scope_spans", "instrumentationLibrarySpans"}) {
             for (const auto scope : resource[scopes]) {
                 for (const auto json : scope["spans"]) {
@@ -223,7 +224,8 @@ Fit fitsSpans(const Input& input, SpanHarvester harvester, std::string_view memb
     std::vector<Json> unread;
     SpanHarvest harvest{0, spans, unread};
     harvester(document ? *document : Json(), harvest);
-    return (!spans.empty() || !unread.empty()) && hasPart(input.head(), member) ? Fit::Sure : Fit::No;
+    return (!spans.empty() || !unread.empty()) && hasPart(input.head(), member) ? Fit::Sure
+                                                                                : Fit::No;
 }
 
 Result<std::vector<Run>> readSpans(const Job& job, const std::string& format,
@@ -244,8 +246,9 @@ Result<std::vector<Run>> readSpans(const Job& job, const std::string& format,
         return read.error();
     }
     if (spans.empty()) {
-        return Error{fmt::format("this is {}, but expected spans with ids in it, found none", format),
-                     job.inputs.front().name};
+        return Error{
+            fmt::format("this is {}, but expected spans with ids in it, found none", format),
+            job.inputs.front().name};
     }
     tellSpans(std::move(spans), builder);
     return finishedAlone(builder, job);

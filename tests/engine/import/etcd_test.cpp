@@ -59,24 +59,25 @@ ForeignFiles etcdCrashAndPause()
                         "21.2 A became leader at term 4"})},
         {"b.log",
          etcdLog(etcdStart("0", "B", "n2", 1))
-             + etcdLog({"4 !lost the TCP streaming connection with peer A (stream)",
-                        "5 B is starting a new election at term 2", "5 B became candidate at term 3",
-                        "5 B received MsgVoteResp from B at term 3",
-                        "5 B [logterm: 2, index: 4] sent MsgVote request to C at term 3",
-                        "5.2 B received MsgVoteResp from C at term 3",
-                        "5.5 B became leader at term 3",
-                        "25.5 B [logterm: 3, index: 5, vote: B] ignored MsgVote from A [logterm: 3, "
-                        "index: 5] at term 3: lease is not expired (remaining ticks: 10)",
-                        "25.5 B [term: 3] received a MsgHeartbeat message with higher term from A "
-                        "[term: 4]",
-                        "25.5 B became follower at term 4"})},
+             + etcdLog(
+                 {"4 !lost the TCP streaming connection with peer A (stream)",
+                  "5 B is starting a new election at term 2", "5 B became candidate at term 3",
+                  "5 B received MsgVoteResp from B at term 3",
+                  "5 B [logterm: 2, index: 4] sent MsgVote request to C at term 3",
+                  "5.2 B received MsgVoteResp from C at term 3", "5.5 B became leader at term 3",
+                  "25.5 B [logterm: 3, index: 5, vote: B] ignored MsgVote from A [logterm: 3, "
+                  "index: 5] at term 3: lease is not expired (remaining ticks: 10)",
+                  "25.5 B [term: 3] received a MsgHeartbeat message with higher term from A "
+                  "[term: 4]",
+                  "25.5 B became follower at term 4"})},
         {"c.log",
          etcdLog(etcdStart("0", "C", "n3", 1))
-             + etcdLog({"5.1 C [term: 2] received a MsgVote message with higher term from B [term: 3]",
-                        "5.1 C became follower at term 3",
-                        "5.1 C [logterm: 2, index: 4, vote: 0] cast MsgVote for B [logterm: 2, index: "
-                        "4] at term 3",
-                        "5.6 raft.node: C elected leader B at term 3"})}};
+             + etcdLog(
+                 {"5.1 C [term: 2] received a MsgVote message with higher term from B [term: 3]",
+                  "5.1 C became follower at term 3",
+                  "5.1 C [logterm: 2, index: 4, vote: 0] cast MsgVote for B [logterm: 2, index: "
+                  "4] at term 3",
+                  "5.6 raft.node: C elected leader B at term 3"})}};
 }
 
 TEST(EtcdLogs, ACrashAndAPauseAreToldFromTheLogsAlone)
@@ -101,9 +102,9 @@ TEST(EtcdLogs, ACrashAndAPauseAreToldFromTheLogsAlone)
 TEST(EtcdLogs, VotesAreArrowsAndStatesHaveOurWords)
 {
     const ForeignRun etcd(etcdCrashAndPause());
-    EXPECT_EQ(etcd.arrows(),
-              (Said{"n2 > n3 RequestVote", "n3 > n2 Vote", "n1 ~ n2 RequestVote",
-                    "n1 ~ n2 Heartbeat"}));
+    EXPECT_EQ(
+        etcd.arrows(),
+        (Said{"n2 > n3 RequestVote", "n3 > n2 Vote", "n1 ~ n2 RequestVote", "n1 ~ n2 Heartbeat"}));
     EXPECT_EQ(etcd.last("n1", "role"), "leader");
     EXPECT_EQ(etcd.last("n3", "term"), "3");
     EXPECT_EQ(etcd.last("n3", "votedFor"), "n2");
@@ -112,15 +113,17 @@ TEST(EtcdLogs, VotesAreArrowsAndStatesHaveOurWords)
 
 TEST(EtcdLogs, AllFivePrefixesAreRead)
 {
-    for (const auto* form :
-         {"12:00:{0:09.6f} raft.go:419: raft: {2}\n", "2026-03-01 12:00:{0:09.6f} {1} | raft: {2}\n",
-          "Mar 01 12:00:{0:02.0f} host etcd[12]: {2}\n", "raft2026/03/01 12:00:{0:02.0f} INFO: {2}\n",
-          R"({{"level":"info","ts":"2026-03-01T12:00:{0:06.3f}Z","caller":"raft/raft.go:1","msg":"{2}"}})"
-          "\n"}) {
-        const ForeignRun etcd(etcdLog({"1 A became candidate at term 7",
-                                       "3 A received vote from B at term 7",
-                                       "3 A became leader at term 7"},
-                                      form));
+    for (
+        const auto* form :
+        {"12:00:{0:09.6f} raft.go:419: raft: {2}\n", "2026-03-01 12:00:{0:09.6f} {1} | raft: {2}\n",
+         "Mar 01 12:00:{0:02.0f} host etcd[12]: {2}\n",
+         "raft2026/03/01 12:00:{0:02.0f} INFO: {2}\n",
+         R"({{"level":"info","ts":"2026-03-01T12:00:{0:06.3f}Z","caller":"raft/raft.go:1","msg":"{2}"}})"
+         "\n"}) {
+        const ForeignRun etcd(
+            etcdLog({"1 A became candidate at term 7", "3 A received vote from B at term 7",
+                     "3 A became leader at term 7"},
+                    form));
         EXPECT_EQ(etcd.run.report.format, "a log of etcd") << form;
         EXPECT_EQ(etcd.arrows(), Said{"bbbbbbbbbbbb ~ aaaaaaaaaaaa Vote"}) << form;
         EXPECT_THAT(etcd.summaries(), Contains(HasSubstr("Nobody led for at least 2"))) << form;
@@ -156,9 +159,8 @@ TEST(EtcdLogs, ExcerptsInAnyOrderAccuseNobody)
     const ForeignRun rotated({{"etcd.log", late}, {"etcd.log.1", early}});
     EXPECT_FALSE(rotated.accuses());
     EXPECT_EQ(rotated.last("n1", "term"), "5");
-    const ForeignRun reversed(late
-                              + etcdLog({"8 A became follower at term 4",
-                                         "7 A became follower at term 3"}));
+    const ForeignRun reversed(
+        late + etcdLog({"8 A became follower at term 4", "7 A became follower at term 3"}));
     EXPECT_FALSE(reversed.accuses());
 }
 

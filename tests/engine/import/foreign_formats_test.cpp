@@ -42,13 +42,15 @@ TEST(HashicorpLogs, IdsAddressesAndNamesAreOneMember)
 TEST(HashicorpLogs, OldSentencesAndJsonAreRead)
 {
     const ForeignRun old(
-        "2019/03/01 12:00:01 [INFO] raft: Node at a:1 [Candidate] entering Candidate state in term 4\n"
+        "2019/03/01 12:00:01 [INFO] raft: Node at a:1 [Candidate] entering Candidate state in term "
+        "4\n"
         "2019/03/01 12:00:01 [DEBUG] raft: Vote granted from b:1 in term 4. Tally: 2\n"
         "2019/03/01 12:00:01 [INFO] raft: Node at a:1 [Leader] entering Leader state\n");
     EXPECT_THAT(old.summaries(), Contains(HasSubstr("a:1 won term 4 with votes from b:1")));
-    const std::string won = R"({"@level":"info","@message":"election won","@module":"storage.raft",)"
-                            R"("@timestamp":"2026-03-01T12:00:01.5Z","tally":2,"term":7})"
-                            "\n";
+    const std::string won =
+        R"({"@level":"info","@message":"election won","@module":"storage.raft",)"
+        R"("@timestamp":"2026-03-01T12:00:01.5Z","tally":2,"term":7})"
+        "\n";
     EXPECT_EQ(ForeignRun({{"v1.log", won}, {"v2.log", won}}).broken(),
               Said{"One leader a term at 1"});
 }
@@ -73,20 +75,21 @@ TEST(JepsenRuns, AFolderIsOneRunAndKnowsWhatMaelstromWasAsked)
                              "{:type :ok, :process 0, :f :txn, :value [[:r 1 nil] [:w 2 1]]}\n"
                              "{:type :ok, :process 1, :f :txn, :value [[:r 2 nil] [:w 1 1]]}\n";
     const auto folder = [&](const std::string& model) {
-        return ForeignRun(
-            {{"s/t/1/history.edn", skew},
-             {"s/t/1/independent/0/history.edn", skew},
-             {"s/t/1/jepsen.log",
-              "2026-03-01 12:00:00,000{GMT}\tINFO\t[runner] jepsen.core: Command line:\nlein run test "
-              "-w txn-rw-register --bin x --consistency-models "
-                  + model + "\n"},
-             {"s/t/1/results.edn", "{:valid? false, :workload {:valid? true}}"}});
+        return ForeignRun({{"s/t/1/history.edn", skew},
+                           {"s/t/1/independent/0/history.edn", skew},
+                           {"s/t/1/jepsen.log",
+                            "2026-03-01 12:00:00,000{GMT}\tINFO\t[runner] jepsen.core: Command "
+                            "line:\nlein run test "
+                            "-w txn-rw-register --bin x --consistency-models "
+                                + model + "\n"},
+                           {"s/t/1/results.edn", "{:valid? false, :workload {:valid? true}}"}});
     };
     const auto weak = folder("read-committed");
     EXPECT_EQ(weak.runs.size(), 1U);
     EXPECT_EQ(weak.run.report.name, "t/1");
     EXPECT_FALSE(weak.accuses());
-    EXPECT_THAT(weak.run.report.remarks, Contains("results.edn says :valid? true of the workload."));
+    EXPECT_THAT(weak.run.report.remarks,
+                Contains("results.edn says :valid? true of the workload."));
     EXPECT_THAT(folder("serializable").broken(), Contains(HasSubstr(" at 4")));
 }
 
@@ -144,11 +147,12 @@ TEST(Spans, ASkewedClockIsCorrectedAndAnUntracedPeerIsInferred)
     const ForeignRun skewed(replacedOnce(zipkin, "1700000000000200", "1699999999000000"));
     EXPECT_EQ(skewed.arrows(), ForeignRun(zipkin).arrows());
     EXPECT_FALSE(skewed.run.report.corrections.empty());
-    const ForeignRun database(
-        replacedOnce(zipkin, R"("id":"2","parentId":"1","kind":"CLIENT")",
-                     R"("id":"5","parentId":"1","kind":"CLIENT","remoteEndpoint":{"serviceName":"db"})"));
-    EXPECT_EQ(database.arrows(),
-              (Said{"shop ~ db Call", "shop ~ stock Call", "stock ~ shop Return", "db ~ shop Return"}));
+    const ForeignRun database(replacedOnce(
+        zipkin, R"("id":"2","parentId":"1","kind":"CLIENT")",
+        R"("id":"5","parentId":"1","kind":"CLIENT","remoteEndpoint":{"serviceName":"db"})"));
+    EXPECT_EQ(
+        database.arrows(),
+        (Said{"shop ~ db Call", "shop ~ stock Call", "stock ~ shop Return", "db ~ shop Return"}));
 }
 
 TEST(Spans, ACutFileGivesItsWholeSpansAndACircleOfParentsEnds)
@@ -193,7 +197,8 @@ TEST(JsonTrees, KeepLinesAndDigitsAndRefuseDepth)
 
 TEST(ForeignFormats, EachCanBeCancelled)
 {
-    for (const auto* name : {"zipkin", "jepsen_stale_read", "consul_new", "etcd", "etcd_trace", "export"}) {
+    for (const auto* name :
+         {"zipkin", "jepsen_stale_read", "consul_new", "etcd", "etcd_trace", "export"}) {
         Progress progress;
         progress.cancelled = [] { return true; };
         const auto runs = importRuns(foreignInputs({{"x", formatSample(name)}}), {}, progress);

@@ -3,9 +3,9 @@
 #include "engine/describe/text.h"
 #include "engine/import/import.h"
 
-#include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <fmt/format.h>
 #include <string>
 #include <utility>
 #include <vector>

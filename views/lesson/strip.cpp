@@ -1,5 +1,7 @@
 #include "views/lesson/strip.h"
 
+#include "engine/trace/logged.h"
+
 #include <QHBoxLayout>
 #include <QVBoxLayout>
 
@@ -93,7 +95,8 @@ Strip::Strip(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run
 
 void Strip::refresh()
 {
-    if (m_player.isNarrating()) {
+    // What an import tells is no lesson. It stands among the findings.
+    if (m_player.isNarrating() || (m_run.trace() && trace::isImported(m_run.trace()->about()))) {
         hide();
         return;
     }

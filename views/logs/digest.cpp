@@ -1,5 +1,7 @@
 #include "views/logs/digest.h"
 
+#include "views/run/wording.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -21,10 +23,21 @@ void digestEvent(Digest& digest, EventId id, const trace::Event& event)
         digest.summaries.push_back(id);
         return;
     }
+    const bool broken = event.kind == trace::Kind::Violation;
+    if (broken || trace::isNotJudged(event)) {
+        const auto culprit =
+            event.cause ? trace::loggedOf((*digest.trace)[event.cause]) : std::nullopt;
+        if (culprit && (broken || run::textOf(event).starts_with(run::suspectMark))) {
+            auto& standing = digest.files[culprit->file].culprits[culprit->line];
+            standing = std::max(standing, broken ? run::Standing::Broken : run::Standing::Suspect);
+        }
+        return;
+    }
     const auto logged = trace::loggedOf(event);
     if (!logged || logged->inferred || logged->line == 0) {
         return;
     }
+    digest.firstLine = digest.firstLine ? digest.firstLine : id;
     auto& events = digest.files[logged->file].events;
     if (!events.empty() && events.back().first == logged->line) {
         return;

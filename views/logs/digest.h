@@ -3,6 +3,7 @@
 #include "engine/import/module.h"
 #include "engine/trace/logged.h"
 #include "views/run/run_view.h"
+#include "views/run/standing.h"
 #include "views/run/worker.h"
 
 #include <QObject>
@@ -25,6 +26,7 @@ struct LogFile
     std::string_view text{};
     std::vector<std::pair<std::uint64_t, EventId>> events{}; ///< by line
     std::map<std::uint64_t, std::string> unread{}; ///< by line
+    std::map<std::uint64_t, run::Standing> culprits{}; ///< lines that break a rule, or may
 };
 
 /// What the panels need of an imported run, found in one pass over its events.
@@ -35,6 +37,7 @@ struct Digest
     trace::ImportReport report{};
     std::map<std::string, LogFile> files{};
     std::map<std::string, std::uint64_t> topics{}; ///< with their numbers of lines
+    EventId firstLine{}; ///< the first event that has one
     std::vector<EventId> summaries{}; ///< what the import tells, such as each election
 };
 using DigestPtr = std::shared_ptr<const Digest>;

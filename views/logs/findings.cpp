@@ -121,7 +121,10 @@ EventId Findings::firstSight() const
     if (!first && !digest->summaries.empty()) {
         first = digest->summaries.back();
     }
-    return first ? subjectOfFinding(*digest->trace, first) : first;
+    if (!first) {
+        return trace::hasTimes(digest->trace->about()) ? EventId() : digest->firstLine;
+    }
+    return subjectOfFinding(*digest->trace, first);
 }
 
 void Findings::refresh()
@@ -163,7 +166,16 @@ QString Findings::section(const QString& title) const
 
 QString Findings::said(const std::string& text) const
 {
-    return Wording::said(m_run.trace()->about(), text);
+    // The folder that all files share says nothing.
+    const auto& files = m_digester.digest()->report.files;
+    auto folder = files.empty() ? QString() : q(files.front());
+    for (const auto& file : files) {
+        while (!folder.isEmpty() && !(folder.endsWith(u'/') && q(file).startsWith(folder))) {
+            folder.chop(1);
+        }
+    }
+    auto shown = Wording::said(m_run.trace()->about(), text);
+    return folder.size() > 1 ? shown.remove(folder) : shown;
 }
 
 QString Findings::source() const
@@ -180,9 +192,6 @@ QString Findings::source() const
     }
     if (m_offersMapping) {
         parts << link(QStringLiteral("mapping:"), tr("change the mapping"));
-    }
-    if (!report.name.empty()) {
-        parts << inked(Ink::Text, q(report.name));
     }
     if (m_runs > 1) {
         parts << link(QStringLiteral("run:"), tr("choose among %1 runs").arg(m_runs));
@@ -209,13 +218,12 @@ QString Findings::verdict() const
 {
     const auto& checks = m_run.snapshot().checks;
     auto html = section(tr("VERDICT"));
-    if (checks.empty()) {
-        return html
-            + findingsParagraph(inked(Ink::Muted,
-                                      m_offersMapping
-                                          ? tr("Not judged. Mark Raft's term, role and vote in the "
-                                               "mapping to have its rules judged.")
-                                          : tr("Not judged: no rule applies to these files.")));
+    if (verdictOf(checks) == Standing::NotJudged) {
+        html += findingsParagraph(inked(Ink::Text,
+                                        m_offersMapping
+                                            ? tr("Nothing is judged. If this is Raft, mark its "
+                                                 "terms, roles and votes in the mapping.")
+                                            : tr("Nothing is judged in these files.")));
     }
     for (const auto standing :
          {Standing::Broken, Standing::Suspect, Standing::Holds, Standing::NotJudged}) {

@@ -27,7 +27,8 @@ public:
     /// The filter that the views have now, whoever has set it.
     void setFilter(const QString& query);
 
-    /// Where to look first: a culprit, else the last election; none if there is neither.
+    /// Where to look first: a culprit, else the last election, else the beginning of a log without
+    /// times; otherwise none.
     [[nodiscard]] EventId firstSight() const;
 
     /// The worst standing of the rules; NotJudged if there are none.

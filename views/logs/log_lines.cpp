@@ -70,10 +70,12 @@ std::map<std::uint64_t, QString> surroundingsOf(const trace::Trace& trace, const
     return lines;
 }
 
-/// The event itself, or the cause that has a line: a verdict is about the line of its cause.
+/// The event itself, or the cause that has a line: a verdict is about the line of its cause. What
+/// has no cause either, such as a remark at the end, leaves the line before it in view.
 EventId eventWithLine(const trace::Trace& trace, EventId id)
 {
-    for (int hop = 0; id && hop < 3; ++hop, id = trace[id].cause) {
+    for (int hop = 0; id && hop < 20;
+         ++hop, id = trace[id].cause ? trace[id].cause : EventId(id.value - 1)) {
         if (const auto logged = trace::loggedOf(trace[id]); logged && logged->line > 0) {
             return id;
         }
@@ -166,7 +168,8 @@ void LogLines::follow()
         return;
     }
     const auto& trace = *digest->trace;
-    const auto told = eventWithLine(trace, event);
+    const auto near = eventWithLine(trace, event);
+    const auto told = near ? near : digest->firstLine;
     const auto logged = told ? trace::loggedOf(trace[told]) : std::nullopt;
     if (!logged) {
         m_place->setText(tr("This event has no line of its own."));
@@ -249,6 +252,12 @@ void LogLines::load(const LogFile& file, std::uint64_t line)
         }
         m_rows.push_back(number);
         const bool unread = file.unread.contains(number);
+        const auto culprit = file.culprits.find(number);
+        if (culprit != file.culprits.end()) {
+            write(QString::number(number) + QStringLiteral("! ") + text,
+                  culprit->second == run::Standing::Broken ? Ink::Bad : Ink::Cursor);
+            continue;
+        }
         write(QString::number(number) + QLatin1String(unread ? "? " : "  "), Ink::Calm);
         write(text, unread ? Ink::Muted : Ink::Text);
     }

@@ -174,7 +174,8 @@ void MainWindow::buildPanels()
     m_checksDock = dock("checks", tr("Checks"), m_checks);
     m_chartsDock = dock("charts", tr("Charts"), m_charts);
     m_nodesDock = dock("nodes", tr("Nodes"), m_nodes);
-    m_logPanels = new LogPanels(m_shared, {*m_inspectorDock, *m_eventsDock, *m_timeline}, *this);
+    m_logPanels = new LogPanels(
+        m_shared, {*m_inspectorDock, *m_eventsDock, *m_timelineDock, *m_timeline}, *this);
     connect(m_logPanels, &LogPanels::rearranged, this, &MainWindow::sizePanels,
             Qt::QueuedConnection);
 }
@@ -289,8 +290,9 @@ void MainWindow::sizePanels()
     const int events = std::clamp(width * 32 / 100, 345, 800);
     resizeDocks({m_topologyDock, m_inspectorDock}, {width - right, right}, Qt::Horizontal);
     resizeDocks({m_timelineDock, m_eventsDock}, {width - events, events}, Qt::Horizontal);
-    resizeDocks({m_topologyDock, m_timelineDock}, {height() * 52 / 100, height() * 46 / 100},
-                Qt::Vertical);
+    const int above = m_logPanels->areShown() ? m_logPanels->shareAbove() : 52;
+    resizeDocks({m_topologyDock, m_timelineDock},
+                {height() * above / 100, height() * (98 - above) / 100}, Qt::Vertical);
 }
 
 // Panels keep their sizes only after the window is shown and has its final size.

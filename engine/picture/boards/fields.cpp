@@ -27,11 +27,11 @@ CellLook lookOfField(const Sheet& sheet, const trace::NodeState& node,
         return {CellLook::Style::Unknown};
     }
     CellLook look{node.life == trace::Life::Up ? CellLook::Style::Solid : CellLook::Style::Dashed,
-                  scope.text(field.name, sheet.words), Ink::Faint};
+                  scope.text(field.name, sheet.words), Ink::Line};
     if (field.facet == Facet::Role) {
         const auto role = sheet.roleText(node);
         look.text = role.text;
-        look.ink = role.ink == Ink::Muted ? Ink::Faint : role.ink;
+        look.ink = role.ink == Ink::Muted ? Ink::Line : role.ink;
     } else if (const auto epoch = numberIn(value); epoch && field.facet == Facet::Epoch) {
         look.ink = termInk(*epoch);
     }

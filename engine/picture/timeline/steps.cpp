@@ -101,8 +101,9 @@ void drawTimesOfSteps(Frame& frame)
         const auto& event = frame.trace[knot.event];
         const bool afterIdle = std::ranges::any_of(
             scale.steps->idle, [&](const auto& idle) { return idle.to.event == knot.event; });
-        if (!afterIdle && event.kind != Kind::Timer && event.kind != Kind::Request
-            && event.kind != Kind::Start && signLookOf(event).weight < 4) {
+        if (!afterIdle && !trace::isImported(frame.trace.about()) && event.kind != Kind::Timer
+            && event.kind != Kind::Request && event.kind != Kind::Start
+            && signLookOf(event).weight < 4) {
             continue;
         }
         const auto time = knot.at.time_since_epoch();

@@ -1,6 +1,7 @@
 #include "engine/node/effects.h"
 #include "engine/picture/drawing/fitting.h"
 #include "engine/picture/timeline/steps_layout.h"
+#include "engine/trace/logged.h"
 
 #include <algorithm>
 
@@ -30,6 +31,60 @@ std::pair<const trace::LaneChange*, const trace::LaneChange*> changeAt(const Fra
         return {};
     }
     return {&*std::prev(end), first != changes.begin() ? &*std::prev(first) : nullptr};
+}
+
+bool cardHasWordsFor(const trace::About& about, const trace::Event& event)
+{
+    return event.payload
+        && std::ranges::any_of(about.card.pictures.messages, [&](const auto& card) {
+               return card.name == event.payload->name();
+           });
+}
+
+/// What a log says of an event; empty if an earlier event tells of the same line. A history has no
+/// sentences, so its operations stand for themselves.
+std::string wordsOfLogLine(const Frame& frame, EventId id)
+{
+    const auto& event = frame.trace[id];
+    if (event.kind == Kind::Request || event.kind == Kind::Reply) {
+        return labelOf(frame.trace, id, frame.options.words).text;
+    }
+    const auto logged = trace::loggedOf(event);
+    if (!logged || logged->inferred || cardHasWordsFor(frame.trace.about(), event)) {
+        return {};
+    }
+    if (event.cause && frame.trace[event.cause].node == event.node) {
+        const auto before = trace::loggedOf(frame.trace[event.cause]);
+        if (before && !before->inferred && before->line == logged->line
+            && before->text == logged->text) {
+            return {};
+        }
+    }
+    return logged->text.substr(0, std::min<std::size_t>(logged->text.find('\n'), 400));
+}
+
+/// In an imported run each line has words: the new role, if it brings one, or else its own.
+AxisCaption captionOfLogLine(const Frame& frame, EventId id, double size)
+{
+    const auto& event = frame.trace[id];
+    AxisCaption caption{{},
+                        Ink::Muted,
+                        Typeface::Ui,
+                        {Subject::Kind::Event, id, event.node, event.peer},
+                        event.node};
+    const auto [now, before] = changeAt(frame, id);
+    if (now != nullptr && now->life == trace::Life::Up && now->role != 0
+        && (before == nullptr || before->role != now->role || before->epoch != now->epoch)) {
+        caption.text = roleWords(frame.trace.about(), *now, frame.options.words);
+        caption.ink = roleInk(*now);
+        caption.face = Typeface::UiBold;
+    } else {
+        caption.text = wordsOfLogLine(frame, id);
+        caption.ink = isClient(event.node) ? Ink::Text : Ink::Muted;
+    }
+    caption.text = fitted(frame.measure, caption.text, caption.face, size,
+                          std::min(widestWords * size / 11.5, frame.scale.plotWidth() * 0.7));
+    return caption;
 }
 
 } // namespace
@@ -218,16 +273,26 @@ std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowLook& look)
     if (signLookOf(event).weight > 1 && !isNarration(event)) {
         captions.push_back(ofLandmark(id));
     }
+    const bool sends = event.kind == Kind::Send || event.kind == Kind::Duplicate;
     if (!m_frame.yOf(event.node)) {
         std::erase_if(captions, [](const AxisCaption& each) { return bool(each.node); });
+    } else if (trace::isImported(m_frame.trace.about()) && !sends) {
+        const auto reason = ofReason(id);
+        captions.push_back(reason);
+        if (reason.text.empty() && signLookOf(event).weight <= 1) {
+            captions.push_back(captionOfLogLine(m_frame, id, m_size));
+        }
     } else if (trace::isStep(event)) {
         captions.push_back(ofRole(id));
         captions.push_back(ofReason(id));
-    } else if (event.kind == Kind::Send || event.kind == Kind::Duplicate) {
+    } else if (sends) {
         const bool drawn = !m_frame.index.hides(event)
             && (m_frame.laneOf(event.node) != m_frame.laneOf(event.peer)
                 || event.node == event.peer);
         captions.push_back(drawn ? ofMessage(id, look) : AxisCaption{});
+        if (drawn && captions.back().text.empty() && trace::isImported(m_frame.trace.about())) {
+            captions.back() = captionOfLogLine(m_frame, id, m_size);
+        }
     } else if (event.kind == Kind::Note) {
         captions.push_back(ofNote(id));
     } else if (event.kind == Kind::Reply && !m_crowd.has(id)

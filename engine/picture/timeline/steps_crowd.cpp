@@ -1,4 +1,5 @@
 #include "engine/picture/timeline/steps_layout.h"
+#include "engine/trace/logged.h"
 #include "engine/trace/request_index.h"
 
 #include <algorithm>
@@ -12,7 +13,8 @@ bool AxisCrowd::isUnderLoad(EventId id) const
     constexpr std::size_t many = 12; // in a second
     const auto& requests = m_frame.index.requests();
     const auto count = TimelineIndex::between(requests, {}, id).second;
-    return count >= many
+    // In a log every line counts.
+    return count >= many && !trace::isImported(m_frame.trace.about())
         && m_frame.trace[id].at - m_frame.trace[EventId(requests[count - many])].at
         < std::chrono::seconds(1);
 }

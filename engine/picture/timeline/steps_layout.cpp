@@ -1,5 +1,7 @@
 #include "engine/picture/timeline/steps_layout.h"
 
+#include "engine/trace/logged.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -111,10 +113,23 @@ private:
         return knot != knots.end() && knot->event == id ? knot->x : farLeft;
     }
 
+    /// Whether an import has corrected the event's time.
+    [[nodiscard]] bool isMoved(EventId id) const
+    {
+        const auto logged = trace::loggedOf(m_frame.trace[id]);
+        return logged && (logged->inferred || logged->moved != Duration{});
+    }
+
     [[nodiscard]] bool isIdleUntil(EventId id, Instant at, bool inFlight) const
     {
         const auto& last = m_layout.axis.knots.back();
-        const bool slow = inFlight || m_crowd.isUnderLoad(last.event);
+        const bool isLog = trace::isImported(m_frame.trace.about());
+        if (isLog && at - last.at < std::chrono::seconds(1) && id <= m_frame.known
+            && id.value - last.event.value <= mostEventsBetweenKnots
+            && (isMoved(id) || isMoved(last.event))) {
+            return false; // nothing says that this time has passed
+        }
+        const bool slow = inFlight || isLog || m_crowd.isUnderLoad(last.event);
         // Heartbeats fold sooner, because they would be squeezed.
         const auto least = slow     ? idleInFlightFrom
             : routineBefore(id) > 1 ? idleFrom / 4

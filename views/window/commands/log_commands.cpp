@@ -318,7 +318,8 @@ bool LogCommands::askRun(Logs& logs)
             list,
             {each.report.name.empty() ? tr("Run %1").arg(number) : q(each.report.name),
              Wording::count(each.report.lines), Wording::count(each.trace->about().members.size()),
-             logs::Findings::nameOf(verdict)});
+             verdict == run::Standing::Holds ? tr("nothing found")
+                                             : logs::Findings::nameOf(verdict)});
         if (verdict == run::Standing::Broken) {
             row->setForeground(3, m_shared.theme.colour(picture::Ink::Bad));
         }

@@ -5,7 +5,6 @@
 #include "views/run/glossary.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
-#include "views/timeline/canvas.h"
 
 #include <QFileDialog>
 #include <QHBoxLayout>
@@ -212,14 +211,18 @@ QLayout* MappingDialog::makeButtons()
 
 void MappingDialog::fillMeanings()
 {
+    const QStringList usual{"time", "node", "topic", "text", "to",
+                            "from", "role", "term",  "vote", "commit"};
+    auto* rest = new QMenu(tr("Something else"), m_meanings);
     for (const auto& meaning : m_module.meanings()) {
         const std::string name(meaning.name);
-        m_meanings
+        (usual.contains(q(name)) ? m_meanings : rest)
             ->addAction(tr("This is %1").arg(meaningInWords(m_module, name)), this,
                         [this, name] { mark(name); })
             ->setObjectName(q(name));
     }
     m_meanings->addSeparator();
+    m_meanings->addMenu(rest);
     m_meanings->addAction(tr("This is another field of the state…"), this, [this] {
         const auto name =
             QInputDialog::getText(this, tr("A field of the state"), tr("Its name:")).trimmed();
@@ -279,6 +282,7 @@ void MappingDialog::mark(const std::string& meaning)
     const auto marked =
         m_module.markWord(*m_mapping, m_samples[selected->first].text, selected->second);
     if (marked) {
+        m_lookedAt = {m_samples[selected->first].file, m_samples[selected->first].line};
         replaceText(q(m_module.mappingText(*marked)));
     } else {
         say(run::Glossary::text({}, marked.error().text()), "bad");
@@ -378,14 +382,19 @@ void MappingDialog::showPreview()
         return;
     }
     m_preview.open(session::recordedSession({run->trace, run->states}));
-    m_preview.cursor().setEvent(EventId(1), (*run->trace)[EventId(1)].at);
     m_canvas->setEnabled(true);
     m_open->setEnabled(true);
     std::uint64_t arrows = 0;
+    EventId shown{};
     forEach(*run->trace, EventId(1), EventId(run->trace->size()),
-            [&](EventId, const trace::Event& event) {
+            [&](EventId id, const trace::Event& event) {
                 arrows += event.kind == trace::Kind::Send ? 1 : 0;
+                const auto logged = shown ? std::nullopt : trace::loggedOf(event);
+                shown = logged && std::pair(logged->file, logged->line) == m_lookedAt ? id : shown;
             });
+    shown = shown ? shown : EventId(1);
+    m_preview.cursor().setEvent(shown, (*run->trace)[shown].at);
+    m_canvas->showStepsAround(shown);
     const auto& report = run->report;
     say(tr("Of the first %1 lines, %2 are understood. Nodes: %3. Arrows: %4.")
             .arg(Wording::count(report.lines), Wording::count(report.lines - report.notUnderstood),

@@ -3,6 +3,7 @@
 #include "views/logs/digest.h"
 #include "views/run/run_view.h"
 #include "views/theme/theme.h"
+#include "views/timeline/canvas.h"
 
 #include <QDialog>
 #include <QLabel>
@@ -62,9 +63,10 @@ private:
     QString m_file;
     std::optional<importing::Mapping> m_mapping; ///< nothing while the text has an error
     std::vector<importing::Sample> m_samples; ///< one for each row of m_lines
+    std::pair<std::string, std::uint64_t> m_lookedAt; ///< the file and line that was marked last
     run::RunView m_preview;
     QTimer m_typing;
-    QWidget* m_canvas = nullptr;
+    timeline::Canvas* m_canvas = nullptr;
     QPlainTextEdit* m_lines = nullptr;
     QLabel* m_key = nullptr;
     QPlainTextEdit* m_source = nullptr;

@@ -3,6 +3,7 @@
 #include "engine/query/moment.h"
 #include "engine/query/query.h"
 #include "views/run/examples.h"
+#include "views/run/local_time.h"
 #include "views/run/word_completer.h"
 #include "views/run/wording.h"
 #include "views/window/dialogs/progress_task.h"
@@ -146,7 +147,8 @@ void UntilDialog::search(Search which)
     using run::Wording;
     m_found = **found;
     const auto place =
-        tr("Event %1, at %2").arg(Wording::count(m_found.value), Wording::at((*trace)[m_found].at));
+        tr("Event %1, at %2")
+            .arg(Wording::count(m_found.value), run::timeIn(*trace, (*trace)[m_found].at));
     m_answer->setText(QStringLiteral("<a href=\"go\">%1</a> · %2")
                           .arg(place, Wording::sentence(*trace, m_found).toHtmlEscaped()));
 }

@@ -3,6 +3,7 @@
 #include "engine/describe/text.h"
 #include "engine/picture/drawing/meaning.h"
 #include "engine/trace/logged.h"
+#include "views/run/local_time.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/theme/theme.h"
@@ -162,7 +163,7 @@ QString Headline::news() const
         const auto& event = trace[EventId(id)];
         if (event.kind == Kind::Violation || (event.kind == Kind::Note && !isClient(event.node))) {
             return tr("%1, at %2")
-                .arg(Wording::sentence(trace, EventId(id)), Wording::at(event.at));
+                .arg(Wording::sentence(trace, EventId(id)), run::timeIn(trace, event.at));
         }
     }
     return Wording::said(trace.about(), trace.about().card.summary);

@@ -1,5 +1,7 @@
 #include "views/window/parts/log_panels.h"
 
+#include <QTabBar>
+
 #include <utility>
 
 namespace lightcone::window {
@@ -27,9 +29,8 @@ LogPanels::LogPanels(const WindowContext& shared, const Beside& beside, QMainWin
         m_lines->showUnread();
     });
     connect(&shared.run, &run::RunView::opened, this, [this] {
-        const bool were = m_shown;
         place();
-        if (were != m_shown) {
+        if (const int share = m_shown ? shareAbove() : 0; std::exchange(m_share, share) != share) {
             emit rearranged();
         }
     });
@@ -64,13 +65,22 @@ bool LogPanels::areShown() const
     return m_shown;
 }
 
+/// The timeline tells the story. Nodes without a state have little to show.
+int LogPanels::shareAbove() const
+{
+    const auto& trace = m_shared.run.trace();
+    const auto state = trace ? trace->about().card.state : nullptr;
+    return state && !state->fields.empty() ? 47 : 33;
+}
+
 void LogPanels::place()
 {
     const auto& trace = m_shared.run.trace();
     const bool were = std::exchange(m_shown, trace && trace::isImported(trace->about()));
     for (const auto& [dock, beside] : {std::pair(m_findingsDock, &m_beside.inspector),
                                        std::pair(m_linesDock, &m_beside.events)}) {
-        if (!dock->isFloating() && !beside->isFloating() && (!were || dock->isHidden())) {
+        if (m_shown && !dock->isFloating() && !beside->isFloating()
+            && (!were || dock->isHidden())) {
             m_window.tabifyDockWidget(beside, dock);
         }
         dock->setVisible(m_shown);
@@ -79,6 +89,12 @@ void LogPanels::place()
         }
         dock->settle();
         beside->settle();
+    }
+    if (m_shown || were) {
+        m_beside.timelineDock.setBare(m_shown);
+    }
+    for (auto* bar : m_window.findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly)) {
+        bar->setDrawBase(false);
     }
 }
 

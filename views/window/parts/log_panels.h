@@ -21,6 +21,7 @@ public:
     {
         Dock& inspector;
         Dock& events;
+        Dock& timelineDock;
         timeline::Timeline& timeline;
     };
 
@@ -37,8 +38,11 @@ public:
     [[nodiscard]] logs::Digester& digester() { return m_digester; }
     [[nodiscard]] bool areShown() const;
 
+    /// How many percent of the height the panels above the timeline should have.
+    [[nodiscard]] int shareAbove() const;
+
 signals:
-    /// The panels have come or gone.
+    /// The panels have come or gone, or the run needs other sizes.
     void rearranged();
 
 private:
@@ -53,6 +57,7 @@ private:
     Dock* m_findingsDock;
     Dock* m_linesDock;
     bool m_shown = false;
+    int m_share = 0; ///< the last that was asked for; 0 while the panels are away
     bool m_looksFirst = false; ///< the run is new, and nobody has chosen a place in it
 };
 

@@ -1,0 +1,383 @@
+// Other people's logs in the whole window, read by the real module.
+
+#include "engine/trace/formats/lightcone_file.h"
+#include "engine/trace/logged.h"
+#include "tests/support/partial_build.h"
+#include "tests/views/window/real_window.h"
+#include "views/logs/findings.h"
+#include "views/logs/log_lines.h"
+#include "views/run/file_set.h"
+#include "views/run/glossary.h"
+#include "views/window/dialogs/mapping_dialog.h"
+
+#include <QClipboard>
+#include <QDockWidget>
+#include <QProgressDialog>
+#include <QTest>
+#include <QTextBlock>
+#include <QTreeWidget>
+
+#include <gmock/gmock.h>
+
+#include <fmt/format.h>
+
+namespace lightcone::window {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+using testing_support::waitUntil;
+
+/// In line 8 a second node becomes the leader of term 1.
+const std::string logOfTwoLeaders = R"(000010 INFO S0 started
+000011 INFO S1 started
+000012 INFO S2 started
+001500 TIMR S0 starts election at T1
+001510 VOTE S2 votes for S0 at T1
+001520 LEAD S0 becomes leader at T1
+001600 TIMR S1 starts election at T1
+001620 LEAD S1 becomes leader at T1
+a line of <b>another</b> program
+001700 LOG1 S1 appends an entry
+)";
+
+const std::string logOfOneLeader = logOfTwoLeaders.substr(0, logOfTwoLeaders.find("001600"));
+
+const std::string logOfAShop = R"(2026-03-01 12:00:00.100 web1 opens round 4
+2026-03-01 12:00:00.200 web1 passes order 17 on to db1
+2026-03-01 12:00:00.300 db1 opens round 5
+2026-03-01 12:00:00.400 db1 passes order 17 on to web2
+2026-03-01 12:00:00.500 web2 opens round 6
+)";
+
+class LogsInTheWindow : public RealWindow
+{
+protected:
+    LogsInTheWindow() { window().resize(1280, 800); }
+
+    /// Does `act`, and `answer` in the first dialog of that type that it shows.
+    template <class Dialog>
+    void answering(const std::function<void()>& act, const std::function<void(Dialog&)>& answer)
+    {
+        QTimer poll;
+        bool answered = false;
+        QObject::connect(&poll, &QTimer::timeout, [&] {
+            auto* modal = QApplication::activeModalWidget();
+            auto* dialog = qobject_cast<Dialog*>(modal);
+            if (dialog != nullptr && !modal->inherits("QProgressDialog")) {
+                poll.stop();
+                answered = true;
+                answer(*dialog);
+            }
+        });
+        poll.start(1);
+        act();
+        EXPECT_TRUE(answered);
+    }
+
+    void settle() const
+    {
+        ASSERT_TRUE(waitUntil([&] { return run().trace() && window().settled(); }));
+    }
+
+    void open(const QString& set) const
+    {
+        files().open(set);
+        settle();
+    }
+
+    void trigger(const char* action) const { window().actions()[action]->trigger(); }
+
+    [[nodiscard]] logs::Findings& findings() const
+    {
+        return *window().findChild<logs::Findings*>();
+    }
+    [[nodiscard]] logs::LogLines& lines() const { return *window().findChild<logs::LogLines*>(); }
+    [[nodiscard]] std::string found() const { return findings().toPlainText().toStdString(); }
+    [[nodiscard]] std::size_t nodes() const { return run().trace()->about().members.size(); }
+
+    /// Follows the link of the findings that has this text.
+    void follow(const QString& text) const
+    {
+        const auto target = findings().document()->find(text).charFormat().anchorHref();
+        ASSERT_FALSE(target.isEmpty()) << text.toStdString() << " in\n" << found();
+        emit findings().anchorClicked(QUrl(target));
+    }
+
+    [[nodiscard]] std::string markedLine() const
+    {
+        const auto marks = lines().findChild<QPlainTextEdit*>()->extraSelections();
+        return marks.isEmpty() ? "" : marks.front().cursor.selectedText().toStdString();
+    }
+
+    static void clickOn(QPlainTextEdit& text, const QString& word)
+    {
+        auto at = text.document()->find(word);
+        ASSERT_FALSE(at.isNull()) << word.toStdString();
+        at.setPosition(at.selectionEnd() - 1);
+        text.setTextCursor(at);
+        QTest::mouseClick(text.viewport(), Qt::LeftButton, {}, text.cursorRect(at).center());
+    }
+
+    /// Clicks the last word of `words` in a sample line, and chooses its meaning.
+    static void mark(MappingDialog& dialog, const QString& words, const char* meaning)
+    {
+        clickOn(*dialog.findChild<QPlainTextEdit*>("samples"), words);
+        auto* menu = dialog.findChild<QMenu*>("meanings");
+        EXPECT_TRUE(menu->isVisible());
+        menu->hide();
+        menu->findChild<QAction*>(meaning)->trigger();
+    }
+
+    static int arrowsIn(const trace::Trace& trace)
+    {
+        int arrows = 0;
+        forEach(trace, EventId(1), EventId(trace.size()), [&](EventId, const trace::Event& event) {
+            arrows += event.kind == trace::Kind::Send ? 1 : 0;
+        });
+        return arrows;
+    }
+};
+
+TEST_F(LogsInTheWindow, OpenAtTheFirstLineThatBreaksARule)
+{
+    open(write("raft.log", logOfTwoLeaders));
+    EXPECT_TRUE(findings().isVisible());
+    EXPECT_THAT(found(), HasSubstr(": broken · raft.log, line 8"));
+    EXPECT_THAT(found(), HasSubstr("§5.2"));
+    EXPECT_THAT(found(), HasSubstr("not judged:"));
+    EXPECT_THAT(markedLine(), HasSubstr("S1 becomes leader"));
+    EXPECT_TRUE(window().findChild<timeline::Canvas*>()->showsSteps());
+    EXPECT_FALSE(window().actions()["crash"]->isEnabled());
+    EXPECT_THAT(window().actions()["crash"]->toolTip().toStdString(), HasSubstr("read from files"));
+}
+
+TEST_F(LogsInTheWindow, CallAFallingTermAcrossARestartSuspect)
+{
+    open(write("raft.log",
+               logOfOneLeader + "002000 INFO S2 restarted\n002100 VOTE S2 votes for S1 at T1\n"));
+    EXPECT_THAT(found(), HasSubstr(": suspect · raft.log, line 8"));
+    EXPECT_THAT(found(), Not(HasSubstr("broken")));
+    EXPECT_THAT(found(), Not(HasSubstr("suspect: ")));
+    QStringList outcomes;
+    const auto& checks = window().findChild<inspector::Checks*>()->model();
+    for (int row = 0; row < checks.rowCount(); ++row) {
+        outcomes << checks.index(row, inspector::CheckModel::Outcome).data().toString();
+    }
+    EXPECT_EQ(outcomes.filter("suspect at event").size(), 1);
+}
+
+TEST_F(LogsInTheWindow, AnElectionLeadsToItsLineAndALineToItsEvent)
+{
+    open(write("raft.log", logOfOneLeader));
+    EXPECT_THAT(found(), HasSubstr("S0 timed out"));
+    clickOn(*lines().findChild<QPlainTextEdit*>(), "S2 votes");
+    const auto& event = (*run().trace())[run().cursor().event()];
+    EXPECT_EQ(trace::loggedOf(event).value().line, 5U);
+    EXPECT_EQ(lines().findChild<QLabel*>("place")->text(), "raft.log, line 5");
+    follow("S0 won term 1");
+    EXPECT_THAT(markedLine(), HasSubstr("S0 starts election"));
+}
+
+TEST_F(LogsInTheWindow, ShowTheLinesThatWereNotUnderstood)
+{
+    open(write("raft.log", logOfTwoLeaders));
+    EXPECT_THAT(found(), HasSubstr("9 of 10 lines understood"));
+    follow("show the other 1");
+    const auto* list = lines().findChild<QListWidget*>();
+    ASSERT_EQ(list->count(), 1);
+    EXPECT_TRUE(list->isVisible());
+    EXPECT_EQ(list->item(0)->text(), "raft.log:9  a line of <b>another</b> program");
+    EXPECT_THAT(markedLine(), HasSubstr("<b>another</b>"));
+}
+
+TEST_F(LogsInTheWindow, TopicsAreFilters)
+{
+    open(write("raft.log", logOfTwoLeaders));
+    const auto& canvas = *window().findChild<timeline::Canvas*>();
+    const auto matches = [&](std::uint64_t count) {
+        return waitUntil([&] {
+            const auto& shown = canvas.prepared();
+            return canvas.settled() && shown->found && shown->found->size() == count;
+        });
+    };
+    follow("TIMR");
+    EXPECT_TRUE(matches(2));
+    follow("LOG1");
+    EXPECT_TRUE(matches(3));
+    follow("TIMR");
+    EXPECT_TRUE(matches(1));
+}
+
+TEST_F(LogsInTheWindow, ASavedRunKeepsItsFindingsAndLines)
+{
+    open(write("raft.log", logOfTwoLeaders));
+    const auto saved = folder.filePath("run.lightcone");
+    answering<QFileDialog>([&] { trigger("saveRun"); },
+                           [&](QFileDialog& dialog) { chooseFile(dialog, saved); });
+    ASSERT_TRUE(waitUntil([&] { return QFile::exists(saved); }));
+    QFile::remove(folder.filePath("raft.log"));
+    open(saved);
+    EXPECT_THAT(found(), HasSubstr(": broken · raft.log, line 8"));
+    EXPECT_THAT(markedLine(), HasSubstr("becomes leader"));
+    EXPECT_FALSE(window().actions()["mapping"]->isEnabled());
+
+    open(write("other.scenario", "cluster raft nodes=3\n"));
+    EXPECT_FALSE(findings().isVisible() || lines().isVisible());
+    EXPECT_THAT(window().actions()["crash"]->toolTip().toStdString(), Not(HasSubstr("files")));
+}
+
+TEST_F(LogsInTheWindow, TakeDroppedFilesAFolderAndPastedText)
+{
+    ASSERT_TRUE(QDir(folder.path()).mkdir("logs"));
+    QMimeData dropped;
+    dropped.setUrls({QUrl::fromLocalFile(write("logs/a.log", "000010 INFO S0 started\n")),
+                     QUrl::fromLocalFile(write("logs/b.log", "000011 INFO S1 started\n"))});
+    window().startPage().show();
+    QDragEnterEvent enter({9, 9}, Qt::CopyAction, &dropped, Qt::LeftButton, {});
+    QDropEvent drop({9, 9}, Qt::CopyAction, &dropped, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(&window(), &enter);
+    QCoreApplication::sendEvent(&window(), &drop);
+    settle();
+    EXPECT_EQ(nodes(), 2U);
+    EXPECT_FALSE(window().startPage().isShown());
+    EXPECT_TRUE(window().windowTitle().startsWith("a.log +1"));
+
+    write("logs/c.log", "000012 INFO S2 started\n");
+    open(folder.filePath("logs"));
+    EXPECT_EQ(nodes(), 3U);
+
+    QGuiApplication::clipboard()->setText("Why?\n```\n000010 INFO S0 started\n```\nand\n```\n"
+                                          "000011 INFO S7 started\n```\n");
+    trigger("pasteText");
+    settle();
+    EXPECT_EQ(nodes(), 2U);
+    EXPECT_THAT(found(), HasSubstr("2 of 2 lines understood"));
+}
+
+TEST_F(LogsInTheWindow, OfferTheWorstRunOfAFileFirst)
+{
+    const auto path = write("tests.log",
+                            "Test (2A): calm ...\n" + logOfOneLeader + "  ... Passed\n"
+                                + "Test (2A): storm ...\n" + logOfTwoLeaders);
+    answering<QDialog>([&] { open(path); },
+                       [](QDialog& dialog) {
+                           const auto* list = dialog.findChild<QTreeWidget*>();
+                           EXPECT_EQ(list->topLevelItemCount(), 2);
+                           EXPECT_EQ(list->currentItem()->text(3), "broken");
+                           dialog.accept();
+                       });
+    EXPECT_THAT(found(), HasSubstr("storm"));
+    answering<QDialog>([&] { trigger("chooseRun"); },
+                       [](QDialog& dialog) {
+                           auto* list = dialog.findChild<QTreeWidget*>();
+                           list->setCurrentItem(list->topLevelItem(0));
+                           dialog.accept();
+                       });
+    settle();
+    EXPECT_THAT(found(), Not(HasSubstr("broken")));
+    trigger("reload"); // asks nothing
+    settle();
+    EXPECT_THAT(found(), HasSubstr("calm"));
+}
+
+TEST_F(LogsInTheWindow, AMarkedWordChangesTheTimelineAtOnceAndIsRemembered)
+{
+    const auto path = write("shop.log", logOfAShop);
+    answering<MappingDialog>([&] { open(path); },
+                             [](MappingDialog& dialog) {
+                                 const auto& preview = dialog.preview();
+                                 EXPECT_EQ(preview.trace()->about().members.size(), 3U);
+                                 EXPECT_EQ(arrowsIn(*preview.trace()), 0);
+                                 mark(dialog, "on to db1", "to");
+                                 EXPECT_EQ(arrowsIn(*preview.trace()), 2);
+                                 dialog.findChild<QPushButton*>("undo")->click();
+                                 EXPECT_EQ(arrowsIn(*preview.trace()), 0);
+                                 mark(dialog, "on to db1", "to");
+                                 mark(dialog, "round 4", "term");
+                                 dialog.accept();
+                             });
+    EXPECT_EQ(arrowsIn(*run().trace()), 2);
+    EXPECT_TRUE(run().trace()->about().card.state->fieldIndex("term"));
+    open(write("raft.log", logOfOneLeader));
+    open(path); // asks nothing
+    EXPECT_EQ(arrowsIn(*run().trace()), 2);
+}
+
+TEST_F(LogsInTheWindow, AMappingIsSavedLoadedAndOpenedWithItsLogs)
+{
+    const auto saved = folder.filePath("shop.mapping");
+    const auto withFile = [&](MappingDialog& dialog, const char* button) {
+        answering<QFileDialog>([&] { dialog.findChild<QPushButton*>(button)->click(); },
+                               [&](QFileDialog& files) { chooseFile(files, saved); });
+    };
+    answering<MappingDialog>(
+        [&] { files().open(write("shop.log", logOfAShop)); },
+        [&](MappingDialog& dialog) {
+            mark(dialog, "on to db1", "to");
+            withFile(dialog, "save");
+            dialog.findChild<QPlainTextEdit*>("mapping")->setPlainText("\nline (?<node>");
+            dialog.accept();
+            EXPECT_TRUE(dialog.isVisible()) << "a wrong mapping opens nothing";
+            EXPECT_THAT(dialog.findChild<QLabel*>("status")->text().toStdString(), HasSubstr("2"));
+            withFile(dialog, "load");
+            EXPECT_EQ(arrowsIn(*dialog.preview().trace()), 2);
+            dialog.reject();
+        });
+    EXPECT_FALSE(run().trace());
+    open(run::fileSetOf({write("next day.log", logOfAShop), saved}));
+    EXPECT_EQ(arrowsIn(*run().trace()), 2);
+}
+
+TEST_F(LogsInTheWindow, SayHowClocksWereCorrected)
+{
+    open(run::fileSetOf(
+        {write("a.log", "2026-03-01 12:00:05.000 sends 1 to b\n"),
+         write("b.log", "2026-03-01 12:00:03.000 got 1 from a\n"),
+         write("my.mapping",
+               "line ^(?<time>\\S+ \\S+) (?<text>.*)\nmatch sends (?<id>\\d+) to (?<to>\\w+)\n"
+               "match got (?<id>\\d+) from (?<from>\\w+)\n")}));
+    EXPECT_THAT(found(), testing::ContainsRegex("CLOCKS\n[ab]: .* 2"));
+    run().cursor().setEvent(EventId(run().events()), run().now());
+    EXPECT_THAT(lines().findChild<QLabel*>("place")->text().toStdString(),
+                HasSubstr("later than its time stamp"));
+}
+
+TEST_F(LogsInTheWindow, ALogWithoutTimesHasTheAxisOfSteps)
+{
+    open(write("clocks.log",
+               "a {\"a\":1}\nasks\nb {\"a\":1, \"b\":1}\nis asked\nb {\"a\":1, \"b\":2}\nends\n"));
+    EXPECT_TRUE(window().findChild<timeline::Canvas*>()->showsSteps());
+    EXPECT_EQ(window().findChild<QToolButton*>("time")->text(), "Overview");
+    EXPECT_THAT(found(), HasSubstr("The log has no times"));
+}
+
+TEST_F(LogsInTheWindow, NameAFormatThatCannotBeRead)
+{
+    answering<QMessageBox>(
+        [&] { files().open(write("picture", std::string("\x89PNG\r\n\x1a\n\0\0\0\0", 12))); },
+        [](QMessageBox& box) {
+            EXPECT_THAT(box.text().toStdString(), HasSubstr("expected a log"));
+            box.accept();
+        });
+    EXPECT_FALSE(run().trace());
+}
+
+TEST_F(LogsInTheWindow, SayThatTheModuleIsNotBuiltYet)
+{
+    if (!testing_support::PartialBuild::begin()) {
+        return;
+    }
+    const auto path = write("raft.log", logOfOneLeader);
+    answering<QMessageBox>([&] { files().open(path); },
+                           [](QMessageBox& box) {
+                               EXPECT_TRUE(box.text().contains("not built yet: reading logs"));
+                               box.accept();
+                           });
+    testing_support::PartialBuild::finish("import");
+    open(path);
+    EXPECT_EQ(nodes(), 3U);
+}
+
+} // namespace
+} // namespace lightcone::window

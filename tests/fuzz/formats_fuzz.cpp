@@ -30,7 +30,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         for (const auto& run : runs ? *runs : std::vector<importing::Run>()) {
             check(run.report.notUnderstood <= run.report.lines, "lines that are counted once");
             std::ostringstream out;
-            check(trace::formats::writeJson({run.trace}, out).has_value(), "a run that exports");
+            check(trace::formats::writeJson({run.trace.get()}, out).has_value(),
+                  "a run that exports");
             const auto last = run.states->at(EventId(run.trace->size()));
             check(last.nodes.size() >= run.trace->about().members.size(), "a state of each member");
         }

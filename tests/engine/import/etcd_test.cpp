@@ -1,6 +1,10 @@
+#include "engine/language/phrases.h"
 #include "tests/engine/import/foreign_run.h"
 
 #include <gmock/gmock.h>
+
+#include <fmt/ranges.h>
+#include <sstream>
 
 namespace lightcone::importing {
 namespace {
@@ -97,6 +101,25 @@ TEST(EtcdLogs, ACrashAndAPauseAreToldFromTheLogsAlone)
     EXPECT_EQ(etcd.unjudged(false), Said{"No commit index falls"});
     EXPECT_EQ(etcd.nodesOf(trace::Kind::Restart), Said{"n1"});
     EXPECT_EQ(etcd.run.report.notUnderstood, 0U);
+}
+
+TEST(EtcdLogs, SummariesAndRulesAreTranslated)
+{
+    std::vector<Error> errors;
+    const auto phrases = language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios",
+                                             "imported", "zh_CN", errors);
+    EXPECT_TRUE(errors.empty());
+    const ForeignRun etcd(etcdCrashAndPause());
+    std::istringstream texts(fmt::format("{}", fmt::join(etcd.summaries(), "\n")));
+    for (std::string sentence; std::getline(texts, sentence);) {
+        EXPECT_TRUE(phrases.find(sentence)) << sentence;
+    }
+    for (const auto& rule : etcd.run.trace->about().card.invariants) {
+        EXPECT_TRUE(phrases.find(rule.name) && phrases.find(rule.text)) << rule.name;
+    }
+    EXPECT_THAT(phrases("the term of n1 fell from 3 to 2, but a restart in between would not show "
+                        "here (against a:1)"),
+                testing::StartsWith("n1 的任期从 3 回退到 2，但其间"));
 }
 
 TEST(EtcdLogs, VotesAreArrowsAndStatesHaveOurWords)

@@ -170,7 +170,7 @@ TEST(OwnExport, EventsAndVerdictsComeBack)
     for (const auto* name : {"zipkin", "jepsen_stale_read", "consul_new"}) {
         const ForeignRun first(formatSample(name));
         std::ostringstream json;
-        ASSERT_TRUE(trace::formats::writeJson({first.run.trace}, json));
+        ASSERT_TRUE(trace::formats::writeJson({first.run.trace.get()}, json));
         const ForeignRun again(json.str());
         EXPECT_EQ(again.run.report.format, "a JSON export of Lightcone");
         EXPECT_EQ(again.run.report.notUnderstood, 0U);

@@ -170,7 +170,7 @@ TEST(OwnExport, EventsAndVerdictsComeBack)
     for (const auto* name : {"zipkin", "jepsen_stale_read", "consul_new"}) {
         const ForeignRun first(formatSample(name));
         std::ostringstream json;
-        ASSERT_TRUE(trace::formats::writeJson({first.run.trace}, json));
+        ASSERT_TRUE(trace::formats::writeJson({first.run.trace.get()}, json));
         const ForeignRun again(json.str());
         EXPECT_EQ(again.run.report.format, "a JSON export of Lightcone");
         EXPECT_EQ(again.run.report.notUnderstood, 0U);
@@ -192,7 +192,7 @@ TEST(JsonTrees, KeepLinesAndDigitsAndRefuseDepth)
     EXPECT_FALSE(json["b"]["c"]);
     EXPECT_EQ(tree.rest(), "7");
     EXPECT_THAT(tree.read(std::string(100, '[')).error().message, HasSubstr("at most 64 levels"));
-    EXPECT_EQ(tree.read("[1,\n2 3]").error().text(), "2: expected ',' or ']' in JSON, found '3]'");
+    EXPECT_EQ(tree.read("[1,\n2 3]").error().text(), "line 2: expected ',' or ']' in JSON, found '3]'");
 }
 
 TEST(ForeignFormats, EachCanBeCancelled)

@@ -80,6 +80,9 @@ BOOST_DESCRIBE_STRUCT(ImportReport, (),
 constexpr std::string_view importedOrigin = "imported";
 constexpr std::string_view importedWithoutTimes = "imported, without times";
 
+/// Card::family of imported runs.
+constexpr std::string_view importedFamily = "Imported";
+
 inline bool isImported(const About& about)
 {
     return about.origin.starts_with(importedOrigin);

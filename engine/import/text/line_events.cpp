@@ -11,6 +11,9 @@ namespace {
 
 constexpr std::uint32_t raftSlots = (1U << slotCount) - (1U << static_cast<unsigned>(Slot::Role));
 
+/// The tester of 6.824 lets a call to a dead server wait for up to seven seconds.
+constexpr Duration oldNodesWrite = std::chrono::seconds(10);
+
 std::optional<std::uint64_t> countIn(std::string_view text)
 {
     std::uint64_t count = 0;
@@ -166,6 +169,34 @@ Mark LineEvents::addMessages(const Reading& reading, const Line& line)
     return receipt ? receipt : send;
 }
 
+void LineEvents::follow(const LineEvents& before)
+{
+    for (const auto& [node, term] : before.m_terms) {
+        m_oldTerms[before.builder.nameOf(node)] = term;
+    }
+}
+
+/// An old node repeats its last term. The new one reaches that term by an election.
+bool LineEvents::isOfOldNode(const Reading& reading, const Line& line)
+{
+    const auto term = countIn(reading[Slot::Term]);
+    if (!term) {
+        return false;
+    }
+    const auto time = line.stamp.value_or(Stamp{}).time;
+    m_firstTime = m_firstTime.value_or(time);
+    auto& own = m_terms[line.node];
+    if (*term != own && !reading.has(Slot::Role) && !reading.has(Slot::Vote)
+        && time - *m_firstTime < oldNodesWrite) {
+        const auto old = m_oldTerms.find(builder.nameOf(line.node));
+        if (old != m_oldTerms.end() && old->second == *term) {
+            return true;
+        }
+    }
+    own = *term;
+    return false;
+}
+
 void LineEvents::addRaft(const Reading& reading, Mark mark)
 {
     const auto whole = [&](Slot slot) {
@@ -237,7 +268,7 @@ Mark LineEvents::add(const Reading& reading, std::uint32_t input, std::string_vi
             builder.set(mark, name, scalarOfText(value));
         }
     }
-    if (judged && (reading.given & raftSlots) != 0) {
+    if (judged && (reading.given & raftSlots) != 0 && !isOfOldNode(reading, line)) {
         addRaft(reading, mark);
     }
     return mark;

@@ -3,6 +3,8 @@
 #include "engine/import/run/builder.h"
 #include "engine/import/text/line_reader.h"
 
+#include <map>
+
 namespace lightcone::importing {
 
 /// The lane's name for what a line calls a node: "2" is "S2". `room` may hold it.
@@ -21,6 +23,9 @@ public:
     /// its time or its clock cannot be read. A line that is not `judged` says nothing to the rules.
     Mark add(const Reading&, std::uint32_t input, std::string_view writer, bool judged);
 
+    /// The nodes of that run may still write for a while, under the same names.
+    void follow(const LineEvents& before);
+
     Builder builder;
     bool hasLines = false; ///< that a form has read
 
@@ -30,6 +35,7 @@ private:
     bool readClock(std::string_view written);
     Mark addMessages(const Reading&, const Line&);
     Content contentOf(const Reading&);
+    bool isOfOldNode(const Reading&, const Line&);
     void addRaft(const Reading&, Mark);
 
     const Mapping* m_mapping;
@@ -37,6 +43,9 @@ private:
     std::string m_room;
     std::vector<Tick> m_ticks;
     std::vector<Field> m_fields;
+    std::optional<Duration> m_firstTime;
+    std::map<NodeId, std::uint64_t> m_terms;
+    std::map<std::string, std::uint64_t> m_oldTerms; ///< at the end of the run before
     std::vector<bool> m_seen; ///< by node: whether it has a line
 };
 

@@ -50,7 +50,8 @@ Mapping studentsPreset()
 {
     Mapping mapping{std::string(studentsName)};
     mapping.lines = {R"(^(?<time>\d{6,}) (?:T(?<term>\d+) )?(?<topic>[A-Z][A-Z0-9]{2,5}) +)"
-                     R"((?:\[?S(?<node>\d+)(?:\|T(?<term>\d+))?\]?[:,]?(?: +|$))?(?<text>.*))"};
+                     R"((?:\[?S(?<node>\d+)(?:\|T(?<term>\d+))?\]?[:,]?(?: +|$))?)"
+                     R"((?<text>(?:Term (?<term>\d+) )?.*))"};
     mapping.rules = raftPhrases();
     mapping.nodePrefix = "S";
     mapping.unit = std::chrono::microseconds(100);
@@ -131,9 +132,39 @@ std::size_t linesReadBy(LineReader& reader, const Input& input)
     return read * 2 >= unread ? read : 0;
 }
 
+/// Students' counters have other units too. The tester says how long the first test took.
+Duration unitByTester(const Input& input, Duration usual)
+{
+    const auto text = std::string_view(input.text);
+    const auto passed = std::min(text.find("... Passed -- "), text.size());
+    auto seconds = Pattern::compile(R"(^\.\.\. Passed -- +(\d+\.\d+))").value();
+    const auto took =
+        seconds.search(text.substr(passed, 40)) ? readStamp(seconds.group(1U)) : std::nullopt;
+    auto counter = Pattern::compile(R"(^(\d{6,12}) )", Pattern::Ends::Text).value();
+    std::optional<Duration> first;
+    Duration span{};
+    Lines lines(took ? text.substr(0, passed) : "");
+    for (TextLine line; lines.next(line);) {
+        if (const auto count = counter.search(line.text) ? readStamp(counter.group(1U), Duration(1))
+                                                         : std::nullopt) {
+            first = first.value_or(count->time);
+            span = count->time - *first;
+        }
+    }
+    for (const Duration unit : {usual / 100, usual / 10, usual * 10}) {
+        if (took && span > Duration{} && abs(unit * span.count() - took->time) < took->time / 10) {
+            return unit;
+        }
+    }
+    return usual;
+}
+
 /// Go's log does not say which node writes. With a file or a prefix for each, that does.
 Mapping fittedTo(Mapping mapping, std::span<const Input> inputs)
 {
+    if (mapping.name == studentsName && !inputs.empty()) {
+        mapping.unit = unitByTester(inputs.front(), mapping.unit);
+    }
     const auto hasTests = [](const Input& input) {
         return input.head().find("Test") != std::string_view::npos
             && input.head().find(" ...\n") != std::string_view::npos;
@@ -212,7 +243,7 @@ std::vector<Mapping> presets()
     const std::string timed = R"(^(?:(?<time>\d{12,}) |(?=(?:\S+ )?\[?)" + date + "))?";
     auto tlc = shivizPreset(
         "ShiViz, from TLC",
-        R"x(^State \d+: <(?<text>\w+).*\n/\\ Host = (?<node>\S+)\n/\\ Clock = "(?<clock>.*)")x");
+        R"x(^State \d+: <(?<text>\w+).*\n/\\ Host = "?(?<node>\w[^\s"]*)"?\n/\\ Clock = "(?<clock>.*)")x");
     tlc.ignored = {R"(^/\\ \w+ = )"};
     return {
         studentsPreset(),
@@ -238,7 +269,7 @@ std::optional<Mapping> presetNamed(std::string_view name, std::span<const Input>
     if (name == "shiviz") {
         return bestPreset(inputs, shivizName).value_or(presets()[2]);
     }
-    return name == "6.824" ? std::optional(studentsPreset())
+    return name == "6.824" ? std::optional(fittedTo(studentsPreset(), inputs))
         : name == "go"     ? std::optional(fittedTo(goLogPreset(), inputs))
                            : std::nullopt;
 }

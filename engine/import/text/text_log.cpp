@@ -143,6 +143,9 @@ private:
     {
         while (m_runs.size() <= at.run) {
             m_runs.emplace_back(m_mapping, m_reader, Builder(titleOf(m_mapping), m_job.inputs));
+            if (m_runs.size() > 1 && !m_mapping.end.empty()) {
+                m_runs.back().follow(m_runs[m_runs.size() - 2]);
+            }
             m_runs.back().builder.report().name = m_apart ? m_job.inputs[at.input].fileName() : "";
         }
         return m_runs[at.run];

@@ -45,6 +45,35 @@ TEST(TextLog, AStudentsFileHasARunForEachTest)
     EXPECT_THAT(accusationsOf(runs[1]), IsEmpty());
 }
 
+TEST(TextLog, AServerOfTheTestBeforeAccusesNobody)
+{
+    const std::string two = "Test (2A): one ...\n000001 LOG1 S0|T7 waits\n  ... Passed --\n"
+                            "000010 LOG1 S0|T0 is made\nTest (2B): two ...\n";
+    const auto after = [&](const std::string& lines) {
+        return accusationsOf(runsOfText(logFiles({"a.log", two + lines})).at(1));
+    };
+    EXPECT_THAT(after("000020 LOG1 S0|T7 waits\n000030 LOG1 S0|T0 waits\n"), IsEmpty());
+    for (const auto* falls :
+         {"000020 LOG1 S0|T6 waits\n000030 LOG1 S0|T0 waits\n",
+          "000020 VOTE S0|T7 votes for S1\n000030 LOG1 S0|T0 waits\n",
+          "000020 LOG1 S0|T0 waits\n200020 LOG1 S0|T7 waits\n200030 LOG1 S0|T0 waits\n"}) {
+        EXPECT_THAT(after(falls), ElementsAre(HasSubstr("broken"))) << falls;
+    }
+}
+
+TEST(TextLog, TheTesterTellsTheCountersUnit)
+{
+    const auto unitAfter = [](const std::string& seconds) {
+        return proposeMapping(logFiles({"a.log",
+                                        "0000046 INFO S0 a\n4010000 INFO S0 b\n  ... Passed --  "
+                                            + seconds + "  3\n"}))
+            .unit;
+    };
+    EXPECT_EQ(unitAfter("40.1"), 10us);
+    EXPECT_EQ(unitAfter("401.0"), 100us);
+    EXPECT_EQ(unitAfter("900.0"), 100us);
+}
+
 TEST(TextLog, FilesOfWholeClustersAreRunsOfTheirOwn)
 {
     const auto leads = [](int node) {

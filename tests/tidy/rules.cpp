@@ -255,6 +255,8 @@ void checkNamespace(const Source& source, std::vector<Finding>& findings)
         expected += "::mirror";
     } else if (place.room == "check") {
         expected += "::checking"; // lightcone::check is core's assertion
+    } else if (place.room == "import") {
+        expected += "::importing"; // import is a word of C++
     } else if (place.room != "core") {
         expected += "::" + place.room;
     }

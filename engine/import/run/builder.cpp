@@ -435,8 +435,13 @@ std::span<const Builder::Told> Builder::facts() const
 Builder::Seen Builder::seen(Mark mark) const
 {
     const auto& entry = (*m_draft)[mark];
-    return {entry.node,        entry.kind, entry.place,
-            Instant(entry.at), entry.text, m_draft->archive->topics[entry.topic], entry.previous || m_draft->lane(entry.lane).first == mark};
+    return {entry.node,
+            entry.kind,
+            entry.place,
+            Instant(entry.at),
+            entry.text,
+            m_draft->archive->topics[entry.topic],
+            entry.previous || m_draft->lane(entry.lane).first == mark};
 }
 
 Mark Builder::before(Mark mark) const

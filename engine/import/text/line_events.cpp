@@ -176,20 +176,26 @@ void LineEvents::follow(const LineEvents& before)
     }
 }
 
-/// An old node repeats its last term. The new one reaches that term by an election.
+/// A tester starts a new node while the old one of that name still writes. After a restart the old
+/// one has a lower term; from the run before, its last one or a far higher one. A line with a role
+/// or a vote is the new one's.
 bool LineEvents::isOfOldNode(const Reading& reading, const Line& line)
 {
     const auto term = countIn(reading[Slot::Term]);
-    if (!term) {
+    if (!term || m_mapping->end.empty()) {
         return false;
     }
     const auto time = line.stamp.value_or(Stamp{}).time;
     m_firstTime = m_firstTime.value_or(time);
     auto& own = m_terms[line.node];
-    if (*term != own && !reading.has(Slot::Role) && !reading.has(Slot::Vote)
-        && time - *m_firstTime < oldNodesWrite) {
+    if (*term != own && !reading.has(Slot::Role) && !reading.has(Slot::Vote)) {
+        const auto start = m_restarts.find(line.node);
         const auto old = m_oldTerms.find(builder.nameOf(line.node));
-        if (old != m_oldTerms.end() && old->second == *term) {
+        if (*term < own && start != m_restarts.end() && time - start->second < oldNodesWrite) {
+            return true;
+        }
+        if (old != m_oldTerms.end() && (old->second == *term || *term > own + 1)
+            && time - *m_firstTime < oldNodesWrite) {
             return true;
         }
     }
@@ -253,6 +259,9 @@ Mark LineEvents::add(const Reading& reading, std::uint32_t input, std::string_vi
     Mark mark;
     if (reading.has(Slot::Started) || reading.has(Slot::Crashed)) {
         const auto starts = m_seen[line.node.value] ? Kind::Restart : Kind::Start;
+        if (starts == Kind::Restart) {
+            m_restarts[line.node] = stamp.value_or(Stamp{}).time;
+        }
         mark = builder.event(line, reading.has(Slot::Crashed) ? Kind::Crash : starts);
     } else if (reading.has(Slot::Clock)) {
         mark = builder.note(line);

@@ -45,6 +45,7 @@ private:
     std::vector<Field> m_fields;
     std::optional<Duration> m_firstTime;
     std::map<NodeId, std::uint64_t> m_terms;
+    std::map<NodeId, Duration> m_restarts; ///< the last of each node
     std::map<std::string, std::uint64_t> m_oldTerms; ///< at the end of the run before
     std::vector<bool> m_seen; ///< by node: whether it has a line
 };

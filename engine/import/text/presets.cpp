@@ -43,6 +43,7 @@ std::vector<MappingRule> raftPhrases()
          + term},
         {R"(\b[Uu]pdate[sd]? (?:[Tt]he )?commit ?[Ii]ndex (?:as |to |= ?|\d+ ?-> ?)(?<commit>\d+))"},
         {R"(\d (?<started>is made|starting\.\.\.|started|restart(?:s|ed))(?: *$| (?:at|in|with) ))"},
+        {R"(\d (?<started>[Rr]eads? ?[Pp]ersist)\b)"},
     };
 }
 
@@ -244,7 +245,7 @@ std::vector<Mapping> presets()
     auto tlc = shivizPreset(
         "ShiViz, from TLC",
         R"x(^State \d+: <(?<text>\w+).*\n/\\ Host = "?(?<node>\w[^\s"]*)"?\n/\\ Clock = "(?<clock>.*)")x");
-    tlc.ignored = {R"(^/\\ \w+ = )"};
+    tlc.ignored = {R"(^/\\ \w+ =)"};
     return {
         studentsPreset(),
         goLogPreset(),

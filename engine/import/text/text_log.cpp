@@ -137,6 +137,8 @@ private:
         bool between = false; ///< nodes of the run before may still be writing
         bool moreRuns = true;
         Mark last{}; ///< the event that a stack trace belongs to
+        std::string_view source{}; ///< of the line before
+        std::map<std::string_view, Mark> lastOfOthers{}; ///< the same for the other sources
     };
 
     LineEvents& runAt(const Position& at)
@@ -168,6 +170,11 @@ private:
         using Is = Reading::Is;
         const Place place{at.input, reading.line.number};
         const auto text = reading.line.text;
+        if (reading.line.source != at.source) {
+            at.lastOfOthers[at.source] = at.last;
+            at.source = reading.line.source;
+            at.last = at.lastOfOthers[at.source];
+        }
         // A form that takes any line would make events of a stack trace.
         const bool isBare = (reading.given & ~(1U << static_cast<unsigned>(Slot::Text))) == 0;
         if (reading.is == Is::Begins) {
@@ -182,7 +189,10 @@ private:
             runAt(at).builder.extend(at.last, text);
         } else if (reading.is != Is::Ignored) {
             if (reading.is == Is::Event && at.ended) {
-                at = {.input = at.input, .run = at.run + 1, .between = at.between};
+                at = {.input = at.input,
+                      .run = at.run + 1,
+                      .between = at.between,
+                      .source = at.source};
             }
             at.last = reading.is == Is::Event ? runAt(at).add(
                           reading, at.input, writerFor(at.input, reading.line.source), !at.between)

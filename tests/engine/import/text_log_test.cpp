@@ -53,8 +53,12 @@ TEST(TextLog, AServerOfTheTestBeforeAccusesNobody)
         return accusationsOf(runsOfText(logFiles({"a.log", two + lines})).at(1));
     };
     EXPECT_THAT(after("000020 LOG1 S0|T7 waits\n000030 LOG1 S0|T0 waits\n"), IsEmpty());
+    EXPECT_THAT(after("000020 LOG1 S0|T6 waits\n000030 LOG1 S0|T0 waits\n"), IsEmpty());
+    EXPECT_THAT(after("000020 VOTE S0|T2 votes for S1\n000030 LOG1 S0|T0 is made\n"
+                      "000040 VOTE S0|T4 votes for S1\n000050 SNAP S0|T2 gives up\n"),
+                IsEmpty());
     for (const auto* falls :
-         {"000020 LOG1 S0|T6 waits\n000030 LOG1 S0|T0 waits\n",
+         {"000020 LOG1 S0|T1 waits\n000030 LOG1 S0|T0 waits\n",
           "000020 VOTE S0|T7 votes for S1\n000030 LOG1 S0|T0 waits\n",
           "000020 LOG1 S0|T0 waits\n200020 LOG1 S0|T7 waits\n200030 LOG1 S0|T0 waits\n"}) {
         EXPECT_THAT(after(falls), ElementsAre(HasSubstr("broken"))) << falls;

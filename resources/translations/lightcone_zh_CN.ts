@@ -1655,6 +1655,14 @@
 <context>
     <name>lightcone::logs::Findings</name>
     <message>
+        <source>Nothing is judged. If this is Raft, mark its terms, roles and votes in the mapping.</source>
+        <translation>没有判定任何规则。如果这是 Raft，请在映射中标出任期、角色和投票。</translation>
+    </message>
+    <message>
+        <source>Nothing is judged in these files.</source>
+        <translation>这些文件中没有判定任何规则。</translation>
+    </message>
+    <message>
         <source>Findings</source>
         <translation>发现</translation>
     </message>
@@ -1685,14 +1693,6 @@
     <message>
         <source>VERDICT</source>
         <translation>判定</translation>
-    </message>
-    <message>
-        <source>Not judged. Mark Raft&apos;s term, role and vote in the mapping to have its rules judged.</source>
-        <translation>未判定。在映射中标出 Raft 的任期、角色和投票，即可按它的规则判定。</translation>
-    </message>
-    <message>
-        <source>Not judged: no rule applies to these files.</source>
-        <translation>未判定：没有适用于这些文件的规则。</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
@@ -1761,6 +1761,10 @@
 </context>
 <context>
     <name>lightcone::window::LogCommands</name>
+    <message>
+        <source>nothing found</source>
+        <translation>未发现问题</translation>
+    </message>
     <message>
         <source>Open &amp;logs…</source>
         <translation>打开日志(&amp;L)…</translation>
@@ -1852,6 +1856,10 @@
 </context>
 <context>
     <name>lightcone::window::MappingDialog</name>
+    <message>
+        <source>Something else</source>
+        <translation>其他含义</translation>
+    </message>
     <message>
         <source>How to read this log</source>
         <translation>如何读取此日志</translation>

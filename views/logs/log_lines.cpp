@@ -279,6 +279,10 @@ void LogLines::goToLine(int row)
 
 bool LogLines::eventFilter(QObject* watched, QEvent* event)
 {
+    if (watched == m_text->viewport() && event->type() == QEvent::Resize) {
+        // Lines wrap anew, which would move the marked one out of view.
+        QMetaObject::invokeMethod(m_text, &QPlainTextEdit::centerCursor, Qt::QueuedConnection);
+    }
     const bool clicks =
         watched == m_text->viewport() && event->type() == QEvent::MouseButtonRelease;
     const bool enters = watched == m_text && event->type() == QEvent::KeyPress

@@ -290,8 +290,11 @@ std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowLook& look)
             && (m_frame.laneOf(event.node) != m_frame.laneOf(event.peer)
                 || event.node == event.peer);
         captions.push_back(drawn ? ofMessage(id, look) : AxisCaption{});
-        if (drawn && captions.back().text.empty() && trace::isImported(m_frame.trace.about())) {
-            captions.back() = captionOfLogLine(m_frame, id, m_size);
+        if (drawn && trace::isImported(m_frame.trace.about())) {
+            auto line = captionOfLogLine(m_frame, id, m_size);
+            if (!line.text.empty() && !cardHasWordsFor(m_frame.trace.about(), event)) {
+                captions.back() = std::move(line);
+            }
         }
     } else if (event.kind == Kind::Note) {
         captions.push_back(ofNote(id));

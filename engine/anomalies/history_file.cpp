@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
+#include <set>
 #include <utility>
 
 namespace lightcone::anomalies {
@@ -45,8 +46,8 @@ Result<void> takeMapsFrom(Source& source, Take take)
             return value ? Result<void>() : value.error();
         }
         const auto& map = withoutTags(**value);
-        if (map.kind != edn::Kind::Map || map.find("process") == nullptr) {
-            return fail("expected an operation's map with a :process", map.line, map.column);
+        if (map.kind != edn::Kind::Map) {
+            return fail("expected an operation's map", map.line, map.column);
         }
         const auto more = wordIn(map, "process") == "nemesis" ? Result<bool>(true) : take(map);
         if (!more || !*more) {
@@ -64,7 +65,7 @@ Result<void> takeMaps(describe::TextSource source, Take take)
     }
     edn::Reader trial(*peeked);
     const auto first = trial.enter() ? trial.next() : fail({});
-    if (!(first && *first && withoutTags(**first).find("process") != nullptr)
+    if (!(first && *first && withoutTags(**first).find("type") != nullptr)
         && checking::JepsenLog::mayBeginWith(*peeked)) {
         checking::JepsenLog log(std::move(source));
         return takeMapsFrom(log, take);
@@ -242,7 +243,8 @@ public:
         const auto wrong = [&](std::string text) {
             return fail(std::move(text), map.line, map.column);
         };
-        const auto name = edn::toText(*map.find("process"));
+        const auto* named = map.find("process"); // Elle's own examples leave it out
+        const auto name = named != nullptr ? edn::toText(*named) : "nil";
         const auto [known, isNew] = m_processes.try_emplace(name, Process{m_processes.size() + 1});
         auto& process = known->second;
         if (isNew) {
@@ -327,6 +329,8 @@ struct WorkloadSigns
 {
     std::string_view told{}; ///< for certain
     bool adds = false;
+    bool repeats = false; ///< a number was added twice
+    std::set<std::string> added{};
     bool steps = false; ///< transactions without an append so far
     bool unnamed = false; ///< without :f
     std::size_t accounts = 0; ///< the line of a sign of a bank
@@ -352,7 +356,11 @@ struct WorkloadSigns
         } else if (read && adds && value->kind != edn::Kind::Nil) {
             told = value->kind == edn::Kind::Integer ? "pn-counter" : "g-set";
         } else if (f == "add") {
+            // A set has no reason to be given an element twice.
+            const bool again = wordIn(map, "type") == "invoke" && value != nullptr
+                && value->kind == edn::Kind::Integer && !added.insert(value->text).second;
             adds = true;
+            repeats = repeats || again;
         } else if (const auto action = checking::actionOf(f); action != checking::Action::Other
                    && action != checking::Action::Read && action != checking::Action::Transaction) {
             told = linearizableWorkload;
@@ -387,10 +395,11 @@ Result<std::string_view> workloadOf(describe::TextSource source, const HistoryOp
     if (signs.accounts != 0) {
         return fail(checkWorkloadName("bank").error().message, signs.accounts);
     }
-    return std::string_view(signs.adds ? "g-set"
-                                : signs.steps && (signs.unnamed || options.isolation)
-                                ? "txn-rw-register"
-                                : linearizableWorkload);
+    if (signs.adds) {
+        return std::string_view(signs.repeats ? "pn-counter" : "g-set");
+    }
+    return signs.steps && (signs.unnamed || options.isolation) ? std::string_view("txn-rw-register")
+                                                               : linearizableWorkload;
 }
 
 Result<HistoryFile> readHistoryFile(std::string_view text, std::string_view workload)

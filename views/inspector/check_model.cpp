@@ -1,5 +1,6 @@
 #include "views/inspector/check_model.h"
 
+#include "engine/trace/explanation.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
@@ -83,6 +84,7 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
 }
 
 /// A check that is judged at the end of a run can name many earlier events. Each gets a row.
+/// One event can be part of several anomalies, so the row of an anomaly leads to its violation.
 void CheckModel::addFindings(std::vector<Row>& rows, EventId first) const
 {
     const auto& trace = *m_run.trace();
@@ -90,13 +92,14 @@ void CheckModel::addFindings(std::vector<Row>& rows, EventId first) const
          id && id.value <= m_run.events() && trace[id].kind == trace::Kind::Violation; ++id.value) {
         const auto& event = trace[id];
         const bool earlier = event.cause && trace[event.cause].at < event.at;
-        const auto said = earlier && event.tag == trace[first].tag && event.payload
+        const bool anomaly = trace::explanationOf(id, event).has_value();
+        const auto said = (earlier || anomaly) && event.tag == trace[first].tag && event.payload
             ? event.payload->describe()
             : describe::Value{};
         const auto* text = said.exists() ? said.find("text") : nullptr;
         if (text != nullptr && text->kind() == describe::ShapeKind::Text) {
             const auto how = Wording::said(trace.about(), text->asText());
-            rows.push_back({how.simplified(), how, State::Finding, event.cause, {}});
+            rows.push_back({how.simplified(), how, State::Finding, anomaly ? id : event.cause, {}});
         }
     }
 }

@@ -126,8 +126,8 @@ KafkaOffsets highestPolled(const json::object& answer)
     return highest;
 }
 
-/// Clients send, and poll the keys that they have been assigned. They commit what they have polled,
-/// and begin a new key at its committed offset. In the end they poll everything from the start.
+/// Clients send, and poll the keys that they have been assigned. They commit what they have polled.
+/// In the end they poll everything from the start.
 class KafkaGenerator final : public Generator
 {
 public:
@@ -223,18 +223,14 @@ private:
         }
     }
 
+    /// Maelstrom asks for the committed offsets, but looks for the key beside "offsets" instead of
+    /// in it. So it begins each new key at 0, and no answer can lead a client astray.
     static void assign(Consumer& consumer, const Operation& ended)
     {
-        const auto* given = ended.answer.if_contains("offsets");
-        const auto* committed = given != nullptr ? given->if_object() : nullptr;
         KafkaOffsets next;
         for (const auto& each : ended.asked.at("keys").as_array()) {
             const std::string key(each.as_string());
-            const auto* offset = committed != nullptr ? committed->if_contains(key) : nullptr;
-            const auto own = consumer.next.find(key);
-            next[key] = own != consumer.next.end()        ? own->second
-                : offset != nullptr && offset->is_int64() ? offset->get_int64()
-                                                          : 0;
+            next[key] = consumer.next[key];
         }
         consumer.next = std::move(next);
     }

@@ -174,12 +174,13 @@ struct ShownAnomaly
     trace::Explanation explanation{};
 };
 
-/// The anomaly whose violation is the event, or was caused by it. With `orPart`, else one that has
-/// the event as a request or reply. A verdict stands at the end of its run.
-std::optional<ShownAnomaly> anomalyAt(const trace::Trace& trace, EventId selected, bool orPart)
+/// The anomaly whose violation is the event, or else the first that has the event as a request or
+/// reply. A verdict stands at the end of its run.
+std::optional<ShownAnomaly> anomalyAt(const trace::Trace& trace, EventId selected)
 {
     constexpr std::uint64_t longestVerdict = 2'000; // events
-    if (!selected || selected.value > trace.size()) {
+    const std::uint64_t size = trace.size();
+    if (!selected || selected.value > size) {
         return std::nullopt;
     }
     if (auto own = explanationOf(selected, trace[selected])) {
@@ -189,35 +190,29 @@ std::optional<ShownAnomaly> anomalyAt(const trace::Trace& trace, EventId selecte
     if (kind != trace::Kind::Request && kind != trace::Kind::Reply) {
         return std::nullopt;
     }
-    std::optional<ShownAnomaly> part;
-    const std::uint64_t size = trace.size();
     for (EventId id(size - std::min(size - 1, longestVerdict)); id.value <= size; ++id.value) {
-        const bool causes = trace[id].cause == selected;
-        auto explanation =
-            causes || (orPart && !part) ? explanationOf(id, trace[id]) : std::nullopt;
-        if (explanation && causes) {
-            return ShownAnomaly{id, std::move(*explanation)};
-        }
+        auto explanation = explanationOf(id, trace[id]);
         if (explanation && std::ranges::any_of(explanation->operations, [&](const auto& operation) {
                 return operation.request == selected.value || operation.reply == selected.value;
             })) {
-            part = {id, std::move(*explanation)};
+            return ShownAnomaly{id, std::move(*explanation)};
         }
     }
-    return part;
+    return std::nullopt;
 }
 
 } // namespace
 
 std::optional<std::pair<Instant, Instant>> anomalyView(const trace::Trace& trace, EventId event)
 {
-    const auto shown = anomalyAt(trace, event, false);
-    if (!shown) {
+    const auto explanation =
+        event && event.value <= trace.size() ? explanationOf(event, trace[event]) : std::nullopt;
+    if (!explanation) {
         return std::nullopt;
     }
-    auto first = shown->violation.value;
+    auto first = event.value;
     std::uint64_t last = 1;
-    for (const auto& each : shown->explanation.operations) {
+    for (const auto& each : explanation->operations) {
         first = std::min(first, each.request);
         last = std::max({last, each.request, each.reply});
     }
@@ -228,7 +223,7 @@ std::optional<std::pair<Instant, Instant>> anomalyView(const trace::Trace& trace
 
 void drawAnomaly(Frame& frame)
 {
-    const auto shown = anomalyAt(frame.trace, frame.options.selected, true);
+    const auto shown = anomalyAt(frame.trace, frame.options.selected);
     if (!shown) {
         return;
     }

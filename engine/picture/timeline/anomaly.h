@@ -9,8 +9,8 @@ namespace lightcone::picture {
 
 struct Frame;
 
-/// If the event is a violation with an explanation, or its cause: the time to show, which has the
-/// anomaly's operations and room for the card.
+/// If the event is a violation with an explanation: the time to show, which has the anomaly's
+/// operations and room for the card.
 std::optional<std::pair<Instant, Instant>> anomalyView(const trace::Trace&, EventId);
 
 /// The selected anomaly's operations on the lanes of the nodes that served them, an arrow for each

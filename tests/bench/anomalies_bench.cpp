@@ -1,0 +1,79 @@
+#include "engine/anomalies/histories.h"
+#include "engine/core/check.h"
+#include "tests/engine/anomalies/databases.h"
+
+#include <algorithm>
+#include <benchmark/benchmark.h>
+#include <ctime>
+#include <functional>
+
+namespace lightcone::anomalies {
+namespace {
+
+/// The least processor time of a few tries to read and judge a history, in seconds.
+double secondsFor(const std::string& history, const HistoryOptions& options, bool good, int tries)
+{
+    double least = 1e9;
+    for (int i = 0; i < tries; ++i) {
+        const auto begin = std::clock();
+        const auto judged = judgeHistory(history, options);
+        least = std::min(least, static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC);
+        check(judged && judged->verdict.breaches.empty() == good, "the expected verdict");
+    }
+    return least;
+}
+
+/// Judges a history, and one with ten times the operations.
+void compareSizes(benchmark::State& state, const std::function<std::string(std::size_t)>& history,
+                  const HistoryOptions& options, bool good)
+{
+    const auto size = static_cast<std::size_t>(state.range(0));
+    const auto small = history(size);
+    const auto large = history(size * 10);
+    for (auto _ : state) {
+        const double few = secondsFor(small, options, good, 7);
+        const double many = secondsFor(large, options, good, 3);
+        state.counters["smallMs"] = few * 1000;
+        state.counters["largeMs"] = many * 1000;
+        state.counters["ratio"] = many / few;
+    }
+}
+
+/// `writesPerKey` 0: the same keys all the time.
+void transactions(benchmark::State& state, Objects objects, Isolation kept, int writesPerKey = 16)
+{
+    const auto history = [&](std::size_t size) {
+        return Database({objects, kept, size, 1, 10, 10, writesPerKey != 0 ? writesPerKey : -1})
+            .history();
+    };
+    compareSizes(state, history,
+                 {objects == Objects::Lists ? "txn-list-append" : "txn-rw-register"},
+                 kept == Isolation::StrictSerializable);
+}
+
+void kafka(benchmark::State& state)
+{
+    compareSizes(
+        state, [](std::size_t size) { return logHistory(size, 1); }, {}, true);
+}
+
+void once(benchmark::internal::Benchmark* each)
+{
+    each->Arg(20'000)->Iterations(1)->Unit(benchmark::kSecond);
+}
+
+using enum Isolation;
+BENCHMARK_CAPTURE(transactions, listsStrict, Objects::Lists, StrictSerializable)->Apply(once);
+BENCHMARK_CAPTURE(transactions, listsSnapshot, Objects::Lists, SnapshotIsolation)->Apply(once);
+BENCHMARK_CAPTURE(transactions, listsCommitted, Objects::Lists, ReadCommitted)->Apply(once);
+BENCHMARK_CAPTURE(transactions, registersStrict, Objects::Registers, StrictSerializable)
+    ->Apply(once);
+BENCHMARK_CAPTURE(transactions, registersCommitted, Objects::Registers, ReadCommitted)->Apply(once);
+BENCHMARK_CAPTURE(transactions, registersOfTenKeys, Objects::Registers, ReadCommitted, 0)
+    ->Apply(once);
+BENCHMARK(kafka)->Apply(once);
+
+} // namespace
+} // namespace lightcone::anomalies
+
+BENCHMARK_MAIN();

@@ -1,0 +1,67 @@
+#include "engine/anomalies/histories.h"
+#include "engine/core/check.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+namespace {
+
+using namespace lightcone;
+
+void checkBreach(const anomalies::JudgedHistory& judged, const anomalies::Breach& breach,
+                 std::size_t lines)
+{
+    const auto isLine = [&](std::uint64_t event) {
+        return judged.lines.contains(event) && judged.lines.at(event) <= lines;
+    };
+    check(std::ranges::count(judged.rules, breach.rule, &node::InvariantCard::name) > 0,
+          "a rule that the judge lists");
+    check(!breach.text.empty() && isLine(breach.event.value), "a breach with its line");
+    const auto& operations = breach.explanation.operations;
+    for (const auto& each : operations) {
+        check(each.request != 0 && isLine(each.request) && isLine(each.reply),
+              "an operation with its lines");
+    }
+    for (const auto& step : breach.explanation.steps) {
+        check(step.from < operations.size() && step.to < operations.size() && !step.text.empty(),
+              "a step between operations");
+    }
+}
+
+} // namespace
+
+/// Any bytes are a history with a verdict, or one error. What a model forbids, the stronger ones
+/// forbid too. The fuzzer `edn` has the histories that are searched for an order.
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
+{
+    const std::string_view text(reinterpret_cast<const char*>(data),
+                                std::min<std::size_t>(size, 8192));
+    const auto lines = static_cast<std::size_t>(std::ranges::count(text, '\n')) + 1;
+    anomalies::HistoryOptions options{"", anomalies::Isolation::ReadUncommitted};
+    const auto workload = anomalies::workloadOf(describe::TextSource::of(text), options);
+    if (workload && *workload == anomalies::linearizableWorkload) {
+        return 0;
+    }
+    bool broken = false;
+    for (int model = 0; model <= static_cast<int>(anomalies::Isolation::StrictSerializable);
+         ++model) {
+        options.isolation = static_cast<anomalies::Isolation>(model);
+        const auto judged = anomalies::judgeHistory(text, options);
+        if (!judged) {
+            check(!judged.error().message.empty() && judged.error().line <= lines,
+                  "an error with a line of the text");
+            return 0;
+        }
+        for (const auto& breach : judged->verdict.breaches) {
+            checkBreach(*judged, breach, lines);
+        }
+        check(!broken || !judged->verdict.breaches.empty(), "a stronger model that forbids more");
+        broken = !judged->verdict.breaches.empty();
+        if (!judged->isolation) {
+            return 0;
+        }
+    }
+    return 0;
+}

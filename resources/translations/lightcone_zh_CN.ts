@@ -5311,6 +5311,10 @@
         <translation>多久后判定</translation>
     </message>
     <message>
+        <source>Consistency model</source>
+        <translation>一致性模型</translation>
+    </message>
+    <message>
         <source>Latency</source>
         <translation>延迟</translation>
     </message>

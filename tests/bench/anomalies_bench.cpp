@@ -2,7 +2,6 @@
 #include "engine/core/check.h"
 #include "tests/engine/anomalies/databases.h"
 
-#include <algorithm>
 #include <benchmark/benchmark.h>
 #include <ctime>
 #include <functional>
@@ -10,29 +9,34 @@
 namespace lightcone::anomalies {
 namespace {
 
-/// The least processor time of a few tries to read and judge a history, in seconds.
-double secondsFor(const std::string& history, const HistoryOptions& options, bool good, int tries)
+/// The processor time to read and judge a history, in seconds.
+double secondsFor(const std::string& history, const HistoryOptions& options, bool good)
 {
-    double least = 1e9;
-    for (int i = 0; i < tries; ++i) {
-        const auto begin = std::clock();
-        const auto judged = judgeHistory(history, options);
-        least = std::min(least, static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC);
-        check(judged && judged->verdict.breaches.empty() == good, "the expected verdict");
-    }
-    return least;
+    const auto begin = std::clock();
+    const auto judged = judgeHistory(history, options);
+    check(judged && judged->verdict.breaches.empty() == good, "the expected verdict");
+    return static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
 }
 
-/// Judges a history, and one with ten times the operations.
+/// Judges a history, and one with ten times the operations. They take turns, so that a busy machine
+/// slows both alike.
 void compareSizes(benchmark::State& state, const std::function<std::string(std::size_t)>& history,
                   const HistoryOptions& options, bool good)
 {
+    constexpr int rounds = 2;
+    constexpr int smallsOfARound = 4;
     const auto size = static_cast<std::size_t>(state.range(0));
     const auto small = history(size);
     const auto large = history(size * 10);
     for (auto _ : state) {
-        const double few = secondsFor(small, options, good, 7);
-        const double many = secondsFor(large, options, good, 3);
+        double few = 0;
+        double many = 0;
+        for (int i = 0; i < rounds * smallsOfARound; ++i) {
+            few += secondsFor(small, options, good) / (rounds * smallsOfARound);
+            if (i % smallsOfARound == 1) {
+                many += secondsFor(large, options, good) / rounds;
+            }
+        }
         state.counters["smallMs"] = few * 1000;
         state.counters["largeMs"] = many * 1000;
         state.counters["ratio"] = many / few;

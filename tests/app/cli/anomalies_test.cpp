@@ -1,7 +1,6 @@
 #include "tests/app/cli/program.h"
 
 #include <boost/json/parse.hpp>
-#include <boost/json/serialize.hpp>
 
 #include <set>
 
@@ -43,7 +42,7 @@ protected:
                 + "\" firstNode=n0 concurrency=2n settle=300ms " + settings + "\n" + lines);
         const auto run = cli("run --allow-program --json --record " + at("run.lightcone") + " "
                              + at("run.scenario"));
-        const auto result = boost::json::parse(run.out);
+        const auto result = boost::json::parse(run.out).at(0);
         std::set<std::string> found;
         std::multiset<std::string> explained;
         for (const auto& breach : result.at("breaches").as_array()) {

@@ -213,7 +213,8 @@ TEST_F(CliTest, CheckComplainsInOneSentence)
         "{:process 0, :type :ok, :f :enqueue, :value 1}\n");
     expectComplaint("check " + at("queue.edn"),
                     "queue.edn:2: expected an operation that the model kv knows");
-    expectComplaint("check " + at("txn.edn"), "txn.edn:2: expected a transaction like");
+    expectComplaint("check --model multi-register " + at("txn.edn"),
+                    "txn.edn:2: expected a transaction like");
     expectComplaint("check --model register " + shipped("lost_update.edn"), "found cas");
     expectComplaint("check --model queue " + at("bad.edn"),
                     "expected --model register, cas-register, kv, append, mutex or multi-register, "

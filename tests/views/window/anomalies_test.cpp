@@ -47,6 +47,23 @@ TEST_F(Opened, EachAnomalyLeadsFromItsRowToItsOperations)
     }
 }
 
+TEST_F(Opened, OnlyTransactionsHaveAModelToChoose)
+{
+    ProgramDialog dialog("cluster program workload=txn-list-append consistencyModels=serializable",
+                         LIGHTCONE_SOURCE_DIR "/resources/nodes", nullptr);
+    auto* model = dialog.findChild<QComboBox*>("model");
+    EXPECT_TRUE(model->isVisibleTo(&dialog));
+    EXPECT_EQ(model->currentText(), "serializable");
+    for (int i = 0; i < model->count(); ++i) {
+        model->setCurrentIndex(i);
+        EXPECT_TRUE(dialog.plan());
+        EXPECT_TRUE(dialog.line().endsWith("consistencyModels=" + model->currentText()));
+    }
+    dialog.findChild<QComboBox*>("workload")->setCurrentIndex(0);
+    EXPECT_FALSE(model->isVisibleTo(&dialog));
+    EXPECT_FALSE(dialog.line().contains("consistencyModels"));
+}
+
 } // namespace
 
 } // namespace lightcone::window

@@ -55,10 +55,9 @@ QPlainTextEdit* programView(QWidget* parent)
 /// Empty if no sample has the challenge's workload.
 QString sampleFor(const hosting::Challenge& challenge)
 {
-    const std::map<char, const char*> samples{{'1', "python3 echo.py"},
-                                              {'2', "python3 ids.py"},
-                                              {'3', "python3 broadcast_once.py"},
-                                              {'4', "python3 counter.py"}};
+    const std::map<char, const char*> samples{
+        {'1', "python3 echo.py"},    {'2', "python3 ids.py"},  {'3', "python3 broadcast_once.py"},
+        {'4', "python3 counter.py"}, {'5', "python3 logs.py"}, {'6', "python3 registers.py"}};
     const auto sample = samples.find(challenge.id.front());
     return sample != samples.end() ? QString::fromLatin1(sample->second) : QString();
 }
@@ -113,6 +112,7 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
     , m_command(new QLineEdit(this))
     , m_folder(new QLineEdit(samples, this))
     , m_workload(new QComboBox(this))
+    , m_model(new QComboBox(this))
     , m_nodes(new QSpinBox(this))
     , m_rate(new QSpinBox(this))
     , m_time(new QLineEdit(this))
@@ -154,7 +154,9 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
     for (auto* field : {m_nodes, m_rate, m_seed}) {
         connect(field, &QSpinBox::valueChanged, this, &ProgramDialog::refresh);
     }
-    connect(m_workload, &QComboBox::currentIndexChanged, this, &ProgramDialog::refresh);
+    for (auto* field : {m_workload, m_model}) {
+        connect(field, &QComboBox::currentIndexChanged, this, &ProgramDialog::refresh);
+    }
     refresh();
 }
 
@@ -196,6 +198,12 @@ QLayout* ProgramDialog::makeForm()
             QStringLiteral("%1: %2").arg(q(each.name), run::Glossary::text(each.name, each.text)),
             q(each.name));
     }
+    m_workload->setObjectName(QStringLiteral("workload"));
+    m_model->setObjectName(QStringLiteral("model"));
+    for (const auto* name : {"strict-serializable", "serializable", "snapshot-isolation",
+                             "read-committed", "read-uncommitted"}) {
+        m_model->addItem(QString::fromLatin1(name));
+    }
     m_nodes->setRange(1, 100);
     m_rate->setRange(0, 1'000'000);
     m_rate->setSpecialValueText(tr("only those that I send"));
@@ -205,6 +213,7 @@ QLayout* ProgramDialog::makeForm()
     form->addRow(tr("Command"), command);
     form->addRow(tr("Folder"), m_folder);
     form->addRow(tr("Workload"), m_workload);
+    form->addRow(tr("Consistency model"), m_model);
     form->addRow(tr("Nodes"), m_nodes);
     form->addRow(tr("Requests a second"), m_rate);
     form->addRow(tr("Judge after"), m_time);
@@ -218,7 +227,16 @@ QLayout* ProgramDialog::makeForm()
          std::initializer_list<QWidget*>{m_workload, m_nodes, m_rate, m_time, m_latency}) {
         form->setRowVisible(field, m_challenge == nullptr);
     }
+    const auto showModel = [this, form] { form->setRowVisible(m_model, hasModel()); };
+    connect(m_workload, &QComboBox::currentIndexChanged, this, showModel);
+    showModel();
     return form;
+}
+
+bool ProgramDialog::hasModel() const
+{
+    return m_challenge == nullptr
+        && m_workload->currentData().toString().startsWith(QLatin1String("txn-"));
 }
 
 void ProgramDialog::fillIn(const QString& line)
@@ -239,6 +257,8 @@ void ProgramDialog::fillIn(const QString& line)
             numbers.at(setting.key)->setValue(value.toInt());
         } else if (setting.key == "workload") {
             m_workload->setCurrentIndex(m_workload->findData(value));
+        } else if (setting.key == "consistencyModels") {
+            m_model->setCurrentText(value);
         }
     }
 }
@@ -254,6 +274,9 @@ QString ProgramDialog::line() const
                         {"time", m_time->text().toStdString()},
                         {"latency", m_latency->text().toStdString()},
                         {"seed", std::to_string(m_seed->value())}};
+    if (hasModel()) {
+        cluster.settings.push_back({"consistencyModels", m_model->currentText().toStdString()});
+    }
     if (m_challenge != nullptr) {
         cluster.settings = {cluster.settings[0],
                             cluster.settings[1],

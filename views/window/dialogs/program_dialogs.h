@@ -52,6 +52,7 @@ signals:
 private:
     QLayout* makeForm();
     QLayout* makeTask();
+    [[nodiscard]] bool hasModel() const;
     void fillIn(const QString& line);
     void chooseFile();
     void refresh();
@@ -61,6 +62,7 @@ private:
     QLineEdit* m_command;
     QLineEdit* m_folder;
     QComboBox* m_workload;
+    QComboBox* m_model; ///< of transactions
     QSpinBox* m_nodes;
     QSpinBox* m_rate;
     QLineEdit* m_time;

@@ -76,7 +76,10 @@ std::string Wording::whole(const Event& event) const
 
 bool Wording::isText(const Event& event)
 {
-    return event.payload && event.payload->shape()->name == describe::shapeOf<node::Text>()->name;
+    // An Explanation begins with the text that other violations have.
+    return event.payload
+        && (event.payload->shape()->name == describe::shapeOf<node::Text>()->name
+            || (event.kind == Kind::Violation && event.payload->name() == "Explanation"));
 }
 
 std::string Wording::request(const Event& event) const

@@ -95,7 +95,7 @@ TEST_F(AnomaliesTest, Challenge6aCatchesTransactionsThatAreNotIsolated)
 {
     const auto alone = registers + "read-uncommitted nodes=1 ";
     EXPECT_THAT(breachesOf(sample("registers.py"), alone), testing::IsEmpty());
-    EXPECT_THAT(breachesOf(mistaken("writes_before_it_reads"), alone + "timeout=5s"),
+    EXPECT_THAT(breachesOf(mistaken("writes_before_it_reads"), alone + "timeout=5s keyCount=1"),
                 Contains("cyclic-versions"));
 }
 
@@ -132,6 +132,9 @@ TEST_F(AnomaliesTest, RequestsByHandShowAWriteSkew)
                            "consistencyModels=serializable",
                            lines),
                 testing::ElementsAre("G2"));
+    EXPECT_THAT(cli("show " + at("run.lightcone") + " --where 'kind == violation'").out,
+                testing::EndsWith("G2: each of 2 transactions must come before the next, in a "
+                                  "circle\n"));
 }
 
 TEST_F(AnomaliesTest, CheckExplainsACycleWithItsLines)

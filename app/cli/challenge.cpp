@@ -4,6 +4,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
 #include "engine/hosting/challenges/program_watch.h"
+#include "engine/hosting/challenges/result.h"
 #include "engine/hosting/search/recipe.h"
 
 #include <boost/program_options/value_semantic.hpp>
@@ -56,14 +57,6 @@ Result<hosting::Settings> challengeSettings(const Options& given)
     return hosting::settingsOf(std::move(scenario), *overrides);
 }
 
-bool hasOtherSettings(const hosting::Settings& settings)
-{
-    return std::ranges::any_of(settings.scenario.cluster.settings, [](const auto& each) {
-        return each.key != "command" && each.key != "folder" && each.key != "challenge"
-            && each.key != "seed";
-    });
-}
-
 const char* wordOfTarget(hosting::TargetOutcome::Is is)
 {
     constexpr std::array words{"open", "met", "missed", "measured"};
@@ -78,8 +71,9 @@ std::string targetsText(const hosting::Settings& settings, const hosting::Finish
     if (challenge == nullptr) {
         return {};
     }
+    const auto result = hosting::resultIn(*run.trace, EventId(run.trace->size()));
     auto text = fmt::format("challenge {}: {}{}\n", challenge->id, challenge->title,
-                            hasOtherSettings(settings) ? " (with other settings)" : "");
+                            result.otherSettings ? " (with other settings)" : "");
     for (const auto& each :
          hosting::targetsIn(*challenge, *run.trace, EventId(run.trace->size()))) {
         text += fmt::format("  {}: {}: {}\n", wordOfTarget(each.is), each.target, each.measured);

@@ -2,6 +2,7 @@
 
 #include "engine/hosting/challenges/challenges.h"
 #include "engine/hosting/challenges/program_watch.h"
+#include "engine/hosting/challenges/result.h"
 #include "engine/hosting/follow/story.h"
 #include "engine/hosting/search/search.h"
 #include "engine/hosting/source/programs.h"
@@ -18,6 +19,8 @@ struct Module
     decltype(&session::startPrograms) startPrograms;
     decltype(&hosting::challenges) challenges;
     decltype(&hosting::targetsIn) targetsIn;
+    decltype(&hosting::resultIn) resultIn;
+    decltype(&hosting::valueAt) valueAt;
     decltype(&hosting::stampOf) stampOf;
     decltype(&hosting::follow) follow;
     decltype(&hosting::drawStory) drawStory;

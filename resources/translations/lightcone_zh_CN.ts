@@ -4457,10 +4457,6 @@
         <translation>追踪一个值(&amp;V)</translation>
     </message>
     <message>
-        <source>It is judged when the run ends.</source>
-        <translation>运行结束时作出判定。</translation>
-    </message>
-    <message>
         <source>All targets are met.</source>
         <translation>所有目标都已达成。</translation>
     </message>
@@ -4477,10 +4473,6 @@
         <translation>挑战 %1：%2</translation>
     </message>
     <message>
-        <source>The small run</source>
-        <translation>缩减后的运行</translation>
-    </message>
-    <message>
         <source>Save…</source>
         <translation>保存…</translation>
     </message>
@@ -4495,6 +4487,34 @@
     <message>
         <source>Run again</source>
         <translation>重新运行</translation>
+    </message>
+    <message>
+        <source>Clients ask for %1. The verdict follows when the nodes have settled.</source>
+        <translation>客户端请求 %1。节点稳定后给出判定。</translation>
+    </message>
+    <message>
+        <source>All targets are met, but with other settings.</source>
+        <translation>所有目标都已达成，但用的是其他设置。</translation>
+    </message>
+    <message>
+        <source>The small run is under way</source>
+        <translation>缩减后的运行正在进行</translation>
+    </message>
+    <message>
+        <source>The small run fails</source>
+        <translation>缩减后的运行失败</translation>
+    </message>
+    <message>
+        <source>The small run passes</source>
+        <translation>缩减后的运行通过</translation>
+    </message>
+    <message>
+        <source>Figures of this run</source>
+        <translation>本次运行的指标</translation>
+    </message>
+    <message>
+        <source>Back to %1…</source>
+        <translation>回到 %1…</translation>
     </message>
 </context>
 <context>
@@ -4514,6 +4534,10 @@
     <message>
         <source>Missed: %1</source>
         <translation>未达成：%1</translation>
+    </message>
+    <message>
+        <source>Messages are those between nodes. A value&apos;s stable latency is the time until no read lacks it. Availability is the share of requests that succeeded.</source>
+        <translation>消息指节点之间的消息。一个值的稳定延迟是指到所有读取都含有它为止的时间。可用性是成功请求所占的比例。</translation>
     </message>
 </context>
 <context>
@@ -5321,6 +5345,10 @@
     <message>
         <source>The node&apos;s program</source>
         <translation>节点的程序</translation>
+    </message>
+    <message>
+        <source>Targets:</source>
+        <translation>目标：</translation>
     </message>
 </context>
 <context>

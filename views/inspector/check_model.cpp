@@ -96,7 +96,7 @@ void CheckModel::addFindings(std::vector<Row>& rows, EventId first) const
         const auto* text = said.exists() ? said.find("text") : nullptr;
         if (text != nullptr && text->kind() == describe::ShapeKind::Text) {
             const auto how = Wording::said(trace.about(), text->asText());
-            rows.push_back({how.simplified(), how, State::Finding, event.cause, {}});
+            rows.push_back({how.simplified(), how, State::Finding, event.cause, {}, false, id});
         }
     }
 }
@@ -244,6 +244,8 @@ QVariant CheckModel::data(const QModelIndex& index, int role) const
             : QVariant();
     case Qt::DecorationRole:
         return index.column() == What ? QVariant(icon(m_theme, row.state)) : QVariant();
+    case FindingRole:
+        return static_cast<qulonglong>(row.finding.value);
     case EventRole:
         return static_cast<qulonglong>(row.at.value);
     default:

@@ -30,6 +30,7 @@ public:
     enum Role {
         EventRole = Qt::UserRole, ///< the event that decided it; 0 if there is none
         TextRole, ///< its explanation, as plain text
+        FindingRole, ///< the Violation event of a finding; 0 for other rows
     };
 
     struct Row
@@ -40,6 +41,7 @@ public:
         EventId at{};
         QString how;
         bool expectation = false;
+        EventId finding{};
         friend bool operator==(const Row&, const Row&) = default;
     };
 

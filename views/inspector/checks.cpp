@@ -63,6 +63,9 @@ void Checks::go(const QModelIndex& index)
     if (at && m_run.trace() && at.value <= m_run.events()) {
         m_cursor.setEvent(at, (*m_run.trace())[at].at);
     }
+    if (const EventId finding(index.data(CheckModel::FindingRole).toULongLong()); finding) {
+        emit findingChosen(finding);
+    }
 }
 
 } // namespace lightcone::inspector

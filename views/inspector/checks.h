@@ -22,6 +22,7 @@ public:
 
 signals:
     void counted();
+    void findingChosen(EventId violation);
 
 private:
     void refresh();

@@ -188,6 +188,7 @@ void MainWindow::addCommands()
     });
     m_programs = new ProgramPanels(m_shared, m_actions, *programs, *this, *m_topologyDock);
     connect(m_programs, &ProgramPanels::litChanged, m_timeline, &timeline::Timeline::setLit);
+    connect(m_checks, &inspector::Checks::findingChosen, m_programs, &ProgramPanels::followFinding);
     m_start = new StartCommands(m_shared, m_actions, *m_files, *this);
     connect(m_start, &StartCommands::challengeWanted, programs, &ProgramCommands::askChallenge);
     addRunActions();
@@ -404,7 +405,9 @@ void MainWindow::connectRun()
     countFlights(m_flights->model().messages());
     countChecks();
     connect(m_lesson, &LessonStage::narratingChanged, this, &MainWindow::arrangeForLesson);
-    connect(m_lesson, &LessonStage::litChanged, m_timeline, &timeline::Timeline::setLit);
+    connect(m_lesson, &LessonStage::litChanged, this, [this](const picture::Lit& lit) {
+        m_timeline->setLit(lit.empty() && m_programs != nullptr ? m_programs->lit() : lit);
+    });
     connect(m_lesson, &LessonStage::coveredChanged, m_inspector, &inspector::Inspector::setCovered);
     connect(m_lesson, &LessonStage::lessonWanted, m_files, &FileCommands::open);
     connect(m_lesson, &LessonStage::eventWanted, this, [this](EventId event) {

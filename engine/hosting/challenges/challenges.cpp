@@ -47,10 +47,10 @@ Challenge challengeOf(const char* id, const char* title, const char* text,
     if (command.model != nullptr) {
         give("--consistency-models", "consistencyModels", command.model);
     }
-    made.targets.push_back({Target::Of::Rules, 0, "no rule is broken"});
+    made.targets.push_back({Target::Of::Rules, 0, "keep every rule"});
     if (command.available) {
         give("--availability", "availability", "total");
-        made.targets.push_back({Target::Of::Availability, 0, "every request succeeds"});
+        made.targets.push_back({Target::Of::Availability, 0, "answer every request"});
     }
     if (command.partitions) {
         give("--nemesis", "nemesis", "partition");

@@ -3,7 +3,6 @@
 #include "engine/node/effects.h"
 
 #include <algorithm>
-#include <cmath>
 #include <fmt/format.h>
 
 namespace lightcone::hosting {
@@ -37,10 +36,8 @@ TargetOutcome outcomeOfTarget(const Target& target, const Finished& run)
         return judged(figures.succeeded == figures.operations, shareText(figures.availability()));
     }
     if (target.of == Of::Messages) {
-        // Rounded down, so that what is shown is under the limit whenever the figure is.
-        const auto messages = figures.messagesPerOperation();
-        auto outcome = judged(messages < static_cast<double>(target.below),
-                              fmt::format("{:.1f}", std::floor(messages * 10) / 10));
+        auto outcome = judged(figures.messagesPerOperation() < static_cast<double>(target.below),
+                              messagesText(figures));
         outcome.is = target.below == 0 ? Is::Measured : outcome.is;
         return outcome;
     }

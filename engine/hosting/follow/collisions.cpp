@@ -45,6 +45,7 @@ public:
     }
 
     CounterFindings findings;
+    std::vector<Explained> obscure; ///< collisions that are guessed, or whose second write adds 0
 
 private:
     using Key = std::pair<NodeId, std::string>; ///< with its service
@@ -58,6 +59,7 @@ private:
         std::size_t version = 0; ///< how many writes it has seen
         EventId answer{}; ///< its Send
         EventId heard{};
+        bool found = true; ///< a key that does not exist counts as 0
     };
     struct Write
     {
@@ -158,6 +160,7 @@ private:
                 --read.version;
             }
             read.answer = id;
+            read.found = value.has_value();
             m_answers[id] = std::move(read);
             return;
         }
@@ -167,7 +170,7 @@ private:
         }
         write.mapped().applied = answer.cause;
         if (arrival.payload->name() == "write" && !history.empty()
-            && findings.collisions.size() < mostKept) {
+            && findings.collisions.size() + obscure.size() < mostKept) {
             judge(key, history, write.mapped());
         }
         history.push_back(std::move(write.mapped()));
@@ -196,8 +199,10 @@ private:
             const auto first = std::find_if(
                 history.begin() + static_cast<std::ptrdiff_t>(write.basis->version), history.end(),
                 [&](const Write& each) { return each.value != write.basis->value; });
-            findings.collisions.push_back(
-                collision(key, first != history.end() ? *first : history.back(), write, !direct));
+            const bool plain = direct && write.value != write.basis->value;
+            (plain ? findings.collisions : obscure)
+                .push_back(collision(key, first != history.end() ? *first : history.back(), write,
+                                     !direct));
         } else if (write.value < current && m_trace->about().card.id == "g-counter") {
             auto blind = write;
             blind.basis.reset();
@@ -216,8 +221,10 @@ private:
     {
         StoryStep step;
         step.label = fmt::format("{} reads {}", name(node), read.value);
-        step.text =
-            fmt::format("{} reads {} from {}.", name(node), read.value, name(read.key.first));
+        step.text = read.found
+            ? fmt::format("{} reads {} from {}.", name(node), read.value, name(read.key.first))
+            : fmt::format("{} does not find the key in {}, which counts as 0.", name(node),
+                          name(read.key.first));
         step.event = read.heard;
         step.message = read.answer;
         step.node = node;
@@ -256,10 +263,14 @@ private:
             }
             StoryStep step;
             step.label = fmt::format("{} writes {}", name(write->node), write->value);
-            step.text = replaces
-                ? fmt::format("{} writes {} without having seen {}, so that addition is lost.",
-                              name(write->node), write->value, first.value)
-                : step.label + ".";
+            step.text = reads ? fmt::format("{} adds {} and writes {}.", name(write->node),
+                                            write->value - write->basis->value, write->value)
+                              : step.label + ".";
+            if (replaces) {
+                step.text = fmt::format(
+                    "{} It has not seen the {} that {} wrote, so that addition is lost.", step.text,
+                    first.value, name(first.node));
+            }
             step.event = write->applied;
             step.message = write->send;
             step.node = write->node;
@@ -312,6 +323,7 @@ CounterFindings counterFindingsOf(const trace::Trace& trace, EventId last)
     CounterReader reader(trace);
     trace::forEach(trace, EventId(1), last,
                    [&](EventId id, const trace::Event& event) { reader.take(id, event); });
+    std::ranges::move(reader.obscure, std::back_inserter(reader.findings.collisions));
     return std::move(reader.findings);
 }
 

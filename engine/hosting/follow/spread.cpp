@@ -112,7 +112,12 @@ private:
     }
     [[nodiscard]] std::string since(EventId event) const
     {
-        return toText((*m_trace)[event].at - (*m_trace)[m_added.request].at);
+        const Duration time = (*m_trace)[event].at - (*m_trace)[m_added.request].at;
+        Duration unit(1); // of the third digit
+        while (time / unit >= 1000) {
+            unit *= 10;
+        }
+        return toText(time - time % unit);
     }
 
     Place& put(NodeId node, NodeId from, EventId event, std::string text)
@@ -171,7 +176,7 @@ private:
         }
         const auto& passage = next->passage;
         auto& place = put(passage.to, passage.from, passage.end,
-                          fmt::format("{} gets it from {}, in {}.", name(passage.to),
+                          fmt::format("{} gets it from {}, in a {} message.", name(passage.to),
                                       name(passage.from), (*m_trace)[passage.end].payload->name()));
         place.got = passage.end;
         place.received = true;
@@ -284,9 +289,9 @@ private:
         const auto why = whyDropped((*m_trace)[passage.end]);
         place.step.text = dropped == 1
             ? fmt::format("{} sent it to {}, but {}. Nobody sent it there again.", from, to, why)
-            : fmt::format("{} sent it to {}, but {}. All {} messages with it to this node were "
-                          "lost.",
-                          from, to, why, dropped);
+            : fmt::format(
+                "{} sent it to {}, but {}. It was sent there {} times, and lost each time.", from,
+                to, why, dropped);
         place.step.way = Way::Lost;
         blame(place, Blame::Dropped, Is::Bad,
               fmt::format("it stopped between {} and {}", from, to));

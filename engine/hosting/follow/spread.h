@@ -18,7 +18,7 @@ Explained spreadOf(const trace::Trace&, const Holdings&, const Carriers&, std::i
 /// What went wrong between the nodes of a counter and their key-value service.
 struct CounterFindings
 {
-    std::vector<Explained> collisions; ///< writes that replaced an addition, the oldest first
+    std::vector<Explained> collisions; ///< writes that replaced an addition, the plainest first
     std::map<NodeId, Explained> staleReads; ///< behind a node's last answer to a read
 };
 

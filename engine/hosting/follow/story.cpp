@@ -4,6 +4,7 @@
 #include "engine/hosting/follow/spread.h"
 
 #include <algorithm>
+#include <charconv>
 #include <fmt/format.h>
 
 namespace lightcone::hosting {
@@ -93,6 +94,28 @@ Result<Story> follow(const trace::Trace& trace, EventId last, std::optional<std:
     auto story = spreadOf(trace, holdings, Carriers(trace, last, holdings, {value}), value).story;
     story.lost = std::move(lost);
     return story;
+}
+
+std::optional<std::int64_t> valueAt(const trace::Trace& trace, EventId id)
+{
+    if (!id || !trace[id].payload || isCounterWorkload(trace.about().card.id)) {
+        return std::nullopt;
+    }
+    const auto body = trace[id].payload->describe();
+    if (const auto* text = body.find("text"); trace[id].kind == trace::Kind::Violation
+        && text != nullptr && text->kind() == describe::ShapeKind::Text) {
+        // A breach about a value begins with it.
+        const auto& words = text->asText();
+        std::int64_t value = 0;
+        const auto read = std::from_chars(words.data(), words.data() + words.size(), value);
+        return read.ec == std::errc() ? std::optional(value) : std::nullopt;
+    }
+    for (const auto* field : {"message", "element", "value"}) {
+        if (const auto value = wholeNumberIn(body, field)) {
+            return value;
+        }
+    }
+    return std::nullopt;
 }
 
 void explainBreaches(const trace::Trace& trace, std::vector<Breach>& breaches)

@@ -66,6 +66,9 @@ constexpr bool canFollow(std::string_view workload)
 /// wrong, or else the first.
 Result<Story> follow(const trace::Trace&, EventId last, std::optional<std::int64_t> subject = {});
 
+/// The value of a set that an event is about: a request, a message, or the breach of a rule.
+std::optional<std::int64_t> valueAt(const trace::Trace&, EventId);
+
 struct StoryLook
 {
     double width = 0;

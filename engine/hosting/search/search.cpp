@@ -67,16 +67,16 @@ public:
                            1s + 4 * m_settings->network.latency.typical)
                            + 0ns)
             : fullWait;
-        reduce(generated, spelled, shortWait);
-        if (shortWait < fullWait && !failsWith(fullWait)) {
-            reduce(generated, spelled, fullWait);
-        }
-        if (m_progress->cancelled()) {
-            m_best.settle = fullWait;
+        for (const auto wait : std::set{shortWait, fullWait}) {
+            reduce(generated, spelled, wait);
+            m_best.settle = fullWait; // so that the mended program passes
+            m_progress->describe("seeing how often it fails: " + m_best.size().text());
+            std::tie(result.failed, result.repeats) = repeat(m_best, m_wishes.repeats);
+            if (result.failed > 0 || m_progress->cancelled()) {
+                break;
+            }
         }
         result.smallest = !m_interrupted;
-        m_progress->describe("seeing how often it fails: " + m_best.size().text());
-        std::tie(result.failed, result.repeats) = repeat(m_best, m_wishes.repeats);
         result.text = m_failure.text;
         result.after = m_best.size();
         result.runs = m_runs;
@@ -93,6 +93,7 @@ private:
     {
         m_deadline = Clock::now() + m_wishes.shrinkTime;
         m_failure = m_first;
+        m_interrupted = false;
         generated.settle = settle;
         m_best = generated;
         if (spelled) {
@@ -119,15 +120,6 @@ private:
                 }
             }
         }
-    }
-
-    bool failsWith(Duration settle)
-    {
-        auto patient = m_best;
-        patient.settle = settle;
-        m_progress->describe("checking with the full wait: " + patient.size().text());
-        const auto [failed, made] = repeat(patient, std::min(m_wishes.repeats, 4U));
-        return failed > 0 || made == 0;
     }
 
     /// Nothing if the run does not fail in the same way, or is not the one that was written.

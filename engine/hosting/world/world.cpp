@@ -390,6 +390,7 @@ void World::judge()
     for (const auto& remark : verdict.remarks) {
         m_journal.say(Kind::Note, {}, remark.event, remark.text);
     }
+    recordFigures(m_result.figures, m_journal);
     explainBreaches(*states()->trace(), verdict.breaches);
     std::map<std::string, std::size_t> recorded;
     for (const auto& breach : verdict.breaches) {
@@ -409,6 +410,7 @@ void World::finish()
     m_result.counts = m_clients.counts();
     m_result.crashed = m_cluster.crashed();
     measure();
+    recordChallenge(m_settings, m_journal);
     if (m_result.problem.empty()) {
         judge();
     } else {

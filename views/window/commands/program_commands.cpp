@@ -129,7 +129,7 @@ bool ProgramCommands::startShrunk(const hosting::Shrunk& shrunk)
     if (!plan) {
         m_notice.warn(q(plan.error().message));
     }
-    return plan && start(*plan, false, shrunk);
+    return plan && start(*plan, m_shared.settings.programWatch.has_value(), shrunk);
 }
 
 bool ProgramCommands::start(const session::ProgramPlan& plan, bool watches,

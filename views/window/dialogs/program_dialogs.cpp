@@ -55,10 +55,9 @@ QPlainTextEdit* programView(QWidget* parent)
 /// Empty if no sample has the challenge's workload.
 QString sampleFor(const hosting::Challenge& challenge)
 {
-    const std::map<char, const char*> samples{{'1', "python3 echo.py"},
-                                              {'2', "python3 ids.py"},
-                                              {'3', "python3 broadcast_once.py"},
-                                              {'4', "python3 counter.py"}};
+    const std::map<char, const char*> samples{
+        {'1', "python3 echo.py"},    {'2', "python3 ids.py"},  {'3', "python3 broadcast_once.py"},
+        {'4', "python3 counter.py"}, {'5', "python3 logs.py"}, {'6', "python3 registers.py"}};
     const auto sample = samples.find(challenge.id.front());
     return sample != samples.end() ? QString::fromLatin1(sample->second) : QString();
 }
@@ -144,10 +143,12 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
     connect(buttons, &QDialogButtonBox::helpRequested, this, &ProgramDialog::helpWanted);
     fillIn(QStringLiteral("cluster program command=\"python3 broadcast_once.py\" "
                           "workload=broadcast nodes=5 rate=4 time=2m latency=50ms seed=1"));
-    if (challenge != nullptr) {
+    fillIn(last);
+    // The sample of another challenge would not understand the requests.
+    if (challenge != nullptr && m_folder->text() == samples
+        && !last.contains(QStringLiteral(" challenge=") + QLatin1Char(challenge->id.front()))) {
         m_command->setText(sampleFor(*challenge));
     }
-    fillIn(last);
     for (auto* field : {m_command, m_folder, m_time, m_latency}) {
         connect(field, &QLineEdit::textChanged, this, &ProgramDialog::refresh);
     }
@@ -164,7 +165,7 @@ QLayout* ProgramDialog::makeTask()
     setWindowTitle(tr("Challenge %1: %2").arg(q(m_challenge->id), said(m_challenge->title)));
     auto* title = paragraphOf(said(m_challenge->text), this);
     title->setProperty("kind", "lessonText");
-    QStringList targets;
+    QStringList targets{tr("Targets:")};
     for (const auto& target : m_challenge->targets) {
         targets << QStringLiteral("• ") + said(target.text);
     }
@@ -182,6 +183,7 @@ QLayout* ProgramDialog::makeTask()
 QLayout* ProgramDialog::makeForm()
 {
     m_command->setObjectName(QStringLiteral("command"));
+    m_folder->setObjectName(QStringLiteral("folder"));
     m_command->setAccessibleName(tr("Command"));
     m_command->setToolTip(tr("Started without a shell. Put a word with blanks in quotes."));
     auto* choose = new QPushButton(tr("Choose a file…"), this);

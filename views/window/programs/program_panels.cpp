@@ -47,6 +47,8 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
     connect(&shared.run, &run::RunView::opened, this, &ProgramPanels::adopt);
     connect(&shared.run, &run::RunView::changed, this, &ProgramPanels::refresh);
     connect(&commands, &ProgramCommands::started, this, &ProgramPanels::refresh);
+    connect(&m_back, &QAction::triggered, this,
+            [this] { m_commands.askChallenge(q(m_shrunkFrom->id)); });
     m_watchTimer.setInterval(300);
     connect(&m_watchTimer, &QTimer::timeout, this, &ProgramPanels::watchProgram);
     QTimer::singleShot(0, this, &ProgramPanels::adopt); // after the window has restored its layout
@@ -57,13 +59,27 @@ bool ProgramPanels::canFollow() const
     return m_shared.run.trace() && hosting::canFollow(m_shared.run.trace()->about().card.id);
 }
 
+bool ProgramPanels::isBroken() const
+{
+    return std::ranges::any_of(m_shared.run.snapshot().checks, [](const session::Check& check) {
+        return static_cast<bool>(check.brokenAt);
+    });
+}
+
 bool ProgramPanels::hasFailed() const
 {
-    const auto& snapshot = m_shared.run.snapshot();
-    return m_scenario && snapshot.finished
-        && std::ranges::any_of(snapshot.checks, [](const session::Check& check) {
-               return static_cast<bool>(check.brokenAt);
-           });
+    return m_scenario && m_shared.run.snapshot().finished && isBroken();
+}
+
+/// Of a run of programs that is over, or of its recording.
+hosting::RunResult ProgramPanels::result() const
+{
+    const auto& run = m_shared.run;
+    const bool over = m_scenario
+        ? run.snapshot().finished
+        : run.trace() && run.trace()->about().card.family == "Your own nodes";
+    const auto module = over ? modules::load<hosting::Module>() : fail({});
+    return module ? (*module)->resultIn(*run.trace(), EventId(run.events())) : hosting::RunResult{};
 }
 
 /// Learns what the run that was opened is.
@@ -88,7 +104,7 @@ void ProgramPanels::adopt()
             }
         }
     }
-    if (m_challenge != nullptr) {
+    if (m_scenario) {
         m_watchTimer.start();
     } else {
         m_watchTimer.stop();
@@ -96,43 +112,73 @@ void ProgramPanels::adopt()
     refresh();
 }
 
-QString ProgramPanels::newsOfChallenge(const std::vector<hosting::TargetOutcome>& targets) const
+QString ProgramPanels::newsOfChallenge(const ResultStrip::Content& content,
+                                       bool otherSettings) const
 {
-    const auto state = !m_shared.run.snapshot().finished ? tr("It is judged when the run ends.")
-        : hosting::allMet(targets)                       ? tr("All targets are met.")
-                                                         : tr("Not solved yet.");
-    return m_shared.settings.programWatch
-        ? tr("%1 It runs again when the program changes.").arg(state)
-        : state;
+    if (m_challenge != nullptr && !m_shared.run.snapshot().finished) {
+        std::string time;
+        for (const auto* settings : {&m_challenge->settings, &m_scenario->cluster.settings}) {
+            const auto given = std::ranges::find(*settings, "time", &scenario::Setting::key);
+            time = given != settings->end() ? given->value : time;
+        }
+        return tr("Clients ask for %1. The verdict follows when the nodes have settled.")
+            .arg(q(time));
+    }
+    return !hosting::allMet(content.targets) ? tr("Not solved yet.")
+        : otherSettings                      ? tr("All targets are met, but with other settings.")
+                                             : tr("All targets are met.");
+}
+
+ResultStrip::Content ProgramPanels::content() const
+{
+    const auto& run = m_shared.run;
+    const auto& shrunk = m_shared.settings.shrunk;
+    const bool over = m_scenario && run.snapshot().finished;
+    const auto ended = result();
+    ResultStrip::Content content;
+    content.figures = ended.figures;
+    if (const auto* challenge = m_challenge != nullptr ? m_challenge : ended.challenge;
+        challenge != nullptr && run.trace()) {
+        content.title =
+            tr("Challenge %1: %2")
+                .arg(q(challenge->id), run::Glossary::text("program", challenge->title));
+        content.targets = modules::loaded<hosting::Module>().targetsIn(*challenge, *run.trace(),
+                                                                       EventId(run.events()));
+        content.news = newsOfChallenge(content, ended.otherSettings);
+    } else if (m_scenario && shrunk) {
+        content.figures.clear();
+        content.title = !over ? tr("The small run is under way")
+            : isBroken()      ? tr("The small run fails")
+                              : tr("The small run passes");
+        content.news = SeedDialog::summaryOf(*shrunk);
+        content.offers.emplace_back(tr("Save…"), m_actions["saveScenarioAs"]);
+    } else if (hasFailed() || !content.figures.empty()) {
+        content.title = isBroken() ? tr("A rule is broken") : tr("Figures of this run");
+    }
+    if (over && !shrunk && m_shared.settings.programWatch) {
+        content.news = tr("%1 It runs again when the program changes.").arg(content.news);
+    }
+    if (!m_scenario && !content.title.isEmpty() && canFollow()) {
+        content.offers.emplace_back(tr("Follow a value"), m_actions["follow"]);
+    }
+    if (hasFailed() && !shrunk) {
+        content.offers.emplace_back(tr("Shrink"), m_actions["shrink"]);
+    }
+    if (over && !content.title.isEmpty()) {
+        content.offers.emplace_back(tr("Run again"), m_actions["reload"]);
+    }
+    return content;
 }
 
 void ProgramPanels::refresh()
 {
-    const auto& run = m_shared.run;
     m_actions["follow"]->setEnabled(canFollow());
-    ResultStrip::Content content;
-    if (m_challenge != nullptr && run.trace()) {
-        content.title =
-            tr("Challenge %1: %2")
-                .arg(q(m_challenge->id), run::Glossary::text("program", m_challenge->title));
-        content.targets = modules::loaded<hosting::Module>().targetsIn(*m_challenge, *run.trace(),
-                                                                       EventId(run.events()));
-        content.news = newsOfChallenge(content.targets);
-    } else if (m_scenario && m_shared.settings.shrunk) {
-        content.title = tr("The small run");
-        content.news = SeedDialog::summaryOf(*m_shared.settings.shrunk);
-        content.offers.emplace_back(tr("Save…"), m_actions["saveScenarioAs"]);
-    } else if (hasFailed()) {
-        content.title = tr("A rule is broken");
+    auto shows = content();
+    const bool shown = !shows.title.isEmpty();
+    if (m_scenario && m_shared.settings.shrunk && m_shrunkFrom != nullptr) {
+        shows.offers.emplace_back(tr("Back to %1…").arg(q(m_shrunkFrom->id)), &m_back);
     }
-    if (hasFailed() && !m_shared.settings.shrunk) {
-        content.offers.emplace_back(tr("Shrink"), m_actions["shrink"]);
-    }
-    const bool shown = !content.title.isEmpty();
-    if (shown && run.snapshot().finished) {
-        content.offers.emplace_back(tr("Run again"), m_actions["reload"]);
-    }
-    m_strip->setContent(std::move(content));
+    m_strip->setContent(std::move(shows));
     if (shown && m_strip->isHidden()) {
         m_window.removeToolBar(m_strip);
         m_window.addToolBar(Qt::TopToolBarArea, m_strip);
@@ -159,26 +205,28 @@ void ProgramPanels::judged()
 /// Follows the value of the selected request or message, if it has one.
 void ProgramPanels::followSelected()
 {
-    const auto& trace = *m_shared.run.trace();
+    const auto module = modules::load<hosting::Module>();
     const auto selected = m_shared.cursor.followsEnd() ? EventId{} : m_shared.cursor.event();
-    std::optional<std::int64_t> value;
-    if (selected && trace[selected].payload && !trace.about().card.id.ends_with("counter")) {
-        const auto body = trace[selected].payload->describe();
-        for (const auto* name : {"value", "element", "message"}) {
-            if (const auto* field = body.find(name);
-                field != nullptr && field->kind() == describe::ShapeKind::Int) {
-                value = field->asInt();
-            }
-        }
+    if (module) {
+        showStory();
+        m_follow->follow((*module)->valueAt(*m_shared.run.trace(), selected));
     }
-    showStory();
-    m_follow->follow(value);
+}
+
+void ProgramPanels::followFinding(EventId violation)
+{
+    const auto module = m_storyInFront ? modules::load<hosting::Module>() : fail({});
+    if (const auto value =
+            module ? (*module)->valueAt(*m_shared.run.trace(), violation) : std::nullopt) {
+        m_follow->follow(value);
+    }
 }
 
 void ProgramPanels::showStory()
 {
     if (m_followDock->isHidden() && !m_followDock->isFloating()) {
         m_beside.show();
+        m_window.removeDockWidget(m_followDock); // or it would get a second tab
         m_window.tabifyDockWidget(&m_beside, m_followDock);
     }
     m_followDock->show();
@@ -208,6 +256,7 @@ void ProgramPanels::search(trace::TracePtr failed)
         return;
     }
     m_shared.transport.pause();
+    m_shrunkFrom = m_shared.settings.shrunk ? m_shrunkFrom : m_challenge;
     // What the person has done by hand belongs to the runs that are tried.
     const auto text = failed ? fail({}) : m_shared.run.session().asScenario();
     const auto acted = text ? scenario::parseScenario(*text) : text.error();

@@ -29,6 +29,12 @@ public:
     /// Whether the open run is one of programs, is over, and has broken a rule.
     [[nodiscard]] bool hasFailed() const;
 
+    /// Lets the story that is shown change to the value of a breach.
+    void followFinding(EventId violation);
+
+    /// The messages of the story, while it is in front.
+    [[nodiscard]] picture::Lit lit() const { return m_storyInFront ? m_lit : picture::Lit{}; }
+
 signals:
     void litChanged(const picture::Lit& lit);
 
@@ -41,7 +47,11 @@ private:
     void watchProgram();
     void search(trace::TracePtr failed);
     [[nodiscard]] bool canFollow() const;
-    [[nodiscard]] QString newsOfChallenge(const std::vector<hosting::TargetOutcome>& targets) const;
+    [[nodiscard]] bool isBroken() const;
+    [[nodiscard]] hosting::RunResult result() const;
+    [[nodiscard]] QString newsOfChallenge(const ResultStrip::Content& content,
+                                          bool otherSettings) const;
+    [[nodiscard]] ResultStrip::Content content() const;
 
     WindowContext m_shared;
     Actions& m_actions;
@@ -53,6 +63,8 @@ private:
     ResultStrip* m_strip;
     std::optional<scenario::Scenario> m_scenario; ///< of the open run, if it is one of programs
     const hosting::Challenge* m_challenge = nullptr;
+    QAction m_back; ///< from a small run to its challenge
+    const hosting::Challenge* m_shrunkFrom = nullptr;
     picture::Lit m_lit; ///< of the story
     bool m_storyInFront = false;
     QTimer m_watchTimer;

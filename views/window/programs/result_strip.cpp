@@ -29,7 +29,6 @@ ResultStrip::ResultStrip(const theme::Theme& theme, QWidget* parent)
         head->addWidget(label, label == m_news ? 1 : 0);
     }
     m_targets->setSpacing(theme::Space::small);
-    m_targets->setAlignment(Qt::AlignLeft);
     auto* words = new QVBoxLayout;
     words->setSpacing(theme::Space::tight);
     words->addLayout(head);
@@ -51,17 +50,52 @@ void ResultStrip::setContent(Content content)
     m_title->setText(content.title);
     m_news->setText(content.news);
     m_news->setToolTip(plainTip(content.news));
-    const bool same = content.targets == m_content.targets && content.offers == m_content.offers;
+    const bool same = content.targets == m_content.targets && content.figures == m_content.figures
+        && content.offers == m_content.offers;
     m_content = std::move(content);
     if (!same) {
         fill();
     }
 }
 
-void ResultStrip::fill()
+QWidget* ResultStrip::makeChip(const hosting::TargetOutcome& target)
 {
     using Is = hosting::TargetOutcome::Is;
     using picture::Ink;
+    const auto ink = target.is == Is::Met ? Ink::Good
+        : target.is == Is::Missed         ? Ink::Bad
+                                          : Ink::Muted;
+    const auto mark = target.is == Is::Met ? QStringLiteral("✓ ")
+        : target.is == Is::Missed          ? QStringLiteral("✗ ")
+        : target.is == Is::Open            ? QStringLiteral("○ ")
+                                           : QString();
+    auto text = run::Glossary::text("program", target.target);
+    const auto measured = run::Glossary::text("program", target.measured);
+    if (target.measured.starts_with("broken: ")) {
+        text = measured;
+    } else if (target.is != Is::Open) {
+        text = tr("%1: %2").arg(text, measured);
+    }
+    auto* chip = new QPushButton(plainEntry(mark + text), this);
+    chip->setObjectName(QStringLiteral("target"));
+    chip->setAccessibleName(target.is == Is::Met          ? tr("Met: %1").arg(text)
+                                : target.is == Is::Missed ? tr("Missed: %1").arg(text)
+                                                          : text);
+    chip->setStyleSheet(
+        QStringLiteral("QPushButton { color: %1; border: 1px solid %1; border-radius: 9px; "
+                       "background: transparent; padding: 1px 9px; min-height: 16px; } "
+                       "QPushButton:focus { border-color: %2; }")
+            .arg(m_theme.colour(ink).name(), m_theme.colour(Ink::Cursor).name()));
+    connect(chip, &QPushButton::clicked, this, [this, event = target.event] {
+        if (event) {
+            emit eventWanted(event);
+        }
+    });
+    return chip;
+}
+
+void ResultStrip::fill()
+{
     for (auto* row : {m_targets, m_offers}) {
         while (auto* item = row->takeAt(0)) {
             item->widget()->hide();
@@ -71,33 +105,24 @@ void ResultStrip::fill()
         }
     }
     for (const auto& target : m_content.targets) {
-        const auto ink = target.is == Is::Met ? Ink::Good
-            : target.is == Is::Missed         ? Ink::Bad
-                                              : Ink::Muted;
-        const auto mark = target.is == Is::Met ? QStringLiteral("✓ ")
-            : target.is == Is::Missed          ? QStringLiteral("✗ ")
-                                               : QString();
-        auto text = run::Glossary::text("program", target.target);
-        if (target.is != Is::Open) {
-            text = tr("%1: %2").arg(text, run::Glossary::text("program", target.measured));
-        }
-        auto* chip = new QPushButton(plainEntry(mark + text), this);
-        chip->setObjectName(QStringLiteral("target"));
-        chip->setAccessibleName(target.is == Is::Met          ? tr("Met: %1").arg(text)
-                                    : target.is == Is::Missed ? tr("Missed: %1").arg(text)
-                                                              : text);
-        chip->setStyleSheet(
-            QStringLiteral("QPushButton { color: %1; border: 1px solid %1; border-radius: 9px; "
-                           "background: transparent; padding: 1px 9px; min-height: 16px; } "
-                           "QPushButton:focus { border-color: %2; }")
-                .arg(m_theme.colour(ink).name(), m_theme.colour(Ink::Cursor).name()));
-        connect(chip, &QPushButton::clicked, this, [this, event = target.event] {
-            if (event) {
-                emit eventWanted(event);
-            }
-        });
-        m_targets->addWidget(chip);
+        m_targets->addWidget(makeChip(target));
     }
+    if (!m_content.figures.empty()) {
+        QStringList figures;
+        for (const auto& each : m_content.figures) {
+            figures << run::Glossary::text("program", each);
+        }
+        auto* label = new QLabel(figures.join(QStringLiteral("  ·  ")), this);
+        label->setObjectName(QStringLiteral("figures"));
+        label->setTextFormat(Qt::PlainText);
+        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+        label->setToolTip(plainTip(
+            figures.join(QLatin1Char('\n')) + QStringLiteral("\n\n")
+            + tr("Messages are those between nodes. A value's stable latency is the time until no "
+                 "read lacks it. Availability is the share of requests that succeeded.")));
+        m_targets->addWidget(label, 1);
+    }
+    m_targets->setAlignment(m_content.figures.empty() ? Qt::AlignLeft : Qt::Alignment());
     for (const auto& [text, action] : m_content.offers) {
         auto* button = new QPushButton(text, this);
         button->setObjectName(QStringLiteral("offer"));

@@ -13,8 +13,8 @@
 
 namespace lightcone::window {
 
-/// A row above the panels: what a run of programs is about, the targets of its challenge, and
-/// what to do when it has failed.
+/// A row above the panels: what a run of programs is about, the targets of its challenge, its
+/// figures, and what to do when it has failed.
 class ResultStrip final : public QToolBar
 {
     Q_OBJECT
@@ -25,6 +25,7 @@ public:
         QString title{};
         QString news{};
         std::vector<hosting::TargetOutcome> targets{};
+        std::vector<std::string> figures{};
         std::vector<std::pair<QString, QAction*>> offers{};
     };
 
@@ -37,6 +38,7 @@ signals:
 
 private:
     void fill();
+    QWidget* makeChip(const hosting::TargetOutcome& target);
 
     const theme::Theme& m_theme;
     Content m_content;

@@ -1,0 +1,168 @@
+#include "engine/hosting/run.h"
+#include "tests/views/real_run.h"
+#include "tests/views/window/real_window.h"
+#include "views/inspector/checks.h"
+#include "views/window/commands/start_commands.h"
+#include "views/window/dialogs/program_dialogs.h"
+#include "views/window/programs/program_panels.h"
+#include "views/window/programs/seed_dialog.h"
+
+#include <QTabBar>
+#include <QTest>
+#include <QTreeWidget>
+
+#include <gmock/gmock.h>
+
+#include <algorithm>
+
+namespace lightcone::window {
+
+namespace {
+
+class ChallengeWindow : public RealWindow
+{
+protected:
+    /// Programs start slowly on a busy machine.
+    template <class Done>
+    static bool comes(const Done& done)
+    {
+        for (int i = 0; i < 9 && !testing_support::waitUntil(done); ++i) { }
+        return done();
+    }
+
+    /// All that the row above the panels says, with the names of its buttons for screen readers.
+    [[nodiscard]] std::string row() const
+    {
+        QStringList texts;
+        const auto* strip = window().findChild<ResultStrip*>();
+        for (const auto* label : strip->findChildren<QLabel*>()) {
+            texts << (label->isVisible() ? label->text() : QString());
+        }
+        for (const auto* chip : strip->findChildren<QPushButton*>("target")) {
+            texts << chip->accessibleName();
+        }
+        return texts.join('|').toStdString();
+    }
+
+    [[nodiscard]] testing::AssertionResult says(const std::string& words) const
+    {
+        return comes([&] { return row().find(words) != std::string::npos; })
+            ? testing::AssertionSuccess()
+            : testing::AssertionFailure() << row();
+    }
+
+    void press(const QString& text) const
+    {
+        const auto offers = window().findChildren<QPushButton*>("offer");
+        const auto offer = std::ranges::find(offers, text, &QPushButton::text);
+        ASSERT_NE(offer, offers.end()) << text.toStdString();
+        (*offer)->click();
+    }
+
+    /// Opens a scenario whose program loses 7 and 8 on their way to n3.
+    void openLossyRun() const
+    {
+        const auto file =
+            write("lossy.scenario",
+                  "cluster program command=\"python3 -B broadcast_once.py\" "
+                  "folder=\"" LIGHTCONE_SOURCE_DIR "/resources/nodes\" "
+                  "workload=broadcast nodes=3 topology=line rate=0 time=1ms "
+                  "settle=1s timeout=60s\ncut n2 n3\nrequest broadcast 7 to n1\n"
+                  "until kind == drop\nrequest broadcast 8 to n2\nuntil kind == drop\n");
+        QTimer::singleShot(0, &window(),
+                           [this] { window().findChild<ConsentDialog*>()->accept(); });
+        window().open(file);
+        ASSERT_TRUE(comes([&] { return panel().isVisible() && panel().story(); }));
+    }
+
+    [[nodiscard]] FollowPanel& panel() const { return *window().findChild<FollowPanel*>(); }
+    [[nodiscard]] hosting::Story story() const
+    {
+        return panel().story().value_or(hosting::Story{});
+    }
+
+    [[nodiscard]] int storyTabs() const
+    {
+        int count = 0;
+        for (const auto* bar : window().findChildren<QTabBar*>()) {
+            for (int i = 0; bar->isVisible() && i < bar->count(); ++i) {
+                count += bar->tabText(i) == "Follow a value" ? 1 : 0;
+            }
+        }
+        return count;
+    }
+};
+
+TEST_F(ChallengeWindow, AChallengeRunsFromTheStartPageAndAgainWhenItsProgramChanges)
+{
+    write("mine.py", "raise SystemExit('not written yet')\n");
+    window().startPage().show();
+    auto& page = window().startPage().page();
+    page.choose(0);
+    ASSERT_EQ(page.lessons().topLevelItemCount(), 14);
+    page.lessons().setCurrentItem(page.lessons().topLevelItem(0));
+    QTest::keyClick(&page.lessons(), Qt::Key_Return);
+    ASSERT_TRUE(comes([&] { return window().findChild<ProgramDialog*>() != nullptr; }));
+    auto* dialog = window().findChild<ProgramDialog*>();
+    dialog->findChild<QLineEdit*>("command")->setText("python3 -B '" + folder.filePath("mine.py")
+                                                      + "'");
+    dialog->findChild<QLineEdit*>("folder")->setText(LIGHTCONE_SOURCE_DIR "/resources/nodes");
+    dialog->accept();
+    ASSERT_TRUE(says("Challenge 1: Echo|Not solved yet."));
+    EXPECT_THAT(row(), testing::HasSubstr("Missed: keep every rule"));
+
+    write("mine.py", "import sys\nsys.path.insert(0, '.')\nimport echo\n");
+    ASSERT_TRUE(says("All targets are met."));
+    EXPECT_TRUE(says("availability: 100%"));
+    window().startPage().show();
+    ASSERT_NE(page.next(), nullptr);
+    EXPECT_EQ(page.next()->file, "challenge:2");
+}
+
+TEST_F(ChallengeWindow, ALostBroadcastIsFollowedToItsCauseAndShrunk)
+{
+    openLossyRun();
+    EXPECT_EQ(story().headline, "7 is missing on 1 of 3 nodes; it stopped between n2 and n3");
+    EXPECT_EQ((*run().trace())[run().cursor().event()].kind, trace::Kind::Drop);
+    EXPECT_EQ(window().findChild<ProgramPanels*>()->lit().messages.size(), 3U);
+    EXPECT_TRUE(says("messages per operation: 0.8"));
+
+    auto* checks = window().findChild<inspector::Checks*>()->findChild<QTreeView*>();
+    emit checks->clicked(checks->model()->index(2, 0));
+    EXPECT_TRUE(comes([&] { return story().subject == 8; }));
+
+    press("Shrink");
+    ASSERT_TRUE(comes([&] {
+        const auto* dialog = window().findChild<SeedDialog*>();
+        return dialog != nullptr && !dialog->isWorking();
+    }));
+    window().findChild<SeedDialog*>()->accept();
+    ASSERT_TRUE(says("The small run fails"));
+    EXPECT_THAT(row(),
+                testing::HasSubstr("to 2 nodes, 1 request, 1 fault. It failed in 8 of 8 runs."));
+    ASSERT_TRUE(comes([&] { return story().steps.size() == 3; }));
+    EXPECT_LT(run().events(), 60U);
+    EXPECT_TRUE(comes([&] { return storyTabs() == 1; }));
+}
+
+TEST_F(ChallengeWindow, ARecordingShowsItsTargetsAndFigures)
+{
+    const auto settings = hosting::settingsOf(
+        scenario::parseScenario("cluster program command=\"python3 -B broadcast_once.py\" "
+                                "folder=\"" LIGHTCONE_SOURCE_DIR "/resources/nodes\" challenge=3a "
+                                "rate=0 time=1ms settle=1ms\nrequest broadcast 7 to n0\n")
+            .value());
+    const auto ended = hosting::run(settings.value(), [] { return false; });
+    const auto file = folder.filePath("3a.lightcone");
+    hosting::save(*ended.states, EventId(ended.trace->size()), file.toStdString()).value();
+    window().open(file);
+    ASSERT_TRUE(
+        says("Challenge 3a: Broadcast, alone|All targets are met, but with other settings."));
+    EXPECT_TRUE(says("stable latency: median 0 ms"));
+    press("Follow a value");
+    EXPECT_TRUE(comes([&] { return story().subject == 7; }));
+}
+
+} // namespace
+
+} // namespace lightcone::window

@@ -4,7 +4,9 @@
 #include "app/cli/check_workload.h"
 #include "app/cli/find_programs.h"
 #include "app/cli/json_text.h"
+#include "app/cli/maelstrom_options.h"
 #include "engine/core/output_file.h"
+#include "engine/describe/utf8.h"
 #include "engine/hosting/run.h"
 
 #include <boost/program_options/value_semantic.hpp>
@@ -60,18 +62,15 @@ void addHostOptions(Options& given)
     const auto text = [](const char* byDefault) {
         return options::value<std::string>()->default_value(byDefault);
     };
-    std::string names;
-    for (const auto& workload : hosting::workloads()) {
-        names += (names.empty() ? "" : ", ") + std::string(workload.name);
-    }
-    given.add()("workload", options::value<std::string>(), names.c_str())(
+    given.add()("workload", options::value<std::string>(), workloadNames().c_str())(
         "nodes", options::value<std::uint32_t>()->default_value(3), "how many, from 1 to 100")(
+        "first-node", text("n1"), "n1, or n0 as with Maelstrom's --node-count")(
         "time", text("10s"), "how long clients ask")("rate", text("50/s"),
                                                      "requests per second of all clients")(
         "clients", options::value<std::uint32_t>(),
         "for each node, with one request at a time (1; for lin-kv 2)")(
         "timeout", text("1s"), "how long a client waits for an answer")(
-        "settle", text("10s"), "how long the nodes may take to agree in the end")(
+        "settle", text("10s"), "the quiet wait before the last reads")(
         "start-timeout", text("20s"), "how long a node may take to answer init")(
         "latency", text("0ms"), "of messages between nodes, on average")(
         "latency-dist", text("constant"),
@@ -90,6 +89,7 @@ void addHostOptions(Options& given)
         "if a rule is broken, shrink the run and write its scenario to this file")(
         "record", options::value<std::string>(),
         "write the run to a .lightcone file")("json", "as JSON: an object");
+    addMaelstromOptions(given);
     given.words("program");
 }
 
@@ -131,19 +131,7 @@ Result<void> readNetwork(const Options& given, hosting::Settings& settings)
     }
     settings.network.loss = *loss;
     settings.network.duplicate = *duplicate;
-    constexpr std::array<std::string_view, 3> spreads{"constant", "uniform", "exponential"};
-    const auto spread = given.get<std::string>("latency-dist");
-    const auto known = std::ranges::find(spreads, spread);
-    if (known == spreads.end()) {
-        return fail("expected --latency-dist constant, uniform or exponential, found '" + spread
-                    + "'");
-    }
-    auto& latency = settings.network.latency;
-    if (spread != "constant" && latency.typical > Duration::zero()) {
-        latency = spread == "uniform" ? sim::LatencyModel::uniform({}, 2 * latency.typical)
-                                      : sim::LatencyModel::exponential(latency.typical);
-    }
-    return {};
+    return readLatencyDistribution(given, settings);
 }
 
 Result<void> readTroubles(const Options& given, hosting::Settings& settings)
@@ -157,8 +145,8 @@ Result<void> readTroubles(const Options& given, hosting::Settings& settings)
         }
         const auto text = given.get<std::string>(name);
         auto trouble = kind == Kind::Partition
-            ? hosting::readPartition(text, settings.nodes)
-            : hosting::readNodeTrouble(kind, text, settings.nodes);
+            ? hosting::readPartition(text, settings.nodes, settings.terms.names)
+            : hosting::readNodeTrouble(kind, text, settings.nodes, settings.terms.names);
         if (!trouble) {
             return fail(std::string("--") + name + ": " + trouble.error().message);
         }
@@ -173,11 +161,7 @@ Result<hosting::Settings> hostSettings(const Options& given)
     const auto name = given.has("workload") ? given.get<std::string>("workload") : std::string();
     settings.workload = hosting::findWorkload(name);
     if (settings.workload == nullptr) {
-        std::string names;
-        for (const auto& workload : hosting::workloads()) {
-            names += (names.empty() ? "" : ", ") + std::string(workload.name);
-        }
-        return fail("expected --workload " + names
+        return fail("expected --workload " + workloadNames()
                     + (name.empty() ? "" : ", found '" + name + "'"));
     }
     settings.nodes = given.get<std::uint32_t>("nodes");
@@ -201,7 +185,15 @@ Result<hosting::Settings> hostSettings(const Options& given)
         return fail("expected --topology grid, line, total, tree2, tree3 or tree4, found '"
                     + settings.topology + "'");
     }
-    for (const auto read : {&readTimes, &readNetwork, &readTroubles}) {
+    const auto first =
+        applyOption(settings, "first-node", "firstNode", given.get<std::string>("first-node"));
+    if (!first) {
+        return first.error();
+    }
+    if (given.has("clients") && given.has("concurrency")) {
+        return fail("expected --clients or --concurrency, found both");
+    }
+    for (const auto read : {&readTimes, &readNetwork, &readTroubles, &readMaelstromOptions}) {
         if (const auto done = read(given, settings); !done) {
             return done.error();
         }
@@ -219,10 +211,58 @@ std::string placeOf(const hosting::Finished& run, EventId event)
     return event ? fmt::format(" (#{} at {})", event.value, toText((*run.trace)[event].at)) : "";
 }
 
-void print(const hosting::Settings& settings, const hosting::Finished& run)
+bool isUnknown(const hosting::Finished& run, const Reporting& reporting)
+{
+    return reporting.needsProof && run.good() && !run.verdict.undecided.empty();
+}
+
+void printFigures(const hosting::Finished& run)
+{
+    const auto& figures = run.figures;
+    std::cout << fmt::format("  {} requests: {} answered, {} refused, {} unknown\n"
+                             "  {} messages between nodes, {} lost\n",
+                             run.counts.asked, run.counts.answered, run.counts.refused,
+                             run.counts.unknown, run.messages, run.lost);
+    std::cout << fmt::format("  {:.2f} messages per operation ({:.2f} with those of clients)\n"
+                             "  availability {}: {} of {} operations\n",
+                             figures.messagesPerOperation(), figures.allMessagesPerOperation(),
+                             hosting::shareText(figures.availability()), figures.succeeded,
+                             figures.operations);
+    if (const auto& stable = figures.stable) {
+        std::cout << fmt::format(
+            "  stable latencies in ms: least {}, median {}, 95% {}, 99% {}, longest {}\n",
+            stable->least, stable->median, stable->p95, stable->p99, stable->most);
+    }
+}
+
+boost::json::object jsonOfFigures(const hosting::Figures& figures)
+{
+    boost::json::object all{{"operations", figures.operations},
+                            {"succeeded", figures.succeeded},
+                            {"availability", figures.availability()},
+                            {"messagesPerOperation", figures.messagesPerOperation()},
+                            {"allMessagesPerOperation", figures.allMessagesPerOperation()},
+                            {"wantedRate", figures.wantedRate},
+                            {"reachedRate", figures.reachedRate},
+                            {"stableLatenciesMs", nullptr}};
+    if (const auto& stable = figures.stable) {
+        all["stableLatenciesMs"] = boost::json::object{{"least", stable->least},
+                                                       {"median", stable->median},
+                                                       {"p95", stable->p95},
+                                                       {"p99", stable->p99},
+                                                       {"longest", stable->most}};
+    }
+    return all;
+}
+
+void print(const hosting::Settings& settings, const hosting::Finished& run,
+           const Reporting& reporting = {})
 {
     const auto& breaches = run.verdict.breaches;
-    std::cout << fmt::format("{}: {} with {} nodes: {}\n", run.good() ? "good" : "NOT GOOD",
+    std::cout << fmt::format("{}: {} with {} nodes: {}\n",
+                             isUnknown(run, reporting) ? "UNKNOWN"
+                                 : run.good()          ? "good"
+                                                       : "NOT GOOD",
                              settings.workload->name, settings.nodes, settings.program.text());
     if (!run.problem.empty()) {
         std::cout << "  " << run.problem << '\n';
@@ -244,16 +284,25 @@ void print(const hosting::Settings& settings, const hosting::Finished& run)
     if (!run.verdict.summary.empty()) {
         std::cout << "  " << run.verdict.summary << '\n';
     }
-    std::cout << fmt::format(
-        "  {} requests: {} answered, {} refused, {} unknown\n  {} messages between nodes, {} lost\n"
-        "  seed {}, {} events\n",
-        run.counts.asked, run.counts.answered, run.counts.refused, run.counts.unknown, run.messages,
-        run.lost, settings.seed, run.trace->size());
+    if (!run.verdict.undecided.empty()) {
+        std::cout << "  this run proves nothing: " << run.verdict.undecided << '\n';
+    }
+    for (const auto& remark : run.verdict.remarks) {
+        std::cout << fmt::format("  remark: {}{}\n", remark.text, placeOf(run, remark.event));
+    }
+    printFigures(run);
+    std::cout << fmt::format("  seed {}, {} events\n", settings.seed, run.trace->size());
     std::cout << targetsText(settings, run);
 }
 
-boost::json::object toJson(const hosting::Settings& settings, const hosting::Finished& run)
+boost::json::object toJson(const hosting::Settings& settings, const hosting::Finished& run,
+                           const Reporting& reporting = {})
 {
+    boost::json::array remarks;
+    for (const auto& remark : run.verdict.remarks) {
+        remarks.push_back(
+            boost::json::object{{"event", remark.event.value}, {"text", remark.text}});
+    }
     boost::json::array breaches;
     for (const auto& breach : run.verdict.breaches) {
         breaches.push_back(breachJson(breach));
@@ -262,7 +311,7 @@ boost::json::object toJson(const hosting::Settings& settings, const hosting::Fin
                                {"program", settings.program.text()},
                                {"nodes", settings.nodes},
                                {"seed", settings.seed},
-                               {"good", run.good()},
+                               {"good", run.good() && !isUnknown(run, reporting)},
                                {"problem", run.problem},
                                {"summary", run.verdict.summary},
                                {"breaches", std::move(breaches)},
@@ -272,35 +321,41 @@ boost::json::object toJson(const hosting::Settings& settings, const hosting::Fin
                                  {"refused", run.counts.refused},
                                  {"unknown", run.counts.unknown}}},
                                {"messages", {{"sent", run.messages}, {"lost", run.lost}}},
-                               {"events", run.trace->size()}};
+                               {"events", run.trace->size()},
+                               {"undecided", run.verdict.undecided},
+                               {"remarks", std::move(remarks)},
+                               {"figures", jsonOfFigures(run.figures)}};
+    if (reporting.record) {
+        report["record"] = describe::asUtf8(*reporting.record);
+    }
     addTargets(report, settings, run);
     return report;
 }
 
-/// Runs the programs, and writes the recording if one is wanted. The error says why they did not
-/// get as far as their first request.
-Result<hosting::Finished> runPrograms(const hosting::Settings& settings,
-                                      const std::optional<std::string>& record)
+std::optional<std::string> fileOfOption(const Options& given, const char* option)
 {
-    if (const auto able =
-            record ? checkOutput(*record, settings.program, "--record") : Result<void>();
-        !able) {
-        return able.error();
-    }
+    return given.has(option) ? std::optional(given.get<std::string>(option)) : std::nullopt;
+}
+
+/// Runs the programs, and writes the recording if one is wanted.
+Reported runPrograms(const hosting::Settings& settings, const std::optional<std::string>& record,
+                     const hosting::Listener& listener = {})
+{
     const auto onInterrupt = std::signal(SIGINT, &interruptHost);
     const auto onTerminate = std::signal(SIGTERM, &interruptHost);
-    auto run = hosting::run(settings, [] { return hostInterrupted != 0; });
+    auto run = hosting::run(
+        settings, [] { return hostInterrupted != 0; }, listener);
     const auto saved =
         record ? hosting::save(*run.states, EventId(run.trace->size()), *record) : Result<void>();
     std::signal(SIGINT, onInterrupt);
     std::signal(SIGTERM, onTerminate);
     if (!saved) {
-        return saved.error();
+        return {saved.error()};
     }
     if (!run.began) {
-        return fail(run.problem);
+        return {fail(run.problem), record.has_value()};
     }
-    return run;
+    return {std::move(run), record.has_value()};
 }
 
 } // namespace
@@ -324,35 +379,52 @@ bool wasInterrupted()
     return hostInterrupted != 0;
 }
 
-int runAndReport(std::string_view verb, const hosting::Settings& settings, const Options& given)
+Result<void> checkOutputs(const hosting::Settings& settings, const Options& given,
+                          const std::optional<std::string>& record)
 {
-    const auto fileOf = [&](const char* option) {
-        return given.has(option) ? std::optional(given.get<std::string>(option)) : std::nullopt;
-    };
-    const auto small = fileOf("shrink");
+    const auto small = fileOfOption(given, "shrink");
     const auto able = small ? checkOutput(*small, settings.program, "--shrink") : Result<void>();
-    const auto run = able ? runPrograms(settings, fileOf("record")) : able.error();
+    return able && record ? checkOutput(*record, settings.program, "--record") : able;
+}
+
+Reported reportRun(const hosting::Settings& settings, const Options& given,
+                   const Reporting& reporting)
+{
+    auto reported = runPrograms(settings, reporting.record, listenerOf(given));
+    const auto& run = reported.run;
     if (!run) {
-        return complain(verb, run.error());
+        return reported;
     }
     if (!given.has("json")) {
-        print(settings, *run);
+        print(settings, *run, reporting);
         std::cout.flush();
     }
+    const auto small = fileOfOption(given, "shrink");
     const auto shrunk = small && !wasInterrupted() ? shrinkInto(*small, settings, *run)
                                                    : std::optional<hosting::Shrunk>();
     if (!shrunk) {
-        return complain(verb, shrunk.error());
+        return {shrunk.error(), reported.recorded};
     }
     const auto& found = *shrunk;
     if (given.has("json")) {
-        auto report = toJson(settings, *run);
+        auto report = toJson(settings, *run, reporting);
         if (found) {
             report["shrunk"] = jsonOfShrunk(*found, small.value_or(""));
         }
-        std::cout << readable(report);
+        std::cout << readable(report) << std::flush;
     } else if (found) {
         printShrunk(*found, small.value_or(""));
+    }
+    return reported;
+}
+
+int runAndReport(std::string_view verb, const hosting::Settings& settings, const Options& given)
+{
+    const auto record = fileOfOption(given, "record");
+    const auto able = checkOutputs(settings, given, record);
+    const auto run = able ? reportRun(settings, given, {record}).run : able.error();
+    if (!run) {
+        return complain(verb, run.error());
     }
     return run->good() ? fine : failed;
 }
@@ -361,7 +433,11 @@ int hostScenario(scenario::Scenario scenario, const std::vector<scenario::Settin
                  const std::optional<std::string>& record, boost::json::array* rows)
 {
     const auto settings = hosting::settingsOf(std::move(scenario), overrides);
-    const auto run = settings ? runPrograms(*settings, record) : settings.error();
+    if (!settings) {
+        return complain("run", settings.error());
+    }
+    const auto able = record ? checkOutput(*record, settings->program, "--record") : Result<void>();
+    const auto run = able ? runPrograms(*settings, record).run : able.error();
     if (!run) {
         return complain("run", run.error());
     }

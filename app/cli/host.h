@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/arguments.h"
-#include "engine/hosting/settings.h"
+#include "engine/hosting/run.h"
 #include "engine/scenario/scenario.h"
 
 #include <boost/json/array.hpp>
@@ -12,8 +12,26 @@
 
 namespace lightcone::cli {
 
-/// Runs the programs and prints the report, as the options --record, --shrink and --json ask.
-/// Returns the exit status.
+struct Reporting
+{
+    std::optional<std::string> record{};
+    bool needsProof = false; ///< a run that proves nothing is not called good
+};
+
+struct Reported
+{
+    Result<hosting::Finished> run; ///< an error also if the nodes did not get to a first request
+    bool recorded = false;
+};
+
+/// Whether the recording and the file of --shrink can be written.
+Result<void> checkOutputs(const hosting::Settings&, const Options& given,
+                          const std::optional<std::string>& record);
+
+/// Runs the programs and prints the report, as --shrink, --json and the log flags ask.
+Reported reportRun(const hosting::Settings&, const Options& given, const Reporting&);
+
+/// Both, with the file of --record. Returns the exit status.
 int runAndReport(std::string_view verb, const hosting::Settings&, const Options& given);
 
 /// Whether Ctrl+C has ended a run of programs.

@@ -79,6 +79,9 @@ constexpr std::array theVerbs{
          "Puts the keys and values of a snapshot into a new cluster.", &restoreCluster},
     Verb{"host", "host --workload WORKLOAD [--nodes N] [--record FILE] [--json] -- PROGRAM…",
          "Runs your own program as the nodes of a cluster, and judges it.", &hostNodes},
+    Verb{"test",
+         "test -w WORKLOAD --bin PROGRAM [--node-count N] [--time-limit SECONDS] [--rate R] …",
+         "Does the same with the flags, defaults and exit status of 'maelstrom test'.", &testNodes},
 };
 
 void usage(std::ostream& out)

@@ -52,5 +52,6 @@ int certifyCluster(const Words& arguments);
 int snapshotCluster(const Words& arguments);
 int restoreCluster(const Words& arguments);
 int hostNodes(const Words& arguments);
+int testNodes(const Words& arguments);
 
 } // namespace lightcone::cli

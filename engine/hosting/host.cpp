@@ -1,5 +1,7 @@
 #include "engine/hosting/host.h"
 
+#include "engine/process/script_flaws.h"
+
 #include <algorithm>
 #include <cstring>
 #include <fmt/format.h>
@@ -15,6 +17,15 @@ constexpr Duration longestGap = std::chrono::milliseconds(100);
 
 /// How much of it a repetition allows for the programs' timers.
 constexpr Duration longestSilence = std::chrono::seconds(10);
+
+std::string howItEnded(const process::Process::Ending& ending, const process::Program& program)
+{
+    if (ending.signal != 0) {
+        return fmt::format("by signal {} ({})", ending.signal, ::strsignal(ending.signal));
+    }
+    const auto flaw = process::flawOfEndedScript(program, ending.status);
+    return fmt::format("with exit status {}{}", ending.status, flaw ? ", because " + *flaw : "");
+}
 
 } // namespace
 
@@ -118,10 +129,7 @@ std::optional<Input> Host::nextOf(NodeId node) const
                                  m_world.cluster().nameOf(node), mostUnread >> 20)};
     }
     if (const auto& ending = process->ended()) {
-        return Input{Is::Exit, node,
-                     ending->signal != 0 ? fmt::format("by signal {} ({})", ending->signal,
-                                                       ::strsignal(ending->signal))
-                                         : fmt::format("with exit status {}", ending->status)};
+        return Input{Is::Exit, node, howItEnded(*ending, m_world.cluster().program())};
     }
     return std::nullopt;
 }

@@ -32,7 +32,6 @@ struct Finished
     std::vector<LineOutcome> lines{};
     bool unexpected = false; ///< a rule is broken, and no line expects that
     Figures figures{};
-    bool crashed = false; ///< the problem is that a program ended by itself
 
     [[nodiscard]] bool good() const;
 };

@@ -1,5 +1,8 @@
 #include "engine/process/process.h"
 
+#include "engine/process/family.h"
+#include "engine/process/script_flaws.h"
+
 #include <algorithm>
 #include <array>
 #include <cerrno>
@@ -63,7 +66,7 @@ struct ProgramStart
 
 [[noreturn]] void becomeProgram(const ProgramStart& start)
 {
-    ::setpgid(0, 0);
+    ::setsid();
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (::getppid() != start.parent) {
         ::_exit(127); // the parent has just ended
@@ -88,7 +91,7 @@ struct ProgramStart
 
 constexpr std::size_t mostGroups = 4096;
 
-/// Reads process group ids from the pipe until it is closed, and then kills these groups.
+/// Reads the ids of programs from the pipe until it is closed, and then kills their families.
 [[noreturn]] void keepGroups(int orders)
 {
     std::array<int, mostGroups> groups{};
@@ -113,7 +116,7 @@ constexpr std::size_t mostGroups = 4096;
         }
     }
     for (std::size_t i = 0; i < count; ++i) {
-        ::kill(-groups[i], SIGKILL);
+        signalFamily(groups[i], SIGKILL);
     }
     ::_exit(0);
 }
@@ -232,12 +235,14 @@ Result<std::unique_ptr<Process>> Process::start(const Program& program, const Ke
     if (id < 0) {
         return fail(std::string("the program cannot be started: ") + std::strerror(errno));
     }
-    ::setpgid(id, id); // parent and child both call this, because either may run first
     failure->writes.close();
     int error = 0;
     if (::read(failure->reads.number(), &error, sizeof error) == sizeof error) {
         ::waitpid(id, nullptr, 0);
-        return fail("'" + file + "' cannot be started: " + std::strerror(error));
+        const auto flaw =
+            error == ENOENT || error == ENOEXEC ? flawOfScript(program.file) : std::nullopt;
+        return fail("'" + program.file.lexically_normal().string()
+                    + "' cannot be started: " + flaw.value_or(std::strerror(error)));
     }
     return std::unique_ptr<Process>(new Process(
         id, keeper, std::move(input->writes), std::move(output->reads), std::move(errors->reads)));
@@ -246,8 +251,7 @@ Result<std::unique_ptr<Process>> Process::start(const Program& program, const Ke
 Process::~Process()
 {
     if (!m_ending) {
-        ::kill(-m_id, SIGKILL);
-        ::kill(m_id, SIGKILL);
+        signalFamily(m_id, SIGKILL);
         ::waitpid(m_id, nullptr, 0);
         forget();
     }
@@ -305,21 +309,21 @@ std::optional<std::string> Process::nextNote()
 void Process::pause() const
 {
     if (!m_ending) {
-        ::kill(-m_id, SIGSTOP);
+        signalFamily(m_id, SIGSTOP);
     }
 }
 
 void Process::terminate() const
 {
     if (!m_ending) {
-        ::kill(-m_id, SIGTERM);
+        signalFamily(m_id, SIGTERM);
     }
 }
 
 void Process::resume() const
 {
     if (!m_ending) {
-        ::kill(-m_id, SIGCONT);
+        signalFamily(m_id, SIGCONT);
     }
 }
 
@@ -333,7 +337,7 @@ void Process::reap()
         return;
     }
     // The system does not reuse the process id before waitpid().
-    ::kill(-m_id, SIGKILL);
+    signalFamily(m_id, SIGKILL);
     int status = 0;
     ::waitpid(m_id, &status, 0);
     forget();

@@ -193,6 +193,18 @@ void locateFailure(Failure& failure, const Settings& settings, const trace::Trac
 
 } // namespace
 
+std::string quotedWord(const std::string& word)
+{
+    if (!word.empty() && word.find_first_of(" \t'\"") == std::string::npos) {
+        return word;
+    }
+    std::string quoted;
+    for (const char c : word) {
+        quoted += c == '\'' ? std::string(R"('"'"')") : std::string(1, c);
+    }
+    return "'" + quoted + "'";
+}
+
 std::string commandOf(const process::Program& program)
 {
     auto words = program.arguments;
@@ -203,15 +215,7 @@ std::string commandOf(const process::Program& program)
                  inPath && inPath->file == program.file               ? name
                      : !relative.empty() && *relative.begin() != ".." ? "./" + relative.string()
                                                                       : program.file.string());
-    for (auto& word : words) {
-        if (word.empty() || word.find_first_of(" \t'\"") != std::string::npos) {
-            std::string quoted;
-            for (const char c : word) {
-                quoted += c == '\'' ? std::string(R"('"'"')") : std::string(1, c);
-            }
-            word = "'" + quoted + "'";
-        }
-    }
+    std::ranges::transform(words, words.begin(), &quotedWord);
     return fmt::format("{}", fmt::join(words, " "));
 }
 

@@ -54,6 +54,9 @@ std::optional<Recipe> recipeOf(const Settings&, const trace::Trace&, bool spelle
 /// The command that starts the program in its folder, as short as it can be.
 std::string commandOf(const process::Program&);
 
+/// One word of a command, in quotes if it has blanks or quotes.
+std::string quotedWord(const std::string&);
+
 /// The cluster line and the lines of a recipe, with the program and the workload of the settings.
 std::string scenarioOf(const Settings&, const Recipe&);
 

@@ -391,7 +391,7 @@ void Clients::judgeAnswers(Verdict& verdict) const
     for (const auto node : m_silent) {
         fails({}, fmt::format("{} has not answered the last read", m_cluster->nameOf(node)));
     }
-    if (m_asked.empty()) {
+    if (m_asked.empty() && !m_demand.mayRest) {
         fails({}, "nothing was asked");
     }
     // The cause comes before all that follows from it.

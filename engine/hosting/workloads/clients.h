@@ -30,6 +30,7 @@ struct Demand
     Duration timeout{};
     std::uint32_t concurrency = 0; ///< all clients together; 0: `clients` decides
     std::optional<double> availability{}; ///< the share of operations that must succeed
+    bool mayRest = false; ///< a run without any request breaks no rule
 
     [[nodiscard]] std::uint32_t clientsOf(std::uint32_t nodes) const
     {

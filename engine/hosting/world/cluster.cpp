@@ -90,6 +90,9 @@ std::string Cluster::whyUnknown(std::string_view field, std::string_view name) c
     if (name == "n0") {
         why += " (nodes count from n1 here; for n0, give host --first-node n0, a scenario "
                "firstNode=n0, or test --node-count)";
+    } else if (name.starts_with('n')) {
+        why +=
+            fmt::format(" (the nodes are {} to {})", nameOf(m_ids.front()), nameOf(m_ids.back()));
     }
     return why;
 }
@@ -428,7 +431,6 @@ void Cluster::ended(NodeId id, const std::string& how)
             text += "\n    " + line;
         }
     }
-    m_crashed = m_crashed || !m_problem;
     Event event{node.step, {}, node.id, {}, Kind::Crash};
     event.detail = static_cast<std::uint8_t>(trace::CrashReason::Stopped);
     node.life = Life::Crashed;

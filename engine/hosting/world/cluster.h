@@ -93,14 +93,13 @@ public:
     /// Why the run cannot continue: a program has exited or has written an invalid message.
     [[nodiscard]] const std::optional<std::string>& problem() const { return m_problem; }
 
-    [[nodiscard]] bool crashed() const { return m_crashed; } ///< a program has ended by itself
-
     /// Nothing while a fault lasts; otherwise a number that every fault changes.
     [[nodiscard]] std::optional<std::uint64_t> calm() const;
 
     /// How much later than due messages between nodes have arrived, on average.
     [[nodiscard]] Duration lateness() const;
 
+    [[nodiscard]] const process::Program& program() const { return m_program; }
     [[nodiscard]] const Names& names() const { return m_names; }
     [[nodiscard]] const std::vector<NodeId>& nodes() const { return m_ids; }
     [[nodiscard]] std::string nameOf(NodeId) const;
@@ -197,7 +196,6 @@ private:
     std::uint64_t m_faults = 0; ///< that were caused or ended
     std::int64_t m_arrivals = 0;
     Duration m_lateness{}; ///< of all arrivals together
-    bool m_crashed = false;
     std::shared_ptr<StateLog> m_log = std::make_shared<StateLog>();
     EventId m_problemAt{};
     std::optional<std::string> m_problem;

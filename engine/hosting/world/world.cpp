@@ -407,7 +407,6 @@ void World::finish()
     m_cluster.close();
     m_result.problem = m_cluster.problem().value_or("");
     m_result.counts = m_clients.counts();
-    m_result.crashed = m_cluster.crashed();
     measure();
     if (m_result.problem.empty()) {
         judge();

@@ -75,14 +75,52 @@ TEST(Processes, SayWhyAProgramDoesNotStart)
 
 #ifdef __linux__
 
+/// "T" if the process is stopped; empty if it is gone.
+std::string systemStateOf(const std::string& id)
+{
+    std::ifstream file("/proc/" + id + "/stat");
+    std::string word;
+    file >> word >> word >> word;
+    return word;
+}
+
 /// Whether that process runs; one that has ended may still wait for its parent.
 bool stillRuns(const std::string& id)
 {
-    std::ifstream file("/proc/" + id + "/stat");
-    std::string number;
-    std::string name;
-    std::string state;
-    return static_cast<bool>(file >> number >> name >> state) && state != "Z" && state != "X";
+    const auto state = systemStateOf(id);
+    return !state.empty() && state != "Z" && state != "X";
+}
+
+template <class Condition>
+bool happens(Condition condition)
+{
+    for (int i = 0; i < 2000 && !condition(); ++i) {
+        std::this_thread::sleep_for(10ms);
+    }
+    return condition();
+}
+
+// timeout makes a process group, and setsid a session.
+TEST(Processes, TakeTheirChildrenInOtherGroupsAlong)
+{
+    for (const std::string wrapper : {"timeout 1000", "setsid -w", "timeout 1000 setsid -w"}) {
+        auto process =
+            Process::start(shellProgram(wrapper + " sh -c 'echo $$; exec sleep 1000'; exit"))
+                .value();
+        Process* const one = process.get();
+        std::string child;
+        ASSERT_TRUE(happens([&] {
+            Process::wait({&one, 1}, 0ms);
+            child = one->nextLine().value_or(child);
+            return !child.empty();
+        }));
+        process->pause();
+        EXPECT_TRUE(happens([&] { return systemStateOf(child) == "T"; })) << wrapper;
+        process->resume();
+        EXPECT_TRUE(happens([&] { return systemStateOf(child) == "S"; })) << wrapper;
+        process.reset();
+        EXPECT_TRUE(happens([&] { return !stillRuns(child); })) << wrapper;
+    }
 }
 
 // The program has started a child process that only it knows about.
@@ -90,8 +128,9 @@ TEST(Processes, DoNotOutliveUsWhenWeAreKilled)
 {
     const auto path = std::filesystem::temp_directory_path()
         / ("lightcone_foreign_" + std::to_string(::getpid()));
-    const auto program = shellProgram("sleep 1000 & echo $! > " + path.string() + ".new; mv "
-                                      + path.string() + ".new " + path.string() + "; wait");
+    const auto program =
+        shellProgram("timeout 1000 sleep 1000 & echo $! > " + path.string() + ".new; mv "
+                     + path.string() + ".new " + path.string() + "; wait");
     const auto host = ::fork();
     ASSERT_GE(host, 0);
     if (host == 0) {

@@ -99,7 +99,8 @@ void CheckModel::addFindings(std::vector<Row>& rows, EventId first) const
         const auto* text = said.exists() ? said.find("text") : nullptr;
         if (text != nullptr && text->kind() == describe::ShapeKind::Text) {
             const auto how = Wording::said(trace.about(), text->asText());
-            rows.push_back({how.simplified(), how, State::Finding, anomaly ? id : event.cause, {}});
+            rows.push_back(
+                {how.simplified(), how, State::Finding, anomaly ? id : event.cause, {}, false, id});
         }
     }
 }
@@ -247,6 +248,8 @@ QVariant CheckModel::data(const QModelIndex& index, int role) const
             : QVariant();
     case Qt::DecorationRole:
         return index.column() == What ? QVariant(icon(m_theme, row.state)) : QVariant();
+    case FindingRole:
+        return static_cast<qulonglong>(row.finding.value);
     case EventRole:
         return static_cast<qulonglong>(row.at.value);
     default:

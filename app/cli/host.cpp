@@ -268,9 +268,10 @@ void print(const hosting::Settings& settings, const hosting::Finished& run,
         std::cout << "  " << run.problem << '\n';
     }
     for (std::size_t i = 0; i < std::min(breaches.size(), mostBreachesShown); ++i) {
-        std::cout << fmt::format("  {}: {}{}\n", breaches[i].rule, breaches[i].text,
-                                 placeOf(run, breaches[i].event))
-                  << explanationText(breaches[i].explanation);
+        const auto& breach = breaches[i];
+        const bool named = !breach.explanation.anomaly.empty(); // in its text
+        std::cout << fmt::format("  {}{}{}\n{}", named ? "" : breach.rule + ": ", breach.text,
+                                 placeOf(run, breach.event), explanationText(breach.explanation));
     }
     if (breaches.size() > mostBreachesShown) {
         std::cout << fmt::format("  … and {} more\n", breaches.size() - mostBreachesShown);

@@ -28,7 +28,7 @@ inline void expectChinese(const JudgedHistory& judged)
         texts.insert(texts.end(), {rule.name, rule.text});
     }
     for (const auto& breach : judged.verdict.breaches) {
-        texts.push_back(breach.explanation.text);
+        texts.push_back(breach.text);
         for (const auto& step : breach.explanation.steps) {
             texts.push_back(step.text);
         }
@@ -40,7 +40,7 @@ inline void expectChinese(const JudgedHistory& judged)
         const auto translation = phrases.find(text);
         EXPECT_TRUE(text.empty() || translation) << "words.zh_CN.txt lacks: " << text;
         EXPECT_THAT(translation.value_or(""),
-                    testing::Not(testing::ContainsRegex(" (and|before|which|after) ")));
+                    testing::Not(testing::ContainsRegex(" (and|before|which|after|with|whole) ")));
     }
 }
 

@@ -133,8 +133,7 @@ TEST_F(AnomaliesTest, RequestsByHandShowAWriteSkew)
                            lines),
                 testing::ElementsAre("G2"));
     EXPECT_THAT(cli("show " + at("run.lightcone") + " --where 'kind == violation'").out,
-                testing::EndsWith("G2: each of 2 transactions must come before the next, in a "
-                                  "circle\n"));
+                HasSubstr("(G2) G2: each of 2 transactions must come before the next"));
 }
 
 TEST_F(AnomaliesTest, CheckExplainsACycleWithItsLines)

@@ -1,5 +1,6 @@
 #include "engine/hosting/follow/carriers.h"
 
+#include "engine/describe/json.h"
 #include "engine/hosting/maelstrom/services.h"
 #include "engine/node/effects.h"
 
@@ -240,6 +241,24 @@ std::set<std::int64_t> valuesOfRead(const describe::Value& body)
     return values;
 }
 
+std::map<NodeId, std::vector<NodeId>> neighboursInTopology(const trace::About& about,
+                                                           const describe::Value& body)
+{
+    std::map<NodeId, std::vector<NodeId>> neighbours;
+    const auto* topology = body.find("topology");
+    for (const auto& member : about.members) {
+        const auto* list = topology != nullptr ? topology->find(member.name) : nullptr;
+        const auto names = list != nullptr ? describe::toJson(*list) : boost::json::value();
+        for (const auto& other : about.members) {
+            if (names.is_array()
+                && std::ranges::count(names.get_array(), boost::json::value(other.name)) > 0) {
+                neighbours[member.id].push_back(other.id);
+            }
+        }
+    }
+    return neighbours;
+}
+
 } // namespace
 
 std::optional<std::int64_t> wholeNumberIn(const describe::Value& body, std::string_view field)
@@ -258,8 +277,13 @@ Holdings::Holdings(const trace::Trace& trace, EventId last)
     std::map<EventId, std::int64_t> byRequest;
     std::map<RequestId, EventId> answers;
     std::map<NodeId, EventId> replies;
+    EventId topology;
     trace::forEach(trace, EventId(1), last, [&](EventId id, const trace::Event& event) {
-        if (event.kind == Kind::Request && event.payload && event.payload->name() != "read") {
+        if (!topology && isClient(event.node) && event.payload
+            && event.payload->name() == "topology") {
+            topology = id;
+        } else if (event.kind == Kind::Request && event.payload
+                   && event.payload->name() != "read") {
             const auto body = event.payload->describe();
             const auto value = wholeNumberIn(body, body.find("message") ? "message" : "element");
             if (value && added.try_emplace(*value, Added{id}).second) {
@@ -282,6 +306,9 @@ Holdings::Holdings(const trace::Trace& trace, EventId last)
             }
         }
     });
+    if (topology) {
+        neighbours = neighboursInTopology(trace.about(), trace[topology].payload->describe());
+    }
     for (const auto& [node, reply] : replies) {
         reads[node].values = valuesOfRead(trace[reply].payload->describe());
     }

@@ -44,6 +44,7 @@ struct Holdings
     std::vector<std::int64_t> order; ///< in which the values were added
     std::map<std::int64_t, Added> added;
     std::map<NodeId, Read> reads;
+    std::map<NodeId, std::vector<NodeId>> neighbours; ///< as the topology has proposed them
 };
 
 /// The messages between nodes that contain some values. Programs choose their own formats, so a

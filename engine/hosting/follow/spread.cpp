@@ -297,9 +297,25 @@ private:
               fmt::format("it stopped between {} and {}", from, to));
     }
 
-    /// Hangs a node to which nobody has sent the value below the one from which it hears most.
+    /// A neighbour in the topology that has its place; if possible, one that has received the
+    /// value.
+    [[nodiscard]] NodeId placedNeighbour(NodeId node) const
+    {
+        NodeId best;
+        if (const auto all = m_holdings->neighbours.find(node);
+            all != m_holdings->neighbours.end()) {
+            for (const auto each : all->second) {
+                best = m_places.contains(each) && !received(best) ? each : best;
+            }
+        }
+        return best;
+    }
+
+    /// Hangs a node to which nobody has sent the value below the one from which it hears most, or
+    /// else below a neighbour.
     void placeUntold(NodeId node, NodeId from)
     {
+        const bool hears = m_carriers->talk.contains({node, from});
         const auto read = m_holdings->reads.find(node);
         const auto event = has(node) == false ? read->second.answer : m_added.request;
         const auto who = name(node);
@@ -307,11 +323,12 @@ private:
         place.step.way = Way::Never;
         place.step.is = has(node) == false ? Is::Bad : Is::Plain;
         if (from && !received(from)) {
-            place.step.text =
-                fmt::format("{} lacks it too. It hears from {}, which lacks it.", who, name(from));
+            place.step.text = hears
+                ? fmt::format("{} lacks it too. It hears from {}, which lacks it.", who, name(from))
+                : fmt::format("{} lacks it too, like its neighbour {}.", who, name(from));
             return;
         }
-        place.step.text = from
+        place.step.text = hears
             ? fmt::format("No message to {} shows it, although {} has it and sends to this node.",
                           who, name(from))
             : fmt::format("No message to {} shows it. No node that has it sends to this node.",
@@ -344,6 +361,11 @@ private:
             }
             if (!alone) {
                 return;
+            }
+            for (const auto node : layer.empty() ? m_holdings->programs : std::vector<NodeId>()) {
+                if (const auto from = m_places.contains(node) ? NodeId() : placedNeighbour(node)) {
+                    layer.emplace_back(node, from);
+                }
             }
             for (const auto& [node, from] : layer) {
                 placeUntold(node, from);

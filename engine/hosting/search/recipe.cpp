@@ -261,7 +261,7 @@ RunSize Recipe::size() const
     return size;
 }
 
-std::optional<Recipe> recipeOf(const Settings& settings, const trace::Trace& trace, bool spelled)
+Recipe recipeOf(const Settings& settings, const trace::Trace& trace, bool spelled)
 {
     Recipe recipe{settings.nodes, {}, settings.time, settings.settle, settings.network};
     recipe.rate = spelled ? 0 : settings.demand.rate;
@@ -286,8 +286,8 @@ std::optional<Recipe> recipeOf(const Settings& settings, const trace::Trace& tra
             auto words = wordsOfRequest(*settings.workload, event);
             if (words) {
                 recipe.lines.push_back({at, std::move(*words), event.peer});
-            } else if (spelled) {
-                return std::nullopt;
+            } else {
+                ++recipe.leftOut;
             }
         }
     }

@@ -43,13 +43,14 @@ struct Recipe
     Duration settle{};
     sim::LinkModel network{};
     double rate = 0; ///< of requests that the workload makes itself
+    std::size_t leftOut = 0; ///< requests of the first run that have no words
 
     [[nodiscard]] RunSize size() const;
 };
 
-/// What was done in a run. With `spelled`, each request is a line; then there is nothing if a
-/// request has no words in scenarios.
-std::optional<Recipe> recipeOf(const Settings&, const trace::Trace&, bool spelled);
+/// What was done in a run. With `spelled`, each request is a line, and those for which scenarios
+/// have no words are left out.
+Recipe recipeOf(const Settings&, const trace::Trace&, bool spelled);
 
 /// The command that starts the program in its folder, as short as it can be.
 std::string commandOf(const process::Program&);

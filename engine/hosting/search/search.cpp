@@ -55,10 +55,11 @@ public:
     {
     }
 
-    Shrunk shrink(const Recipe& generated, const std::optional<Recipe>& spelled)
+    Shrunk shrink(const Recipe& generated, const Recipe& spelled)
     {
         Shrunk result{m_first.rule};
-        result.before = spelled.value_or(generated).size();
+        result.before = spelled.size();
+        result.before.requests += spelled.leftOut;
         // A short wait saves most of the time, but a program that is only slow fails with it too.
         const auto fullWait = m_settings->settle;
         const auto shortWait = m_settings->workload->readsAtEnd
@@ -89,24 +90,22 @@ public:
 private:
     using Clock = std::chrono::steady_clock;
 
-    void reduce(Recipe generated, std::optional<Recipe> spelled, Duration settle)
+    void reduce(Recipe generated, Recipe spelled, Duration settle)
     {
         m_deadline = Clock::now() + m_wishes.shrinkTime;
         m_failure = m_first;
         m_interrupted = false;
         generated.settle = settle;
         m_best = generated;
-        if (spelled) {
-            spelled->settle = settle;
-            const auto tries = withCalmerNetwork(*spelled, m_failure);
-            auto parts = aroundFailure(m_failure.loss && !tries.empty() ? tries.back() : *spelled,
-                                       m_failure);
-            if (m_failure.loss) {
-                std::ranges::move(aroundFailure(*spelled, m_failure), std::back_inserter(parts));
-            }
-            if (!adoptOneOf(parts)) {
-                adoptOneOf({*spelled});
-            }
+        spelled.settle = settle;
+        const auto tries = withCalmerNetwork(spelled, m_failure);
+        auto parts =
+            aroundFailure(m_failure.loss && !tries.empty() ? tries.back() : spelled, m_failure);
+        if (m_failure.loss) {
+            std::ranges::move(aroundFailure(spelled, m_failure), std::back_inserter(parts));
+        }
+        if (!adoptOneOf(parts)) {
+            adoptOneOf({spelled});
         }
         const std::array<std::function<std::vector<Recipe>()>, 4> ways{
             [&] { return withFewerNodes(m_best, m_failure, m_settings->terms.names); },
@@ -234,12 +233,11 @@ Result<Shrunk> shrinkFailure(const Settings& settings, const trace::Trace& trace
                              const SearchWishes& wishes, const Progress& progress)
 {
     auto failure = failureIn(settings, trace);
-    const auto generated = recipeOf(settings, trace, false);
-    if (!failure || !generated) {
+    if (!failure) {
         return fail("the run has broken no rule: expected a run that fails");
     }
     return ProgramShrinker(settings, wishes, progress, std::move(*failure))
-        .shrink(*generated, recipeOf(settings, trace, true));
+        .shrink(recipeOf(settings, trace, false), recipeOf(settings, trace, true));
 }
 
 Result<SeedsTried> searchSeeds(const Settings& settings, const SearchWishes& wishes,

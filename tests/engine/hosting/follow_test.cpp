@@ -91,10 +91,12 @@ TEST_F(Following, ShowsWhoGotAValueFromWhomAndWhereItStopped)
 
 TEST_F(Following, NeverBlamesALinkWhoseEndsBothHaveTheValue)
 {
-    // The first message that is lost goes to n2, which gets the value from n3.
+    // The first message that is lost goes to n2, which gets the value from n3. Five are lost in
+    // all.
     broadcast("once",
               "nodes=4 topology=total\ncut n1 n2\nisolate n4\nrequest broadcast 70 to n1\n"
-              "until kind == deliver and node == n2");
+              "until kind == drop\nuntil kind == drop\nuntil kind == drop\nuntil kind == "
+              "drop\nuntil kind == drop");
     EXPECT_THAT(tree(), testing::HasSubstr("n1>n3, n3>n2"));
     EXPECT_EQ(cause().label, "n4");
     EXPECT_THAT(ended.verdict.breaches.at(0).text, testing::EndsWith(" and n4"));
@@ -132,7 +134,7 @@ TEST_F(Following, NamesANodeToWhichNobodySendsAValue)
               "nodes=3 topology=line\nrequest broadcast 70 to n1\n"
               "until kind == deliver and node == n2");
     EXPECT_THAT(story.headline, testing::EndsWith("no message to n3 shows it"));
-    EXPECT_EQ(cause().way, StoryStep::Way::Never);
+    EXPECT_EQ(tree(), "client>n1, n1>n2, n2.n3");
 }
 
 TEST_F(Following, NamesTheCrashInWhichAValueWasLost)

@@ -47,6 +47,12 @@ ResultStrip::ResultStrip(const theme::Theme& theme, QWidget* parent)
 
 void ResultStrip::setContent(Content content)
 {
+    // Many targets fill their line.
+    if (content.targets.size() > 2) {
+        for (const auto& each : std::exchange(content.figures, {})) {
+            content.news += QStringLiteral("  ·  ") + run::Glossary::text("program", each);
+        }
+    }
     m_title->setText(content.title);
     m_news->setText(content.news);
     m_news->setToolTip(plainTip(content.news));

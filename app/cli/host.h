@@ -1,5 +1,7 @@
 #pragma once
 
+#include "app/cli/arguments.h"
+#include "engine/hosting/run.h"
 #include "engine/scenario/scenario.h"
 
 #include <boost/json/array.hpp>
@@ -9,6 +11,31 @@
 #include <vector>
 
 namespace lightcone::cli {
+
+struct Reporting
+{
+    std::optional<std::string> record{};
+    bool needsProof = false; ///< a run that proves nothing is not called good
+};
+
+struct Reported
+{
+    Result<hosting::Finished> run; ///< an error also if the nodes did not get to a first request
+    bool recorded = false;
+};
+
+/// Whether the recording and the file of --shrink can be written.
+Result<void> checkOutputs(const hosting::Settings&, const Options& given,
+                          const std::optional<std::string>& record);
+
+/// Runs the programs and prints the report, as --shrink, --json and the log flags ask.
+Reported reportRun(const hosting::Settings&, const Options& given, const Reporting&);
+
+/// Both, with the file of --record. Returns the exit status.
+int runAndReport(std::string_view verb, const hosting::Settings&, const Options& given);
+
+/// Whether Ctrl+C has ended a run of programs.
+bool wasInterrupted();
 
 /// Runs a scenario that begins with `cluster program`, and returns the exit status. The report is
 /// added to `rows`, or printed if that is nullptr.

@@ -36,6 +36,13 @@ constexpr std::array theVerbs{
          "Shows the nodes' states right after an event.", &state},
     Verb{"when", "when FILE QUERY [--after EVENT | --before EVENT] [--json]",
          "Finds the first, next or previous moment at which something becomes true.", &when},
+    Verb{"follow", "follow FILE [--value N] [--json]",
+         "Follows one value through a run of programs: who got it from whom, and where it stopped.",
+         &followValue},
+    Verb{"challenge",
+         "challenge [NAME [--watch] [--shrink FILE] [--record FILE] -- PROGRAM…] [--json]",
+         "Lists the Gossip Glomers challenges, or runs your own program against one.",
+         &runChallenge},
     Verb{"replay", "replay FILE [--json]",
          "Runs a recorded simulation again and compares event by event.", &replay},
     Verb{"export", "export FILE --to FORMAT [-o OUT] [--where QUERY] [--from TIME] [--until TIME]",
@@ -76,6 +83,9 @@ constexpr std::array theVerbs{
          "Puts the keys and values of a snapshot into a new cluster.", &restoreCluster},
     Verb{"host", "host --workload WORKLOAD [--nodes N] [--record FILE] [--json] -- PROGRAM…",
          "Runs your own program as the nodes of a cluster, and judges it.", &hostNodes},
+    Verb{"test",
+         "test -w WORKLOAD --bin PROGRAM [--node-count N] [--time-limit SECONDS] [--rate R] …",
+         "Does the same with the flags, defaults and exit status of 'maelstrom test'.", &testNodes},
 };
 
 void usage(std::ostream& out)

@@ -3,7 +3,11 @@
 extern "C" const void* lightconeModule()
 {
     namespace session = lightcone::session;
-    static constexpr lightcone::hosting::Module module{
-        session::workloadCards, session::planPrograms, session::startPrograms};
+    namespace hosting = lightcone::hosting;
+    static constexpr hosting::Module module{
+        session::workloadCards, session::planPrograms, session::startPrograms,
+        hosting::challenges,    hosting::targetsIn,    hosting::resultIn,
+        hosting::valueAt,       hosting::stampOf,      hosting::follow,
+        hosting::drawStory,     hosting::searchSeeds,  hosting::shrinkFailure};
     return &module;
 }

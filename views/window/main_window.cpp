@@ -14,6 +14,7 @@
 #include "views/window/parts/log_panels.h"
 #include "views/window/parts/module_watch.h"
 #include "views/window/parts/space_key.h"
+#include "views/window/programs/program_panels.h"
 
 #include <QCloseEvent>
 #include <QDragEnterEvent>
@@ -192,12 +193,16 @@ void MainWindow::addCommands()
     new TextCommands(m_shared, m_actions, *m_files);
     m_actions.add("quit", tr("&Quit"), {QKeySequence::Quit}, [this] { close(); });
     m_live = new LiveCommands(m_shared, m_actions, *m_files, *this);
-    const auto* programs = new ProgramCommands(m_shared, m_actions, *m_files, *m_notice, *this);
+    auto* programs = new ProgramCommands(m_shared, m_actions, *m_files, *m_notice, *this);
     connect(programs, &ProgramCommands::judged, this, [this] {
         m_checksDock->show();
         m_checksDock->raise();
     });
+    m_programs = new ProgramPanels(m_shared, m_actions, *programs, *this, *m_topologyDock);
+    connect(m_programs, &ProgramPanels::litChanged, m_timeline, &timeline::Timeline::setLit);
+    connect(m_checks, &inspector::Checks::findingChosen, m_programs, &ProgramPanels::followFinding);
     m_start = new StartCommands(m_shared, m_actions, *m_files, *this);
+    connect(m_start, &StartCommands::challengeWanted, programs, &ProgramCommands::askChallenge);
     addRunActions();
     m_faults = new FaultCommands(m_shared, m_actions, *this);
     connect(m_faults, &FaultCommands::told, this, &MainWindow::tell);
@@ -418,7 +423,9 @@ void MainWindow::connectRun()
     countFlights(m_flights->model().messages());
     countChecks();
     connect(m_lesson, &LessonStage::narratingChanged, this, &MainWindow::arrangeForLesson);
-    connect(m_lesson, &LessonStage::litChanged, m_timeline, &timeline::Timeline::setLit);
+    connect(m_lesson, &LessonStage::litChanged, this, [this](const picture::Lit& lit) {
+        m_timeline->setLit(lit.empty() && m_programs != nullptr ? m_programs->lit() : lit);
+    });
     connect(m_lesson, &LessonStage::coveredChanged, m_inspector, &inspector::Inspector::setCovered);
     connect(m_lesson, &LessonStage::lessonWanted, m_files, &FileCommands::open);
     connect(m_lesson, &LessonStage::eventWanted, this, [this](EventId event) {

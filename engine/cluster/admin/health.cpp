@@ -89,8 +89,11 @@ void conclude(ClusterHealth& health)
     // Leaderless strategies commit no log, and Paxos needs no leader for a single value.
     const bool isSingle = std::ranges::any_of(
         health.members, [](const MemberHealth& each) { return each.status.role == "proposer"; });
+    const bool needsPrimary = std::ranges::any_of(health.members, [](const MemberHealth& each) {
+        return each.status.role == "backup" || each.status.role == "fenced";
+    });
     if (health.leader.empty() && allReport && !isSingle
-        && (committed > 0 || !best.status.voters.empty())) {
+        && (committed > 0 || needsPrimary || !best.status.voters.empty())) {
         health.problems.emplace_back("no member leads");
     }
     for (auto& member : health.members) {

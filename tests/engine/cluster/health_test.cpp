@@ -39,6 +39,15 @@ TEST(Health, OnlyALogNeedsALeader)
     EXPECT_THAT(problems("proposer"), IsEmpty());
 }
 
+TEST(Health, ReplicasNeedAPrimaryAlsoBeforeTheFirstWrite)
+{
+    ClusterHealth health;
+    health.members = {{.name = "n1", .status = {.role = "fenced", .committed = 0, .upSeconds = 9}},
+                      {.name = "n2", .status = {.role = "backup", .committed = 0, .upSeconds = 9}}};
+    conclude(health);
+    EXPECT_THAT(health.problems, ElementsAre("no member leads"));
+}
+
 /// The leader is at entry 90. Five seconds ago it was at `leaderBefore`.
 std::vector<std::string> problemsOf(NodeStatus member, std::int64_t leaderBefore)
 {

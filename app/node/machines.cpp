@@ -238,6 +238,15 @@ std::vector<std::string> placeWarnings(const node::Setup& setup,
                 machine.host, half ? "half" : "a majority", counted.size(),
                 fmt::join(names, ", ")));
         }
+        const bool hasMonitor = std::ranges::any_of(machine.members, [&](const auto& member) {
+            return setup.member(member.id)->role == "monitor";
+        });
+        if (hasMonitor && !names.empty() && names.size() < counted.size()) {
+            warnings.push_back(fmt::format(
+                "{} holds the monitor and {}: if that machine fails, nobody can change the view; "
+                "with --nodes {}, one more --host takes the monitor",
+                machine.host, fmt::join(names, ", "), counted.size()));
+        }
         if (machine.isLoopback && !std::ranges::all_of(machines, &Machine::isLoopback)) {
             warnings.push_back(machine.host
                                + " is a loopback address, which the other machines cannot reach");

@@ -108,6 +108,15 @@ TEST_F(Machines, OneThatHoldsAMajorityGetsAWarning)
     EXPECT_THAT(init({}), Not(HasSubstr("warning")));
 }
 
+TEST_F(Machines, OneThatHoldsTheMonitorAndAReplicaGetsAWarning)
+{
+    EXPECT_THAT(init({"--host", "a.test,b.test,c.test", "--protocol", "replication"}),
+                HasSubstr("warning: c.test holds the monitor and n3"));
+    EXPECT_THAT(init({"--host", "a.test,b.test,c.test,d.test", "--protocol", "replication",
+                      "--nodes", "3"}),
+                Not(HasSubstr("warning")));
+}
+
 TEST_F(Machines, TimeoutsFollowTheNetwork)
 {
     init({});

@@ -74,6 +74,11 @@ struct Offline
     {
         return data.recovered.incarnation == 0 || footing.footing == node::Footing::Blank;
     }
+
+    [[nodiscard]] bool hasOtherHistory() const
+    {
+        return identity.outdated.find(cluster::twoHistories) != std::string::npos;
+    }
 };
 
 Result<Offline> readOffline(const Repair& repair)
@@ -182,10 +187,12 @@ void printWaysOut(const Repair& repair, const Offline& offline, bool hasKeys)
               commandFor(repair, "replace"));
     }
     if (isUsable && rescue.found(*offline.node, false)) {
-        offer("if the others have lost theirs, and this member has the latest log",
+        offer(offline.hasOtherHistory()
+                  ? "to keep this history, and lose what only the other one has"
+                  : "if the others have lost theirs, and this member has the latest log",
               commandFor(repair, "recover"));
     }
-    if (isUsable && !offline.identity.outdated.empty()) {
+    if (isUsable && !offline.identity.outdated.empty() && !offline.hasOtherHistory()) {
         offer("to go on with this data although it is outdated", commandFor(repair, "unmark"));
     }
 }
@@ -364,6 +371,12 @@ Result<void> unmark(const Repair& repair)
     if (offline->identity.outdated.empty()) {
         return fail(settings.directory + " has no mark; start the node: " + commandFor(repair, ""));
     }
+    if (offline->hasOtherHistory()) {
+        return fail(fmt::format("the mark of {} cannot be lifted, because {} and one must be "
+                                "given up; next: {}",
+                                settings.name, cluster::twoHistories,
+                                commandFor(repair, "inspect")));
+    }
     const auto [kind, text] =
         node::rescueOf(*settings.protocol).replacement(*offline->setup, settings.self);
     const auto loss = fmt::format(
@@ -379,6 +392,7 @@ Result<void> unmark(const Repair& repair)
     }
     // A copy from the middle of a replacement lacks more than its last writes.
     auto next = offline->footing;
+    next.without.clear();
     if (next.footing != node::Footing::CatchingUp) {
         next.footing = node::Footing::Restored;
     }

@@ -92,9 +92,9 @@ std::optional<Rejected> Comeback::whyOtherLineage(const std::string& name, const
                         "'lightcone-node replace' lets it join"};
     }
     return Rejected{Rejection::Data,
-                    name
-                        + " has data from before the cluster was started again from one survivor, "
-                          "or runs an earlier release: replace the member"};
+                    fmt::format("{} has data from before the cluster was started again from one "
+                                "survivor, or runs an earlier release, so {}: replace the member",
+                                name, twoHistories)};
 }
 
 void Comeback::meet(const Hello& hello)
@@ -104,6 +104,38 @@ void Comeback::meet(const Hello& hello)
         m_peers.byNode[hello.from].known = false;
         advance();
     }
+}
+
+/// Older copies accept each other. If they are a majority, they write on until a peer refuses them.
+void Comeback::acceptedBy(NodeId peer)
+{
+    auto& without = m_footing.without;
+    bool hasChanged = std::erase_if(without, [&](auto& each) { return each.peer == peer; }) != 0;
+    if (!std::exchange(m_wasAccepted, true) && m_footing.footing == node::Footing::Whole) {
+        const auto [lastEpoch, last] = m_rescue->positionOf(m_host->node(), false).end();
+        for (const auto& member : m_membership->members) {
+            if (last != 0 && member.id != peer && member.id != m_host->self()
+                && std::ranges::count(without, member.id, &WithoutPeer::peer) == 0) {
+                without.push_back({member.id, lastEpoch, last});
+                hasChanged = true;
+            }
+        }
+    }
+    if (hasChanged) {
+        // A full disk has its own alarm, and this boot remembers the list.
+        static_cast<void>(keepFooting(*m_files, m_directory, m_footing));
+    }
+}
+
+std::string Comeback::whatItDidWithout(NodeId peer) const
+{
+    const auto then = std::ranges::find(m_footing.without, peer, &WithoutPeer::peer);
+    const auto now = m_rescue->positionOf(m_host->node(), false);
+    if (then == m_footing.without.end() || now.end() == std::pair(then->lastEpoch, then->last)) {
+        return {};
+    }
+    return fmt::format("; without {} its log has gone on from entry {} to {}, so {}", nameOf(peer),
+                       then->last, now.last, twoHistories);
 }
 
 Result<void> Comeback::hear(NodeId peer, BytesView standing)
@@ -168,7 +200,8 @@ void Comeback::tryToBoot()
 
 bool Comeback::keep(node::Footing footing)
 {
-    const auto kept = keepFooting(*m_files, m_directory, {footing, m_footing.lineage});
+    const auto kept =
+        keepFooting(*m_files, m_directory, {footing, m_footing.lineage, m_footing.without});
     m_whyNotKept = kept ? "" : kept.error().text();
     if (kept) {
         m_footing.footing = footing;
@@ -180,8 +213,8 @@ bool Comeback::keep(node::Footing footing)
 void Comeback::stepAside(NodeId leader, std::uint64_t index)
 {
     m_whyAhead = fmt::format("it is ahead of its leader {}, which lacks the committed entry {}, so "
-                             "acknowledged writes may exist only here",
-                             nameOf(leader), index);
+                             "{}, and acknowledged writes may exist only here",
+                             nameOf(leader), index, twoHistories);
     m_log(LogLevel::Error, "takes no more part", {{"why", m_whyAhead}});
     if (const auto marked = markOutdated(*m_files, m_directory, m_whyAhead); !marked) {
         m_whyNotKept = marked.error().text();

@@ -52,6 +52,13 @@ public:
                                                           const Hello&) const;
     void meet(const Hello&);
 
+    /// A peer has accepted this node's data.
+    void acceptedBy(NodeId peer);
+
+    /// For a peer's refusal of the data: what this node has done without that peer. Empty if its
+    /// log is as it was.
+    [[nodiscard]] std::string whatItDidWithout(NodeId peer) const;
+
     /// The error: these bytes are no Standing, or one of another lineage.
     Result<void> hear(NodeId peer, BytesView standing);
 
@@ -83,6 +90,7 @@ private:
     std::unique_ptr<node::Rejoin> m_rejoin;
     node::Opening m_opening; ///< the newest answer of m_rejoin
     bool m_mayBoot = false;
+    bool m_wasAccepted = false; ///< by any peer, in this boot
     bool m_hasCaughtUp = false;
     std::string m_whyAhead;
     std::string m_whyNotKept; ///< the last error of keep()

@@ -151,7 +151,9 @@ public:
         plan.standing = [this] { return m_comeback->standing(); };
         plan.onExcluded = [this](const MemberAddress& peer, Rejection code,
                                  const std::string& why) {
-            exclude(code, peer.name + " does not accept this node: " + why);
+            const auto since =
+                code == Rejection::Data ? m_comeback->whatItDidWithout(peer.id) : std::string();
+            exclude(code, peer.name + " does not accept this node: " + why + since);
         };
         plan.members = identity.members;
         plan.tls = m_plan.tls;
@@ -161,6 +163,9 @@ public:
         m_peers = std::make_unique<Peers>(
             m_executor, std::move(plan),
             [this](NodeId peer, bool up, const std::string& why) {
+                if (up) {
+                    m_comeback->acceptedBy(peer);
+                }
                 m_host->contact(peer, up, why);
                 m_peerGatekeeper->reached(peer);
             },

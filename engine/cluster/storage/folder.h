@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 /// The identity of a data directory. It has its own file, because earlier builds compare the owner
@@ -28,7 +29,20 @@ struct FolderIdentity
 };
 BOOST_DESCRIBE_STRUCT(FolderIdentity, (), (clusters, folder, replaced, outdated))
 
-/// What an operator has declared about the data. Earlier builds ignore its file.
+/// Stands in the mark of a directory that has entries which its peers never had. Its log only
+/// seems to match theirs, so the mark cannot be lifted.
+constexpr std::string_view twoHistories = "there are two histories";
+
+/// Where the log ended when the node began to work without a peer.
+struct WithoutPeer
+{
+    NodeId peer{};
+    std::uint64_t lastEpoch = 0;
+    std::uint64_t last = 0;
+};
+BOOST_DESCRIBE_STRUCT(WithoutPeer, (), (peer, lastEpoch, last))
+
+/// How far the data can be trusted. Earlier builds ignore its file.
 struct FolderFooting
 {
     node::Footing footing = node::Footing::Whole;
@@ -36,10 +50,13 @@ struct FolderFooting
     /// When the cluster was last started again from one survivor, in nanoseconds since the Unix
     /// epoch; 0: never. Data of different lineages must never meet.
     std::int64_t lineage = 0;
-};
-BOOST_DESCRIBE_STRUCT(FolderFooting, (), (footing, lineage))
 
-/// Nothing if the directory has none: it was never replaced, or by an earlier build.
+    /// The peers that have not accepted this data since a boot in which others did.
+    std::vector<WithoutPeer> without{};
+};
+BOOST_DESCRIBE_STRUCT(FolderFooting, (), (footing, lineage, without))
+
+/// Nothing if the directory has none.
 Result<std::optional<FolderFooting>> storedFooting(Filesystem&, const std::string& directory);
 Result<void> keepFooting(Filesystem&, const std::string& directory, const FolderFooting&);
 

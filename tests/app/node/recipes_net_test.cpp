@@ -234,10 +234,12 @@ TEST_P(BadDayOfALog, DataFromBeforeAFreshStartIsRefused)
     std::filesystem::rename(dataOf(3) + ".old", dataOf(3));
     nodes->start(3);
     EXPECT_EQ(exitStatusOf(3), 2);
+    // The peers first see that the directory is not the one that they know.
     succeed(commandFor("unmark", 3));
     nodes->start(3);
     EXPECT_EQ(exitStatusOf(3), 2);
     EXPECT_THAT(nodes->node(3).output(), HasSubstr("from before the cluster was started again"));
+    EXPECT_THAT(type(commandFor("unmark", 3)).output, HasSubstr("cannot be lifted"));
     EXPECT_THAT(ask("get x"), HasSubstr("value 1"));
     EXPECT_THAT(ask("get y"), HasSubstr("value 2"));
 }
@@ -252,8 +254,12 @@ TEST_P(BadDayOfALog, MachinesRestoredFromSnapshotsServeAgain)
     killAll();
     putBack(2);
     putBack(3);
-    nodes->startAll();
+    nodes->start(1);
+    if (hasMonitor()) {
+        nodes->start(4);
+    }
     for (const auto node : {2U, 3U}) {
+        nodes->start(node);
         EXPECT_EQ(exitStatusOf(node), 2);
         EXPECT_THAT(nodes->node(node).output(), HasSubstr("lightcone-node inspect --config"));
     }
@@ -268,6 +274,43 @@ TEST_P(BadDayOfALog, MachinesRestoredFromSnapshotsServeAgain)
     nodes->start(1);
     untilHealthy();
     EXPECT_THAT(ask("get x"), HasSubstr("value 3"));
+}
+
+TEST_P(BadDayOfALog, OlderCopiesThatHaveWrittenOnAreASecondHistory)
+{
+    const auto count = static_cast<std::uint32_t>(nodes->addresses.size());
+    killAll();
+    for (std::uint32_t node = 2; node <= count; ++node) {
+        std::filesystem::copy(dataOf(node), dataOf(node) + ".copy");
+    }
+    nodes->startAll();
+    untilHealthy();
+    ask("put x 2");
+    untilLevel();
+    killAll();
+    for (std::uint32_t node = 2; node <= count; ++node) {
+        putBack(node);
+        nodes->start(node);
+    }
+    ask("put y 1");
+    nodes->start(1);
+    for (const auto node : {2U, 3U}) {
+        EXPECT_EQ(exitStatusOf(node), 2);
+        const auto refusal = type(commandFor("unmark", node));
+        EXPECT_EQ(refusal.status, 2);
+        EXPECT_THAT(refusal.output, HasSubstr("there are two histories"));
+        EXPECT_THAT(succeed(commandFor("inspect", node)), Not(HasSubstr("unmark")));
+    }
+    killAll();
+    follow("Choose one of two histories");
+    if (hasMonitor()) {
+        replace(4);
+        nodes->start(4);
+    }
+    untilHealthy();
+    EXPECT_THAT(ask("get x"), HasSubstr("value 2"));
+    EXPECT_THAT(cluster::decodeSnapshot(testing::contentsOf(at("n2.snapshot"))).value().entries,
+                ::testing::Contains(::testing::Pair("y", "1")));
 }
 
 TEST_P(BadDayOfALog, OneOlderCopyCatchesUpAfterItsMarkIsLifted)

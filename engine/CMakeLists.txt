@@ -77,7 +77,8 @@ lightcone_unit(NAME lightcone_import TYPE SHARED FOLDERS engine/import
                LIBRARIES lightcone_runs lightcone_rules lightcone_anomalies PkgConfig::pcre2
                          ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_hosting TYPE SHARED FOLDERS engine/hosting
-               LIBRARIES lightcone_runs lightcone_process lightcone_anomalies)
+               LIBRARIES lightcone_runs lightcone_process lightcone_anomalies lightcone_rules
+                         OpenSSL::SSL OpenSSL::Crypto)
 lightcone_unit(NAME lightcone_cluster TYPE SHARED FOLDERS engine/cluster
                LIBRARIES lightcone_runs lightcone_process OpenSSL::SSL OpenSSL::Crypto
                          PkgConfig::tomlplusplus)

@@ -1,0 +1,21 @@
+#include "engine/hosting/systems/system.h"
+
+#include <algorithm>
+
+namespace lightcone::hosting::systems {
+
+std::span<const System* const> all()
+{
+    static const std::vector<const System*> rows{};
+    return rows;
+}
+
+const System* named(std::string_view id)
+{
+    const auto rows = all();
+    const auto found =
+        std::ranges::find_if(rows, [id](const System* each) { return each->card().id == id; });
+    return found == rows.end() ? nullptr : *found;
+}
+
+} // namespace lightcone::hosting::systems

@@ -2,6 +2,7 @@
 
 #include "engine/hosting/systems/connection.h"
 #include "engine/hosting/systems/decoder.h"
+#include "engine/hosting/systems/onlooker.h"
 #include "engine/hosting/systems/probe.h"
 #include "engine/node/effects.h"
 #include "engine/node/protocol.h"
@@ -160,6 +161,12 @@ public:
 
     /// nullptr if the card has no invariants. The layout outlives it.
     [[nodiscard]] virtual std::unique_ptr<Referee> referee(const Layout&) const { return nullptr; }
+
+    /// nullptr if the polls tell the whole state. The layout outlives it.
+    [[nodiscard]] virtual std::unique_ptr<Onlooker> onlooker(const Layout&) const
+    {
+        return nullptr;
+    }
 
     /// Whether a client that may choose should ask a member with this polled state.
     [[nodiscard]] virtual bool serves(const describe::Value& /*state*/) const { return true; }

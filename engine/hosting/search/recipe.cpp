@@ -250,15 +250,19 @@ std::optional<Failure> failureIn(const Settings& settings, const trace::Trace& t
     return std::nullopt;
 }
 
+bool Recipe::Line::mends() const
+{
+    const auto verb = words.substr(0, words.find(' '));
+    return verb == "heal" || verb == "restart" || verb == "resume";
+}
+
 RunSize Recipe::size() const
 {
     RunSize size{nodes,
                  static_cast<std::size_t>(rate * std::chrono::duration<double>(end).count())};
     for (const auto& line : lines) {
-        const auto verb = line.words.substr(0, line.words.find(' '));
-        const bool mends = verb == "heal" || verb == "restart" || verb == "resume";
         size.requests += line.to ? 1 : 0;
-        size.faults += line.to || mends ? 0 : 1;
+        size.faults += line.to || line.mends() ? 0 : 1;
     }
     size.faults += (network.loss > 0 ? 1 : 0) + (network.duplicate > 0 ? 1 : 0)
         + (network.reorder > 0 ? 1 : 0);

@@ -35,6 +35,9 @@ struct Recipe
         Duration at{};
         std::string words{};
         NodeId to{}; ///< of a request; none for a fault
+
+        /// Whether it ends a fault.
+        [[nodiscard]] bool mends() const;
     };
 
     std::uint32_t nodes = 0;
@@ -60,6 +63,10 @@ std::string quotedWord(const std::string&);
 
 /// The cluster line and the lines of a recipe, with the program and the workload of the settings.
 std::string scenarioOf(const Settings&, const Recipe&);
+
+/// The recipe whose last faults stay until its last request has had time to spread. A run mends
+/// them at its end anyway, and programs that are a little slower this time must still meet them.
+Recipe withOpenEnd(Recipe);
 
 // Smaller recipes, the boldest first.
 std::vector<Recipe> aroundFailure(const Recipe&, const Failure&);

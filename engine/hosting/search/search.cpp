@@ -237,7 +237,7 @@ Result<Shrunk> shrinkFailure(const Settings& settings, const trace::Trace& trace
         return fail("the run has broken no rule: expected a run that fails");
     }
     return ProgramShrinker(settings, wishes, progress, std::move(*failure))
-        .shrink(recipeOf(settings, trace, false), recipeOf(settings, trace, true));
+        .shrink(recipeOf(settings, trace, false), withOpenEnd(recipeOf(settings, trace, true)));
 }
 
 Result<SeedsTried> searchSeeds(const Settings& settings, const SearchWishes& wishes,

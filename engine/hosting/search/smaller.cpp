@@ -11,7 +11,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr std::size_t mostSpelledLines = 5000;
-constexpr std::size_t mostParts = 64;
+constexpr std::size_t mostShares = 64;
 
 /// Long enough for a request and a few messages.
 Duration breathOf(const Recipe& recipe)
@@ -129,6 +129,18 @@ void addWithout(std::vector<Recipe>& recipes, const Recipe& whole, const Goes& g
 
 } // namespace
 
+Recipe withOpenEnd(Recipe recipe)
+{
+    auto& lines = recipe.lines;
+    while (!lines.empty() && lines.back().mends() && lines.back().at >= recipe.end) {
+        lines.pop_back();
+    }
+    if (!lines.empty()) {
+        recipe.end = std::max(recipe.end, lines.back().at + breathOf(recipe));
+    }
+    return recipe;
+}
+
 std::vector<Recipe> aroundFailure(const Recipe& whole, const Failure& failure)
 {
     const auto breath = breathOf(whole);
@@ -193,7 +205,7 @@ std::vector<Recipe> withFewerLines(const Recipe& whole)
     for (const auto& line : lines) {
         ranks.push_back(counts[line.to ? 0 : 1]++);
     }
-    for (std::size_t parts = 2; parts <= mostParts; parts *= 2) {
+    for (std::size_t parts = 2; parts <= mostShares; parts *= 2) {
         for (const bool requests : {true, false}) {
             const auto count = counts[requests ? 0 : 1];
             for (std::size_t part = 0; part < parts && parts < 2 * count; ++part) {

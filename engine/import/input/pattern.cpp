@@ -15,16 +15,6 @@ constexpr std::uint32_t mostPatternSteps = 200'000;
 constexpr std::size_t mostPatternMemory = 512 << 10;
 constexpr std::size_t longestPattern = 8192;
 
-template <auto Free>
-struct PatternFree
-{
-    template <class T>
-    void operator()(T* part) const
-    {
-        Free(part);
-    }
-};
-
 /// Patterns of ASCII search bytes, which is quicker.
 bool needsCharacters(std::string_view pattern)
 {
@@ -53,10 +43,20 @@ std::vector<Pattern::Group> namedGroupsOf(const pcre2_code* code)
 
 struct Pattern::Compiled
 {
-    std::unique_ptr<pcre2_code, PatternFree<pcre2_code_free>> code;
-    std::unique_ptr<pcre2_match_data, PatternFree<pcre2_match_data_free>> match;
-    std::unique_ptr<pcre2_match_context, PatternFree<pcre2_match_context_free>> context;
-    std::unique_ptr<pcre2_jit_stack, PatternFree<pcre2_jit_stack_free>> stack;
+    template <auto Free>
+    struct Freeing
+    {
+        template <class T>
+        void operator()(T* part) const
+        {
+            Free(part);
+        }
+    };
+
+    std::unique_ptr<pcre2_code, Freeing<pcre2_code_free>> code;
+    std::unique_ptr<pcre2_match_data, Freeing<pcre2_match_data_free>> match;
+    std::unique_ptr<pcre2_match_context, Freeing<pcre2_match_context_free>> context;
+    std::unique_ptr<pcre2_jit_stack, Freeing<pcre2_jit_stack_free>> stack;
     std::vector<Group> groups;
     const PCRE2_SIZE* offsets = nullptr;
     const char* subject = nullptr;

@@ -101,6 +101,7 @@ TEST_F(ChallengeWindow, AChallengeRunsFromTheStartPageAndAgainWhenItsProgramChan
     page.choose(0);
     ASSERT_EQ(page.lessons().topLevelItemCount(), 14);
     page.lessons().setCurrentItem(page.lessons().topLevelItem(0));
+    page.lessons().setFocus();
     QTest::keyClick(&page.lessons(), Qt::Key_Return);
     ASSERT_TRUE(comes([&] { return window().findChild<ProgramDialog*>() != nullptr; }));
     auto* dialog = window().findChild<ProgramDialog*>();

@@ -113,18 +113,18 @@ private:
                         milliseconds(1));
     }
 
-    /// A server could repeat a secret in its complaint.
+    /// A server could repeat our password. So with one, only etcd's own words are passed on.
     [[nodiscard]] Error refusal(std::string_view what, const HttpClient::Answer& answer) const
     {
-        const auto& contact = m_http.contact();
-        const auto repeats = [&answer](const std::string& secret) {
-            return !secret.empty()
-                && (answer.body.find(secret) != std::string::npos
-                    || complaintIn(0, answer.body).find(secret) != std::string::npos);
-        };
-        const bool tells = repeats(contact.password) || repeats(m_token);
-        return fail(fmt::format("{} {}: {}", contact.address.text(), what,
-                                complaintIn(answer.status, tells ? "" : answer.body)));
+        constexpr std::array<std::string_view, 5> harmless{
+            "etcdserver: authentication failed, invalid user ID or password",
+            "etcdserver: permission denied", "etcdserver: request timed out",
+            "etcdserver: no leader", "etcdserver: invalid auth token"};
+        const auto words = complaintIn(answer.status, answer.body);
+        const bool tells =
+            m_http.contact().password.empty() || std::ranges::count(harmless, words) > 0;
+        return fail(fmt::format("{} {}: {}", m_http.contact().address.text(), what,
+                                tells ? words : complaintIn(answer.status, "")));
     }
 
     void call(Call which)

@@ -2,6 +2,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
 #include "engine/session/library/lesson_schedule.h"
+#include "engine/session/library/real_lesson.h"
 #include "engine/session/library/trying.h"
 
 #include <boost/program_options/value_semantic.hpp>
@@ -122,6 +123,32 @@ int gradeSession(const scenario::PlanPtr& lesson, const Options& given,
     return all ? fine : failed;
 }
 
+void tell(const session::Recording& recording, const std::string& title, const Options& given,
+          const scenario::Narration& narration)
+{
+    const auto schedule = session::scheduleOf(recording, narration);
+    if (given.has("json")) {
+        std::cout << readable(toJson(schedule));
+    } else {
+        print(schedule, narration(title));
+    }
+}
+
+/// Tells the recording that comes with the lesson, and starts no program.
+int tellRealLesson(const session::RealLesson& lesson, const Options& given,
+                   const scenario::Narration& narration)
+{
+    const auto file = lesson.recording.string();
+    const auto recording = session::openRecording(file);
+    if (!recording || !session::realScenarioOf(*recording)) {
+        return complain("lesson",
+                        recording ? Error{"expected a recording of a real system", file}
+                                  : recording.error());
+    }
+    tell(*recording, lesson.scenario.title, given, narration);
+    return fine;
+}
+
 } // namespace
 
 int tellLesson(const Words& arguments)
@@ -147,6 +174,9 @@ int tellLesson(const Words& arguments)
     if (!narration) {
         return complain("lesson", narration.error());
     }
+    if (const auto real = session::realLessonAt(file); real && !given.has("session")) {
+        return tellRealLesson(*real, given, *narration);
+    }
     const auto plan = session::planOf(file);
     if (!plan) {
         return complain("lesson", plan.error());
@@ -158,12 +188,7 @@ int tellLesson(const Words& arguments)
     if (!recording) {
         return complain("lesson", recording.error());
     }
-    const auto schedule = session::scheduleOf(*recording, *narration);
-    if (given.has("json")) {
-        std::cout << readable(toJson(schedule));
-    } else {
-        print(schedule, (*narration)((*plan)->scenario.title));
-    }
+    tell(*recording, (*plan)->scenario.title, given, *narration);
     const auto failures = recording->run->failures();
     for (const auto& failure : failures) {
         std::cerr << "lightcone-cli: " << file

@@ -2,8 +2,10 @@
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
 #include "engine/node/catalog.h"
+#include "engine/scenario/real_systems.h"
 #include "engine/session/library/library.h"
 
+#include <algorithm>
 #include <iostream>
 #include <utility>
 
@@ -18,7 +20,8 @@ int scenarios(const Words& arguments)
         return *status;
     }
     const auto wanted = options.list("protocol");
-    if (!wanted.empty() && node::findProtocol(wanted.front()) == nullptr) {
+    if (!wanted.empty() && node::findProtocol(wanted.front()) == nullptr
+        && std::ranges::count(scenario::realSystems, wanted.front()) == 0) {
         return complain("scenarios",
                         fail("expected a protocol (see lightcone-cli protocols), found '"
                              + wanted.front() + "'"));

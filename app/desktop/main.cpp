@@ -96,6 +96,9 @@ std::vector<library::ProtocolGroup> shelves(const QString& language)
         }
         shelves.push_back(std::move(shelf));
     }
+    if (auto real = window::realSystemsShelf(entries, language); !real.items.empty()) {
+        shelves.push_back(std::move(real));
+    }
     return shelves;
 }
 

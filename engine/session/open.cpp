@@ -1,6 +1,7 @@
 #include "engine/session/open.h"
 
 #include "engine/scenario/plan.h"
+#include "engine/session/library/real_lesson.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/late_clock.h"
 #include "engine/session/saving/realign.h"
@@ -67,7 +68,7 @@ Result<std::unique_ptr<Session>> openFile(const std::string& path,
         return fail("cannot read '" + path + "'");
     }
     in.close();
-    if (path.ends_with(".lightcone")
+    if (path.ends_with(".lightcone") || realLessonAt(path)
         || (!path.ends_with(".scenario") && head.find('\0') != std::string::npos)) {
         auto recording = openRecording(path, progress);
         if (!recording) {

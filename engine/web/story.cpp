@@ -2,6 +2,7 @@
 
 #include "engine/lesson/reading_time.h"
 #include "engine/picture/drawing/sentence.h"
+#include "engine/session/library/real_lesson.h"
 #include "engine/trace/hash.h"
 
 #include <algorithm>
@@ -152,13 +153,16 @@ bool tells(const scenario::Scenario& scenario)
     });
 }
 
-/// A trace has a lesson's texts, but neither the choices nor what the texts point at. So the lesson
-/// runs again. Nothing if it has no texts, or if the trace has taken another way.
+/// A trace has a lesson's texts, but neither the choices nor what the texts point at. So a
+/// simulated lesson runs again. Nothing if it has no texts, or if the trace has taken another way.
 std::optional<session::Recording> lessonBehind(const session::Recording& recording, EventId last,
                                                const Progress& progress)
 {
     if (recording.run) {
         return tells(recording.run->plan().scenario) ? std::optional(recording) : std::nullopt;
+    }
+    if (const auto real = session::realScenarioOf(recording)) {
+        return tells(*real) ? std::optional(recording) : std::nullopt;
     }
     const auto& about = recording.trace->about();
     auto scenario = scenario::parseScenario(about.scenario, about.origin);
@@ -234,7 +238,8 @@ void addLesson(Story& story, const session::Recording& lesson, EventId last)
         return;
     }
     if (ends) {
-        addClosing(story, lesson.run->plan().scenario);
+        addClosing(story,
+                   lesson.run ? lesson.run->plan().scenario : *session::realScenarioOf(lesson));
     }
     if (!story.learned.empty() || !story.suggestions.empty()) {
         story.steps.push_back({Step::Kind::Text, "", last});

@@ -16,6 +16,7 @@ struct LessonCard
     QString nextPath; ///< empty: this is the last lesson
     QStringList learned; ///< what the user has learned
     bool deeper = false;
+    bool hasTwin = false; ///< it is about a real system, and the simulator has the same story
 };
 
 } // namespace lightcone::lessons

@@ -369,6 +369,8 @@ void Panel::follow(const QString& link)
         m_player.peek({});
     } else if (link == QStringLiteral("start")) {
         emit againWanted();
+    } else if (link == QStringLiteral("twin")) {
+        emit twinWanted();
     } else if (link == QStringLiteral("hint")) {
         m_trials.showHint();
     } else if (link == QStringLiteral("solution")) {

@@ -52,6 +52,7 @@ signals:
     void eventWanted(lightcone::EventId event);
     void nextWanted();
     void againWanted();
+    void twinWanted();
     void pauseWanted();
 
 protected:

@@ -114,7 +114,9 @@ Panel::Page Panel::verdictPage(const LineResult& line) const
     const auto said = given ? m_player.translated(*given) : QString();
     const auto why = m_player.translated(line.because);
     Page page{.earlier = m_player.translated(line.text),
-              .given = right ? tr("✓  Right: %1").arg(said) : tr("You said: %1").arg(said),
+              .given = !given ? QString()
+                  : right     ? tr("✓  Right: %1").arg(said)
+                              : tr("You said: %1").arg(said),
               .givenKind = right ? "lessonRight" : "lessonWrong",
               .text = !why.isEmpty() ? why
                   : right            ? tr("That is what happened.")
@@ -161,7 +163,10 @@ Panel::Page Panel::endPage() const
         }
     }
     page.more += bullets(tr("Try it yourself"), byHand);
-    page.more += paragraph(howToAct()) + again;
+    if (m_lesson.hasTwin) {
+        page.more.prepend(link(QStringLiteral("twin"), tr("Show it beside its simulated twin")));
+    }
+    page.more += paragraph(m_run.isRecorded() ? QString() : howToAct()) + again;
     return page;
 }
 

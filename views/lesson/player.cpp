@@ -106,7 +106,7 @@ std::optional<std::string> Player::given(std::size_t line) const
     if (again != m_again.end()) {
         return again->second;
     }
-    return line < lines().size() ? lines()[line].given : std::nullopt;
+    return line < lines().size() && lines()[line].given != "" ? lines()[line].given : std::nullopt;
 }
 
 bool Player::asksNow() const
@@ -326,6 +326,14 @@ void Player::stand(std::size_t place)
 {
     m_place = place;
     m_peeked = {};
+    // A recording has no open question, so each is asked like one that is asked again.
+    const auto asked = stop()->line;
+    if (m_run.isRecorded() && isTelling() && !m_asked && stop()->kind == Stop::Kind::Question
+        && lines()[asked].judged && !given(asked)) {
+        m_asked = asked;
+        hideAfter(here(), (*m_run.trace())[here()].at);
+        m_story = Story(lines(), m_run.events());
+    }
     putCursor(shownAt(here()));
     showPlace();
     startNodes();

@@ -52,8 +52,11 @@ Score scoreOf(const Story::Lines& lines, const Answers& answers)
         if (!line.judged || !line.given || !line.decidedAt) {
             continue;
         }
-        ++score.decided;
         const auto again = answers.find(i);
+        if (again == answers.end() && line.given->empty()) {
+            continue; // of a recording, and not answered
+        }
+        ++score.decided;
         if ((again != answers.end() ? again->second : *line.given) == line.answer) {
             ++score.right;
         } else {

@@ -28,10 +28,9 @@ using Level = LibraryModel::Level;
 
 /// All families of protocols, in learning order.
 constexpr std::array families{
-    QT_TRANSLATE_NOOP("Family", "Consensus"),
-    QT_TRANSLATE_NOOP("Family", "Transactions"),
-    QT_TRANSLATE_NOOP("Family", "Storage"),
-    QT_TRANSLATE_NOOP("Family", "Traffic"),
+    QT_TRANSLATE_NOOP("Family", "Consensus"),    QT_TRANSLATE_NOOP("Family", "Transactions"),
+    QT_TRANSLATE_NOOP("Family", "Storage"),      QT_TRANSLATE_NOOP("Family", "Traffic"),
+    QT_TRANSLATE_NOOP("Family", "Real systems"),
 };
 
 std::size_t placeOf(const QString& family)

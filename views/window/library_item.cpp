@@ -1,7 +1,12 @@
 #include "views/window/library_item.h"
 
+#include "engine/scenario/real_systems.h"
 #include "views/theme/text.h"
 #include "views/window/lesson/narration.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
 
 namespace lightcone::window {
 
@@ -20,6 +25,24 @@ library::Item itemOf(const session::LibraryEntry& entry, const QString& language
     }
     item.englishTitle = q(entry.title);
     return item;
+}
+
+library::ProtocolGroup realSystemsShelf(const std::vector<session::LibraryEntry>& entries,
+                                        const QString& language)
+{
+    library::ProtocolGroup shelf{
+        QStringLiteral("Real systems"),
+        QCoreApplication::translate("RealLesson", "etcd and Redis"),
+        QCoreApplication::translate(
+            "RealLesson", "The unchanged programs on this machine, with all their messages."),
+        {},
+        QCoreApplication::translate("RealLesson", "The real thing, beside its simulation")};
+    for (const auto& entry : entries) {
+        if (std::ranges::count(scenario::realSystems, entry.protocol) > 0) {
+            shelf.items.push_back(itemOf(entry, language));
+        }
+    }
+    return shelf;
 }
 
 } // namespace lightcone::window

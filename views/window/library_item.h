@@ -8,4 +8,8 @@ namespace lightcone::window {
 /// A scenario of the library as the window shows it in that language ("en", "zh_CN").
 library::Item itemOf(const session::LibraryEntry&, const QString& language);
 
+/// The lessons on real systems among the entries, as one path.
+library::ProtocolGroup realSystemsShelf(const std::vector<session::LibraryEntry>&,
+                                        const QString& language);
+
 } // namespace lightcone::window

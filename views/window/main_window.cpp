@@ -428,6 +428,7 @@ void MainWindow::connectRun()
     });
     connect(m_lesson, &LessonStage::coveredChanged, m_inspector, &inspector::Inspector::setCovered);
     connect(m_lesson, &LessonStage::lessonWanted, m_files, &FileCommands::open);
+    connect(m_lesson, &LessonStage::twinWanted, this, [this] { m_compare->compareWithTwin(); });
     connect(m_lesson, &LessonStage::eventWanted, this, [this](EventId event) {
         m_timelineDock->show();
         m_timelineDock->raise();

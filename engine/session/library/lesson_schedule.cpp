@@ -3,6 +3,7 @@
 #include "engine/core/check.h"
 #include "engine/lesson/pacing.h"
 #include "engine/lesson/reading_time.h"
+#include "engine/session/library/real_lesson.h"
 #include "engine/session/runner/statement.h"
 
 #include <algorithm>
@@ -52,7 +53,36 @@ EventId endOfStart(const trace::Trace& trace)
     return end;
 }
 
-std::vector<ToldText> textsOf(const Recording& recording, const scenario::Narration& narration)
+/// The texts of a run of a real system.
+std::vector<ToldText> realTextsOf(const Recording& recording, const scenario::Narration& narration)
+{
+    const auto scenario = realScenarioOf(recording);
+    check(scenario.has_value(), "a scenario that was run here, or on a real system");
+    std::vector<ToldText> texts;
+    for (const auto& line : textsIn(recording, *scenario)) {
+        if (line.at && line.kind == LineResult::Kind::Say) {
+            const auto words = narration(line.text);
+            texts.push_back(
+                {ToldText::Kind::Text, words, line.at, {}, lesson::readingTime(words), line.about});
+        } else if (line.at) {
+            LineState state;
+            state.is = line.decidedAt ? LineState::Is::Held : LineState::Is::Failed;
+            state.at = line.at;
+            state.judgedAt = line.decidedAt;
+            state.about = std::make_shared<const lesson::Focus>(line.about);
+            const scenario::Ask ask{line.text, line.choices, line.answer, {}, {}, line.because};
+            addQuestion(ask, state, line.covered, narration, texts);
+            if (texts.back().kind == ToldText::Kind::Verdict) {
+                texts.back().focus =
+                    lesson::focusOn(*recording.trace, {&line.decidedAt, 1}, line.decidedAt);
+            }
+        }
+    }
+    return texts;
+}
+
+std::vector<ToldText> simulatedTextsOf(const Recording& recording,
+                                       const scenario::Narration& narration)
 {
     const auto& run = *recording.run;
     std::vector<ToldText> texts;
@@ -76,6 +106,13 @@ std::vector<ToldText> textsOf(const Recording& recording, const scenario::Narrat
             }
         }
     }
+    return texts;
+}
+
+std::vector<ToldText> textsOf(const Recording& recording, const scenario::Narration& narration)
+{
+    auto texts =
+        recording.run ? simulatedTextsOf(recording, narration) : realTextsOf(recording, narration);
     std::ranges::sort(texts, {}, &ToldText::at); // a verdict can come after later texts
     const auto started = endOfStart(*recording.trace);
     EventId before;
@@ -93,7 +130,6 @@ std::vector<ToldText> textsOf(const Recording& recording, const scenario::Narrat
 
 LessonSchedule scheduleOf(const Recording& recording, const scenario::Narration& narration)
 {
-    check(recording.run != nullptr, "a scenario that was run here");
     LessonSchedule schedule;
     schedule.texts = textsOf(recording, narration);
     EventId from;

@@ -36,7 +36,7 @@ struct LessonSchedule
     Duration length{};
 };
 
-/// The recording must come from recordScenario(). The texts are translated.
+/// The recording must come from recordScenario() or a real system. The texts are translated.
 LessonSchedule scheduleOf(const Recording&, const scenario::Narration& = {});
 
 } // namespace lightcone::session

@@ -4,6 +4,7 @@
 #include "engine/node/catalog.h"
 #include "engine/scenario/logical_line.h"
 #include "engine/scenario/opening.h"
+#include "engine/session/library/real_lesson.h"
 
 #include <algorithm>
 #include <cctype>
@@ -103,7 +104,7 @@ std::vector<LibraryEntry> library(const std::filesystem::path& folder)
     std::error_code error;
     for (std::filesystem::recursive_directory_iterator at(folder, error), end; !error && at != end;
          at.increment(error)) {
-        if (at->path().extension() != ".scenario") {
+        if (at->path().extension() != ".scenario" || isTwin(at->path())) {
             continue;
         }
         std::ifstream in(at->path());

@@ -1,6 +1,7 @@
 #include "engine/session/runner/recording.h"
 
 #include "engine/modules/modules.h"
+#include "engine/session/library/real_lesson.h"
 #include "engine/session/runner/simulation.h"
 #include "engine/session/runner/simulation_states.h"
 #include "engine/session/saving/realign.h"
@@ -70,6 +71,9 @@ Result<Recording> recordScenario(const scenario::PlanPtr& plan, const Progress& 
 
 Result<Recording> openRecording(const std::string& path, const Progress& work)
 {
+    if (const auto lesson = realLessonAt(path)) {
+        return openRecording(lesson->recording.string(), work);
+    }
     if (path.ends_with(".scenario")) {
         const auto plan = planOf(path);
         return plan ? recordScenario(*plan, work) : plan.error();

@@ -1,5 +1,6 @@
 #include "views/window/commands/compare_commands.h"
 
+#include "engine/session/library/real_lesson.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/window/compare/compare_window.h"
@@ -41,7 +42,7 @@ Result<session::Recording> recordingOf(const std::string& path,
 {
     Progress work;
     work.cancelled = progress.cancelled;
-    if (!path.ends_with(".scenario")) {
+    if (!path.ends_with(".scenario") || (settings.empty() && session::realLessonAt(path))) {
         return session::openRecording(path, work);
     }
     const auto plan = session::planOf(path, settings);
@@ -52,8 +53,10 @@ QString subtitleOf(const session::Recording& recording)
 {
     const auto& about = recording.trace->about();
     const auto clients = static_cast<int>(about.clients.size());
+    const bool isReal = session::realScenarioOf(recording).has_value();
     const QStringList parts{
-        Wording::said(about, about.card.title), CompareCommands::tr("seed %1").arg(about.seed),
+        Wording::said(about, about.card.title),
+        isReal ? CompareCommands::tr("real") : CompareCommands::tr("seed %1").arg(about.seed),
         CompareCommands::tr("%n nodes", nullptr, static_cast<int>(about.members.size())),
         CompareCommands::tr("%n clients", nullptr, clients),
         CompareCommands::tr("%1 events").arg(Wording::count(recording.trace->size()))};
@@ -174,6 +177,21 @@ CompareWindow* CompareCommands::breakIt(const QString& mistake)
                                 QStringLiteral("mistake=") + mistake});
     if (window != nullptr) {
         window->explain(sentenceOfMistake(m_shared.run.trace()->about(), mistake));
+    }
+    return window;
+}
+
+CompareWindow* CompareCommands::compareWithTwin()
+{
+    const auto lesson = session::realLessonAt(m_files.path().toStdString());
+    if (!lesson || lesson->twin.empty()) {
+        return nullptr;
+    }
+    auto* window = compareWith({{}, q(lesson->twin.string()), tr("Its simulated twin")});
+    if (window != nullptr) {
+        window->tell(
+            tr("On the left the real system, on the right the same story in the "
+               "simulator. Nodes and times differ, but the messages follow the same rules."));
     }
     return window;
 }

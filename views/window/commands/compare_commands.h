@@ -31,6 +31,9 @@ public:
     /// the runs diverge.
     CompareWindow* breakIt(const QString& mistake);
 
+    /// Compares the open lesson on a real system with the same story in the simulator.
+    CompareWindow* compareWithTwin();
+
     /// The mistakes that the open lesson knows.
     [[nodiscard]] const QStringList& mistakes() const { return m_mistakes; }
 

@@ -9,6 +9,11 @@ namespace lightcone::window {
 
 void CompareWindow::explain(const QString& mistake)
 {
+    tell(tr("The left run is correct. The right run makes this mistake: %1").arg(mistake));
+}
+
+void CompareWindow::tell(const QString& sentence)
+{
     using theme::Space;
     auto* card = new QFrame(this);
     card->setProperty("kind", "lesson");
@@ -23,8 +28,7 @@ void CompareWindow::explain(const QString& mistake)
         label->setWordWrap(true);
         grid->addWidget(label, row, 0);
     };
-    auto* what = new QLabel(
-        tr("The left run is correct. The right run makes this mistake: %1").arg(mistake), card);
+    auto* what = new QLabel(sentence, card);
     what->setObjectName("mistake");
     place(what, "lessonText", 0);
     // Here instead of in the right half, so that both pictures have the same size.

@@ -47,6 +47,9 @@ public:
     /// its numbers would mislead.
     void explain(const QString& mistake);
 
+    /// The same with any sentence about the two runs.
+    void tell(const QString& sentence);
+
     /// Plays both runs from the moment that is shown; at their end, from the beginning.
     void play();
     void pause();

@@ -1,6 +1,7 @@
 #include "views/window/lesson/lesson_shelf.h"
 
 #include "engine/scenario/scenario.h"
+#include "engine/session/library/real_lesson.h"
 
 #include <QFileInfo>
 
@@ -25,6 +26,8 @@ lessons::LessonCard lessonCard(const std::vector<library::ProtocolGroup>& shelve
     if (card.title.isEmpty()) {
         card.title = QFileInfo(path).completeBaseName();
     }
+    const auto real = session::realLessonAt(path.toStdString());
+    card.hasTwin = real && !real->twin.empty();
     const auto here = QFileInfo(path).absoluteFilePath();
     const auto isIt = [](const QString& wanted) {
         return [wanted](const library::Item& item) {

@@ -93,6 +93,7 @@ void LessonStage::connectLesson()
     connect(m_panel, &lessons::Panel::nextWanted, this,
             [this] { emit lessonWanted(m_lesson.nextPath); });
     connect(m_panel, &lessons::Panel::againWanted, this, [this] { emit lessonWanted(m_path); });
+    connect(m_panel, &lessons::Panel::twinWanted, this, &LessonStage::twinWanted);
     const auto pause = [this] {
         m_player.playOn(false);
         m_shared.transport.pause();
@@ -179,7 +180,9 @@ void LessonStage::begin()
     if (m_player.hasLeftScript()) {
         m_player.startOver(); // a run that a search has found
     }
-    if (run.isOpen() && run.can().grow && run.can().repeat) {
+    // A scenario that has opened as a recording is a lesson on a real system.
+    if (run.isOpen()
+        && (run.can().grow ? run.can().repeat : m_path.endsWith(QStringLiteral(".scenario")))) {
         tell();
     }
 }

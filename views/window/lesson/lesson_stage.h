@@ -62,6 +62,7 @@ signals:
     void narratingChanged(bool telling);
     void eventWanted(lightcone::EventId event);
     void lessonWanted(const QString& path);
+    void twinWanted();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -2,6 +2,7 @@
 
 #include "engine/session/branching_session.h"
 #include "engine/session/checks.h"
+#include "engine/session/library/real_lesson.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 #include "engine/trace/hash.h"
@@ -148,6 +149,14 @@ public:
             if (auto lesson = lessonOf(number, event)) {
                 m_lessons.push_back(std::move(*lesson));
             }
+        }
+        if (const auto scenario = realScenarioOf(recording)) {
+            std::erase_if(m_lessons,
+                          [](const auto& each) { return each.kind != LineResult::Kind::Expect; });
+            std::ranges::move(textsIn(recording, *scenario), std::back_inserter(m_lessons));
+            std::ranges::stable_sort(m_lessons, {}, [](const LineResult& each) {
+                return each.at ? each.at : trace::newestEvent;
+            });
         }
     }
 

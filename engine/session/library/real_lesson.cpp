@@ -1,0 +1,228 @@
+#include "engine/session/library/real_lesson.h"
+
+#include "engine/query/query.h"
+#include "engine/scenario/real_systems.h"
+#include "engine/session/checks.h"
+
+#include <algorithm>
+#include <system_error>
+
+namespace lightcone::session {
+namespace {
+
+/// How many events are searched for one text, because a recording may be of any length.
+constexpr std::uint64_t mostEventsOfAText = 50'000;
+
+bool isFileThere(const std::filesystem::path& path)
+{
+    std::error_code ignored;
+    return std::filesystem::is_regular_file(path, ignored);
+}
+
+/// Asks the queries of a lesson's texts, after the run.
+class Hindsight
+{
+public:
+    explicit Hindsight(const Recording& recording)
+        : m_trace(recording.trace)
+        , m_states(recording.states)
+    {
+    }
+
+    /// `after`: the text before it.
+    [[nodiscard]] lesson::Focus focusOf(const std::vector<scenario::Subject>& subjects,
+                                        EventId after, EventId text) const
+    {
+        lesson::Focus focus;
+        const auto state = subjects.empty() ? trace::ClusterState() : stateAt(text);
+        for (const auto& subject : subjects) {
+            const auto nodes = nodesOf(subject.what, state);
+            if (subject.to) {
+                const auto others = nodesOf(*subject.to, state);
+                if (!nodes.empty() && !others.empty()) {
+                    focus.add({{}, {{nodes.front(), others.front()}}});
+                }
+            } else if (subject.what.query && !parse(subject.what.words.text, query::Scope::Node)) {
+                const auto events = newestOf(subject.what.words.text, after, text);
+                focus.add(lesson::focusOn(*m_trace, events, text));
+            } else {
+                focus.add({nodes});
+            }
+        }
+        return focus;
+    }
+
+    void decide(const scenario::Ask& ask, LineResult& line) const
+    {
+        const auto query = ask.when ? parse(ask.when->text, query::Scope::Both) : std::nullopt;
+        if (!query || (query->asksCluster() && !m_states)) {
+            return;
+        }
+        line.covered = query->stateFields();
+        std::vector<EventId> events;
+        for (auto id = line.at.value + 1;
+             id <= std::min(m_trace->size(), line.at.value + mostEventsOfAText)
+             && (!ask.within || (*m_trace)[EventId(id)].at - (*m_trace)[line.at].at <= *ask.within);
+             ++id) {
+            events.emplace_back(id);
+        }
+        query::EventFilter filter(*query, m_trace);
+        if (query->asksEvents()) {
+            filter.pass(line.at);
+        }
+        const auto goesOn = [&](EventId id, const trace::ClusterState& state) {
+            const query::RecordedCluster nodes(state);
+            const bool holds = query->asksEvents() ? filter.next(&nodes) : query->holds(nodes);
+            line.decidedAt = holds ? id : EventId();
+            return !holds;
+        };
+        if (query->asksCluster()) {
+            m_states->visit(events, goesOn);
+        } else {
+            (void)std::ranges::all_of(events, [&](EventId id) { return goesOn(id, {}); });
+        }
+    }
+
+private:
+    [[nodiscard]] trace::ClusterState stateAt(EventId event) const
+    {
+        return m_states ? m_states->at(event) : trace::ClusterState();
+    }
+
+    [[nodiscard]] std::optional<query::Query> parse(const std::string& text,
+                                                    query::Scope scope) const
+    {
+        auto query = query::Query::parse(text, query::Context::of(m_trace->about(), scope));
+        return query ? std::optional(std::move(*query)) : std::nullopt;
+    }
+
+    /// A name, a query about nodes, or a role.
+    [[nodiscard]] std::vector<NodeId> nodesOf(const scenario::NodeReference& who,
+                                              const trace::ClusterState& state) const
+    {
+        const auto& words = who.words.text;
+        for (const auto& node : state.nodes) {
+            if (!who.query && m_trace->about().nameOf(node.id) == words) {
+                return {node.id};
+            }
+        }
+        const auto query = parse(who.query ? words : "up and role == " + words, query::Scope::Node);
+        const query::RecordedCluster cluster(state);
+        std::vector<NodeId> nodes;
+        for (std::size_t i = 0; query && i < cluster.size(); ++i) {
+            if (query->holdsFor(cluster, i)) {
+                nodes.push_back(cluster.id(i));
+            }
+        }
+        return nodes;
+    }
+
+    [[nodiscard]] std::vector<EventId> newestOf(const std::string& text, EventId after,
+                                                EventId last) const
+    {
+        std::vector<EventId> found;
+        if (const auto query = parse(text, query::Scope::Events)) {
+            query::EventFilter filter(*query, m_trace);
+            filter.pass(
+                std::max(after, EventId(last.value - std::min(last.value, mostEventsOfAText))));
+            while (filter.judged() < last.value) {
+                if (filter.next()) {
+                    found.emplace_back(filter.judged());
+                }
+            }
+        }
+        const auto old = found.size() - std::min(found.size(), lesson::mostEvents);
+        found.erase(found.begin(), found.begin() + static_cast<std::ptrdiff_t>(old));
+        return found;
+    }
+
+    trace::TracePtr m_trace;
+    std::shared_ptr<const trace::StateSource> m_states;
+};
+
+/// The first event after another that says these words; none if there is none.
+EventId eventSaying(const trace::Trace& trace, EventId after, const std::string& words)
+{
+    for (EventId id(after.value + 1); id.value <= trace.size(); ++id.value) {
+        const auto& event = trace[id];
+        if ((event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask)
+            && wordsOf(event) == words) {
+            return id;
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+std::optional<RealLesson> realLessonAt(const std::filesystem::path& file)
+{
+    const auto folder = file.parent_path();
+    const auto recording = folder / "recordings" / file.filename().replace_extension(".lightcone");
+    if (file.extension() != ".scenario" || !isFileThere(recording)) {
+        return std::nullopt;
+    }
+    const auto text = scenarioTextOf(file.string());
+    auto read = text ? scenario::parseScenario(*text, file.string()) : text.error();
+    if (!read || !scenario::isRealSystem(*read)) {
+        return std::nullopt;
+    }
+    const auto twin = folder / "twins" / file.filename();
+    return RealLesson{std::move(*read), recording, isFileThere(twin) ? twin : ""};
+}
+
+bool isTwin(const std::filesystem::path& file)
+{
+    return file.parent_path().filename() == "twins"
+        && isFileThere(file.parent_path().parent_path() / file.filename());
+}
+
+std::optional<scenario::Scenario> realScenarioOf(const Recording& recording)
+{
+    const auto& about = recording.trace->about();
+    if (std::ranges::count(scenario::realSystems, about.card.id) == 0) {
+        return std::nullopt;
+    }
+    auto read = scenario::parseScenario(about.scenario);
+    return read && scenario::isRealSystem(*read) ? std::optional(std::move(*read)) : std::nullopt;
+}
+
+std::vector<LineResult> textsIn(const Recording& recording, const scenario::Scenario& scenario)
+{
+    const Hindsight hindsight(recording);
+    std::vector<LineResult> texts;
+    EventId before;
+    bool ended = false;
+    for (const auto& line : scenario.lines) {
+        const auto* say = std::get_if<scenario::Say>(&line.statement);
+        const auto* ask = std::get_if<scenario::Ask>(&line.statement);
+        if (say == nullptr && ask == nullptr) {
+            continue;
+        }
+        auto& text = texts.emplace_back();
+        text.line = line.place.line;
+        text.text = say != nullptr ? say->text : ask->text;
+        text.kind = say != nullptr ? LineResult::Kind::Say : LineResult::Kind::Ask;
+        text.at = ended ? EventId() : eventSaying(*recording.trace, before, text.text);
+        ended = !text.at;
+        if (ask != nullptr) {
+            text.choices = ask->choices;
+            text.answer = ask->answer;
+            text.because = ask->because.value_or("");
+            text.judged = ask->when.has_value();
+            text.given.emplace();
+        }
+        if (ended) {
+            continue;
+        }
+        text.state = LineResult::State::Told;
+        text.about = hindsight.focusOf(say != nullptr ? say->about : ask->about, before, text.at);
+        if (ask != nullptr) {
+            hindsight.decide(*ask, text);
+        }
+        before = text.at;
+    }
+    return texts;
+}
+
+} // namespace lightcone::session

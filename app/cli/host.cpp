@@ -342,14 +342,11 @@ std::optional<std::string> fileOfOption(const Options& given, const char* option
 Reported runPrograms(const hosting::Settings& settings, const std::optional<std::string>& record,
                      const hosting::Listener& listener = {})
 {
-    const auto onInterrupt = std::signal(SIGINT, &interruptHost);
-    const auto onTerminate = std::signal(SIGTERM, &interruptHost);
+    const CaughtInterrupts caught;
     auto run = hosting::run(
         settings, [] { return hostInterrupted != 0; }, listener);
     const auto saved =
         record ? hosting::save(*run.states, EventId(run.trace->size()), *record) : Result<void>();
-    std::signal(SIGINT, onInterrupt);
-    std::signal(SIGTERM, onTerminate);
     if (!saved) {
         return {saved.error()};
     }
@@ -373,6 +370,37 @@ int hostNodes(const Words& arguments)
         return complain("host", settings.error());
     }
     return runAndReport("host", *settings, given);
+}
+
+CaughtInterrupts::CaughtInterrupts()
+    : m_onInterrupt(std::signal(SIGINT, &interruptHost))
+    , m_onTerminate(std::signal(SIGTERM, &interruptHost))
+{
+}
+
+CaughtInterrupts::~CaughtInterrupts()
+{
+    std::signal(SIGINT, m_onInterrupt);
+    std::signal(SIGTERM, m_onTerminate);
+}
+
+std::string_view wordOf(hosting::LineOutcome::Is is)
+{
+    constexpr std::array words{"not reached", "done", "held", "failed"};
+    return words[static_cast<std::size_t>(is)];
+}
+
+boost::json::array jsonOfLines(const std::vector<hosting::LineOutcome>& outcomes)
+{
+    boost::json::array lines;
+    for (const auto& line : outcomes) {
+        lines.push_back(boost::json::object{{"line", line.line},
+                                            {"text", line.text},
+                                            {"outcome", wordOf(line.is)},
+                                            {"event", line.at.value},
+                                            {"why", line.why}});
+    }
+    return lines;
 }
 
 bool wasInterrupted()
@@ -446,22 +474,12 @@ int hostScenario(scenario::Scenario scenario, const std::vector<scenario::Settin
         print(*settings, *run);
         return run->good() ? fine : failed;
     }
-    constexpr std::array outcomes{"not reached", "done", "held", "failed"};
-    boost::json::array lines;
-    for (const auto& line : run->lines) {
-        lines.push_back(
-            boost::json::object{{"line", line.line},
-                                {"text", line.text},
-                                {"outcome", outcomes[static_cast<std::size_t>(line.is)]},
-                                {"event", line.at.value},
-                                {"why", line.why}});
-    }
     auto row = toJson(*settings, *run);
     row["scenario"] = settings->scenario.file;
     row["title"] = settings->scenario.title;
     row["protocol"] = settings->scenario.cluster.protocol;
     row["passed"] = run->good();
-    row["lines"] = std::move(lines);
+    row["lines"] = jsonOfLines(run->lines);
     rows->push_back(std::move(row));
     return run->good() ? fine : failed;
 }

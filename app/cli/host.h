@@ -42,4 +42,21 @@ bool wasInterrupted();
 int hostScenario(scenario::Scenario, const std::vector<scenario::Setting>& overrides,
                  const std::optional<std::string>& record, boost::json::array* rows);
 
+/// While it lives, SIGINT and SIGTERM only make wasInterrupted() true.
+class CaughtInterrupts
+{
+public:
+    CaughtInterrupts();
+    CaughtInterrupts(const CaughtInterrupts&) = delete;
+    CaughtInterrupts& operator=(const CaughtInterrupts&) = delete;
+    ~CaughtInterrupts();
+
+private:
+    void (*m_onInterrupt)(int);
+    void (*m_onTerminate)(int);
+};
+
+std::string_view wordOf(hosting::LineOutcome::Is);
+boost::json::array jsonOfLines(const std::vector<hosting::LineOutcome>&);
+
 } // namespace lightcone::cli

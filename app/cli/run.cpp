@@ -2,9 +2,11 @@
 #include "app/cli/host.h"
 #include "app/cli/json_text.h"
 #include "app/cli/load.h"
+#include "app/cli/real_system.h"
 #include "engine/core/output_file.h"
 #include "engine/hosting/source/programs.h"
 #include "engine/session/open.h"
+#include "engine/session/open_system.h"
 #include "engine/session/runner/unserved.h"
 #include "engine/trace/hash.h"
 
@@ -177,6 +179,10 @@ int runOne(const std::string& file, const RunOptions& wanted, boost::json::array
         return hostScenario(std::move(*scenario), wanted.overrides, wanted.record,
                             wanted.json ? &rows : nullptr);
     }
+    if (auto scenario = wanted.allowsProgram ? session::systemScenarioIn(file) : std::nullopt) {
+        return runRealSystem(std::move(*scenario), wanted.overrides, wanted.record,
+                             wanted.json ? &rows : nullptr);
+    }
     const ShownWork shown(file);
     const auto plan = session::planOf(file, wanted.overrides);
     if (!plan) {
@@ -213,7 +219,7 @@ int run(const Words& arguments)
         "set", options::value<std::vector<std::string>>(),
         "KEY=VALUE: a parameter of the protocol (mistake=…) or of the simulated world")(
         "record", options::value<std::string>(), "write the trace to a .lightcone file")(
-        "allow-program", "let a scenario with `cluster program` start its program")(
+        "allow-program", "let a scenario start its program, or a real etcd or Redis")(
         "json", "as JSON: an array with an object a scenario");
     given.words("scenario");
     if (const auto status = given.parse(arguments)) {

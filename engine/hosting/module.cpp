@@ -5,9 +5,10 @@ extern "C" const void* lightconeModule()
     namespace session = lightcone::session;
     namespace hosting = lightcone::hosting;
     static constexpr hosting::Module module{
-        session::workloadCards, session::planPrograms, session::startPrograms,
-        hosting::challenges,    hosting::targetsIn,    hosting::resultIn,
-        hosting::valueAt,       hosting::stampOf,      hosting::follow,
-        hosting::drawStory,     hosting::searchSeeds,  hosting::shrinkFailure};
+        session::workloadCards,  session::planPrograms, session::startPrograms,
+        session::offeredSystems, session::planSystem,   session::startSystem,
+        hosting::challenges,     hosting::targetsIn,    hosting::resultIn,
+        hosting::valueAt,        hosting::stampOf,      hosting::follow,
+        hosting::drawStory,      hosting::searchSeeds,  hosting::shrinkFailure};
     return &module;
 }

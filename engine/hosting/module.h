@@ -6,6 +6,7 @@
 #include "engine/hosting/follow/story.h"
 #include "engine/hosting/search/search.h"
 #include "engine/hosting/source/programs.h"
+#include "engine/hosting/source/real_systems.h"
 
 namespace lightcone::hosting {
 
@@ -17,6 +18,9 @@ struct Module
     decltype(&session::workloadCards) workloadCards;
     decltype(&session::planPrograms) planPrograms;
     decltype(&session::startPrograms) startPrograms;
+    decltype(&session::offeredSystems) offeredSystems;
+    decltype(&session::planSystem) planSystem;
+    decltype(&session::startSystem) startSystem;
     decltype(&hosting::challenges) challenges;
     decltype(&hosting::targetsIn) targetsIn;
     decltype(&hosting::resultIn) resultIn;

@@ -91,8 +91,24 @@ struct ProgramStart
 
 constexpr std::size_t mostGroups = 4096;
 
+/// Without allocating memory. A program that is being killed may still create a file.
+void removeKeptFolder(const char* folder)
+{
+    for (int i = 0; i < 20 && ::access(folder, F_OK) == 0; ++i) {
+        ::poll(nullptr, 0, 10 * i);
+        const auto id = ::fork();
+        if (id == 0) {
+            ::execl("/bin/rm", "rm", "-rf", "--", folder, nullptr);
+            ::_exit(127);
+        }
+        if (id > 0) {
+            ::waitpid(id, nullptr, 0);
+        }
+    }
+}
+
 /// Reads the ids of programs from the pipe until it is closed, and then kills their families.
-[[noreturn]] void keepGroups(int orders)
+[[noreturn]] void keepGroups(int orders, const char* folder)
 {
     std::array<int, mostGroups> groups{};
     std::size_t count = 0;
@@ -118,6 +134,7 @@ constexpr std::size_t mostGroups = 4096;
     for (std::size_t i = 0; i < count; ++i) {
         signalFamily(groups[i], SIGKILL);
     }
+    removeKeptFolder(folder);
     ::_exit(0);
 }
 
@@ -149,7 +166,7 @@ void Descriptor::close()
     }
 }
 
-Keeper::Keeper()
+Keeper::Keeper(const std::string& folder)
 {
     // Writing to the pipe of a program that has exited must not kill this process.
     ::signal(SIGPIPE, SIG_IGN);
@@ -166,7 +183,7 @@ Keeper::Keeper()
         // With a copy of another keeper's pipe, this one would keep that one from ending.
         ::dup2(pipe->reads.number(), STDIN_FILENO);
         ::closefrom(1);
-        keepGroups(STDIN_FILENO);
+        keepGroups(STDIN_FILENO, folder.c_str());
     }
     m_orders = std::move(pipe->writes);
 }

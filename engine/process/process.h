@@ -50,7 +50,12 @@ private:
 class Keeper
 {
 public:
-    Keeper();
+    /// folder: is removed afterwards, with all that it holds; empty: none.
+    explicit Keeper(const std::string& folder);
+    Keeper()
+        : Keeper(std::string())
+    {
+    }
     Keeper(const Keeper&) = delete;
     Keeper& operator=(const Keeper&) = delete;
     ~Keeper();
@@ -76,6 +81,8 @@ public:
     Process(const Process&) = delete;
     Process& operator=(const Process&) = delete;
     ~Process();
+
+    [[nodiscard]] int id() const { return m_id; }
 
     /// Writes to the program's stdin. Bytes that do not fit in the pipe are buffered.
     void send(std::string_view text);

@@ -4,8 +4,10 @@
 #include "engine/modules/modules.h"
 #include "engine/scenario/binding.h"
 #include "engine/scenario/marks.h"
+#include "engine/scenario/real_systems.h"
 #include "engine/scenario/suggestion.h"
 #include "engine/sim/world.h"
+#include "engine/trace/origins.h"
 
 #include <algorithm>
 #include <set>
@@ -20,15 +22,15 @@ const node::ParameterCard* findParameter(const node::Card& card, const std::stri
     return found == card.parameters.end() ? nullptr : &*found;
 }
 
-std::vector<std::string> settingNames(const node::Card& card)
+std::vector<std::string> namesOfCards(const std::vector<node::ParameterCard>& cards,
+                                      const std::vector<std::string>& more = {})
 {
     std::vector<std::string> names;
-    for (const auto& each : card.parameters) {
+    names.reserve(cards.size() + more.size());
+    for (const auto& each : cards) {
         names.push_back(each.name);
     }
-    for (const auto& each : sim::settingCards()) {
-        names.push_back(each.name);
-    }
+    names.insert(names.end(), more.begin(), more.end());
     return names;
 }
 
@@ -78,7 +80,7 @@ Result<describe::Value> readParameter(const describe::ShapePtr& shape, const std
                                                     : describe::parse(shape, value);
 }
 
-Result<void> readCluster(Plan& plan, Protocols protocols)
+Result<void> findProtocolOf(Plan& plan, Protocols protocols)
 {
     const auto& cluster = plan.scenario.cluster;
     if (cluster.protocol == programCluster) {
@@ -91,6 +93,12 @@ Result<void> readCluster(Plan& plan, Protocols protocols)
         known.push_back(each->card().id);
         plan.protocol = known.back() == cluster.protocol ? each : plan.protocol;
     }
+    if (plan.protocol == nullptr && isRealSystem(plan.scenario)) {
+        return failAt(cluster.place,
+                      "this scenario starts " + cluster.protocol
+                          + ", which needs your consent: open it in the window, or use "
+                            "lightcone-cli run --allow-program");
+    }
     if (plan.protocol == nullptr) {
         if (const auto module = "protocol_" + cluster.protocol;
             std::ranges::count(modules::missing(), module) > 0) {
@@ -100,6 +108,13 @@ Result<void> readCluster(Plan& plan, Protocols protocols)
                       "'" + cluster.protocol
                           + "' is not a protocol: " + suggestion(cluster.protocol, known));
     }
+    return {};
+}
+
+/// others: the settings besides the protocol's parameters.
+Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
+{
+    const auto& cluster = plan.scenario.cluster;
     const auto& card = plan.protocol->card();
     describe::Value::List values;
     auto shape = std::make_shared<describe::Shape>();
@@ -118,17 +133,21 @@ Result<void> readCluster(Plan& plan, Protocols protocols)
             }
             const auto place = static_cast<std::size_t>(parameter - card.parameters.data());
             values[place] = std::move(*value);
-        } else if (sim::isSetting(setting.key)) {
-            if (auto done = sim::assign(plan.settings, setting.key, setting.value); !done) {
+        } else if (std::ranges::find(others, setting.key) != others.end()) {
+            const auto done = sim::isSetting(setting.key)
+                ? sim::assign(plan.settings, setting.key, setting.value)
+                : Result<void>();
+            if (!done) {
                 return settingError(setting, done.error().message, plan.scenario.file);
             }
         } else {
             auto unknown = setting;
             unknown.valuePlace = setting.place;
-            return settingError(unknown,
-                                "'" + setting.key + "' is not a setting of " + card.id + ": "
-                                    + suggestion(setting.key, settingNames(card)),
-                                plan.scenario.file);
+            return settingError(
+                unknown,
+                "'" + setting.key + "' is not a setting of " + card.id + ": "
+                    + suggestion(setting.key, namesOfCards(card.parameters, others)),
+                plan.scenario.file);
         }
     }
     auto setup = plan.protocol->setup(
@@ -235,6 +254,30 @@ Result<void> readQuestion(const Plan& plan, const Ask& ask, PlannedLine& line)
     return readSubjects(plan, ask.about, line);
 }
 
+Error inFileOf(const Plan& plan, Error error)
+{
+    if (error.line != 0) {
+        error.file = plan.scenario.file;
+    }
+    return error;
+}
+
+Result<PlanPtr> withPlannedLines(std::shared_ptr<Plan> plan)
+{
+    for (const auto& line : plan->scenario.lines) {
+        auto planned = planLine(*plan, line);
+        if (!planned) {
+            return inFileOf(*plan, planned.error());
+        }
+        const bool intervention = line.when && line.when->kind == When::Kind::Event;
+        (intervention ? plan->interventions : plan->lines).push_back(std::move(*planned));
+    }
+    std::ranges::stable_sort(plan->interventions, {}, [](const PlannedLine& each) {
+        return std::pair(each.line.when->event, each.line.when->time);
+    });
+    return PlanPtr(std::move(plan));
+}
+
 } // namespace
 
 Result<PlannedLine> planLine(const Plan& plan, Line line)
@@ -283,31 +326,40 @@ Result<PlanPtr> prepare(Scenario scenario, const std::vector<Setting>& overrides
     auto plan = std::make_shared<Plan>();
     plan->scenario = std::move(scenario);
     override(plan->scenario.cluster, overrides);
-    const auto& file = plan->scenario.file;
-    const auto in = [&file](Error error) {
-        if (error.line != 0) {
-            error.file = file;
-        }
-        return error;
-    };
-    if (auto done = readCluster(*plan, known); !done) {
-        return in(done.error());
+    auto done = findProtocolOf(*plan, known);
+    if (done) {
+        done = readCluster(*plan, namesOfCards(sim::settingCards()));
+    }
+    if (!done) {
+        return inFileOf(*plan, done.error());
     }
     plan->about = sim::World(*plan->protocol, plan->setup, plan->settings).about();
     plan->about.scenario = overrides.empty() ? plan->scenario.text : textOf(plan->scenario, true);
     plan->about.origin = "simulated";
-    for (const auto& line : plan->scenario.lines) {
-        auto planned = planLine(*plan, line);
-        if (!planned) {
-            return in(planned.error());
-        }
-        const bool intervention = line.when && line.when->kind == When::Kind::Event;
-        (intervention ? plan->interventions : plan->lines).push_back(std::move(*planned));
+    return withPlannedLines(std::move(plan));
+}
+
+Result<PlanPtr> prepareReal(Scenario scenario, const std::vector<Setting>& overrides,
+                            const node::Protocol& system, const std::vector<std::string>& settings)
+{
+    auto plan = std::make_shared<Plan>();
+    plan->scenario = std::move(scenario);
+    override(plan->scenario.cluster, overrides);
+    plan->protocol = &system;
+    plan->settings.latency = {};
+    if (const auto done = readCluster(*plan, settings); !done) {
+        return inFileOf(*plan, done.error());
     }
-    std::ranges::stable_sort(plan->interventions, {}, [](const PlannedLine& each) {
-        return std::pair(each.line.when->event, each.line.when->time);
-    });
-    return PlanPtr(std::move(plan));
+    auto& about = plan->about;
+    about.card = system.card();
+    about.members = plan->setup->members;
+    for (std::uint32_t i = 1; i <= plan->settings.clients; ++i) {
+        about.clients.push_back("c" + std::to_string(i));
+    }
+    about.parameters = plan->setup->parameters;
+    about.seed = plan->settings.seed;
+    about.origin = trace::realSystemOrigin;
+    return withPlannedLines(std::move(plan));
 }
 
 Result<PlannedLine> readAct(const Plan& plan, std::string_view text)

@@ -1,10 +1,12 @@
 #pragma once
 
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/plan.h"
 
 #include <algorithm>
 #include <array>
+#include <string>
 #include <string_view>
+#include <vector>
 
 namespace lightcone::scenario {
 
@@ -16,5 +18,10 @@ inline bool isRealSystem(const Scenario& scenario)
 {
     return std::ranges::find(realSystems, scenario.cluster.protocol) != realSystems.end();
 }
+
+/// As prepare(), for a system that only lends its card. settings: what the cluster line may have
+/// besides the card's parameters. Those that a simulation does not know are left to the caller.
+Result<PlanPtr> prepareReal(Scenario, const std::vector<Setting>& overrides, const node::Protocol&,
+                            const std::vector<std::string>& settings);
 
 } // namespace lightcone::scenario

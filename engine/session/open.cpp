@@ -1,6 +1,8 @@
 #include "engine/session/open.h"
 
 #include "engine/scenario/plan.h"
+#include "engine/scenario/real_systems.h"
+#include "engine/session/open_system.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/late_clock.h"
 #include "engine/session/saving/realign.h"
@@ -30,6 +32,20 @@ Result<std::unique_ptr<Session>> openSaved(std::string_view text, const std::str
 bool namesBranches(std::string_view text)
 {
     return text.find("\n#: branch ") != std::string_view::npos;
+}
+
+std::optional<scenario::Scenario> smallScenarioIn(const std::string& path)
+{
+    // A pipe has no size, and is left unread for the next reader.
+    std::error_code error;
+    const auto size = std::filesystem::file_size(path, error);
+    if (error || size > (1U << 20) || path.ends_with(".lightcone")) {
+        return std::nullopt;
+    }
+    std::string text(size, '\0');
+    std::ifstream(path, std::ios::binary).read(text.data(), static_cast<std::streamsize>(size));
+    auto read = scenario::parseScenario(text, path);
+    return read ? std::optional(std::move(*read)) : std::nullopt;
 }
 
 } // namespace
@@ -88,19 +104,15 @@ Result<std::unique_ptr<Session>> openFile(const std::string& path,
 
 std::optional<scenario::Scenario> programScenarioIn(const std::string& path)
 {
-    // A pipe has no size, and is left unread for the next reader.
-    std::error_code error;
-    const auto size = std::filesystem::file_size(path, error);
-    if (error || size > (1U << 20) || path.ends_with(".lightcone")) {
-        return std::nullopt;
-    }
-    std::string text(size, '\0');
-    std::ifstream(path, std::ios::binary).read(text.data(), static_cast<std::streamsize>(size));
-    auto read = scenario::parseScenario(text, path);
-    if (!read || read->cluster.protocol != scenario::programCluster) {
-        return std::nullopt;
-    }
-    return std::move(*read);
+    auto read = smallScenarioIn(path);
+    return read && read->cluster.protocol == scenario::programCluster ? std::move(read)
+                                                                      : std::nullopt;
+}
+
+std::optional<scenario::Scenario> systemScenarioIn(const std::string& path)
+{
+    auto read = smallScenarioIn(path);
+    return read && scenario::isRealSystem(*read) ? std::move(read) : std::nullopt;
 }
 
 } // namespace lightcone::session

@@ -1,6 +1,7 @@
 #include "engine/trace/guessed_causes.h"
 
 #include "engine/describe/value.h"
+#include "engine/trace/origins.h"
 
 #include <algorithm>
 
@@ -35,7 +36,7 @@ bool answersByItsId(const Event& answer, const Event& asked)
 
 bool guessesCauses(const About& about)
 {
-    return about.origin == "foreign";
+    return about.origin == "foreign" || about.origin == realSystemOrigin;
 }
 
 bool isCauseGuessed(const Trace& trace, EventId id)
@@ -46,6 +47,9 @@ bool isCauseGuessed(const Trace& trace, EventId id)
         return false;
     }
     const auto& cause = trace[event.cause];
+    if (trace.about().origin == realSystemOrigin) {
+        return event.kind == Kind::Send && static_cast<Channel>(event.detail) == Channel::Message;
+    }
     return cause.kind == Kind::Deliver && cause.node == event.node
         && isHostedProgram(trace.about(), event.node)
         && !(event.kind == Kind::Send && answersByItsId(event, cause));

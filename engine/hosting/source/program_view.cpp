@@ -68,7 +68,8 @@ struct ProgramView final : SourceView
             return std::nullopt;
         }
         bool known = true; // not if a query selects the node
-        const auto why = hosting::whyNotInLife(*action, settings->terms.names, [&](NodeId node) {
+        const auto nameOf = [this](NodeId node) { return settings->terms.names.of(node); };
+        const auto why = hosting::whyNotInLife(*action, nameOf, [&](NodeId node) {
             known = node && node.value <= lives.size();
             return known ? lives[node.value - 1] : trace::Life::Up;
         });

@@ -40,8 +40,12 @@ struct Listener
 
 /// Why a node with this life cannot be crashed, restarted, paused or resumed; nothing if it can,
 /// and for other actions.
-std::optional<std::string> whyNotInLife(const sim::Action&, const Names&,
+std::optional<std::string> whyNotInLife(const sim::Action&,
+                                        const std::function<std::string(NodeId)>& nameOf,
                                         const std::function<trace::Life(NodeId)>& lifeOf);
+
+/// The network's rules as a scenario writes them.
+std::vector<std::string> ruleLinesOf(const faults::Network&, const describe::NodeNames&);
 
 /// Programs as nodes, and the network between them. Every message passes through here and is
 /// recorded.

@@ -105,24 +105,31 @@ struct Cluster::Faults
     void logNetwork() const
     {
         const describe::NodeNames names{[this](NodeId id) { return cluster.nameOf(id); }, {}};
-        std::vector<std::string> rules;
-        for (const auto& each : cluster.m_network.rules()) {
-            rules.push_back(sim::toLine(each.rule, names)
-                            + (each.name.empty() ? "" : " as " + each.name));
-        }
         cluster.m_log->network(cluster.m_journal->last(), cluster.m_network.links(),
-                               std::move(rules));
+                               ruleLinesOf(cluster.m_network, names));
     }
 };
 
-std::optional<std::string> whyNotInLife(const sim::Action& action, const Names& names,
+std::vector<std::string> ruleLinesOf(const faults::Network& network,
+                                     const describe::NodeNames& names)
+{
+    std::vector<std::string> rules;
+    for (const auto& each : network.rules()) {
+        rules.push_back(sim::toLine(each.rule, names)
+                        + (each.name.empty() ? "" : " as " + each.name));
+    }
+    return rules;
+}
+
+std::optional<std::string> whyNotInLife(const sim::Action& action,
+                                        const std::function<std::string(NodeId)>& nameOf,
                                         const std::function<Life(NodeId)>& lifeOf)
 {
     const auto needs = [&](NodeId node, Life one, Life other, const char* word) {
         const auto life = lifeOf(node);
         return life == one || life == other
             ? std::nullopt
-            : std::optional(fmt::format("{} is not {}", names.of(node), word));
+            : std::optional(fmt::format("{} is not {}", nameOf(node), word));
     };
     if (const auto* crash = std::get_if<sim::Crash>(&action)) {
         return needs(crash->node, Life::Up, Life::Paused, "running");
@@ -156,7 +163,9 @@ std::optional<std::string> Cluster::whyNot(const sim::Action& action) const
         remove != nullptr && !m_network.findRule(remove->rule)) {
         return fmt::format("there is no rule '{}'", remove->rule);
     }
-    return whyNotInLife(action, m_names, [this](NodeId id) { return lifeOf(id); });
+    return whyNotInLife(
+        action, [this](NodeId id) { return m_names.of(id); },
+        [this](NodeId id) { return lifeOf(id); });
 }
 
 void Cluster::apply(const sim::Action& action, EventId act)

@@ -36,6 +36,12 @@ public:
     /// Records the event now.
     EventId add(trace::Event);
 
+    /// Colours the node's lane by this role and epoch from the newest event on.
+    void stepped(NodeId node, const describe::Value& role, const describe::Value& epoch)
+    {
+        m_lanes.stepped(last(), node, role, epoch);
+    }
+
     /// An event whose payload is a text.
     EventId say(trace::Kind, NodeId, EventId cause, std::string text, std::uint16_t tag = 0,
                 std::uint8_t detail = 0);

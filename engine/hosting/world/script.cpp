@@ -1,7 +1,6 @@
 #include "engine/hosting/world/script.h"
 
 #include "engine/hosting/world/orders.h"
-#include "engine/hosting/world/world.h"
 #include "engine/scenario/suggestion.h"
 
 #include <algorithm>
@@ -82,9 +81,9 @@ Result<void> checkLines(const Settings& settings)
     return {};
 }
 
-Script::Script(const std::vector<scenario::Line>& lines, World& world, Journal& journal)
+Script::Script(const std::vector<scenario::Line>& lines, Stage& stage, Journal& journal)
     : m_lines(&lines)
-    , m_world(&world)
+    , m_stage(&stage)
     , m_journal(&journal)
 {
     for (const auto& line : lines) {
@@ -147,7 +146,10 @@ void Script::run(std::size_t place)
     m_free = now;
     if (const auto* say = std::get_if<scenario::Say>(&statement)) {
         m_journal->say(trace::Kind::Say, {}, {}, say->text);
+        m_stage->told(place);
         conclude(place, {});
+    } else if (const auto* question = std::get_if<scenario::Ask>(&statement)) {
+        ask(place, *question);
     } else if (const auto* runFor = std::get_if<scenario::RunFor>(&statement)) {
         m_free = now + waitOf(runFor->time);
         conclude(place, {});
@@ -163,7 +165,7 @@ void Script::run(std::size_t place)
     } else if (const auto* expectation = std::get_if<Expect>(&statement)) {
         expect(place, *expectation);
     } else {
-        const auto done = m_world->perform(statement);
+        const auto done = m_stage->perform(statement);
         conclude(place, done ? "" : done.error().message);
     }
 }
@@ -171,6 +173,11 @@ void Script::run(std::size_t place)
 void Script::expect(std::size_t place, const Expect& expect)
 {
     if (expect.when == Expect::When::Broken) {
+        return;
+    }
+    if (expect.when == Expect::When::Linearizable) {
+        m_open.push_back({.place = place, .blocks = true, .history = m_journal->last()});
+        m_free = Instant::max();
         return;
     }
     const bool now = expect.when == Expect::When::Now;
@@ -183,11 +190,38 @@ void Script::expect(std::size_t place, const Expect& expect)
     m_open.push_back(std::move(open));
 }
 
+/// The run does not wait for the answer; who shows it does.
+void Script::ask(std::size_t place, const scenario::Ask& question)
+{
+    m_journal->say(trace::Kind::Ask, {}, {}, question.text);
+    m_stage->told(place);
+    if (!question.when) {
+        conclude(place, {});
+        return;
+    }
+    Open open{place, Watch(question.when->text, m_journal->last())};
+    open.deadline = m_journal->played() + waitOf(question.within);
+    m_open.push_back(std::move(open));
+}
+
+bool Script::judgeHistory(const Open& open, bool last)
+{
+    const auto why = m_stage->judgeHistory(open.history);
+    if (why || last) {
+        conclude(open.place, why.value_or("the run ended before it was judged"));
+        m_free = m_journal->played();
+    }
+    return why || last;
+}
+
 /// Returns whether the line has ended.
 bool Script::judge(Open& open, bool last)
 {
-    const bool found = open.watch ? open.watch->finds(open.answer, *m_world->states())
-                                  : !m_world->clients().busy();
+    if (open.history) {
+        return judgeHistory(open, last);
+    }
+    const bool found = open.watch ? open.watch->finds(open.answer, *m_stage->states())
+                                  : !m_stage->hasOpenRequests();
     if (!found && !last && m_journal->played() < open.deadline) {
         return false;
     }

@@ -9,8 +9,6 @@
 
 namespace lightcone::hosting {
 
-class World;
-
 /// How a line of a scenario has ended.
 struct LineOutcome
 {
@@ -27,11 +25,34 @@ struct LineOutcome
 /// Checks what can be known of a scenario's lines before the programs have shown their types.
 Result<void> checkLines(const Settings&);
 
-/// Runs the lines of a scenario on programs.
+/// What the lines of a scenario act on: hosted programs, or a real system.
+class Stage
+{
+public:
+    Stage() = default;
+    Stage(const Stage&) = delete;
+    Stage& operator=(const Stage&) = delete;
+    virtual ~Stage() = default;
+
+    /// An act, or `stop`. The error says why it cannot be done; then nothing has changed.
+    virtual Result<void> perform(const scenario::Statement&) = 0;
+
+    virtual const std::shared_ptr<const States>& states() = 0;
+    [[nodiscard]] virtual bool hasOpenRequests() const = 0;
+
+    /// The text or question of the line at that place is the newest event.
+    virtual void told(std::size_t /*place*/) { }
+
+    /// Why the operations up to that event are not linearizable, or not known to be; empty if they
+    /// are. Nothing while they are being judged.
+    virtual std::optional<std::string> judgeHistory(EventId) { return "it is not judged"; }
+};
+
+/// Runs the lines of a scenario in real time.
 class Script
 {
 public:
-    Script(const std::vector<scenario::Line>&, World&, Journal&);
+    Script(const std::vector<scenario::Line>&, Stage&, Journal&);
 
     /// The nodes are ready: times count from now.
     void begin();
@@ -61,16 +82,19 @@ private:
         bool wanted = true; ///< whether that end is the good one
         bool blocks = false; ///< the next line waits for it
         Instant deadline = Instant::max();
+        EventId history{}; ///< it waits for the judgement of the operations up to here
     };
 
     [[nodiscard]] Instant nextDue() const;
     void run(std::size_t place);
     void expect(std::size_t place, const scenario::Expect&);
+    void ask(std::size_t place, const scenario::Ask&);
     bool judge(Open&, bool last);
+    bool judgeHistory(const Open&, bool last);
     void conclude(std::size_t place, const std::string& whyFailed);
 
     const std::vector<scenario::Line>* m_lines;
-    World* m_world;
+    Stage* m_stage;
     Journal* m_journal;
     std::vector<LineOutcome> m_outcomes;
     std::vector<Open> m_open;

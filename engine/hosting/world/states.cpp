@@ -99,6 +99,17 @@ void StateLog::keep(EventId step, NodeId node, const boost::json::object& state,
     }
 }
 
+void StateLog::encoded(EventId event, NodeId node, Bytes state)
+{
+    const std::lock_guard lock(m_mutex);
+    m_encoded = true;
+    auto& states = m_states[node];
+    if (states.empty() || states.back().first != event) {
+        states.emplace_back(event, nullptr);
+    }
+    states.back().second = std::make_shared<const std::string>(std::move(state));
+}
+
 void StateLog::forget(EventId restart, NodeId node)
 {
     const std::lock_guard lock(m_mutex);
@@ -177,8 +188,10 @@ void States::moveTo(EventId event) const
 describe::Value States::stateOf(NodeId node, EventId event) const
 {
     StateLog::Text text;
+    bool encoded = false;
     {
         const std::lock_guard lock(m_log->m_mutex);
+        encoded = m_log->m_encoded;
         if (const auto found = m_log->m_states.find(node); found != m_log->m_states.end()) {
             text = valueAt(found->second, event);
         }
@@ -188,11 +201,30 @@ describe::Value States::stateOf(NodeId node, EventId event) const
         return {};
     }
     auto& known = m_described[node];
-    if (known.first != text) {
+    if (known.first != text && encoded) {
+        known = {text, describe::decodeValue(shape, *text).value()};
+    } else if (known.first != text) {
         boost::system::error_code ignored; // it was read before
         known = {text, m_log->m_shapes.value(parseExactly(*text, ignored), shape)};
     }
     return known.second;
+}
+
+/// Encoded states change at any event, and not only at the steps of their nodes.
+std::multimap<EventId, NodeId> States::encodedChanges(EventId after, EventId last) const
+{
+    std::multimap<EventId, NodeId> changes;
+    const std::lock_guard lock(m_log->m_mutex);
+    if (!m_log->m_encoded) {
+        return changes;
+    }
+    for (const auto& [node, states] : m_log->m_states) {
+        const auto end = changeAfter(states, last);
+        for (auto each = changeAfter(states, after); each < end; ++each) {
+            changes.emplace(each->first, node);
+        }
+    }
+    return changes;
 }
 
 trace::ClusterState States::at(EventId event) const
@@ -237,18 +269,26 @@ void States::tell(EventId first, EventId last, trace::StateRecorder& recorder) c
     }
     auto arrivals = changesBetween(m_log->m_arrivals, before.event, last, m_log->m_mutex);
     auto faults = changesBetween(m_log->m_faults, before.event, last, m_log->m_mutex);
-    const bool hasStates = m_trace->about().card.state != nullptr;
+    auto changes = encodedChanges(before.event, last);
+    const bool changesAtSteps = m_trace->about().card.state != nullptr && changes.empty();
+    const auto tellNode = [&](EventId id, NodeId node) {
+        const std::lock_guard lock(m_mutex);
+        const auto state = stateOf(node, id);
+        Bytes bytes;
+        if (state.exists()) {
+            encode(state, bytes);
+        }
+        recorder.node(id, {node, lives[node]}, state.shape(), bytes);
+    };
     trace::forEach(*m_trace, first, last, [&](EventId id, const trace::Event& event) {
-        if (const auto life = lifeAfter(event.kind); life || (hasStates && trace::isStep(event))) {
+        if (const auto life = lifeAfter(event.kind);
+            life || (changesAtSteps && trace::isStep(event))) {
             auto& known = lives[event.node];
             known = life.value_or(known);
-            const std::lock_guard lock(m_mutex);
-            const auto state = stateOf(event.node, id);
-            Bytes bytes;
-            if (state.exists()) {
-                encode(state, bytes);
-            }
-            recorder.node(id, {event.node, known}, state.shape(), bytes);
+            tellNode(id, event.node);
+        }
+        for (; !changes.empty() && changes.begin()->first == id; changes.erase(changes.begin())) {
+            tellNode(id, changes.begin()->second);
         }
         for (; !arrivals.empty() && arrivals.front().first == id; arrivals.pop_front()) {
             const auto& arrival = arrivals.front().second;

@@ -25,6 +25,10 @@ public:
     /// program shows its own.
     void lastRead(EventId step, NodeId, const boost::json::object&);
 
+    /// Instead of those two, for a run whose card has the shape of its states: a node's state from
+    /// any event on, as describe::encode() writes it.
+    void encoded(EventId, NodeId, Bytes);
+
     /// A program that was started again has no state until it shows one.
     void forget(EventId restart, NodeId);
 
@@ -65,6 +69,7 @@ private:
 
     mutable std::mutex m_mutex;
     std::map<NodeId, Changes<Text>> m_states;
+    bool m_encoded = false; ///< they are no JSON
     Changes<Arrival> m_arrivals;
     Changes<Faults> m_faults;
     Changes<std::vector<NodeId>> m_clients;
@@ -94,6 +99,7 @@ private:
     void moveTo(EventId) const;
     void pass(EventId last) const;
     [[nodiscard]] describe::Value stateOf(NodeId, EventId) const;
+    [[nodiscard]] std::multimap<EventId, NodeId> encodedChanges(EventId after, EventId last) const;
 
     trace::TracePtr m_trace;
     std::shared_ptr<const StateLog> m_log;

@@ -51,7 +51,7 @@ struct Deed
 
 /// A run of programs from their start to the verdict. It writes to the programs, but reads neither
 /// them nor a clock: the same inputs give the same trace, and send the same lines again.
-class World
+class World final : public Stage
 {
 public:
     enum class Phase : std::uint8_t {
@@ -67,7 +67,7 @@ public:
     World(const Settings&, const process::Keeper&);
     World(const World&) = delete;
     World& operator=(const World&) = delete;
-    ~World() = default;
+    ~World() override = default;
 
     void listen(const Listener& listener) { m_cluster.listen(listener); }
 
@@ -75,7 +75,8 @@ public:
     Result<void> take(const Input&);
 
     /// Does a line of a person or of the scenario, while an input is being taken.
-    Result<void> perform(const scenario::Statement&);
+    Result<void> perform(const scenario::Statement&) override;
+    [[nodiscard]] bool hasOpenRequests() const override { return m_clients.busy(); }
 
     /// The played time at which an Alarm is wanted.
     [[nodiscard]] Instant due() const;
@@ -90,7 +91,7 @@ public:
 
     /// The trace and its states. A trace's description cannot change, so there is a new one with
     /// the same events whenever the programs have shown a new type.
-    const std::shared_ptr<const States>& states();
+    const std::shared_ptr<const States>& states() override;
 
     /// Makes states() give a new trace, so that its readers start over.
     void renewTrace() { m_states.reset(); }

@@ -2,6 +2,7 @@
 #include "engine/scenario/binding.h"
 #include "engine/session/runner/runner.h"
 #include "engine/session/runner/statement.h"
+#include "engine/session/runner/text_focus.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -33,25 +34,22 @@ void Runner::leaveScript(const ScriptEnd& end)
     m_asked.reset();
 }
 
-/// What a text names at this moment; nullptr if it names nothing. A thing that does not exist now
-/// is left out.
-Runner::FocusPtr Runner::focusOf(std::size_t line, const std::vector<scenario::Subject>& subjects,
-                                 const RunOutput& output) const
+lesson::Focus focusOfSubjects(const scenario::Plan& plan, const scenario::PlannedLine& line,
+                              const std::vector<scenario::Subject>& subjects,
+                              const query::Cluster& cluster,
+                              const std::function<lesson::Focus(const query::Query&)>& ofEvents)
 {
-    if (subjects.empty()) {
-        return nullptr;
-    }
     lesson::Focus focus;
-    const scenario::BindingContext context{m_plan.get(), &cluster()};
+    const scenario::BindingContext context{&plan, &cluster};
     for (std::size_t i = 0; i < subjects.size(); ++i) {
         const auto& subject = subjects[i];
-        const auto& query = m_plan->lines[line].about[i];
+        const auto& query = line.about[i];
         if (query && query->asksEvents()) {
-            focus.add(lesson::focusOn(*output.history, newestOf(*query, output), last()));
+            focus.add(ofEvents(*query));
         } else if (query) {
-            for (std::size_t node = 0; node < cluster().size(); ++node) {
-                if (query->holdsFor(cluster(), node)) {
-                    focus.add({{cluster().id(node)}});
+            for (std::size_t node = 0; node < cluster.size(); ++node) {
+                if (query->holdsFor(cluster, node)) {
+                    focus.add({{cluster.id(node)}});
                 }
             }
         } else if (const auto from = nodeOf(subject.what, context); from && !subject.to) {
@@ -60,17 +58,16 @@ Runner::FocusPtr Runner::focusOf(std::size_t line, const std::vector<scenario::S
             focus.add({{}, {{*from, *to}}});
         }
     }
-    return std::make_shared<const lesson::Focus>(std::move(focus));
+    return focus;
 }
 
-/// The newest events since the last text for which a query holds.
-std::vector<EventId> Runner::newestOf(const query::Query& query, const RunOutput& output) const
+std::vector<EventId> newestMatches(const query::Query& query, const trace::TracePtr& trace,
+                                   EventId after, EventId last)
 {
-    check(output.history != nullptr, "a query about events is asked where there is a history");
     std::vector<EventId> found;
-    query::EventFilter filter(query, output.history);
-    filter.pass(m_stop.at);
-    while (filter.judged() < last().value) {
+    query::EventFilter filter(query, trace);
+    filter.pass(after);
+    while (filter.judged() < last.value) {
         if (filter.next()) {
             found.emplace_back(filter.judged());
         }
@@ -78,6 +75,27 @@ std::vector<EventId> Runner::newestOf(const query::Query& query, const RunOutput
     const auto old = found.size() - std::min(found.size(), lesson::mostEvents);
     found.erase(found.begin(), found.begin() + static_cast<std::ptrdiff_t>(old));
     return found;
+}
+
+/// nullptr if the text names nothing.
+Runner::FocusPtr Runner::focusOf(std::size_t line, const std::vector<scenario::Subject>& subjects,
+                                 const RunOutput& output) const
+{
+    if (subjects.empty()) {
+        return nullptr;
+    }
+    return std::make_shared<const lesson::Focus>(focusOfSubjects(
+        *m_plan, m_plan->lines[line], subjects, cluster(), [&](const query::Query& query) {
+            const auto events = newestOf(query, output);
+            return lesson::focusOn(*output.history, events, last());
+        }));
+}
+
+/// The newest events since the last text for which a query holds.
+std::vector<EventId> Runner::newestOf(const query::Query& query, const RunOutput& output) const
+{
+    check(output.history != nullptr, "a query about events is asked where there is a history");
+    return newestMatches(query, output.history, m_stop.at, last());
 }
 
 void Runner::startQuestion(std::size_t line, const scenario::Ask& question, const RunOutput& output)

@@ -1,0 +1,89 @@
+#pragma once
+
+#include "engine/hosting/systems/run/run.h"
+#include "engine/session/sources/source.h"
+
+#include <atomic>
+#include <chrono>
+#include <memory>
+#include <mutex>
+#include <thread>
+
+namespace lightcone::session {
+
+/// A real system that we have started. It runs on a thread of its own and never waits, so playback
+/// only moves the end that is shown. A lesson is shown from its start, at the reader's pace; any
+/// other run follows the newest events.
+class SystemSource final : public Source
+{
+public:
+    explicit SystemSource(hosting::systems::PlanPtr);
+    SystemSource(const SystemSource&) = delete;
+    SystemSource& operator=(const SystemSource&) = delete;
+    ~SystemSource() override;
+
+    [[nodiscard]] EventId last() const override { return m_head; }
+    [[nodiscard]] Instant now() const override { return m_now; }
+
+    void start(Playback&) override;
+    Duration advance(Playback&) override;
+    void halt(const Playback&, Halt) override;
+    void close() override;
+
+    void act(const UserAct&, Playback&) override;
+    [[nodiscard]] std::optional<std::string> whyNotAt(const UserAct&, EventId) const override;
+    [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
+                                    const std::string& parent) const override;
+
+    [[nodiscard]] bool isOver() const override;
+    [[nodiscard]] bool asks() const override { return asked().has_value(); }
+    void answer(const std::string& choice) override;
+    void leaveScript() override;
+
+    // system_view.cpp
+    [[nodiscard]] SourceViewPtr view(const Playback*) override;
+    void describe(Snapshot&) const override;
+
+private:
+    using ReportPtr = std::shared_ptr<const hosting::systems::Report>;
+
+    /// What the run's thread has published.
+    struct Published
+    {
+        ReportPtr report;
+        EventId last{}; ///< the report knows all events up to here
+    };
+
+    void work();
+    void publish();
+    void listen();
+    void show(EventId);
+    Duration walk(Playback&);
+    void judge(Playback&);
+    [[nodiscard]] bool isStopOfLesson(EventId) const;
+    [[nodiscard]] std::optional<std::size_t> asked() const;
+    [[nodiscard]] const trace::TracePtr& trace() const { return m_known.report->states->trace(); }
+    [[nodiscard]] std::optional<LineResult> resultOf(std::size_t place) const;
+    [[nodiscard]] Status status(const Snapshot&) const;
+
+    hosting::systems::PlanPtr m_plan;
+    hosting::systems::Run m_run; ///< only for its thread, but for its loop
+
+    std::mutex m_mutex;
+    Published m_published;
+    std::vector<std::string> m_refusals; ///< of acts; empty for one that was done
+    std::atomic<bool> m_closing = false;
+
+    Published m_known;
+    EventId m_head{};
+    Instant m_now{};
+    bool m_follows;
+    bool m_leftScript = false;
+    bool m_acted = false; ///< by hand
+    Answers m_answers;
+    std::vector<Check> m_checks;
+
+    std::thread m_thread; ///< last, because it uses the members above
+};
+
+} // namespace lightcone::session

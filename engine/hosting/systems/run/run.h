@@ -1,0 +1,149 @@
+#pragma once
+
+#include "engine/hosting/systems/run/callers.h"
+#include "engine/hosting/systems/run/processes.h"
+#include "engine/hosting/systems/run/proxies.h"
+#include "engine/hosting/systems/run/random_faults.h"
+#include "engine/hosting/world/script.h"
+#include "engine/lesson/focus.h"
+#include "engine/session/runner/linearity.h"
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lightcone::hosting::systems {
+
+/// What is known of a run besides its events.
+struct Report
+{
+    struct Text
+    {
+        EventId at;
+        lesson::Focus about;
+    };
+
+    struct Member
+    {
+        trace::Life life = trace::Life::NotStarted;
+        Address address{}; ///< for clients
+        std::string silence{}; ///< why its last poll has failed; empty if it has not
+        bool ready = false; ///< once
+        friend bool operator==(const Member&, const Member&) = default;
+    };
+
+    struct Deed
+    {
+        Duration at; ///< since the cluster was ready
+        std::string line;
+    };
+
+    std::shared_ptr<const States> states; ///< with the trace
+    bool began = false; ///< all members were ready
+    bool over = false; ///< the processes are gone
+    std::string problem{}; ///< why it did not begin or has ended early; a member that has died
+    std::vector<Member> members{};
+    std::vector<LineOutcome> lines{};
+    std::map<std::size_t, Text> texts{}; ///< by the place of their line
+    std::vector<Deed> deeds{}; ///< all acts, with the nodes that they have met
+    EventId scriptEnd{}; ///< the last event when the lines had ended
+    std::vector<Finding> findings{}; ///< by the card's invariants
+    bool unexpected = false; ///< an invariant is broken, and no line expects that
+    RequestCounts requests{};
+    Traffic traffic{};
+    session::LinearityPtr history{}; ///< of the whole run, from runToEnd()
+
+    [[nodiscard]] bool good() const;
+};
+
+/// A cluster of a real system, from the start of its processes to their end. One thread makes all
+/// calls from start() on, and must live until the run is over; any thread may post to the loop.
+class Run final : public Stage
+{
+public:
+    explicit Run(PlanPtr);
+    Run(const Run&) = delete;
+    Run& operator=(const Run&) = delete;
+    ~Run() override;
+
+    void start();
+
+    /// Waits at most that long, and does what is due.
+    void turn(Duration most);
+
+    /// The lines of the scenario have ended. The cluster goes on until stop().
+    [[nodiscard]] bool scriptIsOver() const { return static_cast<bool>(m_report.scriptEnd); }
+    void leaveScript() { m_script.skip(); }
+
+    /// Ends the random faults and the load.
+    void calm();
+
+    /// Records the last verdicts, and ends the processes. problem: why it is too early.
+    void stop(std::string problem = {});
+    [[nodiscard]] bool isOver() const { return m_report.over; }
+
+    [[nodiscard]] Report report() const;
+    [[nodiscard]] Loop& loop() { return m_loop; }
+
+    Result<void> perform(const scenario::Statement&) override;
+    const std::shared_ptr<const States>& states() override { return m_queried; }
+    [[nodiscard]] bool hasOpenRequests() const override;
+    void told(std::size_t place) override;
+    std::optional<std::string> judgeHistory(EventId) override;
+
+private:
+    struct Poller
+    {
+        std::unique_ptr<Probe> probe{};
+        bool waits = false;
+    };
+    struct Effects;
+
+    Result<void> prepare();
+    void boot(NodeId, EventId cause);
+    void lose(NodeId, EventId cause, trace::CrashReason);
+    void tick();
+    void poll(NodeId);
+    void awaitReadiness();
+    void serveScript();
+    void endScript();
+    void judge();
+    [[nodiscard]] bool expects(std::size_t invariant) const; ///< that it breaks
+    Result<void> cause(const sim::Action&, std::string line);
+    void logNetwork();
+    [[nodiscard]] const trace::About& about() const { return m_plan->bound->about; }
+
+    PlanPtr m_plan;
+    Loop m_loop;
+    std::unique_ptr<Processes> m_processes; ///< its layout outlives those who read it
+    Chronicle m_chronicle;
+    faults::Network m_network;
+    std::optional<Proxies> m_proxies;
+    std::optional<Callers> m_callers;
+    std::vector<Poller> m_pollers;
+    FaultDrawer m_faults;
+    Script m_script;
+    Alarm m_tick;
+    Report m_report;
+    std::shared_ptr<const States>
+        m_queried; ///< our own, because readers move theirs back and forth
+    std::unique_ptr<session::LinearityChecker> m_checker;
+    std::vector<rules::Standing> m_recorded; ///< by invariant
+    Instant m_begin{};
+    EventId m_served{}; ///< the newest event that the script has seen
+    EventId m_ticked{};
+    std::uint64_t m_ticks = 0;
+    bool m_stops = false; ///< `stop` was given
+};
+
+std::string unknownBytesText(std::uint64_t bytes);
+
+/// Runs the lines of the scenario, waits for the open requests, and judges the history. It ends
+/// early when stopped() says so.
+Report runToEnd(const PlanPtr&, const std::function<bool()>& stopped);
+
+} // namespace lightcone::hosting::systems

@@ -7,8 +7,9 @@ extern "C" const void* lightconeModule()
     static constexpr hosting::Module module{
         session::workloadCards,  session::planPrograms, session::startPrograms,
         session::offeredSystems, session::planSystem,   session::startSystem,
-        hosting::challenges,     hosting::targetsIn,    hosting::resultIn,
-        hosting::valueAt,        hosting::stampOf,      hosting::follow,
-        hosting::drawStory,      hosting::searchSeeds,  hosting::shrinkFailure};
+        session::recordSystem,   hosting::challenges,   hosting::targetsIn,
+        hosting::resultIn,       hosting::valueAt,      hosting::stampOf,
+        hosting::follow,         hosting::drawStory,    hosting::searchSeeds,
+        hosting::shrinkFailure};
     return &module;
 }

@@ -21,6 +21,7 @@ struct Module
     decltype(&session::offeredSystems) offeredSystems;
     decltype(&session::planSystem) planSystem;
     decltype(&session::startSystem) startSystem;
+    decltype(&session::recordSystem) recordSystem;
     decltype(&hosting::challenges) challenges;
     decltype(&hosting::targetsIn) targetsIn;
     decltype(&hosting::resultIn) resultIn;

@@ -4,6 +4,10 @@
 <context>
     <name>Family</name>
     <message>
+        <source>Real systems</source>
+        <translation>真实系统</translation>
+    </message>
+    <message>
         <source>Consensus</source>
         <translation>共识</translation>
     </message>
@@ -1332,6 +1336,10 @@
 </context>
 <context>
     <name>lightcone::lessons::Panel</name>
+    <message>
+        <source>Show it beside its simulated twin</source>
+        <translation>与它的模拟版本并排显示</translation>
+    </message>
     <message>
         <source>Go on by itself</source>
         <translation>自动继续</translation>
@@ -2943,6 +2951,56 @@
     </message>
 </context>
 <context>
+    <name>lightcone::window::RealShelf</name>
+    <message>
+        <source>etcd and Redis</source>
+        <translation>etcd 与 Redis</translation>
+    </message>
+    <message>
+        <source>The unchanged programs on this machine, with all their messages.</source>
+        <translation>在本机运行未经修改的程序，并显示它们的全部消息。</translation>
+    </message>
+    <message>
+        <source>The real thing, beside its simulation</source>
+        <translation>真实的系统，与它的模拟并排</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::SystemConsent</name>
+    <message>
+        <source>It starts %1 processes on this computer: %2</source>
+        <translation>它会在这台计算机上启动 %1 个进程：%2</translation>
+    </message>
+    <message>
+        <source>This lesson runs on a real %1 for some seconds, and then tells what happened.</source>
+        <translation>这一课会先在真实的 %1 上运行几秒钟，然后讲述发生了什么。</translation>
+    </message>
+    <message>
+        <source>This scenario runs on a real %1. Start it only if you trust the file.</source>
+        <translation>这个场景在真实的 %1 上运行。只有在你信任这个文件时才启动它。</translation>
+    </message>
+    <message>
+        <source>%1 is not installed. To run this lesson here, install the package %2.</source>
+        <translation>没有安装 %1。要在本机运行这一课，请安装软件包 %2。</translation>
+    </message>
+    <message>
+        <source>A real system</source>
+        <translation>真实系统</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Run it here</source>
+        <translation>在本机运行</translation>
+    </message>
+    <message>
+        <source>Show a recording</source>
+        <translation>观看录制的运行</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::window::CompareChoice</name>
     <message>
         <source>With other settings:</source>
@@ -3468,6 +3526,18 @@
 </context>
 <context>
     <name>lightcone::window::CompareCommands</name>
+    <message>
+        <source>Its simulated twin</source>
+        <translation>它的模拟版本</translation>
+    </message>
+    <message>
+        <source>real</source>
+        <translation>真实</translation>
+    </message>
+    <message>
+        <source>On the left the real system, on the right the same story in the simulator. Nodes and times differ, but the messages follow the same rules.</source>
+        <translation>左边是真实系统，右边是模拟器里的同一个故事。节点和时间不同，但消息遵循同样的规则。</translation>
+    </message>
     <message>
         <source>Timeline</source>
         <translation>时间线</translation>

@@ -26,7 +26,7 @@ protected:
 std::vector<std::string> pathNames()
 {
     std::set<std::string> names;
-    for (const auto& lesson : lessonNames()) {
+    for (const auto& lesson : onlySimulated(lessonNames())) {
         names.insert(lesson.substr(0, lesson.find('/')));
     }
     return {names.begin(), names.end()};

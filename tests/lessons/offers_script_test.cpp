@@ -28,7 +28,7 @@ TEST_P(LessonOffers, DoWhatTheySay)
     EXPECT_THAT(flawsOfOffers(plan), IsEmpty());
 }
 
-INSTANTIATE_TEST_SUITE_P(Shipped, LessonOffers, testing::ValuesIn(lessonNames()),
+INSTANTIATE_TEST_SUITE_P(Shipped, LessonOffers, testing::ValuesIn(onlySimulated(lessonNames())),
                          [](const auto& each) { return testName(each.param); });
 
 constexpr std::string_view threeNodes = "cluster raft nodes=3 seed=1\n"

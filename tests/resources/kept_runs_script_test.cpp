@@ -143,7 +143,7 @@ class Traces : public testing::TestWithParam<std::string>
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(Library, Traces, testing::ValuesIn(folderNames()),
+INSTANTIATE_TEST_SUITE_P(Library, Traces, testing::ValuesIn(onlySimulated(folderNames())),
                          [](const auto& each) { return testName(each.param); });
 
 TEST_P(Traces, AreTheSameEachTimeAndAsKept)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/scenario/plan.h"
+#include "engine/scenario/real_systems.h"
 #include "engine/session/library/library.h"
 #include "engine/session/runner/recording.h"
 #include "tests/support/golden.h"
@@ -14,7 +15,7 @@
 
 /// The scenarios in resources/scenarios. Each must run and hold. A lesson, which ships with
 /// Lightcone, must also explain itself, be translated, and always give the same trace. courses.txt
-/// lists the lessons.
+/// lists the lessons. For one on a real system, the recording that comes with it stands in.
 namespace lightcone::session {
 
 inline std::filesystem::path scenarioFolder()
@@ -53,6 +54,24 @@ inline std::vector<std::string> lessonNames()
     return names;
 }
 
+/// For a folder, or for a scenario's name.
+inline bool isOfRealSystem(const std::string& name)
+{
+    return std::ranges::count(scenario::realSystems, name.substr(0, name.find('/'))) > 0;
+}
+
+inline std::vector<std::string> onlySimulated(std::vector<std::string> names)
+{
+    std::erase_if(names, isOfRealSystem);
+    return names;
+}
+
+inline scenario::Scenario scenarioNamed(const std::string& name)
+{
+    const auto path = (scenarioFolder() / (name + ".scenario")).string();
+    return scenario::parseScenario(scenarioTextOf(path).value(), path).value();
+}
+
 /// The folders with scenarios: "raft".
 inline std::vector<std::string> folderNames()
 {
@@ -71,6 +90,9 @@ inline Recording performScenario(const std::string& name, const std::string& mis
         overrides.push_back({"mistake", mistake, {0, 0}, {0, 0}});
     }
     const auto path = scenarioFolder() / (name + ".scenario");
+    if (isOfRealSystem(name)) {
+        return openRecording(path.string()).value();
+    }
     auto plan = planOf(path.string(), overrides);
     if (!plan) {
         throw std::runtime_error(plan.error().text());

@@ -11,7 +11,7 @@ class AnyScenario : public testing::TestWithParam<std::string>
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(Library, AnyScenario, testing::ValuesIn(scenarioNames()),
+INSTANTIATE_TEST_SUITE_P(Library, AnyScenario, testing::ValuesIn(onlySimulated(scenarioNames())),
                          [](const auto& each) { return testName(each.param); });
 
 TEST_P(AnyScenario, PassesAndReachesItsLastLine)
@@ -38,10 +38,10 @@ INSTANTIATE_TEST_SUITE_P(Shipped, Lesson, testing::ValuesIn(lessonNames()),
 TEST_P(Lesson, ExplainsAndChecksSomething)
 {
     const auto recording = performScenario(GetParam());
-    const auto& plan = recording.run->plan();
-    EXPECT_FALSE(plan.scenario.title.empty());
-    EXPECT_FALSE(plan.scenario.summary.empty());
-    const auto count = [&](auto is) { return std::ranges::count_if(plan.scenario.lines, is); };
+    const auto written = scenarioNamed(GetParam());
+    EXPECT_FALSE(written.title.empty());
+    EXPECT_FALSE(written.summary.empty());
+    const auto count = [&](auto is) { return std::ranges::count_if(written.lines, is); };
     const auto says = count([](const scenario::Line& line) {
         return std::holds_alternative<scenario::Say>(line.statement);
     });

@@ -46,9 +46,7 @@ TEST(ToldLessons, AnEventDecidesEachQuestion)
 {
     std::string missing;
     for (const auto& name : lessonNames()) {
-        const auto plan = planOf((scenarioFolder() / (name + ".scenario")).string());
-        ASSERT_TRUE(plan) << plan.error().text();
-        for (const auto& line : (*plan)->scenario.lines) {
+        for (const auto& line : scenarioNamed(name).lines) {
             const auto* ask = std::get_if<scenario::Ask>(&line.statement);
             if (ask != nullptr && !ask->when) {
                 missing +=

@@ -117,13 +117,11 @@ INSTANTIATE_TEST_SUITE_P(Chinese, Translation, testing::ValuesIn(translatedNames
 TEST_P(Translation, CoversEveryTextAndNothingElse)
 {
     const auto path = scenarioFolder() / GetParam();
-    const auto plan = planOf(path.string() + ".scenario");
-    ASSERT_TRUE(plan) << plan.error().text();
     const auto narration = scenario::Narration::beside(path.string() + ".scenario", "zh_CN");
     ASSERT_TRUE(narration) << narration.error().text();
     auto pairs = readPairs(translationOf(GetParam()));
     std::set<std::string> used;
-    for (const auto& text : textsOf((*plan)->scenario)) {
+    for (const auto& text : textsOf(scenarioNamed(GetParam()))) {
         const auto found = pairs.find(text);
         if (found == pairs.end()) {
             ADD_FAILURE() << GetParam() << ": not translated: " << text;

@@ -17,7 +17,17 @@ namespace {
 class Words : public testing::TestWithParam<std::string>
 {
 protected:
-    const node::Card& card = node::findProtocol(GetParam())->card();
+    static node::Card cardOf(const std::string& folder)
+    {
+        if (!isOfRealSystem(folder)) {
+            return node::findProtocol(folder)->card();
+        }
+        const auto entries = library(scenarioFolder());
+        const auto first = std::ranges::find(entries, folder, &LibraryEntry::protocol);
+        return performScenario(scenarioName(*first)).trace->about().card;
+    }
+
+    const node::Card card = cardOf(GetParam());
     const Phrases phrases = chinese(GetParam());
 };
 
@@ -104,6 +114,9 @@ std::vector<std::string> textsIn(const std::string& source)
 
 TEST_P(Words, CoverTheNotesAndRefusalsInTheSources)
 {
+    if (isOfRealSystem(GetParam())) {
+        GTEST_SKIP() << "its sources are not ours";
+    }
     // The placeholders of these formats hold words, so the file has one line for each word. The
     // runs below check those lines.
     const std::set<std::string> composed{"7",

@@ -37,7 +37,7 @@ class SeededWords : public testing::TestWithParam<std::string>
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(Chinese, SeededWords, testing::ValuesIn(taughtProtocols()),
+INSTANTIATE_TEST_SUITE_P(Chinese, SeededWords, testing::ValuesIn(onlySimulated(taughtProtocols())),
                          [](const auto& each) { return testName(each.param); });
 
 TEST_P(SeededWords, AreTranslated)

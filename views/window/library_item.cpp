@@ -32,11 +32,13 @@ library::ProtocolGroup realSystemsShelf(const std::vector<session::LibraryEntry>
 {
     library::ProtocolGroup shelf{
         QStringLiteral("Real systems"),
-        QCoreApplication::translate("RealLesson", "etcd and Redis"),
+        QCoreApplication::translate("lightcone::window::RealShelf", "etcd and Redis"),
         QCoreApplication::translate(
-            "RealLesson", "The unchanged programs on this machine, with all their messages."),
+            "lightcone::window::RealShelf",
+            "The unchanged programs on this machine, with all their messages."),
         {},
-        QCoreApplication::translate("RealLesson", "The real thing, beside its simulation")};
+        QCoreApplication::translate("lightcone::window::RealShelf",
+                                    "The real thing, beside its simulation")};
     for (const auto& entry : entries) {
         if (std::ranges::count(scenario::realSystems, entry.protocol) > 0) {
             shelf.items.push_back(itemOf(entry, language));

@@ -2,6 +2,9 @@
 
 #include "engine/hosting/source/system_source.h"
 #include "engine/session/branching_session.h"
+#include "engine/session/sources/recorded/recorded_source.h"
+
+#include <algorithm>
 
 namespace lightcone::session {
 
@@ -33,6 +36,25 @@ std::unique_ptr<Session> startSystem(const SystemPlan& plan)
 {
     return std::make_unique<BranchingSession>(
         Opening::of("live", std::make_unique<SystemSource>(plan.plan)));
+}
+
+Result<std::unique_ptr<Session>> recordSystem(const SystemPlan& plan, const Progress& progress)
+{
+    using Is = hosting::LineOutcome::Is;
+    hosting::systems::Run run(plan.plan);
+    run.start();
+    while (!run.isOver() && !run.scriptIsOver() && !progress.cancelled()) {
+        run.turn(std::chrono::milliseconds(20));
+        const auto lines = run.report().lines;
+        const auto ahead = std::ranges::count(lines, Is::Ahead, &hosting::LineOutcome::is);
+        progress.report(1 - static_cast<double>(ahead) / static_cast<double>(lines.size() + 1));
+    }
+    run.stop();
+    const auto report = run.report();
+    if (!report.began || progress.cancelled()) {
+        return fail(progress.cancelled() ? "cancelled" : report.problem);
+    }
+    return recordedSession({report.states->trace(), report.states});
 }
 
 } // namespace lightcone::session

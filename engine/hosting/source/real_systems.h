@@ -41,4 +41,8 @@ Result<SystemPlan> planSystem(scenario::Scenario);
 /// Starts the programs. Call it only for a plan that the person has seen or typed.
 std::unique_ptr<Session> startSystem(const SystemPlan&);
 
+/// Likewise, but it returns when the last line has run and the programs have ended. The session is
+/// a recording.
+Result<std::unique_ptr<Session>> recordSystem(const SystemPlan&, const Progress&);
+
 } // namespace lightcone::session

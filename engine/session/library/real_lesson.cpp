@@ -3,6 +3,7 @@
 #include "engine/query/query.h"
 #include "engine/scenario/real_systems.h"
 #include "engine/session/checks.h"
+#include "engine/session/runner/text_focus.h"
 
 #include <algorithm>
 #include <system_error>
@@ -10,7 +11,8 @@
 namespace lightcone::session {
 namespace {
 
-/// How many events are searched for one text, because a recording may be of any length.
+/// How many events are searched for what decides a question, because a recording may be of any
+/// length.
 constexpr std::uint64_t mostEventsOfAText = 50'000;
 
 bool isFileThere(const std::filesystem::path& path)
@@ -43,7 +45,9 @@ public:
                     focus.add({{}, {{nodes.front(), others.front()}}});
                 }
             } else if (subject.what.query && !parse(subject.what.words.text, query::Scope::Node)) {
-                const auto events = newestOf(subject.what.words.text, after, text);
+                const auto query = parse(subject.what.words.text, query::Scope::Events);
+                const auto events =
+                    query ? newestMatches(*query, m_trace, after, text) : std::vector<EventId>();
                 focus.add(lesson::focusOn(*m_trace, events, text));
             } else {
                 focus.add({nodes});
@@ -115,25 +119,6 @@ private:
             }
         }
         return nodes;
-    }
-
-    [[nodiscard]] std::vector<EventId> newestOf(const std::string& text, EventId after,
-                                                EventId last) const
-    {
-        std::vector<EventId> found;
-        if (const auto query = parse(text, query::Scope::Events)) {
-            query::EventFilter filter(*query, m_trace);
-            filter.pass(
-                std::max(after, EventId(last.value - std::min(last.value, mostEventsOfAText))));
-            while (filter.judged() < last.value) {
-                if (filter.next()) {
-                    found.emplace_back(filter.judged());
-                }
-            }
-        }
-        const auto old = found.size() - std::min(found.size(), lesson::mostEvents);
-        found.erase(found.begin(), found.begin() + static_cast<std::ptrdiff_t>(old));
-        return found;
     }
 
     trace::TracePtr m_trace;

@@ -6,15 +6,19 @@
 #include "views/lesson/trials.h"
 #include "views/run/glossary.h"
 #include "views/start/path_card.h"
+#include "views/window/compare/compare_window.h"
 #include "views/window/desktop.h"
 #include "views/window/library_item.h"
 
+#include <QApplication>
 #include <QFileInfo>
+#include <QMessageBox>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSlider>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTimer>
 
 #include <gtest/gtest.h>
 
@@ -44,6 +48,9 @@ protected:
             return session::openFile(path, {}, progress);
         };
         services.shelves = [this](const QString& language) {
+            if (node::findProtocol(protocol) == nullptr) {
+                return std::vector{realSystemsShelf(entries, language)};
+            }
             const auto title = node::findProtocol(protocol)->card().title;
             library::ProtocolGroup shelf{{}, run::Glossary::text(protocol, title), {}, {}};
             for (const auto& entry : entries) {
@@ -270,6 +277,69 @@ INSTANTIATE_TEST_SUITE_P(
                                      "partitioning", "load_balancer"),
                      testing::Values("en", "zh_CN")),
     [](const auto& each) { return std::get<0>(each.param) + "_" + std::get<1>(each.param); });
+
+class RealPathWalk : public PathWalk
+{
+protected:
+    /// Opens the lesson, and presses the first or the last button that goes on. Returns the text of
+    /// that dialog.
+    [[nodiscard]] QString open(const session::LibraryEntry& entry, bool first) const
+    {
+        QString text;
+        QTimer answer;
+        QObject::connect(&answer, &QTimer::timeout, [&] {
+            if (auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget())) {
+                auto all = box->buttons();
+                all.removeIf([box](auto* it) { return box->buttonRole(it) != box->AcceptRole; });
+                text = box->text();
+                (all.isEmpty() ? box->buttons().front()
+                     : first   ? all.front()
+                               : all.back())
+                    ->click();
+            }
+        });
+        answer.start(0);
+        window().open(QString::fromStdString(entry.file.string()));
+        return text;
+    }
+};
+
+TEST_P(RealPathWalk, TellsEachRecordingAndShowsItsTwin)
+{
+    for (const auto& entry : entries) {
+        SCOPED_TRACE(entry.file);
+        ASSERT_FALSE(open(entry, false).isEmpty());
+        ASSERT_NO_FATAL_FAILURE(take(entry));
+        EXPECT_GE(player().score().decided, 1);
+        auto* link = label(QStringLiteral("href=\"twin\""));
+        ASSERT_NE(link, nullptr);
+        emit link->linkActivated(QStringLiteral("twin"));
+        const std::unique_ptr<CompareWindow> both(window().findChild<CompareWindow*>());
+        ASSERT_NE(both, nullptr);
+        EXPECT_TRUE(both->isVisible());
+    }
+}
+
+TEST_P(RealPathWalk, RunsALessonHereOrNamesThePackage)
+{
+    const auto path = qgetenv("PATH");
+    qputenv("PATH", folder.path().toUtf8());
+    const auto missing = open(entries.front(), true);
+    qputenv("PATH", path);
+    EXPECT_TRUE(missing.contains(QString::fromStdString(protocol + "-server")))
+        << missing.toStdString();
+    ASSERT_TRUE(waitUntil([&] { return player().isTelling(); }));
+    const auto kept = player().storyBranch()->trace;
+    EXPECT_TRUE(open(entries.front(), true).contains(QStringLiteral("bin/")));
+    ASSERT_NO_FATAL_FAILURE(take(entries.front()));
+    EXPECT_NE((*player().storyBranch()->trace)[EventId(20)].at, (*kept)[EventId(20)].at);
+}
+
+INSTANTIATE_TEST_SUITE_P(Shipped, RealPathWalk,
+                         testing::Combine(testing::Values("etcd"), testing::Values("en", "zh_CN")),
+                         [](const auto& each) {
+                             return std::get<0>(each.param) + "_" + std::get<1>(each.param);
+                         });
 
 } // namespace
 } // namespace lightcone::window

@@ -1,6 +1,7 @@
 // All texts for users have a Chinese translation.
 
 #include "engine/scenario/scenario.h"
+#include "engine/session/library/real_lesson.h"
 #include "views/run/glossary.h"
 #include "views/run/wording.h"
 #include "views/window/lesson/narration.h"
@@ -128,6 +129,9 @@ TEST(Translation, EveryScenarioSpeaksChinese)
                        QDirIterator::Subdirectories);
     while (files.hasNext()) {
         const auto path = files.next();
+        if (session::isTwin(path.toStdString())) {
+            continue; // it has no texts, and is shown without its title
+        }
         QFile file(path);
         ASSERT_TRUE(file.open(QIODevice::ReadOnly));
         const auto scenario = scenario::parseScenario(file.readAll().toStdString());

@@ -3,6 +3,7 @@
 #include "engine/core/output_file.h"
 #include "engine/modules/modules.h"
 #include "engine/session/open.h"
+#include "engine/session/open_system.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/trace/formats/lightcone_file.h"
@@ -11,6 +12,7 @@
 #include "views/window/commands/log_commands.h"
 #include "views/window/dialogs/program_dialogs.h"
 #include "views/window/dialogs/progress_task.h"
+#include "views/window/dialogs/system_consent.h"
 
 #include <QApplication>
 #include <QDir>
@@ -113,8 +115,16 @@ void FileCommands::open(const QString& wanted)
     if (plan && *plan && ConsentDialog(name, **plan, &m_window).exec() != QDialog::Accepted) {
         return;
     }
+    const auto system = session::systemScenarioIn(path.toStdString());
+    const auto startSystem = system ? askToStartSystem(*system, &m_window) : SystemOpener();
+    if (system && !startSystem) {
+        return;
+    }
     const auto read = [&](const Progress& progress) {
         using Opened = Result<std::unique_ptr<session::Session>>;
+        if (startSystem) {
+            return startSystem(progress);
+        }
         if (plan) {
             return *plan ? Opened(modules::loaded<hosting::Module>().startPrograms(**plan))
                          : Opened(plan->error());

@@ -21,19 +21,6 @@ namespace lightcone::window {
 
 namespace {
 
-/// In quotes, with codes for characters that show nothing or turn the text around.
-QString spelledOut(const std::string& text)
-{
-    QString shown;
-    for (const char32_t point : q(describe::quoted(text)).toUcs4()) {
-        const bool visible = point == U' ' ? !shown.endsWith(QLatin1Char(' '))
-                                           : QChar::isPrint(point) && !QChar::isSpace(point);
-        shown += visible ? QString::fromUcs4(&point, 1)
-                         : QStringLiteral("\\u{%1}").arg(static_cast<uint>(point), 0, 16);
-    }
-    return shown;
-}
-
 QLabel* paragraphOf(const QString& text, QWidget* parent)
 {
     auto* label = new QLabel(parent);
@@ -63,6 +50,18 @@ QString sampleFor(const hosting::Challenge& challenge)
 }
 
 } // namespace
+
+QString spelledOut(const std::string& text)
+{
+    QString shown;
+    for (const char32_t point : q(describe::quoted(text)).toUcs4()) {
+        const bool visible = point == U' ' ? !shown.endsWith(QLatin1Char(' '))
+                                           : QChar::isPrint(point) && !QChar::isSpace(point);
+        shown += visible ? QString::fromUcs4(&point, 1)
+                         : QStringLiteral("\\u{%1}").arg(static_cast<uint>(point), 0, 16);
+    }
+    return shown;
+}
 
 ConsentDialog::ConsentDialog(const QString& file, const session::ProgramPlan& plan, QWidget* parent)
     : QDialog(parent)

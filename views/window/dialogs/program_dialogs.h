@@ -14,6 +14,9 @@
 
 namespace lightcone::window {
 
+/// In quotes, with codes for characters that show nothing or turn the text around.
+QString spelledOut(const std::string& text);
+
 /// Asks whether a file may start its program. The answer is not remembered.
 class ConsentDialog final : public QDialog
 {

@@ -1,0 +1,77 @@
+#include "engine/session/library/lesson_schedule.h"
+#include "engine/session/library/real_lesson.h"
+#include "engine/session/open.h"
+#include "tests/resources/lessons.h"
+
+#include <gmock/gmock.h>
+
+/// What comes with a lesson on a real system. tests/engine/hosting runs the lessons themselves.
+namespace lightcone::session {
+namespace {
+
+std::vector<std::string> realLessonNames()
+{
+    auto names = scenarioNames();
+    std::erase_if(names, std::not_fn(isOfRealSystem));
+    return names;
+}
+
+class RealLessonFiles : public testing::TestWithParam<std::string>
+{
+protected:
+    const std::filesystem::path file = scenarioFolder() / (GetParam() + ".scenario");
+    const RealLesson lesson = realLessonAt(file).value();
+};
+
+INSTANTIATE_TEST_SUITE_P(Shipped, RealLessonFiles, testing::ValuesIn(realLessonNames()),
+                         [](const auto& each) { return testName(each.param); });
+
+TEST_P(RealLessonFiles, HaveASmallRecordingOfThisText)
+{
+    EXPECT_EQ(performScenario(GetParam()).trace->about().scenario, lesson.scenario.text)
+        << "record it again: lightcone-cli run --allow-program " << file << " --record "
+        << lesson.recording;
+    EXPECT_LT(std::filesystem::file_size(lesson.recording), 100'000U);
+}
+
+TEST_P(RealLessonFiles, OpenWithAllTheirTextsAndQuestions)
+{
+    std::size_t texts = 0;
+    for (const auto& line : openFile(file.string()).value()->snapshot().lessons) {
+        EXPECT_THAT(line.state, testing::AnyOf(LineResult::State::Told, LineResult::State::Held))
+            << line.text;
+        if (line.kind == LineResult::Kind::Ask) {
+            EXPECT_GT(line.decidedAt, line.at) << line.text;
+            EXPECT_THAT(line.choices, testing::Contains(line.answer.value_or("")));
+            ++texts;
+        }
+        texts += line.kind == LineResult::Kind::Expect ? 0 : 1;
+    }
+    EXPECT_EQ(scheduleOf(performScenario(GetParam())).texts.size(), texts);
+    EXPECT_GE(texts, 4U);
+}
+
+TEST_P(RealLessonFiles, HaveATwinThatPassesAndIsNoLessonOfItsOwn)
+{
+    const auto twin = openRecording(lesson.twin.string());
+    ASSERT_TRUE(twin) << twin.error().text();
+    for (const auto& failure : twin->run->failures()) {
+        ADD_FAILURE() << failure.line << ": " << failure.text;
+    }
+    EXPECT_EQ(std::ranges::count(library(scenarioFolder()), lesson.twin, &LibraryEntry::file), 0);
+}
+
+TEST(RealLessons, PointAtTheNodesThatTheirQueriesMet)
+{
+    const auto recording = performScenario("etcd/a_stale_read");
+    const auto texts = textsIn(recording, scenarioNamed("etcd/a_stale_read"));
+    const auto oldLeader = texts.at(1).about.nodes;
+    ASSERT_EQ(oldLeader.size(), 1U);
+    EXPECT_THAT(texts.at(2).about.nodes,
+                testing::AllOf(testing::SizeIs(2), testing::Not(testing::Contains(oldLeader[0]))));
+    EXPECT_THAT(texts.at(3).about.nodes, testing::ElementsAre(clientId(2), oldLeader[0]));
+    EXPECT_EQ((*recording.trace)[texts.at(3).decidedAt].peer, oldLeader[0]);
+}
+
+} // namespace
+} // namespace lightcone::session

@@ -95,6 +95,7 @@ struct Contact
     std::string user{};
     std::string password{};
     bool isOurs = false; ///< we have started the server, so a probe may read its data too
+    std::string group{}; ///< which cluster is meant, if the server looks after several
 };
 
 /// A TCP connection, with or without TLS.

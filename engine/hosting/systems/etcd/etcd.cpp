@@ -43,7 +43,17 @@ class Etcd final : public System
 public:
     Etcd()
         : System(makeCard(), typesOf<Parameters, State, Message, Request, Reply>(),
-                 {.programs = {{"etcd", "etcd-server"}}, .cuts = Cuts::Lose, .usualPort = 2379})
+                 {.programs = {{"etcd", "etcd-server"}},
+                  .cuts = Cuts::Lose,
+                  .usualPort = 2379,
+                  .customs = {.scheme = "http",
+                              .tlsScheme = "https",
+                              .addresses = "ETCDCTL_ENDPOINTS",
+                              .authority = "ETCDCTL_CACERT",
+                              .certificate = "ETCDCTL_CERT",
+                              .key = "ETCDCTL_KEY",
+                              .user = "ETCDCTL_USER",
+                              .password = "ETCDCTL_PASSWORD"}})
     {
     }
 

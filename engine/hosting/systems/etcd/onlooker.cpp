@@ -13,6 +13,14 @@ namespace {
 constexpr int growthsInARow = 100;
 constexpr Duration growthTime = std::chrono::milliseconds(50);
 
+constexpr std::string_view unseenChore = "unseen";
+
+bool isUnseen(const Entry& entry)
+{
+    const auto* chore = std::get_if<Chore>(&entry.command);
+    return chore != nullptr && chore->what == unseenChore;
+}
+
 /// The end of a member's log, as far as messages have shown it.
 class SeenLog
 {
@@ -21,12 +29,20 @@ public:
     [[nodiscard]] Index last() const { return m_first + m_entries.size() - 1; }
     [[nodiscard]] const Entry& at(Index index) const { return m_entries[index - m_first]; }
 
+    [[nodiscard]] bool has(Index index, Term term) const
+    {
+        return index >= m_first && index <= last() && at(index).term == term;
+    }
+
     /// As a follower does it. Returns whether that has changed the log.
     bool put(Index index, const Entry& entry)
     {
-        constexpr std::size_t mostKept = 1U << 15U;
-        if (index < m_first || (index <= last() && at(index).term == entry.term)) {
+        if (index < m_first || (has(index, entry.term) && !isUnseen(at(index)))) {
             return false;
+        }
+        if (has(index, entry.term)) {
+            m_entries[index - m_first] = entry;
+            return true;
         }
         endAt(index - 1);
         m_entries.push_back(entry);
@@ -37,7 +53,15 @@ public:
         return true;
     }
 
-    /// Entries that nobody has seen make the earlier ones unknown too.
+    /// A leader may have entries that it has not sent to anybody.
+    void reach(Index index, Term term)
+    {
+        while (last() < index && index - last() < mostKept) {
+            put(last() + 1, {term, Chore{std::string(unseenChore)}});
+        }
+    }
+
+    /// A gap makes the entries before it unknown too.
     void endAt(Index index)
     {
         if (index > last() || index < m_first) {
@@ -49,9 +73,24 @@ public:
     }
 
 private:
+    static constexpr std::size_t mostKept = 1U << 15U;
+
     std::deque<Entry> m_entries;
     Index m_first = 1;
 };
+
+/// Counting on from it could overflow.
+bool hasAbsurdIndex(const Message& message)
+{
+    const auto* append = std::get_if<AppendEntries>(&message);
+    const auto* request = std::get_if<RequestVote>(&message);
+    const auto* question = std::get_if<RequestPreVote>(&message);
+    return (append != nullptr         ? append->prevLogIndex
+                : request != nullptr  ? request->lastLogIndex
+                : question != nullptr ? question->lastLogIndex
+                                      : 0)
+        > Index{1} << 62U;
+}
 
 void applyCommand(const Command& command, std::map<std::string, std::string>& store)
 {
@@ -96,7 +135,7 @@ public:
     NodeId see(const trace::Event& event) override
     {
         const auto* wire = wireMessageIn(event.payload.get());
-        if (!isMember(event.node)) {
+        if (!isMember(event.node) || (wire != nullptr && hasAbsurdIndex(wire->message()))) {
             return {};
         }
         auto& member = of(event.node);
@@ -138,7 +177,8 @@ public:
         said.commitIndex = std::max(said.commitIndex, state.commitIndex);
         said.store = std::move(state.store);
         state = std::move(said);
-        if (isMember(state.leader) && state.commitIndex > member.log.last()) {
+        if (isMember(state.leader) && state.leader != id
+            && of(state.leader).state.term == state.term) {
             copyLog(member, of(state.leader), state.commitIndex);
         }
         applyLog(member);
@@ -222,7 +262,8 @@ private:
         return term == member.state.term;
     }
 
-    void campaigns(NodeId id, Role role, Term term, Index lastIndex)
+    template <class Ask>
+    void campaigns(NodeId id, Role role, Term term, const Ask& request)
     {
         auto& member = of(id);
         if (term < member.state.term || (role == Role::Candidate && member.led == term)) {
@@ -231,16 +272,17 @@ private:
         become(member, role, term, {});
         member.state.votes.insert(id);
         member.state.votedFor = role == Role::Candidate ? id : member.state.votedFor;
-        member.log.endAt(lastIndex);
+        learnLog(member, request.lastLogIndex, request.lastLogTerm);
+        member.log.endAt(request.lastLogIndex);
     }
 
     void sent(NodeId id, NodeId, const RequestPreVote& request)
     {
-        campaigns(id, Role::PreCandidate, request.term - 1, request.lastLogIndex);
+        campaigns(id, Role::PreCandidate, request.term - 1, request);
     }
     void sent(NodeId id, NodeId, const RequestVote& request)
     {
-        campaigns(id, Role::Candidate, request.term, request.lastLogIndex);
+        campaigns(id, Role::Candidate, request.term, request);
     }
     void sent(NodeId id, NodeId candidate, const Vote& vote)
     {
@@ -260,6 +302,7 @@ private:
             return;
         }
         auto index = append.prevLogIndex;
+        learnLog(member, index, append.prevLogTerm);
         for (const auto& entry : append.entries) {
             grew(member.log.put(++index, entry));
         }
@@ -311,17 +354,39 @@ private:
         }
     }
 
+    /// The member has that entry. Logs that share an entry are equal up to it.
+    void learnLog(Seen& member, Index index, Term term)
+    {
+        if (index < member.log.first() || member.log.has(index, term)) {
+            return;
+        }
+        const auto same = std::ranges::find_if(
+            m_members, [&](const Seen& other) { return other.log.has(index, term); });
+        if (same == m_members.end()) {
+            member.log.endAt(std::min(member.log.last(), index - 1));
+            member.log.reach(index, term);
+        } else {
+            copyEntries(member, same->log, member.stored, index);
+        }
+    }
+
+    /// Those after one index, and up to another.
+    void copyEntries(Seen& member, const SeenLog& from, Index after, Index end)
+    {
+        for (auto index = std::max(after, from.first() - 1); index < std::min(end, from.last());) {
+            ++index;
+            grew(member.log.put(index, from.at(index)));
+        }
+    }
+
     /// The member's log is the leader's up to that index.
     void copyLog(Seen& member, const Seen& leader, Index end)
     {
         if (member.matchedIn != leader.state.term) {
             member.matchedIn = leader.state.term;
-            member.matched = std::min(member.state.commitIndex, member.log.last());
+            member.matched = member.stored;
         }
-        for (auto index = std::max(member.matched + 1, leader.log.first());
-             index <= std::min(end, leader.log.last()); ++index) {
-            grew(member.log.put(index, leader.log.at(index)));
-        }
+        copyEntries(member, leader.log, member.matched, end);
         member.matched = std::max(member.matched, std::min(end, leader.log.last()));
     }
 
@@ -352,7 +417,8 @@ private:
             }
         }
         while (member.stored + 1 >= member.log.first()
-               && member.stored < std::min(applied, member.log.last())) {
+               && member.stored < std::min(applied, member.log.last())
+               && !isUnseen(member.log.at(member.stored + 1))) {
             applyCommand(member.log.at(++member.stored).command, member.state.store);
         }
     }

@@ -225,6 +225,20 @@ TEST_F(EtcdWire, ReplacesEntriesAndAppliesOnlyWhatAPollConfirms)
     EXPECT_THAT(state(2).store, ElementsAre(testing::Pair("x", "7")));
 }
 
+TEST_F(EtcdWire, LearnsEntriesThatWereNotAcknowledgedOrNotSent)
+{
+    lead();
+    send(3, 2, RequestPreVote{2, 5, 2});
+    EXPECT_EQ(state(3).log, state(1).log);
+    send(1, 2, RequestVote{3, 6, 2});
+    EXPECT_EQ(state(1).log.at(5), (Entry{2, Chore{"unseen"}}));
+    send(1, 2, AppendEntries{3, 6, 2, {{3, NoOp{}}}, 5});
+    send(1, 2, AppendEntries{3, 5, 2, {{2, kv::Put{"x", "2"}}}, 5});
+    poll(1, {Role::Leader, 3, NodeId(1), NodeId(1), 7, 7});
+    EXPECT_EQ(state(1).log.size(), 7U);
+    EXPECT_THAT(state(1).store, ElementsAre(testing::Pair("x", "2")));
+}
+
 TEST_F(EtcdWire, RecordsFewStatesUnderLoadAndFollowsASnapshot)
 {
     lead();

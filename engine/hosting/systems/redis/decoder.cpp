@@ -25,14 +25,6 @@ struct Awaited
     std::uint64_t number = 0; ///< the offset of a Sync, the epoch of a Vote
 };
 
-std::string errorCodeOf(std::string_view error)
-{
-    const auto code = takeUntil(error, ' ');
-    const bool isCode = !code.empty() && code.size() <= 16
-        && code.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ") == std::string_view::npos;
-    return std::string(isCode ? code : "ERR");
-}
-
 class Conversation final : public Decoder
 {
 public:

@@ -27,7 +27,7 @@ struct Command
 };
 BOOST_DESCRIBE_STRUCT(Command, (), (name))
 
-/// An error. Its text may quote the command, so only its first word is kept: "LOADING".
+/// An error, by its first word: "LOADING".
 struct Refused
 {
     std::string code{};

@@ -166,6 +166,14 @@ Bytes commandOf(const std::vector<std::string_view>& words)
     return bytes;
 }
 
+std::string errorCodeOf(std::string_view error)
+{
+    const auto code = takeUntil(error, ' ');
+    const bool isCode = !code.empty() && code.size() <= 16
+        && code.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ") == std::string_view::npos;
+    return std::string(isCode ? code : "ERR");
+}
+
 std::optional<std::int64_t> integerIn(std::string_view text)
 {
     std::int64_t number = 0;

@@ -83,6 +83,9 @@ private:
 /// A command as a client sends it.
 Bytes commandOf(const std::vector<std::string_view>& words);
 
+/// The first word of an error, such as "LOADING". The rest may quote a password.
+std::string errorCodeOf(std::string_view error);
+
 /// None unless the whole text is a decimal number.
 std::optional<std::int64_t> integerIn(std::string_view);
 

@@ -94,6 +94,7 @@ struct Contact
     TlsPtr tls{}; ///< nullptr: plain TCP
     std::string user{};
     std::string password{};
+    bool isOurs = false; ///< we have started the server, so a probe may read its data too
 };
 
 /// A TCP connection, with or without TLS.

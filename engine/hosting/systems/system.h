@@ -168,6 +168,22 @@ public:
         return nullptr;
     }
 
+    /// Completes a fresh reading with what only the others know, such as its lag. `newest` has each
+    /// member's newest completed state, without its age, at id - 1; one that is unknown does not
+    /// exist.
+    [[nodiscard]] virtual describe::Value among(const describe::Value& state, NodeId /*self*/,
+                                                std::span<const describe::Value> /*newest*/) const
+    {
+        return state;
+    }
+
+    /// Whom the cluster names to a client that may choose; none leaves it to serves(). In `newest`,
+    /// the states of members that do not answer do not exist either.
+    [[nodiscard]] virtual NodeId entrance(std::span<const describe::Value> /*newest*/) const
+    {
+        return {};
+    }
+
     /// Whether a client that may choose should ask a member with this polled state.
     [[nodiscard]] virtual bool serves(const describe::Value& /*state*/) const { return true; }
 

@@ -1,3 +1,4 @@
+#include "engine/hosting/systems/redis/redis.h"
 #include "engine/hosting/systems/system.h"
 
 #include <algorithm>
@@ -6,7 +7,7 @@ namespace lightcone::hosting::systems {
 
 std::span<const System* const> all()
 {
-    static const std::vector<const System*> rows{};
+    static const std::vector<const System*> rows{&redis::redisSystem()};
     return rows;
 }
 

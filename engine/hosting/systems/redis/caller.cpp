@@ -38,7 +38,9 @@ void Caller::connect()
 
 void Caller::receive(BytesView bytes)
 {
-    const auto wrong = [this](const std::string& what) { end(fail(address().text() + " " + what)); };
+    const auto wrong = [this](const std::string& what) {
+        end(fail(address().text() + " " + what));
+    };
     while (auto answer = m_reader.read(bytes)) {
         // Like redis-cli it goes on after a failed login: Sentinels often need none.
         if (std::exchange(m_logsIn, false)) {

@@ -199,7 +199,8 @@ private:
             m_awaited.pop_front();
         }
         // A transaction answers with a list, which begins with the answer to REPLICAOF.
-        const auto& outcome = awaited.is == Is::Obeyed && !value.elements.empty() ? value[0] : value;
+        const auto& outcome =
+            awaited.is == Is::Obeyed && !value.elements.empty() ? value[0] : value;
         if (outcome.kind == Resp::Kind::Error) {
             return Refused{errorCodeOf(outcome.text)};
         }

@@ -124,11 +124,11 @@ void Ledger::judgeRead(EventId id, const trace::Event& event, const std::string&
     if (std::ranges::any_of(m_equal[{key, seen}], mayHaveReplacedIt)) {
         return;
     }
-    const auto value = seen ? describe::quotedIfNeeded(*seen) : "none";
-    m_losses.push_back({rules::Standing::Broken, id,
-                        fmt::format("{}; then {} read {}={} at {}", storyOf(write),
-                                    nameOf(event.node), describe::quotedIfNeeded(key), value,
-                                    nameOf(reader))});
+    const auto value = seen ? describe::asWord(*seen) : "none";
+    m_losses.push_back(
+        {rules::Standing::Broken, id,
+         fmt::format("{}; then {} read {}={} at {}", storyOf(write), nameOf(event.node),
+                     describe::asWord(key), value, nameOf(reader))});
     write.isOver = true;
     m_doubts.erase(*newest);
 }
@@ -236,10 +236,10 @@ void Ledger::discard(EventId id, NodeId server, NodeId source)
         return;
     }
     auto how = storyOf(*first)
-        + (source ? fmt::format("; then {} gave up the last copy for a snapshot of {}",
-                                nameOf(server), nameOf(source))
-                  : fmt::format("; then {} crashed with the last copy in its memory",
-                                nameOf(server)));
+        + (source
+               ? fmt::format("; then {} gave up the last copy for a snapshot of {}", nameOf(server),
+                             nameOf(source))
+               : fmt::format("; then {} crashed with the last copy in its memory", nameOf(server)));
     if (count > 1) {
         how += fmt::format("; writes lost with it: {}", count - 1);
     }
@@ -249,18 +249,17 @@ void Ledger::discard(EventId id, NodeId server, NodeId source)
 std::string Ledger::storyOf(const Write& write) const
 {
     const auto [key, value] = effectOf(write.entry);
-    const auto what = value
-        ? describe::quotedIfNeeded(key) + "=" + describe::quotedIfNeeded(*value)
-        : "delete " + describe::quotedIfNeeded(key);
+    const auto what = value ? describe::asWord(key) + "=" + describe::asWord(*value)
+                            : "delete " + describe::asWord(key);
     auto story = fmt::format("{} acknowledged {} to {} at {}", nameOf(write.acknowledgedBy), what,
                              nameOf(write.client), toText(write.acknowledgedAt));
     if (write.passedOverIn) {
         const auto& promotion = m_promotions[*write.passedOverIn];
-        story += fmt::format(fmt::runtime(promotion.event < write.acknowledged
-                                              ? "; {} had promoted {} at {}, which never got it"
-                                              : "; {} promoted {} without it at {}"),
-                             nameOf(promotion.sentinel), nameOf(promotion.server),
-                             toText(promotion.at));
+        story +=
+            fmt::format(fmt::runtime(promotion.event < write.acknowledged
+                                         ? "; {} had promoted {} at {}, which never got it"
+                                         : "; {} promoted {} without it at {}"),
+                        nameOf(promotion.sentinel), nameOf(promotion.server), toText(promotion.at));
     }
     return story;
 }

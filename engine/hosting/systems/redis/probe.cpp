@@ -19,7 +19,8 @@ constexpr std::string_view storeScript =
     "for _, key in ipairs(redis.call('KEYS', '*')) do "
     "local kind = redis.call('TYPE', key).ok "
     "all[#all + 1] = key "
-    "all[#all + 1] = kind == 'string' and redis.call('GETRANGE', key, 0, 256) or '(' .. kind .. ')' "
+    "all[#all + 1] = kind == 'string' and redis.call('GETRANGE', key, 0, 256) or '(' .. kind .. "
+    "')' "
     "end "
     "return all";
 
@@ -72,7 +73,8 @@ private:
             m_readsData = false;
             askSentinel(info);
         } else if (infoValue(info, "role").empty()) {
-            finish(fail(m_caller.address().text() + " tells no role: expected Redis or a Sentinel"));
+            finish(
+                fail(m_caller.address().text() + " tells no role: expected Redis or a Sentinel"));
         } else {
             auto status = serverStatus(info, m_resolve(m_caller.address().text()), m_resolve);
             status.state.store = storeIn(answers.back());

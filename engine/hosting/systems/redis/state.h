@@ -105,20 +105,14 @@ constexpr auto facets(describe::Tag<State>)
 {
     using describe::Facet;
     using describe::FieldFacet;
-    return std::array{FieldFacet{"role", Facet::Role},
-                      FieldFacet{"epoch", Facet::Epoch},
-                      FieldFacet{"primary", Facet::Peer},
-                      FieldFacet{"alarms", Facet::Badge},
-                      FieldFacet{"members", Facet::Order},
-                      FieldFacet{"offset", Facet::Applied},
-                      FieldFacet{"lagBytes", Facet::Level},
-                      FieldFacet{"lagTime", Facet::Level},
-                      FieldFacet{"keys", Facet::Level},
-                      FieldFacet{"store", Facet::Store},
-                      FieldFacet{"acknowledged", Facet::Detail},
-                      FieldFacet{"formerHistory", Facet::Detail},
-                      FieldFacet{"branchedAt", Facet::Detail},
-                      FieldFacet{"group", Facet::Detail}};
+    return std::array{
+        FieldFacet{"role", Facet::Role},           FieldFacet{"epoch", Facet::Epoch},
+        FieldFacet{"primary", Facet::Peer},        FieldFacet{"alarms", Facet::Badge},
+        FieldFacet{"members", Facet::Order},       FieldFacet{"offset", Facet::Applied},
+        FieldFacet{"lagBytes", Facet::Level},      FieldFacet{"lagTime", Facet::Level},
+        FieldFacet{"keys", Facet::Level},          FieldFacet{"store", Facet::Store},
+        FieldFacet{"acknowledged", Facet::Detail}, FieldFacet{"formerHistory", Facet::Detail},
+        FieldFacet{"branchedAt", Facet::Detail},   FieldFacet{"group", Facet::Detail}};
 }
 
 } // namespace lightcone::hosting::systems::redis

@@ -121,7 +121,8 @@ Status serverStatus(std::string_view info, NodeId self, const Resolve& resolve)
     state.offset = countIn(infoValue(info, "master_repl_offset"));
     state.history = historyIn(infoValue(info, "master_replid"));
     state.formerHistory = historyIn(infoValue(info, "master_replid2"));
-    state.branchedAt = std::max<std::uint64_t>(countIn(infoValue(info, "second_repl_offset")), 1) - 1;
+    state.branchedAt =
+        std::max<std::uint64_t>(countIn(infoValue(info, "second_repl_offset")), 1) - 1;
     forNumberedLines(info, "db",
                      [&](std::string_view line) { state.keys += countIn(infoPart(line, "keys")); });
     forNumberedLines(info, "slave", [&](std::string_view line) {

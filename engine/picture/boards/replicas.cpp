@@ -45,6 +45,7 @@ public:
         for (std::size_t column = 0; column < m_count; ++column) {
             drawBox(column);
             drawLag(column);
+            drawLagInBytes(column);
             drawClock(column);
         }
         drawFlow();
@@ -67,9 +68,10 @@ private:
         const auto& body = m_sheet.body;
         const auto all = m_copies.replicas.size();
         m_count = std::min(all, static_cast<std::size_t>((body.width - 24) / leastReplicaPitch));
-        const double foot = m_copies.newest() != nullptr ? replicaFoot
-            : m_sheet.path("time").empty()               ? 2
-                                                         : replicaFoot / 2;
+        const bool hasLag = m_copies.newest() != nullptr || !m_sheet.path("lagBytes").empty();
+        const double foot = hasLag         ? replicaFoot
+            : m_sheet.path("time").empty() ? 2
+                                           : replicaFoot / 2;
         const double height = m_bottom - m_top - replicaHead - foot;
         const auto room = static_cast<std::size_t>(std::max(1.0, height / (21 + remarkRoom())));
         const auto keys = m_copies.keys();
@@ -234,6 +236,21 @@ private:
         }
     }
 
+    void drawLagInBytes(std::size_t column)
+    {
+        const auto& log = m_copies.replicas[column];
+        const auto lag = m_copies.lagBytesOf(log);
+        const bool strays = m_copies.strays(log);
+        if (!lag || (strays && m_sheet.isAsking())) {
+            return;
+        }
+        const auto text = strays ? "differs"
+            : *lag == 0          ? "up to date"
+                                 : grouped(*lag) + (m_pitch < 120 ? " B behind" : " bytes behind");
+        const auto ink = *lag > 0 ? Ink::Cursor : Ink::Good;
+        centred(m_sheet.words.said(text), boxAt(column), m_bottom - 8, strays ? Ink::Bad : ink, 11);
+    }
+
     /// Where time orders the versions, a wrong clock matters.
     void drawClock(std::size_t column)
     {
@@ -323,7 +340,7 @@ private:
             }
         }
         for (const auto& log : m_copies.replicas) {
-            if (m_copies.strayFrom(log) != 0) {
+            if (m_copies.strays(log)) {
                 tell(m_sheet.about.nameOf(log.node->id) + " has another history", Ink::Bad);
             }
         }

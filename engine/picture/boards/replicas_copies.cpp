@@ -127,6 +127,20 @@ std::uint64_t Copies::strayFrom(const LogRow& log) const
     return leader != nullptr && leader != &log ? firstReplaced(log, *leader) : 0;
 }
 
+bool Copies::strays(const LogRow& log) const
+{
+    const auto condition = m_sheet.path("strays");
+    return condition.empty() ? strayFrom(log) != 0
+                             : Scope(m_sheet.about, *log.node).holds(condition);
+}
+
+std::optional<std::uint64_t> Copies::lagBytesOf(const LogRow& log) const
+{
+    const bool known =
+        log.node->life == trace::Life::Up && leaderAmong(m_sheet, replicas) != nullptr;
+    return known ? numberIn(m_sheet.field(*log.node, "lagBytes")) : std::nullopt;
+}
+
 const Value* Copies::storeOf(const LogRow& log) const
 {
     return replicaMapIn(m_sheet.field(*log.node, "store", Facet::Store));
@@ -246,6 +260,12 @@ std::vector<HeldValue> Copies::valuesOf(const LogRow& log, const std::string& ke
     } else if (best != nullptr && isKnown(*best) && held.is == HeldValue::Is::Current
                && finalValueOf(*best, key) != held.text) {
         held.is = HeldValue::Is::Old;
+    } else if (const auto lag = lagBytesOf(log);
+               lag && finalValueOf(*leaderAmong(m_sheet, replicas), key) != held.text) {
+        // Copies are polled one after the other, so one that does not lag may even be ahead.
+        held.is = strays(log) && !m_sheet.isAsking() ? HeldValue::Is::Stray
+            : *lag > 0                               ? HeldValue::Is::Old
+                                                     : held.is;
     }
     return {held};
 }

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -43,6 +44,12 @@ public:
 
     /// The index from which the leader will replace the replica's entries; 0 if it will not.
     [[nodiscard]] std::uint64_t strayFrom(const LogRow&) const;
+
+    /// Whether it has a history that the leader does not have, by its log or by its own word.
+    [[nodiscard]] bool strays(const LogRow&) const;
+
+    /// For copies without a log: how far a running one is behind a running leader.
+    [[nodiscard]] std::optional<std::uint64_t> lagBytesOf(const LogRow&) const;
 
     /// Some keys: first those that were written last or differ between the replicas.
     [[nodiscard]] std::vector<std::string> keys() const;

@@ -118,10 +118,22 @@ void Callers::goOn(Caller& caller)
     }
 }
 
-/// Prefers a member that answers its polls and says that it serves; then one that has said so.
+/// Prefers the member that the cluster names; then one that answers its polls and says that it
+/// serves; then one that has said so.
 NodeId Callers::choose(Caller& caller)
 {
     const auto& sites = m_layout->sites;
+    if (!std::ranges::all_of(sites, [](const Site& each) { return each.member.takesRequests; })) {
+        std::vector<describe::Value> newest;
+        for (const auto& site : sites) {
+            const auto id = site.member.id;
+            newest.push_back(m_chronicle->isFresh(id) ? m_chronicle->stateOf(id)
+                                                      : describe::Value());
+        }
+        if (const auto named = m_system->entrance(newest)) {
+            return caller.member = named;
+        }
+    }
     const auto first = caller.member.value - (std::exchange(caller.moves, false) ? 0 : 1);
     int best = -1;
     for (std::size_t i = 0; i < sites.size() && best < 2; ++i) {

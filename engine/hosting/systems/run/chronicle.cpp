@@ -206,6 +206,12 @@ void Chronicle::polled(NodeId id, describe::Value state, Instant asked)
     if (m_onlooker) {
         m_onlooker->polled(id, state, asked);
         state = m_onlooker->stateOf(id);
+    } else {
+        std::vector<describe::Value> newest;
+        for (const auto& each : m_members) {
+            newest.push_back(each.life != Life::Crashed ? each.state : describe::Value());
+        }
+        state = m_system->among(state, id, newest);
     }
     if (member.age == Duration::zero() && member.state.exists() && state == member.state) {
         return;

@@ -146,8 +146,9 @@ void Run::boot(NodeId id, EventId cause)
     }
     auto& member = m_report.members[id.value - 1];
     member.address = {"127.0.0.1", m_processes->layout().of(id).clientPort};
-    m_pollers[id.value - 1] = {m_plan->system->probe(
-        m_loop, {member.address}, [this](auto name) { return m_processes->resolve(name); })};
+    m_pollers[id.value - 1] = {
+        m_plan->system->probe(m_loop, {.address = member.address, .isOurs = true},
+                              [this](auto name) { return m_processes->resolve(name); })};
 }
 
 /// The member's process is gone.

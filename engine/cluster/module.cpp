@@ -10,8 +10,7 @@ extern "C" const void* lightconeModule()
         session::needsPassphrase,    session::connect,
         session::isOtherBuild,       session::monitorCluster,
         lightcone::cluster::ageText, session::startLocalCluster,
-        session::flightEntries,      session::acknowledge,
-        session::removeFlightEntry,  session::localClusterIn};
+        session::localClusterIn};
     return &module;
 }
 

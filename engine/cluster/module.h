@@ -1,6 +1,5 @@
 #pragma once
 
-#include "engine/cluster/recorder/flight_entries.h"
 #include "engine/cluster/source/cluster_monitor.h"
 #include "engine/cluster/source/connect.h"
 #include "engine/cluster/source/local_cluster.h"
@@ -20,9 +19,6 @@ struct Module
     decltype(&session::monitorCluster) monitorCluster;
     decltype(&cluster::ageText) ageText;
     decltype(&session::startLocalCluster) startLocalCluster;
-    decltype(&session::flightEntries) flightEntries;
-    decltype(&session::acknowledge) acknowledge;
-    decltype(&session::removeFlightEntry) removeFlightEntry;
     decltype(&session::localClusterIn) localClusterIn;
 };
 

@@ -1,6 +1,5 @@
 #include "views/connect/recorder_dialog.h"
 
-#include "engine/modules/modules.h"
 #include "engine/trace/index.h"
 #include "views/theme/text.h"
 #include "views/theme/theme.h"
@@ -142,7 +141,7 @@ void RecorderDialog::refresh()
 void RecorderDialog::showFiles()
 {
     const auto before = chosen() != nullptr ? chosen()->path : std::filesystem::path();
-    m_entries = modules::loaded<cluster::Module>().flightEntries(m_folder);
+    m_entries = session::flightEntries(m_folder);
     const std::array kinds{tr("A part of a run"), tr("Being recorded"),
                            tr("The last part before a crash"), tr("Kept around a trigger")};
     int row = 0;
@@ -188,7 +187,7 @@ void RecorderDialog::removeChosen()
     if (QMessageBox::question(this, windowTitle(),
                               tr("Delete the recording that ends at %1?").arg(writtenAt(entry)))
         == QMessageBox::Yes) {
-        const auto removed = modules::loaded<cluster::Module>().removeFlightEntry(entry);
+        const auto removed = session::removeFlightEntry(entry);
         m_error = removed ? QString() : q(removed.error().text());
         showFiles();
     }

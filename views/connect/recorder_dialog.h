@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/cluster/module.h"
+#include "engine/session/watching/flight_entries.h"
 #include "views/run/run_view.h"
 
 #include <QDialog>

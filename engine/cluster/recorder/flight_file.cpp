@@ -7,6 +7,7 @@
 #include "engine/cluster/source/live_plan.h"
 #include "engine/describe/described.h"
 #include "engine/session/memory_limit.h"
+#include "engine/session/watching/flight_folder.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/formats/xxh64.h"
@@ -219,11 +220,6 @@ std::filesystem::path partBefore(const std::filesystem::path& path)
 }
 
 } // namespace
-
-std::string flightPartName(std::uint64_t number)
-{
-    return fmt::format("{:06}.flight", number);
-}
 
 /// Turns inputs into the blocks of a .lightcone file. It has a world of its own, which begins with
 /// the part, so that the events are those that a reader gets from the part's inputs.

@@ -12,9 +12,6 @@
 
 namespace lightcone::session {
 
-/// The name of a part of a flight recording, counted from 1: "000012.flight".
-std::string flightPartName(std::uint64_t number);
-
 /// Writes one part of a flight recording: the cluster at its beginning, then the inputs. Another
 /// thread makes their events and states, which are written one flush later.
 class FlightFile

@@ -1,8 +1,7 @@
 #pragma once
 
-#include "engine/cluster/recorder/flight_entries.h"
 #include "engine/cluster/recorder/flight_file.h"
-#include "engine/session/live_watch.h"
+#include "engine/session/watching/flight_folder.h"
 
 #include <optional>
 
@@ -13,8 +12,7 @@ namespace lightcone::session {
 class FlightRecorder
 {
 public:
-    FlightRecorder(WatchSettings, const std::string& cluster,
-                   cluster::Filesystem& = cluster::posixFilesystem());
+    FlightRecorder(WatchSettings, const std::string& cluster);
     FlightRecorder(const FlightRecorder&) = delete;
     FlightRecorder& operator=(const FlightRecorder&) = delete;
     ~FlightRecorder();
@@ -27,7 +25,7 @@ public:
     void beginAnew();
 
     /// Empty if nothing is recorded.
-    [[nodiscard]] const std::filesystem::path& folder() const { return m_folder; }
+    [[nodiscard]] const std::filesystem::path& folder() const { return m_folder.path(); }
 
     /// Why inputs are not recorded at present; empty if they are.
     [[nodiscard]] const std::string& problem() const { return m_problem; }
@@ -35,14 +33,9 @@ public:
 private:
     Result<void> beginPart(const mirror::World&);
     void finishPart();
-    Result<void> claimFolder();
     void failed(const Error&);
-    void removeOldest() const;
 
-    WatchSettings m_settings;
-    cluster::Filesystem* m_files;
-    std::filesystem::path m_folder;
-    std::unique_ptr<cluster::DirectoryLock> m_lock;
+    FlightFolder m_folder;
     std::optional<FlightFile> m_part;
     std::uint64_t m_parts = 0;
     std::uint64_t m_partBegan = 0; ///< the number of events before this part

@@ -3,11 +3,9 @@
 #include "engine/cluster/mirror/mirrored_run.h"
 #include "engine/cluster/recorder/flight_recorder.h"
 #include "engine/query/cluster.h"
-#include "engine/session/playback/breakpoint.h"
+#include "engine/session/watching/stretches.h"
 
-#include <future>
 #include <memory>
-#include <optional>
 
 namespace lightcone::session {
 
@@ -45,35 +43,16 @@ public:
     /// Writes what is due. now: any clock that goes on when the nodes do nothing.
     void flush(Duration now);
 
-    /// query: the trigger's, parsed.
-    void setTrigger(Trigger, std::optional<query::Query> query);
-    void keep(EventId, std::string why);
+    Stretches& stretches() { return m_stretches; }
 
     [[nodiscard]] RecorderStatus status() const;
 
     /// The number of events so far that were more than timers and messages between nodes.
     [[nodiscard]] std::uint64_t notableEvents() const { return m_notable; }
 
-    /// So many stretches are kept until the trigger is set again.
-    static constexpr unsigned mostTriggered = 20;
-
 private:
-    struct Stretch
-    {
-        std::string why;
-        EventId trigger;
-        Instant from;
-        Instant until;
-        std::optional<Duration> deadline{};
-    };
-
     void arm();
-    void judgeTrigger();
-    void write();
     void keepNotes();
-    using Writer = std::function<Result<void>(const std::filesystem::path&)>;
-    void writeLater(const std::string& why, Writer);
-    void collect();
     static Result<void> save(const mirror::MirroredView&, const Stretch&,
                              const std::filesystem::path&);
 
@@ -83,15 +62,9 @@ private:
     FlightRecorder m_recorder;
     std::uint64_t m_events = 0;
     std::uint64_t m_notable = 0;
-    RecorderStatus m_status;
-    std::optional<query::Query> m_query;
-    std::optional<Breakpoint> m_trigger;
+    std::uint64_t m_shortenings = 0;
     LiveQueryView m_asked;
-    bool m_held = false; ///< the query held after the last input
-    unsigned m_triggered = 0;
-    std::optional<Stretch> m_stretch; ///< waits for its end
-    std::filesystem::path m_file; ///< that m_writing writes
-    std::future<Result<void>> m_writing;
+    Stretches m_stretches;
 };
 
 } // namespace lightcone::session

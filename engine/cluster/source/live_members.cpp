@@ -58,10 +58,7 @@ bool LiveSource::accepts(const describe::Value& parameters, const cluster::Welco
 /// Returns whether the events have new numbers.
 bool LiveSource::grow()
 {
-    {
-        const std::lock_guard lock(m_recorderMutex);
-        m_plan = m_cluster.plan;
-    }
+    m_plan = m_cluster.plan;
     const bool renumbered = m_record.grow(m_plan);
     for (const auto& member : m_cluster.members) {
         if (connectionOf(member.id) == nullptr) {

@@ -122,7 +122,7 @@ void SocketLoop::wake()
 }
 
 LiveSource::LiveSource(WatchedCluster cluster, std::shared_ptr<SocketLoop> loop)
-    : Source(realNodeAbilities)
+    : WatchingSource(realNodeAbilities)
     , m_cluster(std::move(cluster))
     , m_plan(m_cluster.plan)
     , m_loop(std::move(loop))
@@ -175,7 +175,7 @@ Source::Tended LiveSource::tend(bool hasForks)
     }
     tickClient();
     const bool shortened =
-        m_record.shorten(m_attention == Attention::InThePast || !m_follows || hasForks)
+        m_record.shorten(attention() == Attention::InThePast || !m_follows || hasForks)
         || renumbered;
     if (shortened || m_follows) {
         m_head = world().last();
@@ -187,7 +187,7 @@ Source::Tended LiveSource::tend(bool hasForks)
     if (realTime() - m_flushedAt >= betweenRecorderFlushes) {
         flush();
     }
-    return {behind ? Duration{} : m_attention == Attention::Away ? awayTick : tickTime, shortened};
+    return {behind ? Duration{} : attention() == Attention::Away ? awayTick : tickTime, shortened};
 }
 
 /// Applies the inputs whose order is certain. Returns whether more are ready than a slice can take.
@@ -314,7 +314,7 @@ void LiveSource::describe(Snapshot& snapshot) const
 /// How long new events may wait until they are shown.
 Duration LiveSource::betweenViews() const
 {
-    if (m_attention == Attention::Away) {
+    if (attention() == Attention::Away) {
         return m_record.notableEvents() == m_notable ? awayIdleSnapshots : awayBusySnapshots;
     }
     // The window asks for the states of each snapshot, and large ones take long.
@@ -350,20 +350,13 @@ void LiveSource::flush()
 {
     m_flushedAt = realTime();
     m_record.flush(m_flushedAt);
-    const std::lock_guard lock(m_recorderMutex);
-    m_recorder = m_record.status();
+    report(m_record.status(), m_record.mirrored().trace());
 }
 
-RecorderStatus LiveSource::recorder() const
+std::unique_ptr<Session> liveSession(WatchedCluster cluster)
 {
-    const std::lock_guard lock(m_recorderMutex);
-    return m_recorder;
-}
-
-scenario::PlanPtr LiveSource::plan() const
-{
-    const std::lock_guard lock(m_recorderMutex);
-    return m_plan;
+    const auto loop = std::make_shared<SocketLoop>();
+    return watchingSession(std::make_unique<LiveSource>(std::move(cluster), loop), loop);
 }
 
 } // namespace lightcone::session

@@ -8,7 +8,7 @@
 #include "engine/cluster/source/node_command.h"
 #include "engine/node/client.h"
 #include "engine/scenario/plan.h"
-#include "engine/session/sources/source.h"
+#include "engine/session/watching/watching_session.h"
 
 #include <boost/asio/io_context.hpp>
 
@@ -16,7 +16,6 @@
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
@@ -70,7 +69,7 @@ private:
 
 /// The branch of real nodes. It receives their input logs and repeats their steps, whatever the
 /// user looks at. Playback only moves the end that is shown. Its forks are simulations.
-class LiveSource final : public Source
+class LiveSource final : public WatchingSource
 {
 public:
     LiveSource(WatchedCluster, std::shared_ptr<SocketLoop>);
@@ -96,12 +95,7 @@ public:
     [[nodiscard]] SourceViewPtr view(const Playback*) override;
     void describe(Snapshot&) const override;
 
-    void setAttention(Attention attention) { m_attention = attention; }
-    LiveRecord& record() { return m_record; }
-
-    // Safe on any thread.
-    [[nodiscard]] RecorderStatus recorder() const;
-    [[nodiscard]] scenario::PlanPtr plan() const;
+    Stretches& stretches() override { return m_record.stretches(); }
 
 private:
     class NodeConnection;
@@ -130,13 +124,12 @@ private:
     cluster::Explorer* explorerOf(NodeId);
 
     WatchedCluster m_cluster; ///< its plan and members may be ahead of m_plan until the next tend()
-    scenario::PlanPtr m_plan; ///< changes only under m_recorderMutex
+    scenario::PlanPtr m_plan;
     std::shared_ptr<SocketLoop> m_loop;
     LiveRecord m_record;
     mirror::InputMerge m_merge;
     std::vector<std::unique_ptr<NodeConnection>> m_connections;
     std::optional<std::string> m_full; ///< why no more events can be recorded
-    Attention m_attention = Attention::Present;
 
     EventId m_head{}; ///< the last event that is shown
     bool m_follows = true; ///< the head is the newest event, also while a fork is current
@@ -173,8 +166,6 @@ private:
     std::vector<AddedRule>::iterator ruleOf(const std::string& nameOrNumber);
 
     Duration m_flushedAt{};
-    mutable std::mutex m_recorderMutex;
-    RecorderStatus m_recorder; ///< as of the last flush
 };
 
 } // namespace lightcone::session

@@ -4,6 +4,7 @@
 #include "engine/session/runner/simulation.h"
 #include "engine/session/runner/simulation_states.h"
 #include "engine/session/saving/realign.h"
+#include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"
 
@@ -16,6 +17,15 @@ namespace lightcone::session {
 namespace {
 
 constexpr std::uint64_t betweenReports = 8192;
+
+/// The flight recording of a system that is only polled has no inputs.
+bool isPlainRecording(const std::string& path)
+{
+    std::string mark(trace::formats::fileMark.size(), '\0');
+    std::ifstream(path, std::ios::binary)
+        .read(mark.data(), static_cast<std::streamsize>(mark.size()));
+    return mark == trace::formats::fileMark;
+}
 
 } // namespace
 
@@ -74,7 +84,7 @@ Result<Recording> openRecording(const std::string& path, const Progress& work)
         const auto plan = planOf(path);
         return plan ? recordScenario(*plan, work) : plan.error();
     }
-    if (path.ends_with(".flight")) {
+    if (path.ends_with(".flight") && !isPlainRecording(path)) {
         const auto reader = modules::load("cluster", "lightconeFileReader");
         return reader ? static_cast<const FileReader*>(*reader)->open(path, work) : reader.error();
     }

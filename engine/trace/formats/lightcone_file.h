@@ -59,6 +59,11 @@ public:
     /// Writes all events up to that one. Their states follow when their block is full.
     void flush(EventId last);
 
+    /// Writes all events up to that one with their states and lanes, so that a file that is never
+    /// finished lacks nothing up to there. Each call repeats the whole state, so it suits small
+    /// ones.
+    void checkpoint(EventId last);
+
     /// Writes the rest and completes the file. The error is the stream's.
     Result<void> finish(EventId last);
 

@@ -8,6 +8,7 @@
 #include "engine/trace/hash.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lightcone::trace::formats {
 
@@ -54,15 +55,22 @@ public:
         flush();
     }
 
-    Result<void> finish(EventId last)
+    void checkpoint(EventId last)
     {
         flush(last);
         m_states.finish(last);
         putStates();
-        if (m_trace->lanes().size() > 0) {
+        // A reader takes the last of these blocks.
+        if (const auto changes = m_trace->lanes().size();
+            std::exchange(m_lanes, changes) != changes) {
             putBlock(BlockKind::Lanes, EventId(1), static_cast<std::uint32_t>(last.value),
                      encodeLanes(m_trace->lanes(), last));
         }
+    }
+
+    Result<void> finish(EventId last)
+    {
+        checkpoint(last);
         if (const auto notes = m_trace->annotations().encode(last); !notes.empty()) {
             putBlock(BlockKind::Annotations, {}, 0, notes);
         }
@@ -154,6 +162,7 @@ private:
     StateEncoder m_states;
     TraceHasher m_hasher;
     EventId m_taken{};
+    std::uint64_t m_lanes = 0; ///< how many changes of lanes the trace had when they were written
     std::uint64_t m_offset = 0;
     std::uint64_t m_blocks = 0;
     Bytes m_index;
@@ -184,6 +193,11 @@ void LightconeWriter::advance(EventId last)
 void LightconeWriter::flush(EventId last)
 {
     m_work->flush(last);
+}
+
+void LightconeWriter::checkpoint(EventId last)
+{
+    m_work->checkpoint(last);
 }
 
 Result<void> LightconeWriter::finish(EventId last)

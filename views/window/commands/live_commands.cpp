@@ -127,11 +127,7 @@ void LiveCommands::showRecorder()
 void LiveCommands::offerInterrupted()
 {
     using session::FlightEntry;
-    if (!modules::load<cluster::Module>()) {
-        return; // the next start offers it
-    }
-    const auto entries =
-        modules::loaded<cluster::Module>().flightEntries(m_shared.services.flights.toStdString());
+    const auto entries = session::flightEntries(m_shared.services.flights.toStdString());
     const auto entry =
         std::ranges::find(entries, FlightEntry::Kind::Interrupted, &FlightEntry::kind);
     if (entry == entries.end()) {
@@ -146,7 +142,7 @@ void LiveCommands::offerInterrupted()
     box.setInformativeText(tr("You can also open it later under File, Flight recorder."));
     box.setDefaultButton(QMessageBox::Yes);
     const bool wanted = box.exec() == QMessageBox::Yes;
-    modules::loaded<cluster::Module>().acknowledge(*entry);
+    session::acknowledge(*entry);
     if (wanted) {
         m_files.open(q(entry->path.string()));
     }

@@ -2,6 +2,7 @@
 #include "engine/cluster/released.h"
 #include "engine/core/output_file.h"
 #include "engine/node/catalog.h"
+#include "engine/session/watching/flight_entries.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/cluster/loopback.h"

@@ -1,7 +1,7 @@
-#include "engine/cluster/recorder/flight_entries.h"
 #include "engine/cluster/recorder/live_record.h"
 #include "engine/core/output_file.h"
 #include "engine/session/saving/late_clock.h"
+#include "engine/session/watching/flight_entries.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/hash.h"
 #include "engine/trace/time_of_day.h"
@@ -73,7 +73,7 @@ protected:
 
     void trigger(LiveRecord& record, const std::string& text, Duration around)
     {
-        record.setTrigger(
+        record.stretches().setTrigger(
             {text, around, around},
             query::Query::parse(text, query::Context::of(plan->about, query::Scope::Both)).value());
     }

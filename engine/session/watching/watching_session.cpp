@@ -1,4 +1,5 @@
-#include "engine/cluster/source/live_source.h"
+#include "engine/session/watching/watching_session.h"
+
 #include "engine/session/branching_session.h"
 
 #include <functional>
@@ -12,7 +13,7 @@ namespace {
 class SessionWithRecorder final : public BranchingSession, public LiveWatch
 {
 public:
-    SessionWithRecorder(Opening opening, LiveSource& live)
+    SessionWithRecorder(Opening opening, WatchingSource& live)
         : BranchingSession(std::move(opening))
         , m_live(&live)
     {
@@ -22,16 +23,16 @@ public:
 
     void setAttention(Attention attention) override
     {
-        change([attention](LiveSource& live) { live.setAttention(attention); });
+        change([attention](WatchingSource& live) { live.setAttention(attention); });
     }
 
     Result<void> setTrigger(const Trigger& trigger) override
     {
         std::optional<query::Query> query;
         if (!trigger.query.empty()) {
-            const auto plan = m_live->plan();
-            auto parsed = query::Query::parse(trigger.query,
-                                              query::Context::of(plan->about, query::Scope::Both));
+            const auto trace = m_live->reportedTrace();
+            auto parsed = query::Query::parse(
+                trigger.query, query::Context::of(trace->about(), query::Scope::Both));
             if (!parsed) {
                 return parsed.error();
             }
@@ -42,19 +43,23 @@ public:
             }
             query = std::move(*parsed);
         }
-        change([trigger, query](LiveSource& live) { live.record().setTrigger(trigger, query); });
+        change([trigger, query](WatchingSource& live) {
+            live.stretches().setTrigger(trigger, query);
+        });
         return {};
     }
 
     void keep(EventId event, std::string why) override
     {
-        change([event, why = std::move(why)](LiveSource& live) { live.record().keep(event, why); });
+        change([event, why = std::move(why)](WatchingSource& live) {
+            live.stretches().keep(event, why);
+        });
     }
 
     [[nodiscard]] RecorderStatus recorder() const override { return m_live->recorder(); }
 
 private:
-    void change(std::function<void(LiveSource&)> how)
+    void change(std::function<void(WatchingSource&)> how)
     {
         post([live = m_live, how = std::move(how)] {
             how(*live);
@@ -62,18 +67,17 @@ private:
         });
     }
 
-    LiveSource* m_live;
+    WatchingSource* m_live;
 };
 
 } // namespace
 
-std::unique_ptr<Session> liveSession(WatchedCluster cluster)
+std::unique_ptr<Session> watchingSession(std::unique_ptr<WatchingSource> source,
+                                         std::shared_ptr<EventLoop> loop)
 {
-    const auto loop = std::make_shared<SocketLoop>();
-    auto source = std::make_unique<LiveSource>(std::move(cluster), loop);
     auto& live = *source;
     auto opening = Opening::of("live", std::move(source));
-    opening.loop = loop;
+    opening.loop = std::move(loop);
     return std::make_unique<SessionWithRecorder>(std::move(opening), live);
 }
 

@@ -1,0 +1,137 @@
+#include "engine/session/watching/stretches.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::session {
+
+Stretches::Stretches(std::filesystem::path folder, std::function<Writer(const Stretch&)> writerOf)
+    : m_folder(std::move(folder))
+    , m_writerOf(std::move(writerOf))
+{
+}
+
+void Stretches::follow(trace::TracePtr trace)
+{
+    m_trace = std::move(trace);
+    arm();
+}
+
+void Stretches::setTrigger(Trigger trigger, std::optional<query::Query> query)
+{
+    m_status.trigger = std::move(trigger);
+    m_status.problem.clear();
+    m_query = std::move(query);
+    m_held = false;
+    m_triggered = 0;
+    arm();
+}
+
+void Stretches::arm()
+{
+    m_trigger.reset();
+    if (m_query) {
+        m_trigger.emplace(*m_query, m_trace).pass(last(), nullptr);
+    }
+}
+
+void Stretches::judge(const query::Cluster* states)
+{
+    if (!m_trigger) {
+        return;
+    }
+    const auto why = m_trigger->reached(last(), states);
+    if (std::exchange(m_held, why.has_value()) || !why || m_stretch) {
+        return;
+    }
+    if (m_query && *why != m_query->text()) {
+        m_status.problem = "The trigger is off: " + *why;
+    } else {
+        keep(last(), *why);
+        if (++m_triggered < mostTriggered) {
+            return;
+        }
+        m_status.problem = fmt::format(
+            "The trigger is off after {} files: set it again to keep more", mostTriggered);
+    }
+    m_query.reset();
+    arm();
+}
+
+void Stretches::keep(EventId event, std::string why)
+{
+    event = std::min(event, last());
+    if (m_folder.empty() || !event) {
+        return;
+    }
+    const auto at = (*m_trace)[event].at;
+    if (!m_stretch) {
+        m_stretch = Stretch{std::move(why), event, at, at};
+    }
+    m_stretch->from = std::min(m_stretch->from, at - m_status.trigger.before);
+    m_stretch->until = std::max(m_stretch->until, at + m_status.trigger.after);
+    m_deadline.reset();
+}
+
+void Stretches::flush(Instant ofRun, Duration now)
+{
+    if (m_writing.valid() && m_writing.wait_for(Duration{}) != std::future_status::ready) {
+        return;
+    }
+    collect();
+    if (!m_stretch) {
+        return;
+    }
+    constexpr Duration underWay = std::chrono::seconds(1);
+    const auto deadline = m_deadline.value_or(now + m_status.trigger.after + underWay);
+    m_deadline = deadline;
+    if (ofRun > m_stretch->until || now >= deadline) {
+        write();
+    }
+}
+
+void Stretches::write()
+{
+    if (m_stretch) {
+        writeLater(m_stretch->why, m_writerOf(*m_stretch));
+        m_stretch.reset();
+    }
+}
+
+void Stretches::writeLater(const std::string& why, Writer writer)
+{
+    if (m_folder.empty()) {
+        return;
+    }
+    collect();
+    m_status.keeping = why;
+    m_file = m_folder / fmt::format("kept-{}.lightcone", m_status.kept.size() + 1);
+    m_writing = std::async(std::launch::async, std::move(writer), m_file);
+}
+
+/// Waits for the file that is being written.
+void Stretches::collect()
+{
+    if (!m_writing.valid()) {
+        return;
+    }
+    if (const auto written = m_writing.get()) {
+        m_status.kept.push_back(m_file);
+    } else {
+        m_status.problem =
+            "The events around the trigger cannot be kept: " + written.error().text();
+    }
+    m_status.keeping.clear();
+}
+
+RecorderStatus Stretches::status() const
+{
+    auto status = m_status;
+    if (m_stretch) {
+        status.keeping = m_stretch->why;
+    }
+    return status;
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,84 @@
+#pragma once
+
+#include "engine/query/cluster.h"
+#include "engine/session/live_watch.h"
+#include "engine/session/playback/breakpoint.h"
+
+#include <filesystem>
+#include <functional>
+#include <future>
+#include <optional>
+#include <string>
+
+namespace lightcone::session {
+
+/// A part of a live run that gets a file of its own.
+struct Stretch
+{
+    std::string why;
+    EventId trigger;
+    Instant from;
+    Instant until;
+};
+
+/// Judges the trigger of a live run, and has the stretches around it written on another thread. It
+/// reads no clock. For one thread.
+class Stretches
+{
+public:
+    /// Runs on another thread.
+    using Writer = std::function<Result<void>(const std::filesystem::path&)>;
+
+    /// folder: empty if nothing is kept. writerOf: takes what it needs of the run as it is now.
+    Stretches(std::filesystem::path folder, std::function<Writer(const Stretch&)> writerOf);
+
+    /// The run has this trace from now on, whose events so far do not trigger. Call write() first
+    /// if its events have other numbers.
+    void follow(trace::TracePtr);
+
+    /// query: the trigger's, parsed.
+    void setTrigger(Trigger, std::optional<query::Query> query);
+
+    /// Call this after each step. `states` may be nullptr unless asksStates().
+    void judge(const query::Cluster* states);
+    [[nodiscard]] bool asksStates() const { return m_trigger && m_trigger->asksStates(); }
+
+    void keep(EventId, std::string why);
+
+    /// Whether a stretch waits for its end.
+    [[nodiscard]] bool waits() const { return m_stretch.has_value(); }
+
+    /// Writes a stretch that has ended. now: any clock that goes on when the nodes do nothing.
+    void flush(Instant ofRun, Duration now);
+
+    /// Begins to write the stretch that waits, as far as it has come.
+    void write();
+
+    /// Keeps another file.
+    void writeLater(const std::string& why, Writer);
+
+    [[nodiscard]] RecorderStatus status() const;
+
+    /// So many stretches are kept until the trigger is set again.
+    static constexpr unsigned mostTriggered = 20;
+
+private:
+    void arm();
+    void collect();
+    [[nodiscard]] EventId last() const { return EventId(m_trace->size()); }
+
+    std::filesystem::path m_folder;
+    std::function<Writer(const Stretch&)> m_writerOf;
+    trace::TracePtr m_trace;
+    RecorderStatus m_status;
+    std::optional<query::Query> m_query;
+    std::optional<Breakpoint> m_trigger;
+    bool m_held = false; ///< the query held after the last step
+    unsigned m_triggered = 0;
+    std::optional<Stretch> m_stretch;
+    std::optional<Duration> m_deadline; ///< of m_stretch
+    std::filesystem::path m_file; ///< that m_writing writes
+    std::future<Result<void>> m_writing; ///< its destructor waits for the file
+};
+
+} // namespace lightcone::session

@@ -1,0 +1,55 @@
+#pragma once
+
+#include "engine/session/sources/source.h"
+#include "engine/session/watching/stretches.h"
+
+#include <memory>
+#include <mutex>
+#include <utility>
+
+namespace lightcone::session {
+
+/// A source that watches a running cluster, with a flight recorder.
+class WatchingSource : public Source
+{
+public:
+    using Source::Source;
+
+    virtual Stretches& stretches() = 0;
+    void setAttention(Attention attention) { m_attention = attention; }
+
+    // As they were reported last. Safe on any thread.
+    [[nodiscard]] trace::TracePtr reportedTrace() const
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_trace;
+    }
+    [[nodiscard]] RecorderStatus recorder() const
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_recorder;
+    }
+
+protected:
+    [[nodiscard]] Attention attention() const { return m_attention; }
+
+    /// Call this with each view, at least.
+    void report(RecorderStatus status, trace::TracePtr trace)
+    {
+        const std::lock_guard lock(m_mutex);
+        m_trace.swap(trace);
+        m_recorder = std::move(status);
+    }
+
+private:
+    Attention m_attention = Attention::Present;
+    mutable std::mutex m_mutex;
+    RecorderStatus m_recorder;
+    trace::TracePtr m_trace;
+};
+
+/// A session whose first branch has this source. It is also a LiveWatch.
+std::unique_ptr<Session> watchingSession(std::unique_ptr<WatchingSource>,
+                                         std::shared_ptr<EventLoop>);
+
+} // namespace lightcone::session

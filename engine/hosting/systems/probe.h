@@ -34,6 +34,7 @@ struct Reading
     bool ready = false; ///< it has found its cluster; a scenario's lines begin when all have
     Acquaintance self{};
     std::vector<Acquaintance> others{};
+    std::string instance{}; ///< of its process, if that can have several identities
 };
 
 /// Asks one member for its status, of our own cluster or a foreign one. It only reads. It keeps its

@@ -59,12 +59,29 @@ enum class Cuts : std::uint8_t {
     HoldBack, ///< all bytes, until the link heals or a member closes the connection
 };
 
+/// How people tell the system's own client where a cluster is.
+struct Customs
+{
+    std::string scheme{}; ///< "http"; empty if the system cannot be watched
+    std::string tlsScheme{};
+    bool hasOtherPassword = false; ///< some members have one of their own
+
+    // The names of environment variables; empty if it has none.
+    std::string addresses{};
+    std::string authority{};
+    std::string certificate{};
+    std::string key{};
+    std::string user{}; ///< "name" or "name:password"
+    std::string password{};
+};
+
 struct Traits
 {
     std::vector<Need> programs;
     Cuts cuts = Cuts::HoldBack;
     bool onePort = false; ///< Site::peerPort and Site::clientPort are the same
     std::uint16_t usualPort = 0; ///< for clients of a foreign cluster
+    Customs customs{};
 };
 
 /// One client's way to one member. It keeps its connection, and opens a new one after a failure.

@@ -1,0 +1,307 @@
+#include "engine/hosting/systems/system.h"
+#include "engine/hosting/systems/watch/news.h"
+#include "engine/hosting/systems/watch/polled_record.h"
+#include "engine/hosting/systems/watch/survey.h"
+#include "engine/session/watching/watching_session.h"
+#include "engine/trace/watched.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::hosting::systems {
+
+namespace {
+
+constexpr const char* onlyReads = "this window only reads the status of this cluster";
+
+constexpr session::Abilities watchAbilities{.changePace = false,
+                                            .fork = false,
+                                            .simulate = false,
+                                            .writeScenario = false,
+                                            .repeat = false};
+
+/// Serves the probes while the session's thread sleeps.
+struct WatchLoop final : session::EventLoop
+{
+    Loop loop;
+
+    void sleep(Duration most) override { loop.turn(most); }
+    void wake() override
+    {
+        loop.post([] {});
+    }
+};
+
+struct WatchView final : session::SourceView
+{
+    /// A paused run has more events than it shows.
+    [[nodiscard]] bool has(EventId event) const override { return event.value <= trace->size(); }
+
+    [[nodiscard]] Result<std::string> read(std::string_view) const override
+    {
+        return fail(onlyReads);
+    }
+    [[nodiscard]] std::optional<std::string> whyNot(std::string_view) const override
+    {
+        return onlyReads;
+    }
+    [[nodiscard]] Result<std::string> scenario() const override
+    {
+        return fail("a live run cannot be repeated, so it has no scenario");
+    }
+};
+
+/// Without messages, nothing can be asked and nothing judged.
+trace::About aboutWatched(const System& system, std::vector<node::Member> members)
+{
+    trace::About about;
+    about.card = system.card();
+    about.card.parameters.clear();
+    about.card.requests.clear();
+    about.card.invariants.clear();
+    about.card.timers = {"poll"};
+    about.members = std::move(members);
+    about.origin = trace::watchedOrigin;
+    return about;
+}
+
+/// The branch of a cluster that is only polled. The polls go on, whatever the user looks at.
+class WatchSource final : public session::WatchingSource
+{
+public:
+    WatchSource(const System& system, std::shared_ptr<WatchLoop> loop,
+                std::unique_ptr<Survey> survey, const WatchPlan& plan)
+        : WatchingSource(watchAbilities)
+        , m_system(system)
+        , m_loop(std::move(loop))
+        , m_survey(std::move(survey))
+        , m_interval(plan.interval)
+        , m_record(aboutWatched(system, m_survey->open()),
+                   std::chrono::system_clock::now() - realTime().time_since_epoch(), realTime(),
+                   plan.watch)
+    {
+        m_record.take({.at = realTime(), .notes = {onlyReads}});
+        m_survey->report([this](const Sighting& sighting) { see(sighting); });
+        m_head = run().last();
+    }
+
+    [[nodiscard]] EventId last() const override { return m_head; }
+    [[nodiscard]] Instant now() const override { return (*run().trace())[m_head].at; }
+    session::Stretches& stretches() override { return m_record.stretches(); }
+
+    Tended tend(bool /*hasForks*/) override
+    {
+        const bool shortened =
+            m_record.shorten(attention() == session::Attention::InThePast || !m_follows);
+        m_wasShortened = m_wasShortened || shortened;
+        if (shortened || m_follows) {
+            m_head = run().last();
+        }
+        // The answers of one round share a view, because each view is written to the disk first.
+        const auto rest = attention() == session::Attention::Away ? 4 * m_interval : m_interval / 4;
+        const bool hasNews = run().last() != m_viewed;
+        if (!hasNews) {
+            m_quietAt = realTime();
+        }
+        if (shortened || realTime() - m_quietAt >= rest) {
+            invalidate();
+        } else if (!hasNews && recorder().keeping != m_record.status().keeping) {
+            flush();
+        }
+        return {hasNews ? std::max(m_quietAt + rest - realTime(), Duration{}) : rest, shortened};
+    }
+
+    void start(session::Playback& playback) override
+    {
+        m_follows = playback.goal().kind == session::Goal::Kind::Play;
+        m_wasShortened = false;
+        const auto trace = run().trace();
+        auto* breakpoint = m_follows ? nullptr : playback.needsPastStates(trace);
+        for (EventId event; breakpoint != nullptr && event < m_head;) {
+            event = endOfPoll(*trace, EventId(event.value + 1), m_head);
+            const auto state = run().states()->at(event);
+            const query::RecordedCluster cluster(state);
+            breakpoint->pass(event, &cluster);
+        }
+    }
+
+    Duration advance(session::Playback& playback) override
+    {
+        if (m_follows || !playback.running()) {
+            return session::untilWoken;
+        }
+        if (!m_wasShortened) {
+            return walk(playback) ? Duration{} : session::untilWoken;
+        }
+        // Only a breakpoint outlasts the numbers of the events.
+        if (playback.goal().query) {
+            playback.start(playback.goal(), last(), now());
+            start(playback);
+        } else {
+            playback.stop(session::Status::Kind::Paused);
+        }
+        return session::untilWoken;
+    }
+
+    void halt(const session::Playback&, Halt why) override { m_follows = why == Halt::ByHand; }
+
+    [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override
+    {
+        flush(); // nothing is shown that a crash of this process could lose
+        m_viewed = run().last();
+        m_quietAt = realTime();
+        auto view = std::make_shared<WatchView>();
+        view->trace = run().trace();
+        view->states = run().states();
+        view->last = m_head;
+        view->now = m_follows ? run().timeOf(realTime()) : now();
+        view->nodes = m_survey->nodes();
+        for (auto& node : view->nodes) {
+            node.whyNoFaults = node.whyNoRequests = onlyReads;
+        }
+        return view;
+    }
+
+    void describe(session::Snapshot& snapshot) const override
+    {
+        using Is = session::Status::Kind;
+        snapshot.running = snapshot.running || m_follows;
+        if (snapshot.running) {
+            snapshot.status = {m_follows ? Is::Following : Is::RunningOnNodes};
+        } else if (snapshot.status.kind != Is::Stopped) {
+            snapshot.status = {Is::PausedWhileRecording};
+        }
+    }
+
+private:
+    [[nodiscard]] Instant realTime() const { return m_loop->loop.now(); }
+    [[nodiscard]] const PolledRun& run() const { return m_record.run(); }
+
+    void flush()
+    {
+        m_record.flush(realTime());
+        report(m_record.status(), run().trace());
+    }
+
+    void see(const Sighting& sighting)
+    {
+        const auto place = sighting.member.id.value - 1;
+        m_newest.resize(std::max<std::size_t>(m_newest.size(), place + 1));
+        auto& newest = m_newest[place];
+        Poll poll{sighting.at, sighting.member};
+        switch (sighting.kind) {
+        case Sighting::Kind::Answer: {
+            auto state = m_system.among(sighting.state, sighting.member.id, m_newest);
+            poll.notes = newsBetween(run().trace()->about(), newest, state);
+            if (!newest.exists()) {
+                poll.notes.insert(poll.notes.begin(), "answers at " + sighting.text);
+            }
+            newest = std::move(state);
+            [[fallthrough]];
+        }
+        case Sighting::Kind::Overdue:
+            poll.state = m_system.aged(newest, sighting.age);
+            break;
+        case Sighting::Kind::Silence:
+            newest = {};
+            poll.silence = "gives no answer: " + sighting.text;
+            break;
+        case Sighting::Kind::Left:
+            poll.notes = {"is no longer named by any member"};
+            break;
+        }
+        m_record.take(poll);
+        if (m_survey->isFull() && !std::exchange(m_toldFull, true)) {
+            m_record.take(
+                {.at = sighting.at,
+                 .notes = {fmt::format("only {} members are watched", Survey::mostMembers)}});
+        }
+    }
+
+    /// Moves the head by one poll; false if there is none yet.
+    bool walk(session::Playback& playback)
+    {
+        const auto trace = run().trace();
+        if (m_head == run().last()) {
+            return false;
+        }
+        const auto next = endOfPoll(*trace, EventId(m_head.value + 1), run().last());
+        if (playback.until() && (*trace)[next].at > *playback.until()) {
+            playback.stop(session::Status::Kind::Paused);
+            return false;
+        }
+        m_head = next;
+        if (playback.goal().query) {
+            const auto state = run().states()->at(m_head);
+            const query::RecordedCluster cluster(state);
+            playback.judge(trace, m_head, &cluster);
+        }
+        playback.countStep();
+        return true;
+    }
+
+    const System& m_system;
+    std::shared_ptr<WatchLoop> m_loop;
+    std::unique_ptr<Survey> m_survey;
+    Duration m_interval;
+    PolledRecord m_record;
+    std::vector<describe::Value> m_newest; ///< by id, without their ages
+    bool m_toldFull = false;
+
+    EventId m_head{}; ///< the last event that is shown
+    bool m_follows = true; ///< the head is the newest event
+    bool m_wasShortened = false; ///< since the playback got its goal
+    EventId m_viewed{}; ///< the newest event at the last view
+    Instant m_quietAt{}; ///< when the last view still had all events
+};
+
+/// Waits for the first answer, and a little longer for the members that it names.
+Result<void> awaitMembers(Loop& loop, const Survey& survey, const Progress& progress)
+{
+    constexpr Duration slice = std::chrono::milliseconds(20);
+    constexpr Duration forTheOthers = std::chrono::milliseconds(700);
+    for (auto silentAt = loop.now(); !survey.isSettled() && loop.now() - silentAt < forTheOthers;) {
+        if (progress.cancelled()) {
+            return fail("cancelled");
+        }
+        loop.turn(slice);
+        silentAt = survey.anyAnswers() ? silentAt : loop.now();
+    }
+    if (survey.anyAnswers()) {
+        return {};
+    }
+    std::string why = "no member answers";
+    for (const auto& node : survey.nodes()) {
+        const bool namesIt = node.why.find(node.address) != std::string::npos;
+        why += "; " + (namesIt ? node.why : node.address + ": " + node.why);
+    }
+    return fail(why);
+}
+
+} // namespace
+
+Result<std::unique_ptr<session::Session>> watchSystem(const WatchPlan& plan,
+                                                      const Progress& progress)
+{
+    const auto endpoints = readEndpoints(plan.system, plan.addresses);
+    if (!endpoints) {
+        return endpoints.error();
+    }
+    const auto& system = *named(plan.system);
+    const auto loop = std::make_shared<WatchLoop>();
+    auto survey = std::make_unique<Survey>(
+        loop->loop, plan, system.members(system.usualParameters()).value(),
+        [&system, &sockets = loop->loop](const Contact& contact, Resolve resolve) {
+            return system.probe(sockets, contact, std::move(resolve));
+        });
+    auto found = survey->begin(*endpoints);
+    found = found ? awaitMembers(loop->loop, *survey, progress) : found;
+    if (!found) {
+        return found.error();
+    }
+    return session::watchingSession(
+        std::make_unique<WatchSource>(system, loop, std::move(survey), plan), loop);
+}
+
+} // namespace lightcone::hosting::systems

@@ -1,13 +1,18 @@
 #pragma once
 
 #include "engine/cluster/module.h"
+#include "views/connect/watch_form.h"
 #include "views/theme/theme.h"
 
 #include <QCheckBox>
+#include <QComboBox>
 #include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+
+#include <map>
+#include <vector>
 
 namespace lightcone::connecting {
 
@@ -20,10 +25,13 @@ struct Remembered
     QString certificate{};
     QString key{};
     bool fromOldest = true;
+
+    QString system{}; ///< "etcd"; empty: Lightcone's own nodes
+    std::map<QString, RememberedWatch> watches{}; ///< by system
 };
 
 /// Asks for the nodes' addresses and credentials: a cluster file, or addresses with certificates or
-/// a token.
+/// a token. For a real system it asks with a WatchForm.
 class ConnectDialog final : public QDialog
 {
     Q_OBJECT
@@ -38,14 +46,22 @@ public:
 
 signals:
     void wanted(const session::ConnectPlan& plan);
+    void watchWanted(const hosting::systems::WatchPlan& plan);
 
 private:
+    void makeOwnForm(const Remembered& last);
+    void makeWatchForms(const Remembered& last);
+    void followScheme(const QString& addresses);
+
+    /// nullptr while Lightcone's own nodes are chosen.
+    [[nodiscard]] WatchForm* chosenWatch() const;
     void check();
     void tryIt();
     [[nodiscard]] session::ConnectPlan plan() const;
-    QLineEdit* fileField(const QString& title, const QString& filter, const QString& name);
-    QLineEdit* field(const QString& title, const QString& hint, const QString& name);
 
+    QComboBox* m_system;
+    QWidget* m_own;
+    std::vector<WatchForm*> m_watches; ///< in the order of m_system, after its first item
     QLineEdit* m_file = nullptr;
     QLineEdit* m_addresses = nullptr;
     QLineEdit* m_authority = nullptr;

@@ -2,6 +2,7 @@
 
 #include "engine/cluster/module.h"
 #include "engine/modules/modules.h"
+#include "views/connect/form_fields.h"
 #include "views/run/glossary.h"
 #include "views/theme/room.h"
 #include "views/theme/text.h"
@@ -70,12 +71,15 @@ QString directoryFor(const QString& home, const StartPlan& wanted)
 } // namespace
 
 StartDialog::StartDialog(const theme::Theme& /*theme*/, std::vector<Offer> offers,
-                         const StartPlan& last, QWidget* parent)
+                         const StartPlan& last, QWidget* parent,
+                         const std::vector<session::SystemOffer>& systems)
     : QDialog(parent)
     , m_offers(std::move(offers))
     , m_protocol(new QComboBox(this))
-    , m_nodes(new QSpinBox(this))
-    , m_directory(new QLineEdit(this))
+    , m_what(new QLabel(this))
+    , m_own(new QWidget(this))
+    , m_nodes(new QSpinBox(m_own))
+    , m_directory(new QLineEdit(m_own))
     , m_note(new QLabel(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -83,44 +87,60 @@ StartDialog::StartDialog(const theme::Theme& /*theme*/, std::vector<Offer> offer
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
     column->setSpacing(Space::medium);
-    auto* what = new QLabel(tr("Real processes on this machine, with real sockets and disks. They "
-                               "end when another run is opened or the window closes; their data "
-                               "stays."),
-                            this);
-    what->setWordWrap(true);
-    what->setProperty("kind", "muted");
-    column->addWidget(what);
-    auto* form = new QFormLayout;
-    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    for (auto* label : {m_what, m_note}) {
+        label->setWordWrap(true);
+        label->setTextFormat(Qt::PlainText);
+        label->setProperty("kind", "muted");
+    }
+    m_note->setObjectName(QStringLiteral("note"));
+    m_note->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_protocol->setAccessibleName(tr("What the nodes run"));
+    m_protocol->setMaxVisibleItems(20);
+    column->addWidget(m_protocol);
+    column->addWidget(m_what);
+    column->addWidget(m_own);
+    makeOwnForm(last);
+    makeSystemForms(systems, last.system);
+    column->addWidget(m_note);
+    column->addStretch(1);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_go = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
+    m_go->setDefault(true);
+    column->addWidget(buttons);
+    setMinimumWidth(520);
+    connect(m_directory, &QLineEdit::textChanged, this, &StartDialog::followDirectory);
+    connect(m_protocol, &QComboBox::currentIndexChanged, this, &StartDialog::followChoice);
+    connect(m_nodes, &QSpinBox::valueChanged, this, &StartDialog::followChoice);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_go, &QPushButton::clicked, this, &StartDialog::start);
+    followDirectory();
+    if (const auto index = m_protocol->findData(last.system.section(u' ', 1, 1)); index >= 0) {
+        m_protocol->setCurrentIndex(index);
+    }
+}
+
+void StartDialog::makeOwnForm(const StartPlan& last)
+{
+    auto* form = FormFields::formOf(*m_own);
     for (const auto& offer : m_offers) {
         m_protocol->addItem(run::Glossary::text(offer.id.toStdString(), offer.title.toStdString()),
                             offer.id);
     }
     m_protocol->setCurrentIndex(std::max(m_protocol->findData(last.protocol), 0));
-    form->addRow(tr("&Protocol"), m_protocol);
     m_nodes->setRange(1, 50);
     m_nodes->setValue(last.nodes);
     form->addRow(tr("&Nodes"), m_nodes);
     auto* row = new QHBoxLayout;
     m_directory->setText(last.directory);
     m_directory->setObjectName(QStringLiteral("directory"));
-    auto* browse = new QToolButton(this);
+    auto* browse = new QToolButton(m_own);
     browse->setText(tr("…"));
     browse->setAccessibleName(tr("Choose a directory"));
     row->addWidget(m_directory, 1);
     row->addWidget(browse);
-    auto* where = new QLabel(tr("&Data directory"), this);
+    auto* where = new QLabel(tr("&Data directory"), m_own);
     where->setBuddy(m_directory);
     form->addRow(where, row);
-    column->addLayout(form);
-    m_note->setWordWrap(true);
-    m_note->setProperty("kind", "muted");
-    column->addWidget(m_note);
-    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
-    m_go = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
-    m_go->setDefault(true);
-    column->addWidget(buttons);
-    setMinimumWidth(520);
     connect(browse, &QToolButton::clicked, this, [this] {
         const auto path =
             QFileDialog::getExistingDirectory(this, windowTitle(), m_directory->text());
@@ -128,15 +148,40 @@ StartDialog::StartDialog(const theme::Theme& /*theme*/, std::vector<Offer> offer
             m_directory->setText(path);
         }
     });
-    connect(m_directory, &QLineEdit::textChanged, this, &StartDialog::followDirectory);
-    connect(m_protocol, &QComboBox::currentIndexChanged, this, &StartDialog::followChoice);
-    connect(m_nodes, &QSpinBox::valueChanged, this, &StartDialog::followChoice);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_go, &QPushButton::clicked, this, [this] {
+}
+
+void StartDialog::makeSystemForms(const std::vector<session::SystemOffer>& systems,
+                                  const QString& last)
+{
+    if (!systems.empty() && !m_offers.empty()) {
+        m_protocol->insertSeparator(m_protocol->count());
+    }
+    for (const auto& offer : systems) {
+        const auto title = run::Glossary::text(offer.card->id, offer.card->title);
+        m_protocol->addItem(offer.missing.empty() ? tr("%1, the real program").arg(title)
+                                                  : tr("%1, not installed").arg(title),
+                            q(offer.card->id));
+        auto* form = m_systems.emplace_back(new SystemForm(offer, last, this));
+        layout()->addWidget(form);
+        connect(form, &SystemForm::changed, this, &StartDialog::check);
+    }
+}
+
+SystemForm* StartDialog::chosenSystem() const
+{
+    const auto found =
+        std::ranges::find(m_systems, m_protocol->currentData().toString(), &QObject::objectName);
+    return found != m_systems.end() ? *found : nullptr;
+}
+
+void StartDialog::start()
+{
+    if (const auto* system = chosenSystem(); system == nullptr) {
         emit wanted(plan());
-        accept();
-    });
-    followDirectory();
+    } else if (const auto chosen = system->plan()) {
+        emit systemWanted(*chosen, system->line());
+    }
+    accept();
 }
 
 StartPlan StartDialog::plan() const
@@ -150,7 +195,9 @@ StartPlan StartDialog::plan() const
 void StartDialog::followChoice()
 {
     const QSignalBlocker quiet(m_directory);
-    m_directory->setText(directoryFor(m_home, plan()));
+    if (chosenSystem() == nullptr) {
+        m_directory->setText(directoryFor(m_home, plan()));
+    }
     check();
 }
 
@@ -170,6 +217,22 @@ void StartDialog::followDirectory()
 
 void StartDialog::check()
 {
+    const auto* system = chosenSystem();
+    m_own->setHidden(system != nullptr);
+    for (auto* form : m_systems) {
+        form->setHidden(form != system);
+    }
+    if (system != nullptr) {
+        m_what->setText(tr("The unchanged programs on this machine, with a proxy on each link. They "
+                           "end when another run is opened or the window closes, and their data is "
+                           "removed."));
+        m_note->setText(system->note());
+        theme::makeRoom(*this);
+        m_go->setEnabled(system->plan().has_value());
+        return;
+    }
+    m_what->setText(tr("Real processes on this machine, with real sockets and disks. They end when "
+                       "another run is opened or the window closes; their data stays."));
     const auto wanted = plan();
     const auto& directory = wanted.directory;
     const bool full = !suits(directory, wanted);

@@ -183,10 +183,22 @@ connecting::Remembered Settings::connection() const
     const auto text = [this](const char* key) {
         return m_settings.value(QStringLiteral("connect/") + QLatin1String(key)).toString();
     };
-    return {
+    connecting::Remembered last{
         text("file"),      text("addresses"),
         text("authority"), text("certificate"),
-        text("key"),       m_settings.value(QStringLiteral("connect/fromOldest"), true).toBool()};
+        text("key"),       m_settings.value(QStringLiteral("connect/fromOldest"), true).toBool(),
+        text("system")};
+    m_settings.beginGroup(QStringLiteral("watch"));
+    for (const auto& system : m_settings.childGroups()) {
+        const auto of = [&](const char* key) {
+            return m_settings.value(system + u'/' + QLatin1String(key)).toString();
+        };
+        last.watches[system] = {of("addresses"),   of("user"), of("authority"),
+                                of("certificate"), of("key"),  of("serverName"),
+                                of("findsMembers") != QStringLiteral("false")};
+    }
+    m_settings.endGroup();
+    return last;
 }
 
 void Settings::connected(const connecting::Remembered& connection)
@@ -194,6 +206,21 @@ void Settings::connected(const connecting::Remembered& connection)
     const auto put = [this](const char* key, const QVariant& value) {
         m_settings.setValue(QStringLiteral("connect/") + QLatin1String(key), value);
     };
+    put("system", connection.system);
+    for (const auto& [system, watch] : connection.watches) {
+        m_settings.beginGroup(QStringLiteral("watch/") + system);
+        m_settings.setValue(QStringLiteral("addresses"), watch.addresses);
+        m_settings.setValue(QStringLiteral("user"), watch.user);
+        m_settings.setValue(QStringLiteral("authority"), watch.authority);
+        m_settings.setValue(QStringLiteral("certificate"), watch.certificate);
+        m_settings.setValue(QStringLiteral("key"), watch.key);
+        m_settings.setValue(QStringLiteral("serverName"), watch.serverName);
+        m_settings.setValue(QStringLiteral("findsMembers"), watch.findsMembers);
+        m_settings.endGroup();
+    }
+    if (!connection.system.isEmpty()) {
+        return;
+    }
     put("file", connection.file);
     put("addresses", connection.addresses);
     put("authority", connection.authority);
@@ -210,11 +237,16 @@ connecting::StartPlan Settings::cluster() const
         m_settings.value(QStringLiteral("cluster/nodes"), 3).toInt(),
         m_settings
             .value(QStringLiteral("cluster/directory"), home + QStringLiteral("/lightcone/cluster"))
-            .toString()};
+            .toString(),
+        m_settings.value(QStringLiteral("cluster/system")).toString()};
 }
 
 void Settings::started(const connecting::StartPlan& plan)
 {
+    m_settings.setValue(QStringLiteral("cluster/system"), plan.system);
+    if (!plan.system.isEmpty()) {
+        return;
+    }
     m_settings.setValue(QStringLiteral("cluster/protocol"), plan.protocol);
     if (plan.nodes != 0) {
         m_settings.setValue(QStringLiteral("cluster/nodes"), plan.nodes);

@@ -2,6 +2,7 @@
 #include "engine/hosting/systems/watch/news.h"
 #include "engine/hosting/systems/watch/polled_record.h"
 #include "engine/hosting/systems/watch/survey.h"
+#include "engine/node/parameters.h"
 #include "engine/session/watching/watching_session.h"
 #include "engine/trace/watched.h"
 
@@ -291,7 +292,7 @@ Result<std::unique_ptr<session::Session>> watchSystem(const WatchPlan& plan,
     const auto& system = *named(plan.system);
     const auto loop = std::make_shared<WatchLoop>();
     auto survey = std::make_unique<Survey>(
-        loop->loop, plan, system.members(system.usualParameters()).value(),
+        loop->loop, plan, system.members(node::Parameters(system.card()).value()).value(),
         [&system, &sockets = loop->loop](const Contact& contact, Resolve resolve) {
             return system.probe(sockets, contact, std::move(resolve));
         });

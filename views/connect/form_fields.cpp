@@ -1,0 +1,73 @@
+#include "views/connect/form_fields.h"
+
+#include "views/theme/theme.h"
+
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QToolButton>
+
+namespace lightcone::connecting {
+
+QFormLayout* FormFields::formOf(QWidget& widget)
+{
+    auto* form = new QFormLayout(&widget);
+    form->setContentsMargins(0, 0, 0, 0);
+    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    return form;
+}
+
+QLineEdit* FormFields::text(QFormLayout& form, const QString& title, const QString& hint,
+                            const char* name)
+{
+    auto* made = new QLineEdit(form.parentWidget());
+    made->setObjectName(QLatin1String(name));
+    made->setPlaceholderText(hint);
+    form.addRow(title, made);
+    return made;
+}
+
+QLineEdit* FormFields::file(QFormLayout& form, const QString& title, const QString& filter,
+                            const char* name)
+{
+    auto* row = new QWidget(form.parentWidget());
+    auto* line = new QHBoxLayout(row);
+    line->setContentsMargins(0, 0, 0, 0);
+    line->setSpacing(theme::Space::small);
+    auto* made = new QLineEdit(row);
+    made->setObjectName(QLatin1String(name));
+    auto* browse = new QToolButton(row);
+    browse->setText(tr("…"));
+    browse->setAccessibleName(tr("Choose a file"));
+    line->addWidget(made, 1);
+    line->addWidget(browse);
+    auto* label = new QLabel(title, form.parentWidget());
+    label->setBuddy(made);
+    form.addRow(label, row);
+    QObject::connect(browse, &QToolButton::clicked, made, [made, filter] {
+        const auto path = QFileDialog::getOpenFileName(made, made->window()->windowTitle(),
+                                                       QFileInfo(made->text()).path(), filter);
+        if (!path.isEmpty()) {
+            made->setText(path);
+        }
+    });
+    return made;
+}
+
+QLineEdit* FormFields::pemFile(QFormLayout& form, const QString& title, const char* name)
+{
+    return file(form, title, tr("Certificates and keys (*.pem *.crt *.key);;All files (*)"), name);
+}
+
+QString FormFields::whyNoFiles(const QStringList& paths)
+{
+    for (const auto& path : paths) {
+        if (!path.isEmpty() && !QFileInfo(path).isFile()) {
+            return tr("There is no file %1.").arg(path);
+        }
+    }
+    return {};
+}
+
+} // namespace lightcone::connecting

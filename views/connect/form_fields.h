@@ -1,0 +1,30 @@
+#pragma once
+
+#include <QCoreApplication>
+#include <QFormLayout>
+#include <QLineEdit>
+
+namespace lightcone::connecting {
+
+/// Adds rows to a form that has a widget. `name` becomes the field's object name.
+class FormFields
+{
+    Q_DECLARE_TR_FUNCTIONS(lightcone::connecting::FormFields)
+
+public:
+    /// A form without margins that fills the widget.
+    static QFormLayout* formOf(QWidget& widget);
+
+    static QLineEdit* text(QFormLayout&, const QString& title, const QString& hint,
+                           const char* name);
+
+    /// With a button that opens a dialog for files.
+    static QLineEdit* file(QFormLayout&, const QString& title, const QString& filter,
+                           const char* name);
+    static QLineEdit* pemFile(QFormLayout&, const QString& title, const char* name);
+
+    /// Empty if each of the paths is a file, or is empty.
+    static QString whyNoFiles(const QStringList& paths);
+};
+
+} // namespace lightcone::connecting

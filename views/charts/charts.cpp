@@ -4,6 +4,7 @@
 #include "views/run/wording.h"
 #include "views/theme/picture_file.h"
 #include "views/theme/text.h"
+#include "engine/trace/watched.h"
 
 #include <QDir>
 #include <QFileDialog>
@@ -191,14 +192,18 @@ void Charts::choose(const QStringList& keys)
     m_wanted = keys;
     std::vector<Topic> topics;
     const auto known = topicsOf(stateShape(), protocol());
+    const bool polled = m_run.trace() && trace::isWatched(m_run.trace()->about());
     for (const auto& key : keys) {
         const auto found =
             std::ranges::find_if(known, [&](const Topic& topic) { return topic.key() == key; });
-        if (found != known.end()) {
+        if (found != known.end() && (!polled || found->kind == Topic::Kind::Gauge)) {
             topics.push_back(*found);
         }
     }
-    showTopics(topics.empty() ? usualTopics(stateShape(), protocol()) : topics);
+    if (topics.empty()) {
+        topics = (polled ? polledTopics : usualTopics)(stateShape(), protocol());
+    }
+    showTopics(topics);
 }
 
 QStringList Charts::chosen() const

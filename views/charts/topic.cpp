@@ -277,4 +277,20 @@ std::vector<Topic> usualTopics(const describe::ShapePtr& state, const std::strin
     return topics;
 }
 
+std::vector<Topic> polledTopics(const describe::ShapePtr& state, const std::string& protocol)
+{
+    using describe::Facet;
+    const auto all = topicsOf(state, protocol);
+    std::vector<Topic> topics;
+    const auto take = [&](auto wanted) {
+        std::ranges::copy_if(all, std::back_inserter(topics), [&](const Topic& topic) {
+            return topic.kind == Topic::Kind::Gauge && wanted(topic.gauge);
+        });
+    };
+    take([](const Gauge& gauge) { return gauge.facet == Facet::Epoch; });
+    take([](const Gauge& gauge) { return gauge.of == Gauge::Of::Lag; });
+    take([](const Gauge& gauge) { return gauge.facet == Facet::Level; });
+    return topics;
+}
+
 } // namespace lightcone::charts

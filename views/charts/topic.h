@@ -66,4 +66,7 @@ std::vector<Topic> topicsOf(const describe::ShapePtr& state, const std::string& 
 /// The default charts: operations, messages, and the protocol's gauges.
 std::vector<Topic> usualTopics(const describe::ShapePtr& state, const std::string& protocol = {});
 
+/// The same for a run that has only polled states: epochs, how far members lag, and levels.
+std::vector<Topic> polledTopics(const describe::ShapePtr& state, const std::string& protocol);
+
 } // namespace lightcone::charts

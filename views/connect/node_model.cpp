@@ -27,6 +27,14 @@ Ink inkOf(LiveNode::State state)
     return Ink::Text;
 }
 
+/// Coarse, so that it can be read while it changes.
+QString ageText(Duration age)
+{
+    using namespace std::chrono;
+    return age < seconds(1) ? QStringLiteral("%1 ms").arg(ceil<milliseconds>(age).count())
+                            : QStringLiteral("%1 s").arg(duration<double>(age).count(), 0, 'f', 1);
+}
+
 } // namespace
 
 NodeModel::NodeModel(const theme::Theme& theme, QObject* parent)
@@ -35,11 +43,12 @@ NodeModel::NodeModel(const theme::Theme& theme, QObject* parent)
 {
 }
 
-void NodeModel::show(const std::vector<LiveNode>& nodes)
+void NodeModel::show(const std::vector<LiveNode>& nodes, std::map<NodeId, Duration> ages)
 {
-    if (nodes == m_nodes) {
+    if (nodes == m_nodes && ages == m_ages) {
         return;
     }
+    m_ages = std::move(ages);
     if (nodes.size() != m_nodes.size()) {
         beginResetModel();
         m_nodes = nodes;
@@ -47,7 +56,9 @@ void NodeModel::show(const std::vector<LiveNode>& nodes)
         return;
     }
     m_nodes = nodes;
-    emit dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+    if (!nodes.empty()) {
+        emit dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+    }
 }
 
 int NodeModel::connected() const
@@ -120,6 +131,10 @@ QVariant NodeModel::data(const QModelIndex& index, int role) const
         return q(node.address);
     case Offset:
         return node.state == LiveNode::State::Connected ? q(toText(node.clockOffset)) : QString();
+    case Age: {
+        const auto age = m_ages.find(node.id);
+        return age != m_ages.end() ? ageText(age->second) : QString();
+    }
     default:
         return {};
     }
@@ -139,6 +154,8 @@ QVariant NodeModel::headerData(int section, Qt::Orientation orientation, int rol
         return tr("Address");
     case Offset:
         return tr("Clock ahead");
+    case Age:
+        return tr("Age");
     default:
         return {};
     }

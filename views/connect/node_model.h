@@ -5,6 +5,7 @@
 
 #include <QAbstractTableModel>
 
+#include <map>
 #include <vector>
 
 namespace lightcone::connecting {
@@ -15,11 +16,12 @@ class NodeModel final : public QAbstractTableModel
     Q_OBJECT
 
 public:
-    enum Column : std::uint8_t { Name, State, Address, Offset, ColumnCount };
+    enum Column : std::uint8_t { Name, State, Address, Offset, Age, ColumnCount };
 
     explicit NodeModel(const theme::Theme& theme, QObject* parent = nullptr);
 
-    void show(const std::vector<session::LiveNode>& nodes);
+    /// ages: of the nodes' polled states.
+    void show(const std::vector<session::LiveNode>& nodes, std::map<NodeId, Duration> ages = {});
     [[nodiscard]] int connected() const;
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
@@ -34,6 +36,7 @@ private:
 
     const theme::Theme& m_theme;
     std::vector<session::LiveNode> m_nodes;
+    std::map<NodeId, Duration> m_ages;
 };
 
 } // namespace lightcone::connecting

@@ -1,5 +1,11 @@
 #include "views/connect/nodes.h"
 
+#include "engine/trace/watched.h"
+#include "views/run/system_words.h"
+#include "views/run/evidence.h"
+#include "views/run/wording.h"
+#include "views/theme/text.h"
+
 #include <QHeaderView>
 #include <QVBoxLayout>
 
@@ -15,13 +21,20 @@ Nodes::Nodes(const theme::Theme& theme, run::RunView& run, QWidget* parent)
     , m_none(new QLabel(tr("No real nodes are connected. Use the File menu to connect to some or "
                            "to start a cluster."),
                         this))
+    , m_notes(new QLabel(this))
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    m_none->setWordWrap(true);
-    m_none->setProperty("kind", "muted");
-    m_none->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    m_none->setMargin(Space::medium);
+    for (auto* label : {m_none, m_notes}) {
+        label->setWordWrap(true);
+        label->setTextFormat(Qt::PlainText);
+        label->setProperty("kind", "muted");
+        label->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+        label->setMargin(Space::medium);
+    }
+    m_notes->setObjectName(QStringLiteral("notes"));
+    m_notes->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_notes->setMinimumSize(1, 1);
     m_list->setModel(&m_model);
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
@@ -31,6 +44,8 @@ Nodes::Nodes(const theme::Theme& theme, run::RunView& run, QWidget* parent)
     m_list->header()->setStretchLastSection(true);
     column->addWidget(m_none);
     column->addWidget(m_list, 1);
+    column->addWidget(m_notes);
+    connect(&run, &run::RunView::stateChanged, this, &Nodes::refresh);
     connect(&run, &run::RunView::changed, this, &Nodes::refresh);
     connect(&run, &run::RunView::opened, this, &Nodes::refresh);
     refresh();
@@ -39,9 +54,46 @@ Nodes::Nodes(const theme::Theme& theme, run::RunView& run, QWidget* parent)
 void Nodes::refresh()
 {
     static const std::vector<session::LiveNode> nobody;
-    m_model.show(m_run.isOpen() ? m_run.snapshot().nodes : nobody);
+    std::map<NodeId, Duration> ages;
+    for (std::size_t i = 0; m_run.state() && i < m_run.state()->nodes.size(); ++i) {
+        const auto& node = m_run.state()->nodes[i];
+        if (const auto age = run::SystemWords::ageOf(node)) {
+            ages[node.id] = *age;
+        }
+    }
+    m_model.show(m_run.isOpen() ? m_run.snapshot().nodes : nobody, std::move(ages));
+    const auto text = notes().join(u'\n');
+    m_notes->setText(text);
+    m_notes->setHidden(text.isEmpty());
+    m_list->setColumnHidden(NodeModel::Offset, !text.isEmpty());
+    m_list->setColumnHidden(NodeModel::Age, text.isEmpty());
     m_none->setVisible(m_model.rowCount() == 0);
     m_list->setVisible(m_model.rowCount() != 0);
+}
+
+/// Only a real system has some.
+QStringList Nodes::notes() const
+{
+    const auto& trace = m_run.trace();
+    if (!trace || !m_run.showsRealNodes()) {
+        return {};
+    }
+    const auto& about = trace->about();
+    if (run::SystemWords::isStarted(about)) {
+        return {run::SystemWords::cut(about)};
+    }
+    if (!trace::isWatched(about)) {
+        return {};
+    }
+    constexpr qsizetype mostReasons = 3; // the others are in the rows' tips
+    QStringList lines;
+    for (const auto& node : m_run.snapshot().nodes) {
+        if (!node.why.empty() && lines.size() < mostReasons) {
+            lines << tr("%1: %2").arg(q(node.id ? node.name : node.address),
+                                      run::Wording::said(about, node.why));
+        }
+    }
+    return lines << run::Evidence::whyFixed(trace);
 }
 
 } // namespace lightcone::connecting

@@ -22,11 +22,13 @@ public:
 
 private:
     void refresh();
+    [[nodiscard]] QStringList notes() const;
 
     run::RunView& m_run;
     NodeModel m_model;
     QTreeView* m_list;
     QLabel* m_none;
+    QLabel* m_notes;
 };
 
 } // namespace lightcone::connecting

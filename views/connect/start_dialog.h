@@ -25,9 +25,9 @@ struct Offer
 /// A cluster to start on this machine.
 struct StartPlan
 {
-    QString protocol;
+    QString protocol{};
     int nodes = 3; ///< 0: the protocol's default
-    QString directory;
+    QString directory{};
     QString system{}; ///< the cluster line of a real system, if that is wanted instead
 };
 

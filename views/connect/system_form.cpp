@@ -3,7 +3,7 @@
 #include "engine/describe/text.h"
 #include "engine/modules/modules.h"
 #include "views/connect/form_fields.h"
-#include "views/run/cut_words.h"
+#include "views/run/system_words.h"
 #include "views/run/glossary.h"
 #include "views/theme/text.h"
 
@@ -105,7 +105,7 @@ void SystemForm::check()
     m_plan = plan ? std::optional(*plan) : std::nullopt;
     if (plan) {
         m_note = tr("This starts %1.").arg(joinedNames(plan->files, QStringLiteral(", "))) + u'\n'
-            + run::CutWords::sentence(m_offer.cutsLose);
+            + run::SystemWords::cut(m_offer.cutsLose);
     } else if (!m_offer.missing.empty()) {
         m_note = tr("%1 is not installed. On Debian or Ubuntu: sudo apt install %2")
                      .arg(run::Glossary::text(card.id, card.title),

@@ -38,7 +38,10 @@ WatchForm::WatchForm(hosting::systems::Watchable system, const RememberedWatch& 
     m_password = FormFields::text(form, tr("&Password"), tr("it is not remembered"), "password");
     m_otherPassword = FormFields::text(form, tr("Sen&tinels' password"),
                                        tr("only if they have another one"), "otherPassword");
-    form.setRowVisible(m_otherPassword, m_system.hasOtherPassword);
+    m_group = FormFields::text(form, tr("Sentinels' &group"),
+                               tr("only if they watch several primaries"), "group");
+    form.setRowVisible(m_otherPassword, m_system.hasSentinels);
+    form.setRowVisible(m_group, m_system.hasSentinels);
     m_password->setEchoMode(QLineEdit::Password);
     m_otherPassword->setEchoMode(QLineEdit::Password);
     m_authority = FormFields::pemFile(form, tr("A&uthority"), "watchAuthority");
@@ -78,6 +81,7 @@ void WatchForm::fillIn(const RememberedWatch& last)
     fill(m_certificate, given.certificate, last.certificate);
     fill(m_key, given.key, last.key);
     fill(m_serverName, given.serverName, last.serverName);
+    fill(m_group, given.group, last.group);
     m_finds->setChecked(last.findsMembers);
 }
 
@@ -101,6 +105,7 @@ hosting::systems::WatchPlan WatchForm::plan() const
         plan.credentials.user.resize(colon);
     }
     plan.otherPassword = m_otherPassword->text().toStdString();
+    plan.group = text(m_group);
     plan.findsMembers = m_finds->isChecked();
     return plan;
 }
@@ -122,6 +127,7 @@ RememberedWatch WatchForm::remembered() const
             q(now.certificate),
             q(now.key),
             q(now.serverName),
+            q(now.group),
             now.findsMembers};
 }
 

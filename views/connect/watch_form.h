@@ -17,6 +17,7 @@ struct RememberedWatch
     QString certificate{};
     QString key{};
     QString serverName{};
+    QString group{};
     bool findsMembers = true;
 };
 
@@ -50,6 +51,7 @@ private:
     QLineEdit* m_user = nullptr;
     QLineEdit* m_password = nullptr;
     QLineEdit* m_otherPassword = nullptr;
+    QLineEdit* m_group = nullptr;
     QLineEdit* m_authority = nullptr;
     QLineEdit* m_certificate = nullptr;
     QLineEdit* m_key = nullptr;

@@ -9,6 +9,7 @@
 #include "views/run/standing.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
+#include "engine/trace/watched.h"
 
 #include <QHBoxLayout>
 
@@ -49,7 +50,8 @@ QString shortened(const QString& cause)
 EventId stoppedAt(const trace::Trace& trace, const trace::NodeState& node, EventId now)
 {
     const auto& lanes = trace.lanes();
-    const auto kind = node.life == trace::Life::Crashed ? trace::Kind::Crash : trace::Kind::Pause;
+    const auto ends = trace::isWatched(trace.about()) ? trace::Kind::Gap : trace::Kind::Crash;
+    const auto kind = node.life == trace::Life::Crashed ? ends : trace::Kind::Pause;
     for (auto index = lanes.after(now); index > 0 && lanes[index - 1].event > node.lastStep;
          --index) {
         const auto event = lanes[index - 1].event;
@@ -265,7 +267,7 @@ void Inspector::refreshHeader()
         }
     }
     if (node.life != trace::Life::Up) {
-        role = Wording::life(node.life);
+        role = Wording::life(about, node.life);
     }
     m_role->setText(role);
     const auto ink = node.life == trace::Life::Crashed ? Ink::Bad : Ink::Strong;

@@ -2,6 +2,7 @@
 
 #include "engine/trace/guessed_causes.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/watched.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
@@ -58,6 +59,10 @@ QStringList Evidence::linesOf(const trace::Trace& trace, EventId id, EventId end
 
 QString Evidence::whyFixed(const trace::TracePtr& trace)
 {
+    if (trace && trace::isWatched(trace->about())) {
+        return tr("Lightcone only reads the status of this cluster. It causes no fault and sends no "
+                  "request.");
+    }
     return trace && trace::isImported(trace->about())
         ? tr("This run was read from files. Its nodes do not run here, so it cannot go on or be "
              "changed.")

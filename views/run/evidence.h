@@ -22,7 +22,8 @@ public:
     /// All of that, for a tooltip. `end`: of the message, if the event is a Send that has one.
     static QStringList linesOf(const trace::Trace& trace, EventId id, EventId end = {});
 
-    /// Why commands that change a run do not work; empty unless the run was imported.
+    /// Why commands that change a run do not work; empty unless the run was imported or
+    /// is only watched.
     static QString whyFixed(const trace::TracePtr& trace);
 };
 

@@ -5,6 +5,7 @@
 #include "engine/picture/drawing/sentence.h"
 #include "views/run/glossary.h"
 #include "views/theme/text.h"
+#include "engine/trace/watched.h"
 
 #include <QLocale>
 #include <QRegularExpression>
@@ -134,6 +135,11 @@ void Wording::translate(picture::Words& words, const std::string& protocol)
     words = picture::Words::in(Glossary::of(protocol));
 }
 
+QString Wording::life(const trace::About& about, trace::Life life)
+{
+    return life == trace::Life::Crashed && trace::isWatched(about) ? tr("no answer") : Wording::life(life);
+}
+
 QString Wording::life(trace::Life life)
 {
     switch (life) {
@@ -241,7 +247,7 @@ QString Wording::sentence(const trace::Trace& trace, EventId id, bool plain)
     case Kind::Duplicate:
         return tr("a second copy of %1 from %2 to %3").arg(what, node, peer);
     case Kind::Timer:
-        return tr("%1: the %2 timer fires").arg(node, what);
+        return trace::isWatched(about) ? tr("%1 is asked for its status").arg(node) : tr("%1: the %2 timer fires").arg(node, what);
     case Kind::Write:
         return tr("%1 writes %2").arg(node, what);
     case Kind::Sync:
@@ -287,11 +293,13 @@ QString Wording::because(const trace::Trace& trace, EventId step)
         return tr("%1 from %2").arg(what, name(about, event.peer));
     }
     case Kind::Timer:
-        return tr("the %1 timer fired").arg(content(about, event));
+        return trace::isWatched(about) ? tr("it was asked for its status") : tr("the %1 timer fired").arg(content(about, event));
     case Kind::Start:
         return tr("it started");
     case Kind::Restart:
         return tr("it restarted from its disk");
+    case Kind::Gap:
+        return sentence(trace, step);
     default:
         if (event.kind == Kind::Crash
             && event.detail == static_cast<std::uint8_t>(trace::CrashReason::DiskFull)) {

@@ -3,6 +3,7 @@
 #include "engine/core/time.h"
 #include "engine/picture/timeline/anomaly.h"
 #include "views/run/wording.h"
+#include "engine/trace/watched.h"
 
 #include <QPainter>
 #include <QResizeEvent>
@@ -19,6 +20,7 @@ constexpr double firstScale = 100'000; ///< nanoseconds per pixel, until the use
 
 /// For a live run, which passes in real time: shows a few seconds.
 constexpr double liveScale = 5'000'000;
+constexpr double polledScale = 50'000'000; ///< it has few events, so it shows most of a minute
 
 picture::Scale wholeRun(const picture::Scale& scale, const run::RunView& run)
 {
@@ -78,7 +80,8 @@ void Canvas::begin()
     m_groups.clear();
     const bool live = m_run.showsRealNodes();
     if (std::exchange(m_showsLive, live) || live) {
-        m_scale.nanosecondsPerPixel = live ? liveScale : firstScale;
+        const bool polled = live && trace::isWatched(m_run.trace()->about());
+        m_scale.nanosecondsPerPixel = polled ? polledScale : live ? liveScale : firstScale;
     }
     m_fitted = live;
     m_whole = false;

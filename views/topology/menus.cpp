@@ -2,6 +2,7 @@
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/topology/topology.h"
+#include "views/run/system_words.h"
 
 #include <QAccessible>
 #include <QContextMenuEvent>
@@ -164,7 +165,9 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
         return;
     }
     const auto subject = subjectAt(event->pos());
-    switch (subject.kind) {
+    // A message's menu also leads to its sending.
+    const bool hasMenu = offersFaults() || subject.kind == Subject::Kind::Flight;
+    switch (hasMenu ? subject.kind : Subject::Kind::None) {
     case Subject::Kind::Node:
         m_cursor.setNode(subject.node);
         return openMenu(nodeMenu(subject.node), event->globalPos());
@@ -177,9 +180,11 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
     }
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
-    connect(menu->addAction(tr("Split the network")), &QAction::triggered, m_partitionButton,
-            [this] { m_partitionButton->setChecked(true); });
-    offer(*menu, tr("Heal all links"), "heal");
+    if (offersFaults()) {
+        connect(menu->addAction(tr("Split the network")), &QAction::triggered, m_partitionButton,
+                [this] { m_partitionButton->setChecked(true); });
+        offer(*menu, tr("Heal all links"), "heal");
+    }
     auto* reset = menu->addAction(tr("Reset the nodes' positions"));
     reset->setEnabled(!m_positions.empty());
     connect(reset, &QAction::triggered, this, &Topology::resetPlacement);
@@ -225,6 +230,8 @@ QString Topology::describe(const Subject& subject) const
         return {};
     }
     const auto& trace = *m_run.trace();
+    const auto cut = run::SystemWords::cut(trace.about());
+    const auto cutLine = cut.isEmpty() ? cut : QStringLiteral("<br>") + cut;
     switch (subject.kind) {
     case Subject::Kind::Node: {
         const auto* node = m_run.state()->node(subject.node);
@@ -233,7 +240,10 @@ QString Topology::describe(const Subject& subject) const
             return text;
         }
         if (!isClient(subject.node)) {
-            text += QStringLiteral(" · ") + Wording::life(node->life);
+            text += QStringLiteral(" · ") + Wording::life(trace.about(), node->life);
+        }
+        if (const auto age = run::SystemWords::ageOf(*node)) {
+            text += QStringLiteral("<br>") + tr("its status is %1 old").arg(Wording::time(*age));
         }
         for (const auto& timer : node->timers) {
             text += QStringLiteral("<br>")
@@ -252,8 +262,8 @@ QString Topology::describe(const Subject& subject) const
         return text;
     }
     case Subject::Kind::Link:
-        return tr("<b>%1 – %2</b><br>Click cuts or heals it, with Shift one way only")
-            .arg(shownName(subject.node).toHtmlEscaped(), shownName(subject.peer).toHtmlEscaped());
+        return offersFaults() ? tr("<b>%1 – %2</b><br>Click cuts or heals it, with Shift one way only")
+            .arg(shownName(subject.node).toHtmlEscaped(), shownName(subject.peer).toHtmlEscaped()) + cutLine : QString();
     case Subject::Kind::Flight:
     case Subject::Kind::Message: {
         if (!subject.event || subject.event.value > m_run.events()) {
@@ -279,9 +289,9 @@ QString Topology::describe(const Subject& subject) const
         return text;
     }
     case Subject::Kind::Wall:
-        return tr("No message passes this wall. A click heals all links.");
+        return tr("No message passes this wall. A click heals all links.") + cutLine;
     case Subject::Kind::None:
-        return tr("Drag a line between the nodes to split the network");
+        return offersFaults() ? tr("Drag a line between the nodes to split the network") : QString();
     case Subject::Kind::Bundle:
         return tr("%1 clients").arg(Wording::count(subject.count));
     default:

@@ -5,6 +5,7 @@
 #include "views/run/wording.h"
 #include "views/topology/board_view.h"
 #include "views/topology/legend.h"
+#include "views/run/evidence.h"
 
 #include <QContextMenuEvent>
 #include <QGestureEvent>
@@ -183,7 +184,7 @@ void Topology::refresh()
     m_layout = picture::placeNodes(about, *state, wanted);
     m_drawing = picture::topology(about, *state, m_run.trace().get(), wanted, *m_measure);
     m_legendButton->show();
-    m_partitionButton->show();
+    m_partitionButton->setVisible(offersFaults());
     update(QRegion(rect()) - m_board->geometry());
 }
 
@@ -243,9 +244,16 @@ bool Topology::isCut(NodeId from, NodeId to) const
            });
 }
 
+bool Topology::offersFaults() const
+{
+    return run::Evidence::whyFixed(m_run.trace()).isEmpty();
+}
+
 void Topology::act(const std::string& line)
 {
-    m_run.act(line, m_cursor.event());
+    if (offersFaults()) {
+        m_run.act(line, m_cursor.event());
+    }
 }
 
 void Topology::toggleLink(NodeId from, NodeId to, bool oneWay)
@@ -296,7 +304,7 @@ void Topology::mouseMoveEvent(QMouseEvent* event)
     if (m_drag == Drag::OnCard && far) {
         m_drag = Drag::Card;
         setCursor(Qt::ClosedHandCursor);
-    } else if (m_drag == Drag::OnGround && far) {
+    } else if (m_drag == Drag::OnGround && far && offersFaults()) {
         m_drag = Drag::Line;
         setCursor(Qt::CrossCursor);
     }
@@ -314,7 +322,8 @@ void Topology::mouseMoveEvent(QMouseEvent* event)
     }
     const auto subject = subjectAt(at);
     const bool draws = subject.kind == Subject::Kind::None || m_partitionButton->isChecked();
-    setCursor(m_drawing.items.empty() ? Qt::ArrowCursor
+    const bool isIdle = m_drawing.items.empty() || (!offersFaults() && subject.kind != Subject::Kind::Node);
+    setCursor(isIdle ? Qt::ArrowCursor
                   : draws             ? Qt::CrossCursor
                                       : Qt::PointingHandCursor);
     if (!(subject == m_hovered)) {
@@ -473,7 +482,7 @@ void Topology::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Return:
     case Qt::Key_Enter:
     case Qt::Key_Menu:
-        if (known) {
+        if (known && offersFaults()) {
             const auto* rect = m_layout.find(node);
             openMenu(nodeMenu(node),
                      mapToGlobal(QPoint(static_cast<int>(rect->x + 12),

@@ -104,6 +104,7 @@ private:
     void paintPartitionHint(QPainter& painter) const;
     void announceSelection();
     void dress();
+    [[nodiscard]] bool offersFaults() const;
     void act(const std::string& line);
     void zoomAround(QPointF at, double by);
     [[nodiscard]] QPointF whole(QPointF seen) const;

@@ -15,6 +15,7 @@
 #include "views/window/parts/module_watch.h"
 #include "views/window/parts/space_key.h"
 #include "views/window/programs/program_panels.h"
+#include "engine/trace/watched.h"
 
 #include <QCloseEvent>
 #include <QDragEnterEvent>
@@ -585,7 +586,7 @@ QString MainWindow::originText() const
     const auto& run = m_shared.run;
     const auto seed = run.trace()->about().seed;
     if (run.showsRealNodes()) {
-        return tr("Live: faults act on the real nodes");
+        return trace::isWatched(run.trace()->about()) ? tr("Live: Lightcone only reads the members' status") : tr("Live: faults act on the real nodes");
     }
     if (run.can().endProcesses) {
         return tr("Requests and faults come from seed %1").arg(seed);

@@ -194,7 +194,7 @@ connecting::Remembered Settings::connection() const
             return m_settings.value(system + u'/' + QLatin1String(key)).toString();
         };
         last.watches[system] = {of("addresses"),   of("user"), of("authority"),
-                                of("certificate"), of("key"),  of("serverName"),
+                                of("certificate"), of("key"),  of("serverName"), of("group"),
                                 of("findsMembers") != QStringLiteral("false")};
     }
     m_settings.endGroup();
@@ -215,6 +215,7 @@ void Settings::connected(const connecting::Remembered& connection)
         m_settings.setValue(QStringLiteral("certificate"), watch.certificate);
         m_settings.setValue(QStringLiteral("key"), watch.key);
         m_settings.setValue(QStringLiteral("serverName"), watch.serverName);
+        m_settings.setValue(QStringLiteral("group"), watch.group);
         m_settings.setValue(QStringLiteral("findsMembers"), watch.findsMembers);
         m_settings.endGroup();
     }

@@ -64,7 +64,7 @@ struct Customs
 {
     std::string scheme{}; ///< "http"; empty if the system cannot be watched
     std::string tlsScheme{};
-    bool hasOtherPassword = false; ///< some members have one of their own
+    bool hasSentinels = false; ///< members that have a password of their own, and several groups
 
     // The names of environment variables; empty if it has none.
     std::string addresses{};

@@ -1,5 +1,7 @@
 #include "engine/picture/boards/sheet.h"
 
+#include "engine/trace/watched.h"
+
 #include <algorithm>
 #include <cmath>
 #include <fmt/format.h>
@@ -85,8 +87,9 @@ void Sheet::text(TextItem item, double room, const Subject& subject)
 TextItem Sheet::roleText(const trace::NodeState& node) const
 {
     if (node.life != Life::Up) {
+        const auto down = trace::isWatched(about) ? words.said("no answer") : words.isCrashed;
         return {{},
-                node.life == Life::Crashed      ? words.isCrashed
+                node.life == Life::Crashed      ? down
                     : node.life == Life::Paused ? words.isPaused
                                                 : words.notStarted,
                 node.life == Life::Crashed ? Ink::Bad : Ink::Muted,

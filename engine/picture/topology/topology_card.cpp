@@ -2,6 +2,7 @@
 
 #include "engine/core/time.h"
 #include "engine/describe/text.h"
+#include "engine/trace/watched.h"
 
 #include <algorithm>
 #include <cmath>
@@ -205,7 +206,7 @@ private:
     {
         switch (m_node.life) {
         case Life::Crashed:
-            return line(m_words.isCrashed, base, right, cardType, Ink::Bad);
+            return line(trace::isWatched(m_context.about) ? m_words.said("no answer") : m_words.isCrashed, base, right, cardType, Ink::Bad);
         case Life::Paused:
             return line(m_words.isPaused, base, right, cardType, Ink::Strong);
         case Life::NotStarted:

@@ -33,7 +33,7 @@ LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCo
     actions.add("health", tr("Cluster health…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Y},
                 [this] { showHealth(*m_shared.settings.lastCluster, {}); });
     actions.add("flightRecorder", tr("Flight recorder…"), {}, [this] { showRecorder(); });
-    actions.need(cluster::Module::name, {"connect", "startCluster", "flightRecorder"});
+    actions.need(cluster::Module::name, {"connect", "startCluster"});
     actions.begin(tr("Timeline"));
     actions.add("continueAsSimulation", tr("Continue as &simulation"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_M}, [this] { continueAsSimulation(); });
@@ -46,7 +46,7 @@ void LiveCommands::refresh()
 {
     const auto& run = m_shared.run;
     m_actions["health"]->setEnabled(m_shared.settings.lastCluster.has_value());
-    m_actions["continueAsSimulation"]->setEnabled(run.showsRealNodes() && run.events() > 0);
+    m_actions["continueAsSimulation"]->setEnabled(run.showsRealNodes() && run.can().simulate && run.events() > 0);
 }
 
 void LiveCommands::askConnect()
@@ -58,14 +58,33 @@ void LiveCommands::askConnect()
                 m_shared.settings.connected(dialog->remembered());
                 connectTo(plan, plan.cluster.empty() ? q(plan.addresses.front()) : q(plan.cluster));
             });
+    connect(dialog, &connecting::ConnectDialog::watchWanted, this,
+            [this, dialog](const hosting::systems::WatchPlan& plan) {
+                const auto remembered = dialog->remembered();
+                m_shared.settings.connected(remembered);
+                watch(plan, remembered.watches.at(remembered.system).addresses.section(u',', 0, 0));
+            });
     dialog->show();
+}
+
+void LiveCommands::watch(hosting::systems::WatchPlan plan, const QString& title)
+{
+    plan.watch.folder = m_shared.services.flights.toStdString();
+    const auto open = [&plan](const Progress& progress) {
+        return modules::loaded<hosting::Module>().watchSystem(plan, progress);
+    };
+    if (unlock(plan.key, plan.passphrase)
+        && m_files.replaceRun(
+            {{}, tr("Connecting to %1…").arg(title), tr("Cannot connect to %1").arg(title), open})) {
+        emit connected(title);
+    }
 }
 
 void LiveCommands::connectTo(session::ConnectPlan plan, const QString& title)
 {
     plan.software = "lightcone " + m_shared.services.version.toStdString();
     plan.watch.folder = m_shared.services.flights.toStdString();
-    if (!unlock(plan)) {
+    if (!unlock(plan.key, plan.passphrase)) {
         return;
     }
     const auto remember = [this, &plan] {
@@ -97,12 +116,12 @@ void LiveCommands::connectTo(session::ConnectPlan plan, const QString& title)
 }
 
 /// Asks until the passphrase opens the key. Returns false if the user cancels.
-bool LiveCommands::unlock(session::ConnectPlan& plan)
+bool LiveCommands::unlock(const std::string& key, std::string& passphrase)
 {
-    auto question = tr("The key %1 is encrypted. Its passphrase:").arg(q(plan.key));
+    auto question = tr("The key %1 is encrypted. Its passphrase:").arg(q(key));
     bool accepted = true;
-    while (accepted && modules::loaded<cluster::Module>().needsPassphrase(plan)) {
-        plan.passphrase = QInputDialog::getText(&m_window, tr("Passphrase"), question,
+    while (accepted && modules::loaded<cluster::Module>().needsPassphrase({.key = key, .passphrase = passphrase})) {
+        passphrase = QInputDialog::getText(&m_window, tr("Passphrase"), question,
                                                 QLineEdit::Password, {}, &accepted)
                               .toStdString();
         question = tr("That passphrase is wrong. Try again:");
@@ -150,10 +169,25 @@ void LiveCommands::offerInterrupted()
 
 void LiveCommands::askStartCluster()
 {
-    auto* dialog = new connecting::StartDialog(m_shared.theme, m_shared.services.offers,
-                                               m_shared.settings.cluster(), &m_window);
+    const auto module = modules::load<hosting::Module>();
+    auto* dialog = new connecting::StartDialog(
+        m_shared.theme, m_shared.services.offers, m_shared.settings.cluster(), &m_window,
+        module ? (*module)->offeredSystems() : std::vector<session::SystemOffer>());
+    connect(dialog, &connecting::StartDialog::systemWanted, this, &LiveCommands::startSystem);
     connect(dialog, &connecting::StartDialog::wanted, this, &LiveCommands::startCluster);
     dialog->show();
+}
+
+void LiveCommands::startSystem(const session::SystemPlan& plan, const QString& line)
+{
+    m_shared.settings.started({.system = line});
+    const auto title = q(plan.title);
+    const auto open = [&plan](const Progress&) {
+        return modules::loaded<hosting::Module>().startSystem(plan);
+    };
+    if (m_files.replaceRun({{}, tr("Starting %1…").arg(title), tr("The run cannot start"), open})) {
+        emit connected(title);
+    }
 }
 
 void LiveCommands::startCluster(const connecting::StartPlan& plan)

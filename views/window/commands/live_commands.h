@@ -34,11 +34,13 @@ signals:
 private:
     void askConnect();
     void connectTo(session::ConnectPlan plan, const QString& title);
-    [[nodiscard]] bool unlock(session::ConnectPlan& plan);
+    void watch(hosting::systems::WatchPlan plan, const QString& title);
+    [[nodiscard]] bool unlock(const std::string& key, std::string& passphrase);
     void showHealth(const session::ConnectPlan& plan, const QString& notice);
     void askStartCluster();
     void showRecorder();
     void startCluster(const connecting::StartPlan& plan);
+    void startSystem(const session::SystemPlan& plan, const QString& line);
     void continueAsSimulation();
 
     WindowContext m_shared;

@@ -7,6 +7,7 @@
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/theme/theme.h"
+#include "engine/trace/watched.h"
 
 #include <QHBoxLayout>
 
@@ -85,7 +86,8 @@ void Headline::refresh()
     const auto& about = m_run.trace()->about();
     const auto title = Wording::said(about, about.card.title);
     const auto nodes = static_cast<int>(about.members.size());
-    const auto origin = m_run.showsRealNodes()           ? tr("live")
+    const auto live = trace::isWatched(about) ? tr("live, only read") : tr("live");
+    const auto origin = m_run.showsRealNodes()           ? live
         : trace::isImported(about)                       ? tr("read from files")
         : m_run.can().grow && !m_run.can().writeScenario ? tr("simulated")
         : m_run.isRecorded() && about.scenario.empty()   ? tr("recorded")
@@ -131,7 +133,9 @@ QString Headline::situation(const trace::About& about, const trace::ClusterState
                                   : tr("%1 is %2 in %3").arg(name, what, epoch));
     }
     QStringList parts = roles.size() <= mostNamed ? roles : QStringList();
-    if (!crashed.isEmpty()) {
+    if (!crashed.isEmpty() && trace::isWatched(about)) {
+        parts << tr("no answer: %1").arg(crashed.join(QStringLiteral(", ")));
+    } else if (!crashed.isEmpty()) {
         parts << (crashed.size() <= mostNamed
                       ? tr("crashed: %1").arg(crashed.join(QStringLiteral(", ")))
                       : tr("%n nodes are crashed", nullptr, static_cast<int>(crashed.size())));

@@ -44,6 +44,7 @@ public:
         , m_caller(loop, contact)
         , m_resolve(std::move(resolve))
         , m_readsData(contact.isOurs)
+        , m_wanted(contact.group)
     {
     }
 
@@ -67,6 +68,7 @@ private:
     void informed(const Caller::Answers& answers)
     {
         const auto& info = answers.front().text;
+        m_instance = clipped(infoValue(info, "run_id"));
         if (answers.front().kind == Resp::Kind::Error) {
             refused("INFO", info);
         } else if (!infoValue(info, "sentinel_masters").empty()) {
@@ -86,6 +88,10 @@ private:
     {
         // It stays with its group, also while that has a primary of which nobody knows yet.
         if (m_group.empty() || info.find(":name=" + m_group + ",") == std::string::npos) {
+            if (!m_wanted.empty()) {
+                finish(fail(m_caller.address().text() + " watches no group " + m_wanted));
+                return;
+            }
             m_group = groupIn(info, m_resolve);
         }
         if (m_group.empty()) {
@@ -117,7 +123,7 @@ private:
         const auto role = status.state.role == Role::Monitor ? sentinelRole : "";
         finish(Reading{describe::toValue(status.state), status.ready,
                        Acquaintance{address.text(), "", std::string(role), address},
-                       std::move(status.others)});
+                       std::move(status.others), m_instance});
     }
 
     void finish(Result<Reading> result) { std::exchange(m_done, {})(std::move(result)); }
@@ -126,7 +132,9 @@ private:
     Caller m_caller;
     Resolve m_resolve;
     bool m_readsData;
-    std::string m_group;
+    std::string m_wanted; ///< the group that the user has named
+    std::string m_group = m_wanted;
+    std::string m_instance;
     Instant m_deadline{};
     std::function<void(Result<Reading>)> m_done;
 };

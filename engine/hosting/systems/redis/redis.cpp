@@ -22,7 +22,7 @@ class Redis final : public System
 public:
     Redis()
         : System(redisCard(), typesOf<Parameters, State, Message, Request, Reply>(),
-                 {{{std::string(serverProgram), "redis-server"}}, Cuts::HoldBack, true, 6379})
+                 {{{std::string(serverProgram), "redis-server"}}, Cuts::HoldBack, true, 6379, {.scheme = "redis", .tlsScheme = "rediss", .hasSentinels = true, .password = "REDISCLI_AUTH"}})
     {
     }
 

@@ -85,7 +85,7 @@ Watchable watchableOf(const System& system, const Environment& environment)
     const auto& customs = system.traits().customs;
     Watchable made{system.card().id, system.card().title,
                    fmt::format("{}://127.0.0.1:{}", customs.scheme, system.traits().usualPort),
-                   customs.hasOtherPassword};
+                   customs.hasSentinels};
     const auto read = [&](const std::string& name) {
         auto value = name.empty() ? std::string() : environment(name);
         if (!value.empty()) {

@@ -34,6 +34,7 @@ Poller::Poller(Loop& loop, const WatchPlan& plan, Contact contact, std::vector<C
     , m_next(loop)
     , m_retry(loop)
 {
+    m_contact.group = plan.group;
     hurry();
 }
 

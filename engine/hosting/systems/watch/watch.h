@@ -45,6 +45,7 @@ struct WatchPlan
     std::string serverName{}; ///< that the certificates must have; empty: each member's host
     Credentials credentials{};
     std::string otherPassword{}; ///< of members that have their own, such as Sentinels
+    std::string group{}; ///< that Sentinels watch; empty: their first
     bool findsMembers = true; ///< it also asks those that the members name
 
     Duration interval = std::chrono::milliseconds(500);
@@ -60,7 +61,7 @@ struct Watchable
     std::string id;
     std::string title;
     std::string example; ///< of an address
-    bool hasOtherPassword = false;
+    bool hasSentinels = false;
 
     /// What the environment tells the system's own client, and the variables that are set.
     WatchPlan fromEnvironment{};

@@ -1,0 +1,45 @@
+#include "views/run/system_words.h"
+
+#include "engine/hosting/module.h"
+#include "engine/modules/modules.h"
+#include "engine/scenario/real_systems.h"
+#include "engine/trace/logged.h"
+#include "engine/trace/watched.h"
+
+#include <algorithm>
+
+namespace lightcone::run {
+
+bool SystemWords::isStarted(const trace::About& about)
+{
+    return std::ranges::find(scenario::realSystems, about.card.id) != scenario::realSystems.end()
+        && !trace::isWatched(about) && !trace::isImported(about);
+}
+
+QString SystemWords::cut(bool loses)
+{
+    return loses ? tr("A cut loses messages: they never arrive.")
+                 : tr("A cut holds bytes back: they arrive when it heals, unless a node has closed "
+                      "the connection.");
+}
+
+QString SystemWords::cut(const trace::About& about)
+{
+    if (!isStarted(about) || !modules::load<hosting::Module>()) {
+        return {};
+    }
+    static const auto offers = modules::loaded<hosting::Module>().offeredSystems();
+    const auto offer = std::ranges::find_if(
+        offers, [&](const session::SystemOffer& each) { return each.card->id == about.card.id; });
+    return offer != offers.end() ? cut(offer->cutsLose) : QString();
+}
+
+std::optional<Duration> SystemWords::ageOf(const trace::NodeState& node)
+{
+    const auto* age = node.state.exists() ? node.state.find("age") : nullptr;
+    return age != nullptr && age->kind() == describe::ShapeKind::Duration
+        ? std::optional(age->asDuration())
+        : std::nullopt;
+}
+
+} // namespace lightcone::run

@@ -1,0 +1,32 @@
+#pragma once
+
+#include "engine/trace/state.h"
+#include "engine/trace/trace.h"
+
+#include <QCoreApplication>
+
+#include <cstdint>
+#include <optional>
+
+namespace lightcone::run {
+
+/// What the window says about a real system, such as etcd, beyond its nodes and events.
+class SystemWords
+{
+    Q_DECLARE_TR_FUNCTIONS(lightcone::run::SystemWords)
+
+public:
+    /// Whether Lightcone has started the system, behind its proxies. It may be a recording of that.
+    static bool isStarted(const trace::About&);
+
+    /// What a cut does, in one sentence.
+    static QString cut(bool loses);
+
+    /// The same for the system of a run; empty for any other run.
+    static QString cut(const trace::About&);
+
+    /// How old a node's polled state was at its event; nothing if it is not polled.
+    static std::optional<Duration> ageOf(const trace::NodeState&);
+};
+
+} // namespace lightcone::run

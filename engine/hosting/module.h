@@ -7,6 +7,7 @@
 #include "engine/hosting/search/search.h"
 #include "engine/hosting/source/programs.h"
 #include "engine/hosting/source/real_systems.h"
+#include "engine/hosting/systems/watch/watch.h"
 
 namespace lightcone::hosting {
 
@@ -30,6 +31,9 @@ struct Module
     decltype(&hosting::drawStory) drawStory;
     decltype(&hosting::searchSeeds) searchSeeds;
     decltype(&hosting::shrinkFailure) shrinkFailure;
+    decltype(&systems::watchableSystems) watchableSystems;
+    decltype(&systems::readEndpoints) readEndpoints;
+    decltype(&systems::watchSystem) watchSystem;
 };
 
 } // namespace lightcone::hosting

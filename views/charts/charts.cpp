@@ -1,10 +1,10 @@
 #include "views/charts/charts.h"
 
 #include "engine/core/output_file.h"
+#include "engine/trace/watched.h"
 #include "views/run/wording.h"
 #include "views/theme/picture_file.h"
 #include "views/theme/text.h"
-#include "engine/trace/watched.h"
 
 #include <QDir>
 #include <QFileDialog>

@@ -80,8 +80,8 @@ void ConnectDialog::makeOwnForm(const Remembered& last)
     m_certificate = FormFields::pemFile(form, tr("&Certificate"), "certificate");
     m_key = FormFields::pemFile(form, tr("&Key"), "key");
     m_token = FormFields::text(
-        form, tr("&Token"), tr("only on this machine and without certificates; it is not remembered"),
-        "token");
+        form, tr("&Token"),
+        tr("only on this machine and without certificates; it is not remembered"), "token");
     m_token->setEchoMode(QLineEdit::Password);
     m_oldest = new QCheckBox(tr("Start with the oldest events that the nodes &remember"), this);
     form.addRow(m_oldest);
@@ -106,8 +106,9 @@ void ConnectDialog::makeWatchForms(const Remembered& last)
         const auto id = q(system.id);
         m_system->addItem(run::Glossary::text(system.id, system.title), id);
         const auto before = last.watches.find(id);
-        auto* form = m_watches.emplace_back(new WatchForm(
-            std::move(system), before != last.watches.end() ? before->second : RememberedWatch(), this));
+        auto* form = m_watches.emplace_back(
+            new WatchForm(std::move(system),
+                          before != last.watches.end() ? before->second : RememberedWatch(), this));
         layout()->addWidget(form);
         connect(form, &WatchForm::changed, this, [this, form] {
             if (form == chosenWatch()) {

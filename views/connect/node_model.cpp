@@ -27,14 +27,6 @@ Ink inkOf(LiveNode::State state)
     return Ink::Text;
 }
 
-/// Coarse, so that it can be read while it changes.
-QString ageText(Duration age)
-{
-    using namespace std::chrono;
-    return age < seconds(1) ? QStringLiteral("%1 ms").arg(ceil<milliseconds>(age).count())
-                            : QStringLiteral("%1 s").arg(duration<double>(age).count(), 0, 'f', 1);
-}
-
 } // namespace
 
 NodeModel::NodeModel(const theme::Theme& theme, QObject* parent)
@@ -133,7 +125,9 @@ QVariant NodeModel::data(const QModelIndex& index, int role) const
         return node.state == LiveNode::State::Connected ? q(toText(node.clockOffset)) : QString();
     case Age: {
         const auto age = m_ages.find(node.id);
-        return age != m_ages.end() ? ageText(age->second) : QString();
+        return age == m_ages.end()      ? QString()
+            : age->second == Duration{} ? tr("just now")
+                                        : tr("%1 ago").arg(q(toText(age->second)));
     }
     default:
         return {};
@@ -155,7 +149,7 @@ QVariant NodeModel::headerData(int section, Qt::Orientation orientation, int rol
     case Offset:
         return tr("Clock ahead");
     case Age:
-        return tr("Age");
+        return tr("Polled");
     default:
         return {};
     }

@@ -1,8 +1,8 @@
 #include "views/connect/nodes.h"
 
 #include "engine/trace/watched.h"
-#include "views/run/system_words.h"
 #include "views/run/evidence.h"
+#include "views/run/system_words.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
@@ -80,7 +80,11 @@ QStringList Nodes::notes() const
     }
     const auto& about = trace->about();
     if (run::SystemWords::isStarted(about)) {
-        return {run::SystemWords::cut(about)};
+        QStringList lines{run::SystemWords::cut(about)};
+        for (const auto& remark : m_run.snapshot().remarks) { // it counts the other bytes
+            lines << run::Wording::said(about, remark.text);
+        }
+        return lines.size() > 1 ? lines : lines << tr("All bytes on the links were understood.");
     }
     if (!trace::isWatched(about)) {
         return {};

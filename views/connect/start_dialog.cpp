@@ -223,9 +223,10 @@ void StartDialog::check()
         form->setHidden(form != system);
     }
     if (system != nullptr) {
-        m_what->setText(tr("The unchanged programs on this machine, with a proxy on each link. They "
-                           "end when another run is opened or the window closes, and their data is "
-                           "removed."));
+        m_what->setText(
+            tr("The unchanged programs on this machine, with a proxy on each link. They "
+               "end when another run is opened or the window closes, and their data is "
+               "removed."));
         m_note->setText(system->note());
         theme::makeRoom(*this);
         m_go->setEnabled(system->plan().has_value());

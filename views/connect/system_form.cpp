@@ -3,8 +3,8 @@
 #include "engine/describe/text.h"
 #include "engine/modules/modules.h"
 #include "views/connect/form_fields.h"
-#include "views/run/system_words.h"
 #include "views/run/glossary.h"
+#include "views/run/system_words.h"
 #include "views/theme/text.h"
 
 #include <QRegularExpression>
@@ -77,8 +77,8 @@ void SystemForm::fillIn(const QString& line)
     }
     auto rest = line.mid(beginning.size());
     for (auto* box : m_counts) {
-        const auto found = QRegularExpression(QStringLiteral("^%1=(\\d+) ?").arg(box->objectName()))
-                               .match(rest);
+        const auto found =
+            QRegularExpression(QStringLiteral("^%1=(\\d+) ?").arg(box->objectName())).match(rest);
         if (found.hasMatch()) {
             box->setValue(found.captured(1).toInt());
             rest.remove(0, found.capturedLength());

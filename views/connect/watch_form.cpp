@@ -31,8 +31,9 @@ WatchForm::WatchForm(hosting::systems::Watchable system, const RememberedWatch& 
         label->setWordWrap(true);
         form.addRow(label);
     };
-    note(tr("Lightcone only reads the members' status, twice a second. It writes nothing, causes no "
-            "fault, and sees neither their messages nor your data."));
+    note(
+        tr("Lightcone only reads the members' status, twice a second. It writes nothing, causes no "
+           "fault, and sees neither their messages nor your data."));
     m_addresses = FormFields::text(form, tr("&Addresses"), q(m_system.example), "endpoints");
     m_user = FormFields::text(form, tr("Us&er"), {}, "user");
     m_password = FormFields::text(form, tr("&Password"), tr("it is not remembered"), "password");
@@ -48,9 +49,11 @@ WatchForm::WatchForm(hosting::systems::Watchable system, const RememberedWatch& 
     m_authority->setPlaceholderText(tr("for TLS; without one, those of this machine"));
     m_certificate = FormFields::pemFile(form, tr("&Certificate"), "watchCertificate");
     m_key = FormFields::pemFile(form, tr("&Key"), "watchKey");
-    m_serverName = FormFields::text(form, tr("Se&rver name"),
-                                    tr("only if the certificates do not name the hosts"), "serverName");
-    m_finds = new QCheckBox(tr("Also ask the &members that they name, with the same password"), this);
+    m_serverName =
+        FormFields::text(form, tr("Se&rver name"),
+                         tr("only if the certificates do not name the hosts"), "serverName");
+    m_finds =
+        new QCheckBox(tr("Also ask the &members that they name, with the same password"), this);
     form.addRow(m_finds);
     if (!m_system.variables.empty()) {
         QStringList names;

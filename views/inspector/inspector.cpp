@@ -3,13 +3,13 @@
 #include "engine/describe/text.h"
 #include "engine/trace/guessed_causes.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/watched.h"
 #include "views/inspector/reasons.h"
 #include "views/inspector/upcoming_event.h"
 #include "views/run/local_time.h"
 #include "views/run/standing.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
-#include "engine/trace/watched.h"
 
 #include <QHBoxLayout>
 

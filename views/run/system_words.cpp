@@ -2,9 +2,7 @@
 
 #include "engine/hosting/module.h"
 #include "engine/modules/modules.h"
-#include "engine/scenario/real_systems.h"
-#include "engine/trace/logged.h"
-#include "engine/trace/watched.h"
+#include "engine/trace/origins.h"
 
 #include <algorithm>
 
@@ -12,8 +10,7 @@ namespace lightcone::run {
 
 bool SystemWords::isStarted(const trace::About& about)
 {
-    return std::ranges::find(scenario::realSystems, about.card.id) != scenario::realSystems.end()
-        && !trace::isWatched(about) && !trace::isImported(about);
+    return about.origin == trace::realSystemOrigin;
 }
 
 QString SystemWords::cut(bool loses)

@@ -2,8 +2,8 @@
 
 #include "engine/core/time.h"
 #include "engine/picture/timeline/anomaly.h"
-#include "views/run/wording.h"
 #include "engine/trace/watched.h"
+#include "views/run/wording.h"
 
 #include <QPainter>
 #include <QResizeEvent>

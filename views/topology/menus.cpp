@@ -1,8 +1,8 @@
 #include "engine/describe/text.h"
+#include "views/run/system_words.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/topology/topology.h"
-#include "views/run/system_words.h"
 
 #include <QAccessible>
 #include <QContextMenuEvent>
@@ -26,6 +26,30 @@ void Topology::offer(QMenu& menu, const QString& text, const std::string& line)
         action->setToolTip(plainTip(q(line)));
     }
     connect(action, &QAction::triggered, this, [this, line] { act(line); });
+}
+
+void Topology::addClockAndDisk(QMenu& menu, NodeId node)
+{
+    const auto called = name(node);
+    auto* clock = menu.addMenu(tr("Clock"));
+    clock->setToolTipsVisible(true);
+    offer(*clock, tr("100 ms ahead"), "clock " + called + " skew=+100ms");
+    offer(*clock, tr("100 ms behind"), "clock " + called + " skew=-100ms");
+    offer(*clock, tr("10 % fast"), "clock " + called + " drift=1.1");
+    offer(*clock, tr("Right again"), "clock " + called + " skew=+0ms drift=1");
+    clock->addSeparator();
+    connect(clock->addAction(tr("Set…")), &QAction::triggered, this,
+            [this, node] { emit clockWanted(node); });
+    auto* disk = menu.addMenu(tr("Disk"));
+    disk->setToolTipsVisible(true);
+    offer(*disk, tr("Ten times slower"), "disk " + called + " slow=10");
+    offer(*disk, tr("Full"), "disk " + called + " full");
+    offer(*disk, tr("Forgets its last write in a crash"), "disk " + called + " forgets=1");
+    offer(*disk, tr("Healthy again"), "disk " + called + " ok");
+    disk->addSeparator();
+    connect(disk->addAction(tr("Set…")), &QAction::triggered, this,
+            [this, node] { emit diskWanted(node); });
+    menu.addSeparator();
 }
 
 QMenu* Topology::nodeMenu(NodeId node)
@@ -57,25 +81,9 @@ QMenu* Topology::nodeMenu(NodeId node)
     offer(*menu, tr("Isolate from all nodes"), "isolate " + called);
     offer(*menu, tr("Heal all its links"), "heal " + called);
     menu->addSeparator();
-    auto* clock = menu->addMenu(tr("Clock"));
-    clock->setToolTipsVisible(true);
-    offer(*clock, tr("100 ms ahead"), "clock " + called + " skew=+100ms");
-    offer(*clock, tr("100 ms behind"), "clock " + called + " skew=-100ms");
-    offer(*clock, tr("10 % fast"), "clock " + called + " drift=1.1");
-    offer(*clock, tr("Right again"), "clock " + called + " skew=+0ms drift=1");
-    clock->addSeparator();
-    connect(clock->addAction(tr("Set…")), &QAction::triggered, this,
-            [this, node] { emit clockWanted(node); });
-    auto* disk = menu->addMenu(tr("Disk"));
-    disk->setToolTipsVisible(true);
-    offer(*disk, tr("Ten times slower"), "disk " + called + " slow=10");
-    offer(*disk, tr("Full"), "disk " + called + " full");
-    offer(*disk, tr("Forgets its last write in a crash"), "disk " + called + " forgets=1");
-    offer(*disk, tr("Healthy again"), "disk " + called + " ok");
-    disk->addSeparator();
-    connect(disk->addAction(tr("Set…")), &QAction::triggered, this,
-            [this, node] { emit diskWanted(node); });
-    menu->addSeparator();
+    if (m_run.can().simulate) {
+        addClockAndDisk(*menu, node);
+    }
     if (const auto& requests = m_run.trace()->about().card.requests; !requests.empty()) {
         const auto& sample = requests.front().sample;
         const auto line = "request " + sample + " to " + called;
@@ -98,6 +106,9 @@ QMenu* Topology::linkMenu(NodeId from, NodeId to)
     };
     const bool there = isCut(from, to);
     const bool back = isCut(to, from);
+    if (const auto cut = run::SystemWords::cut(m_run.trace()->about()); !cut.isEmpty()) {
+        menu->addAction(cut)->setEnabled(false);
+    }
     if (there || back) {
         offer(*menu, tr("Heal both ways"), "heal " + a + " " + b);
     }
@@ -243,7 +254,9 @@ QString Topology::describe(const Subject& subject) const
             text += QStringLiteral(" · ") + Wording::life(trace.about(), node->life);
         }
         if (const auto age = run::SystemWords::ageOf(*node)) {
-            text += QStringLiteral("<br>") + tr("its status is %1 old").arg(Wording::time(*age));
+            text += QStringLiteral("<br>")
+                + (*age == Duration{} ? tr("polled just now")
+                                      : tr("polled %1 ago").arg(Wording::time(*age)));
         }
         for (const auto& timer : node->timers) {
             text += QStringLiteral("<br>")
@@ -262,8 +275,12 @@ QString Topology::describe(const Subject& subject) const
         return text;
     }
     case Subject::Kind::Link:
-        return offersFaults() ? tr("<b>%1 – %2</b><br>Click cuts or heals it, with Shift one way only")
-            .arg(shownName(subject.node).toHtmlEscaped(), shownName(subject.peer).toHtmlEscaped()) + cutLine : QString();
+        return offersFaults()
+            ? tr("<b>%1 – %2</b><br>Click cuts or heals it, with Shift one way only")
+                    .arg(shownName(subject.node).toHtmlEscaped(),
+                         shownName(subject.peer).toHtmlEscaped())
+                + cutLine
+            : QString();
     case Subject::Kind::Flight:
     case Subject::Kind::Message: {
         if (!subject.event || subject.event.value > m_run.events()) {
@@ -291,7 +308,8 @@ QString Topology::describe(const Subject& subject) const
     case Subject::Kind::Wall:
         return tr("No message passes this wall. A click heals all links.") + cutLine;
     case Subject::Kind::None:
-        return offersFaults() ? tr("Drag a line between the nodes to split the network") : QString();
+        return offersFaults() ? tr("Drag a line between the nodes to split the network")
+                              : QString();
     case Subject::Kind::Bundle:
         return tr("%1 clients").arg(Wording::count(subject.count));
     default:

@@ -2,10 +2,10 @@
 
 #include "engine/describe/text.h"
 #include "engine/picture/stage.h"
+#include "views/run/evidence.h"
 #include "views/run/wording.h"
 #include "views/topology/board_view.h"
 #include "views/topology/legend.h"
-#include "views/run/evidence.h"
 
 #include <QContextMenuEvent>
 #include <QGestureEvent>
@@ -322,10 +322,9 @@ void Topology::mouseMoveEvent(QMouseEvent* event)
     }
     const auto subject = subjectAt(at);
     const bool draws = subject.kind == Subject::Kind::None || m_partitionButton->isChecked();
-    const bool isIdle = m_drawing.items.empty() || (!offersFaults() && subject.kind != Subject::Kind::Node);
-    setCursor(isIdle ? Qt::ArrowCursor
-                  : draws             ? Qt::CrossCursor
-                                      : Qt::PointingHandCursor);
+    const bool isIdle =
+        m_drawing.items.empty() || (!offersFaults() && subject.kind != Subject::Kind::Node);
+    setCursor(isIdle ? Qt::ArrowCursor : draws ? Qt::CrossCursor : Qt::PointingHandCursor);
     if (!(subject == m_hovered)) {
         m_hovered = subject;
         refresh();

@@ -193,9 +193,10 @@ connecting::Remembered Settings::connection() const
         const auto of = [&](const char* key) {
             return m_settings.value(system + u'/' + QLatin1String(key)).toString();
         };
-        last.watches[system] = {of("addresses"),   of("user"), of("authority"),
-                                of("certificate"), of("key"),  of("serverName"), of("group"),
-                                of("findsMembers") != QStringLiteral("false")};
+        last.watches[system] = {of("addresses"), of("user"),
+                                of("authority"), of("certificate"),
+                                of("key"),       of("serverName"),
+                                of("group"),     of("findsMembers") != QStringLiteral("false")};
     }
     m_settings.endGroup();
     return last;

@@ -1,3 +1,4 @@
+#include "engine/hosting/systems/etcd/etcd.h"
 #include "engine/hosting/systems/redis/redis.h"
 #include "engine/hosting/systems/system.h"
 
@@ -7,7 +8,7 @@ namespace lightcone::hosting::systems {
 
 std::span<const System* const> all()
 {
-    static const std::vector<const System*> rows{&redis::redisSystem()};
+    static const std::vector<const System*> rows{&etcd::etcdSystem(), &redis::redisSystem()};
     return rows;
 }
 

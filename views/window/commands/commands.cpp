@@ -73,7 +73,7 @@ void MainWindow::explainFixedRun(const QString& why)
                            "clock",        "diskSlow",       "diskFull",
                            "diskOk",       "line",           "undo",
                            "redo",         "fork",           "continueAsSimulation",
-                           "breakIt"}) {
+                           "breakIt",      "startTraffic",   "stopTraffic"}) {
         m_actions.allow(QString::fromLatin1(id), m_actions[QString::fromLatin1(id)]->isEnabled(),
                         why);
     }
@@ -284,14 +284,6 @@ std::vector<Command> MainWindow::commands()
             const auto line = "request " + request.sample;
             commands.push_back(
                 {q(line), tr("Requests"), {}, [this, line] { m_faults->act(q(line)); }});
-        }
-        if (run.can().repeat && !about.card.requests.empty()) {
-            for (const auto& [text, line] :
-                 {std::pair(tr("Start traffic"), QStringLiteral("load rate=20/s keys=5")),
-                  std::pair(tr("Stop traffic"), QStringLiteral("load stop"))}) {
-                commands.push_back(
-                    {text, tr("Requests"), {}, [this, line = line] { m_faults->act(line); }});
-            }
         }
         for (const auto& branch : run.snapshot().branches) {
             if (branch.id != run.snapshot().current) {

@@ -5,6 +5,7 @@
 #include "views/connect/health_dialog.h"
 #include "views/connect/recorder_dialog.h"
 #include "views/connect/start_dialog.h"
+#include "views/run/system_words.h"
 #include "views/theme/text.h"
 #include "views/window/dialogs/progress_task.h"
 #include "views/window/long_watch.h"
@@ -34,6 +35,7 @@ LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCo
                 [this] { showHealth(*m_shared.settings.lastCluster, {}); });
     actions.add("flightRecorder", tr("Flight recorder…"), {}, [this] { showRecorder(); });
     actions.need(cluster::Module::name, {"connect", "startCluster"});
+    connect(actions["reload"], &QAction::triggered, this, &LiveCommands::startSystemAgain);
     actions.begin(tr("Timeline"));
     actions.add("continueAsSimulation", tr("Continue as &simulation"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_M}, [this] { continueAsSimulation(); });
@@ -46,7 +48,8 @@ void LiveCommands::refresh()
 {
     const auto& run = m_shared.run;
     m_actions["health"]->setEnabled(m_shared.settings.lastCluster.has_value());
-    m_actions["continueAsSimulation"]->setEnabled(run.showsRealNodes() && run.can().simulate && run.events() > 0);
+    m_actions["continueAsSimulation"]->setEnabled(run.showsRealNodes() && run.can().simulate
+                                                  && run.events() > 0);
 }
 
 void LiveCommands::askConnect()
@@ -74,8 +77,10 @@ void LiveCommands::watch(hosting::systems::WatchPlan plan, const QString& title)
         return modules::loaded<hosting::Module>().watchSystem(plan, progress);
     };
     if (unlock(plan.key, plan.passphrase)
-        && m_files.replaceRun(
-            {{}, tr("Connecting to %1…").arg(title), tr("Cannot connect to %1").arg(title), open})) {
+        && m_files.replaceRun({{},
+                               tr("Connecting to %1…").arg(title),
+                               tr("Cannot connect to %1").arg(title),
+                               open})) {
         emit connected(title);
     }
 }
@@ -120,10 +125,12 @@ bool LiveCommands::unlock(const std::string& key, std::string& passphrase)
 {
     auto question = tr("The key %1 is encrypted. Its passphrase:").arg(q(key));
     bool accepted = true;
-    while (accepted && modules::loaded<cluster::Module>().needsPassphrase({.key = key, .passphrase = passphrase})) {
+    while (accepted
+           && modules::loaded<cluster::Module>().needsPassphrase(
+               {.key = key, .passphrase = passphrase})) {
         passphrase = QInputDialog::getText(&m_window, tr("Passphrase"), question,
-                                                QLineEdit::Password, {}, &accepted)
-                              .toStdString();
+                                           QLineEdit::Password, {}, &accepted)
+                         .toStdString();
         question = tr("That passphrase is wrong. Try again:");
     }
     return accepted;
@@ -173,20 +180,34 @@ void LiveCommands::askStartCluster()
     auto* dialog = new connecting::StartDialog(
         m_shared.theme, m_shared.services.offers, m_shared.settings.cluster(), &m_window,
         module ? (*module)->offeredSystems() : std::vector<session::SystemOffer>());
-    connect(dialog, &connecting::StartDialog::systemWanted, this, &LiveCommands::startSystem);
+    connect(dialog, &connecting::StartDialog::systemWanted, this,
+            [this](const session::SystemPlan& plan, const QString& line) {
+                m_shared.settings.started({.system = line});
+                startSystem(plan);
+            });
     connect(dialog, &connecting::StartDialog::wanted, this, &LiveCommands::startCluster);
     dialog->show();
 }
 
-void LiveCommands::startSystem(const session::SystemPlan& plan, const QString& line)
+void LiveCommands::startSystem(const session::SystemPlan& plan)
 {
-    m_shared.settings.started({.system = line});
     const auto title = q(plan.title);
     const auto open = [&plan](const Progress&) {
         return modules::loaded<hosting::Module>().startSystem(plan);
     };
     if (m_files.replaceRun({{}, tr("Starting %1…").arg(title), tr("The run cannot start"), open})) {
+        m_shared.settings.lastSystem = plan;
         emit connected(title);
+    }
+}
+
+/// A run from a file is opened again instead, which asks again.
+void LiveCommands::startSystemAgain()
+{
+    const auto& trace = m_shared.run.trace();
+    const auto last = m_shared.settings.lastSystem;
+    if (last && trace && run::SystemWords::isStarted(trace->about()) && m_files.path().isEmpty()) {
+        startSystem(*last);
     }
 }
 

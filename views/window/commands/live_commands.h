@@ -40,7 +40,8 @@ private:
     void askStartCluster();
     void showRecorder();
     void startCluster(const connecting::StartPlan& plan);
-    void startSystem(const session::SystemPlan& plan, const QString& line);
+    void startSystem(const session::SystemPlan& plan);
+    void startSystemAgain();
     void continueAsSimulation();
 
     WindowContext m_shared;

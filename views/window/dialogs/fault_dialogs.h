@@ -11,6 +11,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 
+#include <functional>
 #include <vector>
 
 namespace lightcone::window {
@@ -43,6 +44,9 @@ class LinkDialog final : public QDialog
 
 public:
     LinkDialog(const trace::About& about, NodeId from, NodeId to, QWidget* parent);
+
+    /// Disables the faults that a real link cannot have.
+    void offerOnly(const std::function<bool(const std::string& line)>& isPossible);
 
     /// "link n1 n2 latency=50ms loss=5%".
     [[nodiscard]] std::string line() const;

@@ -3,11 +3,12 @@
 #include "engine/describe/text.h"
 #include "engine/picture/drawing/meaning.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/watched.h"
 #include "views/run/local_time.h"
+#include "views/run/system_words.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/theme/theme.h"
-#include "engine/trace/watched.h"
 
 #include <QHBoxLayout>
 
@@ -146,13 +147,19 @@ QString Headline::situation(const trace::About& about, const trace::ClusterState
                       : tr("%n nodes are paused", nullptr, static_cast<int>(paused.size())));
     }
     std::set<std::pair<NodeId, NodeId>> cut; // both directions of a link are one
+    QString how; // a real system's link says what its cut does
     for (const auto& link : state.links) {
         if (link.cut) {
+            how = run::SystemWords::isStarted(about) ? q(link.model).section(u',', 0, 0) : how;
             cut.insert(std::minmax(link.from, link.to));
         }
     }
     if (!cut.empty()) {
         parts << tr("%n links are cut", nullptr, static_cast<int>(cut.size()));
+        if (!how.isEmpty()) {
+            parts.back() =
+                tr("%1: a cut %2").arg(parts.back(), Wording::said(about, how.toStdString()));
+        }
     }
     return parts.join(QStringLiteral(" · "));
 }

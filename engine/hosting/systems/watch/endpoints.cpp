@@ -72,7 +72,8 @@ Result<Endpoint> readEndpoint(const Traits& traits, std::string_view text)
     const bool endsWell = text.find_first_not_of("0123456789", slash + 1) == std::string_view::npos;
     const auto address = readAddress(text.substr(0, slash), traits.usualPort);
     if (!address || !endsWell || address->host.find_first_of("?=#") != std::string::npos) {
-        return fail(fmt::format("expected a host and a port, such as 127.0.0.1:{}", traits.usualPort));
+        return fail(
+            fmt::format("expected a host and a port, such as 127.0.0.1:{}", traits.usualPort));
     }
     endpoint.host = address->host;
     endpoint.port = address->port;
@@ -134,7 +135,8 @@ Result<std::vector<Endpoint>> readEndpoints(std::string_view system, std::string
         const auto end = std::min(text.find_first_of(between, begin), text.size());
         auto endpoint = readEndpoint(found->traits(), text.substr(begin, end - begin));
         if (!endpoint) {
-            return fail(fmt::format("address {}: {}", endpoints.size() + 1, endpoint.error().message));
+            return fail(
+                fmt::format("address {}: {}", endpoints.size() + 1, endpoint.error().message));
         }
         endpoints.push_back(std::move(*endpoint));
         begin = text.find_first_not_of(between, end);

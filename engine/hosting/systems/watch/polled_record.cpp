@@ -26,10 +26,10 @@ session::Stretches::Writer writerOfStretch(const PolledRun& run, const session::
 {
     return [states = run.states(), newest = run.last(), stretch](const auto& file) {
         const auto trace = states->trace();
-        const auto part = PolledRun::partOf(
-            *states, trace::eventAt(*trace, stretch.from - Duration(1)),
-            std::min(trace::eventAt(*trace, stretch.until), newest), stretch.trigger,
-            "kept because: " + stretch.why);
+        const auto part =
+            PolledRun::partOf(*states, trace::eventAt(*trace, stretch.from - Duration(1)),
+                              std::min(trace::eventAt(*trace, stretch.until), newest),
+                              stretch.trigger, "kept because: " + stretch.why);
         return savePolled(*part.states(), part.last(), file);
     };
 }

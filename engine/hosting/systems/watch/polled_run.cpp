@@ -16,7 +16,8 @@ bool hasSample(const trace::Event& event)
 
 describe::Value polledValue(const trace::About& about, BytesView state)
 {
-    return state.empty() ? describe::Value() : describe::decodeValue(about.card.state, state).value();
+    return state.empty() ? describe::Value()
+                         : describe::decodeValue(about.card.state, state).value();
 }
 
 } // namespace

@@ -80,14 +80,15 @@ Survey::Line& Survey::dial(const Address& address, bool tls, std::vector<Credent
             return known != nullptr ? known->member.id : NodeId();
         });
     };
-    Poller::Handlers handlers{
-        [this, &line](Reading reading, Instant asked) { answered(line, std::move(reading), asked); },
-        [this, &line](const std::string& why) { failed(line, why); },
-        [this, &line] {
-            if (line.known != nullptr && line.known->answers) {
-                tell(Sighting::Kind::Overdue, *line.known);
-            }
-        }};
+    Poller::Handlers handlers{[this, &line](Reading reading, Instant asked) {
+                                  answered(line, std::move(reading), asked);
+                              },
+                              [this, &line](const std::string& why) { failed(line, why); },
+                              [this, &line] {
+                                  if (line.known != nullptr && line.known->answers) {
+                                      tell(Sighting::Kind::Overdue, *line.known);
+                                  }
+                              }};
     line.poller = std::make_unique<Poller>(m_loop, m_plan, Contact{address, tls ? m_tls : nullptr},
                                            std::move(tries), makeProbe, std::move(handlers));
     return line;
@@ -370,8 +371,11 @@ std::vector<session::LiveNode> Survey::nodes() const
     }
     for (const auto& line : m_lines) {
         if (line.known == nullptr && line.given && !line.closed) {
-            nodes.push_back({{}, "?", line.poller->address().text(),
-                             line.settled ? State::Unreachable : State::Connecting, line.why});
+            nodes.push_back({{},
+                             "?",
+                             line.poller->address().text(),
+                             line.settled ? State::Unreachable : State::Connecting,
+                             line.why});
         }
     }
     return nodes;

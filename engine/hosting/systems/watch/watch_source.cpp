@@ -16,11 +16,8 @@ namespace {
 
 constexpr const char* onlyReads = "this window only reads the status of this cluster";
 
-constexpr session::Abilities watchAbilities{.changePace = false,
-                                            .fork = false,
-                                            .simulate = false,
-                                            .writeScenario = false,
-                                            .repeat = false};
+constexpr session::Abilities watchAbilities{
+    .changePace = false, .fork = false, .simulate = false, .writeScenario = false, .repeat = false};
 
 /// Serves the probes while the session's thread sleeps.
 struct WatchLoop final : session::EventLoop
@@ -53,7 +50,7 @@ struct WatchView final : session::SourceView
     }
 };
 
-/// Without messages, nothing can be asked and nothing judged.
+/// Without messages, nothing can be asked or judged, and neither logs nor data are known.
 trace::About aboutWatched(const System& system, std::vector<node::Member> members)
 {
     trace::About about;
@@ -62,6 +59,22 @@ trace::About aboutWatched(const System& system, std::vector<node::Member> member
     about.card.requests.clear();
     about.card.invariants.clear();
     about.card.timers = {"poll"};
+    using describe::Facet;
+    auto& pictures = about.card.pictures;
+    pictures.boards = {{"fields"}};
+    for (const auto facet : {Facet::Role, Facet::Epoch, Facet::Peer, Facet::Badge, Facet::Committed,
+                             Facet::Applied, Facet::Level}) {
+        for (const auto& field : about.card.state->fields) {
+            if (field.facet == facet) {
+                pictures.boards.front().fields.push_back({"row", field.name});
+            }
+        }
+    }
+    for (const auto facet : {Facet::Log, Facet::LogStart, Facet::Store, Facet::Votes}) {
+        if (const auto place = about.card.state->fieldWith(facet)) {
+            pictures.fields.push_back({about.card.state->fields[*place].name, "", ""});
+        }
+    }
     about.members = std::move(members);
     about.origin = trace::watchedOrigin;
     return about;
@@ -190,6 +203,7 @@ private:
         const auto place = sighting.member.id.value - 1;
         m_newest.resize(std::max<std::size_t>(m_newest.size(), place + 1));
         auto& newest = m_newest[place];
+        constexpr Duration step = std::chrono::milliseconds(100); // of an age
         Poll poll{sighting.at, sighting.member};
         switch (sighting.kind) {
         case Sighting::Kind::Answer: {
@@ -202,7 +216,8 @@ private:
             [[fallthrough]];
         }
         case Sighting::Kind::Overdue:
-            poll.state = m_system.aged(newest, sighting.age);
+            poll.state = m_system.aged(
+                newest, sighting.age < m_interval ? Duration{} : sighting.age / step * step);
             break;
         case Sighting::Kind::Silence:
             newest = {};

@@ -30,24 +30,27 @@ TEST(Endpoints, AreReadAsTheSystemsOwnClientsReadThem)
 TEST(Endpoints, ErrorsRepeatNoPassword)
 {
     for (const auto* text :
-         {"redis://ann:sesame", "redis://ann:123,sesame@db", "redis://:sesame%zz@db",
-          "sesame://db", "https://ann:sesame@db", "redis://db?password=sesame", "ann:sesame@db",
-          "redis://db/sesame", "redis://:sesame@db:70000", "redis://:sesame@", "redis://:%sesame@db",
-          " , "}) {
+         {"redis://ann:sesame", "redis://ann:123,sesame@db", "redis://:sesame%zz@db", "sesame://db",
+          "https://ann:sesame@db", "redis://db?password=sesame", "ann:sesame@db",
+          "redis://db/sesame", "redis://:sesame@db:70000", "redis://:sesame@",
+          "redis://:%sesame@db", " , "}) {
         const auto read = readEndpoints("redis", text);
         ASSERT_FALSE(read) << text;
         EXPECT_THAT(read.error().text(), testing::HasSubstr("expected")) << text;
         EXPECT_THAT(read.error().text(), testing::Not(testing::HasSubstr("sesame")));
     }
-    EXPECT_THAT(readEndpoints("redis", "db db:x").error().message, testing::StartsWith("address 2"));
+    EXPECT_THAT(readEndpoints("redis", "db db:x").error().message,
+                testing::StartsWith("address 2"));
 }
 
 TEST(Endpoints, ComeFromTheEnvironmentOfEtcdctlAndRedisCli)
 {
-    std::map<std::string, std::string> set{
-        {"ETCDCTL_ENDPOINTS", "https://a:1,https://b:2"}, {"ETCDCTL_CACERT", "ca"},
-        {"ETCDCTL_CERT", "cert"},       {"ETCDCTL_KEY", "key"},
-        {"ETCDCTL_USER", "root:se:same"}, {"REDISCLI_AUTH", "open"}};
+    std::map<std::string, std::string> set{{"ETCDCTL_ENDPOINTS", "https://a:1,https://b:2"},
+                                           {"ETCDCTL_CACERT", "ca"},
+                                           {"ETCDCTL_CERT", "cert"},
+                                           {"ETCDCTL_KEY", "key"},
+                                           {"ETCDCTL_USER", "root:se:same"},
+                                           {"REDISCLI_AUTH", "open"}};
     const auto systemOf = [&](const std::string& id) {
         const auto all = watchableSystems([&](const std::string& name) { return set[name]; });
         return *std::ranges::find(all, id, &Watchable::id);

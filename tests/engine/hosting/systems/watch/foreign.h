@@ -83,18 +83,19 @@ public:
     /// with a common name.
     void certify(const std::string& name) const
     {
-        run(fmt::format("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "
-                        "/O={0} -addext subjectAltName=IP:127.0.0.1 -keyout {0}.key -out {0}.pem",
-                        name));
+        run(fmt::format(
+            "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "
+            "/O={0} -addext subjectAltName=IP:127.0.0.1 -keyout {0}.key -out {0}.pem",
+            name));
     }
 
     void startRedis(std::uint16_t port, const std::string& lines, bool isSentinel = false)
     {
         const auto file = fmt::format("{}.conf", port);
-        ASSERT_TRUE(writeFile(folder / file,
-                              fmt::format("bind 127.0.0.1\nlogfile {0}.log\nport {0}\n{1}{2}\n", port,
-                                          isSentinel ? "" : "save \"\"\nrepl-diskless-sync-delay 0\n",
-                                          lines)));
+        ASSERT_TRUE(writeFile(
+            folder / file,
+            fmt::format("bind 127.0.0.1\nlogfile {0}.log\nport {0}\n{1}{2}\n", port,
+                        isSentinel ? "" : "save \"\"\nrepl-diskless-sync-delay 0\n", lines)));
         servers[port] = launch("redis-server " + file + (isSentinel ? " --sentinel" : ""));
     }
 
@@ -110,7 +111,8 @@ public:
         for (std::size_t i = 0; i < peers.size(); ++i) {
             servers[clients[i]] = launch(fmt::format(
                 "etcd --name e-{0} --data-dir e-{0} --logger zap --log-outputs e-{0}.log "
-                "--listen-client-urls {1}://127.0.0.1:{2} --advertise-client-urls {1}://127.0.0.1:{2} "
+                "--listen-client-urls {1}://127.0.0.1:{2} --advertise-client-urls "
+                "{1}://127.0.0.1:{2} "
                 "--listen-peer-urls http://127.0.0.1:{3} --initial-advertise-peer-urls "
                 "http://127.0.0.1:{3} --initial-cluster {4} {5}",
                 i + 1, scheme, clients[i], peers[i], all, flags));

@@ -176,7 +176,8 @@ TEST_F(PolledForLong, ATriggerKeepsTheStretchAroundALostLeader)
     expectTrueTimes(*opened.trace, *opened.states);
     EXPECT_EQ(trace::beginningOf(*opened.trace), began + 15s);
     EXPECT_EQ((*opened.trace)[EventId(opened.trace->size())].at, Instant(9s));
-    const auto& note = (*opened.trace)[EventId(trace::eventAt(*opened.trace, Instant(6s)).value - 1)];
+    const auto& note =
+        (*opened.trace)[EventId(trace::eventAt(*opened.trace, Instant(6s)).value - 1)];
     EXPECT_EQ(session::wordsOf(note), "kept because: " + text);
 }
 
@@ -198,9 +199,9 @@ TEST_F(PolledForLong, OnlyRolesEpochsAndAlarmsAreNews)
         return newsBetween(about, describe::toValue(before), describe::toValue(after));
     };
     EXPECT_THAT(news({Role::Follower, 1, 1}, {Role::Follower, 1, 9}), testing::IsEmpty());
-    EXPECT_THAT(news({Role::Follower, 1, 1, {"full"}}, {Role::Leader, 2, 1}),
-                testing::ElementsAre("reports role: leader", "reports term: 2",
-                                     "reports alarms: none"));
+    EXPECT_THAT(
+        news({Role::Follower, 1, 1, {"full"}}, {Role::Leader, 2, 1}),
+        testing::ElementsAre("reports role: leader", "reports term: 2", "reports alarms: none"));
     EXPECT_THAT(newsBetween(about, {}, describe::toValue(State{Role::Leader, 2, 1, {"a", "b"}})),
                 testing::ElementsAre("reports alarms: a, b"));
 }

@@ -45,9 +45,11 @@ protected:
                 }
                 reading = server.password != m_contact.password
                     ? Result<Reading>(fail("refuses '" + m_contact.password + "'"))
-                    : Reading{describe::toValue(1), true,
+                    : Reading{describe::toValue(1),
+                              true,
                               {server.identity, "", "", m_contact.address},
-                              server.others, server.instance};
+                              server.others,
+                              server.instance};
             }
             m_alarm.set({}, [done, reading] { done(reading); });
         }
@@ -73,9 +75,10 @@ protected:
 
     void begin(const std::string& addresses)
     {
-        survey.emplace(loop, plan, std::vector<node::Member>(), [this](const Contact& contact, auto) {
-            return std::make_unique<MadeUpProbe>(*this, contact);
-        });
+        survey.emplace(loop, plan, std::vector<node::Member>(),
+                       [this](const Contact& contact, auto) {
+                           return std::make_unique<MadeUpProbe>(*this, contact);
+                       });
         ASSERT_TRUE(survey->begin(readEndpoints("redis", addresses).value()));
         until([this] { return survey->isSettled(); });
         survey->open();
@@ -163,7 +166,9 @@ TEST_F(Surveyed, MembersJoinMoveAndLeave)
     servers.erase("c");
     servers["b"].others = servers["a"].others = {at("b"), at("d")};
     servers["d"] = {"d"};
-    until([&] { return count(Sighting::Kind::Left, "n3") * count(Sighting::Kind::Answer, "n4") > 0; });
+    until([&] {
+        return count(Sighting::Kind::Left, "n3") * count(Sighting::Kind::Answer, "n4") > 0;
+    });
     awaitPolls("a");
     const auto before = polls["c"];
     awaitPolls("a");

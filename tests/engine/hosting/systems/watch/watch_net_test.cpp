@@ -51,13 +51,14 @@ protected:
         std::string why;
         const auto holds = until([&] {
             const auto trace = run->snapshot().branch().trace;
-            const auto asked =
-                query::Query::parse(text, query::Context::of(trace->about(), query::Scope::Cluster));
+            const auto asked = query::Query::parse(
+                text, query::Context::of(trace->about(), query::Scope::Cluster));
             const auto now = state();
             why = asked ? asked->explain(query::RecordedCluster(now)) : asked.error().text();
             return asked && asked->holds(query::RecordedCluster(now));
         });
-        return testing::AssertionResult(holds) << why << "\n" << wordsIn(*run->snapshot().branch().trace);
+        return testing::AssertionResult(holds) << why << "\n"
+                                               << wordsIn(*run->snapshot().branch().trace);
     }
 
     static std::string wordsIn(const trace::Trace& trace)
@@ -115,8 +116,8 @@ TEST_F(WatchedElsewhere, EtcdWithTlsAndAPasswordElectsAnotherLeader)
                       "--client-cert-auth");
     plan.system = "etcd";
     plan.addresses = fmt::format("https://127.0.0.1:{}", ports[1]);
-    const auto control = "etcdctl --cacert own.pem --cert own.pem --key own.key --endpoints "
-        + plan.addresses + " ";
+    const auto control =
+        "etcdctl --cacert own.pem --cert own.pem --key own.key --endpoints " + plan.addresses + " ";
     ASSERT_TRUE(foreign.runUntil(control + "put key sesame-data", "OK"));
     for (const auto port : ports) {
         ASSERT_TRUE(foreign.runUntil(control + "member list", fmt::format(":{}", port)));
@@ -141,7 +142,8 @@ TEST_F(WatchedElsewhere, EtcdWithTlsAndAPasswordElectsAnotherLeader)
     const auto term = nodes[0].state.find("term")->asUInt();
     const auto address = run->snapshot().nodes.at(leader.value - 1).address;
     foreign.servers.erase(readAddress(address).value().port);
-    EXPECT_TRUE(sees(fmt::format("count(role == leader and term > {}) == 1 and count(up) == 2", term)));
+    EXPECT_TRUE(
+        sees(fmt::format("count(role == leader and term > {}) == 1 and count(up) == 2", term)));
     EXPECT_THAT(wordsIn(*run->snapshot().branch().trace),
                 testing::AllOf(testing::HasSubstr("gives no answer"),
                                testing::HasSubstr("reports role: leader")));
@@ -177,19 +179,21 @@ TEST_F(WatchedElsewhere, ASentinelLeadsToRedisWhichIsOnlyRead)
                            place == 2 ? "guard-sesame" : "open-sesame");
     };
     ASSERT_TRUE(foreign.runUntil(cli(0) + "info", "state=online"));
-    foreign.startRedis(ports[2],
-                       fmt::format("requirepass guard-sesame\nsentinel monitor shop 127.0.0.1 {} 1\n"
-                                   "sentinel auth-pass shop open-sesame\n"
-                                   "sentinel down-after-milliseconds shop 1000",
-                                   ports[0]),
-                       true);
+    foreign.startRedis(
+        ports[2],
+        fmt::format("requirepass guard-sesame\nsentinel monitor shop 127.0.0.1 {} 1\n"
+                    "sentinel auth-pass shop open-sesame\n"
+                    "sentinel down-after-milliseconds shop 1000",
+                    ports[0]),
+        true);
     ASSERT_TRUE(foreign.runUntil(cli(2) + "sentinel replicas shop", "master-link-status\nok"));
     foreign.run(cli(0) + "set sesame-key sesame-value");
 
     plan.system = "redis";
     plan.addresses = fmt::format("redis://:wrong-sesame@127.0.0.1:{}", ports[2]);
-    EXPECT_THAT(whyNotConnect(),
-                testing::AllOf(testing::HasSubstr("password"), testing::Not(testing::HasSubstr("sesame"))));
+    EXPECT_THAT(
+        whyNotConnect(),
+        testing::AllOf(testing::HasSubstr("password"), testing::Not(testing::HasSubstr("sesame"))));
     plan.credentials = {"watch", "watch-sesame"};
     plan.otherPassword = "guard-sesame";
     plan.group = "bank";
@@ -218,7 +222,8 @@ TEST_F(WatchedElsewhere, AStoppedServerHoldsUpNothing)
                            port);
     };
     foreign.startRedis(ports[0], secured(ports[0]));
-    foreign.startRedis(ports[1], secured(ports[1]) + fmt::format("replicaof 127.0.0.1 {}", ports[0]));
+    foreign.startRedis(ports[1],
+                       secured(ports[1]) + fmt::format("replicaof 127.0.0.1 {}", ports[0]));
     const auto cli = fmt::format("redis-cli --tls --cacert own.pem -h 127.0.0.1 -p {} ", ports[0]);
     ASSERT_TRUE(foreign.runUntil(cli + "info", "state=online"));
     plan.system = "redis";
@@ -238,7 +243,8 @@ TEST_F(WatchedElsewhere, AStoppedServerHoldsUpNothing)
     ASSERT_TRUE(until([&] { return !run->snapshot().running; }));
     foreign.run(cli + "set y 1");
     ASSERT_TRUE(run->runUntil("any(keys == 2)"));
-    EXPECT_TRUE(until([&] { return run->snapshot().status.kind == session::Status::Kind::Stopped; }));
+    EXPECT_TRUE(
+        until([&] { return run->snapshot().status.kind == session::Status::Kind::Stopped; }));
     EXPECT_TRUE(sees("any(keys == 2)"));
     run.reset(); // does not wait for the stopped server either
 }

@@ -539,10 +539,6 @@
         <translation>地址(&amp;A)</translation>
     </message>
     <message>
-        <source>Certificates and keys (*.pem *.crt *.key);;All files (*)</source>
-        <translation>证书和密钥 (*.pem *.crt *.key);;所有文件 (*)</translation>
-    </message>
-    <message>
         <source>A&amp;uthority</source>
         <translation>证书颁发机构(&amp;U)</translation>
     </message>
@@ -571,6 +567,25 @@
         <translation>连接(&amp;N)</translation>
     </message>
     <message>
+        <source>Choose a cluster file, or enter the address of a node&apos;s control port.</source>
+        <translation>请选择集群文件，或填写某个节点控制端口的地址。</translation>
+    </message>
+    <message>
+        <source>An authority, a certificate and its key are needed together.</source>
+        <translation>颁发机构、证书及其密钥须同时给出。</translation>
+    </message>
+    <message>
+        <source>What the nodes run</source>
+        <translation>节点运行的内容</translation>
+    </message>
+    <message>
+        <source>Lightcone&apos;s own nodes</source>
+        <translation>Lightcone 自己的节点</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::connecting::FormFields</name>
+    <message>
         <source>…</source>
         <translation>…</translation>
     </message>
@@ -579,16 +594,129 @@
         <translation>选择文件</translation>
     </message>
     <message>
+        <source>Certificates and keys (*.pem *.crt *.key);;All files (*)</source>
+        <translation>证书和密钥 (*.pem *.crt *.key);;所有文件 (*)</translation>
+    </message>
+    <message>
         <source>There is no file %1.</source>
         <translation>没有文件 %1。</translation>
     </message>
+</context>
+<context>
+    <name>lightcone::connecting::SystemForm</name>
     <message>
-        <source>Choose a cluster file, or enter the address of a node&apos;s control port.</source>
-        <translation>请选择集群文件，或填写某个节点控制端口的地址。</translation>
+        <source>&amp;Nodes</source>
+        <translation>节点数(&amp;N)</translation>
     </message>
     <message>
-        <source>An authority, a certificate and its key are needed together.</source>
-        <translation>颁发机构、证书及其密钥须同时给出。</translation>
+        <source>&amp;Replicas</source>
+        <translation>副本数(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Sen&amp;tinels</source>
+        <translation>哨兵数(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;More settings</source>
+        <translation>更多设置(&amp;M)</translation>
+    </message>
+    <message>
+        <source>This starts %1.</source>
+        <translation>将启动 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is not installed. On Debian or Ubuntu: sudo apt install %2</source>
+        <translation>%1 尚未安装。在 Debian 或 Ubuntu 上请运行：sudo apt install %2</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::connecting::WatchForm</name>
+    <message>
+        <source>Lightcone only reads the members&apos; status, twice a second. It writes nothing, causes no fault, and sees neither their messages nor your data.</source>
+        <translation>Lightcone 只读取成员的状态，每秒两次。它不写入任何内容，不制造故障，也看不到成员之间的消息和你的数据。</translation>
+    </message>
+    <message>
+        <source>&amp;Addresses</source>
+        <translation>地址(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Us&amp;er</source>
+        <translation>用户(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Password</source>
+        <translation>密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>it is not remembered</source>
+        <translation>不会被记住</translation>
+    </message>
+    <message>
+        <source>Sen&amp;tinels&apos; password</source>
+        <translation>哨兵的密码(&amp;T)</translation>
+    </message>
+    <message>
+        <source>only if they have another one</source>
+        <translation>仅当哨兵另有密码时填写</translation>
+    </message>
+    <message>
+        <source>Sentinels&apos; &amp;group</source>
+        <translation>哨兵的组名(&amp;G)</translation>
+    </message>
+    <message>
+        <source>only if they watch several primaries</source>
+        <translation>仅当哨兵监视多个主节点时填写</translation>
+    </message>
+    <message>
+        <source>A&amp;uthority</source>
+        <translation>证书颁发机构(&amp;U)</translation>
+    </message>
+    <message>
+        <source>for TLS; without one, those of this machine</source>
+        <translation>用于 TLS；不填则使用本机信任的颁发机构</translation>
+    </message>
+    <message>
+        <source>&amp;Certificate</source>
+        <translation>证书(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Key</source>
+        <translation>密钥(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Se&amp;rver name</source>
+        <translation>服务器名称(&amp;R)</translation>
+    </message>
+    <message>
+        <source>only if the certificates do not name the hosts</source>
+        <translation>仅当证书中没有这些主机名时填写</translation>
+    </message>
+    <message>
+        <source>Also ask the &amp;members that they name, with the same password</source>
+        <translation>也用相同的密码查询它们列出的成员(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Filled in from %1.</source>
+        <translation>已根据 %1 填写。</translation>
+    </message>
+    <message>
+        <source>Enter the address at which clients reach one member, or several.</source>
+        <translation>请填写一个或多个成员的客户端地址。</translation>
+    </message>
+    <message>
+        <source>A certificate and its key are needed together.</source>
+        <translation>证书及其密钥须同时给出。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::run::SystemWords</name>
+    <message>
+        <source>A cut loses messages: they never arrive.</source>
+        <translation>切断会丢失消息：它们不会再到达。</translation>
+    </message>
+    <message>
+        <source>A cut holds bytes back: they arrive when it heals, unless a node has closed the connection.</source>
+        <translation>切断会扣住字节：链路恢复后它们才到达，除非节点已关闭连接。</translation>
     </message>
 </context>
 <context>
@@ -641,6 +769,18 @@
         <source>Clock ahead</source>
         <translation>时钟超前</translation>
     </message>
+    <message>
+        <source>just now</source>
+        <translation>刚刚</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>%1 前</translation>
+    </message>
+    <message>
+        <source>Polled</source>
+        <translation>查询于</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::connecting::Nodes</name>
@@ -651,6 +791,14 @@
     <message>
         <source>Nodes</source>
         <translation>节点</translation>
+    </message>
+    <message>
+        <source>All bytes on the links were understood.</source>
+        <translation>链路上的字节已全部解析。</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -665,10 +813,6 @@
     <message>
         <source>Real processes on this machine, with real sockets and disks. They end when another run is opened or the window closes; their data stays.</source>
         <translation>本机上的真实进程，使用真实的套接字和磁盘。打开另一个运行或关闭窗口时它们会结束；它们的数据会保留。</translation>
-    </message>
-    <message>
-        <source>&amp;Protocol</source>
-        <translation>协议(&amp;P)</translation>
     </message>
     <message>
         <source>&amp;Nodes</source>
@@ -705,6 +849,22 @@
     <message>
         <source>Certificates and data of the nodes will be there.</source>
         <translation>节点的证书和数据将放在那里。</translation>
+    </message>
+    <message>
+        <source>What the nodes run</source>
+        <translation>节点运行的内容</translation>
+    </message>
+    <message>
+        <source>%1, the real program</source>
+        <translation>%1（真实程序）</translation>
+    </message>
+    <message>
+        <source>%1, not installed</source>
+        <translation>%1（未安装）</translation>
+    </message>
+    <message>
+        <source>The unchanged programs on this machine, with a proxy on each link. They end when another run is opened or the window closes, and their data is removed.</source>
+        <translation>在本机运行未经修改的程序，每条链路上都有代理。打开另一次运行或关闭窗口时，它们随之结束，数据也会删除。</translation>
     </message>
 </context>
 <context>
@@ -2014,6 +2174,10 @@
         <source>This run was read from files. Its nodes do not run here, so it cannot go on or be changed.</source>
         <translation>此运行读自文件。它的节点不在这里运行，因此不能继续，也不能改动。</translation>
     </message>
+    <message>
+        <source>Lightcone only reads the status of this cluster. It causes no fault and sends no request.</source>
+        <translation>Lightcone 只读取此集群的状态，不制造故障，也不发送请求。</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::LogPanels</name>
@@ -2391,6 +2555,18 @@
     <message>
         <source>%1 gets no answer</source>
         <translation>%1 没有得到回答</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>没有应答</translation>
+    </message>
+    <message>
+        <source>%1 is asked for its status</source>
+        <translation>查询 %1 的状态</translation>
+    </message>
+    <message>
+        <source>it was asked for its status</source>
+        <translation>查询了它的状态</translation>
     </message>
 </context>
 <context>
@@ -2922,6 +3098,14 @@
         <source>Drag a line between the nodes</source>
         <translation>在节点之间拖出一条线</translation>
     </message>
+    <message>
+        <source>polled just now</source>
+        <translation>刚刚查询过</translation>
+    </message>
+    <message>
+        <source>polled %1 ago</source>
+        <translation>查询于 %1 前</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::CommandPalette</name>
@@ -3234,6 +3418,18 @@
         <translation>
             <numerusform>%1 · %n 个节点 · %2</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>live, only read</source>
+        <translation>实时，只读</translation>
+    </message>
+    <message>
+        <source>no answer: %1</source>
+        <translation>没有应答：%1</translation>
+    </message>
+    <message>
+        <source>%1: a cut %2</source>
+        <translation>%1：切断会%2</translation>
     </message>
 </context>
 <context>
@@ -3695,6 +3891,18 @@
         <source>Your last action is undone, with %1 events and %2 of your notes. Redo brings them back, until you act again.</source>
         <translation>已撤销你的上一个操作，以及 %1 个事件和你的 %2 条笔记。在你再次操作之前，重做可以恢复它们。</translation>
     </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Start traffic</source>
+        <translation>开始产生流量</translation>
+    </message>
+    <message>
+        <source>Stop traffic</source>
+        <translation>停止产生流量</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::FileCommands</name>
@@ -3916,6 +4124,14 @@
     <message>
         <source>The program lightcone-node was not found, neither beside this program nor in PATH. If installer/run is still building, try again soon.</source>
         <translation>在本程序旁和 PATH 中都找不到 lightcone-node。如果 installer/run 仍在构建，请稍后再试。</translation>
+    </message>
+    <message>
+        <source>Starting %1…</source>
+        <translation>正在启动 %1…</translation>
+    </message>
+    <message>
+        <source>The run cannot start</source>
+        <translation>运行无法启动</translation>
     </message>
 </context>
 <context>
@@ -4345,12 +4561,8 @@
         <translation>尚未构建的部分：%1</translation>
     </message>
     <message>
-        <source>Start traffic</source>
-        <translation>开始产生流量</translation>
-    </message>
-    <message>
-        <source>Stop traffic</source>
-        <translation>停止产生流量</translation>
+        <source>Live: Lightcone only reads the members&apos; status</source>
+        <translation>实时：Lightcone 只读取成员的状态</translation>
     </message>
 </context>
 <context>

@@ -91,13 +91,11 @@ Result<TlsPtr> loadTls(const TlsFiles&);
 struct Contact
 {
     Address address;
-    TlsPtr tls
-    {
-        std::string group{}; ///< which cluster is meant, if the server looks after several
-    }; ///< nullptr: plain TCP
+    TlsPtr tls{}; ///< nullptr: plain TCP
     std::string user{};
     std::string password{};
     bool isOurs = false; ///< we have started the server, so a probe may read its data too
+    std::string group{}; ///< which cluster is meant, if the server looks after several
 };
 
 /// A TCP connection, with or without TLS.

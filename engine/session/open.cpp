@@ -2,6 +2,7 @@
 
 #include "engine/scenario/plan.h"
 #include "engine/scenario/real_systems.h"
+#include "engine/session/library/real_lesson.h"
 #include "engine/session/open_system.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/late_clock.h"
@@ -83,7 +84,7 @@ Result<std::unique_ptr<Session>> openFile(const std::string& path,
         return fail("cannot read '" + path + "'");
     }
     in.close();
-    if (path.ends_with(".lightcone")
+    if (path.ends_with(".lightcone") || realLessonAt(path)
         || (!path.ends_with(".scenario") && head.find('\0') != std::string::npos)) {
         auto recording = openRecording(path, progress);
         if (!recording) {

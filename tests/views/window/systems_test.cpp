@@ -1,0 +1,257 @@
+#include "engine/session/watching/flight_entries.h"
+#include "tests/engine/hosting/systems/watch/foreign.h"
+#include "tests/views/real_run.h"
+#include "tests/views/window/opened.h"
+#include "views/connect/connect_dialog.h"
+#include "views/connect/start_dialog.h"
+#include "views/window/dialogs/fault_dialogs.h"
+#include "views/window/parts/headline.h"
+
+#include <QDirIterator>
+#include <QTest>
+
+#include <gmock/gmock.h>
+
+namespace lightcone::window {
+namespace {
+
+/// Sets an environment variable while it lives.
+class VariableForATest
+{
+public:
+    VariableForATest(const char* name, const QString& value)
+        : m_name(name)
+        , m_before(qgetenv(name))
+    {
+        qputenv(name, value.toUtf8());
+    }
+    VariableForATest(const VariableForATest&) = delete;
+    VariableForATest& operator=(const VariableForATest&) = delete;
+    ~VariableForATest() { m_before.isNull() ? qunsetenv(m_name) : qputenv(m_name, m_before); }
+
+private:
+    const char* m_name;
+    QByteArray m_before;
+};
+
+class SystemsInTheWindow : public Opened
+{
+protected:
+    void SetUp() override
+    {
+        if (!foreign.has("etcd") || !foreign.has("redis-server")) {
+            GTEST_SKIP() << "etcd or Redis is not installed";
+        }
+        window.show();
+    }
+
+    template <class Dialog>
+    Dialog& ask(const char* action, const char* system)
+    {
+        window.actions()[action]->trigger();
+        auto& dialog = *window.findChildren<Dialog*>().back();
+        auto* choice = dialog.template findChild<QComboBox*>();
+        choice->setCurrentIndex(std::max(choice->findData(system), 0));
+        return dialog;
+    }
+
+    static QPushButton& goOf(const QDialog& dialog)
+    {
+        const auto buttons = dialog.findChildren<QPushButton*>();
+        return **std::ranges::find_if(buttons, &QPushButton::isDefault);
+    }
+
+    template <class Widget = QLineEdit>
+    static Widget& fieldOf(const QDialog& dialog, const char* system, const char* name)
+    {
+        return *dialog.findChild<QWidget*>(system)->findChild<Widget*>(name);
+    }
+
+    /// All that the labels of a widget say.
+    static std::string labelsOf(const QWidget& widget)
+    {
+        QString text;
+        for (const auto* label : widget.findChildren<QLabel*>()) {
+            text += label->isVisibleTo(&widget) ? label->text() + u'\n' : QString();
+        }
+        return text.toStdString();
+    }
+
+    template <class Widget>
+    testing::AssertionResult says(const std::string& text)
+    {
+        const auto& widget = *window.findChild<Widget*>();
+        const bool found = testing_support::waitUntil(
+            [&] { return labelsOf(widget).find(text) != std::string::npos; });
+        return testing::AssertionResult(found) << labelsOf(widget);
+    }
+
+    bool sees(trace::Kind kind)
+    {
+        std::uint64_t seen = 0;
+        return testing_support::waitUntil([&] {
+            while (seen < run.events() && (*run.trace())[EventId(seen + 1)].kind != kind) {
+                ++seen;
+            }
+            return seen < run.events();
+        });
+    }
+
+    void start(connecting::StartDialog& dialog)
+    {
+        goOf(dialog).click();
+        ASSERT_TRUE(testing_support::waitUntil([&] { return window.actions()["heal"]->isEnabled(); }));
+    }
+
+    /// Chooses the entry with that line.
+    static void choose(QMenu* menu, const QString& line)
+    {
+        const auto entries = menu->actions();
+        const auto entry = std::ranges::find(entries, QVariant(line), &QAction::data);
+        ASSERT_TRUE(entry != entries.end() && (*entry)->isEnabled()) << line.toStdString();
+        (*entry)->trigger();
+    }
+
+    /// The processes that work in a folder or below it.
+    static QStringList processesIn(const QString& place)
+    {
+        QStringList found;
+        for (const auto& id : QDir("/proc").entryList({"[0-9]*"}, QDir::Dirs)) {
+            if (QFile::symLinkTarget("/proc/" + id + "/cwd").startsWith(place)) {
+                found << id;
+            }
+        }
+        return found;
+    }
+
+    hosting::systems::Foreign foreign;
+    MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
+    topology::Topology& nodes = *window.findChild<topology::Topology*>();
+};
+
+TEST_F(SystemsInTheWindow, OneThatIsNotInstalledNamesItsPackage)
+{
+    const VariableForATest path("PATH", folder.path());
+    auto& dialog = ask<connecting::StartDialog>("startCluster", "etcd");
+    EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("apt install etcd-server"));
+    EXPECT_FALSE(goOf(dialog).isEnabled());
+    EXPECT_THAT(labelsOf(ask<connecting::StartDialog>("startCluster", "redis")),
+                testing::HasSubstr("apt install redis-server"));
+}
+
+TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
+{
+    const auto temporary = folder.filePath("temporary");
+    QDir().mkpath(temporary);
+    const VariableForATest place("TMPDIR", temporary);
+    auto& dialog = ask<connecting::StartDialog>("startCluster", "etcd");
+    fieldOf(dialog, "etcd", "more").setText("preVote=maybe");
+    EXPECT_FALSE(goOf(dialog).isEnabled());
+    fieldOf(dialog, "etcd", "more").setText("preVote=false");
+    EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("A cut loses messages"));
+    start(dialog);
+    EXPECT_EQ(settings.cluster().system, "cluster etcd nodes=3 preVote=false");
+    EXPECT_TRUE(says<Headline>("is leader"));
+    EXPECT_TRUE(says<connecting::Nodes>("All bytes on the links were understood"));
+    EXPECT_EQ(processesIn(temporary).size(), 3);
+    EXPECT_FALSE(window.actions()["continueAsSimulation"]->isEnabled());
+
+    window.actions()["startTraffic"]->trigger();
+    EXPECT_TRUE(sees(trace::Kind::Reply));
+    choose(nodes.linkMenu(NodeId(1), NodeId(2)), "cut n1 -> n2");
+    EXPECT_TRUE(says<Headline>("a cut loses messages"));
+    choose(nodes.nodeMenu(NodeId(3)), "pause n3");
+    const auto& model = window.findChild<connecting::Nodes*>()->model();
+    EXPECT_TRUE(testing_support::waitUntil([&] {
+        return model.index(2, connecting::NodeModel::Age).data().toString().endsWith("s ago");
+    }));
+    choose(nodes.nodeMenu(NodeId(2)), "crash n2");
+    EXPECT_TRUE(says<Headline>("crashed: n2"));
+    choose(nodes.nodeMenu(NodeId(2)), "restart n2");
+    EXPECT_TRUE(sees(trace::Kind::Restart));
+
+    run.open(nullptr);
+    EXPECT_EQ(processesIn(temporary), QStringList());
+    EXPECT_TRUE(QDir(temporary).isEmpty());
+}
+
+TEST_F(SystemsInTheWindow, RedisHoldsBytesBackAndOffersNoLoss)
+{
+    auto& dialog = ask<connecting::StartDialog>("startCluster", "redis");
+    fieldOf<QSpinBox>(dialog, "redis", "replicas").setValue(1);
+    fieldOf<QSpinBox>(dialog, "redis", "sentinels").setValue(1);
+    start(dialog);
+    EXPECT_EQ(run.trace()->about().members.size(), 3U);
+    EXPECT_TRUE(says<connecting::Nodes>("A cut holds bytes back"));
+    choose(nodes.linkMenu(NodeId(1), NodeId(2)), "cut n1 n2");
+    EXPECT_TRUE(says<Headline>("a cut holds bytes back"));
+    QTimer::singleShot(0, &window, [&] {
+        auto* link = window.findChild<LinkDialog*>();
+        for (const auto* chance : link->findChildren<QDoubleSpinBox*>()) {
+            EXPECT_FALSE(chance->isEnabled());
+        }
+        link->accept();
+    });
+    window.actions()["slowLink"]->trigger();
+    EXPECT_TRUE(sees(trace::Kind::Link));
+}
+
+TEST_F(SystemsInTheWindow, TheEnvironmentFillsTheFormAndNoSecretIsRemembered)
+{
+    const VariableForATest addresses("ETCDCTL_ENDPOINTS", "http://ann:sesame@127.0.0.1:1");
+    const VariableForATest user("ETCDCTL_USER", "root:sesame");
+    auto& dialog = ask<connecting::ConnectDialog>("connect", "etcd");
+    EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("ETCDCTL_ENDPOINTS, ETCDCTL_USER"));
+    EXPECT_EQ(fieldOf(dialog, "etcd", "password").text(), "sesame");
+    fieldOf(dialog, "etcd", "user").setText("bob:sesame");
+    settings.connected({.file = "cluster.toml"});
+    settings.connected(dialog.remembered());
+    const auto last = settings.connection();
+    EXPECT_EQ(last.watches.at("etcd").addresses, "http://127.0.0.1:1");
+    EXPECT_EQ(last.watches.at("etcd").user, "bob");
+    EXPECT_EQ(last.file, "cluster.toml");
+    fieldOf(dialog, "etcd", "watchKey").setText("/nowhere/own.key");
+    EXPECT_TRUE(dialog.wrong().contains("together"));
+}
+
+TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
+{
+    const auto port = foreign.ports(1).front();
+    foreign.startRedis(port, "requirepass open-sesame");
+    ASSERT_TRUE(foreign.runUntil(fmt::format("redis-cli -h 127.0.0.1 -p {} ping", port), "NOAUTH"));
+    services.flights = folder.filePath("flights");
+    auto& dialog = ask<connecting::ConnectDialog>("connect", "");
+    auto* own = dialog.findChild<QLineEdit*>("addresses");
+    own->insert(QStringLiteral("redis://:open-sesame@127.0.0.1:%1").arg(port)); // as if pasted
+    EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("only reads"));
+    goOf(dialog).click();
+    ASSERT_TRUE(says<Headline>("n1 is primary"));
+    EXPECT_TRUE(says<Headline>("only read"));
+    EXPECT_TRUE(says<connecting::Nodes>("only reads"));
+    for (const auto* id : {"crash", "pauseNode", "isolate", "partition", "slowLink", "rules", "line",
+                           "send", "startTraffic", "fork", "continueAsSimulation", "find"}) {
+        EXPECT_FALSE(window.actions()[id]->isEnabled()) << id;
+    }
+    cursor.setNode(NodeId(1));
+    QTest::keyClick(&nodes, Qt::Key_Return);
+    EXPECT_EQ(nodes.findChild<QMenu*>(), nullptr);
+    EXPECT_THAT(window.findChild<charts::Charts*>()->chosen(),
+                testing::AllOf(testing::Contains("gauge/lagBytes"),
+                               testing::Not(testing::Contains("latency"))));
+
+    foreign.servers.clear();
+    EXPECT_TRUE(says<Headline>("no answer: n1"));
+    EXPECT_TRUE(says<connecting::Nodes>("cannot be reached"));
+    EXPECT_EQ(session::flightEntries(services.flights.toStdString()).size(), 1U);
+    QSettings(folder.filePath("settings.ini"), QSettings::IniFormat).sync();
+    auto all = window.windowTitle().toStdString() + labelsOf(window);
+    for (QDirIterator files(folder.path(), QDir::Files, QDirIterator::Subdirectories);
+         files.hasNext();) {
+        all += foreign.bytesOf(files.next().toStdString());
+    }
+    EXPECT_NE(all.find(fmt::format("addresses=redis://127.0.0.1:{}", port)), std::string::npos);
+    EXPECT_EQ(all.find("sesame"), std::string::npos);
+}
+
+} // namespace
+} // namespace lightcone::window

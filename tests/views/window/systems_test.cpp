@@ -100,7 +100,8 @@ protected:
     void start(connecting::StartDialog& dialog)
     {
         goOf(dialog).click();
-        ASSERT_TRUE(testing_support::waitUntil([&] { return window.actions()["heal"]->isEnabled(); }));
+        ASSERT_TRUE(
+            testing_support::waitUntil([&] { return window.actions()["heal"]->isEnabled(); }));
     }
 
     /// Chooses the entry with that line.
@@ -228,8 +229,9 @@ TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
     ASSERT_TRUE(says<Headline>("n1 is primary"));
     EXPECT_TRUE(says<Headline>("only read"));
     EXPECT_TRUE(says<connecting::Nodes>("only reads"));
-    for (const auto* id : {"crash", "pauseNode", "isolate", "partition", "slowLink", "rules", "line",
-                           "send", "startTraffic", "fork", "continueAsSimulation", "find"}) {
+    for (const auto* id :
+         {"crash", "pauseNode", "isolate", "partition", "slowLink", "rules", "line", "send",
+          "startTraffic", "fork", "continueAsSimulation", "find"}) {
         EXPECT_FALSE(window.actions()[id]->isEnabled()) << id;
     }
     cursor.setNode(NodeId(1));

@@ -5,6 +5,7 @@
 #include "views/connect/health_dialog.h"
 #include "views/connect/recorder_dialog.h"
 #include "views/connect/start_dialog.h"
+#include "views/run/glossary.h"
 #include "views/run/system_words.h"
 #include "views/theme/text.h"
 #include "views/window/dialogs/progress_task.h"
@@ -76,11 +77,20 @@ void LiveCommands::watch(hosting::systems::WatchPlan plan, const QString& title)
     const auto open = [&plan](const Progress& progress) {
         return modules::loaded<hosting::Module>().watchSystem(plan, progress);
     };
+    const auto problem = tr("Cannot connect to %1").arg(title);
+    const auto explain = [&](const Error& error) {
+        auto reasons = q(error.text()).split(QStringLiteral("; "));
+        for (auto& each : reasons) {
+            each = run::Glossary::text(plan.system, each.toStdString());
+        }
+        QMessageBox box(QMessageBox::Warning, problem, {}, QMessageBox::Ok, &m_window);
+        box.setTextFormat(Qt::PlainText);
+        box.setText(reasons.join(u'\n'));
+        box.exec();
+        return true;
+    };
     if (unlock(plan.key, plan.passphrase)
-        && m_files.replaceRun({{},
-                               tr("Connecting to %1…").arg(title),
-                               tr("Cannot connect to %1").arg(title),
-                               open})) {
+        && m_files.replaceRun({{}, tr("Connecting to %1…").arg(title), problem, open, explain})) {
         emit connected(title);
     }
 }

@@ -99,6 +99,7 @@ public:
 
     /// What the person has started last in this window. Never stored.
     std::optional<session::ProgramPlan> lastPrograms;
+    std::optional<session::SystemPlan> lastSystem;
 
     /// While the open run is a challenge that runs again when its program changes. Never stored.
     std::optional<hosting::ProgramWatch> programWatch;

@@ -38,6 +38,19 @@ CellLook lookOfField(const Sheet& sheet, const trace::NodeState& node,
     return look;
 }
 
+/// Those that the card names as a `row`, or else all.
+std::vector<describe::FieldShape> chosenFields(const node::BoardCard& card,
+                                               const describe::Shape& state)
+{
+    std::vector<describe::FieldShape> fields;
+    for (const auto& each : card.fields) {
+        if (const auto place = each.meaning == "row" ? state.fieldIndex(each.path) : std::nullopt) {
+            fields.push_back(state.fields[*place]);
+        }
+    }
+    return fields.empty() ? state.fields : fields;
+}
+
 } // namespace
 
 void drawFields(Sheet& sheet)
@@ -47,13 +60,13 @@ void drawFields(Sheet& sheet)
     if (!shape || shape->kind != describe::ShapeKind::Record || nodes.empty()) {
         return;
     }
+    const auto fields = chosenFields(sheet.card, *shape);
     const auto& body = sheet.body;
     const double height = body.height - fieldsHead;
-    const auto rows =
-        std::min(shape->fields.size(), static_cast<std::size_t>(height / leastFieldRow));
+    const auto rows = std::min(fields.size(), static_cast<std::size_t>(height / leastFieldRow));
     double gutter = 0;
     for (std::size_t row = 0; row < rows; ++row) {
-        const auto name = sheet.words.said(shape->fields[row].name);
+        const auto name = sheet.words.said(fields[row].name);
         gutter = std::max(gutter, sheet.measure.width(name, Typeface::Ui, 11) + 8);
     }
     gutter = std::min(gutter, body.width / 3);
@@ -76,7 +89,7 @@ void drawFields(Sheet& sheet)
                    width - 4, {Subject::Kind::Node, node.lastStep, node.id});
     }
     for (std::size_t row = 0; row < rows; ++row) {
-        const auto& field = shape->fields[row];
+        const auto& field = fields[row];
         const double y = body.y + fieldsHead + pitch * static_cast<double>(row);
         sheet.text({{body.x, y + pitch / 2 + 2}, sheet.words.said(field.name), Ink::Muted, 11},
                    gutter - 4);
@@ -95,8 +108,8 @@ void drawFields(Sheet& sheet)
         sheet.caption(sheet.words.said(fmt::format("{} more nodes", all - nodes.size())),
                       Ink::Muted, body.x + body.width);
     }
-    if (rows < shape->fields.size()) {
-        sheet.caption(sheet.words.said(fmt::format("{} more fields", shape->fields.size() - rows)),
+    if (rows < fields.size()) {
+        sheet.caption(sheet.words.said(fmt::format("{} more fields", fields.size() - rows)),
                       Ink::Muted, body.x);
     }
     sheet.explain({sheet.words.said("a click shows where a value was set")});

@@ -1,6 +1,7 @@
 #include "views/window/commands/fault_commands.h"
 
 #include "engine/scenario/scenario.h"
+#include "views/run/system_words.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/window/dialogs/fault_dialogs.h"
@@ -40,6 +41,11 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
     , m_actions(actions)
     , m_window(window)
 {
+    actions.begin(tr("Requests"));
+    actions.add("startTraffic", tr("Start traffic"), {},
+                [this] { act(QStringLiteral("load rate=20/s keys=5")); });
+    actions.add("stopTraffic", tr("Stop traffic"), {},
+                [this] { act(QStringLiteral("load stop")); });
     actions.begin(tr("Faults"));
     actions.add(
         "crash", tr("Crash"), {Qt::CTRL | Qt::Key_D}, [this] { onSelected(m_crashes); },
@@ -145,6 +151,12 @@ void FaultCommands::refresh()
     for (const auto* id : {"clock", "diskSlow", "diskFull", "diskOk"}) {
         m_actions.allow(QString::fromLatin1(id), acts, why.isEmpty() ? whyNone : why);
     }
+    const auto& trace = m_shared.run.trace();
+    const bool loads = acts && !trace->about().card.requests.empty()
+        && (m_shared.run.can().repeat || run::SystemWords::isStarted(trace->about()));
+    for (const auto* id : {"startTraffic", "stopTraffic"}) {
+        m_actions.allow(QString::fromLatin1(id), loads, why);
+    }
     m_actions["line"]->setEnabled(acts);
     m_actions["undo"]->setEnabled(acts && m_shared.run.session().canUndo());
     m_actions["redo"]->setEnabled(acts && m_shared.run.session().canRedo());
@@ -248,6 +260,9 @@ void FaultCommands::askLinkBetween(NodeId from, NodeId to)
 {
     const auto trace = m_shared.run.trace();
     LinkDialog dialog(trace->about(), from, to, &m_window);
+    if (run::SystemWords::isStarted(trace->about())) {
+        dialog.offerOnly([this](const auto& line) { return !m_shared.run.session().whyNot(line); });
+    }
     if (dialog.exec() == QDialog::Accepted) {
         act(q(dialog.line()));
     }

@@ -3,7 +3,9 @@
 #include "engine/describe/text.h"
 #include "engine/picture/drawing/meaning.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/watched.h"
 #include "views/run/local_time.h"
+#include "views/run/system_words.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/theme/theme.h"
@@ -85,7 +87,8 @@ void Headline::refresh()
     const auto& about = m_run.trace()->about();
     const auto title = Wording::said(about, about.card.title);
     const auto nodes = static_cast<int>(about.members.size());
-    const auto origin = m_run.showsRealNodes()           ? tr("live")
+    const auto live = trace::isWatched(about) ? tr("live, only read") : tr("live");
+    const auto origin = m_run.showsRealNodes()           ? live
         : trace::isImported(about)                       ? tr("read from files")
         : m_run.can().grow && !m_run.can().writeScenario ? tr("simulated")
         : m_run.isRecorded() && about.scenario.empty()   ? tr("recorded")
@@ -131,7 +134,9 @@ QString Headline::situation(const trace::About& about, const trace::ClusterState
                                   : tr("%1 is %2 in %3").arg(name, what, epoch));
     }
     QStringList parts = roles.size() <= mostNamed ? roles : QStringList();
-    if (!crashed.isEmpty()) {
+    if (!crashed.isEmpty() && trace::isWatched(about)) {
+        parts << tr("no answer: %1").arg(crashed.join(QStringLiteral(", ")));
+    } else if (!crashed.isEmpty()) {
         parts << (crashed.size() <= mostNamed
                       ? tr("crashed: %1").arg(crashed.join(QStringLiteral(", ")))
                       : tr("%n nodes are crashed", nullptr, static_cast<int>(crashed.size())));
@@ -142,13 +147,19 @@ QString Headline::situation(const trace::About& about, const trace::ClusterState
                       : tr("%n nodes are paused", nullptr, static_cast<int>(paused.size())));
     }
     std::set<std::pair<NodeId, NodeId>> cut; // both directions of a link are one
+    QString how; // a real system's link says what its cut does
     for (const auto& link : state.links) {
         if (link.cut) {
+            how = run::SystemWords::isStarted(about) ? q(link.model).section(u',', 0, 0) : how;
             cut.insert(std::minmax(link.from, link.to));
         }
     }
     if (!cut.empty()) {
         parts << tr("%n links are cut", nullptr, static_cast<int>(cut.size()));
+        if (!how.isEmpty()) {
+            parts.back() =
+                tr("%1: a cut %2").arg(parts.back(), Wording::said(about, how.toStdString()));
+        }
     }
     return parts.join(QStringLiteral(" · "));
 }

@@ -1,0 +1,136 @@
+// The puts a second of three etcd members at 16 clients: directly, and through the proxies with the
+// whole window attached. bench_systems [SECONDS [ROUNDS]]; the two take turns.
+
+#include "engine/hosting/source/real_systems.h"
+#include "engine/hosting/systems/run/processes.h"
+#include "views/window/main_window.h"
+
+#include <QApplication>
+#include <QTemporaryDir>
+#include <QTimer>
+
+#include <fmt/format.h>
+
+namespace {
+
+using namespace lightcone;
+using namespace std::chrono_literals;
+namespace systems = hosting::systems;
+
+constexpr std::uint32_t clients = 16;
+constexpr Duration warmUp = 2s;
+
+scenario::Scenario scenarioOf(Duration time)
+{
+    return scenario::parseScenario(
+               fmt::format("cluster etcd nodes=3 clients={}\nload rate=max mix=put keys=1000\n"
+                           "run {}\nstop\n",
+                           clients, toScenarioText(warmUp + time)))
+        .value();
+}
+
+/// The same commands and the same client, but the members dial each other.
+double directly(Duration time)
+{
+    const auto plan = systems::planOf(scenarioOf(time)).value();
+    const auto& system = *plan->system;
+    const auto places = std::move(systems::Processes::prepare(*plan, {0, 0, 0}).value());
+    auto layout = places->layout();
+    for (auto& site : layout.sites) {
+        site.proxyPort = site.peerPort;
+    }
+    std::vector<std::unique_ptr<process::Process>> members;
+    for (const auto& site : layout.sites) {
+        const auto words = system.launch(layout, site.member.id).words;
+        const process::Program program{
+            plan->files.at(words.front()), {words.begin() + 1, words.end()}, site.folder};
+        members.push_back(std::move(process::Process::start(program).value()));
+    }
+    const auto& line = std::get<scenario::Act>(plan->bound->scenario.lines.front().statement);
+    const auto workload = std::get<sim::Load>(systems::actionOf(line, *plan).value()).workload;
+    systems::Loop loop;
+    std::vector<std::unique_ptr<systems::Client>> callers;
+    std::vector<node::PayloadPtr> requests(clients);
+    std::uint64_t number = 0;
+    std::uint64_t done = 0;
+    auto begin = Instant(1min);
+    std::function<void(std::size_t)> ask = [&](std::size_t i) {
+        requests[i] = workload->body(number++);
+        callers[i]->ask(*requests[i], 5s, [&, i](node::Answer answer, const node::PayloadPtr&) {
+            if (answer == node::Answer::Done) {
+                begin = std::min(begin, loop.now() + warmUp);
+                done += loop.now() >= begin ? 1U : 0U;
+            }
+            ask(i);
+        });
+    };
+    for (std::size_t i = 0; i < clients; ++i) {
+        callers.push_back(system.client(loop, {{"127.0.0.1", layout.sites[i % 3].clientPort}}));
+        ask(i);
+    }
+    for (Instant read{}; loop.now() < begin + time;) {
+        loop.turn(10ms);
+        if (loop.now() > read + 100ms) {
+            read = loop.now();
+            process::Process::wait(std::array{members[0].get(), members[1].get(), members[2].get()},
+                                   {});
+        }
+    }
+    return static_cast<double>(done) / std::chrono::duration<double>(time).count();
+}
+
+double watched(run::RunView& run, Duration time)
+{
+    run.open(session::startSystem(session::planSystem(scenarioOf(time)).value()));
+    QEventLoop events;
+    QTimer look;
+    QObject::connect(&look, &QTimer::timeout, [&] {
+        if (run.snapshot().finished) {
+            events.quit();
+        }
+    });
+    look.start(20);
+    events.exec();
+    std::uint64_t done = 0;
+    auto begin = Instant::max();
+    trace::forEach(*run.trace(), EventId(1), EventId(run.events()),
+                   [&](EventId, const trace::Event& event) {
+                       if (event.kind == trace::Kind::Reply
+                           && static_cast<node::Answer>(event.detail) == node::Answer::Done) {
+                           begin = std::min(begin, event.at + warmUp);
+                           done += event.at >= begin ? 1U : 0U;
+                       }
+                   });
+    return static_cast<double>(done) / std::chrono::duration<double>(run.now() - begin).count();
+}
+
+} // namespace
+
+int main(int argc, char** argv)
+{
+    QApplication application(argc, argv);
+    const auto words = QApplication::arguments();
+    const std::chrono::seconds time(words.value(1, "10").toInt());
+    if (const auto plan = session::planSystem(scenarioOf(time)); !plan) {
+        fmt::print(stderr, "{}\n", plan.error().message);
+        return 2;
+    }
+    for (int round = 0; round < words.value(2, "3").toInt(); ++round) {
+        const auto direct = directly(time);
+        const QTemporaryDir folder;
+        theme::Theme theme;
+        theme.applyTo(application);
+        run::RunView run;
+        window::Transport transport(run.cursor(), run);
+        window::Settings settings(folder.filePath("settings.ini"));
+        window::Services services;
+        services.shelves = [](const QString&) { return std::vector<library::ProtocolGroup>(); };
+        window::MainWindow window({theme, run.cursor(), run, transport, settings, services});
+        window.show();
+        QApplication::processEvents();
+        const auto ours = watched(run, time);
+        fmt::print("{:.0f} puts/s directly, {:.0f} through the proxies and the window: {:.0f} %\n",
+                   direct, ours, 100 * ours / direct);
+    }
+    return 0;
+}

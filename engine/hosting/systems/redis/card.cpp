@@ -111,8 +111,7 @@ node::Pictures picturesOfRedis()
                         {{"rows", "member!=monitor"},
                          {"flow", "star"},
                          {"lagBytes", "lagBytes"},
-                         {"strays", "strays"},
-                         {"lost", "lostEntries"}}}};
+                         {"strays", "strays"}}}};
     return pictures;
 }
 

@@ -67,6 +67,7 @@ private:
 
     /// The server has given up all writes that `source` lacks; all if there is no source.
     void discard(EventId, NodeId server, NodeId source);
+    void lose(EventId, std::size_t writes, std::string how);
     [[nodiscard]] std::string storyOf(const Write&) const;
     [[nodiscard]] std::string nameOf(NodeId) const;
 
@@ -80,7 +81,8 @@ private:
     std::map<NodeId, Copy> m_copies; ///< by replica
     std::vector<Promotion> m_promotions;
     std::map<std::size_t, EventId> m_doubts; ///< acknowledged writes that were passed over
-    std::vector<Finding> m_losses;
+    Finding m_loss; ///< the newest
+    std::size_t m_lost = 0; ///< writes
     bool m_hasAcknowledged = false;
 };
 

@@ -265,10 +265,11 @@ void Run::awaitReadiness()
 
 void Run::judge()
 {
-    m_report.findings = m_chronicle.findings();
+    const auto before = std::exchange(m_report.findings, m_chronicle.findings());
     for (std::size_t i = 0; i < m_recorded.size(); ++i) {
         const auto& finding = m_report.findings[i];
-        if (finding.standing <= std::max(m_recorded[i], Standing::Holds)) {
+        const bool breaksAgain = finding.standing == Standing::Broken && finding.at != before[i].at;
+        if (finding.standing <= std::max(m_recorded[i], Standing::Holds) && !breaksAgain) {
             continue;
         }
         m_recorded[i] = finding.standing;

@@ -25,9 +25,10 @@ Report runOnRedis(const std::string& text)
 
 TEST(RedisCluster, LosesTheWriteOfItsLesson)
 {
-    const auto report = runOnRedis(
-        session::scenarioTextOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios/redis/a_lost_write.scenario")
-            .value());
+    const auto report =
+        runOnRedis(session::scenarioTextOf(LIGHTCONE_SOURCE_DIR
+                                           "/resources/scenarios/redis/a_lost_write.scenario")
+                       .value());
     EXPECT_THAT(report.findings.at(0).how,
                 ContainsRegex("^n1 acknowledged x=2 to c2 at .*; s[123] promoted n[23] without it "
                               "at .*; then c1 read x=1 at n[23]$"));
@@ -60,7 +61,8 @@ expect history linearizable
 
 TEST(RedisCluster, AReplicaLagsBehindACutAndGoesOnFromItsOffset)
 {
-    const auto report = runOnRedis(R"(cluster redis replicas=1 sentinels=0 linkTimeout=2s minReplicas=1 maxLag=1h clientPatience=30s
+    const auto report = runOnRedis(
+        R"(cluster redis replicas=1 sentinels=0 linkTimeout=2s minReplicas=1 maxLag=1h clientPatience=30s
 request put x 1
 until n2.store.x == 1 within 60s
 until n2.link == up within 60s
@@ -81,7 +83,8 @@ until n2.store.x == 2 and n2.lagBytes == 0 within 60s
 
 TEST(RedisCluster, APrimaryThatRestartsEmptyEmptiesItsReplica)
 {
-    const auto report = runOnRedis(R"(cluster redis replicas=1 sentinels=0 appendOnly=false clientPatience=30s
+    const auto report =
+        runOnRedis(R"(cluster redis replicas=1 sentinels=0 appendOnly=false clientPatience=30s
 request put x 1
 until n2.store.x == 1 within 60s
 crash n1

@@ -113,17 +113,13 @@ public:
             m_head = run().last();
         }
         // The answers of one round share a view, because each view is written to the disk first.
-        const auto rest = attention() == session::Attention::Away ? 4 * m_interval : m_interval / 4;
-        const bool hasNews = run().last() != m_viewed;
-        if (!hasNews) {
-            m_quietAt = realTime();
+        if (run().last() != m_viewed && attention() != session::Attention::Away) {
+            m_nextView = std::min(m_nextView, realTime() + m_interval / 10);
         }
-        if (shortened || realTime() - m_quietAt >= rest) {
+        if (shortened || realTime() >= m_nextView) {
             invalidate();
-        } else if (!hasNews && recorder().keeping != m_record.status().keeping) {
-            flush();
         }
-        return {hasNews ? std::max(m_quietAt + rest - realTime(), Duration{}) : rest, shortened};
+        return {std::max(m_nextView - realTime(), m_interval / 100), shortened};
     }
 
     void start(session::Playback& playback) override
@@ -162,9 +158,10 @@ public:
 
     [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override
     {
-        flush(); // nothing is shown that a crash of this process could lose
+        m_record.flush(realTime()); // nothing is shown that a crash of this process could lose
+        report(m_record.status(), run().trace());
         m_viewed = run().last();
-        m_quietAt = realTime();
+        m_nextView = realTime() + m_interval * (attention() == session::Attention::Away ? 4 : 2);
         auto view = std::make_shared<WatchView>();
         view->trace = run().trace();
         view->states = run().states();
@@ -191,12 +188,6 @@ public:
 private:
     [[nodiscard]] Instant realTime() const { return m_loop->loop.now(); }
     [[nodiscard]] const PolledRun& run() const { return m_record.run(); }
-
-    void flush()
-    {
-        m_record.flush(realTime());
-        report(m_record.status(), run().trace());
-    }
 
     void see(const Sighting& sighting)
     {
@@ -269,7 +260,7 @@ private:
     bool m_follows = true; ///< the head is the newest event
     bool m_wasShortened = false; ///< since the playback got its goal
     EventId m_viewed{}; ///< the newest event at the last view
-    Instant m_quietAt{}; ///< when the last view still had all events
+    Instant m_nextView{};
 };
 
 /// Waits for the first answer, and a little longer for the members that it names.

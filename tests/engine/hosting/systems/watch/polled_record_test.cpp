@@ -73,7 +73,8 @@ protected:
     /// Each state stands at the time of day at which it was polled.
     void expectTrueTimes(const trace::Trace& trace, const trace::StateSource& states) const
     {
-        for (EventId event(3); event.value <= trace.size(); ++event.value) {
+        // The first three events repeat what was known before.
+        for (EventId event(4); event.value <= trace.size(); ++event.value) {
             const auto& at = trace[event];
             if (at.kind == trace::Kind::Timer) {
                 const auto index = states.at(event).node(at.node)->state.find("index")->asUInt();

@@ -125,10 +125,9 @@ void Ledger::judgeRead(EventId id, const trace::Event& event, const std::string&
         return;
     }
     const auto value = seen ? describe::asWord(*seen) : "none";
-    m_losses.push_back(
-        {rules::Standing::Broken, id,
+    lose(id, 1,
          fmt::format("{}; then {} read {}={} at {}", storyOf(write), nameOf(event.node),
-                     describe::asWord(key), value, nameOf(reader))});
+                     describe::asWord(key), value, nameOf(reader)));
     write.isOver = true;
     m_doubts.erase(*newest);
 }
@@ -243,7 +242,16 @@ void Ledger::discard(EventId id, NodeId server, NodeId source)
     if (count > 1) {
         how += fmt::format("; writes lost with it: {}", count - 1);
     }
-    m_losses.push_back({rules::Standing::Broken, id, std::move(how)});
+    lose(id, count, std::move(how));
+}
+
+void Ledger::lose(EventId id, std::size_t writes, std::string how)
+{
+    m_lost += writes;
+    if (m_lost > writes) {
+        how += fmt::format("; lost in this run: {}", m_lost);
+    }
+    m_loss = {rules::Standing::Broken, id, std::move(how)};
 }
 
 std::string Ledger::storyOf(const Write& write) const
@@ -272,8 +280,8 @@ std::string Ledger::nameOf(NodeId id) const
 std::vector<Finding> Ledger::findings() const
 {
     using rules::Standing;
-    if (!m_losses.empty()) {
-        return {m_losses.front()};
+    if (m_lost > 0) {
+        return {m_loss};
     }
     if (!m_doubts.empty()) {
         const auto& [index, since] = *m_doubts.begin();

@@ -98,6 +98,9 @@ TEST_F(RedisLedger, TellsWhoAcknowledgedAWriteAndWhoWasPromotedWithoutIt)
     EXPECT_EQ(finding().how,
               "n1 acknowledged x=2 to c1 at 2 s; s1 promoted n2 without it at 4 s; then c1 read "
               "x=1 at n2");
+    put(1, "3");
+    copy(2, 1);
+    EXPECT_THAT(finding().how, testing::ContainsRegex("^n1 acknowledged x=3 .*in this run: 2$"));
 }
 
 TEST_F(RedisLedger, FindsTheWritesOfAReplacedPrimaryWhenItsLastCopyGoes)

@@ -4,6 +4,7 @@
 #include "engine/picture/drawing/sentence.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/trace/hash.h"
+#include "engine/trace/index.h"
 
 #include <algorithm>
 #include <fmt/format.h>

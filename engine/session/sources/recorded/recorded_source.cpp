@@ -6,6 +6,7 @@
 #include "engine/session/saving/saved_marks.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 #include "engine/trace/hash.h"
+#include "engine/trace/index.h"
 
 #include <algorithm>
 #include <fmt/format.h>

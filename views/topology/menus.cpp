@@ -1,4 +1,5 @@
 #include "engine/describe/text.h"
+#include "views/run/system_words.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/topology/topology.h"
@@ -25,6 +26,30 @@ void Topology::offer(QMenu& menu, const QString& text, const std::string& line)
         action->setToolTip(plainTip(q(line)));
     }
     connect(action, &QAction::triggered, this, [this, line] { act(line); });
+}
+
+void Topology::addClockAndDisk(QMenu& menu, NodeId node)
+{
+    const auto called = name(node);
+    auto* clock = menu.addMenu(tr("Clock"));
+    clock->setToolTipsVisible(true);
+    offer(*clock, tr("100 ms ahead"), "clock " + called + " skew=+100ms");
+    offer(*clock, tr("100 ms behind"), "clock " + called + " skew=-100ms");
+    offer(*clock, tr("10 % fast"), "clock " + called + " drift=1.1");
+    offer(*clock, tr("Right again"), "clock " + called + " skew=+0ms drift=1");
+    clock->addSeparator();
+    connect(clock->addAction(tr("Set…")), &QAction::triggered, this,
+            [this, node] { emit clockWanted(node); });
+    auto* disk = menu.addMenu(tr("Disk"));
+    disk->setToolTipsVisible(true);
+    offer(*disk, tr("Ten times slower"), "disk " + called + " slow=10");
+    offer(*disk, tr("Full"), "disk " + called + " full");
+    offer(*disk, tr("Forgets its last write in a crash"), "disk " + called + " forgets=1");
+    offer(*disk, tr("Healthy again"), "disk " + called + " ok");
+    disk->addSeparator();
+    connect(disk->addAction(tr("Set…")), &QAction::triggered, this,
+            [this, node] { emit diskWanted(node); });
+    menu.addSeparator();
 }
 
 QMenu* Topology::nodeMenu(NodeId node)
@@ -56,25 +81,9 @@ QMenu* Topology::nodeMenu(NodeId node)
     offer(*menu, tr("Isolate from all nodes"), "isolate " + called);
     offer(*menu, tr("Heal all its links"), "heal " + called);
     menu->addSeparator();
-    auto* clock = menu->addMenu(tr("Clock"));
-    clock->setToolTipsVisible(true);
-    offer(*clock, tr("100 ms ahead"), "clock " + called + " skew=+100ms");
-    offer(*clock, tr("100 ms behind"), "clock " + called + " skew=-100ms");
-    offer(*clock, tr("10 % fast"), "clock " + called + " drift=1.1");
-    offer(*clock, tr("Right again"), "clock " + called + " skew=+0ms drift=1");
-    clock->addSeparator();
-    connect(clock->addAction(tr("Set…")), &QAction::triggered, this,
-            [this, node] { emit clockWanted(node); });
-    auto* disk = menu->addMenu(tr("Disk"));
-    disk->setToolTipsVisible(true);
-    offer(*disk, tr("Ten times slower"), "disk " + called + " slow=10");
-    offer(*disk, tr("Full"), "disk " + called + " full");
-    offer(*disk, tr("Forgets its last write in a crash"), "disk " + called + " forgets=1");
-    offer(*disk, tr("Healthy again"), "disk " + called + " ok");
-    disk->addSeparator();
-    connect(disk->addAction(tr("Set…")), &QAction::triggered, this,
-            [this, node] { emit diskWanted(node); });
-    menu->addSeparator();
+    if (m_run.can().simulate) {
+        addClockAndDisk(*menu, node);
+    }
     if (const auto& requests = m_run.trace()->about().card.requests; !requests.empty()) {
         const auto& sample = requests.front().sample;
         const auto line = "request " + sample + " to " + called;
@@ -97,6 +106,9 @@ QMenu* Topology::linkMenu(NodeId from, NodeId to)
     };
     const bool there = isCut(from, to);
     const bool back = isCut(to, from);
+    if (const auto cut = run::SystemWords::cut(m_run.trace()->about()); !cut.isEmpty()) {
+        menu->addAction(cut)->setEnabled(false);
+    }
     if (there || back) {
         offer(*menu, tr("Heal both ways"), "heal " + a + " " + b);
     }
@@ -164,7 +176,9 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
         return;
     }
     const auto subject = subjectAt(event->pos());
-    switch (subject.kind) {
+    // A message's menu also leads to its sending.
+    const bool hasMenu = offersFaults() || subject.kind == Subject::Kind::Flight;
+    switch (hasMenu ? subject.kind : Subject::Kind::None) {
     case Subject::Kind::Node:
         m_cursor.setNode(subject.node);
         return openMenu(nodeMenu(subject.node), event->globalPos());
@@ -177,9 +191,11 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
     }
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
-    connect(menu->addAction(tr("Split the network")), &QAction::triggered, m_partitionButton,
-            [this] { m_partitionButton->setChecked(true); });
-    offer(*menu, tr("Heal all links"), "heal");
+    if (offersFaults()) {
+        connect(menu->addAction(tr("Split the network")), &QAction::triggered, m_partitionButton,
+                [this] { m_partitionButton->setChecked(true); });
+        offer(*menu, tr("Heal all links"), "heal");
+    }
     auto* reset = menu->addAction(tr("Reset the nodes' positions"));
     reset->setEnabled(!m_positions.empty());
     connect(reset, &QAction::triggered, this, &Topology::resetPlacement);
@@ -225,6 +241,8 @@ QString Topology::describe(const Subject& subject) const
         return {};
     }
     const auto& trace = *m_run.trace();
+    const auto cut = run::SystemWords::cut(trace.about());
+    const auto cutLine = cut.isEmpty() ? cut : QStringLiteral("<br>") + cut;
     switch (subject.kind) {
     case Subject::Kind::Node: {
         const auto* node = m_run.state()->node(subject.node);
@@ -233,7 +251,12 @@ QString Topology::describe(const Subject& subject) const
             return text;
         }
         if (!isClient(subject.node)) {
-            text += QStringLiteral(" · ") + Wording::life(node->life);
+            text += QStringLiteral(" · ") + Wording::life(trace.about(), node->life);
+        }
+        if (const auto age = run::SystemWords::ageOf(*node)) {
+            text += QStringLiteral("<br>")
+                + (*age == Duration{} ? tr("polled just now")
+                                      : tr("polled %1 ago").arg(Wording::time(*age)));
         }
         for (const auto& timer : node->timers) {
             text += QStringLiteral("<br>")
@@ -252,8 +275,12 @@ QString Topology::describe(const Subject& subject) const
         return text;
     }
     case Subject::Kind::Link:
-        return tr("<b>%1 – %2</b><br>Click cuts or heals it, with Shift one way only")
-            .arg(shownName(subject.node).toHtmlEscaped(), shownName(subject.peer).toHtmlEscaped());
+        return offersFaults()
+            ? tr("<b>%1 – %2</b><br>Click cuts or heals it, with Shift one way only")
+                    .arg(shownName(subject.node).toHtmlEscaped(),
+                         shownName(subject.peer).toHtmlEscaped())
+                + cutLine
+            : QString();
     case Subject::Kind::Flight:
     case Subject::Kind::Message: {
         if (!subject.event || subject.event.value > m_run.events()) {
@@ -279,9 +306,10 @@ QString Topology::describe(const Subject& subject) const
         return text;
     }
     case Subject::Kind::Wall:
-        return tr("No message passes this wall. A click heals all links.");
+        return tr("No message passes this wall. A click heals all links.") + cutLine;
     case Subject::Kind::None:
-        return tr("Drag a line between the nodes to split the network");
+        return offersFaults() ? tr("Drag a line between the nodes to split the network")
+                              : QString();
     case Subject::Kind::Bundle:
         return tr("%1 clients").arg(Wording::count(subject.count));
     default:

@@ -104,6 +104,8 @@ private:
     void paintPartitionHint(QPainter& painter) const;
     void announceSelection();
     void dress();
+    [[nodiscard]] bool offersFaults() const;
+    void addClockAndDisk(QMenu& menu, NodeId node);
     void act(const std::string& line);
     void zoomAround(QPointF at, double by);
     [[nodiscard]] QPointF whole(QPointF seen) const;

@@ -1,6 +1,7 @@
 #include "views/window/main_window.h"
 
 #include "engine/modules/modules.h"
+#include "engine/trace/watched.h"
 #include "views/export/event_formats.h"
 #include "views/run/file_set.h"
 #include "views/run/local_time.h"
@@ -586,7 +587,9 @@ QString MainWindow::originText() const
     const auto& run = m_shared.run;
     const auto seed = run.trace()->about().seed;
     if (run.showsRealNodes()) {
-        return tr("Live: faults act on the real nodes");
+        return trace::isWatched(run.trace()->about())
+            ? tr("Live: Lightcone only reads the members' status")
+            : tr("Live: faults act on the real nodes");
     }
     if (run.can().endProcesses) {
         return tr("Requests and faults come from seed %1").arg(seed);

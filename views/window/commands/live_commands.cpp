@@ -5,6 +5,8 @@
 #include "views/connect/health_dialog.h"
 #include "views/connect/recorder_dialog.h"
 #include "views/connect/start_dialog.h"
+#include "views/run/glossary.h"
+#include "views/run/system_words.h"
 #include "views/theme/text.h"
 #include "views/window/dialogs/progress_task.h"
 #include "views/window/long_watch.h"
@@ -33,7 +35,8 @@ LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCo
     actions.add("health", tr("Cluster health…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Y},
                 [this] { showHealth(*m_shared.settings.lastCluster, {}); });
     actions.add("flightRecorder", tr("Flight recorder…"), {}, [this] { showRecorder(); });
-    actions.need(cluster::Module::name, {"connect", "startCluster", "flightRecorder"});
+    actions.need(cluster::Module::name, {"connect", "startCluster"});
+    connect(actions["reload"], &QAction::triggered, this, &LiveCommands::startSystemAgain);
     actions.begin(tr("Timeline"));
     actions.add("continueAsSimulation", tr("Continue as &simulation"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_M}, [this] { continueAsSimulation(); });
@@ -46,7 +49,8 @@ void LiveCommands::refresh()
 {
     const auto& run = m_shared.run;
     m_actions["health"]->setEnabled(m_shared.settings.lastCluster.has_value());
-    m_actions["continueAsSimulation"]->setEnabled(run.showsRealNodes() && run.events() > 0);
+    m_actions["continueAsSimulation"]->setEnabled(run.showsRealNodes() && run.can().simulate
+                                                  && run.events() > 0);
 }
 
 void LiveCommands::askConnect()
@@ -58,14 +62,44 @@ void LiveCommands::askConnect()
                 m_shared.settings.connected(dialog->remembered());
                 connectTo(plan, plan.cluster.empty() ? q(plan.addresses.front()) : q(plan.cluster));
             });
+    connect(dialog, &connecting::ConnectDialog::watchWanted, this,
+            [this, dialog](const hosting::systems::WatchPlan& plan) {
+                const auto remembered = dialog->remembered();
+                m_shared.settings.connected(remembered);
+                watch(plan, remembered.watches.at(remembered.system).addresses.section(u',', 0, 0));
+            });
     dialog->show();
+}
+
+void LiveCommands::watch(hosting::systems::WatchPlan plan, const QString& title)
+{
+    plan.watch.folder = m_shared.services.flights.toStdString();
+    const auto open = [&plan](const Progress& progress) {
+        return modules::loaded<hosting::Module>().watchSystem(plan, progress);
+    };
+    const auto problem = tr("Cannot connect to %1").arg(title);
+    const auto explain = [&](const Error& error) {
+        auto reasons = q(error.text()).split(QStringLiteral("; "));
+        for (auto& each : reasons) {
+            each = run::Glossary::text(plan.system, each.toStdString());
+        }
+        QMessageBox box(QMessageBox::Warning, problem, {}, QMessageBox::Ok, &m_window);
+        box.setTextFormat(Qt::PlainText);
+        box.setText(reasons.join(u'\n'));
+        box.exec();
+        return true;
+    };
+    if (unlock(plan.key, plan.passphrase)
+        && m_files.replaceRun({{}, tr("Connecting to %1…").arg(title), problem, open, explain})) {
+        emit connected(title);
+    }
 }
 
 void LiveCommands::connectTo(session::ConnectPlan plan, const QString& title)
 {
     plan.software = "lightcone " + m_shared.services.version.toStdString();
     plan.watch.folder = m_shared.services.flights.toStdString();
-    if (!unlock(plan)) {
+    if (!unlock(plan.key, plan.passphrase)) {
         return;
     }
     const auto remember = [this, &plan] {
@@ -97,14 +131,16 @@ void LiveCommands::connectTo(session::ConnectPlan plan, const QString& title)
 }
 
 /// Asks until the passphrase opens the key. Returns false if the user cancels.
-bool LiveCommands::unlock(session::ConnectPlan& plan)
+bool LiveCommands::unlock(const std::string& key, std::string& passphrase)
 {
-    auto question = tr("The key %1 is encrypted. Its passphrase:").arg(q(plan.key));
+    auto question = tr("The key %1 is encrypted. Its passphrase:").arg(q(key));
     bool accepted = true;
-    while (accepted && modules::loaded<cluster::Module>().needsPassphrase(plan)) {
-        plan.passphrase = QInputDialog::getText(&m_window, tr("Passphrase"), question,
-                                                QLineEdit::Password, {}, &accepted)
-                              .toStdString();
+    while (accepted
+           && modules::loaded<cluster::Module>().needsPassphrase(
+               {.key = key, .passphrase = passphrase})) {
+        passphrase = QInputDialog::getText(&m_window, tr("Passphrase"), question,
+                                           QLineEdit::Password, {}, &accepted)
+                         .toStdString();
         question = tr("That passphrase is wrong. Try again:");
     }
     return accepted;
@@ -127,11 +163,7 @@ void LiveCommands::showRecorder()
 void LiveCommands::offerInterrupted()
 {
     using session::FlightEntry;
-    if (!modules::load<cluster::Module>()) {
-        return; // the next start offers it
-    }
-    const auto entries =
-        modules::loaded<cluster::Module>().flightEntries(m_shared.services.flights.toStdString());
+    const auto entries = session::flightEntries(m_shared.services.flights.toStdString());
     const auto entry =
         std::ranges::find(entries, FlightEntry::Kind::Interrupted, &FlightEntry::kind);
     if (entry == entries.end()) {
@@ -146,7 +178,7 @@ void LiveCommands::offerInterrupted()
     box.setInformativeText(tr("You can also open it later under File, Flight recorder."));
     box.setDefaultButton(QMessageBox::Yes);
     const bool wanted = box.exec() == QMessageBox::Yes;
-    modules::loaded<cluster::Module>().acknowledge(*entry);
+    session::acknowledge(*entry);
     if (wanted) {
         m_files.open(q(entry->path.string()));
     }
@@ -154,10 +186,39 @@ void LiveCommands::offerInterrupted()
 
 void LiveCommands::askStartCluster()
 {
-    auto* dialog = new connecting::StartDialog(m_shared.theme, m_shared.services.offers,
-                                               m_shared.settings.cluster(), &m_window);
+    const auto module = modules::load<hosting::Module>();
+    auto* dialog = new connecting::StartDialog(
+        m_shared.theme, m_shared.services.offers, m_shared.settings.cluster(), &m_window,
+        module ? (*module)->offeredSystems() : std::vector<session::SystemOffer>());
+    connect(dialog, &connecting::StartDialog::systemWanted, this,
+            [this](const session::SystemPlan& plan, const QString& line) {
+                m_shared.settings.started({.system = line});
+                startSystem(plan);
+            });
     connect(dialog, &connecting::StartDialog::wanted, this, &LiveCommands::startCluster);
     dialog->show();
+}
+
+void LiveCommands::startSystem(const session::SystemPlan& plan)
+{
+    const auto title = q(plan.title);
+    const auto open = [&plan](const Progress&) {
+        return modules::loaded<hosting::Module>().startSystem(plan);
+    };
+    if (m_files.replaceRun({{}, tr("Starting %1…").arg(title), tr("The run cannot start"), open})) {
+        m_shared.settings.lastSystem = plan;
+        emit connected(title);
+    }
+}
+
+/// A run from a file is opened again instead, which asks again.
+void LiveCommands::startSystemAgain()
+{
+    const auto& trace = m_shared.run.trace();
+    const auto last = m_shared.settings.lastSystem;
+    if (last && trace && run::SystemWords::isStarted(trace->about()) && m_files.path().isEmpty()) {
+        startSystem(*last);
+    }
 }
 
 void LiveCommands::startCluster(const connecting::StartPlan& plan)

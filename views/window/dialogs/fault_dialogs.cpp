@@ -1,5 +1,6 @@
 #include "views/window/dialogs/fault_dialogs.h"
 
+#include "views/run/system_words.h"
 #include "views/theme/text.h"
 
 #include <QDialogButtonBox>
@@ -45,6 +46,11 @@ PartitionDialog::PartitionDialog(const trace::About& about, NodeId selected, QWi
     layout->setSpacing(Space::small);
     layout->addWidget(
         new QLabel(tr("Nodes of different groups can no longer reach each other."), this));
+    if (const auto cut = run::SystemWords::cut(about); !cut.isEmpty()) {
+        auto* label = new QLabel(cut, this);
+        label->setWordWrap(true);
+        layout->addWidget(label);
+    }
     auto* form = new QFormLayout;
     const auto majority = about.members.size() / 2 + 1;
     for (std::size_t i = 0; i < about.members.size(); ++i) {
@@ -147,6 +153,13 @@ LinkDialog::LinkDialog(const trace::About& about, NodeId from, NodeId to, QWidge
     connect(m_oneWay, &QCheckBox::toggled, this, &LinkDialog::refresh);
     connect(m_latency, &QLineEdit::textChanged, this, &LinkDialog::refresh);
     refresh();
+}
+
+void LinkDialog::offerOnly(const std::function<bool(const std::string& line)>& isPossible)
+{
+    m_loss->setEnabled(isPossible("network loss=1%"));
+    m_duplicate->setEnabled(isPossible("network duplicate=1%"));
+    m_reorder->setEnabled(isPossible("network reorder=1%"));
 }
 
 std::string LinkDialog::line() const

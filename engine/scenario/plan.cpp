@@ -358,6 +358,7 @@ Result<PlanPtr> prepareReal(Scenario scenario, const std::vector<Setting>& overr
     }
     about.parameters = plan->setup->parameters;
     about.seed = plan->settings.seed;
+    about.scenario = overrides.empty() ? plan->scenario.text : textOf(plan->scenario, true);
     about.origin = trace::realSystemOrigin;
     return withPlannedLines(std::move(plan));
 }

@@ -1,3 +1,4 @@
+#include "engine/hosting/source/line_results.h"
 #include "engine/hosting/source/program_source.h"
 #include "engine/session/checks.h"
 
@@ -20,22 +21,6 @@ std::vector<Check> checksOfPrograms(const trace::Trace& trace, EventId last, boo
         readVerdict(checks, id, trace[id]);
     }
     return checks;
-}
-
-std::vector<LineResult> resultsOfLines(const std::vector<hosting::LineOutcome>& lines)
-{
-    using Is = hosting::LineOutcome::Is;
-    using State = LineResult::State;
-    std::vector<LineResult> results;
-    for (const auto& line : lines) {
-        if (line.is == Is::Failed) {
-            results.push_back({line.line, line.text + ": " + line.why, State::Failed, line.at});
-        } else if (line.expects) {
-            results.push_back(
-                {line.line, line.text, line.is == Is::Held ? State::Held : State::Ahead, line.at});
-        }
-    }
-    return results;
 }
 
 struct ProgramView final : SourceView
@@ -116,6 +101,22 @@ struct ProgramView final : SourceView
 };
 
 } // namespace
+
+std::vector<LineResult> resultsOfLines(const std::vector<hosting::LineOutcome>& lines)
+{
+    using Is = hosting::LineOutcome::Is;
+    using State = LineResult::State;
+    std::vector<LineResult> results;
+    for (const auto& line : lines) {
+        if (line.is == Is::Failed) {
+            results.push_back({line.line, line.text + ": " + line.why, State::Failed, line.at});
+        } else if (line.expects) {
+            results.push_back(
+                {line.line, line.text, line.is == Is::Held ? State::Held : State::Ahead, line.at});
+        }
+    }
+    return results;
+}
 
 SourceViewPtr ProgramSource::view(const Playback*)
 {

@@ -12,18 +12,10 @@ namespace {
 /// How often the run's thread publishes, and the session's thread looks.
 constexpr std::chrono::milliseconds systemMoment{40};
 
-bool tellsLesson(const hosting::systems::Plan& plan)
-{
-    return std::ranges::any_of(plan.bound->scenario.lines, [](const scenario::Line& line) {
-        return std::holds_alternative<scenario::Say>(line.statement)
-            || std::holds_alternative<scenario::Ask>(line.statement);
-    });
-}
-
 } // namespace
 
 SystemSource::SystemSource(hosting::systems::PlanPtr plan)
-    : Source({.changePace = tellsLesson(*plan),
+    : Source({.changePace = false,
               .fork = false,
               .endProcesses = true,
               .simulate = false,
@@ -32,7 +24,6 @@ SystemSource::SystemSource(hosting::systems::PlanPtr plan)
     , m_run(m_plan)
     , m_published{std::make_shared<const hosting::systems::Report>(m_run.report())}
     , m_known(m_published)
-    , m_follows(!can().changePace)
 {
     for (const auto& card : m_plan->bound->about.card.invariants) {
         m_checks.push_back({card});
@@ -116,8 +107,7 @@ void SystemSource::show(EventId head)
 
 void SystemSource::start(Playback& playback)
 {
-    m_follows =
-        playback.goal().kind == Goal::Kind::Play && (!can().changePace || isOver() || m_leftScript);
+    m_follows = playback.goal().kind == Goal::Kind::Play;
     if (auto* breakpoint = playback.needsPastStates(trace())) {
         for (EventId id(1); id <= m_head; ++id.value) {
             const auto state = m_known.report->states->at(id);
@@ -150,96 +140,32 @@ Duration SystemSource::advance(Playback& playback)
     return m_known.report->over && !playback.running() ? untilWoken : rest;
 }
 
-/// Shows the next events, as far as the playback allows. Returns how long no other is due.
+/// Moves the head towards a step, a time or a breakpoint. Returns how long no event is due.
 Duration SystemSource::walk(Playback& playback)
 {
     constexpr int eventsAtOnce = 32;
     for (int count = 0; count < eventsAtOnce && playback.running(); ++count) {
         if (m_head == m_known.last) {
-            playback.fallBehind(m_now);
             return systemMoment;
         }
         const EventId next(m_head.value + 1);
-        const auto at = (*trace())[next].at;
-        if (playback.followsMessages()) {
-            playback.approach(trace(), m_head, m_now, at);
-        }
-        if (at > playback.limit() && !playback.until()) {
-            return playback.sleepBefore(at);
-        }
-        if (at > playback.limit()) {
-            m_now = *playback.until();
+        const auto& event = (*trace())[next];
+        if (const auto until = playback.until(); until && event.at > *until) {
+            m_now = *until;
             playback.stop(Status::Kind::Paused);
-        } else {
-            show(next);
-            judge(playback);
+            break;
+        }
+        show(next);
+        if (playback.goal().query) {
+            const auto state =
+                playback.asksStates() ? m_known.report->states->at(next) : trace::ClusterState{};
+            const query::RecordedCluster nodes(state);
+            playback.judge(trace(), next, &nodes);
+        } else if (trace::isStep(event) || event.kind == trace::Kind::Act) {
+            playback.countStep();
         }
     }
     return {};
-}
-
-/// Stops the playback if the head is its goal.
-void SystemSource::judge(Playback& playback)
-{
-    using Kind = Status::Kind;
-    if (asks()) {
-        playback.stop(Kind::WaitingForAnswer);
-    } else if (playback.goal().kind == Goal::Kind::NextText && isStopOfLesson(m_head)) {
-        playback.stop(Kind::WaitingForReader);
-    } else if (playback.goal().query) {
-        const auto state =
-            playback.asksStates() ? m_known.report->states->at(m_head) : trace::ClusterState{};
-        const query::RecordedCluster nodes(state);
-        playback.judge(trace(), m_head, &nodes);
-    } else if (const auto& event = (*trace())[m_head];
-               trace::isStep(event) || event.kind == trace::Kind::Act) {
-        playback.countStep();
-    }
-    if (playback.stopsAtEnd() && isOver()) {
-        playback.setPassedEnd(true);
-        playback.stop(m_known.report->good() ? Kind::Over : Kind::OverWithFailure);
-    }
-}
-
-/// A text, or the event that decides a question that was answered.
-bool SystemSource::isStopOfLesson(EventId id) const
-{
-    const auto& report = *m_known.report;
-    return std::ranges::any_of(report.texts, [&](const auto& text) {
-        return text.second.at == id
-            || (m_answers.contains(text.first) && report.lines[text.first].at == id);
-    });
-}
-
-bool SystemSource::isOver() const
-{
-    const auto end = m_known.report->scriptEnd;
-    return end && m_head >= end;
-}
-
-/// The place of the question at the head, if it is open.
-std::optional<std::size_t> SystemSource::asked() const
-{
-    for (const auto& [place, text] : m_known.report->texts) {
-        if (text.at == m_head && !m_follows && !m_leftScript && !m_answers.contains(place)
-            && (*trace())[m_head].kind == trace::Kind::Ask) {
-            return place;
-        }
-    }
-    return std::nullopt;
-}
-
-void SystemSource::answer(const std::string& choice)
-{
-    if (const auto place = asked()) {
-        m_answers[*place] = choice;
-    }
-}
-
-void SystemSource::leaveScript()
-{
-    m_leftScript = true;
-    m_run.loop().post([this] { m_run.leaveScript(); });
 }
 
 /// The act meets the cluster as it is now, so the head goes there.

@@ -12,8 +12,7 @@
 namespace lightcone::session {
 
 /// A real system that we have started. It runs on a thread of its own and never waits, so playback
-/// only moves the end that is shown. A lesson is shown from its start, at the reader's pace; any
-/// other run follows the newest events.
+/// only moves the end that is shown.
 class SystemSource final : public Source
 {
 public:
@@ -35,11 +34,6 @@ public:
     [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
                                     const std::string& parent) const override;
 
-    [[nodiscard]] bool isOver() const override;
-    [[nodiscard]] bool asks() const override { return asked().has_value(); }
-    void answer(const std::string& choice) override;
-    void leaveScript() override;
-
     // system_view.cpp
     [[nodiscard]] SourceViewPtr view(const Playback*) override;
     void describe(Snapshot&) const override;
@@ -59,11 +53,7 @@ private:
     void listen();
     void show(EventId);
     Duration walk(Playback&);
-    void judge(Playback&);
-    [[nodiscard]] bool isStopOfLesson(EventId) const;
-    [[nodiscard]] std::optional<std::size_t> asked() const;
     [[nodiscard]] const trace::TracePtr& trace() const { return m_known.report->states->trace(); }
-    [[nodiscard]] std::optional<LineResult> resultOf(std::size_t place) const;
     [[nodiscard]] Status status(const Snapshot&) const;
 
     hosting::systems::PlanPtr m_plan;
@@ -77,10 +67,8 @@ private:
     Published m_known;
     EventId m_head{};
     Instant m_now{};
-    bool m_follows;
-    bool m_leftScript = false;
+    bool m_follows = true;
     bool m_acted = false; ///< by hand
-    Answers m_answers;
     std::vector<Check> m_checks;
 
     std::thread m_thread; ///< last, because it uses the members above

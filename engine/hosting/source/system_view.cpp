@@ -1,3 +1,4 @@
+#include "engine/hosting/source/line_results.h"
 #include "engine/hosting/source/system_source.h"
 #include "engine/hosting/world/orders.h"
 
@@ -100,7 +101,6 @@ SourceViewPtr SystemSource::view(const Playback*)
     view->states = m_known.report->states;
     view->last = m_head;
     view->now = m_now;
-    view->answers = m_answers;
     view->real = m_plan;
     view->report = m_known.report;
     view->acted = m_acted;
@@ -108,55 +108,6 @@ SourceViewPtr SystemSource::view(const Playback*)
         view->nodes.push_back(liveNodeOfSystem(member, *m_known.report));
     }
     return view;
-}
-
-/// As far as the run is shown. Nothing for an act that was done.
-std::optional<LineResult> SystemSource::resultOf(std::size_t place) const
-{
-    using Is = hosting::LineOutcome::Is;
-    using State = LineResult::State;
-    const auto& outcome = m_known.report->lines[place];
-    const auto& planned = m_plan->bound->lines[place];
-    const auto is = outcome.at <= m_head ? outcome.is : Is::Ahead;
-    const auto* say = std::get_if<scenario::Say>(&planned.line.statement);
-    const auto* ask = std::get_if<scenario::Ask>(&planned.line.statement);
-    LineResult result{outcome.line, outcome.text};
-    result.how = is == Is::Failed ? outcome.why : "";
-    if (say == nullptr && ask == nullptr) {
-        result.at = is == Is::Ahead ? EventId{} : outcome.at;
-        result.state = is == Is::Failed ? State::Failed
-            : is == Is::Held            ? State::Held
-                                        : State::Ahead;
-        return outcome.expects || is == Is::Failed ? std::optional(result) : std::nullopt;
-    }
-    result.text = say != nullptr ? say->text : ask->text;
-    result.kind = say != nullptr ? LineResult::Kind::Say : LineResult::Kind::Ask;
-    if (const auto text = m_known.report->texts.find(place);
-        text != m_known.report->texts.end() && text->second.at <= m_head) {
-        result.at = text->second.at;
-        result.about = text->second.about;
-        result.state = State::Told;
-    }
-    if (ask == nullptr) {
-        return result;
-    }
-    result.choices = ask->choices;
-    result.answer = ask->answer;
-    result.because = ask->because.value_or("");
-    result.judged = ask->when.has_value();
-    result.covered = planned.query ? planned.query->stateFields() : std::vector<std::string>();
-    result.decidedAt = result.judged && is == Is::Done ? outcome.at : EventId{};
-    if (const auto given = m_answers.find(place); given != m_answers.end()) {
-        result.given = given->second;
-    }
-    if (is == Is::Failed) {
-        result.state = State::Failed;
-    } else if (result.at && (!result.given || is == Is::Ahead)) {
-        result.state = State::Waiting;
-    } else if (result.at && result.answer) {
-        result.state = result.given == result.answer ? State::Held : State::Failed;
-    }
-    return result;
 }
 
 /// snapshot: with what the playback says.
@@ -189,16 +140,13 @@ void SystemSource::describe(Snapshot& snapshot) const
         snapshot.checks[i].pending = !report.over
             && (standing == rules::Standing::NotJudged || standing == rules::Standing::Suspect);
     }
-    for (std::size_t place = 0; place < report.lines.size(); ++place) {
-        if (auto result = resultOf(place)) {
-            snapshot.lessons.push_back(std::move(*result));
+    auto lines = report.lines;
+    for (auto& line : lines) {
+        if (line.at > m_head) {
+            line = {line.line, line.text, line.expects};
         }
     }
-    if (const auto place = asked()) {
-        const auto& line = m_plan->bound->lines[*place].line;
-        const auto& ask = std::get<scenario::Ask>(line.statement);
-        snapshot.question = Question{line.place.line, ask.text, ask.choices};
-    }
+    snapshot.lessons = resultsOfLines(lines);
     if (const auto unknown = report.traffic.unknownBytes; unknown > 0) {
         snapshot.remarks.push_back({0, {}, hosting::systems::unknownBytesText(unknown)});
     }

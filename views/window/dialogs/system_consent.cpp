@@ -60,12 +60,16 @@ public:
         const auto module = modules::load<hosting::Module>();
         const auto plan = module ? (*module)->planSystem(scenario) : module.error();
         const auto lesson = session::realLessonAt(scenario.file);
+        const bool told = std::ranges::any_of(scenario.lines, [](const scenario::Line& line) {
+            return std::holds_alternative<scenario::Say>(line.statement)
+                || std::holds_alternative<scenario::Ask>(line.statement);
+        });
         if (!plan && !lesson) {
             return [error = plan.error()](const Progress&) { return error; };
         }
         QMessageBox box(QMessageBox::NoIcon, tr("A real system"), {}, QMessageBox::Cancel, parent);
         box.setTextFormat(Qt::PlainText);
-        box.setText(plan ? whatStarts(*plan, lesson.has_value()) : whyNot(scenario, plan.error()));
+        box.setText(plan ? whatStarts(*plan, told) : whyNot(scenario, plan.error()));
         box.button(QMessageBox::Cancel)->setText(tr("Cancel"));
         auto* start = plan ? box.addButton(tr("Run it here"), QMessageBox::AcceptRole) : nullptr;
         auto* show =
@@ -84,10 +88,9 @@ public:
         if (start == nullptr || box.clickedButton() != start) {
             return {};
         }
-        return
-            [hosted = *module, shown = *plan, told = lesson.has_value()](const Progress& progress) {
-                return told ? hosted->recordSystem(shown, progress) : hosted->startSystem(shown);
-            };
+        return [hosted = *module, shown = *plan, told](const Progress& progress) {
+            return told ? hosted->recordSystem(shown, progress) : hosted->startSystem(shown);
+        };
     }
 };
 

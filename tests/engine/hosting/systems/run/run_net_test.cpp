@@ -240,34 +240,26 @@ TEST_F(RealSession, TakesActsAndKeepsThemAsAScenario)
     EXPECT_EQ(run->whyNot("heal"), "the cluster has ended");
 }
 
-TEST_F(RealSession, ShowsALessonTextByTextWhileTheClusterRunsAhead)
+TEST_F(RealSession, StepsAndBreakpointsMoveOnlyWhatIsShown)
 {
     using Status = session::Status::Kind;
-    using State = session::LineResult::State;
-    start(smallRedis + R"(
-say "First." about primary
-ask "Does it arrive?"
-  choices "yes" | "no"
-  answer "yes"
-  when kind == reply
-request put x 1
-until replied
-say "Last."
-)");
-    run->tellOn();
-    await([&] { return now().status.kind == Status::WaitingForReader; });
-    EXPECT_EQ(now().lessons.at(0).at, last());
-    EXPECT_EQ(now().lessons.at(0).about.nodes, std::vector{NodeId(1)});
-    EXPECT_EQ(now().lessons.at(2).state, State::Ahead);
-    run->tellOn();
-    await([&] { return now().question.has_value(); });
-    run->answer("no");
-    await([&] { return !now().question; });
-    run->play({session::Pace::Kind::Unbounded});
-    await([&] { return now().status.kind == Status::Over; });
-    EXPECT_EQ(now().lessons.at(1).state, State::Failed);
-    EXPECT_TRUE(now().lessons.at(1).decidedAt);
-    EXPECT_EQ(now().lessons.at(2).state, State::Told);
+    start(smallRedis + "\nexpect count(role == primary) == 1\nload rate=20/s\n");
+    await([&] { return !run->whyNot("heal"); });
+    run->pause();
+    await([&] { return now().status.kind == Status::PausedWhileRecording; });
+    const auto shown = last();
+    await([&] { return now().branch().trace->size() > shown.value + 20; });
+    EXPECT_EQ(last(), shown);
+    ASSERT_TRUE(run->runUntil("kind == reply and n1.role == primary"));
+    await([&] { return now().status.kind == Status::Stopped; });
+    const auto reply = last();
+    EXPECT_EQ((*now().branch().trace)[reply].kind, Kind::Reply);
+    EXPECT_EQ(now().lessons.at(0).state, session::LineResult::State::Held);
+    run->step();
+    await([&] { return last() > reply && !now().running; });
+    EXPECT_TRUE(isStep((*now().branch().trace)[last()]));
+    run->play({});
+    await([&] { return now().status.kind == Status::Following; });
 }
 
 } // namespace

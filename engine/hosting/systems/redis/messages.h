@@ -196,7 +196,11 @@ using Reply = std::variant<kv::Result>;
 inline std::string clipped(std::string_view text)
 {
     constexpr std::size_t longest = 256;
-    return text.size() <= longest ? std::string(text) : std::string(text.substr(0, longest)) + "…";
+    std::string kept(text.substr(0, longest));
+    if (text.size() > longest) {
+        kept += "…";
+    }
+    return kept;
 }
 
 /// What the stream carries if the request succeeds; none for a read.

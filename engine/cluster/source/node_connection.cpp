@@ -93,7 +93,7 @@ Result<void> LiveSource::NodeConnection::onNodeMessage(cluster::NodeMessage& wor
     }
     if (m_status.clockOffset != m_subscription.clockOffset()) {
         m_status.clockOffset = m_subscription.clockOffset();
-        if (m_source->m_attention != Attention::Away) {
+        if (m_source->attention() != Attention::Away) {
             m_source->invalidate();
         }
     }

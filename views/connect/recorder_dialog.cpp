@@ -1,5 +1,6 @@
 #include "views/connect/recorder_dialog.h"
 
+#include "engine/session/live_watch.h"
 #include "engine/trace/index.h"
 #include "views/theme/text.h"
 #include "views/theme/theme.h"

@@ -241,9 +241,13 @@ private:
             && m_wiring.layout.size != CardSize::Small;
         const auto& measure = m_wiring.context.measure;
         std::set<std::string> said;
+        std::set<Pair> stalled; // Heartbeats pile up on a link that holds them, so one is named.
         for (auto& sight : sights) {
             const bool emphasised = isEmphasised(*sight.flight);
-            if (emphasised || (few && (!sight.isRoutine() || sight.flight->held))) {
+            const bool tells = !sight.isRoutine()
+                || (sight.flight->held
+                    && stalled.insert({sight.flight->from, sight.flight->to}).second);
+            if (emphasised || (few && tells)) {
                 // Equal messages say their details once.
                 const bool whole = emphasised && said.insert(sight.label.text).second;
                 sight.words = pillText(measure, sight.label, whole);

@@ -336,7 +336,8 @@ TEST_P(RealPathWalk, RunsALessonHereOrNamesThePackage)
 }
 
 INSTANTIATE_TEST_SUITE_P(Shipped, RealPathWalk,
-                         testing::Combine(testing::Values("etcd"), testing::Values("en", "zh_CN")),
+                         testing::Combine(testing::Values("etcd", "redis"),
+                                          testing::Values("en", "zh_CN")),
                          [](const auto& each) {
                              return std::get<0>(each.param) + "_" + std::get<1>(each.param);
                          });

@@ -15,7 +15,8 @@ using trace::Life;
 namespace {
 
 /// The fields in which a state differs from an earlier one: "role leader, term 3". With
-/// `onlyStanding`, those that say who leads.
+/// `onlyStanding`, those that say who leads. Gauges and details never count, because a note for
+/// each of their changes would drown the messages.
 std::string changedFieldsText(const describe::Value& before, const describe::Value& after,
                               bool onlyStanding, const describe::NodeNames& names)
 {
@@ -24,8 +25,9 @@ std::string changedFieldsText(const describe::Value& before, const describe::Val
     for (std::size_t i = 0; i < fields.size(); ++i) {
         const auto& value = after.children()[i];
         const auto facet = fields[i].facet;
-        const bool counts =
-            !onlyStanding || facet == Facet::Role || facet == Facet::Epoch || facet == Facet::Peer;
+        const bool counts = onlyStanding
+            ? facet == Facet::Role || facet == Facet::Epoch || facet == Facet::Peer
+            : facet != Facet::Level && facet != Facet::Applied && facet != Facet::Detail;
         if (counts && (!before.exists() || before.children()[i] != value)) {
             text += (text.empty() ? "" : ", ") + fields[i].name;
             text += value.held().children().empty() ? " " + describe::toText(value, names) : "";
@@ -34,7 +36,7 @@ std::string changedFieldsText(const describe::Value& before, const describe::Val
     return text;
 }
 
-/// The role for the lane of a member that has not said its own yet: not that of a leader.
+/// The role for the lane of a member that has not said its own yet: one that draws no attention.
 describe::Value modestRoleOf(const describe::Shape& state)
 {
     const auto index = state.fieldWith(Facet::Role);
@@ -43,7 +45,7 @@ describe::Value modestRoleOf(const describe::Shape& state)
     }
     const auto& shape = state.fields[*index].shape;
     const auto found = std::ranges::find_if(
-        shape->enumerators, [](const auto& each) { return each.tone != describe::Tone::Strong; });
+        shape->enumerators, [](const auto& each) { return each.tone == describe::Tone::Calm; });
     const auto place = static_cast<std::uint64_t>(found - shape->enumerators.begin());
     return found == shape->enumerators.end() ? describe::Value()
                                              : describe::Value::unsignedInteger(shape, place);
@@ -198,7 +200,8 @@ void Chronicle::paint(NodeId id)
                       epoch != nullptr ? *epoch : describe::Value());
 }
 
-/// A change of who leads is an event. Any other waits for the next event, or for the next tick().
+/// A change of who leads is an event. Any other waits for the next event; one that is more than a
+/// gauge's gets its own at the next tick().
 void Chronicle::polled(NodeId id, describe::Value state, Instant asked)
 {
     auto& member = m_members[id.value - 1];

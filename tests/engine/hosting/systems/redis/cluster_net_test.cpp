@@ -62,7 +62,7 @@ expect history linearizable
 TEST(RedisCluster, AReplicaLagsBehindACutAndGoesOnFromItsOffset)
 {
     const auto report = runOnRedis(
-        R"(cluster redis replicas=1 sentinels=0 linkTimeout=2s minReplicas=1 maxLag=1h clientPatience=30s
+        R"(cluster redis replicas=1 sentinels=0 linkTimeout=2s minReplicas=1 maxLag=60m clientPatience=30s
 request put x 1
 until n2.store.x == 1 within 60s
 until n2.link == up within 60s

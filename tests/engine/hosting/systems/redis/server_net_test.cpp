@@ -99,7 +99,7 @@ protected:
         std::optional<std::string> outcome;
         client->ask(*payload, patience, [&](node::Answer answer, const node::PayloadPtr& reply) {
             outcome = describe::toText(describe::toValue(answer)) + ": "
-                + describe::brief(reply->describe());
+                + describe::toText(reply->describe());
         });
         return awaited(outcome);
     }
@@ -133,7 +133,7 @@ TEST_F(RedisServer, AnswersRequestsAsOurOwnStoreDoes)
              kv::Cas{"x", "", "2"}, kv::Cas{"x", "1", "a\r\nb"}, kv::Get{"x"}, kv::Put{"x", ""},
              kv::Cas{"x", "", "3"}, kv::Delete{"x"}, kv::Delete{"x"}}) {
         EXPECT_EQ(ask(server, request),
-                  "done: " + describe::brief(describe::toValue(own.apply({}, request))));
+                  "done: " + describe::toText(describe::toValue(own.apply({}, request))));
     }
 }
 

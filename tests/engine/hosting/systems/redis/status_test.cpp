@@ -1,3 +1,4 @@
+#include "engine/hosting/systems/redis/messages.h"
 #include "engine/hosting/systems/redis/status.h"
 #include "engine/picture/boards/board.h"
 #include "tests/engine/hosting/systems/redis/sample.h"
@@ -102,33 +103,61 @@ TEST(RedisStatus, AClientBelievesTheFirstSentinelThatNamesAPrimary)
     EXPECT_EQ(redisSystem().entrance(states), NodeId{});
 }
 
-TEST(RedisStatus, FillsTheBoardOfReplicas)
+class RedisPictures : public testing::Test
 {
-    trace::About about;
-    about.card = redisSystem().card();
-    about.members = membersOf({}).value();
-    trace::ClusterState cluster;
-    for (const auto& state : statesOfASplit()) {
-        auto& node = cluster.nodes.emplace_back();
-        node.id = NodeId(static_cast<std::uint32_t>(cluster.nodes.size()));
-        node.life = trace::Life::Up;
-        node.state = redisSystem().aged(state, {});
-    }
-    picture::TopologyOptions options;
-    options.width = 520;
-    options.height = 260;
-    std::vector<std::string> texts;
-    const auto drawn =
-        picture::board(about, cluster, nullptr, options, picture::sample::FixedMeasure());
-    for (const auto& item : drawn.drawing.items) {
-        if (const auto* text = std::get_if<picture::TextItem>(&item.shape)) {
-            texts.push_back(text->text);
+protected:
+    RedisPictures()
+    {
+        about.card = redisSystem().card();
+        about.members = membersOf({}).value();
+        for (const auto& state : statesOfASplit()) {
+            auto& node = cluster.nodes.emplace_back();
+            node.id = NodeId(static_cast<std::uint32_t>(cluster.nodes.size()));
+            node.life = trace::Life::Up;
+            node.state = redisSystem().aged(state, {});
         }
+        options.width = 800;
+        options.height = 500;
     }
+
+    static std::vector<std::string> textsOf(const picture::Drawing& drawing)
+    {
+        std::vector<std::string> texts;
+        for (const auto& item : drawing.items) {
+            if (const auto* text = std::get_if<picture::TextItem>(&item.shape)) {
+                texts.push_back(text->text);
+            }
+        }
+        return texts;
+    }
+
+    trace::About about;
+    trace::ClusterState cluster;
+    picture::TopologyOptions options;
+    picture::sample::FixedMeasure measure;
+};
+
+TEST_F(RedisPictures, FillTheBoardOfReplicas)
+{
+    const auto texts = textsOf(picture::board(about, cluster, nullptr, options, measure).drawing);
     EXPECT_THAT(texts,
                 testing::IsSupersetOf({"differs", "up to date", "60 bytes behind", "old", "replica",
                                        "n1 has another history"}));
     EXPECT_THAT(texts, testing::Not(testing::Contains("s1")));
+}
+
+TEST_F(RedisPictures, NameOneOfThePingsThatACutHoldsBack)
+{
+    for (std::uint64_t id = 1; id <= 4; ++id) {
+        cluster.flights.push_back({.message = EventId(id),
+                                   .from = NodeId(4),
+                                   .to = NodeId(1),
+                                   .payload = node::makePayloadOf<Message>(Ping{}),
+                                   .held = true});
+    }
+    const auto texts = textsOf(picture::topology(about, cluster, nullptr, options, measure));
+    EXPECT_THAT(texts, testing::Contains("ping").Times(1));
+    EXPECT_THAT(texts, testing::IsSupersetOf({"Sentinel", "n2 is primary", "is replaced"}));
 }
 
 } // namespace

@@ -35,7 +35,7 @@ std::string_view standingOfHistory(const systems::Report& report)
 void printRealRun(const scenario::Plan& plan, const systems::Report& report)
 {
     const auto& trace = *report.states->trace();
-    std::cout << plan.scenario.title << '\n';
+    std::cout << (plan.scenario.title.empty() ? plan.scenario.file : plan.scenario.title) << '\n';
     for (const auto& line : report.lines) {
         std::cout << fmt::format(
             "  {:>12}  {:<8} {:<11} {}\n", line.at ? toText(trace[line.at].at) : "",

@@ -57,6 +57,7 @@ ConnectDialog::ConnectDialog(const theme::Theme& /*theme*/, const Remembered& la
     connect(m_addresses, &QLineEdit::textEdited, this, &ConnectDialog::followScheme);
     connect(m_system, &QComboBox::currentIndexChanged, this, [this] {
         check();
+        layout()->activate();
         resize(width(), layout()->totalHeightForWidth(width()));
     });
     check();

@@ -199,6 +199,10 @@ void StartDialog::followChoice()
         m_directory->setText(directoryFor(m_home, plan()));
     }
     check();
+    if (isVisible()) {
+        layout()->activate();
+        resize(width(), layout()->totalHeightForWidth(width()));
+    }
 }
 
 void StartDialog::followDirectory()

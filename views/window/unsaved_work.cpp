@@ -57,8 +57,9 @@ std::vector<session::Branch> UnsavedWork::branches(const run::RunView& run) cons
 {
     const auto& snapshot = run.snapshot();
     // Programs that only ran their scenario can run it again.
+    const bool mayHaveActs = run.session().canUndo() || run.showsRealNodes(); // these have no undo
     const bool onlyRan = run.can().grow && run.can().writeScenario && snapshot.branches.size() == 1
-        && (!run.session().canUndo() || workOf(run) == m_work);
+        && (!mayHaveActs || workOf(run) == m_work);
     auto unsaved = snapshot.branches;
     std::erase_if(unsaved, [&](const session::Branch& branch) {
         const auto found = m_recorded.find(branch.id);

@@ -1,5 +1,6 @@
 #include "engine/picture/timeline/timeline_frame.h"
 #include "engine/trace/guessed_causes.h"
+#include "engine/trace/watched.h"
 
 #include <algorithm>
 #include <cmath>
@@ -76,6 +77,10 @@ void drawDot(Frame& frame, EventId id, double y, double& free)
         break;
     case Kind::Start:
     case Kind::Timer:
+        if (trace::isWatched(frame.trace.about())) { // polls must not hide the lane's role
+            frame.drawing.add(EllipseItem{{x, y}, 1.2, 1.2, {Ink::Muted}}, subject, dimmed);
+            break;
+        }
         frame.drawing.add(
             EllipseItem{{x, y}, 3.4, 3.4, {Ink::Ground}, true, {Ink::Muted, 1.4}, true}, subject,
             dimmed);

@@ -156,6 +156,7 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
     EXPECT_TRUE(says<connecting::Nodes>("All bytes on the links were understood"));
     EXPECT_EQ(processesIn(temporary).size(), 3);
     EXPECT_FALSE(window.actions()["continueAsSimulation"]->isEnabled());
+    EXPECT_FALSE(window.findChild<FileCommands*>()->hasUnsavedWork());
 
     window.actions()["startTraffic"]->trigger();
     EXPECT_TRUE(sees(trace::Kind::Reply));
@@ -171,6 +172,7 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
     choose(nodes.nodeMenu(NodeId(2)), "restart n2");
     EXPECT_TRUE(sees(trace::Kind::Restart));
 
+    EXPECT_TRUE(window.findChild<FileCommands*>()->hasUnsavedWork());
     run.open(nullptr);
     EXPECT_EQ(processesIn(temporary), QStringList());
     EXPECT_TRUE(QDir(temporary).isEmpty());

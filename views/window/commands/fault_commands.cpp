@@ -42,8 +42,10 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
     , m_window(window)
 {
     actions.begin(tr("Requests"));
-    actions.add("startTraffic", tr("Start traffic"), {},
-                [this] { act(QStringLiteral("load rate=20/s keys=5")); });
+    actions.add("startTraffic", tr("Start traffic"), {}, [this] {
+        // Real time passes too fast to follow more.
+        act(QStringLiteral("load rate=%1/s keys=5").arg(m_shared.run.showsRealNodes() ? 2 : 20));
+    });
     actions.add("stopTraffic", tr("Stop traffic"), {},
                 [this] { act(QStringLiteral("load stop")); });
     actions.begin(tr("Faults"));

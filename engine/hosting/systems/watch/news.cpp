@@ -55,7 +55,8 @@ std::vector<std::string> newsBetween(const trace::About& about, const describe::
         // A badge that counts or measures would be news at every poll.
         const bool isBadge =
             facet == Facet::Badge && !value.isNumber() && value.kind() != ShapeKind::Duration;
-        if (!isBadge && facet != Facet::Role && facet != Facet::Epoch && facet != Facet::Peer) {
+        if (!isBadge && facet != Facet::Role && facet != Facet::Epoch
+            && value.kind() != ShapeKind::Node) {
             continue;
         }
         const auto words = newsWords(value, names);

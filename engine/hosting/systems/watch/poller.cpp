@@ -76,8 +76,11 @@ void Poller::take(Result<Reading> reading, Instant asked)
         m_handlers.answered(std::move(*reading), asked);
         return;
     }
+    const auto why = withoutSecrets(reading.error().message, m_tries).substr(0, longestReason);
     if (m_hasAnswered || m_try == 0) {
-        m_firstError = withoutSecrets(reading.error().message, m_tries).substr(0, longestReason);
+        m_errors = why;
+    } else if (!credentials().password.empty() && m_errors.find(why) == std::string::npos) {
+        m_errors += "; " + why;
     }
     if (!m_hasAnswered) {
         m_try = (m_try + 1) % m_tries.size();
@@ -86,7 +89,7 @@ void Poller::take(Result<Reading> reading, Instant asked)
     if (m_waits) {
         m_retry.set({}, [this] { poll(); }); // not inside the probe that it replaces
     } else {
-        m_handlers.failed(m_firstError);
+        m_handlers.failed(m_errors);
     }
 }
 

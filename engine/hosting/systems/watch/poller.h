@@ -51,7 +51,7 @@ private:
     MakeProbe m_makeProbe;
     Handlers m_handlers;
     std::size_t m_try = 0;
-    std::string m_firstError; ///< of this round of tries
+    std::string m_errors; ///< of this round of tries
     bool m_waits = false;
     std::optional<std::size_t> m_probeTry; ///< the credentials that m_probe has
     bool m_hasAnswered = false;

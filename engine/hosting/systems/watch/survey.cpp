@@ -22,6 +22,7 @@ std::vector<Credentials> credentialsToTry(std::vector<Credentials> tries, const 
             tries.push_back(each);
         }
     }
+    tries.erase(std::unique(tries.begin(), tries.end()), tries.end());
     std::erase(tries, Credentials{});
     tries.emplace_back();
     return tries;
@@ -246,9 +247,13 @@ void Survey::hearOf(const Acquaintance& other, const Line& from)
         if (own != nullptr) {
             close(*own); // it has moved
         }
-        dial(other.address, other.tls || m_insistsOnTls,
-             credentialsToTry({from.poller->credentials()}, m_plan))
-            .expected = other;
+        // A wrong password stands in the member's log, so the likeliest comes first.
+        std::vector<Credentials> first{from.poller->credentials()};
+        if (other.role != from.known->as.role && !m_plan.credentials.password.empty()) {
+            first.insert(first.begin(), m_plan.credentials);
+        }
+        dial(other.address, other.tls || m_insistsOnTls, credentialsToTry(first, m_plan)).expected =
+            other;
     } else if (auto* absent = known == nullptr ? add(other) : nullptr) {
         silence(*absent,
                 m_plan.findsMembers ? "it has no address of its own" : "its address was not given");

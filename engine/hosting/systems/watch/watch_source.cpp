@@ -65,7 +65,8 @@ trace::About aboutWatched(const System& system, std::vector<node::Member> member
     for (const auto facet : {Facet::Role, Facet::Epoch, Facet::Peer, Facet::Badge, Facet::Committed,
                              Facet::Applied, Facet::Level}) {
         for (const auto& field : about.card.state->fields) {
-            if (field.facet == facet) {
+            if ((field.shape->kind == describe::ShapeKind::Node ? Facet::Peer : field.facet)
+                == facet) {
                 pictures.boards.front().fields.push_back({"row", field.name});
             }
         }

@@ -96,7 +96,7 @@ TEST(ScenarioManual, TheLinesOfItsTablesAreLines)
 
 TEST(ScenarioManual, TheSettingsOfAWorkloadAreSettings)
 {
-    std::istringstream lines(between(manual(), "## A workload", "## Translations"));
+    std::istringstream lines(between(manual(), "## A workload", "## A real system"));
     std::size_t tried = 0;
     for (std::string row; std::getline(lines, row);) {
         if (!row.starts_with("| `")) {

@@ -105,10 +105,14 @@ private:
                                               const trace::ClusterState& state) const
     {
         const auto& words = who.words.text;
-        for (const auto& node : state.nodes) {
-            if (!who.query && m_trace->about().nameOf(node.id) == words) {
-                return {node.id};
-            }
+        const auto& about = m_trace->about();
+        const auto member = std::ranges::find(about.members, words, &node::Member::name);
+        const auto client = std::ranges::find(about.clients, words);
+        if (!who.query && member != about.members.end()) {
+            return {member->id};
+        }
+        if (!who.query && client != about.clients.end()) {
+            return {clientId(static_cast<std::uint32_t>(client - about.clients.begin()) + 1)};
         }
         const auto query = parse(who.query ? words : "up and role == " + words, query::Scope::Node);
         const query::RecordedCluster cluster(state);

@@ -1,5 +1,6 @@
 #include "engine/session/library/lesson_schedule.h"
 #include "engine/session/library/real_lesson.h"
+#include "engine/session/library/twin.h"
 #include "engine/session/open.h"
 #include "tests/resources/lessons.h"
 
@@ -53,8 +54,17 @@ TEST_P(RealLessonFiles, OpenWithAllTheirTextsAndQuestions)
 
 TEST_P(RealLessonFiles, HaveATwinThatPassesAndIsNoLessonOfItsOwn)
 {
-    const auto twin = openRecording(lesson.twin.string());
+    const auto real = performScenario(GetParam()).trace;
+    const auto twin = recordTwin(lesson.twin.string(), *real);
     ASSERT_TRUE(twin) << twin.error().text();
+    const auto firstAct = [](const trace::Trace& trace) {
+        EventId id(1);
+        while (trace[id].kind != trace::Kind::Act) {
+            ++id.value;
+        }
+        return trace[id].at;
+    };
+    EXPECT_GE(firstAct(*twin->trace), firstAct(*real)) << "it waits for the real one";
     for (const auto& failure : twin->run->failures()) {
         ADD_FAILURE() << failure.line << ": " << failure.text;
     }

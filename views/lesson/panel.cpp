@@ -61,6 +61,12 @@ void showIfAny(QLabel& label, const QString& text)
     label.setVisible(!text.isEmpty());
 }
 
+/// The recording of a real system cannot go on, so it can only be looked at.
+void leaveStory(Player& player, const run::RunView& run)
+{
+    run.takesActs() ? player.exploreFreely() : player.explore();
+}
+
 } // namespace
 
 Panel::Panel(const theme::Theme& theme, run::RunView& run, Player& player, Trials& trials,
@@ -97,7 +103,7 @@ Panel::Panel(const theme::Theme& theme, run::RunView& run, Player& player, Trial
     connect(m_next, &QPushButton::clicked, this,
             [this] { m_player.phase() == Player::Phase::Over ? goOn() : emit nextWanted(); });
     connect(m_automatic, &QCheckBox::toggled, &player, &Player::setAutomatic);
-    connect(m_explore, &QPushButton::clicked, &player, &Player::exploreFreely);
+    connect(m_explore, &QPushButton::clicked, this, [this] { leaveStory(m_player, m_run); });
     connect(m_choices, &Choices::chosen, this, [this](int index) {
         const auto* line = m_player.line();
         if (line != nullptr && static_cast<std::size_t>(index) < line->choices.size()) {
@@ -215,7 +221,7 @@ void Panel::goOn()
         m_player.goOn();
     } else if (m_playing) {
         emit pauseWanted();
-    } else {
+    } else if (m_run.takesActs()) {
         m_player.playOn();
     }
 }
@@ -226,7 +232,7 @@ void Panel::press()
     if (m_player.phase() != Player::Phase::Over) {
         goOn();
     } else if (m_lesson.nextPath.isEmpty()) {
-        m_player.exploreFreely();
+        leaveStory(m_player, m_run);
     } else {
         emit nextWanted();
     }
@@ -298,7 +304,7 @@ void Panel::refreshButtons()
     m_automatic->setChecked(m_player.isAutomatic());
     m_automatic->setVisible(!over && !tries);
     m_next->setText(over ? tr("Play on") : tr("Next lesson"));
-    m_next->setVisible(over || (m_player.hasEnded() && hasNext));
+    m_next->setVisible(over ? m_run.takesActs() : m_player.hasEnded() && hasNext);
     m_continue->setProgress(m_player.read());
 }
 

@@ -1,6 +1,7 @@
 #include "views/window/commands/compare_commands.h"
 
 #include "engine/session/library/real_lesson.h"
+#include "engine/session/library/twin.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 #include "views/window/compare/compare_window.h"
@@ -243,7 +244,10 @@ CompareWindow* CompareCommands::compareWith(const CompareChoice::Choice& choice)
     } else {
         ProgressTask work(&m_window, tr("Running %1…").arg(choice.title));
         work.run([&](const Progress& progress) {
-            right = recordingOf(choice.path.toStdString(), *settings, progress);
+            const auto file = choice.path.toStdString();
+            right = left && settings->empty() && session::isTwin(file)
+                ? session::recordTwin(file, *left->trace, progress)
+                : recordingOf(file, *settings, progress);
             if (right && whole) {
                 left = recordingOf(path.toStdString(), {}, progress);
             }

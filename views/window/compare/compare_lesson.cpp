@@ -53,9 +53,10 @@ void CompareWindow::tell(const QString& sentence)
     static_cast<QBoxLayout*>(layout())->insertLayout(layout()->count() - 1, margin);
 
     // A mistake that breaks no promise is played to the end, where its answers are seen.
-    const auto& right = m_sides[1]->trace();
-    const auto broken = m_sides[1]->breach().at;
-    m_story.emplace(right, EventId{}, broken ? broken : EventId(right->size()));
+    // Beside its twin, the real run sets the pace.
+    const auto& paced = m_sides[m_sameKind ? 1 : 0]->trace();
+    const auto broken = m_sameKind ? m_sides[1]->breach().at : EventId{};
+    m_story.emplace(paced, EventId{}, broken ? broken : EventId(paced->size()));
     showCharts(false);
     setAlign(Align::Time);
     lookAt(storyEnd());

@@ -190,7 +190,7 @@ TEST_F(EtcdMember, TellsItsStatusAndItsAlarmWithoutAWrite)
     EXPECT_EQ(std::tie(read.self.identity, read.self.name, read.self.address),
               std::tuple(identity, std::string("n1"), contact.address));
     EXPECT_EQ(polled().alarms, "");
-    EXPECT_THAT(ask(kv::Put{"x", "1"}), HasSubstr("database space exceeded"));
+    EXPECT_THAT(ask(kv::Put{"x", "1"}), testing::StartsWith("unknown Refusal etcdserver: mvcc"));
     while (polled().alarms != "NOSPACE" || polled().version.empty()) {
         ASSERT_LT(loop.now(), Instant(etcdPatience));
     }

@@ -2,6 +2,7 @@
 #include "engine/picture/topology/topology_load.h"
 #include "engine/picture/topology/topology_pill.h"
 #include "engine/picture/topology/topology_wires.h"
+#include "engine/trace/origins.h"
 
 #include <algorithm>
 #include <array>
@@ -240,10 +241,13 @@ private:
             && m_wiring.context.state.flights.size() <= mostRead
             && m_wiring.layout.size != CardSize::Small;
         const auto& measure = m_wiring.context.measure;
+        // A real system goes on with its heartbeats behind a cut, and their labels would hide it.
+        const bool namesHeld = m_wiring.context.about.origin != trace::realSystemOrigin
+            || sights.size() <= mostNamedOnLink;
         std::set<std::string> said;
         for (auto& sight : sights) {
             const bool emphasised = isEmphasised(*sight.flight);
-            if (emphasised || (few && (!sight.isRoutine() || sight.flight->held))) {
+            if (emphasised || (few && (!sight.isRoutine() || (sight.flight->held && namesHeld)))) {
                 // Equal messages say their details once.
                 const bool whole = emphasised && said.insert(sight.label.text).second;
                 sight.words = pillText(measure, sight.label, whole);

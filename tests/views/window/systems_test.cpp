@@ -246,6 +246,10 @@ TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
     foreign.servers.clear();
     EXPECT_TRUE(says<Headline>("no answer: n1"));
     EXPECT_TRUE(says<connecting::Nodes>("cannot be reached"));
+    EXPECT_TRUE(std::ranges::any_of(nodes.drawing().items, [](const picture::Item& item) {
+        const auto* text = std::get_if<picture::TextItem>(&item.shape);
+        return text != nullptr && text->text == "no answer";
+    })) << "nobody knows that it has crashed";
     EXPECT_EQ(session::flightEntries(services.flights.toStdString()).size(), 1U);
     QSettings(folder.filePath("settings.ini"), QSettings::IniFormat).sync();
     auto all = window.windowTitle().toStdString() + labelsOf(window);

@@ -121,6 +121,13 @@ TEST_P(LessonPictures, HaveReadableTimelines)
     });
 }
 
+TEST(LessonTimelines, NameWhatATimerOfARealSystemSends)
+{
+    const Stops cut("etcd/a_cut_link");
+    EXPECT_THAT(allTexts(cut.timeline(cut.saying("It gets no answer"))),
+                testing::Contains(testing::StartsWith("asks for votes")));
+}
+
 /// The window starts the nodes for a first text, but cannot pass a second one to do so.
 TEST_P(LessonPictures, HaveRunningNodesFromTheSecondTextOn)
 {

@@ -2,6 +2,7 @@
 #include "engine/picture/drawing/fitting.h"
 #include "engine/picture/timeline/steps_layout.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/origins.h"
 
 #include <algorithm>
 
@@ -116,13 +117,17 @@ AxisCaption AxisCaptions::ofMessage(EventId id, ArrowLook& look)
     if (crowd || (routine && answers && !lit) || event.kind == Kind::Duplicate) {
         return {};
     }
+    // What a timer of a real system sends has no cause, and shares no step with other such
+    // messages.
+    const bool standsAlone =
+        !event.cause && !routine && m_frame.trace.about().origin == trace::realSystemOrigin;
     std::size_t inStep = 0;
     bool repeats = false;
     bool continues = false; // the same node has just said the same
     for (auto i = m_said.size() - std::min(m_said.size(), remembered); i < m_said.size(); ++i) {
         const auto& said = m_said[i];
         const bool same = said.text == label.text;
-        inStep += said.step != event.cause ? 0 : same ? remembered : 1;
+        inStep += said.step != event.cause || standsAlone ? 0 : same ? remembered : 1;
         repeats = repeats || (same && event.at - said.at < std::chrono::milliseconds(100));
         if (said.node == event.node) {
             continues = same && event.at - said.at < std::chrono::milliseconds(10);

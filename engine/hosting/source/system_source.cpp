@@ -128,6 +128,9 @@ Duration SystemSource::advance(Playback& playback)
     listen();
     Duration rest = systemMoment;
     if (m_follows) {
+        // Each view is drawn, which takes processor time from a cluster under load.
+        constexpr std::uint64_t manyEvents = 200;
+        rest = m_known.last.value > m_head.value + manyEvents ? 5 * systemMoment : systemMoment;
         show(m_known.last);
     } else if (playback.running()) {
         rest = walk(playback);

@@ -59,8 +59,9 @@ struct Run::Effects
     {
         const auto changes = run.m_network.apply(fault);
         run.logNetwork();
+        auto& journal = run.m_chronicle.journal(); // One instant makes them one mark in a picture.
         for (const auto& change : changes) {
-            run.m_chronicle.journal().add(change.event(act, {}));
+            journal.add(change.event(act, {}));
         }
         for (const auto& change : changes) {
             if (change.releases != 0) {

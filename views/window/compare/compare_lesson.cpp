@@ -53,8 +53,9 @@ void CompareWindow::tell(const QString& sentence)
     static_cast<QBoxLayout*>(layout())->insertLayout(layout()->count() - 1, margin);
 
     // A mistake that breaks no promise is played to the end, where its answers are seen.
-    // Beside its twin, the real run sets the pace.
-    const auto& paced = m_sides[m_sameKind ? 1 : 0]->trace();
+    // Of a real run and its twin, the longer one sets the pace.
+    const auto& paced =
+        m_sides[m_sameKind || m_sides[1]->end() > m_sides[0]->end() ? 1 : 0]->trace();
     const auto broken = m_sameKind ? m_sides[1]->breach().at : EventId{};
     m_story.emplace(paced, EventId{}, broken ? broken : EventId(paced->size()));
     showCharts(false);

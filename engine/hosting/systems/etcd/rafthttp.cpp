@@ -104,10 +104,13 @@ public:
         }
     }
 
-    /// The long form of a short AppendEntries.
-    [[nodiscard]] Bytes spelledOut(BytesView frame, AppendPlace place) const
+    /// The long form of a short AppendEntries. Its receiver goes on from the index that the last
+    /// entry states, and does not count.
+    [[nodiscard]] Bytes spelledOut(BytesView frame, AppendPlace place, AppendPlace& receiver) const
     {
-        return '\2' + withLength(bytesOf(readShort(frame, place)));
+        const auto message = readShort(frame, place);
+        receiver = {place.term, message.lastIndex()};
+        return '\2' + withLength(bytesOf(message));
     }
 
 private:
@@ -222,7 +225,8 @@ public:
             return std::nullopt;
         }
         m_receiver = memo->leaves.value_or(m_receiver);
-        return chunkOf(fits ? frame.bytes : m_stream->spelledOut(frame.bytes, *memo->needs));
+        return chunkOf(fits ? frame.bytes
+                            : m_stream->spelledOut(frame.bytes, *memo->needs, m_receiver));
     }
 
 private:

@@ -783,7 +783,7 @@
     </message>
     <message>
         <source>Polled</source>
-        <translation>查询于</translation>
+        <translation>轮询于</translation>
     </message>
 </context>
 <context>
@@ -3108,11 +3108,11 @@
     </message>
     <message>
         <source>polled just now</source>
-        <translation>刚刚查询过</translation>
+        <translation>刚刚轮询</translation>
     </message>
     <message>
         <source>polled %1 ago</source>
-        <translation>查询于 %1 前</translation>
+        <translation>轮询于 %1 前</translation>
     </message>
 </context>
 <context>

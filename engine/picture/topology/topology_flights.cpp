@@ -2,7 +2,6 @@
 #include "engine/picture/topology/topology_load.h"
 #include "engine/picture/topology/topology_pill.h"
 #include "engine/picture/topology/topology_wires.h"
-#include "engine/trace/origins.h"
 
 #include <algorithm>
 #include <array>
@@ -241,13 +240,14 @@ private:
             && m_wiring.context.state.flights.size() <= mostRead
             && m_wiring.layout.size != CardSize::Small;
         const auto& measure = m_wiring.context.measure;
-        // A real system goes on with its heartbeats behind a cut, and their labels would hide it.
-        const bool namesHeld = m_wiring.context.about.origin != trace::realSystemOrigin
-            || sights.size() <= mostNamedOnLink;
         std::set<std::string> said;
+        std::set<Pair> stalled; // Heartbeats pile up on a link that holds them, so one is named.
         for (auto& sight : sights) {
             const bool emphasised = isEmphasised(*sight.flight);
-            if (emphasised || (few && (!sight.isRoutine() || (sight.flight->held && namesHeld)))) {
+            const bool tells = !sight.isRoutine()
+                || (sight.flight->held
+                    && stalled.insert({sight.flight->from, sight.flight->to}).second);
+            if (emphasised || (few && tells)) {
                 // Equal messages say their details once.
                 const bool whole = emphasised && said.insert(sight.label.text).second;
                 sight.words = pillText(measure, sight.label, whole);

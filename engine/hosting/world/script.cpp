@@ -146,7 +146,6 @@ void Script::run(std::size_t place)
     m_free = now;
     if (const auto* say = std::get_if<scenario::Say>(&statement)) {
         m_journal->say(trace::Kind::Say, {}, {}, say->text);
-        m_stage->told(place);
         conclude(place, {});
     } else if (const auto* question = std::get_if<scenario::Ask>(&statement)) {
         ask(place, *question);
@@ -194,7 +193,6 @@ void Script::expect(std::size_t place, const Expect& expect)
 void Script::ask(std::size_t place, const scenario::Ask& question)
 {
     m_journal->say(trace::Kind::Ask, {}, {}, question.text);
-    m_stage->told(place);
     if (!question.when) {
         conclude(place, {});
         return;

@@ -40,9 +40,6 @@ public:
     virtual const std::shared_ptr<const States>& states() = 0;
     [[nodiscard]] virtual bool hasOpenRequests() const = 0;
 
-    /// The text or question of the line at that place is the newest event.
-    virtual void told(std::size_t /*place*/) { }
-
     /// Why the operations up to that event are not linearizable, or not known to be; empty if they
     /// are. Nothing while they are being judged.
     virtual std::optional<std::string> judgeHistory(EventId) { return "it is not judged"; }

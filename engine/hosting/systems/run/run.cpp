@@ -1,7 +1,6 @@
 #include "engine/hosting/systems/run/run.h"
 
 #include "engine/hosting/world/cluster.h"
-#include "engine/session/runner/text_focus.h"
 #include "engine/session/saving/saved_branches.h"
 #include "engine/sim/lines.h"
 
@@ -404,24 +403,6 @@ void Run::logNetwork()
 bool Run::hasOpenRequests() const
 {
     return m_callers && m_callers->busy();
-}
-
-void Run::told(std::size_t place)
-{
-    const auto& line = m_plan->bound->lines[place];
-    const auto* say = std::get_if<scenario::Say>(&line.line.statement);
-    const auto& subjects =
-        say != nullptr ? say->about : std::get<scenario::Ask>(line.line.statement).about;
-    const auto last = m_chronicle.last();
-    const auto before = m_report.texts.empty() ? EventId{} : m_report.texts.rbegin()->second.at;
-    const auto state = m_queried->at(last);
-    const query::RecordedCluster nodes(state);
-    const auto ofEvents = [&](const query::Query& query) {
-        const auto events = session::newestMatches(query, m_chronicle.trace(), before, last);
-        return lesson::focusOn(*m_chronicle.trace(), events, last);
-    };
-    m_report.texts[place] = {
-        last, session::focusOfSubjects(*m_plan->bound, line, subjects, nodes, ofEvents)};
 }
 
 /// Another thread judges, because the proxies cannot wait.

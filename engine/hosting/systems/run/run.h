@@ -5,12 +5,9 @@
 #include "engine/hosting/systems/run/proxies.h"
 #include "engine/hosting/systems/run/random_faults.h"
 #include "engine/hosting/world/script.h"
-#include "engine/lesson/focus.h"
 #include "engine/session/runner/linearity.h"
 
-#include <deque>
 #include <functional>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -21,12 +18,6 @@ namespace lightcone::hosting::systems {
 /// What is known of a run besides its events.
 struct Report
 {
-    struct Text
-    {
-        EventId at;
-        lesson::Focus about;
-    };
-
     struct Member
     {
         trace::Life life = trace::Life::NotStarted;
@@ -48,7 +39,6 @@ struct Report
     std::string problem{}; ///< why it did not begin or has ended early; a member that has died
     std::vector<Member> members{};
     std::vector<LineOutcome> lines{};
-    std::map<std::size_t, Text> texts{}; ///< by the place of their line
     std::vector<Deed> deeds{}; ///< all acts, with the nodes that they have met
     EventId scriptEnd{}; ///< the last event when the lines had ended
     std::vector<Finding> findings{}; ///< by the card's invariants
@@ -77,7 +67,6 @@ public:
 
     /// The lines of the scenario have ended. The cluster goes on until stop().
     [[nodiscard]] bool scriptIsOver() const { return static_cast<bool>(m_report.scriptEnd); }
-    void leaveScript() { m_script.skip(); }
 
     /// Ends the random faults and the load.
     void calm();
@@ -92,7 +81,6 @@ public:
     Result<void> perform(const scenario::Statement&) override;
     const std::shared_ptr<const States>& states() override { return m_queried; }
     [[nodiscard]] bool hasOpenRequests() const override;
-    void told(std::size_t place) override;
     std::optional<std::string> judgeHistory(EventId) override;
 
 private:

@@ -299,11 +299,12 @@ std::optional<std::string> Process::nextLine()
 std::optional<std::string> Process::nextNote()
 {
     auto note = m_notes.next();
-    const bool last = m_ending.has_value();
-    if (!note && (m_notes.tooLong() || last)) {
-        note = m_notes.takeRest();
+    if (!note && (m_notes.tooLong() || m_ending)) {
+        if (auto rest = m_notes.takeRest(); !rest.empty()) {
+            note = std::move(rest);
+        }
     }
-    return note && (!last || !note->empty()) ? note : std::nullopt;
+    return note;
 }
 
 void Process::pause() const

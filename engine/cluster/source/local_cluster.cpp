@@ -28,7 +28,9 @@ struct NodeProcess
     {
         while (running->nextLine()) { }
         while (auto line = running->nextNote()) {
-            lastLine = std::move(*line);
+            if (!line->empty()) {
+                lastLine = std::move(*line);
+            }
         }
         return !running->ended();
     }

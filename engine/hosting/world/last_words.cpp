@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t longestLastWord = 200;
 constexpr std::size_t mostLastLines = 5;
-constexpr std::size_t mostReasonLines = 3;
+constexpr std::size_t mostReasonLines = 5; ///< Go names the place in its fourth or fifth
 constexpr Duration reasonLasts = std::chrono::seconds(2);
 
 /// How Go, Rust, the JVM, .NET and C++ begin to report a crash.
@@ -35,6 +35,9 @@ bool namesException(std::string_view line)
 
 void LastWords::add(std::string_view line, Instant now)
 {
+    if (line.empty()) {
+        return;
+    }
     auto kept = describe::asUtf8(describe::utf8Prefix(line, longestLastWord));
     kept += line.size() > longestLastWord ? "…" : "";
     const bool certain = beginsCrash(line);

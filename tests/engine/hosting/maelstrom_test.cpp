@@ -426,8 +426,22 @@ TEST(LastWords, KeepTheReasonAboveALongStack)
         const auto lines = words.lines({});
         EXPECT_EQ(lines.front(), reason);
         EXPECT_EQ(lines.back(), "    at frame 39");
-        EXPECT_LT(lines.size(), 10U);
+        EXPECT_LT(lines.size(), 12U);
     }
+}
+
+TEST(LastWords, KeepThePlaceOfAPanicInGo)
+{
+    LastWords words;
+    for (const auto* line :
+         {"panic: runtime error: invalid memory address", "[signal SIGSEGV]", "",
+          "goroutine 6 [running]:", "main.main.func4()", "\t/src/main.go:117 +0x8a"}) {
+        words.add(line, {});
+    }
+    for (int i = 0; i < 8; ++i) {
+        words.add("\t/library/node.go:" + std::to_string(i), {});
+    }
+    EXPECT_THAT(words.lines({}), testing::Contains("\t/src/main.go:117 +0x8a"));
 }
 
 } // namespace

@@ -63,6 +63,17 @@ TEST(Processes, ReadAndWriteLines)
     (*process)->send("it has ended\n"); // and that is no error
 }
 
+// Rust and Node.js write an empty line before the reason of a crash, and Go after it.
+TEST(Processes, KeepWhatFollowsAnEmptyLineWhenTheyHaveEnded)
+{
+    const auto process = Process::start(shellProgram("printf '\\nwhy\\n' >&2")).value();
+    waitForEnd(*process);
+    ASSERT_TRUE(process->ended());
+    EXPECT_EQ(process->nextNote(), "");
+    EXPECT_EQ(process->nextNote(), "why");
+    EXPECT_EQ(process->nextNote(), std::nullopt);
+}
+
 TEST(Processes, SayWhyAProgramDoesNotStart)
 {
     const Keeper keeper;

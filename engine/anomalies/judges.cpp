@@ -1,3 +1,4 @@
+#include "engine/anomalies/anomaly.h"
 #include "engine/anomalies/exact_json.h"
 #include "engine/anomalies/judge.h"
 #include "engine/check/linearizability.h"
@@ -105,7 +106,7 @@ public:
         if (sent != came) {
             breach("the answer is the question", operation.reply,
                    fmt::format("{} was sent {} and answered {}", nameOf(operation.node),
-                               jsonText(sent), quoteLine(jsonText(came))));
+                               jsonText(sent), briefly(jsonText(came))));
         }
     }
 
@@ -142,7 +143,7 @@ public:
         if (!isNew) {
             breach("no id comes twice", operation.reply,
                    fmt::format("{} made the id {}, which {} had made at #{}",
-                               nameOf(operation.node), quoteLine(id), nameOf(first->second.second),
+                               nameOf(operation.node), briefly(id), nameOf(first->second.second),
                                first->second.first.value));
         }
     }
@@ -263,7 +264,7 @@ private:
             if (const auto known = m_values.find(text); known == m_values.end()) {
                 breach(invented, operation.reply,
                        fmt::format("{} returned {}, which no client has sent",
-                                   nameOf(operation.node), quoteLine(text)));
+                                   nameOf(operation.node), briefly(text)));
             } else {
                 auto& value = known->second;
                 value.known = value.known.value_or(operation.until);
@@ -364,7 +365,7 @@ public:
         Verdict verdict{m_breaches, {}};
         const auto expected = sums.size() == 1
             ? fmt::format("{}", m_sum)
-            : fmt::format("a sum from {} to {}", *sums.begin(), *sums.rbegin());
+            : fmt::format("{}, and those with an unknown end do not explain the difference", m_sum);
         for (const auto& [node, read] : m_last) {
             if (!sums.contains(read.second)) {
                 verdict.breaches.push_back(

@@ -51,6 +51,10 @@ const std::shared_ptr<const States>& World::states()
     about.card.request = m_cluster.bodies().typesOf(trace::Channel::Request);
     about.card.reply = m_cluster.bodies().typesOf(trace::Channel::Reply);
     about.card.state = m_cluster.log()->shape();
+    if (about.card.state && about.card.state->fieldIndex("lastRead")) {
+        about.card.pictures.facts = {{"", "count=0", "read: nothing"},
+                                     {"", "", "read: {lastRead}"}};
+    }
     about.members = m_cluster.members();
     for (std::uint32_t client = 1; client <= m_namedClients; ++client) {
         about.clients.push_back(m_cluster.nameOf(clientId(client)));

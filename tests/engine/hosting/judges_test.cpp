@@ -2,6 +2,7 @@
 #include "engine/hosting/run.h"
 #include "engine/hosting/workloads/workload.h"
 #include "engine/hosting/world/trouble.h"
+#include "tests/engine/hosting/in_chinese.h"
 
 #include <boost/json/parse.hpp>
 #include <gmock/gmock.h>
@@ -50,8 +51,10 @@ public:
     /// The texts of all breaches.
     [[nodiscard]] std::string breaches() const
     {
+        const auto verdict = m_judge->verdict();
+        expectFindingsInChinese(verdict);
         std::string text;
-        for (const auto& breach : m_judge->verdict().breaches) {
+        for (const auto& breach : verdict.breaches) {
             text += breach.rule + ": " + breach.text + "\n";
         }
         return text;
@@ -68,7 +71,7 @@ TEST(Judges, CompareEchoes)
     trial.ask(R"({"type":"echo","echo":"a"})", R"({"echo":"a"})");
     EXPECT_EQ(trial.breaches(), "");
     trial.ask(R"({"type":"echo","echo":"a"})", R"({"echo":"b"})", 2);
-    EXPECT_THAT(trial.breaches(), HasSubstr("n2 was sent \"a\" and answered"));
+    EXPECT_THAT(trial.breaches(), HasSubstr("n2 was sent \"a\" and answered \"b\""));
 }
 
 TEST(Judges, FindAnIdThatComesTwice)
@@ -79,7 +82,7 @@ TEST(Judges, FindAnIdThatComesTwice)
     EXPECT_EQ(trial.breaches(), "");
     trial.ask(R"({"type":"generate"})", R"({"id":[1,2]})", 3);
     trial.ask(R"({"type":"generate"})", R"({})", 3);
-    EXPECT_THAT(trial.breaches(), HasSubstr("which n1 had made at #3"));
+    EXPECT_THAT(trial.breaches(), HasSubstr("the id [1,2], which n1 had made at #3"));
     EXPECT_THAT(trial.breaches(), HasSubstr("expected an \"id\""));
 }
 
@@ -97,7 +100,7 @@ TEST(Judges, FindAValueThatIsLost)
     EXPECT_EQ(trial.breaches(), "") << "only the last read counts";
     trial.readLast(R"({"messages":[1,1,9]})", 2);
     EXPECT_THAT(trial.breaches(), HasSubstr("n2 returned 1 twice"));
-    EXPECT_THAT(trial.breaches(), HasSubstr("which no client has sent"));
+    EXPECT_THAT(trial.breaches(), HasSubstr("returned 9, which no client has sent"));
     trial.readLast(R"({"value":[1]})", 2);
     EXPECT_THAT(trial.breaches(), HasSubstr("expected a list \"messages\""));
 }
@@ -113,7 +116,9 @@ TEST(Judges, AddUp)
     trial.readLast(R"({"value":3})", 2);
     EXPECT_EQ(trial.breaches(), "");
     trial.readLast(R"({"value":4})", 2);
-    EXPECT_THAT(trial.breaches(), HasSubstr("n2 returned 4 at the end"));
+    EXPECT_THAT(trial.breaches(),
+                HasSubstr("n2 returned 4 at the end; the acknowledged additions give 5, and those "
+                          "with an unknown end do not explain the difference"));
 }
 
 TEST(Judges, FindAStaleRead)

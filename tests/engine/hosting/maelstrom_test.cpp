@@ -1,5 +1,8 @@
 #include "engine/hosting/world/last_words.h"
 #include "engine/hosting/world/world.h"
+#include "engine/picture/drawing/svg.h"
+#include "engine/picture/topology/topology.h"
+#include "tests/engine/hosting/in_chinese.h"
 
 #include <boost/json/parse.hpp>
 #include <gmock/gmock.h>
@@ -83,6 +86,7 @@ public:
     /// All breaches and remarks.
     [[nodiscard]] std::string findings() const
     {
+        expectFindingsInChinese(m_world.result().verdict);
         std::string text = m_world.result().problem;
         for (const auto& breach : m_world.result().verdict.breaches) {
             text += breach.rule + ": " + breach.text + "\n";
@@ -345,6 +349,15 @@ TEST(AsMaelstrom, ACardShowsTheLastRead)
     const auto state = result.states->at(EventId(result.trace->size()));
     EXPECT_EQ(state.nodes[0].state.find("lastRead")->asText(), "3");
     EXPECT_EQ(state.nodes[2].state.find("lastRead")->asText(), "1-2, 4");
+    const auto drawn = picture::topology(result.trace->about(), state, result.trace.get(), {},
+                                         picture::SvgMeasure());
+    std::vector<std::string> texts;
+    for (const auto& item : drawn.items) {
+        if (const auto* text = std::get_if<picture::TextItem>(&item.shape)) {
+            texts.push_back(text->text);
+        }
+    }
+    EXPECT_THAT(texts, testing::IsSupersetOf({"read: 3", "read: 1-2, 4"}));
 }
 
 /// How many nodes each node hears, from the fewest to the most.

@@ -244,7 +244,10 @@ private:
         const auto& children = value.children();
         const auto count = children.size() / step;
         if (count > mostBriefElements) {
-            return open + std::to_string(count) + close;
+            // A bare count would look like a list of one number.
+            const auto kind = children.front().kind();
+            const bool ofNumbers = step == 1 && (kind == ShapeKind::Int || kind == ShapeKind::UInt);
+            return open + std::string(ofNumbers ? "×" : "") + std::to_string(count) + close;
         }
         return open
             + joined(children, step,

@@ -59,6 +59,36 @@ std::string storedIn(const Value& state, const describe::NodeNames& names)
     return text;
 }
 
+/// A state whose fields have no meaning for pictures, as a program gives it: "last read 0-4, 7".
+std::string fieldsInWords(const Value& state, const CardContext& context)
+{
+    constexpr std::size_t most = 6; // more never fit
+    const auto& fields = state.shape()->fields;
+    const auto isPlain = [](const describe::FieldShape& field) {
+        return field.facet == Facet::None || field.facet == Facet::Content
+            || field.facet == Facet::Key || field.facet == Facet::Epoch;
+    };
+    if (!std::ranges::all_of(fields, isPlain)) {
+        return {};
+    }
+    std::string text;
+    for (std::size_t i = 0; i < std::min({fields.size(), state.children().size(), most}); ++i) {
+        const auto& value = state.children()[i].held();
+        if (!value.exists() || fields[i].facet == Facet::Epoch || context.covers(fields[i].name)) {
+            continue;
+        }
+        auto name = context.options.words.named(fields[i].name);
+        std::ranges::replace(name, '-', ' ');
+        const auto shown = value.kind() == ShapeKind::Text && value.asText().size() < 256
+            ? value.asText()
+            : describe::brief(value, context.about.names());
+        if (!shown.empty()) {
+            text.append(text.empty() ? "" : " · ").append(name).append(" ").append(shown);
+        }
+    }
+    return text;
+}
+
 /// Draws one member's card.
 class MemberCard
 {
@@ -267,6 +297,9 @@ private:
         const auto names = m_context.about.names();
         const auto badges = stateInWords(state, names, m_words, m_context.options.covered);
         const auto data = m_context.covers(state, Facet::Store) ? "?" : storedIn(state, names);
+        if (badges.empty() && data.empty()) {
+            return fieldsInWords(state, m_context);
+        }
         // A badge that only names a key adds nothing to the key's value.
         if (badges.empty() || data.starts_with(badges + "=")
             || data.find(" " + badges + "=") != std::string::npos) {

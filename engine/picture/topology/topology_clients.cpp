@@ -111,6 +111,11 @@ Exchanges exchangesAt(const trace::Trace* trace, EventId at, const TopologyLayou
             --missing;
         }
     }
+    // A client that only sets the nodes up sends messages, but no request that could end.
+    if (last <= mostSearchedForClients) {
+        std::erase_if(found,
+                      [](const auto& each) { return !each.second.request && !each.second.reply; });
+    }
     return found;
 }
 

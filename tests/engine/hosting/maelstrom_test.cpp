@@ -1,5 +1,7 @@
 #include "engine/hosting/world/last_words.h"
 #include "engine/hosting/world/world.h"
+#include "engine/picture/topology/topology.h"
+#include "tests/engine/picture/sample.h"
 
 #include <boost/json/parse.hpp>
 #include <gmock/gmock.h>
@@ -301,7 +303,7 @@ TEST(AsMaelstrom, NodesCountFromN0OnlyWhenAsked)
 {
     const Tellers fromZero{{"n0", "n1", "n2"}};
     Rehearsal asked("workload=broadcast firstNode=n0 time=1s\nrequest broadcast 900 to n0\n"
-                    "expect eventually msg is tell and to == n0\n");
+                    "expect eventually msg is tell and to == n0 within 1s\n");
     EXPECT_TRUE(asked.run(fromZero).good()) << asked.findings();
     EXPECT_EQ(jsonText(asked.all("init").front().message.body.at("node_ids")),
               R"(["n0","n1","n2"])");
@@ -345,6 +347,19 @@ TEST(AsMaelstrom, ACardShowsTheLastRead)
     const auto state = result.states->at(EventId(result.trace->size()));
     EXPECT_EQ(state.nodes[0].state.find("lastRead")->asText(), "3");
     EXPECT_EQ(state.nodes[2].state.find("lastRead")->asText(), "1-2, 4");
+
+    picture::TopologyOptions options;
+    options.width = 900;
+    options.height = 600;
+    std::string written;
+    const auto drawn = picture::topology(result.trace->about(), state, result.trace.get(), options,
+                                         picture::sample::FixedMeasure());
+    for (const auto& item : drawn.items) {
+        const auto* text = std::get_if<picture::TextItem>(&item.shape);
+        written += text != nullptr ? text->text + " " : "";
+    }
+    EXPECT_THAT(written, HasSubstr("last read 1-2, 4"));
+    EXPECT_THAT(written, testing::Not(HasSubstr("waits for")));
 }
 
 /// How many nodes each node hears, from the fewest to the most.

@@ -222,7 +222,8 @@ TEST_F(CliTest, CheckComplainsInOneSentence)
     expectComplaint("check --memory 5 " + at("bad.edn"), "expected --memory with a size like");
     expectComplaint("check --timeout -1 " + at("bad.edn"), "expected --timeout with seconds");
     expectComplaint("check " + at("nowhere.edn"), "nowhere.edn: the file cannot be read");
-    expectComplaint("check " + folder.string(), "the file cannot be read");
+    std::filesystem::create_directory(folder / "empty");
+    expectComplaint("check " + at("empty"), "the folder has no files");
     expectComplaint("check", "expected one file");
     expectComplaint("check " LIGHTCONE_SOURCE_DIR "/tests/data/trace/version_1.lightcone",
                     "expected a run whose clients put and get keys, found one of Synthetic");

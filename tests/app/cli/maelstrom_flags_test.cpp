@@ -195,7 +195,7 @@ TEST_F(MaelstromFlags, AWrongNodeIsCaughtInEachChallengeUpToTheFourth)
     for (const auto& each : {
              Case{"1", "shouts", "the answer is the question: n0 was sent"},
              Case{"2", "counts", "no id comes twice"},
-             Case{"2 --set timeout=500ms", "asks-the-first", "missed: every request succeeds"},
+             Case{"2 --set timeout=500ms", "asks-the-first", "missed: answer every request"},
              Case{"3a --set rate=100", "forgets", "no value is lost"},
              Case{"3b --set rate=100", "skips-the-last", "is missing in the last read of n4,"},
              Case{"3c --set rate=100", "tells-once", "it stopped between"},

@@ -116,7 +116,8 @@ TEST_F(ManualTest, ItsWayWithLogsWorks)
 {
     const auto commands = commandsOf(pageOf("resources/manual/guides/logs.md"));
     for (const auto& command : commands) {
-        const auto into = std::min(command.find(" > "), command.size());
+        const auto into = command.ends_with('\'') ? command.size()
+                                                  : std::min(command.find(" > "), command.size());
         const auto outcome = cli(command.substr(0, into));
         EXPECT_EQ(outcome.status, 0) << command << "\n" << outcome.err;
         EXPECT_NE(outcome.out, "") << command;

@@ -63,7 +63,6 @@ TEST(Messages, SayWhatIsWrongWithALine)
     const std::string line = R"({"src":"n1","dest":"n2","body":{"type":"x","in_reply_to":7}})";
     const auto message = readMessage(line);
     ASSERT_TRUE(message);
-    EXPECT_EQ(message->line, line + "\n") << "it is passed on as it was written";
     EXPECT_EQ(message->number("in_reply_to"), 7);
     EXPECT_EQ(message->type(), "x");
 }

@@ -96,7 +96,7 @@ TEST(Judges, FindAValueThatIsLost)
     trial.readLast(R"({"messages":[1]})", 2);
     EXPECT_EQ(trial.breaches(), "") << "only the last read counts";
     trial.readLast(R"({"messages":[1,1,9]})", 2);
-    EXPECT_THAT(trial.breaches(), HasSubstr("n2 returned 1 twice"));
+    EXPECT_THAT(trial.breaches(), testing::Not(HasSubstr("twice"))) << "that is only a remark";
     EXPECT_THAT(trial.breaches(), HasSubstr("which no client has sent"));
     trial.readLast(R"({"value":[1]})", 2);
     EXPECT_THAT(trial.breaches(), HasSubstr("expected a list \"messages\""));

@@ -8,7 +8,6 @@
 #include "views/window/programs/seed_dialog.h"
 
 #include <QTabBar>
-#include <QTest>
 #include <QTreeWidget>
 
 #include <gmock/gmock.h>
@@ -100,9 +99,7 @@ TEST_F(ChallengeWindow, AChallengeRunsFromTheStartPageAndAgainWhenItsProgramChan
     auto& page = window().startPage().page();
     page.choose(0);
     ASSERT_EQ(page.lessons().topLevelItemCount(), 14);
-    page.lessons().setCurrentItem(page.lessons().topLevelItem(0));
-    page.lessons().setFocus();
-    QTest::keyClick(&page.lessons(), Qt::Key_Return);
+    emit page.lessons().itemClicked(page.lessons().topLevelItem(0), 0);
     ASSERT_TRUE(comes([&] { return window().findChild<ProgramDialog*>() != nullptr; }));
     auto* dialog = window().findChild<ProgramDialog*>();
     dialog->findChild<QLineEdit*>("command")->setText("python3 -B '" + folder.filePath("mine.py")

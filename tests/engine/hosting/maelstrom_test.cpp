@@ -1,7 +1,8 @@
 #include "engine/hosting/world/last_words.h"
 #include "engine/hosting/world/world.h"
+#include "engine/picture/drawing/svg.h"
 #include "engine/picture/topology/topology.h"
-#include "tests/engine/picture/sample.h"
+#include "tests/engine/hosting/in_chinese.h"
 
 #include <boost/json/parse.hpp>
 #include <gmock/gmock.h>
@@ -85,6 +86,7 @@ public:
     /// All breaches and remarks.
     [[nodiscard]] std::string findings() const
     {
+        expectFindingsInChinese(m_world.result().verdict);
         std::string text = m_world.result().problem;
         for (const auto& breach : m_world.result().verdict.breaches) {
             text += breach.rule + ": " + breach.text + "\n";
@@ -353,7 +355,7 @@ TEST(AsMaelstrom, ACardShowsTheLastRead)
     options.height = 600;
     std::string written;
     const auto drawn = picture::topology(result.trace->about(), state, result.trace.get(), options,
-                                         picture::sample::FixedMeasure());
+                                         picture::SvgMeasure());
     for (const auto& item : drawn.items) {
         const auto* text = std::get_if<picture::TextItem>(&item.shape);
         written += text != nullptr ? text->text + " " : "";
@@ -441,8 +443,22 @@ TEST(LastWords, KeepTheReasonAboveALongStack)
         const auto lines = words.lines({});
         EXPECT_EQ(lines.front(), reason);
         EXPECT_EQ(lines.back(), "    at frame 39");
-        EXPECT_LT(lines.size(), 10U);
+        EXPECT_LT(lines.size(), 12U);
     }
+}
+
+TEST(LastWords, KeepThePlaceOfAPanicInGo)
+{
+    LastWords words;
+    for (const auto* line :
+         {"panic: runtime error: invalid memory address", "[signal SIGSEGV]", "",
+          "goroutine 6 [running]:", "main.main.func4()", "\t/src/main.go:117 +0x8a"}) {
+        words.add(line, {});
+    }
+    for (int i = 0; i < 8; ++i) {
+        words.add("\t/library/node.go:" + std::to_string(i), {});
+    }
+    EXPECT_THAT(words.lines({}), testing::Contains("\t/src/main.go:117 +0x8a"));
 }
 
 } // namespace

@@ -242,6 +242,14 @@ void Judge::addVotes(const Fact& fact, Member& member)
     const bool binds = !fact.preVote && ballot.has_value();
     const bool firm = fact.ballot || fact.term;
     const auto cast = [&](std::uint64_t term, NodeId choice, bool certain, bool now) {
+        // A log that seldom states the term says nothing by two votes between two statements.
+        const auto earlier = certain ? m_votes.end() : m_votes.find({fact.node, term});
+        if (earlier != m_votes.end()
+            && std::ranges::any_of(earlier->second, [&](const Claim& each) {
+                   return each.life && each.place >= member.term->place;
+               })) {
+            return;
+        }
         const Claim claim{fact.node, choice, fact.place, member.life, certain, fact.sent};
         if (addVote(term, claim) && choice != fact.node) {
             // The log may have changed since an earlier line, or since an earlier vote.

@@ -77,6 +77,32 @@ void takeEtcdLabels(std::string_view text, EtcdLine& line)
     line.text = text;
 }
 
+/// Takes the columns of zap's console form: the level, and perhaps a logger and a caller. Pasting
+/// turns their tabs into blanks.
+bool takeEtcdColumns(std::string_view text, EtcdLine& line)
+{
+    const auto column = [&text] { return text.substr(0, text.find_first_of(" \t")); };
+    const auto skip = [&] { text = withoutIndent(text.substr(column().size())); };
+    constexpr std::array<std::string_view, 4> levels{"debug", "info", "warn", "error"};
+    const auto level = column();
+    if (std::ranges::find(levels, level) == levels.end()) {
+        return false;
+    }
+    skip();
+    const auto first = column();
+    if (!hasPart(first, ".go:")) {
+        skip();
+    }
+    if (!hasPart(column(), ".go:")) {
+        return false;
+    }
+    skip();
+    line.package = first.substr(0, first.find_first_of("/@"));
+    line.warns = level == "warn" || level == "error";
+    line.text = text;
+    return true;
+}
+
 EtcdLine splitEtcdText(std::string_view text)
 {
     EtcdLine line;
@@ -89,7 +115,9 @@ EtcdLine splitEtcdText(std::string_view text)
             text = scan.rest(); // the journal's prefix, among other text
         }
     }
-    takeEtcdLabels(text, line);
+    if (!line.stamp || !takeEtcdColumns(text, line)) {
+        takeEtcdLabels(text, line);
+    }
     return line;
 }
 
@@ -122,6 +150,23 @@ bool soundsLikeEtcdWarning(std::string_view text)
         "lost the TCP",     "failed to",       "too long",  "sync duration", "overloaded",
         "clock difference", "became inactive", "timed out", "dropped",       "could not connect"};
     return std::ranges::any_of(parts, [&](auto part) { return hasPart(text, part); });
+}
+
+/// etcd logs these as warnings, though they tell of nothing that went wrong.
+bool isHarmlessEtcdWarning(std::string_view text)
+{
+    constexpr std::array<std::string_view, 6> beginnings{
+        "established ",   "closed an existing TCP", "closed TCP streaming",
+        "started stream", "simple token is not",    "serving insecure"};
+    return std::ranges::any_of(beginnings, [&](auto each) { return text.starts_with(each); });
+}
+
+/// The lane says who speaks, and an id would fill the room that the timeline has for the words.
+std::string_view withoutEtcdSubject(std::string_view text, std::string_view subject)
+{
+    auto rest = text;
+    takePrefix(rest, "raft.node: ");
+    return takePrefix(rest, subject) && takePrefix(rest, " ") ? rest : text;
 }
 
 /// The place of a line among those of a start, from 1; 0 for other lines.
@@ -159,8 +204,10 @@ public:
         auto sentence = readEtcdSentence(split->text);
         line.stamp = split->stamp ? split->stamp : line.stamp;
         line.text = split->own.empty() ? split->text : m_log.keep(std::move(split->own));
+        line.text = sentence ? withoutEtcdSubject(line.text, sentence->subject) : line.text;
         line.topic = sentence ? "raft" : split->package;
-        line.warns = split->warns ? *split->warns : soundsLikeEtcdWarning(split->text);
+        line.warns = (split->warns ? *split->warns : soundsLikeEtcdWarning(split->text))
+            && !isHarmlessEtcdWarning(split->text);
         line.node = memberOf(sentence ? sentence->subject : split->member);
         readNames(*split, line, stream);
         if (const auto stage = stageOfEtcdStart(split->text); stage != 0) {

@@ -45,7 +45,8 @@ std::optional<HashicorpLine> splitHashicorpJson(std::string_view text, JsonTree&
         }
         const auto value = field["ID"]
             ? fmt::format("{{Voter {} {}}}", field["ID"].raw(), field["Address"].raw())
-            : field.text();
+            : field["IP"] ? fmt::format("{}:{}", field["IP"].raw(), field["Port"].raw())
+                          : field.text();
         const auto* quote = hasPart(value, " ") ? "\"" : "";
         fmt::format_to(std::back_inserter(line.own), "{}{}={}{}{}", std::exchange(gap, " "),
                        field.name(), quote, value, quote);
@@ -176,11 +177,15 @@ private:
                 m_log.alias(m_log.member(hashicorpField(text, id)), m_log.member(found));
             }
         }
-        if (scan(hashicorpField(text, "server"), "%s (Addr: %s)")) {
-            auto address = scan.word(1);
+        const auto callServer = [&](std::string_view name, std::string_view address) {
             takePrefix(address, "tcp/");
-            m_log.alias(m_log.member(scan.word(0)), m_log.member(address));
-            m_log.name(m_log.member(address), scan.word(0).substr(0, scan.word(0).find('.')));
+            m_log.alias(m_log.member(name), m_log.member(address));
+            m_log.name(m_log.member(address), name.substr(0, name.find('.')));
+        };
+        if (scan(hashicorpField(text, "server"), "%s (Addr: %s)")) {
+            callServer(scan.word(0), scan.word(1));
+        } else if (text.starts_with("adding server: ")) {
+            callServer(hashicorpField(text, "name"), hashicorpField(text, "addr"));
         }
         stream.joins = stream.joins && !line.node; // JSON does not print the node's address.
         if (stream.joins && scan(textAfter(text, "EventMemberJoin: "), "%s ")) {

@@ -19,6 +19,7 @@ struct FileMagic
 
 constexpr std::string_view emptyTitle = "an empty file";
 constexpr std::string_view jsonTitle = "a JSON document";
+constexpr std::string_view namelessTitle = "a history of Jepsen without processes";
 constexpr std::string_view unpackAdvice = "unpack it first";
 constexpr std::array fileMagics{
     FileMagic{0, "PK\3\4", {"a zip archive", unpackAdvice}},
@@ -93,6 +94,9 @@ Unreadable unreadableFormatOf(const Input& input)
         || start.starts_with("<!DOCTYPE") || start.starts_with("<!doctype")) {
         return {"a web page or an XML document"};
     }
+    if (start.substr(0, 3).find("{:") != head.npos && has(":type :invoke") && !has(":process")) {
+        return {namelessTitle, "give each operation its :process"};
+    }
     if (isJsonDocument(head)) {
         return {jsonTitle, "'jq -c .[]' writes a list as one object for each line"};
     }
@@ -102,7 +106,7 @@ Unreadable unreadableFormatOf(const Input& input)
 bool mayBeHistory(const Input& input)
 {
     const auto title = unreadableFormatOf(input).title;
-    return title == emptyTitle || title == jsonTitle;
+    return title == emptyTitle || title == jsonTitle || title == namelessTitle;
 }
 
 } // namespace lightcone::importing

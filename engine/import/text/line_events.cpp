@@ -172,38 +172,48 @@ Mark LineEvents::addMessages(const Reading& reading, const Line& line)
 void LineEvents::follow(const LineEvents& before)
 {
     for (const auto& [node, term] : before.m_terms) {
-        m_oldTerms[before.builder.nameOf(node)] = term;
+        m_oldTerms[before.builder.nameOf(node)] = term.value;
     }
 }
 
 /// A tester starts a new node while the old one of that name still writes. After a restart the old
-/// one has a lower term; from the run before, its last one or a far higher one. A line with a role
-/// or a vote is the new one's.
-bool LineEvents::isOfOldNode(const Reading& reading, const Line& line)
+/// one has a lower term; from the run before, its last one or a far higher one. It is cut off, so
+/// it can campaign, but take no other role and give no vote to another.
+LineEvents::Author LineEvents::authorOf(const Reading& reading, const Line& line)
 {
     const auto term = countIn(reading[Slot::Term]);
     if (!term || m_mapping->end.empty()) {
-        return false;
+        return Author::Node;
     }
     const auto time = line.stamp.value_or(Stamp{}).time;
     m_firstTime = m_firstTime.value_or(time);
     auto& own = m_terms[line.node];
-    if (*term != own && !reading.has(Slot::Role) && !reading.has(Slot::Vote)) {
-        const auto start = m_restarts.find(line.node);
-        const auto old = m_oldTerms.find(builder.nameOf(line.node));
-        if (*term < own && start != m_restarts.end() && time - start->second < oldNodesWrite) {
-            return true;
-        }
-        if (old != m_oldTerms.end() && (old->second == *term || *term > own + 1)
-            && time - *m_firstTime < oldNodesWrite) {
-            return true;
-        }
+    if (*term == own.value && !own.doubted) {
+        return Author::Node;
     }
-    own = *term;
-    return false;
+    const auto start = m_restarts.find(line.node);
+    const auto old = m_oldTerms.find(builder.nameOf(line.node));
+    const bool restarted = start != m_restarts.end() && time - start->second < oldNodesWrite;
+    const bool follows = old != m_oldTerms.end() && time - *m_firstTime < oldNodesWrite;
+    const bool campaigns = reading.has(Slot::Role)
+        ? raftRoleIn(reading[Slot::Role]) == RaftRole::Candidate
+        : peerOf(reading[Slot::Vote]) == line.node;
+    const bool isPlain = !reading.has(Slot::Role) && !reading.has(Slot::Vote);
+    if (*term < own.value && own.doubted) {
+        own = {*term};
+        return Author::NodeAfterOld;
+    }
+    if ((restarted && *term < own.value && (isPlain || campaigns))
+        || (follows && isPlain && *term != own.value
+            && (old->second == *term || *term > own.value + 1))) {
+        return Author::Old;
+    }
+    const bool oldCould = restarted || (follows && *term > old->second);
+    own = {*term, *term == own.value ? isPlain || campaigns : campaigns && oldCould};
+    return own.doubted ? Author::Either : Author::Node;
 }
 
-void LineEvents::addRaft(const Reading& reading, Mark mark)
+void LineEvents::addRaft(const Reading& reading, Mark mark, Author author)
 {
     const auto whole = [&](Slot slot) {
         return mayBeCut(reading, slot) ? std::string_view() : reading[slot];
@@ -233,6 +243,11 @@ void LineEvents::addRaft(const Reading& reading, Mark mark)
     facts.refused = node(Slot::Refused).value_or(NodeId());
     facts.why = facts.refused ? reading[Slot::Text].substr(0, 200) : "";
     facts.timedOut = reading.has(Slot::TimedOut);
+    if (author == Author::Either) {
+        facts.vote.reset();
+    } else if (author == Author::NodeAfterOld) {
+        facts.seam = rules::Deed::Overlap;
+    }
     builder.raft(mark, std::move(facts));
 }
 
@@ -277,8 +292,10 @@ Mark LineEvents::add(const Reading& reading, std::uint32_t input, std::string_vi
             builder.set(mark, name, scalarOfText(value));
         }
     }
-    if (judged && (reading.given & raftSlots) != 0 && !isOfOldNode(reading, line)) {
-        addRaft(reading, mark);
+    if (judged && (reading.given & raftSlots) != 0) {
+        if (const auto author = authorOf(reading, line); author != Author::Old) {
+            addRaft(reading, mark, author);
+        }
     }
     return mark;
 }

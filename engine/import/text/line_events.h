@@ -30,13 +30,27 @@ public:
     bool hasLines = false; ///< that a form has read
 
 private:
+    /// Who wrote a line: the node, or the one of its name that it has replaced.
+    enum class Author : std::uint8_t {
+        Node,
+        Old,
+        Either,
+        NodeAfterOld, ///< the node, whose last term has turned out to be the old one's
+    };
+
+    struct LastTerm
+    {
+        std::uint64_t value = 0;
+        bool doubted = false; ///< a campaign began it that may be the old node's
+    };
+
     NodeId nodeOf(std::string_view written);
     NodeId peerOf(std::string_view written);
     bool readClock(std::string_view written);
     Mark addMessages(const Reading&, const Line&);
     Content contentOf(const Reading&);
-    bool isOfOldNode(const Reading&, const Line&);
-    void addRaft(const Reading&, Mark);
+    Author authorOf(const Reading&, const Line&);
+    void addRaft(const Reading&, Mark, Author);
 
     const Mapping* m_mapping;
     bool m_logsReceipts;
@@ -44,7 +58,7 @@ private:
     std::vector<Tick> m_ticks;
     std::vector<Field> m_fields;
     std::optional<Duration> m_firstTime;
-    std::map<NodeId, std::uint64_t> m_terms;
+    std::map<NodeId, LastTerm> m_terms;
     std::map<NodeId, Duration> m_restarts; ///< the last of each node
     std::map<std::string, std::uint64_t> m_oldTerms; ///< at the end of the run before
     std::vector<bool> m_seen; ///< by node: whether it has a line

@@ -18,6 +18,7 @@ constexpr std::string_view clockFirstName = "ShiViz, clock first";
 constexpr std::string_view clockLastName = "ShiViz, clock last";
 constexpr std::size_t linesForPresets = 400;
 constexpr std::size_t inputsForPresets = 50;
+constexpr Duration studentsUnit = std::chrono::microseconds(100);
 
 constexpr std::string_view shivizClockLine = R"((?<node>\S+) (?<clock>\{ ?".*\}) *$)";
 
@@ -27,35 +28,53 @@ std::vector<MappingRule> raftPhrases()
 {
     // Not after "not", "if", or the name of another node.
     const std::string own = R"((?<![a-z,] S\d )(?<!not )(?<!n't )(?<!to )(?<!will )(?<!if ))";
-    const std::string term = R"((?:(?:in|at|for|of|with) (?:T|[Tt]erm[ :=]*)(?<term>\d+))?)";
+    const std::string termIs = R"((?:T[:=]?|[Tt]erm[ :=]*)(?<term>\d+))";
+    const std::string term = "(?:(?:(?:in|at|for|of|with) )?" + termIs + ")?";
+    const std::string becomes =
+        R"(\b(?:[Bb]ec[ao]m(?:es?|ing)|[Cc]onvert(?:s|ed|ing)?(?: to)?) (?:the |a |new )*)";
     return {
-        {R"([rRe]->(?<role>Follower|Candidate|Leader),? ?term T\d+->T(?<term>\d+))"},
-        {own
-         + R"(\b(?:[Bb]ec[ao]m(?:es?|ing)|[Cc]onvert(?:s|ed|ing)? to) (?:the |a |new )*)"
-           R"((?<role>(?i)leader|candidate|follower)\b,? ?)"
-         + term},
+        {R"((?:ollower|andidate|eader)(?: term \d+)? ?-> ?(?<role>Follower|Candidate|Leader))"
+         R"(,? ?(?:[Ff]or |term )?(?:T\d+ ?-> ?)?(?:T?(?<term>\d+))?)"},
+        {own + becomes + R"((?<role>(?i)leader|candidate|follower)\b,? ?)" + term},
+        // In other lines this column may hold a message's term, or the one before a change.
+        {R"(\bS\d+ T:?(?<term>\d+)\b.*?)" + own + becomes + "[Ll]eader"},
         {own + R"(\bw(?:on|ins) (?:the )?election ?)" + term, {{"role", "leader"}}},
         {own + R"(\b[Ss]tepp?(?:s|ed|ing)? down\b)", {{"role", "follower"}}},
-        {own + R"(\b(?<timedOut>[Ss]tart(?:s|ing)? (?:an? |new |to join )*election) ?)" + term,
+        {own + R"(\b(?<timedOut>[Ss]tart(?:s|ed|ing)? (?:an? |new |to join )*elect(?:ion)?)\b,? ?)"
+             + term,
          {{"role", "candidate"}}},
+        // A line that also steps down may bear the term before the vote's.
         {own
-         + R"(\b(?:[Vv]ote[sd]? for|[Gg]rant(?:s|ed|ing)? (?:its |a )?[Vv]ote to) S(?<vote>\d+) ?)"
+         + R"((?<!ready )\b(?:[Vv]ote[sd]? for|[Gg]rant(?:s|ed|ing)? (?:its |a )?[Vv]ote (?:to|for)) )"
+           R"((?:S|(?i:server|node|peer|raft|candidate) ?)?(?<vote>\d+)\b(?!.*[Ff]ollower|\)) ?)"
          + term},
-        {R"(\b[Uu]pdate[sd]? (?:[Tt]he )?commit ?[Ii]ndex (?:as |to |= ?|\d+ ?-> ?)(?<commit>\d+))"},
-        {R"(\d (?<started>is made|starting\.\.\.|started|restart(?:s|ed))(?: *$| (?:at|in|with) ))"},
+        {R"(\b(?:[Pp]ersist|[Ss]ave).{0,40}?)" + termIs
+         + R"(,? (?:[Vv]oted?For|VF):? ?S?(?<vote>-?\d+))"},
+        {R"(\b[Uu]pdate[sd]? (?:[Tt]he )?commit ?[Ii]ndex )"
+         R"((?:as |to |= ?|\d+ ?-> ?|from \d+ to )(?<commit>\d+))"},
+        {R"(\d,? (?<started>is made|(?:start|mak)ing\.\.\.|built|[Ss]tarted|[Rr]estart(?:s|ed)))"
+         R"((?: *$| (?:at|in|with) ))"},
         {R"(\d (?<started>[Rr]eads? ?[Pp]ersist)\b)"},
     };
+}
+
+/// `beforeNode` is the pattern for what stands before a server's number.
+std::string studentsForm(std::string_view beforeNode)
+{
+    return R"(^(?<time>\d{6,}) (?:T(?<term>\d+) )?(?:(?<topic>[A-Z][A-Z0-9]{2,5}) +|(?=S\d )))"
+           "(?:"
+        + std::string(beforeNode)
+        + R"((?<node>\d+)(?:\|T(?<term>\d+))?\]?[:,]?(?: +|$))?)"
+          R"((?<text>(?:[Tt]erm (?<term>\d+) )?.*))";
 }
 
 Mapping studentsPreset()
 {
     Mapping mapping{std::string(studentsName)};
-    mapping.lines = {R"(^(?<time>\d{6,}) (?:T(?<term>\d+) )?(?<topic>[A-Z][A-Z0-9]{2,5}) +)"
-                     R"((?:\[?S(?<node>\d+)(?:\|T(?<term>\d+))?\]?[:,]?(?: +|$))?)"
-                     R"((?<text>(?:Term (?<term>\d+) )?.*))"};
+    mapping.lines = {studentsForm(R"(\[?S)")};
     mapping.rules = raftPhrases();
     mapping.nodePrefix = "S";
-    mapping.unit = std::chrono::microseconds(100);
+    mapping.unit = studentsUnit;
     mapping.oneClock = true;
     addGoTests(mapping);
     return mapping;
@@ -160,11 +179,20 @@ Duration unitByTester(const Input& input, Duration usual)
     return usual;
 }
 
+bool hasLineLike(const Input& input, std::string_view source)
+{
+    auto pattern = Pattern::compile(source, Pattern::Ends::EachLine).value();
+    return pattern.search(input.head());
+}
+
 /// Go's log does not say which node writes. With a file or a prefix for each, that does.
 Mapping fittedTo(Mapping mapping, std::span<const Input> inputs)
 {
     if (mapping.name == studentsName && !inputs.empty()) {
         mapping.unit = unitByTester(inputs.front(), mapping.unit);
+        if (!hasLineLike(inputs.front(), R"([ \[]S\d)")) {
+            mapping.lines = {studentsForm(R"((?=\d\b))")};
+        }
     }
     const auto hasTests = [](const Input& input) {
         return input.head().find("Test") != std::string_view::npos
@@ -223,6 +251,19 @@ void addGoTests(Mapping& mapping)
     mapping.run = R"(^(?<name>Test(?: \(.*\))?: .*?) *\.\.\. *$)";
     mapping.end = R"(^(?: +\.\.\. Passed|--- FAIL))";
     mapping.ignored = {R"(^(?:PASS$|FAIL\b|ok\s|exit status \d|=== RUN |--- PASS))"};
+}
+
+void fitToGoTests(Mapping& mapping, const Input& input)
+{
+    addGoTests(mapping);
+    mapping.oneClock = true;
+    if (hasLineLike(input, R"(^0\d{5,6} )")) {
+        mapping.unit = unitByTester(input, studentsUnit);
+    }
+    if (!mapping.rules.empty() || mapping.lines.front().find("(?<node>") != std::string::npos) {
+        std::ranges::move(raftPhrases(), std::back_inserter(mapping.rules));
+        mapping.nodePrefix = mapping.nodePrefix.empty() ? "S" : mapping.nodePrefix;
+    }
 }
 
 std::string prefixOfNodes(const std::vector<std::string>& nodes)

@@ -307,8 +307,7 @@ Mapping proposeMapping(std::span<const Input> inputs)
     Mapping tests;
     addGoTests(tests);
     if (share(tests.run) > 0) {
-        addGoTests(mapping);
-        mapping.oneClock = true;
+        fitToGoTests(mapping, inputs.front());
     }
     return mapping;
 }

@@ -126,6 +126,17 @@ private:
             : std::string_view();
     }
 
+    /// Whether the lines of several nodes may share the file's lane, where they would seem to
+    /// contradict each other.
+    bool mixesNodes(std::uint32_t input)
+    {
+        const Lines head(m_job.inputs[input].head());
+        return m_reader.knows(Slot::Node) && m_reader.knows(Slot::Term) && m_mapping.judged
+            && m_glances[input].nodes.empty() && m_glances[input].events > 0
+            && originsOf(m_job.inputs.subspan(input, 1)).empty()
+            && (m_glances.size() == 1 || m_reader.nextRun(head));
+    }
+
     /// Where the reading of one input stands.
     struct Position
     {
@@ -194,9 +205,10 @@ private:
                       .between = at.between,
                       .source = at.source};
             }
-            at.last = reading.is == Is::Event ? runAt(at).add(
-                          reading, at.input, writerFor(at.input, reading.line.source), !at.between)
-                                              : Mark();
+            at.last = reading.is == Is::Event
+                ? runAt(at).add(reading, at.input, writerFor(at.input, reading.line.source),
+                                !at.between && !m_mixes)
+                : Mark();
             at.begun = at.begun || at.last;
             if (!at.last) {
                 runAt(at).builder.notUnderstood(place, reading.line.whole);
@@ -209,6 +221,11 @@ private:
     Result<void> readInput(std::uint32_t input)
     {
         Position at{input, m_apart ? m_runs.size() : 0};
+        if (m_mixes = mixesNodes(input); m_mixes) {
+            m_remarks.push_back(fmt::format(
+                "No node is found in the lines of {}, so they share one lane and are not judged.",
+                m_job.inputs[input].name));
+        }
         Lines lines(m_job.inputs[input].text);
         Reading reading;
         for (std::size_t count = 0; m_reader.read(lines, reading); ++count) {
@@ -235,7 +252,15 @@ private:
 
     Result<std::vector<Run>> finish()
     {
+        const bool onlyTester = std::ranges::any_of(m_runs, [&](LineEvents& run) {
+            const auto& report = run.builder.report();
+            return !m_mapping.end.empty() && report.lines > 2 * report.notUnderstood;
+        });
         std::erase_if(m_runs, [](const LineEvents& run) { return !run.hasLines; });
+        if (m_runs.empty() && onlyTester) {
+            return Error{"expected lines that nodes have logged, found only those of the tester",
+                         m_job.inputs.front().name};
+        }
         if (m_runs.empty()) {
             return Error{fmt::format("no line is one of {}", titleOf(m_mapping)),
                          m_job.inputs.front().name};
@@ -266,6 +291,7 @@ private:
     std::vector<std::string> m_fileNodes;
     std::vector<Glance> m_glances;
     bool m_apart = false;
+    bool m_mixes = false; ///< of the input that is being read
     std::vector<LineEvents> m_runs;
     std::vector<std::string> m_remarks;
 };

@@ -87,6 +87,15 @@ TEST(RaftRules, ASecondVoteIsBrokenButSuspectAcrossARestart)
               Standing::Broken);
 }
 
+TEST(RaftRules, ATermFromAnotherLineServesOneVote)
+{
+    const auto term = takes(n1, Role::Follower, 4);
+    const Fact first{.node = n1, .vote = n2};
+    const Fact second{.node = n1, .vote = n3};
+    EXPECT_EQ(judged(Rule::OneVote, {term, first, second}).standing, Standing::Holds);
+    EXPECT_EQ(judged(Rule::OneVote, {term, first, term, second}).standing, Standing::Suspect);
+}
+
 TEST(RaftRules, TwoCandidatesThatHeardOneVoterConvictIt)
 {
     const auto verdict =

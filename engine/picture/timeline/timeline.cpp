@@ -34,13 +34,24 @@ NodeId TimelineOptions::laneOf(NodeId node) const
 
 std::vector<NodeId> allLanes(const TimelineIndex& index, const TimelineOptions& options)
 {
+    // A history has only clients, and its nodes would take their room.
+    const auto& about = index.trace().about();
+    const bool isHistory = trace::isImported(about) && !about.clients.empty()
+        && std::ranges::all_of(about.members, [&](const node::Member& member) {
+                               return index.index().countOf(member.id) == 0;
+                           });
     // Steps need the room between the lanes for words.
     constexpr std::size_t comfortable = 8;
-    const auto members = std::min(index.trace().about().members.size(), comfortable - 1);
-    auto lanes = options.steps
+    constexpr std::size_t mostClientsOfHistory = 16;
+    const auto members = std::min(about.members.size(), comfortable - 1);
+    auto lanes = isHistory ? allLanes(index, options.clients, mostClientsOfHistory)
+        : options.steps
         ? allLanes(index, options.clients, std::min<std::size_t>(comfortable - members, 4))
         : allLanes(index, options.clients);
-    std::erase_if(lanes, [&](NodeId node) { return options.laneOf(node) != node; });
+    std::erase_if(lanes, [&](NodeId node) {
+        return options.laneOf(node) != node
+            || (isHistory && node != clientsLane && !isClient(node));
+    });
     return lanes;
 }
 

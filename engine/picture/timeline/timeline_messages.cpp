@@ -45,6 +45,13 @@ struct Arrow
     bool lit = true;
 };
 
+/// A log that lacks the arrival of a message does not say that it is still on its way.
+bool leavesTheLog(const Frame& frame, const Arrow& arrow)
+{
+    return !arrow.end && trace::isImported(frame.trace.about())
+        && frame.known.value == frame.trace.size();
+}
+
 Arrow arrowOf(const Frame& frame, EventId id)
 {
     const auto& event = frame.trace[id];
@@ -53,6 +60,7 @@ Arrow arrowOf(const Frame& frame, EventId id)
     arrow.x2 = arrow.end    ? frame.xOf(arrow.end)
         : frame.scale.steps ? std::max(frame.right + 14, arrow.x1 + 36)
                             : std::max(frame.right, arrow.x1 + 8);
+    arrow.x2 = leavesTheLog(frame, arrow) ? arrow.x1 + 24 : arrow.x2;
     arrow.dead = arrow.end && frame.trace[arrow.end].kind == Kind::Drop;
     if (frame.dims()) {
         arrow.lit = frame.lit(id) || (arrow.end && frame.lit(arrow.end));
@@ -103,6 +111,10 @@ Point headOf(const Frame& frame, const Arrow& arrow)
 {
     const double y1 = frame.laneAt(arrow.from);
     const double y2 = frame.laneAt(arrow.to);
+    if (leavesTheLog(frame, arrow)) {
+        return {arrow.x2,
+                y2 - (y2 - y1) / std::max(std::abs(y2 - y1), 1.0) * frame.places.spacing / 2};
+    }
     if (!arrow.end) {
         // In steps it points at its receiver, beyond the present.
         return {arrow.x2, frame.scale.steps ? y2 : y1 + (y2 - y1) * 0.6};

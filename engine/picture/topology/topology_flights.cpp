@@ -2,6 +2,7 @@
 #include "engine/picture/topology/topology_load.h"
 #include "engine/picture/topology/topology_pill.h"
 #include "engine/picture/topology/topology_wires.h"
+#include "engine/trace/logged.h"
 
 #include <algorithm>
 #include <array>
@@ -189,7 +190,13 @@ private:
         }
         const bool load = m_fares.isUnderLoad();
         std::vector<Sight> sights;
+        const bool isLog = trace::isImported(m_wiring.context.about);
         for (const auto& flight : flights) {
+            // A log that lacks an arrival does not say that the message is still on its way.
+            if (isLog && flight.due == Instant::max()
+                && flight.message != m_wiring.context.state.event) {
+                continue;
+            }
             const bool busy = !flight.held && !isEmphasised(flight)
                 && (onLink[linkOf(flight)] > mostNamedOnLink
                     || (load && m_fares.of(flight).has_value()));

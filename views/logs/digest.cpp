@@ -20,7 +20,10 @@ void indexLinesOf(const importing::Input& input, LogFile& file)
 void digestEvent(Digest& digest, EventId id, const trace::Event& event)
 {
     if (event.kind == trace::Kind::Say) {
-        digest.summaries.push_back(id);
+        // What a lesson said before it was exported is no election.
+        if (const auto logged = trace::loggedOf(event); logged && logged->inferred) {
+            digest.summaries.push_back(id);
+        }
         return;
     }
     const bool broken = event.kind == trace::Kind::Violation;

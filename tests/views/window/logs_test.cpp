@@ -13,6 +13,7 @@
 #include <QClipboard>
 #include <QDockWidget>
 #include <QProgressDialog>
+#include <QTabBar>
 #include <QTest>
 #include <QTextBlock>
 #include <QTreeWidget>
@@ -302,6 +303,44 @@ TEST_F(LogsInTheWindow, AMarkedWordChangesTheTimelineAtOnceAndIsRemembered)
     open(write("raft.log", logOfOneLeader));
     open(path); // asks nothing
     EXPECT_EQ(arrowsIn(*run().trace()), 2);
+}
+
+TEST_F(LogsInTheWindow, AClickTakesAWholeName)
+{
+    const auto path = write("hosts.log",
+                            "12:00:01.5 db-1 calls out to db-2\n"
+                            "12:00:02.5 db-2 waits\n");
+    answering<MappingDialog>([&] { open(path); },
+                             [](MappingDialog& dialog) {
+                                 mark(dialog, "out to db", "to");
+                                 dialog.accept();
+                             });
+    EXPECT_EQ(arrowsIn(*run().trace()), 1);
+    EXPECT_EQ(nodes(), 2U);
+}
+
+TEST_F(LogsInTheWindow, ARememberedLayoutGivesEachPanelOneTab)
+{
+    const auto path = write("raft.log", logOfOneLeader);
+    open(path);
+    ASSERT_TRUE(window().close());
+    desktop.reset();
+    Services services;
+    services.shelves = [](const QString&) { return std::vector<library::ProtocolGroup>(); };
+    CommandLine line;
+    line.settings = folder.filePath(QStringLiteral("settings.ini"));
+    line.language = QStringLiteral("en");
+    desktop = std::make_unique<Desktop>(std::move(services), line);
+    window().show();
+    open(path);
+    QStringList tabs;
+    for (const auto* bar : window().findChildren<QTabBar*>()) {
+        for (int i = 0; bar->isVisible() && i < bar->count(); ++i) {
+            tabs << bar->tabText(i);
+        }
+    }
+    EXPECT_EQ(tabs.count(QStringLiteral("Findings")), 1);
+    EXPECT_EQ(tabs.count(QStringLiteral("Lines")), 1);
 }
 
 TEST_F(LogsInTheWindow, AMappingIsSavedLoadedAndOpenedWithItsLogs)

@@ -10,6 +10,7 @@
 #include <QHBoxLayout>
 #include <QInputDialog>
 #include <QKeyEvent>
+#include <QRegularExpression>
 #include <QScreen>
 #include <QScrollBar>
 #include <QSplitter>
@@ -61,6 +62,22 @@ QString meaningInWords(const importing::Module& module, std::string_view name)
     const auto known = std::ranges::find(all, name, &importing::Meaning::name);
     return known != all.end() ? run::Glossary::text({}, std::string(known->text))
                               : q(std::string(name));
+}
+
+/// A name such as node-2 or 10.0.0.1:2380 is one word.
+void selectSampleWord(QTextCursor& cursor)
+{
+    static const QRegularExpression name(QStringLiteral(R"(\w+(?:[-.]\w+|(?<=\d):\d+)*)"));
+    const auto block = cursor.block();
+    const int at = cursor.positionInBlock();
+    cursor.select(QTextCursor::WordUnderCursor);
+    for (const auto& each : name.globalMatch(block.text())) {
+        if (each.capturedStart() <= at && at <= each.capturedEnd()) {
+            cursor.setPosition(block.position() + static_cast<int>(each.capturedStart()));
+            cursor.setPosition(block.position() + static_cast<int>(each.capturedEnd()),
+                               QTextCursor::KeepAnchor);
+        }
+    }
 }
 
 QLabel* mappingCaption(const QString& text, const char* kind, QWidget* parent)
@@ -249,7 +266,7 @@ bool MappingDialog::eventFilter(QObject* watched, QEvent* event)
 void MappingDialog::offerMeanings(const QPoint& at)
 {
     if (auto cursor = m_lines->textCursor(); !cursor.hasSelection()) {
-        cursor.select(QTextCursor::WordUnderCursor);
+        selectSampleWord(cursor);
         m_lines->setTextCursor(cursor);
     }
     if (m_mapping && selection()) {

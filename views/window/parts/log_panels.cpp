@@ -81,6 +81,8 @@ void LogPanels::place()
                                        std::pair(m_linesDock, &m_beside.events)}) {
         if (m_shown && !dock->isFloating() && !beside->isFloating()
             && (!were || dock->isHidden())) {
+            // Qt would keep the place that a restored layout gave it, as a second tab.
+            m_window.removeDockWidget(dock);
             m_window.tabifyDockWidget(beside, dock);
         }
         dock->setVisible(m_shown);

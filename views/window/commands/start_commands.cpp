@@ -7,6 +7,7 @@
 #include "views/theme/text.h"
 #include "views/window/parts/module_watch.h"
 
+#include <QCoreApplication>
 #include <QEvent>
 #include <QLocale>
 #include <QMenuBar>
@@ -35,11 +36,9 @@ constexpr QLatin1String challengeMark("challenge:");
 /// Without lessons while the module is not there.
 start::Path pathOfChallenges(const Settings& settings)
 {
-    start::Path path{QStringLiteral("Gossip Glomers"),
-                     StartCommands::tr("Challenges for your own nodes"),
-                     {},
-                     {},
-                     true};
+    const auto summary = QCoreApplication::translate("lightcone::window::StartCommands",
+                                                     "Challenges for your own nodes");
+    start::Path path{QStringLiteral("Gossip Glomers"), summary, {}, {}, true};
     const auto module = modules::load<hosting::Module>();
     if (!module) {
         return path;

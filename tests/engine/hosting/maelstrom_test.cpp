@@ -305,7 +305,7 @@ TEST(AsMaelstrom, NodesCountFromN0OnlyWhenAsked)
 {
     const Tellers fromZero{{"n0", "n1", "n2"}};
     Rehearsal asked("workload=broadcast firstNode=n0 time=1s\nrequest broadcast 900 to n0\n"
-                    "expect eventually msg is tell and to == n0\n");
+                    "expect eventually msg is tell and to == n0 within 1s\n");
     EXPECT_TRUE(asked.run(fromZero).good()) << asked.findings();
     EXPECT_EQ(jsonText(asked.all("init").front().message.body.at("node_ids")),
               R"(["n0","n1","n2"])");
@@ -349,15 +349,19 @@ TEST(AsMaelstrom, ACardShowsTheLastRead)
     const auto state = result.states->at(EventId(result.trace->size()));
     EXPECT_EQ(state.nodes[0].state.find("lastRead")->asText(), "3");
     EXPECT_EQ(state.nodes[2].state.find("lastRead")->asText(), "1-2, 4");
-    const auto drawn = picture::topology(result.trace->about(), state, result.trace.get(), {},
+
+    picture::TopologyOptions options;
+    options.width = 900;
+    options.height = 600;
+    std::string written;
+    const auto drawn = picture::topology(result.trace->about(), state, result.trace.get(), options,
                                          picture::SvgMeasure());
-    std::vector<std::string> texts;
     for (const auto& item : drawn.items) {
-        if (const auto* text = std::get_if<picture::TextItem>(&item.shape)) {
-            texts.push_back(text->text);
-        }
+        const auto* text = std::get_if<picture::TextItem>(&item.shape);
+        written += text != nullptr ? text->text + " " : "";
     }
-    EXPECT_THAT(texts, testing::IsSupersetOf({"read: 3", "read: 1-2, 4"}));
+    EXPECT_THAT(written, HasSubstr("last read 1-2, 4"));
+    EXPECT_THAT(written, testing::Not(HasSubstr("waits for")));
 }
 
 /// How many nodes each node hears, from the fewest to the most.

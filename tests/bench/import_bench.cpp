@@ -2,7 +2,6 @@
 #include "engine/import/import.h"
 
 #include <benchmark/benchmark.h>
-#include <chrono>
 #include <cstdlib>
 #include <filesystem>
 #include <fmt/format.h>
@@ -44,12 +43,26 @@ std::filesystem::path writeLog(std::int64_t lines)
     return path;
 }
 
+/// The processor time of this process and of the programs that it has waited for.
+double processorSeconds()
+{
+    double seconds = 0;
+    for (const auto who : {RUSAGE_SELF, RUSAGE_CHILDREN}) {
+        rusage usage{};
+        getrusage(who, &usage);
+        for (const auto& time : {usage.ru_utime, usage.ru_stime}) {
+            seconds += static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+        }
+    }
+    return seconds;
+}
+
 template <class Work>
 double secondsOf(Work work)
 {
-    const auto begin = std::chrono::steady_clock::now();
+    const auto begin = processorSeconds();
     work();
-    return std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+    return processorSeconds() - begin;
 }
 
 /// What the command prints.
@@ -78,7 +91,8 @@ double peakBytesOf(const std::string& path, const Options& options)
     return static_cast<double>(usage.ru_maxrss) * 1024;
 }
 
-/// Each round runs both programs. The least time of each counts, because the machine is shared.
+/// Each round runs both programs. The least processor time of each counts, because the machine is
+/// shared.
 void importLog(benchmark::State& state, const std::string& mapping)
 {
     const auto path = writeLog(state.range(0)).string();

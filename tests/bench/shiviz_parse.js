@@ -1,5 +1,5 @@
 // node shiviz_parse.js CHECKOUT SAMPLE
-// Prints the milliseconds that ShiViz needs from the text of one of its samples to its graphs,
+// Prints the milliseconds of processor time that ShiViz needs from the text of one of its samples to its graphs,
 // without drawing them. It loads ShiViz' own sources from the checkout.
 const fs = require("fs");
 const vm = require("vm");
@@ -16,10 +16,11 @@ const attribute = (name) => (link.match(new RegExp(`${name}=(["'])(.*?)\\1[ >]`)
 const delimiter = attribute("data-delimiter");
 const text = read(`log/${sample}`);
 
-const begin = process.hrtime.bigint();
+const begin = process.cpuUsage();
 const parser = new LogParser(text, delimiter ? new NamedRegExp(delimiter, "m") : null,
     new NamedRegExp(attribute("data-parser"), "m"));
 for (const label of parser.getLabels()) {
     new ModelGraph(parser.getLogEvents(label));
 }
-console.log(Number(process.hrtime.bigint() - begin) / 1e6);
+const used = process.cpuUsage(begin);
+console.log((used.user + used.system) / 1000);

@@ -48,12 +48,18 @@ public:
 
     std::string form()
     {
-        const auto time = findTime();
+        auto time = findTime();
         for (std::size_t column = 0; column < mostColumns; ++column) {
             if (!time.second.empty() && column == time.first) {
                 m_lines = linesThatFit(time.second);
                 m_form += time.second;
-            } else if (!addColumn()) {
+            } else if (const auto before = m_form.size(); addColumn()) {
+                // The number that seemed to be the time was a part of this column, as in "node 3".
+                if (m_form.find(" (?<node>", before) != std::string::npos
+                    && column + 1 == time.first) {
+                    time = {};
+                }
+            } else {
                 if (time.second.empty() || column > time.first) {
                     break;
                 }

@@ -29,8 +29,8 @@ double widthOfUnendedArrow(std::string_view origin)
     const auto drawing = timelinePicture(author.trace(), {}, sample::FixedMeasure()).value();
     double width = 0;
     for (const auto& item : drawing.items) {
-        if (const auto* line = std::get_if<LineItem>(&item.shape);
-            line != nullptr && item.subject.event == send) {
+        if (const auto* line = std::get_if<LineItem>(&item.shape); line != nullptr
+            && item.subject.kind == Subject::Kind::Message && item.subject.event == send) {
             width = std::max(width, line->to.x - line->from.x);
         }
     }

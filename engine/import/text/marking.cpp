@@ -143,6 +143,10 @@ std::string groupOfMark(std::string_view line, const Marked& mark)
     } else if ((slot == Slot::Vote || slot == Slot::Leader || slot == Slot::Other)
                && value.ends_with("\\d+") && value.size() <= 4) {
         value = slot == Slot::Other ? R"(-?\d+(?:\.\d+)?)" : R"(-?\d+)";
+    } else if ((slot == Slot::Node || slot == Slot::To || slot == Slot::From || slot == Slot::Peer)
+               && word.size() > 2 && word.size() <= 5 && isLetterOfWord(word[0])
+               && isLetterOfWord(word[1]) && isDigitOfWord(word.back())) {
+        value = R"([\w-]+\d)"; // db1 also stands for web2
     } else if (!isFlag(slot) && all(isLetterOfWord)) {
         value = slot == Slot::Role ? "[A-Za-z]+" : "\\w+";
     } else if (!isFlag(slot) && slot != Slot::Time && word.size() > 5 && !all(isDigitOfWord)

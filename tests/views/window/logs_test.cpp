@@ -268,7 +268,7 @@ TEST_F(LogsInTheWindow, OfferTheWorstRunOfAFileFirst)
                            EXPECT_EQ(list->currentItem()->text(3), "broken");
                            dialog.accept();
                        });
-    EXPECT_THAT(found(), HasSubstr("storm"));
+    EXPECT_THAT(run().trace()->about().card.title, HasSubstr("storm"));
     answering<QDialog>([&] { trigger("chooseRun"); },
                        [](QDialog& dialog) {
                            auto* list = dialog.findChild<QTreeWidget*>();
@@ -279,7 +279,7 @@ TEST_F(LogsInTheWindow, OfferTheWorstRunOfAFileFirst)
     EXPECT_THAT(found(), Not(HasSubstr("broken")));
     trigger("reload"); // asks nothing
     settle();
-    EXPECT_THAT(found(), HasSubstr("calm"));
+    EXPECT_THAT(run().trace()->about().card.title, HasSubstr("calm"));
 }
 
 TEST_F(LogsInTheWindow, AMarkedWordChangesTheTimelineAtOnceAndIsRemembered)
@@ -376,7 +376,7 @@ TEST_F(LogsInTheWindow, SayHowClocksWereCorrected)
          write("my.mapping",
                "line ^(?<time>\\S+ \\S+) (?<text>.*)\nmatch sends (?<id>\\d+) to (?<to>\\w+)\n"
                "match got (?<id>\\d+) from (?<from>\\w+)\n")}));
-    EXPECT_THAT(found(), testing::ContainsRegex("CLOCKS\n[ab]: .* 2"));
+    EXPECT_THAT(found(), HasSubstr("CLOCKS\nb: all its times are drawn 1.999 s later"));
     run().cursor().setEvent(EventId(run().events()), run().now());
     EXPECT_THAT(lines().findChild<QLabel*>("place")->text().toStdString(),
                 HasSubstr("later than its time stamp"));

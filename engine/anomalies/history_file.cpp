@@ -341,7 +341,7 @@ struct WorkloadSigns
         const auto f = wordIn(map, "f");
         const auto* value = map.find("value");
         const bool read = f == "read" && wordIn(map, "type") == "ok" && value != nullptr;
-        if (isEdnSequence(value) && !value->children.empty()
+        if (value != nullptr && isEdnSequence(value) && !value->children.empty()
             && std::ranges::all_of(value->children, isStep)) {
             steps = true;
             unnamed = unnamed || f.empty();

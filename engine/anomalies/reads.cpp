@@ -187,7 +187,8 @@ private:
         const auto values = m_history.valuesOf(read);
         bool agrees = false;
         if (!m_lists) {
-            agrees = read.version == (own.written.empty() ? own.read->version : own.written.back());
+            agrees = own.written.empty() ? own.read != nullptr && read.version == own.read->version
+                                         : read.version == own.written.back();
         } else if (values.size() >= own.written.size()) {
             agrees = std::ranges::equal(values.last(own.written.size()), own.written)
                 && (own.read == nullptr

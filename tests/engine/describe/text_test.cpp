@@ -129,7 +129,7 @@ TEST(Brief, IsShortEnoughForALabel)
     EXPECT_EQ(briefOf(Message(Append{3, {}})), "Append 3");
     EXPECT_EQ(briefOf(Duration(437'020'123)), "437.02 ms");
     EXPECT_EQ(briefOf(std::vector<int>{1, 2}), "[1, 2]");
-    EXPECT_EQ(briefOf(std::vector<int>(12)), "[12]");
+    EXPECT_EQ(briefOf(std::vector<int>(12)), "[×12]");
 }
 
 TEST(Brief, StaysShortAndWholeCharacters)

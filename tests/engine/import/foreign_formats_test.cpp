@@ -192,7 +192,8 @@ TEST(JsonTrees, KeepLinesAndDigitsAndRefuseDepth)
     EXPECT_FALSE(json["b"]["c"]);
     EXPECT_EQ(tree.rest(), "7");
     EXPECT_THAT(tree.read(std::string(100, '[')).error().message, HasSubstr("at most 64 levels"));
-    EXPECT_EQ(tree.read("[1,\n2 3]").error().text(), "line 2: expected ',' or ']' in JSON, found '3]'");
+    EXPECT_EQ(tree.read("[1,\n2 3]").error().text(),
+              "line 2: expected ',' or ']' in JSON, found '3]'");
 }
 
 TEST(ForeignFormats, EachCanBeCancelled)

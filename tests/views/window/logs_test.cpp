@@ -12,6 +12,7 @@
 
 #include <QClipboard>
 #include <QDockWidget>
+#include <QMessageBox>
 #include <QProgressDialog>
 #include <QTabBar>
 #include <QTest>

@@ -4,16 +4,17 @@ Every node answers polls from its own copy. It expects a network that loses noth
 import zlib
 
 import node
+from node import Json
 
-logs = {}  # by key: the messages by their offset
-committed = {}
+logs: dict[str, dict[int, int]] = {}  # by key: the messages by their offset
+committed: dict[str, int] = {}
 
 
-def owner(key):
+def owner(key: str) -> str:
     return node.names[zlib.crc32(key.encode()) % len(node.names)]
 
 
-def send(message):
+def send(message: Json) -> None:
     body = message["body"]
     key, client = body["key"], body.get("client", message["src"])
     if owner(key) != node.name:
@@ -28,13 +29,13 @@ def send(message):
     node.send(client, {"type": "send_ok", "offset": offset, "in_reply_to": body["msg_id"]})
 
 
-def copy(message):
+def copy(message: Json) -> None:
     body = message["body"]
     logs.setdefault(body["key"], {})[body["offset"]] = body["msg"]
 
 
-def poll(message):
-    found = {}
+def poll(message: Json) -> Json:
+    found: dict[str, list[list[int]]] = {}
     for key, offset in message["body"]["offsets"].items():
         while offset in logs.get(key, {}):  # never past a copy that is still on its way
             found.setdefault(key, []).append([offset, logs[key][offset]])
@@ -42,13 +43,13 @@ def poll(message):
     return {"type": "poll_ok", "msgs": found}
 
 
-def commit_offsets(message):
+def commit_offsets(message: Json) -> Json:
     for key, offset in message["body"]["offsets"].items():
         committed[key] = max(offset, committed.get(key, 0))
     return {"type": "commit_offsets_ok"}
 
 
-def list_committed_offsets(message):
+def list_committed_offsets(message: Json) -> Json:
     """Another node may know a higher offset. A client then only polls some messages again."""
     offsets = {key: committed[key] for key in message["body"]["keys"] if key in committed}
     return {"type": "list_committed_offsets_ok", "offsets": offsets}

@@ -4,24 +4,27 @@ import json
 import sys
 import threading
 import time
+from typing import Any, Callable, Mapping, Optional
 
-name = None
-names = []
+Json = dict[str, Any]
+
+name = ""
+names: list[str] = []
 lock = threading.RLock()
 
 
-def send(to, body):
+def send(to: str, body: Json) -> None:
     with lock:
         print(json.dumps({"src": name, "dest": to, "body": body}), flush=True)
 
 
-def show(**state):
+def show(**state: Any) -> None:
     """Shows the node's state in Lightcone."""
     print("LIGHTCONE_STATE", json.dumps(state), file=sys.stderr, flush=True)
 
 
-def every(seconds, work):
-    def repeat():
+def every(seconds: float, work: Callable[[], None]) -> None:
+    def repeat() -> None:
         while True:
             time.sleep(seconds)
             with lock:
@@ -30,7 +33,7 @@ def every(seconds, work):
     threading.Thread(target=repeat, daemon=True).start()
 
 
-def run(handlers):
+def run(handlers: Mapping[str, Callable[[Json], Optional[Json]]]) -> None:
     """Calls handlers[type](message) for each message. What it returns is the answer."""
     global name, names
     for line in sys.stdin:
@@ -39,7 +42,7 @@ def run(handlers):
         with lock:
             if body["type"] == "init":
                 name, names = body["node_id"], body["node_ids"]
-                answer = {"type": "init_ok"}
+                answer: Optional[Json] = {"type": "init_ok"}
             else:
                 answer = handlers[body["type"]](message)
             if answer is not None:

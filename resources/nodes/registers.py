@@ -2,13 +2,17 @@
 tells the others afterwards. That is read-committed, and no more."""
 
 import node
+from node import Json
 
-registers = {}  # by key: the stamp of the transaction that wrote it, and the value
+Stamp = tuple[int, str]
+Writes = list[tuple[int, int]]
+
+registers: dict[int, tuple[Stamp, int]] = {}  # by key: the writer's stamp, and the value
 clock = 0
-unconfirmed = {}  # by node: the writes that it has not confirmed, by the number in their stamp
+unconfirmed: dict[str, dict[int, Writes]] = {}  # by node, and by the number in their stamp
 
 
-def merge(stamp, writes):
+def merge(stamp: Stamp, writes: Writes) -> None:
     """The higher stamp wins on every key, so all nodes order the transactions alike."""
     global clock
     clock = max(clock, stamp[0])
@@ -17,15 +21,16 @@ def merge(stamp, writes):
             registers[key] = (stamp, value)
 
 
-def commit(writes):
-    merge([clock + 1, node.name], writes)
+def commit(writes: Writes) -> None:
+    merge((clock + 1, node.name), writes)
     for other in node.names:
         if other != node.name:
             unconfirmed.setdefault(other, {})[clock] = writes
 
 
-def txn(message):
-    steps, writes = [], {}
+def txn(message: Json) -> Json:
+    steps = []
+    writes: dict[int, int] = {}
     for verb, key, value in message["body"]["txn"]:
         if verb == "w":
             writes[key] = value
@@ -37,19 +42,19 @@ def txn(message):
     return {"type": "txn_ok", "txn": steps}
 
 
-def repeat():
+def repeat() -> None:
     for other, transactions in unconfirmed.items():
         if transactions:
             node.send(other, {"type": "tell", "transactions": list(transactions.items())[:200]})
 
 
-def tell(message):
+def tell(message: Json) -> None:
     for number, writes in message["body"]["transactions"]:
-        merge([number, message["src"]], writes)
+        merge((number, message["src"]), writes)
     node.send(message["src"], {"type": "told", "last": number})
 
 
-def told(message):
+def told(message: Json) -> None:
     waiting = unconfirmed[message["src"]]
     for number in [each for each in waiting if each <= message["body"]["last"]]:
         del waiting[number]

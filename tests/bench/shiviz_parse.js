@@ -1,6 +1,7 @@
 // node shiviz_parse.js CHECKOUT SAMPLE
-// Prints the milliseconds of processor time that ShiViz needs from the text of one of its samples to its graphs,
-// without drawing them. It loads ShiViz' own sources from the checkout.
+// Prints the milliseconds of processor time that ShiViz needs from the text of one of its samples to
+// its graphs, without drawing them. It loads ShiViz' own sources from the checkout.
+/* global LogParser, ModelGraph, NamedRegExp */
 const fs = require("fs");
 const vm = require("vm");
 

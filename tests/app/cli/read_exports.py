@@ -55,7 +55,8 @@ def read_mermaid(text, events):
     assert first == "sequenceDiagram"
     words = r"(?:[^#;<>%]|#\w+;|<br/>)+"
     statement = re.compile(
-        rf" *(?:(?:participant|actor) \w+ as |\w+(->>|--x|-\))\w+: |Note over \w+(?:,\w+)?: ){words}")
+        rf" *(?:(?:participant|actor) \w+ as |\w+(->>|--x|-\))\w+: "
+        rf"|Note over \w+(?:,\w+)?: ){words}")
     arrows = [statement.fullmatch(line)[1] for line in lines]
     assert arrows.count("->>") == sum(event["kind"] == "deliver" for event in events)
 

@@ -66,6 +66,9 @@ protected:
                 put("keyed.edn", std::regex_replace(block, std::regex(":value"), ":key x, :value"));
             }
         }
+        put("transactions.edn",
+            "{:process 0, :type :invoke, :f :txn, :value [[:append 1 2]]}\n"
+            "{:process 0, :type :ok, :f :txn, :value [[:append 1 2]]}\n");
         put("out.txt", "000100 VOTE S0|T1 votes for S0\n000200 LEAD S0|T1 becomes leader\n");
         std::filesystem::create_directory(folder / "logs");
         put("logs/n1.log", "2026/03/01 14:05:09 starts\n");
@@ -116,7 +119,8 @@ TEST_F(ManualTest, ItsWayWithLogsWorks)
 {
     const auto commands = commandsOf(pageOf("resources/manual/guides/logs.md"));
     for (const auto& command : commands) {
-        const auto into = std::min(command.find(" > "), command.size());
+        const auto into = command.ends_with('\'') ? command.size()
+                                                  : std::min(command.find(" > "), command.size());
         const auto outcome = cli(command.substr(0, into));
         EXPECT_EQ(outcome.status, 0) << command << "\n" << outcome.err;
         EXPECT_NE(outcome.out, "") << command;

@@ -12,7 +12,9 @@
 
 #include <QClipboard>
 #include <QDockWidget>
+#include <QMessageBox>
 #include <QProgressDialog>
+#include <QTabBar>
 #include <QTest>
 #include <QTextBlock>
 #include <QTreeWidget>
@@ -267,7 +269,7 @@ TEST_F(LogsInTheWindow, OfferTheWorstRunOfAFileFirst)
                            EXPECT_EQ(list->currentItem()->text(3), "broken");
                            dialog.accept();
                        });
-    EXPECT_THAT(found(), HasSubstr("storm"));
+    EXPECT_THAT(run().trace()->about().card.title, HasSubstr("storm"));
     answering<QDialog>([&] { trigger("chooseRun"); },
                        [](QDialog& dialog) {
                            auto* list = dialog.findChild<QTreeWidget*>();
@@ -278,7 +280,7 @@ TEST_F(LogsInTheWindow, OfferTheWorstRunOfAFileFirst)
     EXPECT_THAT(found(), Not(HasSubstr("broken")));
     trigger("reload"); // asks nothing
     settle();
-    EXPECT_THAT(found(), HasSubstr("calm"));
+    EXPECT_THAT(run().trace()->about().card.title, HasSubstr("calm"));
 }
 
 TEST_F(LogsInTheWindow, AMarkedWordChangesTheTimelineAtOnceAndIsRemembered)
@@ -302,6 +304,44 @@ TEST_F(LogsInTheWindow, AMarkedWordChangesTheTimelineAtOnceAndIsRemembered)
     open(write("raft.log", logOfOneLeader));
     open(path); // asks nothing
     EXPECT_EQ(arrowsIn(*run().trace()), 2);
+}
+
+TEST_F(LogsInTheWindow, AClickTakesAWholeName)
+{
+    const auto path = write("hosts.log",
+                            "12:00:01.5 db-1 calls out to db-2\n"
+                            "12:00:02.5 db-2 waits\n");
+    answering<MappingDialog>([&] { open(path); },
+                             [](MappingDialog& dialog) {
+                                 mark(dialog, "out to db", "to");
+                                 dialog.accept();
+                             });
+    EXPECT_EQ(arrowsIn(*run().trace()), 1);
+    EXPECT_EQ(nodes(), 2U);
+}
+
+TEST_F(LogsInTheWindow, ARememberedLayoutGivesEachPanelOneTab)
+{
+    const auto path = write("raft.log", logOfOneLeader);
+    open(path);
+    ASSERT_TRUE(window().close());
+    desktop.reset();
+    Services services;
+    services.shelves = [](const QString&) { return std::vector<library::ProtocolGroup>(); };
+    CommandLine line;
+    line.settings = folder.filePath(QStringLiteral("settings.ini"));
+    line.language = QStringLiteral("en");
+    desktop = std::make_unique<Desktop>(std::move(services), line);
+    window().show();
+    open(path);
+    QStringList tabs;
+    for (const auto* bar : window().findChildren<QTabBar*>()) {
+        for (int i = 0; bar->isVisible() && i < bar->count(); ++i) {
+            tabs << bar->tabText(i);
+        }
+    }
+    EXPECT_EQ(tabs.count(QStringLiteral("Findings")), 1);
+    EXPECT_EQ(tabs.count(QStringLiteral("Lines")), 1);
 }
 
 TEST_F(LogsInTheWindow, AMappingIsSavedLoadedAndOpenedWithItsLogs)
@@ -337,7 +377,7 @@ TEST_F(LogsInTheWindow, SayHowClocksWereCorrected)
          write("my.mapping",
                "line ^(?<time>\\S+ \\S+) (?<text>.*)\nmatch sends (?<id>\\d+) to (?<to>\\w+)\n"
                "match got (?<id>\\d+) from (?<from>\\w+)\n")}));
-    EXPECT_THAT(found(), testing::ContainsRegex("CLOCKS\n[ab]: .* 2"));
+    EXPECT_THAT(found(), HasSubstr("CLOCKS\nb: all its times are drawn 1.999 s later"));
     run().cursor().setEvent(EventId(run().events()), run().now());
     EXPECT_THAT(lines().findChild<QLabel*>("place")->text().toStdString(),
                 HasSubstr("later than its time stamp"));

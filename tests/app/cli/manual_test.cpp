@@ -68,7 +68,9 @@ protected:
         }
         put("transactions.edn",
             "{:process 0, :type :invoke, :f :txn, :value [[:append 1 2]]}\n"
-            "{:process 0, :type :ok, :f :txn, :value [[:append 1 2]]}\n");
+            "{:process 0, :type :ok, :f :txn, :value [[:append 1 2]]}\n"
+            "{:process 1, :type :invoke, :f :txn, :value [[:r 1 nil]]}\n"
+            "{:process 1, :type :ok, :f :txn, :value [[:r 1 [2]]]}\n");
         put("out.txt", "000100 VOTE S0|T1 votes for S0\n000200 LEAD S0|T1 becomes leader\n");
         std::filesystem::create_directory(folder / "logs");
         put("logs/n1.log", "2026/03/01 14:05:09 starts\n");

@@ -13,10 +13,10 @@ namespace {
 constexpr std::size_t mostSpelledLines = 5000;
 constexpr std::size_t mostShares = 64;
 
-/// Long enough for a request and a few messages.
+/// Long enough for a request and a few messages, also while other runs start their programs.
 Duration breathOf(const Recipe& recipe)
 {
-    return 200ms + 4 * std::chrono::ceil<std::chrono::milliseconds>(recipe.network.latency.typical);
+    return 800ms + 4 * std::chrono::ceil<std::chrono::milliseconds>(recipe.network.latency.typical);
 }
 
 /// Removes the faults that later ones have ended.
@@ -152,8 +152,8 @@ std::vector<Recipe> aroundFailure(const Recipe& whole, const Failure& failure)
         recipes.push_back(excerptOf(whole, at, at + 10 * breath, isIt));
     }
     const auto any = [](const Recipe::Line&) { return true; };
-    for (const auto around : {breath / 20, breath, 5 * breath}) {
-        recipes.push_back(excerptOf(whole, at - around, at + std::max(around, breath / 4), any));
+    for (const auto around : {breath / 80, breath / 4, breath}) {
+        recipes.push_back(excerptOf(whole, at - around, at + std::max(around, breath / 16), any));
     }
     recipes.push_back(excerptOf(whole, {}, at + breath, any));
     std::erase_if(recipes, [](const Recipe& each) { return each.lines.size() > mostSpelledLines; });
@@ -244,7 +244,7 @@ std::vector<Recipe> withLessTime(const Recipe& whole)
     std::vector<Recipe> recipes;
     if (whole.rate > 0) {
         for (const int share : {8, 4, 2}) {
-            if (whole.end / share >= breath) {
+            if (whole.end / share >= breath / 4) {
                 recipes.push_back(
                     excerptOf(whole, {}, whole.end / share, [](const auto&) { return true; }));
             }

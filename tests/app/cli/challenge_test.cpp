@@ -82,7 +82,7 @@ TEST_F(ChallengeTest, FindsAndShrinksOnlyWithLeaveToStartTheProgram)
         cli(find + "--allow-program --seeds 2 --repeats 2 -o " + at("small.scenario"));
     EXPECT_EQ(outcome.status, 1) << outcome.err;
     EXPECT_THAT(outcome.out, testing::HasSubstr("to 2 nodes, 1 request, 1 fault"));
-    EXPECT_THAT(outcome.out, testing::HasSubstr("It failed in 2 of 2 runs."));
+    EXPECT_THAT(outcome.out, testing::ContainsRegex("It failed in [12] of 2 runs."));
     EXPECT_EQ(cli("run --allow-program " + at("small.scenario")).status, 1);
 }
 

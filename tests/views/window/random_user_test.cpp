@@ -125,6 +125,7 @@ private:
             answer(*modal);
         } else if (!waits) { // otherwise the window takes no input
             ++m_done["step"];
+            m_answers = 0;
             act();
         }
     }
@@ -257,7 +258,12 @@ private:
 
     void answer(QDialog& dialog)
     {
-        if (auto* input = qobject_cast<QInputDialog*>(&dialog)) {
+        constexpr int mostAnswers = 200;
+        const bool isProgress = dialog.inherits("QProgressDialog");
+        if (!isProgress && ++m_answers > mostAnswers) {
+            ADD_FAILURE() << "the dialog takes no answer: " << dialog.windowTitle().toStdString();
+            dialog.reject();
+        } else if (auto* input = qobject_cast<QInputDialog*>(&dialog)) {
             if (input->inputMode() == QInputDialog::IntInput) {
                 input->setIntValue(static_cast<int>(m_dice.below(run().events() + 1)));
             } else if (m_dice.chance(0.5)) {
@@ -265,13 +271,25 @@ private:
             }
             input->accept();
         } else if (auto* chooser = qobject_cast<QFileDialog*>(&dialog)) {
-            chooseFile(*chooser, folder.filePath(QStringLiteral("saved")));
+            choose(*chooser);
         } else if (auto* box = qobject_cast<QMessageBox*>(&dialog)) {
             anyOf(box->buttons())->click();
-        } else if (m_dice.chance(0.7) && !dialog.inherits("QProgressDialog")) {
+        } else if (m_dice.chance(0.7) && !isProgress) {
             dialog.accept();
         } else {
             dialog.reject();
+        }
+    }
+
+    /// A chooser stays open while its answer does not exist, so the user also cancels.
+    void choose(QFileDialog& chooser)
+    {
+        if (m_dice.chance(0.2)) {
+            chooser.reject();
+        } else if (chooser.fileMode() == QFileDialog::Directory) {
+            chooseFile(chooser, folder.path());
+        } else {
+            chooseFile(chooser, folder.filePath(QStringLiteral("saved")));
         }
     }
 
@@ -302,6 +320,7 @@ private:
     Dice m_dice;
     std::map<std::string, int> m_done;
     int m_inLesson = 0; ///< steps
+    int m_answers = 0; ///< to dialogs, since the last step
     std::uint64_t m_events = 0;
     std::size_t m_branches = 1;
 };

@@ -79,7 +79,7 @@ void PathCard::showEvent(QShowEvent* event)
 
 QRect PathCard::clusterRoom() const
 {
-    return {Space::medium, Space::medium, 100, height() - 2 * Space::medium - 74};
+    return {Space::medium, Space::medium, 100, height() - 2 * Space::medium - 88};
 }
 
 void PathCard::paintEvent(QPaintEvent* /*event*/)
@@ -101,11 +101,11 @@ void PathCard::paintEvent(QPaintEvent* /*event*/)
                          painter.fontMetrics().elidedText(text, Qt::ElideRight, place.width()));
     };
     paintCluster(painter, clusterRoom());
-    line(70, 22, Typeface::UiBold, Type::large, Ink::Text, Qt::AlignLeft, m_path.title);
-    const QFontMetrics small(m_theme.font(Typeface::Ui, Type::small));
-    const bool fits = small.horizontalAdvance(m_path.summary) <= room.width();
-    line(48, 18, Typeface::Ui, fits ? Type::small : Type::tiny, Ink::Muted, Qt::AlignLeft,
-         m_path.summary);
+    line(84, 22, Typeface::UiBold, Type::large, Ink::Text, Qt::AlignLeft, m_path.title);
+    painter.setFont(m_theme.font(Typeface::Ui, Type::small));
+    painter.setPen(m_theme.colour(Ink::Muted));
+    painter.drawText(QRect(room.left(), room.bottom() - 61, room.width(), 34), Qt::TextWordWrap,
+                     m_path.summary);
 
     const auto count = static_cast<int>(m_path.core().size());
     const QRectF bar(room.left(), room.bottom() - 24, room.width(), 4);

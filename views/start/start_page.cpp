@@ -28,8 +28,8 @@ using theme::Type;
 namespace {
 
 constexpr int fileRole = Qt::UserRole;
-constexpr int narrowest = 200; ///< of a card, in pixels
-constexpr int mostColumns = 4;
+constexpr int narrowest = 170; ///< of a card, in pixels
+constexpr int mostColumns = 5;
 constexpr int mostRecent = 5;
 constexpr int sideWidth = 290;
 constexpr QSize topicSize(226, 28);

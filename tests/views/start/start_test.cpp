@@ -54,6 +54,15 @@ TEST(StartPage, ShowsTheLessonsOfAPathWithProgress)
     EXPECT_EQ(lessons.topLevelItem(0)->text(1), "A round");
 }
 
+TEST(StartPage, TenPathsLeaveRoomForTheLessons)
+{
+    Page shown;
+    shown.page.setPaths(std::vector<Path>(10, paths().front()));
+    QCoreApplication::processEvents();
+    const auto& lessons = shown.page.lessons();
+    EXPECT_GE(lessons.viewport()->height(), 6 * lessons.sizeHintForRow(0));
+}
+
 TEST(StartPage, OpensALessonByKeyAndByMouse)
 {
     Page shown;

@@ -128,6 +128,22 @@ TEST(LessonTimelines, NameWhatATimerOfARealSystemSends)
                 testing::Contains(testing::StartsWith("asks for votes")));
 }
 
+TEST(LessonTimelines, DoNotRepeatWhatAPollHasFound)
+{
+    const Stops lost("redis/a_lost_write");
+    const auto texts = allTexts(lost.timeline(lost.saying("These are real Redis")));
+    EXPECT_THAT(texts, testing::Contains("copy x=1"));
+    EXPECT_THAT(texts, testing::Not(testing::Contains(testing::StartsWith("polled"))));
+}
+
+TEST(LessonNodes, NameTheWriteAmongHeartbeatsThatACutHoldsBack)
+{
+    const Stops lost("redis/a_lost_write");
+    const auto texts = allTexts(lost.nodes(lost.saying("For two seconds")));
+    EXPECT_THAT(texts, testing::Contains("copy x=2"));
+    EXPECT_THAT(texts, testing::Not(testing::Contains("ping")));
+}
+
 /// The window starts the nodes for a first text, but cannot pass a second one to do so.
 TEST_P(LessonPictures, HaveRunningNodesFromTheSecondTextOn)
 {

@@ -248,7 +248,7 @@ AxisCaption AxisCaptions::ofLandmark(EventId id) const
 AxisCaption AxisCaptions::ofNote(EventId id) const
 {
     const auto& event = m_frame.trace[id];
-    if (!event.node
+    if (!event.node || isPollNote(m_frame.trace.about(), event)
         || (m_crowd.isUnderLoad(id) && (isClient(event.node) || m_crowd.isCommon(id)))) {
         return {};
     }

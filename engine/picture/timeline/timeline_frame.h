@@ -132,6 +132,9 @@ SignLook signLookOf(const trace::Event&);
 /// The text of a note, narration or act.
 std::string wordsIn(const trace::Event&);
 
+/// Whether the note only says what a poll has found. Lanes and cards show that already.
+bool isPollNote(const trace::About&, const trace::Event&);
+
 /// A landmark in a few words that are no query: "crashes", "3 links cut". `count`: how many of its
 /// kind happened at once.
 std::string landmarkWords(const trace::About&, const trace::Event&, std::size_t count,

@@ -280,7 +280,8 @@ void drawNotes(Frame& frame, EventId labelled)
         const double half = std::min(8.0, frame.places.spacing / 2);
         frame.drawing.add(RectItem{{x - 1, *y - half, 2, 2 * half}, 0, {Ink::Strong, 0.9}}, subject,
                           dimmed);
-        if (id != labelled && frame.places.spacing >= 30 && ++tries <= 120) {
+        if (id != labelled && frame.places.spacing >= 30 && ++tries <= 120
+            && !isPollNote(frame.trace.about(), event)) {
             labelNote(frame, id, *y, Ink::Muted, Typeface::Ui, 10.5);
         }
     }

@@ -4,6 +4,7 @@
 #include "engine/picture/drawing/meaning.h"
 #include "engine/picture/drawing/sentence.h"
 #include "engine/picture/timeline/timeline_frame.h"
+#include "engine/trace/origins.h"
 
 #include <algorithm>
 
@@ -49,6 +50,12 @@ SignLook signLookOf(const trace::Event& event)
     default:
         return {Mark::Act, Ink::Muted, 1};
     }
+}
+
+bool isPollNote(const trace::About& about, const trace::Event& event)
+{
+    return about.origin == trace::realSystemOrigin
+        && wordsIn(event).starts_with(trace::pollNotePrefix);
 }
 
 std::string wordsIn(const trace::Event& event)

@@ -238,6 +238,20 @@ private:
         }
     }
 
+    /// Heartbeats pile up on a link that holds them, so only one on each is named. None is, if so
+    /// many links hold some that their names would hide the other messages.
+    static std::set<Pair> stalledLinks(const std::vector<Sight>& sights)
+    {
+        constexpr std::size_t mostStalled = 3;
+        std::set<Pair> links;
+        for (const auto& sight : sights) {
+            if (sight.isRoutine() && sight.flight->held) {
+                links.insert({sight.flight->from, sight.flight->to});
+            }
+        }
+        return links.size() <= mostStalled ? links : std::set<Pair>();
+    }
+
     /// Gives words to the messages that get some, and puts them first: emphasised ones before
     /// others.
     void name(std::vector<Sight>& sights) const
@@ -248,12 +262,12 @@ private:
             && m_wiring.layout.size != CardSize::Small;
         const auto& measure = m_wiring.context.measure;
         std::set<std::string> said;
-        std::set<Pair> stalled; // Heartbeats pile up on a link that holds them, so one is named.
+        auto stalled = stalledLinks(sights);
         for (auto& sight : sights) {
             const bool emphasised = isEmphasised(*sight.flight);
             const bool tells = !sight.isRoutine()
                 || (sight.flight->held
-                    && stalled.insert({sight.flight->from, sight.flight->to}).second);
+                    && stalled.erase({sight.flight->from, sight.flight->to}) > 0);
             if (emphasised || (few && tells)) {
                 // Equal messages say their details once.
                 const bool whole = emphasised && said.insert(sight.label.text).second;

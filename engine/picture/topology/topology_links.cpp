@@ -269,8 +269,13 @@ public:
         if (text.empty()) {
             return;
         }
-        const double width = m_wiring.context.measure.width(text, Typeface::Ui, 10) + 27;
-        if (const auto plate = takePlace(width, 16)) {
+        const double width = m_wiring.context.measure.width(text, Typeface::Ui, 10);
+        if (m_facts.isCut(0) && m_facts.isCut(1)) { // the scissors are its mark
+            if (const auto plate = takePlace(width + 14, 16)) {
+                add(RectItem{*plate, 8, {Ink::Panel}, true, {Ink::Bad, 1}, true});
+                add(TextItem{{plate->x + 7, plate->y + 11.5}, text, Ink::Bad, 10});
+            }
+        } else if (const auto plate = takePlace(width + 27, 16)) {
             add(RectItem{*plate, 8, {Ink::Panel}, true, {Ink::Strong, 1}, true});
             add(MarkItem{Mark::Link, {plate->x + 10, plate->y + 8}, 12, Ink::Strong});
             add(TextItem{{plate->x + 20, plate->y + 11.5}, text, Ink::Strong, 10});

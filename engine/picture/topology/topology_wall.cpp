@@ -312,11 +312,12 @@ void labelWall(Wiring& wiring, const std::vector<Point>& wall, bool hovered)
         return wiring.context.measure.width(text, Typeface::UiBold, 10.5) + 14;
     };
     const double width = std::max(widthOf(name), widthOf(offer));
+    const Rect windowButtons{0, 0, 36, 58};
     for (std::size_t i = 2; i < wall.size(); ++i) {
         const auto& at = wall[i % 2 == 0 ? i / 2 : wall.size() - 1 - i / 2];
         const Rect plate{at.x - width / 2, at.y - 9, width, 18};
         if (plate.x >= 10 && plate.y >= 10 && plate.x + width <= wiring.context.options.width - 10
-            && wiring.take(plate)) {
+            && !plate.overlaps(windowButtons) && wiring.take(plate)) {
             wiring.drawing.add(RectItem{plate, 3, {Ink::Bad}}, subject);
             wiring.drawing.add(TextItem{{at.x, at.y + 3.7},
                                         hovered ? offer : name,

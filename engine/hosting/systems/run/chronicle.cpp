@@ -2,6 +2,7 @@
 
 #include "engine/describe/text.h"
 #include "engine/describe/utf8.h"
+#include "engine/trace/origins.h"
 
 #include <algorithm>
 #include <utility>
@@ -224,7 +225,7 @@ void Chronicle::polled(NodeId id, describe::Value state, Instant asked)
     keep(id);
     const auto names = trace()->about().names();
     if (const auto text = changedFieldsText(before, member.state, true, names); !text.empty()) {
-        say(Kind::Note, id, {}, "polled: " + text);
+        say(Kind::Note, id, {}, std::string(trace::pollNotePrefix) + text);
         paint(id);
     } else if (auto other = changedFieldsText(before, member.state, false, names); !other.empty()) {
         member.change = std::move(other);
@@ -242,7 +243,7 @@ void Chronicle::tick()
             keep(id);
         }
         if (member.waitsFor > last()) {
-            say(Kind::Note, id, {}, "polled: " + member.change);
+            say(Kind::Note, id, {}, std::string(trace::pollNotePrefix) + member.change);
         }
     }
 }

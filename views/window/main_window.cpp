@@ -24,7 +24,6 @@
 #include <QScreen>
 #include <QStatusBar>
 #include <QStyle>
-#include <QTabBar>
 #include <QTimer>
 
 #include <algorithm>
@@ -274,12 +273,7 @@ void MainWindow::resetLayout()
     m_inspectorDock->raise();
     m_logPanels->reset();
     sizePanels();
-    for (auto* bar : findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly)) {
-        bar->setExpanding(false);
-        bar->setDrawBase(false);
-        bar->setUsesScrollButtons(true);
-        bar->setElideMode(Qt::ElideNone);
-    }
+    Dock::dressTabs(*this);
 }
 
 /// The panels' default shares of the window.

@@ -2,6 +2,7 @@
 
 #include <QHBoxLayout>
 #include <QMainWindow>
+#include <QTabBar>
 #include <QTimer>
 
 namespace lightcone::window {
@@ -77,6 +78,18 @@ void Dock::setBare(bool bare)
     settle();
 }
 
+void Dock::dressTabs(const QWidget& window)
+{
+    for (auto* bar : window.findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly)) {
+        if (bar->drawBase() || bar->elideMode() != Qt::ElideNone) {
+            bar->setExpanding(false);
+            bar->setDrawBase(false);
+            bar->setUsesScrollButtons(true);
+            bar->setElideMode(Qt::ElideNone);
+        }
+    }
+}
+
 void Dock::settle()
 {
     const auto* window = qobject_cast<QMainWindow*>(parentWidget());
@@ -85,6 +98,7 @@ void Dock::settle()
         for (const auto* other : window->tabifiedDockWidgets(this)) {
             tabbed = tabbed || !other->isHidden();
         }
+        dressTabs(*window);
     }
     QWidget* wanted = isFloating() ? nullptr
         : tabbed || m_bare         ? m_none

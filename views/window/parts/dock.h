@@ -27,6 +27,9 @@ public:
     /// Updates the title bar when the panel becomes or stops being a tab.
     void settle();
 
+    /// Qt makes new tab bars whenever panels move, and those would shorten their names.
+    static void dressTabs(const QWidget& window);
+
 private:
     QWidget* makeTitle();
     void paintTitle();

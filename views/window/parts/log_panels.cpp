@@ -1,7 +1,5 @@
 #include "views/window/parts/log_panels.h"
 
-#include <QTabBar>
-
 #include <utility>
 
 namespace lightcone::window {
@@ -95,9 +93,7 @@ void LogPanels::place()
     if (m_shown || were) {
         m_beside.timelineDock.setBare(m_shown);
     }
-    for (auto* bar : m_window.findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly)) {
-        bar->setDrawBase(false);
-    }
+    Dock::dressTabs(m_window);
 }
 
 void LogPanels::reset()

@@ -34,7 +34,7 @@ double directly(Duration time)
 {
     const auto plan = systems::planOf(scenarioOf(time)).value();
     const auto& system = *plan->system;
-    const auto places = std::move(systems::Processes::prepare(*plan, {0, 0, 0}).value());
+    const auto places = systems::Processes::prepare(*plan, {0, 0, 0}).value();
     auto layout = places->layout();
     for (auto& site : layout.sites) {
         site.proxyPort = site.peerPort;
@@ -44,7 +44,7 @@ double directly(Duration time)
         const auto words = system.launch(layout, site.member.id).words;
         const process::Program program{
             plan->files.at(words.front()), {words.begin() + 1, words.end()}, site.folder};
-        members.push_back(std::move(process::Process::start(program).value()));
+        members.push_back(process::Process::start(program).value());
     }
     const auto& line = std::get<scenario::Act>(plan->bound->scenario.lines.front().statement);
     const auto workload = std::get<sim::Load>(systems::actionOf(line, *plan).value()).workload;

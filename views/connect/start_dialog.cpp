@@ -224,7 +224,7 @@ void StartDialog::check()
     const auto* system = chosenSystem();
     m_own->setHidden(system != nullptr);
     for (auto* form : m_systems) {
-        form->setHidden(form != system);
+        form->setHidden(system == nullptr || form != system);
     }
     if (system != nullptr) {
         m_what->setText(

@@ -142,7 +142,7 @@ struct End
 };
 
 /// n1 dials n2.
-template <Cuts cuts>
+template <Cuts HowItCuts>
 class ProxyOfLines : public testing::Test
 {
 protected:
@@ -222,7 +222,7 @@ protected:
         return States(chronicle.trace(), chronicle.log()).at(chronicle.last());
     }
 
-    LineSystem system{cuts};
+    LineSystem system{HowItCuts};
     Loop loop;
     Duration skipped{}; ///< by the run's clock
     Layout layout;

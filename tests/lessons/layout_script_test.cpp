@@ -136,6 +136,20 @@ TEST(LessonTimelines, DoNotRepeatWhatAPollHasFound)
     EXPECT_THAT(texts, testing::Not(testing::Contains(testing::StartsWith("polled"))));
 }
 
+TEST(LessonLabels, DoNotCallARequestWithoutAnAnswerRefused)
+{
+    const Stops stale("etcd/a_stale_read");
+    std::vector<std::string> labels;
+    trace::forEach(stale.trace(), EventId(1), EventId(stale.trace().size()),
+                   [&](EventId id, const trace::Event& event) {
+                       if (event.kind == trace::Kind::Reply
+                           && static_cast<node::Answer>(event.detail) == node::Answer::Unknown) {
+                           labels.push_back(labelOf(stale.trace(), id, {}).text);
+                       }
+                   });
+    EXPECT_THAT(labels, testing::ElementsAre("unknown"));
+}
+
 TEST(LessonNodes, NameTheWriteAmongHeartbeatsThatACutHoldsBack)
 {
     const Stops lost("redis/a_lost_write");

@@ -141,6 +141,11 @@ Label labelOf(const trace::Trace& trace, EventId id, const Words& words)
     if (payload == nullptr) {
         return {event.kind == Kind::Reply ? words.said("unknown") : "?", Ink::Muted};
     }
+    if (event.kind == Kind::Reply
+        && event.detail == static_cast<std::uint8_t>(node::Answer::Unknown)
+        && payload->name() == refusalName) {
+        return {words.said("unknown"), Ink::Muted}; // it may still take effect
+    }
     const auto send = sendBehind(trace, id);
     const auto channel = send       ? static_cast<Channel>(trace[send].detail)
         : event.kind == Kind::Reply ? Channel::Reply

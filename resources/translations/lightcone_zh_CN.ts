@@ -3910,7 +3910,7 @@
         <translation>慢速链路</translation>
     </message>
     <message>
-        <source>&amp;Heal everything</source>
+        <source>&amp;Heal all links</source>
         <translation>恢复所有链路(&amp;H)</translation>
     </message>
     <message>

@@ -162,6 +162,8 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
     EXPECT_TRUE(sees(trace::Kind::Reply));
     choose(nodes.linkMenu(NodeId(1), NodeId(2)), "cut n1 -> n2");
     EXPECT_TRUE(says<Headline>("a cut loses messages"));
+    run.act("rule drop TimeoutNow", EventId(run.events()));
+    EXPECT_TRUE(says<Headline>("rule drop TimeoutNow"));
     choose(nodes.nodeMenu(NodeId(3)), "pause n3");
     const auto& model = window.findChild<connecting::Nodes*>()->model();
     EXPECT_TRUE(testing_support::waitUntil([&] {

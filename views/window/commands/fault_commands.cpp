@@ -69,7 +69,7 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
             act(dialog.line());
         }
     });
-    actions.add("heal", tr("&Heal everything"), {Qt::CTRL | Qt::SHIFT | Qt::Key_H},
+    actions.add("heal", tr("&Heal all links"), {Qt::CTRL | Qt::SHIFT | Qt::Key_H},
                 [this] { act(QStringLiteral("heal")); });
     actions.add("clock", {}, {}, [this] { askClock(); });
     actions.add("diskSlow", {}, {},

@@ -34,6 +34,9 @@ RuleDialog::RuleDialog(const run::RunView& run, QWidget* parent)
     m_add = buttons->addButton(tr("Add the rule"), QDialogButtonBox::AcceptRole);
     column->addWidget(buttons);
     m_add->setDefault(true);
+    if (m_run.session().whyNot(line().toStdString())) {
+        m_fate->setCurrentIndex(Delay); // a stream cannot lose a message
+    }
     listRules();
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);

@@ -161,6 +161,9 @@ QString Headline::situation(const trace::About& about, const trace::ClusterState
                 tr("%1: a cut %2").arg(parts.back(), Wording::said(about, how.toStdString()));
         }
     }
+    for (std::size_t i = 0; i < std::min<std::size_t>(state.rules.size(), mostNamed); ++i) {
+        parts << q(state.rules[i]);
+    }
     return parts.join(QStringLiteral(" · "));
 }
 

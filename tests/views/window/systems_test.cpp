@@ -86,11 +86,14 @@ protected:
         return testing::AssertionResult(found) << labelsOf(widget);
     }
 
-    bool sees(trace::Kind kind)
+    bool sees(trace::Kind kind, std::string_view type = {})
     {
+        const auto fits = [&](const trace::Event& event) {
+            return event.kind == kind && (type.empty() || event.payload->name() == type);
+        };
         std::uint64_t seen = 0;
         return testing_support::waitUntil([&] {
-            while (seen < run.events() && (*run.trace())[EventId(seen + 1)].kind != kind) {
+            while (seen < run.events() && !fits((*run.trace())[EventId(seen + 1)])) {
                 ++seen;
             }
             return seen < run.events();
@@ -160,6 +163,7 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
 
     window.actions()["startTraffic"]->trigger();
     EXPECT_TRUE(sees(trace::Kind::Reply));
+    EXPECT_TRUE(sees(trace::Kind::Request, "Get"));
     choose(nodes.linkMenu(NodeId(1), NodeId(2)), "cut n1 -> n2");
     EXPECT_TRUE(says<Headline>("a cut loses messages"));
     run.act("rule drop TimeoutNow", EventId(run.events()));

@@ -44,7 +44,11 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
     actions.begin(tr("Requests"));
     actions.add("startTraffic", tr("Start traffic"), {}, [this] {
         // Real time passes too fast to follow more.
-        act(QStringLiteral("load rate=%1/s keys=5").arg(m_shared.run.showsRealNodes() ? 2 : 20));
+        const auto line =
+            QStringLiteral("load rate=%1/s keys=5").arg(m_shared.run.showsRealNodes() ? 2 : 20);
+        // Without reads, a history cannot be wrong.
+        const auto reads = line + QStringLiteral(" mix=\"put:1 get:1\"");
+        act(m_shared.run.session().whyNot(reads.toStdString()) ? line : reads);
     });
     actions.add("stopTraffic", tr("Stop traffic"), {},
                 [this] { act(QStringLiteral("load stop")); });

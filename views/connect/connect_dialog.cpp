@@ -212,7 +212,6 @@ void ConnectDialog::tryIt()
 {
     if (const auto* watch = chosenWatch()) {
         emit watchWanted(watch->plan());
-        accept();
         return;
     }
     auto plan = this->plan();

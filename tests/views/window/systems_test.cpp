@@ -223,6 +223,27 @@ TEST_F(SystemsInTheWindow, TheEnvironmentFillsTheFormAndNoSecretIsRemembered)
     EXPECT_TRUE(dialog.wrong().contains("together"));
 }
 
+TEST_F(SystemsInTheWindow, TheFormKeepsItsPasswordAfterAFailure)
+{
+    const auto address = QStringLiteral("http://127.0.0.1:%1").arg(foreign.ports(1).front());
+    const VariableForATest addresses("ETCDCTL_ENDPOINTS", address);
+    const VariableForATest user("ETCDCTL_USER", "root:sesame");
+    const QPointer dialog = &ask<connecting::ConnectDialog>("connect", "etcd");
+    QString said;
+    QTimer answer;
+    QObject::connect(&answer, &QTimer::timeout, [&] {
+        if (auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget())) {
+            said = box->text();
+            box->accept();
+        }
+    });
+    answer.start(0);
+    goOf(*dialog).click();
+    EXPECT_TRUE(said.startsWith("no member tells its status")) << said.toStdString();
+    ASSERT_TRUE(dialog && dialog->isVisible());
+    EXPECT_EQ(fieldOf(*dialog, "etcd", "password").text(), "sesame");
+}
+
 TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
 {
     const auto port = foreign.ports(1).front();

@@ -66,12 +66,17 @@ void LiveCommands::askConnect()
             [this, dialog](const hosting::systems::WatchPlan& plan) {
                 const auto remembered = dialog->remembered();
                 m_shared.settings.connected(remembered);
-                watch(plan, remembered.watches.at(remembered.system).addresses.section(u',', 0, 0));
+                const auto& addresses = remembered.watches.at(remembered.system).addresses;
+                // After a failure the form stays, because it alone has the password.
+                if (const QPointer form = dialog;
+                    watch(plan, addresses.section(u',', 0, 0)) && form) {
+                    form->accept();
+                }
             });
     dialog->show();
 }
 
-void LiveCommands::watch(hosting::systems::WatchPlan plan, const QString& title)
+bool LiveCommands::watch(hosting::systems::WatchPlan plan, const QString& title)
 {
     plan.watch.folder = m_shared.services.flights.toStdString();
     const auto open = [&plan](const Progress& progress) {
@@ -89,10 +94,12 @@ void LiveCommands::watch(hosting::systems::WatchPlan plan, const QString& title)
         box.exec();
         return true;
     };
-    if (unlock(plan.key, plan.passphrase)
-        && m_files.replaceRun({{}, tr("Connecting to %1…").arg(title), problem, open, explain})) {
-        emit connected(title);
+    if (!unlock(plan.key, plan.passphrase)
+        || !m_files.replaceRun({{}, tr("Connecting to %1…").arg(title), problem, open, explain})) {
+        return false;
     }
+    emit connected(title);
+    return true;
 }
 
 void LiveCommands::connectTo(session::ConnectPlan plan, const QString& title)

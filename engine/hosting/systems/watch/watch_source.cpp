@@ -279,7 +279,7 @@ Result<void> awaitMembers(Loop& loop, const Survey& survey, const Progress& prog
     if (survey.anyAnswers()) {
         return {};
     }
-    std::string why = "no member answers";
+    std::string why = "no member tells its status";
     for (const auto& node : survey.nodes()) {
         const bool namesIt = node.why.find(node.address) != std::string::npos;
         why += "; " + (namesIt ? node.why : node.address + ": " + node.why);

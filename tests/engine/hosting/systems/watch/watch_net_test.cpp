@@ -130,7 +130,7 @@ TEST_F(WatchedElsewhere, EtcdWithTlsAndAPasswordElectsAnotherLeader)
     plan.authority = foreign.path("other.pem");
     EXPECT_THAT(whyNotConnect(), testing::HasSubstr("certificate"));
     plan.authority = foreign.path("own.pem");
-    EXPECT_THAT(whyNotConnect(), testing::StartsWith("no member answers"));
+    EXPECT_THAT(whyNotConnect(), testing::StartsWith("no member tells its status"));
     plan.certificate = foreign.path("own.pem");
     plan.key = foreign.path("own.key");
     connect();

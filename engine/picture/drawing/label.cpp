@@ -121,6 +121,9 @@ Label labelOf(const trace::About& about, const node::Payload& payload, Channel c
     Label label{card != nullptr && !card->words.empty() ? scope.say(card->words, words)
                                                         : words.content(payload, about.names()),
                 typeInk(payload, channel), card != nullptr ? card->voice : Voice::Plain};
+    if (card == nullptr && channel == Channel::Reply && label.text == "done") {
+        label.text = words.said(label.text);
+    }
     if (label.voice == Voice::Refusal) {
         label.text =
             card->words.empty() ? words.said("refused") : fill(words.refused, {label.text});

@@ -43,9 +43,12 @@ std::string signText(const Frame& frame, const trace::Event& event)
     case Kind::Resume:
         return fill(words.resumed, {name});
     case Kind::Cut:
-        return fill(words.cut, {name, about.nameOf(event.peer)});
     case Kind::Heal:
-        return fill(words.healed, {name, about.nameOf(event.peer)});
+        if (event.detail != static_cast<std::uint8_t>(trace::Direction::OneWay)) {
+            return landmarkWords(about, event, 1, words);
+        }
+        return fill(event.kind == Kind::Cut ? words.cut : words.healed,
+                    {name, about.nameOf(event.peer)});
     case Kind::Clock:
     case Kind::Disk:
     case Kind::Link:

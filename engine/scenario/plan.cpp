@@ -104,6 +104,7 @@ Result<void> findProtocolOf(Plan& plan, Protocols protocols)
             std::ranges::count(modules::missing(), module) > 0) {
             return failAt(cluster.place, modules::notBuilt(module).message);
         }
+        known.insert(known.end(), realSystems.begin(), realSystems.end());
         return failAt(cluster.place,
                       "'" + cluster.protocol
                           + "' is not a protocol: " + suggestion(cluster.protocol, known));

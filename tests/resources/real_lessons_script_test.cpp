@@ -71,6 +71,13 @@ TEST_P(RealLessonFiles, HaveATwinThatPassesAndIsNoLessonOfItsOwn)
     EXPECT_EQ(std::ranges::count(library(scenarioFolder()), lesson.twin, &LibraryEntry::file), 0);
 }
 
+TEST(RealLessons, SayWhyTheirRecordingCannotContinue)
+{
+    const auto session = openFile((scenarioFolder() / "etcd/a_new_leader.scenario").string());
+    EXPECT_EQ(session.value()->whyNot("heal"),
+              "this run was recorded from a real system, so it cannot continue");
+}
+
 TEST(RealLessons, PointAtTheNodesThatTheirQueriesMet)
 {
     const auto recording = performScenario("etcd/a_stale_read");

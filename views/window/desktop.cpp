@@ -189,7 +189,8 @@ Result<void> Desktop::openForPicture(const QString& file)
     }
     m_run.open(std::move(*opened));
     m_window->setPath(file);
-    if (!m_run.snapshot().opensAt) { // a saved session is at its end already
+    // A saved session is at its end already, and so is a recording that cannot continue.
+    if (!m_run.snapshot().opensAt && (!m_run.isRecorded() || m_run.takesActs())) {
         m_run.session().play({session::Pace::Kind::Unbounded, 1});
     }
     return {};

@@ -1,5 +1,6 @@
 #include "engine/session/sources/recorded/recorded_source.h"
 
+#include "engine/scenario/real_systems.h"
 #include "engine/session/branching_session.h"
 #include "engine/session/checks.h"
 #include "engine/session/library/real_lesson.h"
@@ -42,6 +43,10 @@ Result<scenario::PlanPtr> planOfRecorded(const std::string& text, scenario::Prot
     if (!parsed) {
         return fail("this is a recorded run whose scenario cannot be read: "
                     + parsed.error().text());
+    }
+    if (scenario::isRealSystem(*parsed)
+        && node::findProtocol(parsed->cluster.protocol) == nullptr) {
+        return fail("this run was recorded from a real system, so it cannot continue");
     }
     auto plan = prepare(std::move(*parsed), {}, known);
     if (!plan) {

@@ -1,3 +1,4 @@
+#include "engine/session/checks.h"
 #include "engine/session/library/lesson_schedule.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/session/library/twin.h"
@@ -59,12 +60,12 @@ TEST_P(RealLessonFiles, HaveATwinThatPassesAndIsNoLessonOfItsOwn)
     ASSERT_TRUE(twin) << twin.error().text();
     const auto firstAct = [](const trace::Trace& trace) {
         EventId id(1);
-        while (trace[id].kind != trace::Kind::Act) {
+        while (trace[id].kind != trace::Kind::Act || wordsOf(trace[id]).starts_with("fire")) {
             ++id.value;
         }
         return trace[id].at;
     };
-    EXPECT_GE(firstAct(*twin->trace), firstAct(*real)) << "it waits for the real one";
+    EXPECT_EQ(firstAct(*twin->trace), firstAct(*real)) << "it keeps step with the real one";
     for (const auto& failure : twin->run->failures()) {
         ADD_FAILURE() << failure.line << ": " << failure.text;
     }

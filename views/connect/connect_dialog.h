@@ -46,6 +46,8 @@ public:
 
 signals:
     void wanted(const session::ConnectPlan& plan);
+
+    /// The form stays open until the receiver accepts it.
     void watchWanted(const hosting::systems::WatchPlan& plan);
 
 private:

@@ -7,7 +7,10 @@
 #include "views/window/dialogs/fault_dialogs.h"
 #include "views/window/parts/headline.h"
 
+#include <QApplication>
 #include <QDirIterator>
+#include <QMessageBox>
+#include <QPointer>
 #include <QTest>
 
 #include <gmock/gmock.h>

@@ -68,6 +68,10 @@ foreach(file IN LISTS protocolFiles)
     set_property(GLOBAL APPEND PROPERTY LIGHTCONE_PROTOCOLS ${name})
 endforeach()
 
+# Two modules use Asio, and one process must not have two copies of it.
+lightcone_unit(NAME lightcone_asio TYPE SHARED FOLDERS engine/asio
+               LIBRARIES OpenSSL::SSL OpenSSL::Crypto)
+target_compile_definitions(lightcone_asio PUBLIC BOOST_ASIO_SEPARATE_COMPILATION)
 lightcone_unit(NAME lightcone_process TYPE STATIC FOLDERS engine/process LIBRARIES lightcone_engine)
 lightcone_unit(NAME lightcone_rules TYPE STATIC FOLDERS engine/rules LIBRARIES lightcone_engine)
 lightcone_unit(NAME lightcone_anomalies TYPE STATIC FOLDERS engine/anomalies LIBRARIES lightcone_runs)
@@ -78,12 +82,9 @@ lightcone_unit(NAME lightcone_import TYPE SHARED FOLDERS engine/import
                          ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_hosting TYPE SHARED FOLDERS engine/hosting
                LIBRARIES lightcone_runs lightcone_process lightcone_anomalies lightcone_rules
-                         OpenSSL::SSL OpenSSL::Crypto)
+                         lightcone_asio)
 lightcone_unit(NAME lightcone_cluster TYPE SHARED FOLDERS engine/cluster
-               LIBRARIES lightcone_runs lightcone_process OpenSSL::SSL OpenSSL::Crypto
-                         PkgConfig::tomlplusplus)
-# Asio is compiled once, in engine/cluster/transport/asio.cpp, for whoever stands on this module.
-target_compile_definitions(lightcone_cluster PUBLIC BOOST_ASIO_SEPARATE_COMPILATION)
+               LIBRARIES lightcone_runs lightcone_process lightcone_asio PkgConfig::tomlplusplus)
 add_library(lightcone_modules INTERFACE)
 target_link_libraries(lightcone_modules INTERFACE lightcone_catalog)
 foreach(name find web import hosting cluster)

@@ -37,8 +37,9 @@ install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 # way to it before the prefix is chosen.
 set(libraryFolder lib/lightcone)
 set_target_properties(${programs} PROPERTIES INSTALL_RPATH "$ORIGIN/../${libraryFolder}")
-set_target_properties(lightcone_runs ${libraries} PROPERTIES INSTALL_RPATH "$ORIGIN")
-install(TARGETS lightcone_runs ${libraries} LIBRARY DESTINATION ${libraryFolder})
+list(APPEND libraries lightcone_runs lightcone_asio)
+set_target_properties(${libraries} PROPERTIES INSTALL_RPATH "$ORIGIN")
+install(TARGETS ${libraries} LIBRARY DESTINATION ${libraryFolder})
 install(FILES ${links} "${LIGHTCONE_MODULE_FOLDER}/list.txt" DESTINATION ${libraryFolder}/modules)
 
 # What find_package(lightcone) needs.

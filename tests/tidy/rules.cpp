@@ -24,6 +24,7 @@ const std::map<std::string, int>& engineFloors()
         {"query", 6},   {"check", 6},    {"sim", 6},       {"picture", 6}, {"measure", 6},
         {"lesson", 7},  {"scenario", 7}, {"session", 8},   {"find", 9},    {"cluster", 9},
         {"hosting", 9}, {"web", 9},      {"import", 9},    {"rules", 1},   {"anomalies", 7},
+        {"asio", 0},
     };
     return floors;
 }

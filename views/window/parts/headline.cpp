@@ -88,10 +88,11 @@ void Headline::refresh()
     const auto title = Wording::said(about, about.card.title);
     const auto nodes = static_cast<int>(about.members.size());
     const auto live = trace::isWatched(about) ? tr("live, only read") : tr("live");
+    const bool hasSeed = !about.scenario.empty() && !run::SystemWords::isStarted(about);
     const auto origin = m_run.showsRealNodes()           ? live
         : trace::isImported(about)                       ? tr("read from files")
         : m_run.can().grow && !m_run.can().writeScenario ? tr("simulated")
-        : m_run.isRecorded() && about.scenario.empty()   ? tr("recorded")
+        : m_run.isRecorded() && !hasSeed                 ? tr("recorded")
                                                          : tr("seed %1").arg(about.seed);
     m_title->setText(tr("%1 · %n nodes · %2", nullptr, nodes).arg(title, origin));
     if (m_run.snapshot().question) {

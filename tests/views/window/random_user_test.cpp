@@ -67,6 +67,7 @@ protected:
         QTimer::singleShot(0, &m_loop, [this] { step(); });
         m_loop.exec();
         EXPECT_TRUE(hasDoneEnough()) << testing::PrintToString(m_done);
+        RecordProperty("steps", m_done["step"]);
     }
 
 private:
@@ -74,7 +75,12 @@ private:
     {
         return m_done["step"] >= 500 && m_done["shortened"] >= 4 && m_done["undo"] >= 4
             && m_done["branch"] >= 3 && m_done["search"] >= 2 && m_done["language"] >= 2
-            && m_done["try"] >= 2 && m_done["task"] >= 2 && m_done["choice"] >= 2;
+            && hasLearnedEnough();
+    }
+
+    bool hasLearnedEnough()
+    {
+        return m_done["try"] >= 2 && m_done["task"] >= 2 && m_done["choice"] >= 2;
     }
 
     void checkShown() const
@@ -165,9 +171,11 @@ private:
     /// Stays in the lesson for a while: its buttons, sliders and links, and acts in between.
     void learn()
     {
-        m_inLesson = m_inLesson > 0 ? m_inLesson - 1 : 40;
+        // Acts and undos can leave a run whose lesson never comes to its end.
+        const bool beginsAgain = m_inLesson == 0 && m_done["step"] > 500 && !hasLearnedEnough();
+        m_inLesson = m_inLesson > 0 ? m_inLesson - 1 : beginsAgain ? 120 : 40;
         const auto* panel = window().findChild<lessons::Panel*>();
-        if (!window().lesson().hasTexts()) {
+        if (beginsAgain || !window().lesson().hasTexts()) {
             window().open(write(QStringLiteral("busy.scenario"), busyCluster));
             return;
         }

@@ -61,8 +61,9 @@ Events::Events(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
         }
     });
     connect(m_list, &EventList::chosen, this, [this](int chosen) {
-        const auto event = m_model.eventAt(chosen);
-        m_cursor.setEvent(event, (*m_run.trace())[event].at);
+        if (const auto event = m_model.eventAt(chosen)) {
+            m_cursor.setEvent(event, m_run.timeOf(event));
+        }
     });
     connect(m_list, &EventList::menuAsked, this, &Events::showMenu);
     connect(&cursor, &theme::Cursor::changed, this, &Events::follow);
@@ -117,7 +118,7 @@ void Events::follow()
 {
     m_list->setCurrent(m_model.rowOf(m_cursor.event()));
     // After a step, but not for each event that passes while the run plays.
-    if (m_list->hasFocus() && !m_run.snapshot().running && m_cursor.event()
+    if (m_list->hasFocus() && !m_run.snapshot().running && m_run.has(m_cursor.event())
         && (*m_run.trace())[m_cursor.event()].at == m_cursor.instant()) {
         m_list->announce();
     }
@@ -173,13 +174,16 @@ void Events::showMenu(const QModelIndex& index, const QPoint& at)
     menu.addAction(tr("Copy the cell"), this, [cell] { QApplication::clipboard()->setText(cell); });
     menu.addAction(tr("Copy the line"), this, [line] { QApplication::clipboard()->setText(line); });
     const EventId event(index.data(EventModel::EventRole).toULongLong());
-    const auto cause = (*m_run.trace())[event].cause;
+    const auto cause = m_run.has(event) ? (*m_run.trace())[event].cause : EventId{};
     if (cause) {
         menu.addSeparator();
         menu.addAction(trace::isCauseGuessed(*m_run.trace(), event) ? tr("Go to its guessed cause")
                                                                     : tr("Go to its cause"),
-                       this,
-                       [this, cause] { m_cursor.setEvent(cause, (*m_run.trace())[cause].at); });
+                       this, [this, cause] {
+                           if (m_run.has(cause)) {
+                               m_cursor.setEvent(cause, m_run.timeOf(cause));
+                           }
+                       });
     }
     menu.exec(at);
 }

@@ -123,7 +123,7 @@ void Flights::fillMenu(const QPoint& at)
         menu.addSeparator();
         const auto sent = m_model.at(row()).message;
         menu.addAction(tr("Go to where it was sent"), this, [this, sent] {
-            if (m_run.trace() && sent.value <= m_run.events()) {
+            if (m_run.has(sent)) {
                 m_cursor.setEvent(sent, (*m_run.trace())[sent].at);
             }
         });

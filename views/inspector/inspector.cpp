@@ -434,7 +434,7 @@ void Inspector::refreshSafety()
         connect(line, &CheckLine::clicked, this, [this, place] {
             const auto& list = m_run.snapshot().checks;
             const auto at = place < list.size() ? CheckModel::told(list[place]) : EventId{};
-            if (at) {
+            if (m_run.has(at)) {
                 m_cursor.setEvent(at, (*m_run.trace())[at].at);
             }
         });

@@ -60,7 +60,7 @@ QString Panel::earlierText() const
 
 QString Panel::refusalLink() const
 {
-    if (!m_player.refusal() || m_player.asksNow()) {
+    if (!m_run.has(m_player.refusal()) || m_player.asksNow()) {
         return {};
     }
     const auto& trace = *m_run.trace();

@@ -331,7 +331,7 @@ void Player::stand(std::size_t place)
     if (m_run.isRecorded() && isTelling() && !m_asked && stop()->kind == Stop::Kind::Question
         && lines()[asked].judged && !given(asked)) {
         m_asked = asked;
-        hideAfter(here(), (*m_run.trace())[here()].at);
+        hideAfter(here(), m_run.timeOf(here()));
         m_story = Story(lines(), m_run.events());
     }
     putCursor(shownAt(here()));
@@ -346,7 +346,7 @@ void Player::startNodes()
     const auto& run = m_run.snapshot();
     const auto& trace = *m_run.trace();
     const EventId last(m_run.events());
-    const bool atStart = isTelling() && !m_way && m_phase != Phase::Over
+    const bool atStart = isTelling() && !m_way && m_phase != Phase::Over && m_run.has(last)
         && last.value < mostBeforeStart && trace[last].at == Instant{};
     if (!atStart || m_stepped == last || run.running || run.question || m_run.isRecorded()) {
         return;
@@ -390,7 +390,7 @@ void Player::putCursor(EventId event)
     const auto& trace = *m_run.trace();
     const EventId end(m_run.events());
     const bool nothingAfter = m_place + 1 >= m_story.stops().size();
-    if (!event || (nothingAfter && trace[end].at == trace[event].at)) {
+    if (!m_run.has(event) || (nothingAfter && trace[end].at == trace[event].at)) {
         m_cursor.setFollowsEnd(true);
         m_cursor.setInstant(end, m_run.now());
     } else {
@@ -404,7 +404,7 @@ void Player::peek(EventId event)
     if (m_way || !isTelling() || stop() == nullptr || event > here()) {
         return;
     }
-    if (!event) {
+    if (!m_run.has(event)) {
         stand(m_place);
         return;
     }
@@ -522,7 +522,7 @@ void Player::askAgain(std::size_t line)
     leaveWay();
     leaveQuestion();
     m_asked = line;
-    hideAfter(at, (*m_run.trace())[at].at); // later events would reveal the answer
+    hideAfter(at, m_run.timeOf(at)); // later events would reveal the answer
     m_story = Story(lines(), m_run.events());
     stand(m_story.placeAt(at));
 }

@@ -69,6 +69,15 @@ public:
     /// How many events of the current branch views may read.
     [[nodiscard]] std::uint64_t events() const { return m_shown.events; }
 
+    /// An event that a view has kept may be gone, because an undo or a new run arrives at any time.
+    [[nodiscard]] bool has(EventId event) const { return event && event.value <= events(); }
+
+    /// The time of an event; the start for none, and now() for one that is gone.
+    [[nodiscard]] Instant timeOf(EventId event) const
+    {
+        return has(event) ? (*trace())[event].at : event ? now() : Instant{};
+    }
+
     /// The current branch's virtual time.
     [[nodiscard]] Instant now() const { return m_shown.now; }
 

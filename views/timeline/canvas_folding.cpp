@@ -59,7 +59,7 @@ bool Canvas::unfold(const picture::Subject& subject, QPointF at)
         if (subject.count > 0) {
             holdSteps();
             m_view.anchor = subject.event;
-            m_view.x = m_scale.x(subject.event, (*m_run.trace())[subject.event].at);
+            m_view.x = m_scale.x(subject.event, m_run.timeOf(subject.event));
             m_view.unfolded.emplace_back(subject.event, subject.last);
             setScale(m_scale);
         }

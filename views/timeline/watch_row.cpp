@@ -163,7 +163,9 @@ void WatchRow::paintEvent(QPaintEvent*)
 
 void WatchRow::goTo(const query::Period& period)
 {
-    m_cursor.setEvent(period.begin, (*m_run.trace())[period.begin].at);
+    if (period.begin.value <= m_run.events()) {
+        m_cursor.setEvent(period.begin, m_run.timeOf(period.begin));
+    }
 }
 
 void WatchRow::mousePressEvent(QMouseEvent* event)

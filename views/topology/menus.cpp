@@ -150,7 +150,7 @@ QMenu* Topology::messageMenu(const Subject& flight)
     menu->addSeparator();
     auto* sent = menu->addAction(tr("Go to where it was sent"));
     connect(sent, &QAction::triggered, this, [this, flight] {
-        if (flight.event.value <= m_run.events()) {
+        if (m_run.has(flight.event)) {
             m_cursor.setEvent(flight.event, (*m_run.trace())[flight.event].at);
         }
     });

@@ -45,6 +45,20 @@ TEST(RunView, ReportsNewEvents)
     EXPECT_EQ(grew.at(0).at(1).toULongLong(), 23U);
 }
 
+TEST(RunView, HasATimeForAnEventThatIsGone)
+{
+    Opened run;
+    const auto time = (*run.view.trace())[EventId(8)].at;
+    run.session->fork(EventId(8), "shorter");
+    run.settle();
+    EXPECT_TRUE(run.view.has(EventId(8)));
+    EXPECT_EQ(run.view.timeOf(EventId(8)), time);
+    EXPECT_FALSE(run.view.has(EventId(9)));
+    EXPECT_EQ(run.view.timeOf(EventId(9)), run.view.now());
+    EXPECT_FALSE(run.view.has({}));
+    EXPECT_EQ(run.view.timeOf({}), Instant{});
+}
+
 TEST(RunView, FetchesTheStateBeforeTheComparedOne)
 {
     Opened run;

@@ -54,6 +54,9 @@ void RequestAnswer::read()
     if (m_asked.isEmpty() || !m_run.trace()) {
         return;
     }
+    if (m_reply && !m_run.has(m_reply)) {
+        startOver();
+    }
     const auto& trace = *m_run.trace();
     while (!m_reply && m_read.value < m_run.events()) {
         m_read = EventId(m_read.value + 1);

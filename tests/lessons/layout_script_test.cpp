@@ -1,3 +1,4 @@
+#include "engine/picture/drawing/label.h"
 #include "tests/lessons/stops.h"
 
 #include <cstdlib>

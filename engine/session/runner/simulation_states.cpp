@@ -210,6 +210,9 @@ void SimulationStates::tell(EventId first, EventId last, trace::StateRecorder& r
     const RunOutput output{nullptr, m_view.trace};
     while (run->last() < last) {
         const EventId next(run->last().value + 1);
+        if (m_view.scriptEnd && run->last() >= m_view.scriptEnd->at) {
+            run->leaveScript(*m_view.scriptEnd);
+        }
         if (!run->advance(output)) {
             break;
         }

@@ -2,6 +2,7 @@
 #include "engine/query/moment.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/runner/simulation.h"
+#include "engine/session/runner/simulation_states.h"
 #include "engine/session/saving/realign.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/trace/formats/lightcone_file.h"
@@ -118,6 +119,27 @@ TEST(SavedMarks, ThatCannotBeReadStayComments)
     const std::string text = "#: my own remark\n#: open 3\n#: step #1 -5s ff\n#: trace "
                              "#99999999999 0\n#: note to myself\n";
     EXPECT_EQ(withMarks(text, readMarks(text)), text);
+}
+
+TEST(ARunThatHasLeftItsScript, IsRepeatedWithoutTheLaterLines)
+{
+    Simulation simulation(realignedPlan("cluster raft nodes=3\nrun 500ms\ncrash leader\nrun 2s\n"));
+    while (simulation.run().last().value < 20) {
+        ASSERT_TRUE(simulation.advance());
+    }
+    simulation.leaveScript();
+    while (simulation.run().now() < Instant(std::chrono::seconds(2))) {
+        ASSERT_TRUE(simulation.advance());
+    }
+    const SimulationStates states(simulation.view());
+    const auto& trace = simulation.trace();
+    const auto last = simulation.run().last();
+    const auto file = trace::formats::readLightcone(fileOf(*trace, &states), "run").value();
+    const auto saved = file.states->at(last);
+    const auto shown = states.at(last);
+    for (const auto& member : trace->about().members) {
+        EXPECT_TRUE(saved.node(member.id)->state == shown.node(member.id)->state) << member.name;
+    }
 }
 
 class LongLog : public testing::TestWithParam<const char*>

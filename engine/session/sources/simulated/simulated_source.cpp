@@ -28,7 +28,13 @@ void SimulatedSource::start(Playback& playback)
     const auto view = m_simulation->view();
     const auto again = view.runAt(m_heritage.prior.end);
     breakpoint->pass(m_heritage.prior.end, nullptr);
-    while (again->last() < last() && again->advance({nullptr, view.trace})) {
+    while (again->last() < last()) {
+        if (view.scriptEnd && again->last() >= view.scriptEnd->at) {
+            again->leaveScript(*view.scriptEnd);
+        }
+        if (!again->advance({nullptr, view.trace})) {
+            break;
+        }
         breakpoint->pass(again->last(), &again->cluster());
     }
     breakpoint->pass(last(), nullptr);

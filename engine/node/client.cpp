@@ -9,6 +9,23 @@
 
 namespace lightcone::node {
 
+namespace {
+
+bool has(const std::vector<NodeId>& nodes, NodeId node)
+{
+    return std::ranges::find(nodes, node) != nodes.end();
+}
+
+/// Keeps the list sorted, so that the order of the attempts is no part of a fingerprint.
+void addOnce(std::vector<NodeId>& nodes, NodeId node)
+{
+    if (!has(nodes, node)) {
+        nodes.insert(std::ranges::lower_bound(nodes, node), node);
+    }
+}
+
+} // namespace
+
 Client::Client(NodeId self, std::vector<NodeId> servers, ClientSettings settings,
                const Protocol& protocol, std::function<NodeId()> newId)
     : m_self(self)
@@ -42,6 +59,7 @@ void Client::onReply(Instant now, NodeId from, RequestId request, Answer answer,
     switch (answer) {
     case Answer::Done:
         m_believed = isServer(from) ? from : m_believed;
+        m_round = {};
         if (m_protocol->saysSessionIsLost(*body)) {
             renew(now, from, effects);
             return;
@@ -56,7 +74,7 @@ void Client::onReply(Instant now, NodeId from, RequestId request, Answer answer,
         if (!m_settings.retryRefused || m_current->operation.only) {
             finish(now, answer, from, body, effects);
         } else {
-            m_believed = serverAfter(from);
+            moveOnFrom(from);
             pauseBeforeNext(now);
         }
         return;
@@ -82,12 +100,32 @@ void Client::redirected(Instant now, NodeId from, const PayloadPtr& body, Effect
     // Ends a redirect loop.
     const bool circling = ++m_current->redirects > m_servers.size();
     if (to == from || !isServer(to) || circling) {
-        m_believed = serverAfter(from);
+        moveOnFrom(from);
         pauseBeforeNext(now);
         return;
     }
+    if (!m_round.turns.empty()) {
+        addOnce(m_round.asked, to);
+    }
     m_believed = to;
     ask(now, to, effects);
+}
+
+void Client::moveOnFrom(NodeId failed)
+{
+    auto next = serverAfter(failed);
+    if (has(m_round.turns, next)) {
+        for (std::size_t i = 0; i < m_servers.size() && has(m_round.asked, next); ++i) {
+            next = serverAfter(next);
+        }
+        if (has(m_round.asked, next)) {
+            m_round = {};
+        }
+    }
+    addOnce(m_round.turns, next);
+    addOnce(m_round.asked, failed);
+    addOnce(m_round.asked, next);
+    m_believed = next;
 }
 
 void Client::renew(Instant now, NodeId from, Effects& effects)
@@ -137,7 +175,7 @@ void Client::giveUpOnAnswer(Instant now, Effects& effects)
     const auto& current = *m_current;
     effects.emplace_back(TimedOut{idOf(current.operation), current.asked, now - current.askedAt});
     if (!current.operation.only) {
-        m_believed = serverAfter(current.asked);
+        moveOnFrom(current.asked);
     }
     pauseBeforeNext(now);
 }
@@ -189,6 +227,9 @@ void Client::addTo(Hasher& hasher) const
     addFingerprint(hasher, m_servers, m_believed, m_session, m_sequence, m_due, open());
     if (m_knownAs != m_self) {
         addFingerprint(hasher, m_knownAs);
+    }
+    if (!m_round.turns.empty()) {
+        addFingerprint(hasher, m_round.turns, m_round.asked);
     }
     std::ranges::for_each(m_queue, add);
     if (m_current) {
@@ -250,7 +291,7 @@ void Client::finish(Instant now, Answer answer, NodeId by, PayloadPtr body, Effe
 
 bool Client::isServer(NodeId id) const
 {
-    return std::find(m_servers.begin(), m_servers.end(), id) != m_servers.end();
+    return has(m_servers, id);
 }
 
 NodeId Client::serverAfter(NodeId id) const

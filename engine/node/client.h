@@ -58,6 +58,9 @@ BOOST_DESCRIBE_STRUCT(ClientState, (),
 /// §6.3). It keeps the protocol's session and adds it to later requests. A deterministic state
 /// machine: a driver reports events and executes the effects.
 ///
+/// Redirects can lead the client back to the same few nodes for ever. When the order of the servers
+/// gives a node its second turn, the client therefore goes to one that it has not asked yet.
+///
 /// Nodes know a client by an id, at first its own. If they have dropped its session, it goes on
 /// under a new id. Transmit, current() and the driver's reports have the id that the nodes know;
 /// all else keeps self().
@@ -175,7 +178,16 @@ private:
         std::uint32_t renewals = 0;
     };
 
+    /// The search for a node that serves. It begins with the first failed attempt, spans
+    /// operations, and ends with an answer or when all servers were asked.
+    struct Round
+    {
+        std::vector<NodeId> turns{}; ///< the servers that the order has chosen
+        std::vector<NodeId> asked{}; ///< also those that redirects have named
+    };
+
     void beginNext(Instant now, Effects&);
+    void moveOnFrom(NodeId failed);
     void ask(Instant now, NodeId to, Effects&);
     void giveUpOnAnswer(Instant now, Effects&);
     void pauseBeforeNext(Instant now);
@@ -194,6 +206,7 @@ private:
     ClientSettings m_settings;
     const Protocol* m_protocol;
     NodeId m_believed;
+    Round m_round;
     PayloadPtr m_session; ///< the result of Protocol::remember(), if any
     std::uint32_t m_sequence = 0;
     std::deque<Operation> m_queue;

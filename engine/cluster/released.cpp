@@ -11,8 +11,8 @@ namespace lightcone::cluster {
 
 namespace {
 
-/// A protocol in release 0.2. New parameters, new fields of the state and new values of enums come
-/// after those that it had.
+/// A protocol in an earlier release. New parameters, new fields of the state and new values of
+/// enums come after those that it had.
 struct ReleasedProtocol
 {
     std::string_view id;
@@ -21,6 +21,7 @@ struct ReleasedProtocol
     std::string_view lastField; ///< of the state
 };
 constexpr ReleasedProtocol releasedProtocols[] = {
+    // Release 0.2
     {"load_balancer", 1, 43, "operated"},
     {"partitioning", 4, 21, "leaseUntil"},
     {"paxos", 7, 24, "readKey"},
@@ -28,6 +29,11 @@ constexpr ReleasedProtocol releasedProtocols[] = {
     {"replication", 6, 27, "callers"},
     {"saga", 1, 11, "accepted"},
     {"two_phase_commit", 3, 15, "forgettable"},
+    // Release 0.3, where it differs
+    {"load_balancer", 2, 45, "operated"},
+    {"paxos", 9, 27, "leaderless"},
+    {"raft", 8, 19, "feeds"},
+    {"replication", 8, 31, "feeds"},
 };
 
 /// A change of a protocol's steps since release 0.2. Each raise of Card::behaviour has a row.
@@ -46,13 +52,10 @@ constexpr StepChange stepChanges[] = {
     {"raft", 8, "", "catchUpWindow=0"},
     {"replication", 7, "", "fallBack=true dropAfter=0s"},
     {"replication", 8, "", "catchUpWindow=0"},
+    {"replication", 9, "", "admitsUnderLoad=false"},
+    {"replication", 10, "strategy=primaryBackup", "repeatsSeal=false"},
+    {"replication", 11, "acknowledge=semiSync", "countsUnacknowledged=true"},
 };
-
-const ReleasedProtocol* releasedOf(const node::Card& card)
-{
-    const auto* found = std::ranges::find(releasedProtocols, card.id, &ReleasedProtocol::id);
-    return found == std::end(releasedProtocols) ? nullptr : found;
-}
 
 bool appliesTo(const StepChange& change, const describe::Value& parameters)
 {
@@ -112,24 +115,30 @@ std::uint64_t shapesInRelease(node::Card card, const ReleasedProtocol& released)
     return watchedShapes(card);
 }
 
-bool isReleased(const node::Card& card, std::uint64_t shapes)
+/// The release whose nodes announce this number; nullptr if there is none.
+const ReleasedProtocol* releasedOf(const node::Card& card, std::uint64_t shapes)
 {
-    const auto* released = releasedOf(card);
-    return released != nullptr && shapesInRelease(card, *released) == shapes;
+    const auto* found = std::ranges::find_if(releasedProtocols, [&](const auto& each) {
+        return each.id == card.id && shapesInRelease(card, each) == shapes;
+    });
+    return found == std::end(releasedProtocols) ? nullptr : found;
 }
 
 } // namespace
 
 bool hasOurTypes(const node::Card& card, std::uint64_t shapes)
 {
-    return shapes == watchedShapes(card) || isReleased(card, shapes);
+    return shapes == watchedShapes(card) || releasedOf(card, shapes) != nullptr;
 }
 
 Result<describe::Value> decodeState(const node::Card& card, BytesView bytes)
 {
     auto state = describe::decodeValue(card.state, bytes);
-    if (const auto* released = state ? nullptr : releasedOf(card)) {
-        if (auto shorter = describe::decodeValue(stateInRelease(card, *released), bytes)) {
+    for (const auto& released : releasedProtocols) {
+        if (state || released.id != card.id) {
+            continue;
+        }
+        if (auto shorter = describe::decodeValue(stateInRelease(card, released), bytes)) {
             return shorter;
         }
     }
@@ -138,14 +147,16 @@ Result<describe::Value> decodeState(const node::Card& card, BytesView bytes)
 
 std::uint64_t announcedShapes(const node::Card& card, const describe::Value& parameters)
 {
-    const auto* released = releasedOf(card);
-    if (released == nullptr || released->parameters != card.parameters.size()) {
-        return watchedShapes(card);
+    for (const auto& released : releasedProtocols) {
+        if (released.id != card.id || released.parameters != card.parameters.size()) {
+            continue;
+        }
+        const auto repetition = repetitionOfRelease(card, released, parameters);
+        if (repetition.exact && repetition.parameters == parameters) {
+            return shapesInRelease(card, released);
+        }
     }
-    const auto repetition = repetitionOfRelease(card, *released, parameters);
-    return repetition.exact && repetition.parameters == parameters
-        ? shapesInRelease(card, *released)
-        : watchedShapes(card);
+    return watchedShapes(card);
 }
 
 Result<describe::Value> decodeParameters(const node::Protocol& protocol, std::uint64_t shapes,
@@ -157,7 +168,7 @@ Result<describe::Value> decodeParameters(const node::Protocol& protocol, std::ui
         return setup.error();
     }
     const auto& defaults = (*setup)->parameters; // in the order of their encoding
-    const auto* released = isReleased(card, shapes) ? releasedOf(card) : nullptr;
+    const auto* released = releasedOf(card, shapes);
     auto values = defaults.children();
     const auto given = released != nullptr ? released->parameters : values.size();
     ByteReader reader(parameters);
@@ -179,8 +190,8 @@ Result<Repetition> repetitionOf(const node::Protocol& protocol, std::uint64_t sh
         return all.error();
     }
     const auto& card = protocol.card();
-    return isReleased(card, shapes) ? repetitionOfRelease(card, *releasedOf(card), *all)
-                                    : Repetition{*all};
+    const auto* released = releasedOf(card, shapes);
+    return released != nullptr ? repetitionOfRelease(card, *released, *all) : Repetition{*all};
 }
 
 } // namespace lightcone::cluster

@@ -7,22 +7,21 @@
 
 #include <cstdint>
 
-/// How this build takes the steps of release 0.2, whose nodes and flight recordings give only
-/// their inputs.
+/// How this build takes the steps of releases 0.2 and 0.3, whose nodes give only their inputs.
 namespace lightcone::cluster {
 
 /// Whether a node that announces `shapes` to explorers has this build's types of state and writes,
-/// or those of release 0.2.
+/// or those of an earlier release.
 bool hasOurTypes(const node::Card&, std::uint64_t shapes);
 
-/// The state of such a node. That of release 0.2 lacks the fields that were added since.
+/// The state of such a node. That of an earlier release lacks the fields that were added since.
 Result<describe::Value> decodeState(const node::Card&, BytesView);
 
-/// The parameters of such a node. Those that release 0.2 lacks get their defaults.
+/// The parameters of such a node. Those that its release lacks get their defaults.
 Result<describe::Value> decodeParameters(const node::Protocol&, std::uint64_t shapes, BytesView);
 
-/// What a node announces to explorers: the number of release 0.2 if it has the parameters of that
-/// release and takes its steps, otherwise watchedShapes().
+/// What a node announces to explorers: the number of an earlier release if it has the parameters of
+/// that release and takes its steps, otherwise watchedShapes().
 std::uint64_t announcedShapes(const node::Card&, const describe::Value& parameters);
 
 /// The parameters with which this build repeats a node.

@@ -69,6 +69,15 @@ std::vector<node::ParameterCard> logParameterCards()
         {.name = "catchUpLog",
          .text = "By how many bytes of log a snapshot is postponed while a node catches up, or by "
                  "twice the store if that is more; 0 for none."},
+        {.name = "admitsUnderLoad",
+         .text = "Whether a node is admitted that lacks only the writes that are on their way to "
+                 "it. Otherwise a distant node stays out while clients write."},
+        {.name = "repeatsSeal",
+         .text = "Whether the monitor asks a silent backup again before it chooses a primary. "
+                 "Otherwise one lost message can cost acknowledged writes."},
+        {.name = "countsUnacknowledged",
+         .text = "Whether discarded writes also count as lost if they were certainly never "
+                 "acknowledged."},
     };
 }
 
@@ -196,7 +205,7 @@ node::Card Replication::card()
         {"replica", "A replica in a quorum store, which has no leader."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 8;
+    card.behaviour = 11;
     card.parameters = logParameterCards();
     for (auto& each : quorumParameterCards()) {
         card.parameters.push_back(std::move(each));

@@ -40,8 +40,27 @@ bool Replication::lacksBackups() const
     return isSemiSync(parameters()) && m_members.size() <= parameters().k;
 }
 
-/// The last write that is committed, as the primary or the tail sees it.
-Index Replication::safeIndex(const Moment&) const
+/// Whether commits would wait for one more member.
+bool Replication::needsEachMember() const
+{
+    return isChain() || parameters().acknowledge == Acknowledge::Sync || lacksBackups();
+}
+
+/// The nodes outside the view that commits wait for, so that these nodes get all committed writes
+/// and can be admitted. The monitor knows nothing of this wait, so it ends if a node falls silent.
+NodeSet Replication::awaitedJoiners(const Moment& moment) const
+{
+    NodeSet joiners;
+    for (const auto& [node, follower] : m_followers) {
+        if (!isMember(node) && needsEachMember() && isAlmostCaughtUp(moment, node, follower)) {
+            joiners.insert(node);
+        }
+    }
+    return joiners;
+}
+
+/// The last write that the members allow to commit, as the primary or the tail sees it.
+Index Replication::safeIndex() const
 {
     if (waitsForMembers()) {
         return m_commit;
@@ -70,7 +89,10 @@ void Replication::advance(const Moment& moment, Out& out)
 {
     const bool judges = isMember(self()) && (isChain() ? back() == self() : front() == self());
     if (judges && mayServe(moment) && m_confirmed) {
-        const auto safe = safeIndex(moment);
+        auto safe = safeIndex();
+        for (const auto node : awaitedJoiners(moment)) {
+            safe = std::min(safe, m_followers[node].match);
+        }
         if (safe > m_commit) {
             commitUpTo(moment, safe, out);
         }
@@ -87,7 +109,11 @@ void Replication::advance(const Moment& moment, Out& out)
         return;
     }
     const bool wantsMore = waitsForMembers();
-    for (const auto node : wantsMore ? followersNow() : requiredBackups()) {
+    auto needed = wantsMore ? followersNow() : requiredBackups();
+    for (const auto node : awaitedJoiners(moment)) {
+        needed.insert(node);
+    }
+    for (const auto node : needed) {
         const auto follower = m_followers.find(node);
         if (follower == m_followers.end() || follower->second.match <= m_commit
             || (wantsMore && !isMember(node))) {

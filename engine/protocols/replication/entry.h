@@ -118,6 +118,25 @@ inline void addLost(LostRanges& ranges, Epoch epoch, const LostRange& more)
     }
 }
 
+/// For some views, the index from which their writes were certainly never acknowledged. Only the
+/// primary that has accepted a write acknowledges it: a retry is another entry.
+using Unacknowledged = boost::container::flat_map<Epoch, Index>;
+
+/// The part of these writes that may have been acknowledged.
+inline LostRanges without(const LostRanges& ranges, const Unacknowledged& never)
+{
+    LostRanges rest;
+    for (auto [epoch, range] : ranges) {
+        if (const auto from = never.find(epoch); from != never.end()) {
+            range.last = std::min(range.last, from->second - 1);
+        }
+        if (range.first <= range.last) {
+            rest.emplace(epoch, range);
+        }
+    }
+    return rest;
+}
+
 inline std::uint64_t countOf(const LostRanges& ranges)
 {
     std::uint64_t count = 0;

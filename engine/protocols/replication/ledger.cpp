@@ -56,7 +56,7 @@ void Acknowledgements::learnPlaces(const Step& step)
     });
 }
 
-/// A retry may be in the log twice. The copy that this step executed is the acknowledged one.
+/// A retry may be in the log twice. The last copy that this step executed is the acknowledged one.
 Acknowledgements::News Acknowledgements::observe(const Step& step)
 {
     const auto& machine = step.machine();
@@ -77,7 +77,9 @@ Acknowledgements::News Acknowledgements::observe(const Step& step)
             }
             return;
         }
-        for (const auto& place : asked->second.places) {
+        const auto& places = asked->second.places;
+        for (auto each = places.rbegin(); each != places.rend(); ++each) {
+            const auto& place = *each;
             const bool isNew = place.index > applied && place.index <= machine.applied();
             if (isNew && machine.holds(place)) {
                 const auto& command = asked->second.command;

@@ -226,10 +226,11 @@ void addLogInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
         list, "prefixes down the chain",
         "The log of each node in the chain is a prefix of its predecessor's log.",
         "van Renesse and Schneider 2004, section 3, Update Propagation Invariant");
-    addInvariant<LossesAreReported>(list, "losses are reported",
-                                    "A new primary has every write that it acknowledged. A node "
-                                    "that discards an acknowledged write reports it.",
-                                    "Gray, Helland, O'Neil and Shasha 1996");
+    addInvariant<LossesAreReported>(
+        list, "losses are reported",
+        "With async and semiSync, a new primary has every write that it confirmed to the old one. "
+        "A node that discards an acknowledged write reports it.",
+        "Gray, Helland, O'Neil and Shasha 1996");
 }
 
 } // namespace lightcone::protocols::replication

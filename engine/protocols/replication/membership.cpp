@@ -173,12 +173,23 @@ void Replication::takeView(const Moment& moment, const View& view, Out& out)
         takeOver(moment, out);
     }
     if (front() != self()) {
-        m_writes.clear(); // The clients retry on another node.
+        forgetPendingWrites();
     }
     m_role = roleNow(moment);
     noteRole(out);
     advance(moment, out);
     shipToAll(moment, out);
+}
+
+/// Their clients retry on another node.
+void Replication::forgetPendingWrites()
+{
+    if (isSemiSync(parameters()) && !parameters().countsUnacknowledged) {
+        for (const auto& write : m_writes) {
+            m_unacknowledged.emplace(epochAt(write.index), write.index);
+        }
+    }
+    m_writes.clear();
 }
 
 /// Everything that the previous primary may have acknowledged is in this log. It must be committed
@@ -226,6 +237,22 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Outdated& o
     updateRole(moment, out);
 }
 
+bool Replication::isHeard(const Moment& moment, const Follower& follower) const
+{
+    return follower.heardAt && moment.now - *follower.heardAt < parameters().suspectAfter;
+}
+
+/// Whether all committed writes that the follower lacks are on their way to it. While clients
+/// write, a distant follower gets no closer by itself.
+bool Replication::isAlmostCaughtUp(const Moment& moment, NodeId node,
+                                   const Follower& follower) const
+{
+    const auto feed = m_feeds.to.find(node);
+    const bool getsSnapshot = feed != m_feeds.to.end() && feed->second.snapshot;
+    return parameters().admitsUnderLoad && isHeard(moment, follower) && follower.match != 0
+        && follower.next > std::max(m_commit, m_readyAt) && !getsSnapshot;
+}
+
 /// This node first makes its acknowledgements wait for the joining node, and then asks the monitor
 /// to admit that node. The monitor may decide at once and make the joining node the next primary or
 /// tail before this node knows.
@@ -242,11 +269,12 @@ void Replication::admitWhoCaughtUp(const Moment& moment, Out& out)
         const bool async = !isChain() && parameters().acknowledge == Acknowledge::Async;
         const auto needed = async ? last() - std::min<Index>(last(), parameters().maxBatch)
                                   : std::max(m_commit, m_readyAt);
-        const bool heard =
-            follower.heardAt && moment.now - *follower.heardAt < parameters().suspectAfter;
+        // Where members may lag, so may a new one. Elsewhere commits wait until it has them all.
+        const bool isClose = follower.match >= needed
+            || (!needsEachMember() && isAlmostCaughtUp(moment, node, follower));
         // A primary with too few backups can commit nothing before it has admitted more.
         const bool isReady = m_commit >= m_readyAt || async || waitsForMembers();
-        const bool caughtUp = heard && follower.match >= needed && isReady;
+        const bool caughtUp = isHeard(moment, follower) && isClose && isReady;
         const bool alone = !isChain() || m_admitting.empty();
         if (caughtUp && alone && m_admitting.insert(node).second) {
             out.write(Require{m_epoch, node});

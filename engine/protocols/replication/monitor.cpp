@@ -47,12 +47,12 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Alive& aliv
     report.last = alive.last;
     report.lastEpoch = alive.lastEpoch;
     report.heardAt = moment.now;
-    for (const auto& [epoch, range] : alive.lost) {
+    for (const auto& [epoch, range] : without(alive.lost, m_unacknowledged)) {
         addLost(m_watch->lost, epoch, range);
     }
     if (const auto lost = countOf(m_watch->lost); lost != m_watch->lostEntries) {
         m_watch->lostEntries = lost;
-        out.note("{} acknowledged writes are known to be lost", lost);
+        out.note("counts lost writes that may have been acknowledged: {}", lost);
     }
     const auto& sealing = m_watch->sealing;
     const bool leased = isMember(from) && (!sealing || sealing->asked.contains(from));
@@ -151,9 +151,7 @@ void Replication::look(const Moment& moment, Out& out)
         return;
     }
     if (m_watch->sealing) {
-        if (moment.now >= m_watch->sealing->deadline) {
-            finishSealing(moment, out);
-        }
+        continueSealing(moment, out);
         return;
     }
     std::vector<NodeId> there;
@@ -201,6 +199,36 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Sealed& sea
     }
 }
 
+/// Asks the silent backups again. With semiSync, one of them may have the only copy of an
+/// acknowledged write, so the monitor waits longer for those that still report to it.
+void Replication::continueSealing(const Moment& moment, Out& out)
+{
+    const auto& sealing = *m_watch->sealing;
+    NodeSet silent;
+    for (const auto node : sealing.asked) {
+        if (parameters().repeatsSeal && !sealing.answers.contains(node)) {
+            silent.insert(node);
+        }
+    }
+    const bool waitsLonger = isSemiSync(parameters())
+        && std::ranges::any_of(silent, [&](NodeId node) { return !isGone(moment, node); });
+    if (moment.now >= sealing.deadline + (waitsLonger ? stallTime(parameters()) : Duration{})) {
+        finishSealing(moment, out);
+    } else if (!silent.empty()) {
+        out.broadcast(silent, Seal{sealing.epoch});
+    }
+}
+
+/// Each acknowledged write of the ending view is on k of its backups. If fewer than k are silent,
+/// the longest sealed log has them all.
+void Replication::learnUnacknowledged(const Token& longest, std::size_t answers)
+{
+    const auto silent = m_members.size() - 1 - answers;
+    if (isSemiSync(parameters()) && !parameters().countsUnacknowledged && silent < parameters().k) {
+        m_unacknowledged[m_epoch] = longest.epoch == m_epoch ? longest.index + 1 : 1;
+    }
+}
+
 /// The backup that lacks the fewest writes takes over.
 void Replication::finishSealing(const Moment& moment, Out& out)
 {
@@ -211,9 +239,11 @@ void Replication::finishSealing(const Moment& moment, Out& out)
     }
     const auto shorter = [](const auto& a, const auto& b) { return a.second < b.second; };
     const auto& answers = sealing.answers;
+    const auto longest = std::max_element(answers.begin(), answers.end(), shorter);
     const auto chosen = makes(Mistake::PromotesLaggard)
         ? std::min_element(answers.begin(), answers.end(), shorter)
-        : std::max_element(answers.begin(), answers.end(), shorter);
+        : longest;
+    learnUnacknowledged(longest->second, answers.size());
     View next{sealing.epoch, {chosen->first}};
     for (const auto node : m_members) {
         if (node != chosen->first && sealing.asked.contains(node)) {

@@ -95,13 +95,17 @@ struct Parameters
     Mistake mistake = Mistake::None;
     std::uint32_t catchUpWindow = kv::FeedLimits::usualWindow;
     std::uint32_t catchUpLog = kv::FeedLimits::usualLog;
+    bool admitsUnderLoad = true;
+    bool repeatsSeal = true;
+    bool countsUnacknowledged = false;
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (strategy, nodes, acknowledge, k, reads, guarantees, maxStaleness, heartbeat,
                        suspectAfter, lease, leaseDriftBound, window, maxBatch, snapshotThreshold,
                        snapshotChunk, n, r, w, versions, sloppy, readRepair, hintAfter, handoff,
                        antiEntropy, merkleDepth, giveUpAfter, mistake, fallBack, dropAfter,
-                       catchUpWindow, catchUpLog))
+                       catchUpWindow, catchUpLog, admitsUnderLoad, repeatsSeal,
+                       countsUnacknowledged))
 
 /// Returns one sentence about the first parameter that is out of range.
 Result<void> validate(const Parameters&);

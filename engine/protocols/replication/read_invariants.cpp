@@ -219,17 +219,19 @@ void addReadInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<FreshReads>(
         list, "reads are fresh",
-        "With sync and in a chain a read sees every write acknowledged before it was asked: the "
-        "store is linearizable.",
+        "In a chain, and with acknowledge=sync and reads=single, a read sees every write "
+        "acknowledged before it was asked. With these settings the store is linearizable.",
         "van Renesse and Schneider 2004, section 2; Terrace and Freedman 2009, section 2.4");
     addInvariant<SessionGuarantees>(
         list, "session guarantees",
-        "A backup answers a client only if it has all writes that the client has made or seen.",
+        "With reads=any, a backup answers a client only if it has the writes that the client has "
+        "made or seen, as far as the setting guarantees asks for them.",
         "Terry et al. 1994, section 3");
-    addInvariant<BoundedStaleness>(list, "bounded staleness",
-                                   "A backup's answer includes every acknowledged write that is "
-                                   "older than the staleness bound.",
-                                   "Alonso, Barbara and Garcia-Molina 1990");
+    addInvariant<BoundedStaleness>(
+        list, "bounded staleness",
+        "With a maxStaleness above 0, a backup's answer includes every acknowledged write that is "
+        "older, unless a failover has lost it.",
+        "Alonso, Barbara and Garcia-Molina 1990");
 }
 
 } // namespace lightcone::protocols::replication

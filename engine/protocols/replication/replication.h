@@ -110,7 +110,9 @@ private:
     void startMonitor(const Moment&, Out&);
     void look(const Moment&, Out&);
     void beginSealing(const Moment&, const NodeSet& candidates, Out&);
+    void continueSealing(const Moment&, Out&);
     void finishSealing(const Moment&, Out&);
+    void learnUnacknowledged(const Token& longest, std::size_t answers);
     void decide(const Moment&, View, Out&);
     void measureService(const Moment&, NodeId from, const Alive&, Out&);
     void countOutage(Instant until);
@@ -135,7 +137,10 @@ private:
     void noteRole(Out&) const;
     void beginShipping(const Moment&);
     void heartbeat(const Moment&, Out&);
+    void forgetPendingWrites();
     void admitWhoCaughtUp(const Moment&, Out&);
+    [[nodiscard]] bool isAlmostCaughtUp(const Moment&, NodeId, const Follower&) const;
+    [[nodiscard]] bool isHeard(const Moment&, const Follower&) const;
     [[nodiscard]] Role roleNow(const Moment&) const;
     [[nodiscard]] bool mayServe(const Moment&) const;
     [[nodiscard]] bool serves(const Moment&) const;
@@ -178,7 +183,9 @@ private:
     void advance(const Moment&, Out&);
     void commitUpTo(const Moment&, Index, Out&);
     void answer(const Moment&, RequestId, kv::Result, Out&);
-    [[nodiscard]] Index safeIndex(const Moment&) const;
+    [[nodiscard]] Index safeIndex() const;
+    [[nodiscard]] NodeSet awaitedJoiners(const Moment&) const;
+    [[nodiscard]] bool needsEachMember() const;
     [[nodiscard]] NodeSet requiredBackups() const;
     [[nodiscard]] bool lacksBackups() const;
     [[nodiscard]] bool waitsForMembers() const { return lacksBackups() && !parameters().fallBack; }
@@ -311,6 +318,7 @@ private:
     std::optional<PendingRead> m_answered{}; ///< the newest read that it has answered
     std::map<NodeId, Caller> m_callers{}; ///< the clients of a quorum store that it knows
     kv::Feeds m_feeds{}; ///< the followers that catch up
+    Unacknowledged m_unacknowledged{}; ///< as a former primary or the monitor knows
 
     BOOST_DESCRIBE_CLASS(Replication, (), (), (),
                          (m_role, m_epoch, m_members, m_waitsFor, m_log, m_commit, m_applied,
@@ -320,7 +328,7 @@ private:
                           m_feederEcho, m_freshAsOf, m_pastReads, m_staleReads, m_worstStaleness,
                           m_lost, m_watch, m_conflicts, m_versions, m_hints, m_issued, m_operations,
                           m_suspects, m_compared, m_repaired, m_agreed, m_partsAt, m_answered,
-                          m_callers, m_feeds))
+                          m_callers, m_feeds, m_unacknowledged))
 };
 
 constexpr auto facets(Tag<Replication>)
@@ -360,7 +368,8 @@ constexpr auto facets(Tag<Replication>)
                       FieldFacet{"partsAt", Facet::Detail},
                       FieldFacet{"answered", Facet::Detail},
                       FieldFacet{"callers", Facet::Detail},
-                      FieldFacet{"feeds", Facet::Detail}};
+                      FieldFacet{"feeds", Facet::Detail},
+                      FieldFacet{"unacknowledged", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::replication

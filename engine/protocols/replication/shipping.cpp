@@ -260,7 +260,7 @@ LostRanges Replication::lostFrom(Index first) const
     for (auto index = first; index <= last(); ++index) {
         addLost(lost, epochAt(index), {index, index});
     }
-    return lost;
+    return without(lost, m_unacknowledged);
 }
 
 void Replication::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& out)

@@ -145,8 +145,8 @@ struct Watch
     std::uint32_t failovers = 0;
     Duration unavailable{}; ///< the time without service, over all outages and the present one
     Duration recovery{}; ///< the duration of the newest outage: the RTO
-    LostRanges lost{}; ///< the writes that nodes had to discard, as they reported
-    std::uint64_t lostEntries = 0; ///< their number: the RPO
+    LostRanges lost{}; ///< discarded writes that may have been acknowledged
+    std::uint64_t lostEntries = 0; ///< their number: an upper bound of the RPO
 };
 BOOST_DESCRIBE_STRUCT(Watch, (),
                       (reports, leasedAt, sealing, candidates, upAt, failovers, unavailable,

@@ -125,7 +125,9 @@ TEST(ReleasedSteps, NeedSettingsWhereAStepWasCorrected)
     expect("raft", "nodes=3 mistake=forgetsVote", "catchUpWindow=0");
     expect("paxos", "nodes=3", "catchUpWindow=0");
     expect("raft", "readMode=lease", "mistake=leaseGuardsOnlyHigherTerms catchUpWindow=0");
-    expect("replication", "acknowledge=semiSync", "fallBack=true dropAfter=0s catchUpWindow=0");
+    expect("replication", "acknowledge=semiSync",
+           "fallBack=true dropAfter=0s catchUpWindow=0 admitsUnderLoad=false repeatsSeal=false "
+           "countsUnacknowledged=true");
     expect("load_balancer", "backends=4", "keepsTurns=false forgiveEvery=0s");
 }
 
@@ -135,6 +137,24 @@ TEST(ReleasedSteps, MayDifferWhereNoSettingRestoresThem)
     const auto mistaken = repeated("raft", "readMode=lease mistake=forgetsVote");
     EXPECT_FALSE(mistaken.exact);
     EXPECT_EQ(describe::toText(*mistaken.parameters.find("mistake")), "forgetsVote");
+}
+
+TEST(ReleasedSteps, OfRelease03AreRepeatedToo)
+{
+    const auto& protocol = *node::findProtocol("replication");
+    const std::uint64_t announced = 0xDE8F01E173794031;
+    const auto parameters = parametersOf("replication", "acknowledge=semiSync dropAfter=1s");
+    Bytes bytes;
+    for (std::size_t i = 0; i < 31; ++i) {
+        describe::encode(parameters.children()[i], bytes);
+    }
+    ASSERT_TRUE(hasOurTypes(protocol.card(), announced));
+    const auto repetition = repetitionOf(protocol, announced, bytes).value();
+    EXPECT_TRUE(repetition.exact);
+    EXPECT_TRUE(repetition.parameters
+                == parametersOf("replication",
+                                "acknowledge=semiSync dropAfter=1s admitsUnderLoad=false "
+                                "repeatsSeal=false countsUnacknowledged=true"));
 }
 
 TEST(ReleasedSteps, AreAnnouncedByNodesThatStillTakeThem)

@@ -175,11 +175,11 @@ void TraceHistory::reply(EventId id, const Event& event)
         return;
     }
     // The node that refused did nothing, but an earlier attempt of the same operation may have
-    // reached another node.
+    // reached another node. A deposed leader of Raft also redirects what it has appended already.
     const bool refused = ending == node::Answer::Refused || ending == node::Answer::Redirected;
     m_history.operation(known.place).error = refused ? ":refused" : ":timeout";
-    m_history.end(known.place, refused && known.sent <= 1 ? Ending::Failed : Ending::Unknown,
-                  event.at);
+    const bool failed = ending == node::Answer::Refused && known.sent <= 1;
+    m_history.end(known.place, failed ? Ending::Failed : Ending::Unknown, event.at);
 }
 
 History TraceHistory::history() const

@@ -138,7 +138,8 @@ TEST_F(TraceHistoryTest, TellsWhatClientsAskedAndWereAnswered)
     EXPECT_FALSE(hasHistory(trace::About{}));
 }
 
-// An operation that timed out, or was refused after an earlier attempt, may have happened anyway.
+// An operation that timed out, was redirected, or was refused after an earlier attempt, may have
+// happened anyway.
 TEST_F(TraceHistoryTest, OnlyFirstAttemptsThatWereRefusedFailed)
 {
     start();
@@ -149,7 +150,7 @@ TEST_F(TraceHistoryTest, OnlyFirstAttemptsThatWereRefusedFailed)
     done(ask(1, kv::Put{"x", "5"}), kv::Outcome::Stale);
     done(ask(1, kv::Put{"x", "6"}), kv::Outcome::Expired);
     EXPECT_THAT(words(history()),
-                ElementsAre("put x 1 failed", "put x 2 unknown", "put x 3 failed",
+                ElementsAre("put x 1 failed", "put x 2 unknown", "put x 3 unknown",
                             "put x 4 unknown", "put x 5 unknown", "put x 6 unknown"));
 }
 

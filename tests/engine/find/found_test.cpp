@@ -378,6 +378,20 @@ at 1.4s stop
 )");
 }
 
+TEST(Found, AWriteThatADeposedLeaderRedirectsMayStillBeCommitted)
+{
+    expectAllHold(R"(
+cluster raft nodes=3 clients=3
+at 0s request cas x 13 13
+at 171ms partition {n3} {n1 n2}
+at 340ms request put x 10 from c2 to n2
+at 340ms partition {n2} {n1 n3}
+at 600ms partition {n3} {n1 n2}
+at 1.4s expect n2.store.x == 10
+expect history linearizable
+)");
+}
+
 TEST(Found, ASlowStartBeginsAgainOnAClockThatWasSetBack)
 {
     expectAllHold(R"(

@@ -15,6 +15,7 @@
 #include <csignal>
 #include <filesystem>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <iostream>
 
 namespace lightcone::cli {
@@ -69,6 +70,18 @@ Result<void> readStrategy(const Options& given, Search& search)
     return {};
 }
 
+/// What is the same in all runs of a systematic search.
+std::vector<std::string> notVaried(const find::Coverage& coverage)
+{
+    return {
+        fmt::format("the protocol's own random choices, such as time-outs, back-offs, picked nodes "
+                    "and failures by chance, were not varied: they are those of --seed {}",
+                    coverage.seed),
+        "nor were the settings, the scenario's own acts and their times, the sizes of faults, and "
+        "the contents of requests",
+        "the scenario's latency, loss and reorder did not apply"};
+}
+
 /// What a systematic search has excluded, and within which bounds.
 std::string coverageText(const Findings& findings, const Search& goal)
 {
@@ -96,13 +109,12 @@ std::string coverageText(const Findings& findings, const Search& goal)
         }
     }
     return text
-        + fmt::format(
-               "  from {} to {}\n  random time-outs, such as those of elections, were not varied: "
-               "they are those of --seed {}\n  added:{}\n  {}\n",
-               toText(goal.from), toText(coverage.until), coverage.seed,
-               budget.empty() ? " no fault and no request" : budget,
-               goal.anyNetwork ? "a message arrives any number of times, or never"
-                               : "a message that is not late takes at most " + toText(goal.delay));
+        + fmt::format("  from {} to {}\n  {}\n  added:{}\n  {}\n", toText(goal.from),
+                      toText(coverage.until), fmt::join(notVaried(coverage), "\n  "),
+                      budget.empty() ? " no fault and no request" : budget,
+                      goal.anyNetwork
+                          ? "a message arrives any number of times, or never"
+                          : "a message that is not late takes at most " + toText(goal.delay));
 }
 
 /// What the search has added by itself, and what it has left out.
@@ -132,6 +144,11 @@ std::vector<std::string> remarksOn(const Findings& findings)
     }
     if (findings.unreached) {
         remarks.push_back(findings.unreached->text());
+    }
+    if (findings.unjudged > 0) {
+        remarks.push_back(fmt::format("{} of {} histories were not judged: they were too hard, or "
+                                      "had answers with several values",
+                                      findings.unjudged, findings.runs));
     }
     if (findings.repairedOwnFaults && findings.list.empty()) {
         remarks.emplace_back("the faults with which the scenario ends were repaired first; "
@@ -164,6 +181,9 @@ Result<Search> searchOf(const Options& given)
     } else if (given.has("leave-faults")) {
         return fail("--leave-faults: expected --eventually");
     }
+    search.anomaly = given.has("loses-write") ? find::Anomaly::LostWrite
+        : given.has("not-linearizable")       ? find::Anomaly::NotLinearizable
+                                              : find::Anomaly::None;
     if (const auto read = readStrategy(given, search); !read) {
         return read.error();
     }
@@ -212,9 +232,12 @@ std::string fileFor(const std::string& first, std::size_t number)
 
 std::string headlineOf(const find::Finding& finding)
 {
-    return finding.breach.isInvariant
-        ? fmt::format("broken: {}: {}", finding.breach.what, finding.breach.how)
-        : fmt::format("found: '{}' fails at {}", finding.breach.what, toText(finding.breach.at));
+    const auto& breach = finding.breach;
+    if (breach.isInvariant) {
+        return fmt::format("broken: {}: {}", breach.what, breach.how);
+    }
+    return fmt::format("found: '{}' fails at {}{}", breach.what, toText(breach.at),
+                       breach.anomaly() == find::Anomaly::None ? "" : ": " + breach.how);
 }
 
 void print(const Findings& findings, const std::vector<std::string>& files)
@@ -284,16 +307,19 @@ boost::json::object toJson(const std::string& file, const std::string& protocol,
     const auto remarks = remarksOn(findings);
     const auto& coverage = findings.coverage;
     const bool covers = coverage.whole || coverage.deviations;
+    const auto fixed = covers ? notVaried(coverage) : std::vector<std::string>();
     return {{"scenario", file},
             {"protocol", protocol},
             {"found", std::move(list)},
             {"remarks", boost::json::array(remarks.begin(), remarks.end())},
             {"runs", findings.runs},
             {"unfinished", findings.unfinished},
+            {"unjudged", findings.unjudged},
             {"steps", findings.steps},
             {"states", findings.states},
             {"exhausted", findings.coverage.whole && findings.list.empty()},
             {"timeoutsOfSeed", covers ? boost::json::value(coverage.seed) : boost::json::value()},
+            {"notVaried", boost::json::array(fixed.begin(), fixed.end())},
             {"deviations",
              findings.coverage.deviations ? boost::json::value(*findings.coverage.deviations)
                                           : boost::json::value()}};
@@ -356,6 +382,9 @@ void addFindOptions(Options& given)
     using Texts = std::vector<std::string>;
     given.add()("where", options::value<std::string>(), "QUERY: find a run in which it holds")(
         "broken", "find a run that breaks an invariant")(
+        "loses-write",
+        "find a run that loses a write although its client was told that it is done")(
+        "not-linearizable", "find a run whose history is not linearizable")(
         "eventually", options::value<std::string>(),
         "QUERY: find a run in which it does not hold in time after the faults were repaired")(
         "within", options::value<std::string>()->default_value("2s"), "that time")(
@@ -468,11 +497,12 @@ int findRuns(const Words& arguments)
         return *status;
     }
     const auto files = given.list("scenario");
-    const std::array goals{"where", "broken", "eventually", "shrink", "merge"};
+    const std::array goals{"where",  "broken", "eventually", "loses-write", "not-linearizable",
+                           "shrink", "merge"};
     if (std::ranges::count_if(goals, [&](const char* goal) { return given.has(goal); }) != 1) {
         return complain("find",
                         fail("expected either --where QUERY or --broken, or one of --eventually "
-                             "QUERY, --shrink and --merge"));
+                             "QUERY, --loses-write, --not-linearizable, --shrink and --merge"));
     }
     if (given.has("merge")) {
         return given.has("output")

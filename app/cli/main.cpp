@@ -26,7 +26,8 @@ constexpr std::array theVerbs{
          "sweep SCENARIO --crash NODE [--down TIME] [--while QUERY]… [--end QUERY]… [--json]",
          "Runs a scenario once for each moment in which a node could crash.", &sweep},
     Verb{"find",
-         "find SCENARIO --where QUERY | --broken [--set KEY=VALUE]… [--crashes N …] "
+         "find SCENARIO --where QUERY | --broken | --loses-write | --not-linearizable [--set "
+         "KEY=VALUE]… [--crashes N …] "
          "[--time TIME | --steps N] [-o FOUND.scenario] [--json]",
          "Searches for a run that goes wrong, and writes the shortest scenario that shows it.",
          &findRuns},

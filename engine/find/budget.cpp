@@ -21,6 +21,7 @@ std::span<const BudgetCard> budgetCards()
         BudgetCard{"requests", &Budget::requests, "requests of clients"},
         BudgetCard{"narrow", &Budget::narrow, "links that get a small bandwidth"},
         BudgetCard{"closed", &Budget::closed, "connections that close"},
+        BudgetCard{"replaced", &Budget::replaced, "disks that are replaced by empty ones"},
     };
     return cards;
 }

@@ -1,5 +1,6 @@
 #include "engine/find/narration.h"
 
+#include "engine/scenario/mistake_needs.h"
 #include "engine/session/runner/runner.h"
 
 #include <algorithm>
@@ -18,6 +19,7 @@ struct Aftermath
     bool cuts = false; ///< some link is cut
     bool disturbed = false; ///< a link is changed, or a rule can still meet a message
     bool dropped = false; ///< the line has made a message disappear
+    std::string message{}; ///< the one that the line names by its number: "Vote from n2 to n1"
 };
 
 /// Says what an act does.
@@ -86,23 +88,25 @@ struct Teller
     }
     std::string operator()(const scenario::Link& act) const
     {
-        const auto what = act.from && act.to
+        const auto what = !act.from || !act.to ? "Each link"
+            : act.oneWay
             ? fmt::format("The link from {} to {}", toText(*act.from), toText(*act.to))
-            : "The network";
-        return what + (act.settings.empty() ? " gets its usual settings back." : " changes.");
+            : fmt::format("The link between {} and {}", toText(*act.from), toText(*act.to));
+        return act.settings.empty() ? what + " gets its usual settings back."
+                                    : what + " now has " + toText(act.settings) + ".";
     }
     std::string operator()(const scenario::MessageAction& act) const
     {
         const auto message = act.name ? fmt::format("{} from {} to {}", act.name->type,
                                                     toText(act.name->from), toText(act.name->to))
-                                      : "A message";
+                                      : after.message;
         switch (act.verb) {
         case scenario::MessageVerb::Drop:
             return message + " is lost.";
         case scenario::MessageVerb::Duplicate:
             return message + " is doubled.";
         case scenario::MessageVerb::Delay:
-            return message + " is late.";
+            return message + " is late by " + lightcone::toText(act.by) + ".";
         default:
             return message + (after.dropped ? " cannot reach its receiver." : " arrives.");
         }
@@ -122,18 +126,21 @@ struct Teller
         text += act.type == "any" ? "message" : act.type;
         text += act.from ? " from " + toText(*act.from) : "";
         text += act.to ? " to " + toText(*act.to) : "";
-        text += act.chance.value_or(1) < 1 ? " may be" : " is";
+        text += " is";
+        const auto end = act.chance.value_or(1) < 1
+            ? fmt::format(", with a chance of {:.4g}%.", 100 * *act.chance)
+            : ".";
         switch (act.verb) {
         case faults::RuleAction::Drop:
-            return text + " lost.";
+            return text + " lost" + end;
         case faults::RuleAction::Duplicate:
-            return text + " doubled.";
+            return text + " doubled" + end;
         case faults::RuleAction::Delay:
-            return text + " late by " + lightcone::toText(act.by) + ".";
+            return text + " late by " + lightcone::toText(act.by) + end;
         case faults::RuleAction::Hold:
             break;
         }
-        return text + " held back.";
+        return text + " held back" + end;
     }
     std::string operator()(const scenario::RemoveRule& act) const
     {
@@ -144,13 +151,18 @@ struct Teller
     }
     std::string operator()(const scenario::SetClock& act) const
     {
-        std::vector<std::string_view> changes;
+        std::vector<std::string> changes;
         if (act.skew) {
-            changes.emplace_back(*act.skew == Duration::zero() ? "is set right" : "is set wrongly");
+            changes.push_back(*act.skew == Duration::zero()
+                                  ? "is set right"
+                                  : fmt::format("is set {} {}",
+                                                lightcone::toText(std::chrono::abs(*act.skew)),
+                                                *act.skew > Duration::zero() ? "ahead" : "behind"));
         }
         if (act.drift) {
-            changes.emplace_back(*act.drift == 1 ? "runs at the right speed"
-                                                 : "runs at a wrong speed");
+            changes.push_back(*act.drift == 1
+                                  ? "runs at the right speed"
+                                  : fmt::format("runs at {} times the right speed", *act.drift));
         }
         return fmt::format("The clock of {} {}.", toText(act.node), fmt::join(changes, " and "));
     }
@@ -163,11 +175,17 @@ struct Teller
         case scenario::DiskState::Full:
             return disk + " is full.";
         case scenario::DiskState::Slow:
-            return disk + " becomes slow.";
+            return act.latency > Duration::zero()
+                ? disk + " now takes " + lightcone::toText(act.latency) + " for a sync."
+                : fmt::format("{} becomes {} times slower.", disk, act.factor);
+        case scenario::DiskState::Replaced:
+            return disk + " is replaced by an empty one.";
         case scenario::DiskState::Forgets:
             break;
         }
-        return disk + " will lose its newest writes in a crash.";
+        return act.writes == 1
+            ? disk + " will lose its newest write in a crash."
+            : fmt::format("{} will lose its {} newest writes in a crash.", disk, act.writes);
     }
     std::string operator()(const scenario::Request& act) const
     {
@@ -176,7 +194,12 @@ struct Teller
     }
     std::string operator()(const scenario::Load& act) const
     {
-        return act.stop ? "The clients stop." : "Clients begin to send one request after another.";
+        if (act.stop) {
+            return "The clients stop.";
+        }
+        return act.settings.empty()
+            ? "Clients begin to send one request after another."
+            : "Clients begin to send requests, with " + toText(act.settings) + ".";
     }
 };
 
@@ -255,6 +278,19 @@ bool disturbsMessages(const faults::Network& network)
            });
 }
 
+std::string messageNamedIn(const scenario::Statement& statement, const trace::Trace& trace)
+{
+    const auto* act = std::get_if<scenario::MessageAction>(std::get_if<scenario::Act>(&statement));
+    if (act == nullptr || !act->message || act->message.value > trace.size()) {
+        return "A message";
+    }
+    const auto& sent = trace[act->message];
+    return sent.kind == trace::Kind::Send || sent.kind == trace::Kind::Duplicate
+        ? fmt::format("{} from {} to {}", sent.payload->name(), trace.about().nameOf(sent.node),
+                      trace.about().nameOf(sent.peer))
+        : "A message";
+}
+
 std::vector<Aftermath> aftermathsOf(const scenario::PlanPtr& plan)
 {
     std::vector<Aftermath> all;
@@ -270,7 +306,8 @@ std::vector<Aftermath> aftermathsOf(const scenario::PlanPtr& plan)
                 || std::holds_alternative<scenario::Stop>(statement);
             const auto& network = run.world().network();
             all.push_back({isTold ? roles.news() : "", network.hasCuts(), disturbsMessages(network),
-                           run.last() && (*trace)[run.last()].kind == trace::Kind::Drop});
+                           run.last() && (*trace)[run.last()].kind == trace::Kind::Drop,
+                           messageNamedIn(statement, *trace)});
         }
         roles.look(run);
     }
@@ -293,6 +330,7 @@ std::string narrated(const Draft& draft, const Breach& breach, bool explained)
         text += "# What happens: " + breach.how + "\n";
     } else {
         text = "# How it comes to this\n# This line fails: " + breach.what + "\n";
+        text += breach.anomaly() != Anomaly::None ? "# What happens: " + breach.how + "\n" : "";
     }
     if (!explained) {
         text += "# It fails without the acts too, and without any one act or setting.\n"

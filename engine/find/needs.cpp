@@ -69,7 +69,7 @@ Result<CompletedSearch> completed(const SearchContext& written, Search goal)
         needs.mistake = mistake->name;
         addFaults(*mistake, goal, needs);
         // An answer to a question, and a "there is none", must be about the written cluster.
-        const bool hunts = goal.question.empty()
+        const bool hunts = goal.question.empty() && goal.anomaly == Anomaly::None
             && (goal.strategy == Strategy::Automatic || goal.strategy == Strategy::Random);
         if (hunts && goal.requests.empty()) {
             goal.requests = needs.requests = mistake->requests;

@@ -35,7 +35,7 @@ bool needsAnEvent(const Draft& draft, const Breach& breach)
     const bool watchesAll = expect != nullptr && !first.when
         && toText(first.statement) == breach.what
         && (expect->when == When::Never || expect->when == When::Always);
-    return watchesAll || breach.what == expectsLinearizable;
+    return watchesAll || breach.anomaly() != Anomaly::None;
 }
 
 } // namespace

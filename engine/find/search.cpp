@@ -66,13 +66,14 @@ Draft draftOf(const SearchContext& context, const WalkResult& run)
     } else {
         draft.cluster.settings.push_back({"seed", seed});
     }
-    if (!run.breach->isInvariant && !run.breach->afterRepairs) {
+    const bool isAnomaly = run.breach->anomaly() != Anomaly::None;
+    if (!run.breach->isInvariant && !run.breach->afterRepairs && !isAnomaly) {
         draft.add(run.breach->what, std::nullopt);
     }
     for (const auto& act : run.acts) {
         draft.add(act.text, act.at);
     }
-    if (run.breach->afterRepairs) {
+    if (run.breach->afterRepairs || isAnomaly) {
         draft.add(run.breach->what, run.breach->at - context.within);
         return draft;
     }
@@ -118,7 +119,7 @@ public:
     /// Judges the scenario with nothing added, so that no search denies what a plain run shows.
     Result<void> judge(const SearchContext& written)
     {
-        if (written.within != Duration::zero()) {
+        if (written.within != Duration::zero() || written.anomaly != Anomaly::None) {
             const auto run = undisturbedRun(written, m_seed);
             m_findings.repairedOwnFaults = run.repaired;
             keep(written, run, true);
@@ -195,6 +196,7 @@ private:
             }
             ++m_findings.runs;
             m_findings.unfinished += result->steps >= mostStepsOfRun ? 1 : 0;
+            m_findings.unjudged += result->isUnjudged ? 1 : 0;
             m_findings.steps += result->steps;
             m_findings.events += result->events;
             learn(*result);
@@ -268,8 +270,9 @@ private:
 
     [[nodiscard]] bool hasEnough() const
     {
-        return !m_problem.empty()
-            || ((m_goal.endsWithFirst || m_context.question) && !m_findings.list.empty());
+        const bool wantsOne =
+            m_goal.endsWithFirst || m_context.question || m_goal.anomaly != Anomaly::None;
+        return !m_problem.empty() || (wantsOne && !m_findings.list.empty());
     }
 
     [[nodiscard]] Duration spent() const { return Clock::now() - m_begin - m_shrinking; }

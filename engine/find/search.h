@@ -55,6 +55,10 @@ struct Search
     /// a fault does not raise them.
     std::vector<std::string> chosen{};
     bool needsAllLines = true; ///< an act of the scenario that is never reached is an error
+
+    /// Instead of a question: the search is for a run that ends with this anomaly. A run that
+    /// breaks the invariant which watches for lost writes counts for LostWrite too.
+    Anomaly anomaly = Anomaly::None;
 };
 
 struct Finding
@@ -87,7 +91,8 @@ struct Coverage
     bool lackedMemory = false;
     std::uint64_t states = 0;
     Instant until{};
-    std::uint64_t seed = 0; ///< random time-outs were not varied: all are those of this seed
+    std::uint64_t seed =
+        0; ///< the protocol's random choices were not varied: all are those of this seed
 };
 
 struct Findings
@@ -105,6 +110,7 @@ struct Findings
     Budget budget{}; ///< with the faults that the mistake needs
     std::optional<Error> unreached{}; ///< the first act of the scenario that the runs lack
     bool repairedOwnFaults = false; ///< the scenario ends with faults, and they were repaired
+    std::uint64_t unjudged = 0; ///< runs of which it is unknown whether they have the anomaly
 };
 
 /// Judges the scenario as it is written. Then adds what its known mistake needs, and faults and

@@ -96,6 +96,7 @@ public:
             spreadDeliveries(10us);
         }
         endSoon();
+        judgeSoon();
         while (removeLinesOf(1)) { }
     }
 
@@ -301,6 +302,26 @@ private:
         }
     }
 
+    /// Moves a last line that shows an anomaly to the first round time at which it does.
+    void judgeSoon()
+    {
+        const auto count = m_best.lines.size();
+        if (m_wanted.anomaly() == Anomaly::None || count < 2) {
+            return;
+        }
+        const auto before = timeOf(m_best.lines[count - 2]);
+        const auto last = timeOf(m_best.lines.back());
+        if (!before || !last) {
+            return;
+        }
+        constexpr Duration grid = 100ms;
+        for (auto wait = grid; *before - *before % grid + wait < *last; wait *= 2) {
+            if (moveTo(count - 1, *before - *before % grid + wait)) {
+                return;
+            }
+        }
+    }
+
     Breach m_wanted;
     const Progress& m_work;
     std::size_t m_trials = 0;
@@ -359,7 +380,7 @@ std::optional<Draft> flatDraftOf(const scenario::PlanPtr& plan, const Breach& br
         const bool opens = draft.lines.empty() && act.at == Instant{} && act.text == breach.what;
         draft.add(act.text, opens ? std::nullopt : std::optional(act.at));
     }
-    const bool judgedLast = !failed && breach.what == expectsLinearizable;
+    const bool judgedLast = !failed && breach.anomaly() != Anomaly::None;
     draft.add(judgedLast ? breach.what : "stop", std::max(breach.at, past->end) + 10ms);
     return draft;
 }
@@ -424,11 +445,15 @@ Result<Lesson> shrink(const scenario::PlanPtr& plan, const Progress& work)
             return shrink(plan, trial, work);
         }
     }
-    // A protocol need not promise linearizability.
-    const Breach impossible{std::string(expectsLinearizable), false};
-    const auto flat = flatDraftOf(plan, impossible, std::nullopt);
-    if (auto lesson = flat ? shrink(*flat, impossible, work) : std::nullopt) {
-        return std::move(*lesson);
+    // A protocol need not promise linearizability, nor to keep each write.
+    for (const auto line : {expectsLinearizable, expectsNoWriteLost}) {
+        const Breach anomaly{std::string(line), false};
+        const auto flat = checkJudgeable(anomaly.anomaly(), *plan)
+            ? flatDraftOf(plan, anomaly, std::nullopt)
+            : std::nullopt;
+        if (auto lesson = flat ? shrink(*flat, anomaly, work) : std::nullopt) {
+            return std::move(*lesson);
+        }
     }
     return fail("the scenario does not fail, so there is nothing to shrink");
 }

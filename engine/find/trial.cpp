@@ -150,6 +150,10 @@ Trial tryOut(const scenario::PlanPtr& plan, const Breach* wanted)
         ends = trial.breach || watch.seesFailure(run, trial);
     }
     trial.held = !ends && run.over() && watch.hasHeld();
+    if (trial.breach && trial.breach->anomaly() != Anomaly::None) {
+        trial.breach->how =
+            judgeAnomaly(trial.breach->anomaly(), run.world(), run.monitor(), trace).how;
+    }
     if (trial.breach && !judgesInvariants) {
         trial.unserved = unservedLinesOf(run, *trace);
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/core/time.h"
+#include "engine/find/anomaly.h"
 #include "engine/find/budget.h"
 #include "engine/scenario/plan.h"
 #include "engine/scenario/scenario.h"
@@ -10,7 +11,6 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace lightcone::find {
@@ -25,6 +25,7 @@ struct Breach
     bool afterRepairs = false; ///< the line asks for recovery, and counts only after `repairs`
     Repairs repairs = Repairs::All;
 
+    [[nodiscard]] Anomaly anomaly() const { return isInvariant ? Anomaly::None : anomalyOf(what); }
     [[nodiscard]] bool isLike(const Breach& other) const
     {
         return what == other.what && isInvariant == other.isInvariant;
@@ -40,8 +41,6 @@ struct Draft
     /// Parses the text and appends it as a line at that time. Ignores a text with a syntax error.
     void add(const std::string& text, std::optional<Instant> at);
 };
-
-constexpr std::string_view expectsLinearizable = "expect history linearizable";
 
 std::string textOf(const Draft&);
 

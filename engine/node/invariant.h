@@ -30,6 +30,10 @@ struct Observation
                             ///< the durable content
     const Effects* effects = nullptr; ///< the step's effects
     std::span<const Sight> nodes{}; ///< all members in the plan's order
+
+    /// The members that have lost their disk and had not caught up at their last step. They may
+    /// have confirmed more than they have now.
+    std::span<const NodeId> replaced{};
 };
 
 /// A condition that must always hold. It sees every step in order and may remember earlier ones, so

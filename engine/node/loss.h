@@ -16,6 +16,17 @@ struct Loss
 {
     EventId at{}; ///< the step that made it final
     std::string text; ///< one sentence
+
+    struct Write
+    {
+        RequestId request{};
+        std::string key{}; ///< if not empty, it is listed after the text
+    };
+
+    /// A node cannot know whether its reply arrives. So a run reports the loss only if the client
+    /// of one of these was told that it is done, before the loss or after it. Ordered by key.
+    /// Empty: it is always reported.
+    std::vector<Write> writes{};
 };
 
 /// The losses of a run so far. They decide nothing, so they are no part of a fingerprint.
@@ -30,9 +41,12 @@ class LossWitness : public Invariant
 {
 public:
     [[nodiscard]] virtual const std::vector<Loss>& losses() const = 0;
+
+    /// Why it cannot see the losses of this run; empty if it can.
+    [[nodiscard]] virtual std::string whyBlind() const { return {}; }
 };
 
-/// As HostedInvariant, for a checker that also has losses().
+/// As HostedInvariant, for a checker that also has losses(), and perhaps whyBlind().
 template <class Checker>
 class HostedLossWitness final : public LossWitness
 {
@@ -57,6 +71,14 @@ public:
         return m_checker.observe(observation);
     }
     [[nodiscard]] const std::vector<Loss>& losses() const override { return m_checker.losses(); }
+    [[nodiscard]] std::string whyBlind() const override
+    {
+        if constexpr (requires { m_checker.whyBlind(); }) {
+            return m_checker.whyBlind();
+        } else {
+            return {};
+        }
+    }
 
 private:
     std::shared_ptr<const InvariantCard> m_card;

@@ -105,9 +105,12 @@ class Rejoin
 {
 public:
     Rejoin() = default;
-    Rejoin(const Rejoin&) = delete;
     Rejoin& operator=(const Rejoin&) = delete;
     virtual ~Rejoin() = default;
+
+    /// A copy that goes on with the positions of this arrival. Without one, a simulation cannot
+    /// replace a disk, because it copies its runs.
+    [[nodiscard]] virtual std::unique_ptr<Rejoin> clone(const Arrival&) const { return nullptr; }
 
     /// Asked with each new position, until the node may boot. `stored` is the node as it would
     /// boot now.
@@ -125,6 +128,9 @@ public:
 
     /// Whether the node has all that it may have confirmed before, once its writes are durable.
     [[nodiscard]] virtual bool hasCaughtUp(const Node&) const { return true; }
+
+protected:
+    Rejoin(const Rejoin&) = default;
 };
 
 /// What follows if a member begins again with an empty disk.

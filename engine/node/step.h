@@ -60,6 +60,13 @@ public:
     [[nodiscard]] std::span<const Sight> nodes() const { return m_observation->nodes; }
     [[nodiscard]] const Effects& effects() const { return *m_observation->effects; }
 
+    /// See Observation::replaced.
+    [[nodiscard]] bool isReplaced(NodeId node) const
+    {
+        const auto replaced = m_observation->replaced;
+        return std::find(replaced.begin(), replaced.end(), node) != replaced.end();
+    }
+
     /// Empty if unknown.
     [[nodiscard]] const Durable& disk() const
     {

@@ -342,12 +342,15 @@ Act setClock(WordReader& words)
 
 Act setDisk(WordReader& words)
 {
-    constexpr std::string_view expected = "slow=FACTOR, slow=DURATION, full, forgets=COUNT or ok";
+    constexpr std::string_view expected =
+        "slow=FACTOR, slow=DURATION, full, forgets=COUNT, replace or ok";
     SetDisk act{words.who()};
     if (words.takeIf("ok")) {
         act.state = DiskState::Ok;
     } else if (words.takeIf("full")) {
         act.state = DiskState::Full;
+    } else if (words.takeIf("replace")) {
+        act.state = DiskState::Replaced;
     } else {
         const auto setting = words.setting(expected);
         if (setting.key == "forgets") {

@@ -208,6 +208,8 @@ public:
             condition.kind = sim::DiskKind::Forgetful;
             condition.writes = act.writes;
             break;
+        case DiskState::Replaced:
+            return sim::ReplaceDisk{member(act.node)};
         }
         return sim::SetDisk{member(act.node), condition};
     }

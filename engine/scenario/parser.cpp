@@ -212,6 +212,11 @@ Statement expect(WordReader& words)
         words.take("linearizable");
         words.end();
         return Expect{Expect::When::Linearizable};
+    } else if (words.peek(1) == "write" && words.peek(2) == "lost" && words.takeIf("no")) {
+        words.take("write");
+        words.take("lost");
+        words.end();
+        return Expect{Expect::When::NoWriteLost};
     } else if (words.takeIf("broken")) {
         expect.when = Expect::When::Broken;
         if (!words.atEnd()) {

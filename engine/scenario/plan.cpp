@@ -2,6 +2,7 @@
 
 #include "engine/describe/text.h"
 #include "engine/modules/modules.h"
+#include "engine/node/loss.h"
 #include "engine/scenario/binding.h"
 #include "engine/scenario/marks.h"
 #include "engine/scenario/real_systems.h"
@@ -181,6 +182,10 @@ Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine
 {
     if (expect.when == Expect::When::Linearizable) {
         return {};
+    }
+    if (expect.when == Expect::When::NoWriteLost) {
+        const auto watched = checkWatchesWrites(plan);
+        return watched ? watched : failAt(line.line.place, watched.error().message);
     }
     if (expect.when != Expect::When::Broken) {
         auto query = readQuery(expect.query, plan);
@@ -408,6 +413,20 @@ std::string textOf(const Scenario& scenario, bool withInterventions)
         rest.remove_prefix(std::min(end + 1, rest.size()));
     }
     return text;
+}
+
+Result<void> checkWatchesWrites(const Plan& plan)
+{
+    const auto isWitness = [](const auto& invariant) {
+        return dynamic_cast<const node::LossWitness*>(invariant.get()) != nullptr;
+    };
+    if (plan.protocol != nullptr && plan.setup
+        && std::ranges::any_of(plan.protocol->invariants(plan.setup), isWitness)) {
+        return {};
+    }
+    return fail(plan.scenario.cluster.protocol
+                + " does not report lost writes: a loss shows as a broken invariant, or as a "
+                  "history that is not linearizable");
 }
 
 } // namespace lightcone::scenario

@@ -65,4 +65,7 @@ Result<PlannedLine> readAct(const Plan&, std::string_view text);
 /// The scenario's text with the overridden cluster line.
 std::string textOf(const Scenario&, bool withInterventions);
 
+/// An error unless the protocol reports the acknowledged writes that it loses.
+Result<void> checkWatchesWrites(const Plan&);
+
 } // namespace lightcone::scenario

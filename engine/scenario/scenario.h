@@ -199,7 +199,7 @@ struct SetClock
     friend bool operator==(const SetClock&, const SetClock&) = default;
 };
 
-enum class DiskState : std::uint8_t { Ok, Full, Slow, Forgets };
+enum class DiskState : std::uint8_t { Ok, Full, Slow, Forgets, Replaced };
 struct SetDisk
 {
     NodeReference node;
@@ -276,7 +276,15 @@ struct RunFor
 
 struct Expect
 {
-    enum class When : std::uint8_t { Now, Always, Never, Eventually, Broken, Linearizable };
+    enum class When : std::uint8_t {
+        Now,
+        Always,
+        Never,
+        Eventually,
+        Broken,
+        Linearizable,
+        NoWriteLost
+    };
     When when = When::Now;
     SourceText query{}; ///< for Broken: the invariant's name
     std::optional<Duration> within{};

@@ -157,6 +157,8 @@ std::string write(const SetDisk& act)
         return text + " full";
     case DiskState::Forgets:
         return text + fmt::format(" forgets={}", act.writes);
+    case DiskState::Replaced:
+        return text + " replace";
     case DiskState::Slow:
         break;
     }
@@ -229,6 +231,9 @@ std::string write(const Expect& line)
     static constexpr std::array whens{"", "always ", "never ", "eventually "};
     if (line.when == Expect::When::Linearizable) {
         return "expect history linearizable";
+    }
+    if (line.when == Expect::When::NoWriteLost) {
+        return "expect no write lost";
     }
     if (line.when == Expect::When::Broken) {
         return line.query.text.empty() ? "expect broken"

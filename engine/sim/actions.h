@@ -63,6 +63,13 @@ struct StartNode
     NodeId node;
 };
 
+/// Gives a member an empty disk, as `lightcone-node replace` does. A member that runs is stopped
+/// for that and started again. It follows its protocol's node::Rescue until it has caught up.
+struct ReplaceDisk
+{
+    NodeId node;
+};
+
 /// Closes a connection: messages under way on it are lost, and its sender notices. It opens again
 /// after faults::Network::reconnect. Without `to`: all connections of that node.
 struct Close
@@ -140,10 +147,11 @@ struct Annotation
     std::uint16_t tag = 0;
 };
 
-using Action = std::variant<Request, Load, StopLoad, Crash, Restart, StartNode, Pause, Resume, Cut,
-                            Heal, Partition, Isolate, Rejoin, HealAll, ChangeNetwork, ChangeLink,
-                            ResetLink, ResetNetwork, AddRule, RemoveRule, ClearRules, SetClock,
-                            SetDisk, DeliverMessage, DropMessage, DuplicateMessage, DelayMessage,
-                            FireTimer, FinishSync, WakeClient, Arrive, Annotation, Close>;
+using Action =
+    std::variant<Request, Load, StopLoad, Crash, Restart, StartNode, Pause, Resume, Cut, Heal,
+                 Partition, Isolate, Rejoin, HealAll, ChangeNetwork, ChangeLink, ResetLink,
+                 ResetNetwork, AddRule, RemoveRule, ClearRules, SetClock, SetDisk, DeliverMessage,
+                 DropMessage, DuplicateMessage, DelayMessage, FireTimer, FinishSync, WakeClient,
+                 Arrive, Annotation, Close, ReplaceDisk>;
 
 } // namespace lightcone::sim

@@ -162,6 +162,10 @@ struct Writer
             + (disk.latency > Duration::zero() ? " slow=" + toScenarioText(disk.latency)
                                                : fmt::format(" slow={}", disk.factor));
     }
+    std::string operator()(const ReplaceDisk& act) const
+    {
+        return "disk " + of(act.node) + " replace";
+    }
     std::string operator()(const DeliverMessage& act) const
     {
         return fmt::format("{} #{}", act.when == When::Now ? "deliver" : "pick", act.message.value);

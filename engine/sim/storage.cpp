@@ -98,6 +98,16 @@ void Storage::crash()
     }
 }
 
+void Storage::install(std::unique_ptr<node::Disk> disk)
+{
+    check(m_pending.empty(), "a disk without queued writes");
+    m_disk = Shared<node::Disk>(std::move(disk));
+    if (m_kept) {
+        m_kept = m_disk;
+        m_unkept.clear();
+    }
+}
+
 void Storage::addTo(Hasher& hasher) const
 {
     Bytes bytes;

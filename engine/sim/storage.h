@@ -49,6 +49,9 @@ public:
     /// Loses everything that is not durable; a forgetful disk loses more.
     void crash();
 
+    /// Exchanges the durable content. Requires that no write is queued.
+    void install(std::unique_ptr<node::Disk>);
+
     /// Hashes the state that affects later steps.
     void addTo(Hasher&) const;
 

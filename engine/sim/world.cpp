@@ -163,6 +163,9 @@ bool World::step(trace::Sink* sink)
     m_agenda.pop();
     m_instant = std::max(m_instant, due.at);
     perform(due, sink);
+    if (!m_replaced.empty()) {
+        advanceComebacks(sink);
+    }
     settle();
     return true;
 }
@@ -183,9 +186,11 @@ void World::waitUntil(Instant instant)
 void World::perform(const Due& due, trace::Sink* sink)
 {
     switch (due.kind) {
-    case DueKind::Boot:
-        boot(due.where, {}, sink);
+    case DueKind::Boot: {
+        const auto& comeback = m_machines[due.where].comeback;
+        boot(due.where, comeback ? comeback->cause : EventId{}, sink);
         return;
+    }
     case DueKind::Message:
         deliver(due.where, sink);
         return;
@@ -219,9 +224,13 @@ bool World::confirmTop()
     auto owner = static_cast<Slot>(m_machines.size()); // clients cannot be paused
     bool inForce = true;
     switch (top.kind) {
-    case DueKind::Boot:
-        inForce = m_machines[top.where].life == trace::Life::NotStarted;
+    case DueKind::Boot: {
+        const auto& machine = m_machines[top.where];
+        inForce = machine.comeback ? machine.comeback->stage == Comeback::Stage::Boots
+                && machine.comeback->order == top.order
+                                   : machine.life == trace::Life::NotStarted;
         break;
+    }
     case DueKind::Message:
         inForce = m_packets[top.where].order == top.order;
         owner = m_packets[top.where].to;
@@ -265,6 +274,7 @@ std::optional<node::Observation> World::observation() const
     seen.restarted = m_step->boots;
     seen.effects = &m_effects;
     seen.nodes = m_sights;
+    seen.replaced = m_replaced;
     return seen;
 }
 
@@ -278,6 +288,18 @@ std::size_t World::openRequests() const
         open += stream.waiting.size();
     }
     return open;
+}
+
+bool World::wasDone(RequestId request) const
+{
+    const auto asker = isClient(request.client) ? findAsker(request.client) : std::nullopt;
+    if (!asker) {
+        return false;
+    }
+    const auto& done = m_callers[*asker - m_machines.size()].done;
+    const auto series = std::ranges::partition_point(
+        done, [&](const auto& each) { return each.second < request.sequence; });
+    return series != done.end() && series->first <= request.sequence;
 }
 
 std::optional<Slot> World::findPlace(NodeId id) const

@@ -10,6 +10,7 @@
 #include "engine/node/protocol.h"
 #include "engine/sim/actions.h"
 #include "engine/sim/agenda.h"
+#include "engine/sim/comeback.h"
 #include "engine/sim/faults.h"
 #include "engine/sim/packet.h"
 #include "engine/sim/settings.h"
@@ -18,6 +19,8 @@
 #include "engine/trace/sink.h"
 #include "engine/trace/state.h"
 #include "engine/trace/trace.h"
+
+#include <boost/container/small_vector.hpp>
 
 #include <cstdint>
 #include <deque>
@@ -142,6 +145,12 @@ public:
         return m_machines[placeOf(member)].storage.condition();
     }
 
+    /// Whether the member's disk was replaced, and the member has not caught up yet.
+    [[nodiscard]] bool isRejoining(NodeId member) const;
+
+    /// Whether a client has been told that this operation is done. The id is as the nodes know it.
+    [[nodiscard]] bool wasDone(RequestId) const;
+
     /// Encodes the state of a member or client and returns its shape; nullptr if it never started.
     describe::ShapePtr encodeState(NodeId, Bytes& out) const;
 
@@ -204,6 +213,8 @@ private:
         std::vector<std::pair<node::TimerId, std::uint32_t>>
             timers{}; ///< sorted; indices into m_timers
         std::vector<Due> parked{}; ///< events that wait for Resume
+        std::uint32_t boots = 0;
+        Shared<Comeback> comeback{}; ///< only from a replaced disk until the member has caught up
     };
 
     /// The requests of a load: `first` in turn or, with a workload, then what it creates.
@@ -261,6 +272,8 @@ private:
         EventId cause{}; ///< the cause of the client's next event
         EventId lastSend{};
         Drive drive{};
+        boost::container::small_vector<std::pair<std::uint32_t, std::uint32_t>, 2>
+            done{}; ///< the first and last of each series of operations that ended as done
     };
 
     template <class Make>
@@ -300,6 +313,22 @@ private:
     void setClock(const SetClock&, EventId cause, trace::Sink*);
     [[nodiscard]] std::uint32_t takeTimerSlot();
     [[nodiscard]] std::optional<std::uint32_t> findTimer(NodeId, node::TimerId) const;
+
+    // Replaced disks: world_comeback.cpp
+    void replaceDisk(Slot, EventId cause, trace::Sink*);
+    void startReplaced(Slot, EventId cause, trace::Sink*);
+    void hearPeers(Slot);
+    bool openDisk(Slot, trace::Sink*);
+    void advanceComebacks(trace::Sink*);
+    void watchCatchUp(Slot, trace::Sink*);
+    EventId noteOf(Slot, EventId cause, std::string text, trace::Sink*);
+    [[nodiscard]] static bool waitsToBoot(const Machine&);
+
+    // These four require a member that has a Comeback, and has booted.
+    [[nodiscard]] bool mayReceive(const Packet&) const;
+    [[nodiscard]] bool maySend(const Packet&) const;
+    void showToRules(Slot, NodeId from, const node::Payload&);
+    bool holdTimer(Slot, node::TimerId, EventId cause, trace::Sink*);
 
     // Messages and clients: world_messages.cpp
     EventId leave(Packet, EventId cause, trace::Sink*);
@@ -356,6 +385,7 @@ private:
     std::vector<Timer> m_timers;
     std::vector<std::uint32_t> m_freeTimers;
     std::vector<node::Sight> m_sights;
+    std::vector<NodeId> m_replaced; ///< see node::Observation; includes all that have a Comeback
 
     // The last step, and buffers that are reused.
     struct Step

@@ -29,6 +29,9 @@ Result<void> World::apply(const Action& action, std::string_view text, trace::Si
         });
     }
     std::visit(ActionHandler{*this, act, sink}, action);
+    if (act && !m_replaced.empty()) {
+        advanceComebacks(sink);
+    }
     settle();
     return {};
 }
@@ -111,12 +114,22 @@ void World::ActionHandler::operator()(const StopLoad&) const
 
 void World::ActionHandler::operator()(const Crash& crash) const
 {
-    world.crash(world.placeOf(crash.node), trace::CrashReason::Hand, act, sink);
+    const auto place = world.placeOf(crash.node);
+    if (auto& machine = world.m_machines[place]; waitsToBoot(machine)) {
+        machine.comeback.own().stage = Comeback::Stage::Stopped;
+        world.noteOf(place, act, "is stopped before it has booted", sink);
+    } else {
+        world.crash(place, trace::CrashReason::Hand, act, sink);
+    }
 }
 
 void World::ActionHandler::operator()(const Restart& restart) const
 {
-    world.boot(world.placeOf(restart.node), act, sink);
+    if (world.isRejoining(restart.node)) {
+        world.startReplaced(world.placeOf(restart.node), act, sink);
+    } else {
+        world.boot(world.placeOf(restart.node), act, sink);
+    }
 }
 
 void World::ActionHandler::operator()(const StartNode& start) const
@@ -168,6 +181,14 @@ void World::ActionHandler::operator()(const SetDisk& set) const
 {
     world.m_machines[world.placeOf(set.node)].storage.setCondition(set.condition);
     tell(Kind::Disk, set.condition, set.node, {}, 0);
+}
+
+void World::ActionHandler::operator()(const ReplaceDisk& replace) const
+{
+    if (world.diskOf(replace.node).kind != DiskKind::Healthy) {
+        (*this)(SetDisk{replace.node, {}});
+    }
+    world.replaceDisk(world.placeOf(replace.node), act, sink);
 }
 
 void World::ActionHandler::come(When when, Instant due) const

@@ -39,6 +39,7 @@ struct World::Checking
     Reason operator()(const ClearRules&) const { return std::nullopt; }
     Reason operator()(const SetClock&) const;
     Reason operator()(const SetDisk&) const;
+    Reason operator()(const ReplaceDisk&) const;
     Reason operator()(const DeliverMessage&) const;
     Reason operator()(const DropMessage&) const;
     Reason operator()(const DuplicateMessage&) const;
@@ -57,6 +58,7 @@ private:
     [[nodiscard]] Reason body(const node::PayloadPtr&) const;
     [[nodiscard]] Reason life(NodeId, std::initializer_list<trace::Life> allowed,
                               std::string_view otherwise) const;
+    [[nodiscard]] bool waits(NodeId) const;
     [[nodiscard]] Reason ends(NodeId from, NodeId to) const;
     [[nodiscard]] Reason message(EventId name) const;
 };
@@ -80,6 +82,7 @@ struct World::ActionHandler
     void operator()(const Close&) const;
     void operator()(const SetClock&) const;
     void operator()(const SetDisk&) const;
+    void operator()(const ReplaceDisk&) const;
     void operator()(const DeliverMessage&) const;
     void operator()(const DropMessage&) const;
     void operator()(const DuplicateMessage&) const;

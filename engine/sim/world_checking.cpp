@@ -1,4 +1,5 @@
 #include "engine/describe/described.h"
+#include "engine/node/rescue.h"
 #include "engine/sim/world_acts.h"
 
 #include <algorithm>
@@ -71,6 +72,11 @@ Reason World::Checking::life(NodeId node, std::initializer_list<Life> allowed,
         : Reason(world.nameOf(node) + " " + std::string(otherwise));
 }
 
+bool World::Checking::waits(NodeId node) const
+{
+    return !member(node) && waitsToBoot(world.m_machines[world.placeOf(node)]);
+}
+
 Reason World::Checking::ends(NodeId from, NodeId to) const
 {
     if (auto reason = place(from)) {
@@ -135,12 +141,13 @@ Reason World::Checking::operator()(const Load& act) const
 
 Reason World::Checking::operator()(const Crash& act) const
 {
-    return life(act.node, {Life::Up, Life::Paused}, "is not up");
+    return waits(act.node) ? std::nullopt : life(act.node, {Life::Up, Life::Paused}, "is not up");
 }
 
 Reason World::Checking::operator()(const Restart& act) const
 {
-    return life(act.node, {Life::Crashed}, "has not crashed");
+    return waits(act.node) ? world.nameOf(act.node) + " has been started, and waits for its peers"
+                           : life(act.node, {Life::Crashed}, "has not crashed");
 }
 
 Reason World::Checking::operator()(const StartNode& act) const
@@ -292,6 +299,23 @@ Reason World::Checking::operator()(const SetDisk& act) const
     }
     return disk.writes <= 100'000 ? std::nullopt
                                   : Reason("expected at most 100000 forgotten writes");
+}
+
+Reason World::Checking::operator()(const ReplaceDisk& act) const
+{
+    if (auto reason =
+            life(act.node, {Life::Up, Life::Paused, Life::Crashed}, "has not started yet")) {
+        return reason;
+    }
+    const auto& rescue = node::rescueOf(world.protocol());
+    const auto [kind, text] = rescue.replacement(*world.setup(), act.node);
+    if (kind == node::Replacement::Kind::Breaks) {
+        return fmt::format("{} cannot be replaced, because it {}", world.nameOf(act.node), text);
+    }
+    return Comeback::canFollow(rescue)
+        ? std::nullopt
+        : Reason("a simulation cannot copy this protocol's rules for a replaced disk: expected "
+                 "node::Rejoin::clone()");
 }
 
 Reason World::Checking::operator()(const DeliverMessage& act) const

@@ -16,6 +16,9 @@ void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, H
     auto& machine = m_machines[place];
     auto& node = machine.node.own();
     m_sights[place].node = &node;
+    if (!m_replaced.empty() && !machine.comeback) {
+        std::erase(m_replaced, machine.id);
+    }
     m_effects.clear();
     const auto notes = sink != nullptr ? node::Notes::Read : node::Notes::Unread;
     handler(node, node::Moment{machine.clock.local(m_instant), machine.dice, notes});
@@ -32,6 +35,10 @@ void World::boot(Slot place, EventId cause, trace::Sink* sink)
     const auto event = record(sink, [&] { return Event{cause, m_instant, machine.id, {}, kind}; });
     machine.life = Life::Up;
     machine.node = m_plan->unstarted[place];
+    ++machine.boots;
+    if (machine.comeback) {
+        machine.comeback.own().stage = Comeback::Stage::CatchesUp;
+    }
     m_sights[place].up = true;
     makeStep(place, event, true, sink, [&](node::Node& node, const node::Moment& moment) {
         node.onStart(moment, machine.storage.disk(), m_effects);
@@ -47,6 +54,9 @@ void World::crash(Slot place, trace::CrashReason reason, EventId cause, trace::S
         return event;
     });
     machine.life = Life::Crashed;
+    if (machine.comeback) {
+        machine.comeback.own().stage = Comeback::Stage::Stopped;
+    }
     m_sights[place].up = false;
     machine.storage.crash();
     m_sights[place].disk = &machine.storage.disk();
@@ -250,6 +260,9 @@ void World::fireTimer(std::uint32_t slot, trace::Sink* sink)
     const auto place = m_timers[slot].owner;
     const auto cause = m_timers[slot].cause;
     disarm(place, id);
+    if (m_machines[place].comeback && holdTimer(place, id, cause, sink)) {
+        return;
+    }
     const auto event = record(sink, [&] {
         Event made{cause, m_instant, m_machines[place].id, {}, Kind::Timer};
         made.tag = id.kind;
@@ -314,6 +327,9 @@ void World::stepOnMessage(Slot place, EventId event, NodeId from, const node::Pa
 {
     makeStep(place, event, false, sink, [&](node::Node& node, const node::Moment& moment) {
         node.onMessage(moment, from, message, m_effects);
+        if (m_machines[place].comeback) {
+            showToRules(place, from, message);
+        }
     });
 }
 
@@ -321,7 +337,13 @@ void World::stepOnRequest(Slot place, EventId event, RequestId request, const no
                           trace::Sink* sink)
 {
     makeStep(place, event, false, sink, [&](node::Node& node, const node::Moment& moment) {
-        node.onRequest(moment, request, body, m_effects);
+        if (m_machines[place].comeback) { // It sends clients to other nodes until it has caught up.
+            m_effects.emplace_back(node::Reply{request, node::Answer::Redirected,
+                                               node::makePayload(node::Redirect{}),
+                                               node::Leaves::AtOnce});
+        } else {
+            node.onRequest(moment, request, body, m_effects);
+        }
     });
 }
 

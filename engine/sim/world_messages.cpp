@@ -18,6 +18,16 @@ namespace {
 
 constexpr std::uint64_t isHeld = 0; // no agenda entry
 
+/// The number is higher than all earlier ones.
+void addToSeries(auto& series, std::uint32_t number)
+{
+    if (!series.empty() && series.back().second + 1 == number) {
+        series.back().second = number;
+    } else {
+        series.emplace_back(number, number);
+    }
+}
+
 } // namespace
 
 /// Sends the message: records its Send and decides its fate.
@@ -35,6 +45,12 @@ EventId World::leave(Packet packet, EventId cause, trace::Sink* sink)
     });
     const auto name = packet.name;
     packet.sent = m_instant;
+    if (isMember(packet.from) && m_machines[packet.from].comeback && !maySend(packet)) {
+        packet.due = m_instant;
+        launch(std::move(packet));
+        drop(*findPacket(name), DropReason::Down, sink);
+        return name;
+    }
     const auto fate =
         m_network.send(from, to, packet.payload->name(), m_instant, sizeOnLink(packet));
     packet.due = fate.due;
@@ -98,7 +114,9 @@ void World::deliver(std::uint32_t slot, trace::Sink* sink)
         return;
     }
     const bool toMember = isMember(arrived.to);
-    if (toMember && m_machines[arrived.to].life != Life::Up) {
+    if (toMember
+        && (m_machines[arrived.to].life != Life::Up
+            || (m_machines[arrived.to].comeback && !mayReceive(arrived)))) {
         drop(slot, DropReason::Down, sink);
         return;
     }
@@ -349,6 +367,9 @@ void World::performClientEffects(std::size_t which, trace::Sink* sink)
                 return event;
             });
         } else if (auto* finish = std::get_if<node::Client::Finish>(&effect)) {
+            if (finish->answer == node::Answer::Done) {
+                addToSeries(caller.done, finish->request.sequence);
+            }
             auto& drive = caller.drive;
             drive.from = std::max(drive.from, m_instant + drive.think.draw(drive.dice));
             record(sink, [&] {

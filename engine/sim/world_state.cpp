@@ -146,6 +146,8 @@ std::vector<Pending> World::pending() const
         const auto& machine = m_machines[place];
         if (machine.life == Life::NotStarted && !m_plan->setup->members[place].spare) {
             add({Pending::What::Boot, m_instant, {}, machine.id}, place);
+        } else if (machine.comeback && machine.comeback->stage == Comeback::Stage::Boots) {
+            add({Pending::What::Boot, m_instant, {}, machine.id}, machine.comeback->order);
         }
     }
     for (const auto& caller : m_callers) {

@@ -2955,6 +2955,10 @@
         <translation>崩溃时丢失最后一次写入</translation>
     </message>
     <message>
+        <source>Replace with an empty one</source>
+        <translation>换成空磁盘</translation>
+    </message>
+    <message>
         <source>Healthy again</source>
         <translation>恢复正常</translation>
     </message>
@@ -5685,6 +5689,26 @@
         <translation>带宽受限的链路</translation>
     </message>
     <message>
+        <source>Replaced disks</source>
+        <translation>更换的磁盘</translation>
+    </message>
+    <message>
+        <source>Find a run that loses an acknowledged write</source>
+        <translation>查找丢失已确认写入的运行</translation>
+    </message>
+    <message>
+        <source>Find a run whose history is not linearizable</source>
+        <translation>查找历史不可线性化的运行</translation>
+    </message>
+    <message>
+        <source>Histories that could not be judged: %1.</source>
+        <translation>无法判定的历史：%1。</translation>
+    </message>
+    <message>
+        <source>Found a run: %1</source>
+        <translation>找到了一次运行：%1</translation>
+    </message>
+    <message>
         <source>Closed connections</source>
         <translation>关闭的连接</translation>
     </message>
@@ -5745,8 +5769,8 @@
         <translation>小集群的所有状态</translation>
     </message>
     <message>
-        <source>There is none within this budget until %1: all %2 states were seen. This holds for the random time-outs of this seed, and for messages that arrive at once unless they are late.</source>
-        <translation>在此预算内，到 %1 为止不存在这样的运行：已检查全部 %2 个状态。前提是使用此种子的随机超时，且未延迟的消息立即到达。</translation>
+        <source>There is none within this budget until %1: all %2 states were seen. This holds for the protocol&apos;s random choices with this seed, such as time-outs, and for messages that arrive at once unless they are late.</source>
+        <translation>在此预算内，到 %1 为止不存在这样的运行：已检查全部 %2 个状态。前提是协议的随机选择（如超时）都来自此种子，且未延迟的消息立即到达。</translation>
     </message>
     <message>
         <source>Nothing was found, but such a run may still exist.</source>

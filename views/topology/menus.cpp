@@ -45,6 +45,7 @@ void Topology::addClockAndDisk(QMenu& menu, NodeId node)
     offer(*disk, tr("Ten times slower"), "disk " + called + " slow=10");
     offer(*disk, tr("Full"), "disk " + called + " full");
     offer(*disk, tr("Forgets its last write in a crash"), "disk " + called + " forgets=1");
+    offer(*disk, tr("Replace with an empty one"), "disk " + called + " replace");
     offer(*disk, tr("Healthy again"), "disk " + called + " ok");
     disk->addSeparator();
     connect(disk->addAction(tr("Set…")), &QAction::triggered, this,

@@ -127,6 +127,12 @@ public:
         return tell({act.node}, act);
     }
 
+    Result<NodeCommand> operator()(const sim::ReplaceDisk&) const
+    {
+        return fail("only 'lightcone-node replace' replaces the disk of a real node: continue as a "
+                    "simulation to try it");
+    }
+
     Result<NodeCommand> operator()(const sim::Load&) const
     {
         return fail("a load on real nodes comes from lightcone-cli load");

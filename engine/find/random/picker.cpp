@@ -26,6 +26,7 @@ enum class Kind : std::uint8_t {
     Forget,
     Narrow,
     Close,
+    Replace,
     // Always possible:
     Restart,
     Start,
@@ -55,6 +56,7 @@ constexpr std::array weights{
     Weight{Kind::Forget, 2, &Budget::forgetful},
     Weight{Kind::Narrow, 3, &Budget::narrow},
     Weight{Kind::Close, 3, &Budget::closed},
+    Weight{Kind::Replace, 4, &Budget::replaced},
     Weight{Kind::Restart, 10, &Budget::restarts},
     Weight{Kind::Start, 2, nullptr},
     Weight{Kind::Resume, 3, nullptr},
@@ -142,24 +144,35 @@ public:
         return sim::Cut{from, to, way == 2 ? trace::Direction::OneWay : trace::Direction::Both};
     }
 
-    sim::Action narrowLink()
+    std::optional<sim::Action> narrowLink()
     {
         constexpr std::array<sim::Bandwidth, 5> rates{2'000, 10'000, 50'000, 200'000, 1'000'000};
         const sim::LinkChange change{.bandwidth = rates[m_dice.below(rates.size())]};
         const auto from = anyMember();
         const auto to = anyMember();
-        return from == to ? sim::Action(sim::ChangeNetwork{change})
-                          : sim::ChangeLink{from, to, trace::Direction::Both, change};
+        if (from == to) {
+            return std::nullopt;
+        }
+        return sim::ChangeLink{from, to, trace::Direction::Both, change};
     }
 
-    sim::Close close()
+    /// Each direction between two nodes is a connection. It closes at most `most`.
+    std::optional<sim::Close> close(std::uint32_t most)
     {
         const auto from = anyMember();
         const auto to = anyMember();
         if (from == to) {
-            return {from};
+            return connectionsOf({from}) <= most ? std::optional(sim::Close{from}) : std::nullopt;
         }
-        return {from, to, m_dice.chance(0.5) ? trace::Direction::OneWay : trace::Direction::Both};
+        const bool oneWay = m_dice.chance(0.5) || most < 2;
+        return sim::Close{from, to, oneWay ? trace::Direction::OneWay : trace::Direction::Both};
+    }
+
+    [[nodiscard]] std::uint32_t connectionsOf(const sim::Close& close) const
+    {
+        const auto peers = close.to ? 1 : members().size() - 1 + m_world.settings().clients;
+        return static_cast<std::uint32_t>(peers)
+            * (close.direction == trace::Direction::Both ? 2 : 1);
     }
 
     /// A rule for the next few messages, at most `most`.
@@ -257,7 +270,7 @@ Swarm Picker::swarm(Dice& dice) const
     std::array<bool, weights.size()> used{};
     for (std::size_t i = 0; i < weights.size(); ++i) {
         const auto kind = weights[i].kind;
-        if (kind == Kind::Narrow || kind == Kind::Close) {
+        if (kind == Kind::Narrow || kind == Kind::Close || kind == Kind::Replace) {
             used[i] = true; // No dice, so that searches without them keep their runs.
             continue;
         }
@@ -347,7 +360,13 @@ std::optional<sim::Action> Picker::pick(const sim::World& world, const Traffic& 
         action = make.narrowLink();
         break;
     case Kind::Close:
-        action = make.close();
+        if (const auto close = make.close(left.closed)) {
+            cost = make.connectionsOf(*close);
+            action = *close;
+        }
+        break;
+    case Kind::Replace:
+        action = make.forAnyMember<sim::ReplaceDisk, Life::Up, Life::Paused, Life::Crashed>();
         break;
     case Kind::RepairDisk:
         if (const auto node = make.anyMember();
@@ -430,7 +449,8 @@ std::vector<sim::Action> repairsFor(const sim::World& world, Repairs which)
         }
         if (node.life == trace::Life::Paused) {
             repairs.emplace_back(sim::Resume{member.id});
-        } else if (node.life == trace::Life::Crashed && which == Repairs::All) {
+        } else if (node.life == trace::Life::Crashed && which == Repairs::All
+                   && !world.whyNot(sim::Restart{member.id})) {
             repairs.emplace_back(sim::Restart{member.id});
         }
     }

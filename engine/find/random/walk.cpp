@@ -1,6 +1,7 @@
 #include "engine/find/random/walk.h"
 
 #include "engine/find/search.h"
+#include "engine/node/loss.h"
 #include "engine/scenario/binding.h"
 #include "engine/sim/lines.h"
 
@@ -76,6 +77,14 @@ Result<SearchContext> contextOf(const scenario::PlanPtr& plan, const Search& goa
     if (goal.anyNetwork && goal.strategy != Strategy::All) {
         return fail("a network without bounds needs the search of all states");
     }
+    if (goal.anomaly != Anomaly::None && !goal.question.empty()) {
+        return fail("expected either a query or an anomaly to search for");
+    }
+    if (const auto judgeable = checkJudgeable(goal.anomaly, *plan); !judgeable) {
+        return judgeable.error();
+    }
+    // A load has more requests than a person who limits them has allowed.
+    const bool mayLoad = std::ranges::count(goal.chosen, "requests") == 0;
     std::optional<query::Query> question;
     if (!goal.question.empty()) {
         auto read =
@@ -88,7 +97,7 @@ Result<SearchContext> contextOf(const scenario::PlanPtr& plan, const Search& goa
     SearchContext context{plan,
                           std::move(*past),
                           {},
-                          loadsFor(*plan),
+                          mayLoad ? loadsFor(*plan) : std::vector<scenario::PlannedLine>(),
                           std::move(question),
                           Picker(std::move(*requests)),
                           StateHash(*plan),
@@ -104,6 +113,7 @@ Result<SearchContext> contextOf(const scenario::PlanPtr& plan, const Search& goa
     }
     context.end = std::max(context.past.end, context.from) + goal.settle;
     context.within = goal.within;
+    context.anomaly = goal.anomaly;
     context.repairs = goal.leavesFaults ? Repairs::None
         : goal.budget.restarts == 0     ? Repairs::AllButCrashes
                                         : Repairs::All;
@@ -133,7 +143,7 @@ Moment::Moment(const SearchContext& context, std::shared_ptr<const Origin> begin
     , left(context.budget)
     , paused(origin->plan->setup->members.size(), false)
 {
-    if (!context.question) {
+    if (!context.question && context.anomaly != Anomaly::NotLinearizable) {
         monitor = checking::Monitor(*origin->plan->protocol, origin->plan->setup);
     }
 }
@@ -160,6 +170,8 @@ Walk::Walk(const SearchContext& context, Moment start, Dice dice,
     if (context.question && context.question->asksEvents()) {
         m_trace = std::make_shared<trace::Trace>(context.plan->about);
         m_filter.emplace(*context.question, m_trace);
+    } else if (context.anomaly == Anomaly::NotLinearizable) {
+        m_trace = std::make_shared<trace::Trace>(context.plan->about);
     }
 }
 
@@ -200,6 +212,9 @@ WalkResult Walk::run(Kind kind)
     }
     if (m_context.within != Duration::zero() && m_result.steps < mostStepsOfRun) {
         awaitRecovery();
+    }
+    if (m_context.anomaly != Anomaly::None && !m_result.breach) {
+        lookForAnomaly();
     }
     m_result.events = m_at.world.last().value - first.value;
     return finish();
@@ -319,7 +334,7 @@ bool Walk::perform(const sim::Action& action)
         return false;
     }
     m_at.acts.push_back({m_at.world.instant(), action});
-    notePause(action);
+    notePauses();
     return judge();
 }
 
@@ -383,23 +398,29 @@ bool Walk::perform(const sim::Action& action, const std::string& text)
         return false;
     }
     m_at.acts.push_back({m_at.world.instant(), text});
-    notePause(action);
+    notePauses();
     return judge();
 }
 
-void Walk::notePause(const sim::Action& action)
+void Walk::notePauses()
 {
-    const auto setPaused = [&](NodeId node, bool paused) {
-        const auto sights = m_at.world.sights();
-        const auto place = std::ranges::find(sights, node, &node::Sight::id);
-        m_at.paused[static_cast<std::size_t>(place - sights.begin())] = paused;
-    };
-    if (const auto* pause = std::get_if<sim::Pause>(&action)) {
-        setPaused(pause->node, true);
-    } else if (const auto* resume = std::get_if<sim::Resume>(&action)) {
-        setPaused(resume->node, false);
-    } else if (const auto* crash = std::get_if<sim::Crash>(&action)) {
-        setPaused(crash->node, false);
+    const auto sights = m_at.world.sights();
+    for (std::size_t i = 0; i < sights.size(); ++i) {
+        m_at.paused[i] = m_at.world.lifeOf(sights[i].id) == trace::Life::Paused;
+    }
+}
+
+void Walk::lookForAnomaly()
+{
+    const bool isLoss = m_context.anomaly == Anomaly::LostWrite;
+    auto [how, whyUnknown] = judgeAnomaly(m_context.anomaly, m_at.world, m_at.monitor, m_trace);
+    if (!how.empty()) {
+        m_result.breach = Breach{std::string(isLoss ? expectsNoWriteLost : expectsLinearizable),
+                                 false, std::move(how), m_at.world.instant()};
+    } else if (isLoss) {
+        m_result.problem = std::move(whyUnknown); // It is the same in each run.
+    } else {
+        m_result.isUnjudged = !whyUnknown.empty();
     }
 }
 
@@ -425,7 +446,13 @@ bool Walk::judge()
     if (!isNew) {
         return false;
     }
-    const auto broken = m_at.monitor.observe(*seen);
+    auto broken = m_at.monitor.observe(*seen);
+    if (m_context.anomaly == Anomaly::LostWrite) {
+        std::erase_if(broken, [&](std::size_t place) {
+            return dynamic_cast<const node::LossWitness*>(m_at.monitor.invariants()[place].get())
+                == nullptr;
+        });
+    }
     if (broken.empty()) {
         return false;
     }
@@ -478,7 +505,7 @@ void Walk::noteState()
         return;
     }
     m_result.states.push_back(hash);
-    // A question about events needs the whole trace, so these runs always begin at the start.
+    // Runs that need their whole trace always begin at the start.
     if (!m_trace && m_dice.below(m_result.states.size()) == 0) {
         m_result.kept = std::make_shared<const Moment>(m_at);
     }

@@ -44,6 +44,7 @@ struct SearchContext
     Instant end;
     Duration within{}; ///< see Search::within
     Repairs repairs = Repairs::All;
+    Anomaly anomaly = Anomaly::None;
 };
 
 struct Search;
@@ -100,6 +101,7 @@ struct WalkResult
     std::shared_ptr<const Moment> kept{}; ///< a snapshot in one of these states
     std::string problem{}; ///< why the question cannot be judged
     bool repaired = false; ///< faults were ended before its recovery was judged
+    bool isUnjudged = false; ///< it is unknown whether the run has the anomaly
 };
 
 /// Continues a run with random acts until something is found or its time is over.
@@ -133,7 +135,8 @@ private:
     Result<sim::Action> ownAction(std::size_t);
     WalkResult finish();
     bool perform(const sim::Action&, const std::string& text);
-    void notePause(const sim::Action&);
+    void notePauses();
+    void lookForAnomaly();
     bool judge();
     bool ask(NodeId stepped);
     void beginLoad();
@@ -152,7 +155,7 @@ private:
     NodeId m_target{}; ///< the next act is aimed at this node
     bool m_repaired = false;
     query::RunningCluster m_cluster;
-    std::shared_ptr<trace::Trace> m_trace; ///< only for a question about events
+    std::shared_ptr<trace::Trace> m_trace; ///< only for a question about events, or for the history
     std::optional<query::EventFilter> m_filter;
 };
 

@@ -13,6 +13,9 @@ using namespace std::chrono_literals;
 /// Nothing for an action that concerns neither one site nor the cuts.
 std::optional<SpaceAct> spaceActOf(const sim::Action& action, const sim::World& world)
 {
+    if (std::holds_alternative<sim::ReplaceDisk>(action)) {
+        return std::nullopt; // The node then depends on the states of its peers.
+    }
     const auto everyone = world.everyone();
     const auto members = world.sights().size();
     const faults::Ends ends{std::span(everyone).first(members),
@@ -118,7 +121,7 @@ void offerRequests(Space& space)
     }
 }
 
-/// What in the world needs chance; empty if nothing does.
+/// What in the world needs the random search; empty if nothing does.
 std::string needOfChance(const sim::World& world)
 {
     const auto places = world.everyone().size();
@@ -132,6 +135,11 @@ std::string needOfChance(const sim::World& world)
         }
         if (world.network().isNarrow(ends[link / places], ends[link % places])) {
             return "a link with a bandwidth";
+        }
+    }
+    for (const auto& member : world.setup()->members) {
+        if (world.isRejoining(member.id)) {
+            return "a replaced node that has not caught up";
         }
     }
     if (!world.network().rules().empty()) {
@@ -157,6 +165,12 @@ Result<Space> spaceOf(const SearchContext& context, const Search& goal)
     }
     if (context.budget.narrow > 0 || context.budget.closed > 0) {
         return onlyRandom("narrow links and closed connections");
+    }
+    if (context.budget.replaced > 0) {
+        return onlyRandom("replaced disks");
+    }
+    if (context.anomaly != Anomaly::None) {
+        return onlyRandom("a question about what clients were told");
     }
     const std::unordered_set<std::uint64_t> none;
     Walk walk(context,

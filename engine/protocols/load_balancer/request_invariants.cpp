@@ -216,6 +216,10 @@ public:
         }
         const auto& now = step.machine().configuration();
         const auto& disk = step.disk().configuration;
+        if (step.restarted() && step.isReplaced(step.node())) {
+            // Only the lost disk had later versions, so their numbers are free again.
+            m_versions.erase(m_versions.upper_bound(now.version), m_versions.end());
+        }
         auto& seen = m_seen[step.node()];
         const bool settled = now.version == 0 || disk.version == now.version;
         const bool isSame = seen.version == now.version && seen.weights == now.weights;

@@ -19,17 +19,6 @@ KeyHistory::Value valueAfter(const kv::Operation& operation)
     return swap != nullptr ? KeyHistory::Value(swap->desired) : std::nullopt;
 }
 
-/// "x, y", or "a, b, c, d, e, … (12)".
-std::string someOf(const std::vector<std::string>& keys)
-{
-    constexpr std::size_t most = 5;
-    std::string text;
-    for (std::size_t i = 0; i < std::min(keys.size(), most); ++i) {
-        text += (i == 0 ? "" : ", ") + keys[i];
-    }
-    return keys.size() > most ? fmt::format("{}, … ({})", text, keys.size()) : text;
-}
-
 } // namespace
 
 std::optional<Claim> claimOf(const kv::Operation& operation, const kv::Result& result)
@@ -127,9 +116,21 @@ std::string KeyHistory::known(Tick begun) const
     return newest == nullptr ? "nothing" : newest->value.value_or("nothing");
 }
 
-bool KeyHistory::lacksAWrite(const Value& value, Tick now) const
+std::vector<RequestId> KeyHistory::lacks(const Value& value) const
 {
-    return candidates({false, value}, now).empty();
+    std::optional<Tick> latest; // at which this value may have been written
+    for (const auto& version : m_versions) {
+        if (version.value == value) {
+            latest = std::max(latest.value_or(0), version.ended);
+        }
+    }
+    std::vector<RequestId> writes;
+    for (const auto& version : m_versions) {
+        if (version.request && version.value != value && (!latest || *latest < version.begun)) {
+            writes.push_back(version.request);
+        }
+    }
+    return writes;
 }
 
 void KeyHistory::beginAgain(Value value, Tick now)
@@ -203,8 +204,18 @@ void Answers::noteExecuted(const Step& step)
             const auto* asked = find(write.request);
             m_keys[kv::keyOf(write.operation)].write(write.request, valueAfter(write.operation),
                                                      asked == nullptr ? 0 : asked->begun);
+            forgetLossOf(write.request);
         }
     });
+}
+
+/// A write that is executed again, because its client has repeated it, is no longer lost.
+void Answers::forgetLossOf(RequestId request)
+{
+    for (auto& loss : m_losses.list) {
+        std::erase_if(loss.writes, [&](const auto& write) { return write.request == request; });
+    }
+    std::erase_if(m_losses.list, [](const node::Loss& loss) { return loss.writes.empty(); });
 }
 
 void Answers::noteAnswered(const Step& step)
@@ -245,13 +256,13 @@ void Answers::forgetLost(const Step& step, EventId event)
         const auto& machine = step.machine();
         const Span span{write.grant.begin, write.grant.end};
         const auto& shard = machine.holdings().shards.at(write.grant.shard);
-        std::vector<std::string> lost;
+        std::vector<node::Loss::Write> lost;
         for (auto& [key, history] : m_keys) {
             if (const auto point = machine.placement().pointOf(key); span.contains(*point)) {
                 const auto* kept = shard.entries.find(key);
                 const auto value = kept == nullptr ? KeyHistory::Value() : *kept;
-                if (history.lacksAWrite(value, m_now)) {
-                    lost.push_back(key);
+                for (const auto request : history.lacks(value)) {
+                    lost.push_back({request, key});
                 }
                 history.beginAgain(value, m_now);
             }
@@ -260,8 +271,9 @@ void Answers::forgetLost(const Step& step, EventId event)
             m_losses.list.push_back(
                 {event,
                  fmt::format("acknowledged writes were lost with their node: {} "
-                             "takes shard {} over without the writes of {}",
-                             step.name(), write.grant.shard, someOf(lost))});
+                             "takes shard {} over without the writes of",
+                             step.name(), write.grant.shard),
+                 std::move(lost)});
         }
     });
 }

@@ -60,8 +60,8 @@ public:
     /// The value that the key is known to have had before `begun`, for messages.
     [[nodiscard]] std::string known(Tick begun) const;
 
-    /// Whether the key, if it has this value now, lacks an acknowledged write.
-    [[nodiscard]] bool lacksAWrite(const Value& value, Tick now) const;
+    /// The executed writes that the key certainly lacks if it has this value now.
+    [[nodiscard]] std::vector<RequestId> lacks(const Value& value) const;
 
     /// A node was lost together with its writes: from now on the key has this value.
     void beginAgain(Value value, Tick now);
@@ -105,7 +105,7 @@ public:
     [[nodiscard]] const KeyHistory& history(const std::string& key) const;
     [[nodiscard]] const std::map<std::string, KeyHistory>& keys() const { return m_keys; }
 
-    /// The acknowledged writes that went with lost nodes.
+    /// The writes that went with lost nodes.
     [[nodiscard]] const std::vector<node::Loss>& losses() const { return m_losses.list; }
 
     [[nodiscard]] auto remembered() const
@@ -116,6 +116,7 @@ public:
 private:
     void noteAsked(const Step& step);
     void noteExecuted(const Step& step);
+    void forgetLossOf(RequestId);
     void noteAnswered(const Step& step);
     void forgetLost(const Step& step, EventId event);
 

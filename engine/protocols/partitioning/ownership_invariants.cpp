@@ -162,6 +162,7 @@ public:
         if (step.restarted()) {
             known.epochs.clear();
             known.version = 0;
+            known.kept = step.isReplaced(step.node()) ? 0 : known.kept;
         }
         const auto kept = step.disk().directory.version;
         if (kept < known.kept) {

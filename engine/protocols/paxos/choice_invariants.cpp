@@ -56,7 +56,8 @@ private:
                 : disk != nullptr   ? disk->at(item.slot)
                                     : nullptr;
             const bool discarded = disk != nullptr && item.slot < disk->logStart;
-            if (discarded || (entry != nullptr && sameValue(*entry, item.entry))) {
+            if (discarded || step.isReplaced(acceptor)
+                || (entry != nullptr && sameValue(*entry, item.entry))) {
                 holders.insert(acceptor);
             }
         }

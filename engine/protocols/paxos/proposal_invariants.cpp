@@ -58,6 +58,9 @@ public:
         }
         const auto& machine = step.machine();
         auto& given = m_given[step.place()];
+        if (machine.ballot() < given.ballot && step.restarted() && step.isReplaced(step.node())) {
+            m_lost[step.place()] = std::exchange(given, {}).ballot;
+        }
         if (machine.ballot() < given.ballot) {
             const auto promised = std::exchange(given, {});
             return fmt::format("{} has promised ballot {} to {} and knows only of {}",
@@ -76,7 +79,7 @@ public:
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_given); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_given, m_lost); }
 
 private:
     struct Given
@@ -96,13 +99,14 @@ private:
         for (std::size_t place = 0; place < step.nodes().size(); ++place) {
             const auto node = step.nodes()[place].id;
             if (node != step.node() && promised.contains(node)
-                && m_given[place].ballot < machine.ballot()) {
+                && std::max(m_given[place].ballot, m_lost[place]) < machine.ballot()) {
                 m_given[place] = {machine.ballot(), step.node()};
             }
         }
     }
 
     PerPlace<Given> m_given;
+    PerPlace<Ballot> m_lost; ///< the highest promise that went with a lost disk
 };
 
 class Validity
@@ -195,6 +199,9 @@ public:
         if (!step.there()) {
             return verdict;
         }
+        if (step.restarted() && step.isReplaced(step.node())) {
+            forgetPromises(step);
+        }
         auto& proposer = m_proposers[step.place()];
         const auto& machine = step.machine();
         if (step.restarted()) {
@@ -235,6 +242,19 @@ private:
         Ballot unseen = 0; ///< the proposals accepted before this ballot are unknown
         bool looked = false;
     };
+
+    /// A replaced acceptor no longer shows what it had accepted when it gave its promises.
+    void forgetPromises(const Step& step)
+    {
+        for (std::size_t place = 0; place < step.nodes().size(); ++place) {
+            const auto* other = step.machineOf(step.nodes()[place].id);
+            if (other != nullptr
+                && (other->votes().contains(step.node())
+                    || other->promisedBy().contains(step.node()))) {
+                m_proposers[place].unseen = other->ballot();
+            }
+        }
+    }
 
     static void trim(Proposer& proposer, Slot chosen)
     {

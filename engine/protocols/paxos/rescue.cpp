@@ -25,6 +25,13 @@ public:
     {
     }
 
+    [[nodiscard]] std::unique_ptr<node::Rejoin> clone(const node::Arrival& arrival) const override
+    {
+        auto copy = std::make_unique<ProcessRejoin>(*this);
+        copy->m_arrival = arrival;
+        return copy;
+    }
+
     node::Opening open(const node::Node& stored) override
     {
         const auto& paxos = node::machineOf<Paxos>(stored);

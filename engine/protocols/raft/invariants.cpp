@@ -613,8 +613,9 @@ private:
         const auto& machine = step.machine();
         NodeSet holders;
         for (const auto& sight : step.nodes()) {
-            if (sight.disk != nullptr
-                && node::durableOf<Raft>(*sight.disk).holds(index, machine.termAt(index))) {
+            const bool holds = sight.disk != nullptr
+                && node::durableOf<Raft>(*sight.disk).holds(index, machine.termAt(index));
+            if (holds || step.isReplaced(sight.id)) { // The lost disk may have had it.
                 holders.insert(sight.id);
             }
         }

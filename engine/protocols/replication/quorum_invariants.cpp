@@ -220,7 +220,8 @@ public:
             const bool has = disk != nullptr && home != disk->versions.end();
             for (const auto& version : known[write.hint]) {
                 const bool held = covers(write.versions, {version}, versioning);
-                if (!verdict && !held && !(has && covers(home->second, {version}, versioning))) {
+                if (!verdict && !held && !step.isReplaced(write.hint.owner)
+                    && !(has && covers(home->second, {version}, versioning))) {
                     verdict =
                         fmt::format("{} lets go of a hint about {} that {} has not got",
                                     nameOf(step.node()), write.hint.key, nameOf(write.hint.owner));

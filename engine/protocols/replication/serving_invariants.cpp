@@ -80,6 +80,7 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
+        m_isQuorum = step.isOf(Strategy::Quorum);
         const bool chain = step.isOf(Strategy::Chain);
         if ((!chain && !step.isOf(Strategy::PrimaryBackup)) || step.machine().isMonitor()) {
             return std::nullopt;
@@ -119,9 +120,15 @@ public:
 
     [[nodiscard]] auto remembered() const
     {
-        return std::tie(m_acknowledgements, m_epochs, m_newest, m_view, m_lost, m_losses);
+        return std::tie(m_acknowledgements, m_epochs, m_newest, m_view, m_lost, m_losses,
+                        m_isQuorum);
     }
     [[nodiscard]] const std::vector<node::Loss>& losses() const { return m_losses.list; }
+    [[nodiscard]] std::string whyBlind() const
+    {
+        return m_isQuorum ? "lost writes are noticed at failovers, and a quorum store has none"
+                          : "";
+    }
 
 private:
     /// A member of the view that acknowledged a write, or of a later view, must keep the write.
@@ -157,7 +164,7 @@ private:
             const bool has = disk != nullptr
                 && (write.place.index < disk->logStart
                     || (entry != nullptr && entry->epoch == write.place.epoch));
-            have += has ? 1 : 0;
+            have += has || step.isReplaced(node) ? 1 : 0; // The lost disk may have had it.
             lacking = has ? lacking : node;
         }
         auto needed = others;
@@ -184,6 +191,7 @@ private:
     Epoch m_view = 0; ///< the newest view in which a write was acknowledged
     Token m_lost; ///< the newest write in m_losses
     node::Losses m_losses; ///< of failovers that promise nothing
+    bool m_isQuorum = false;
 };
 
 /// The monitor promotes the backup that lacks the fewest writes, among those that it has heard

@@ -92,7 +92,7 @@ LinearityPtr initialOf(const trace::TracePtr& trace)
 
 } // namespace
 
-Linearity linearityOf(const trace::TracePtr& trace, EventId last)
+Linearity linearityOf(const trace::TracePtr& trace, EventId last, std::uint64_t mostSteps)
 {
     if (!checking::hasHistory(trace->about())) {
         return {.how = "the requests of this protocol are not about keys and values"};
@@ -100,7 +100,7 @@ Linearity linearityOf(const trace::TracePtr& trace, EventId last)
     checking::TraceHistory gathered(trace);
     gathered.grow(last);
     checking::SearchLimits limits;
-    limits.steps = 100'000'000;
+    limits.steps = mostSteps;
     limits.memory = LinearityLimits{}.memory;
     return judged(gathered.history(), limits);
 }

@@ -35,7 +35,7 @@ struct Linearity
 using LinearityPtr = std::shared_ptr<const Linearity>;
 
 /// Judges the operations up to an event at once. The result is the same on every machine.
-Linearity linearityOf(const trace::TracePtr&, EventId last);
+Linearity linearityOf(const trace::TracePtr&, EventId last, std::uint64_t mostSteps = 100'000'000);
 
 /// Limits for one judgement.
 struct LinearityLimits

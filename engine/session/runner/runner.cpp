@@ -4,6 +4,7 @@
 #include "engine/scenario/marks.h"
 #include "engine/scenario/mistake_needs.h"
 #include "engine/session/runner/linearity.h"
+#include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/statement.h"
 
 #include <algorithm>
@@ -428,6 +429,14 @@ void Runner::startExpectation(std::size_t line, const scenario::Expect& expect,
         const bool holds = found.state == Linearity::State::Holds;
         const bool judged = holds || found.state == Linearity::State::Broken;
         conclude(line, holds, {"does not hold (" + found.how + ")", {}, judged ? "" : found.how},
+                 output);
+        return;
+    }
+    if (expect.when == When::NoWriteLost) {
+        const auto [losses, whyUnknown] = lostWritesOf(m_monitor, m_world);
+        conclude(line, losses.empty(),
+                 losses.empty() ? Reason{.problem = whyUnknown}
+                                : Reason{"does not hold (" + losses.front().text + ")"},
                  output);
         return;
     }

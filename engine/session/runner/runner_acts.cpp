@@ -40,20 +40,9 @@ Result<void> Runner::performAct(const scenario::PlannedLine& line, const RunOutp
     if (auto done = applyAndRemark(*action, line, output); !done) {
         return done;
     }
-    const auto setPaused = [&](NodeId node, bool paused) {
-        const auto sights = m_world.sights();
-        for (std::size_t i = 0; i < sights.size(); ++i) {
-            if (sights[i].id == node) {
-                m_paused[i] = paused;
-            }
-        }
-    };
-    if (const auto* pause = std::get_if<sim::Pause>(&*action)) {
-        setPaused(pause->node, true);
-    } else if (const auto* resume = std::get_if<sim::Resume>(&*action)) {
-        setPaused(resume->node, false);
-    } else if (const auto* crash = std::get_if<sim::Crash>(&*action)) {
-        setPaused(crash->node, false);
+    const auto sights = m_world.sights();
+    for (std::size_t i = 0; i < sights.size(); ++i) {
+        m_paused[i] = m_world.lifeOf(sights[i].id) == trace::Life::Paused;
     }
     m_clusterFresh = false;
     m_stepped = {};

@@ -1,4 +1,5 @@
-#include "engine/node/loss.h"
+#include "engine/node/rescue.h"
+#include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/runner.h"
 
 #include <algorithm>
@@ -73,6 +74,14 @@ Result<void> Runner::applyAndRemark(const sim::Action& action, const scenario::P
               fmt::format("the disk of {} lost writes that it had acknowledged",
                           m_world.nameOf(std::get<sim::Crash>(action).node))});
     }
+    if (const auto* replace = std::get_if<sim::ReplaceDisk>(&action)) {
+        // For this, 'lightcone-node replace' asks the operator first.
+        const auto [kind, text] =
+            node::rescueOf(m_world.protocol()).replacement(*m_world.setup(), replace->node);
+        if (kind == node::Replacement::Kind::Loses) {
+            keep({number, act, m_world.nameOf(replace->node) + " " + text});
+        }
+    }
     if (const auto* added = std::get_if<sim::AddRule>(&action)) {
         const auto* why = added->rule.chance < 1
             ? "it never met a message, or its chance never came up"
@@ -104,13 +113,8 @@ std::vector<Remark> Runner::remarks(const RunOutput&) const
             all.push_back(rule.ifIdle);
         }
     }
-    for (const auto& invariant : m_monitor.invariants()) {
-        if (const auto* witness = dynamic_cast<const node::LossWitness*>(invariant.get())) {
-            for (const auto& loss : witness->losses()) {
-                all.push_back({0, loss.at, loss.text});
-            }
-        }
-    }
+    const auto lost = lostWritesOf(m_monitor, m_world).losses;
+    all.insert(all.end(), lost.begin(), lost.end());
     std::ranges::stable_sort(all, {}, &Remark::at);
     if (m_moreRemarks != 0) {
         all.push_back({0, last(), fmt::format("remarks that are left out: {}", m_moreRemarks)});

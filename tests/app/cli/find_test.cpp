@@ -81,6 +81,48 @@ TEST_F(FindTest, SaysThatTimeOutsWereNotVaried)
     EXPECT_EQ(boost::json::parse(find(options + " --json").out).at("timeoutsOfSeed"), 7);
 }
 
+TEST_F(FindTest, NamesTheRandomChoicesOfAProtocolThatWereNotVaried)
+{
+    put("raft.scenario", "cluster load_balancer algorithm=random\n");
+    const std::string options = "--broken --strategy all --settle 1ms";
+    EXPECT_THAT(find(options).out, HasSubstr("the protocol's own random choices"));
+    EXPECT_EQ(boost::json::parse(find(options + " --json").out).at("notVaried").as_array().size(),
+              3U);
+}
+
+TEST_F(FindTest, FindsWhatClientsSufferWithoutABrokenInvariant)
+{
+    put("raft.scenario", "cluster replication acknowledge=async\n");
+    for (const auto& [flag, line] : {std::pair{"--loses-write", "expect no write lost"},
+                                     {"--not-linearizable", "expect history linearizable"}}) {
+        const auto outcome =
+            find(std::string(flag) + " --steps 3000000 --json -o " + at("found.scenario"));
+        ASSERT_EQ(outcome.status, 1) << outcome.out << outcome.err;
+        EXPECT_EQ(boost::json::parse(outcome.out).at("found").at(0).at("what"), line);
+        const auto again = cli("run " + at("found.scenario"));
+        EXPECT_EQ(again.status, 1);
+        EXPECT_THAT(again.out + again.err, HasSubstr(std::string(line) + "' does not hold"));
+    }
+}
+
+TEST_F(FindTest, OneNarrowLinkDoesNotStopAMajority)
+{
+    put("raft.scenario",
+        "cluster paxos nodes=3 clients=2\nload rate=40/s mix=put:1 length=400\nrun 1s\n");
+    const auto outcome = find("--eventually 'kind == reply and answer == done' --leave-faults "
+                              "--narrow 1 --crashes 0 --cuts 0 --pauses 0 --lost 0 --late 0 "
+                              "--doubled 0 --reordered 0 --requests 0 --steps 100000");
+    EXPECT_EQ(outcome.status, 0) << outcome.out << outcome.err;
+}
+
+TEST_F(FindTest, TellsHowTheNetworkChanges)
+{
+    put("raft.scenario",
+        "cluster raft nodes=3\nnetwork latency=300ms\nrequest put x 1\nuntil kind == reply and "
+        "answer == done within 1s\n");
+    EXPECT_THAT(find("--shrink").out, HasSubstr("Each link now has latency=300ms."));
+}
+
 TEST_F(FindTest, LeavesFaultsInPlaceIfAsked)
 {
     put("raft.scenario", "cluster raft nodes=2\nat 5ms cut n1 n2\n");

@@ -154,6 +154,9 @@ TEST_F(Topics, AFoundRunIsToldInChinese)
         "From now on each message to n2 may be lost.",
         "Each of the next 3 Vote from n1 is held back.",
         "The clock of n1 is set wrongly and runs at a wrong speed.",
+        "The clock of n1 is set 9 ms behind and runs at 1.1 times the right speed.",
+        "From now on each message to n2 is lost, with a chance of 50%.",
+        "The disk of n1 is replaced by an empty one.",
         "Vote from n1 to n2 cannot reach its receiver.",
         "The link between n1 and n2 is healed. Other links are still cut."};
     const auto given = texts.size();

@@ -44,7 +44,7 @@ FindDialog::FindDialog(const theme::Theme& theme, run::RunView& run, Instant now
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
     column->setSpacing(Space::medium);
-    column->addWidget(new QLabel(tr("Find a run where this holds:"), this));
+    column->addWidget(makeAnomaly(), 0, Qt::AlignLeft);
     column->addWidget(m_question);
     column->addLayout(makeRecovery());
     column->addWidget(m_leavesFaults);
@@ -62,6 +62,7 @@ FindDialog::FindDialog(const theme::Theme& theme, run::RunView& run, Instant now
     m_watch->setObjectName("watch");
     m_watch->setEnabled(false);
     column->addWidget(buttons);
+    m_question->setFocus();
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_start, &QPushButton::clicked, this, &FindDialog::startOrStop);
     connect(m_watch, &QPushButton::clicked, this,
@@ -76,6 +77,23 @@ FindDialog::~FindDialog()
     if (m_thread) {
         m_thread->wait();
     }
+}
+
+QComboBox* FindDialog::makeAnomaly()
+{
+    m_anomaly = new QComboBox(this);
+    m_anomaly->setObjectName("anomaly");
+    m_anomaly->setAccessibleName(tr("Find a run"));
+    m_anomaly->addItems({tr("Find a run where this holds:"),
+                         tr("Find a run that loses an acknowledged write"),
+                         tr("Find a run whose history is not linearizable")});
+    connect(m_anomaly, &QComboBox::currentIndexChanged, this, [this](int index) {
+        const bool asks = static_cast<find::Anomaly>(index) == find::Anomaly::None;
+        m_question->setEnabled(asks);
+        m_recovers->setEnabled(asks);
+        m_recovers->setChecked(asks && m_recovers->isChecked());
+    });
+    return m_anomaly;
 }
 
 QLayout* FindDialog::makeRecovery()
@@ -133,8 +151,8 @@ QString FindDialog::coverageText() const
     const auto& coverage = m_findings->coverage;
     if (coverage.whole && !m_findings->unreached) {
         return tr("There is none within this budget until %1: all %2 states were seen. This holds "
-                  "for the random time-outs of this seed, and for messages that arrive at once "
-                  "unless they are late.")
+                  "for the protocol's random choices with this seed, such as time-outs, and for "
+                  "messages that arrive at once unless they are late.")
             .arg(Wording::at(coverage.until), Wording::count(coverage.states));
     }
     auto text = tr("Nothing was found, but such a run may still exist.");
@@ -148,6 +166,11 @@ QString FindDialog::coverageText() const
             + tr("Runs that were stopped after %1 steps, before their end: %2.")
                   .arg(Wording::count(find::mostStepsOfRun),
                        Wording::count(m_findings->unfinished));
+    }
+    if (m_findings->unjudged > 0) {
+        text += u' '
+            + tr("Histories that could not be judged: %1.")
+                  .arg(Wording::count(m_findings->unjudged));
     }
     if (coverage.lackedMemory) {
         text += u' ' + tr("There was too little memory for more states.");
@@ -202,7 +225,8 @@ QLayout* FindDialog::makeBudget()
                                          {"forgetful", tr("Disks that lose writes")},
                                          {"requests", tr("Requests")},
                                          {"narrow", tr("Narrow links")},
-                                         {"closed", tr("Closed connections")}};
+                                         {"closed", tr("Closed connections")},
+                                         {"replaced", tr("Replaced disks")}};
     auto* grid = new QGridLayout;
     const auto add = [&](const QString& label, int value) {
         constexpr int columns = 6;
@@ -234,7 +258,10 @@ void FindDialog::startOrStop()
     }
     find::Search search;
     search.strategy = static_cast<find::Strategy>(m_strategy->currentIndex());
-    search.question = m_question->text().trimmed().toStdString();
+    search.anomaly = static_cast<find::Anomaly>(m_anomaly->currentIndex());
+    if (search.anomaly == find::Anomaly::None) {
+        search.question = m_question->text().trimmed().toStdString();
+    }
     search.from = m_fromNow->isChecked() ? m_now.time_since_epoch() : Duration::zero();
     search.within = std::chrono::milliseconds(m_recovers->isChecked() ? m_within->value() : 0);
     search.time = std::chrono::seconds(m_seconds->value());
@@ -283,6 +310,8 @@ void FindDialog::finish()
         verdict = breach.isInvariant
             ? tr("Found a run that breaks “%1”: %2")
                   .arg(Wording::said(about, breach.what), Wording::said(about, breach.how))
+            : breach.anomaly() != find::Anomaly::None
+            ? tr("Found a run: %1").arg(Wording::said(about, breach.how))
             : breach.afterRepairs
             ? tr("Found a run where it still does not hold at %1.").arg(Wording::at(breach.at))
             : tr("Found a run where it holds at %1.").arg(Wording::at(breach.at));

@@ -39,6 +39,7 @@ signals:
 private:
     QLayout* makeBudget();
     QLayout* makeRecovery();
+    QComboBox* makeAnomaly();
     QLayout* makeStrategy();
     [[nodiscard]] QString coverageText() const;
     [[nodiscard]] QStringList remarks() const;
@@ -52,6 +53,7 @@ private:
     QCheckBox* m_fromNow;
     QCheckBox* m_leavesFaults = nullptr;
     QCheckBox* m_recovers = nullptr;
+    QComboBox* m_anomaly = nullptr; ///< in the order of find::Anomaly
     QSpinBox* m_within = nullptr;
     QComboBox* m_strategy = nullptr; ///< in the order of find::Strategy
     std::vector<QSpinBox*> m_amounts; ///< in the order of find::budgetCards()

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "engine/check/monitor.h"
+#include "engine/core/error.h"
+#include "engine/scenario/plan.h"
+#include "engine/sim/world.h"
+#include "engine/trace/trace.h"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace lightcone::find {
+
+/// What clients can suffer although no invariant breaks.
+enum class Anomaly : std::uint8_t { None, LostWrite, NotLinearizable };
+
+constexpr std::string_view expectsNoWriteLost = "expect no write lost";
+constexpr std::string_view expectsLinearizable = "expect history linearizable";
+
+/// The anomaly on which this line of a scenario fails.
+constexpr Anomaly anomalyOf(std::string_view line)
+{
+    return line == expectsNoWriteLost ? Anomaly::LostWrite
+        : line == expectsLinearizable ? Anomaly::NotLinearizable
+                                      : Anomaly::None;
+}
+
+/// The error says why no run of this protocol can be judged for it.
+Result<void> checkJudgeable(Anomaly, const scenario::Plan&);
+
+/// Whether a run so far has an anomaly. If both texts are empty, it has none.
+struct AnomalyVerdict
+{
+    std::string how{}; ///< it has: with keys and nodes
+    std::string whyUnknown{};
+};
+
+/// Only NotLinearizable needs the trace.
+AnomalyVerdict judgeAnomaly(Anomaly, const sim::World&, const checking::Monitor&,
+                            const trace::TracePtr&);
+
+} // namespace lightcone::find

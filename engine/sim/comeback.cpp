@@ -1,0 +1,52 @@
+#include "engine/sim/comeback.h"
+
+#include "engine/node/rescue.h"
+
+#include <utility>
+
+namespace lightcone::sim {
+
+Comeback::Comeback(Duration declared)
+    : m_declared(declared)
+    , m_peers(std::make_unique<node::Positions>())
+{
+}
+
+Comeback::~Comeback() = default;
+
+bool Comeback::canFollow(const node::Rescue& rescue)
+{
+    const node::Positions none;
+    const node::Arrival arrival{false, {}, &none};
+    const auto rules = rescue.rejoin(arrival);
+    return !rules || rules->clone(arrival);
+}
+
+std::unique_ptr<Comeback> Comeback::clone() const
+{
+    auto copy = std::make_unique<Comeback>(m_declared);
+    copy->stage = stage;
+    copy->isBlank = isBlank;
+    copy->stored = stored;
+    copy->waitsFor = waitsFor;
+    copy->cause = cause;
+    copy->order = order;
+    copy->caughtUpAt = caughtUpAt;
+    *copy->m_peers = *m_peers;
+    if (m_rules) {
+        copy->m_rules = m_rules->clone({false, m_declared, copy->m_peers.get()});
+    }
+    return copy;
+}
+
+void Comeback::start(const node::Rescue& rescue, std::unique_ptr<node::Node> onDisk)
+{
+    stage = Stage::Waits;
+    stored = Shared<node::Node>(std::move(onDisk));
+    waitsFor.clear();
+    caughtUpAt.reset();
+    m_peers->byNode.clear();
+    m_rules = rescue.rejoin({false, m_declared, m_peers.get()});
+}
+
+} // namespace lightcone::sim

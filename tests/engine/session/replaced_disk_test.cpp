@@ -1,0 +1,300 @@
+#include "engine/session/runner/recording.h"
+#include "engine/session/runner/simulation.h"
+#include "engine/trace/hash.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+/// The line `disk N replace`.
+namespace lightcone::session {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+
+scenario::PlanPtr replacingPlan(const std::string& text)
+{
+    return prepare(scenario::parseScenario(text).value()).value();
+}
+
+std::vector<std::string> failuresWhenReplacing(const std::string& text)
+{
+    std::vector<std::string> texts;
+    for (const auto& failure : recordScenario(replacingPlan(text)).value().run->failures()) {
+        texts.push_back(failure.text);
+    }
+    return texts;
+}
+
+const std::string raftWithAWrite = R"(cluster raft nodes=3 latency=1ms
+fire n1 election
+request put x 1 to n1
+run 10ms
+request put x 1
+until replied
+run 100ms
+)";
+
+/// It waits, boots, is stopped, and catches up in several steps.
+const std::string slowComeback = raftWithAWrite + R"(
+cut n3 -> n2
+disk n2 replace
+run 100ms
+rule drop AppendEntries to n2
+heal
+run 400ms
+crash n2
+restart n2
+run 400ms
+unrule
+load rate=20/s
+run 500ms
+)";
+
+TEST(ReplacedDisk, ANodeBeginsEmptyAndCatchesUp)
+{
+    EXPECT_THAT(failuresWhenReplacing(raftWithAWrite + R"(
+expect n2.store.x == 1
+disk n2 replace
+expect n2.up and size(n2.log) == 0 and n2.term == n1.term
+expect eventually n2.store.x == 1 within 500ms
+run 500ms
+crash n1
+request get x
+until kind == reply and answer == done within 3s
+expect history linearizable
+)"),
+                IsEmpty());
+}
+
+TEST(ReplacedDisk, ACrashedNodeStaysDownUntilItIsRestarted)
+{
+    EXPECT_THAT(failuresWhenReplacing(raftWithAWrite + R"(
+crash n2
+disk n2 full
+disk n2 replace
+run 1s
+expect not n2.up
+restart n2
+expect size(n2.log) == 0
+expect eventually n2.up and n2.store.x == 1 within 500ms
+)"),
+                IsEmpty());
+}
+
+TEST(ReplacedDisk, APausedNodeRunsAgain)
+{
+    EXPECT_THAT(
+        failuresWhenReplacing(raftWithAWrite + "pause n2\nrun 1s\ndisk n2 replace\npause n2\n"),
+        IsEmpty());
+}
+
+TEST(ReplacedDisk, ANodeBootsOnlyWhenItHasHeardEnoughPeers)
+{
+    EXPECT_THAT(failuresWhenReplacing(raftWithAWrite + R"(
+cut n3 -> n2
+disk n2 replace
+run 1s
+expect not n2.up
+crash n2
+heal
+run 1s
+expect not n2.up
+cut n3 -> n2
+restart n2
+heal
+expect eventually n2.up and n2.store.x == 1 within 500ms
+)"),
+                IsEmpty());
+}
+
+TEST(ReplacedDisk, TwoEmptyNodesOfThreeElectNobody)
+{
+    for (const std::string protocol : {"raft", "paxos"}) {
+        EXPECT_THAT(failuresWhenReplacing("cluster " + protocol + R"( nodes=3
+request put x 1
+until replied
+crash n1
+disk n2 replace
+disk n3 replace
+run 5s
+expect count(up) == 0
+)"),
+                    IsEmpty());
+    }
+}
+
+TEST(ReplacedDisk, ANodeThatHasNotCaughtUpNeitherVotesNorServes)
+{
+    EXPECT_THAT(failuresWhenReplacing(raftWithAWrite + R"(
+disk n2 replace
+crash n1
+expect never n2.role != follower or n3.role == leader
+request get x to n2
+until kind == send and node == n2 and msg is Redirect within 10ms
+crash n3
+restart n3
+run 5s
+)"),
+                IsEmpty());
+}
+
+// A limit of the rules, which the manual names: n2 cannot hear n1, which still counts its old vote.
+TEST(ReplacedDisk, InvariantsStillJudgeWhatFollowsFromAForgottenVote)
+{
+    EXPECT_THAT(failuresWhenReplacing(R"(
+cluster raft nodes=5 preVote=false checkQuorum=false latency=1ms
+fire n4 election
+run 20ms
+rule hold RequestVote from n1 to n3 as late
+cut n1 n4
+cut n1 n5
+fire n1 election
+run 3ms
+pause n1
+disk n2 replace
+run 120ms
+cut n4 n3
+request put x 1 to n4
+until replied
+unrule late
+resume n1
+run 3ms
+expect broken "leader completeness"
+)"),
+                IsEmpty());
+}
+
+TEST(ReplacedDisk, AReplicaLeavesTheViewAndIsAdmittedAgain)
+{
+    EXPECT_THAT(failuresWhenReplacing(R"(cluster replication
+request put x 1
+until replied
+disk n1 replace
+until n2.role == primary or n3.role == primary within 1s
+until n1.role == backup and n1.store.x == 1 within 1s
+disk monitor replace
+request put x 2
+until n1.store.x == 2 within 2s
+expect no write lost
+)"),
+                IsEmpty());
+}
+
+// From a seed: the monitor has heard n3 last, and keeps only that node, whose disk is already gone.
+TEST(ReplacedDisk, AViewOfOnlyTheReplacedNodeServesNothing)
+{
+    EXPECT_THAT(failuresWhenReplacing(R"(cluster replication strategy=chain
+request put x 1
+at 1s partition {n3 monitor} {n1 n2}
+at 1.1s disk n3 replace
+at 2s heal
+expect size(monitor.members) == 1 and not n3.up
+expect never kind == reply and answer == done
+request get x
+run 6s
+expect not n3.up
+)"),
+                IsEmpty());
+}
+
+TEST(ReplacedDisk, IsRefusedWhereNoOtherCopyExists)
+{
+    for (const std::string lines :
+         {"raft nodes=1\ndisk n1", "two_phase_commit\ndisk p1", "partitioning\ndisk s1"}) {
+        EXPECT_THAT(failuresWhenReplacing("cluster " + lines + " replace\n"),
+                    ElementsAre(HasSubstr("cannot be replaced, because it had the only copy")));
+    }
+    EXPECT_THAT(failuresWhenReplacing("cluster raft nodes=3 spares=1\ndisk n4 replace\n"),
+                ElementsAre(HasSubstr("n4 has not started yet")));
+}
+
+TEST(ReplacedDisk, ARouterMayLoseItsMap)
+{
+    EXPECT_THAT(failuresWhenReplacing(R"(cluster partitioning
+request put x 1
+request rebalance
+run 1s
+disk r1 replace
+request get x
+until kind == reply and answer == done within 1s
+)"),
+                IsEmpty());
+}
+
+TEST(ReplacedDisk, TheOnlyBalancerLosesItsWeightsWithARemark)
+{
+    const auto run = recordScenario(replacingPlan(R"(cluster load_balancer balancers=1 backends=2
+run 100ms
+request weigh [3, 1]
+run 100ms
+disk lb1 replace
+request weigh [1, 5]
+run 1s
+)"))
+                         .value()
+                         .run;
+    EXPECT_TRUE(run->failures().empty());
+    ASSERT_EQ(run->remarks({}).size(), 1U);
+    EXPECT_THAT(run->remarks({}).front().text, HasSubstr("lb1 had the only copy of what 'weigh'"));
+}
+
+TEST(ReplacedDisk, ACopyOfTheRunFromAnyMomentEndsInTheSameWay)
+{
+    const auto plan = replacingPlan(slowComeback);
+    const auto whole = recordScenario(plan).value();
+    ASSERT_FALSE(whole.run->world().isRejoining(NodeId(2)));
+    const RunOutput output{nullptr, whole.trace};
+    std::vector<std::unique_ptr<Runner>> copies;
+    for (auto run = std::make_unique<Runner>(plan); !run->over() && run->advance(output);) {
+        if (run->world().isRejoining(NodeId(2))) {
+            copies.push_back(std::make_unique<Runner>(*run));
+        }
+    }
+    ASSERT_GT(copies.size(), 20U);
+    for (const auto& copy : copies) {
+        while (!copy->over() && copy->advance(output)) { }
+        ASSERT_EQ(copy->last(), whole.run->last());
+        ASSERT_FALSE(copy->world().isRejoining(NodeId(2)));
+    }
+}
+
+TEST(ReplacedDisk, ARecordedFileHasTheStatesAndReplays)
+{
+    const auto made = recordScenario(replacingPlan(slowComeback)).value();
+    const auto path = testing::TempDir() + "replaced_disk.lightcone";
+    ASSERT_TRUE(saveRecording(made, path));
+    const auto read = openRecording(path).value();
+    for (EventId event(1); event.value <= made.trace->size(); event.value += 7) {
+        const auto wanted = made.states->at(event).nodes.at(1);
+        const auto found = read.states->at(event).nodes.at(1);
+        ASSERT_EQ(found.life, wanted.life) << event.value;
+        ASSERT_TRUE(found.state == wanted.state) << event.value;
+    }
+    EXPECT_FALSE(replay(read).value().firstDifference);
+    std::filesystem::remove(path);
+}
+
+TEST(ReplacedDisk, ByHandItIsSavedWithTheSession)
+{
+    const auto plan = replacingPlan("cluster raft nodes=3\nload rate=100/s\n");
+    Simulation simulation(plan);
+    const auto advance = [&] {
+        for (int steps = 0; steps < 500; ++steps) {
+            simulation.advance();
+        }
+    };
+    advance();
+    ASSERT_TRUE(simulation.intervene(readAct(*plan, "disk leader replace").value()));
+    advance();
+    const auto again = recordScenario(replacingPlan(scenarioOf(*plan, simulation.view()))).value();
+    EXPECT_EQ(trace::traceHash(*again.trace), trace::traceHash(*simulation.trace()));
+}
+
+} // namespace
+} // namespace lightcone::session

@@ -34,6 +34,15 @@ struct Losses
 {
     std::vector<Loss> list;
     void addTo(Hasher&) const { }
+
+    /// That write is no longer lost, for example because its client has repeated it.
+    void forget(RequestId request)
+    {
+        std::erase_if(list, [&](Loss& loss) {
+            const auto isIt = [&](const Loss::Write& write) { return write.request == request; };
+            return std::erase_if(loss.writes, isIt) != 0 && loss.writes.empty();
+        });
+    }
 };
 
 /// An invariant that also keeps the losses that it excuses. A run reports them as remarks.

@@ -204,18 +204,9 @@ void Answers::noteExecuted(const Step& step)
             const auto* asked = find(write.request);
             m_keys[kv::keyOf(write.operation)].write(write.request, valueAfter(write.operation),
                                                      asked == nullptr ? 0 : asked->begun);
-            forgetLossOf(write.request);
+            m_losses.forget(write.request);
         }
     });
-}
-
-/// A write that is executed again, because its client has repeated it, is no longer lost.
-void Answers::forgetLossOf(RequestId request)
-{
-    for (auto& loss : m_losses.list) {
-        std::erase_if(loss.writes, [&](const auto& write) { return write.request == request; });
-    }
-    std::erase_if(m_losses.list, [](const node::Loss& loss) { return loss.writes.empty(); });
 }
 
 void Answers::noteAnswered(const Step& step)

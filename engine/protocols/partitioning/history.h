@@ -116,7 +116,6 @@ public:
 private:
     void noteAsked(const Step& step);
     void noteExecuted(const Step& step);
-    void forgetLossOf(RequestId);
     void noteAnswered(const Step& step);
     void forgetLost(const Step& step, EventId event);
 

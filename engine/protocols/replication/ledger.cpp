@@ -83,8 +83,11 @@ Acknowledgements::News Acknowledgements::observe(const Step& step)
             const bool isNew = place.index > applied && place.index <= machine.applied();
             if (isNew && machine.holds(place)) {
                 const auto& command = asked->second.command;
+                const auto first = std::ranges::find_if(
+                    places, [&](const Token& copy) { return machine.holds(copy); });
                 news.said.push_back({request, place, step.at(), step.node(), keyOf(command),
-                                     valueAfter(command), outcomeOf(reply) == kv::Outcome::Done});
+                                     valueAfter(command), outcomeOf(reply) == kv::Outcome::Done,
+                                     *first, places.size() > 1});
                 return;
             }
         }

@@ -55,6 +55,8 @@ public:
         std::string key{};
         std::optional<std::string> value{}; ///< the key's value after it; none: no value
         bool changed = false; ///< whether it changed something: false for deleting an absent key
+        Token executed{}; ///< the position of the copy that took effect: the first one in this log
+        bool isRetry = false; ///< some log has had another copy
     };
 
     struct News

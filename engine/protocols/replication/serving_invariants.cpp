@@ -1,4 +1,5 @@
 #include "engine/node/loss.h"
+#include "engine/protocols/replication/failover_losses.h"
 #include "engine/protocols/replication/ledger.h"
 
 #include <algorithm>
@@ -98,16 +99,11 @@ public:
                                nameOf(step.node()), view.epoch, machine.last(), m_newest.epoch,
                                m_newest.index);
         }
-        if (takesOver && view.epoch > m_view && !machine.holds(m_newest) && m_lost != m_newest) {
-            m_lost = m_newest;
-            m_losses.list.push_back(
-                {observation.event,
-                 fmt::format("acknowledged writes were lost in a failover: {} takes "
-                             "over in view {} without write {} of view {}",
-                             nameOf(step.node()), view.epoch, m_newest.index, m_newest.epoch)});
-        }
         auto verdict = all ? judgeDiscards(step) : std::nullopt;
         const auto news = m_acknowledgements.observe(step);
+        if (!all) {
+            m_losses.observe(step, observation.event, news.said);
+        }
         for (const auto& write : news.said) {
             verdict = verdict ? verdict : isSafe(step, write);
             m_view = std::max(m_view, view.epoch);
@@ -120,10 +116,9 @@ public:
 
     [[nodiscard]] auto remembered() const
     {
-        return std::tie(m_acknowledgements, m_epochs, m_newest, m_view, m_lost, m_losses,
-                        m_isQuorum);
+        return std::tie(m_acknowledgements, m_epochs, m_newest, m_view, m_losses, m_isQuorum);
     }
-    [[nodiscard]] const std::vector<node::Loss>& losses() const { return m_losses.list; }
+    [[nodiscard]] const std::vector<node::Loss>& losses() const { return m_losses.list(); }
     [[nodiscard]] std::string whyBlind() const
     {
         return m_isQuorum ? "lost writes are noticed at failovers, and a quorum store has none"
@@ -189,8 +184,7 @@ private:
     PerPlace<Epoch> m_epochs;
     Token m_newest; ///< the newest acknowledged write
     Epoch m_view = 0; ///< the newest view in which a write was acknowledged
-    Token m_lost; ///< the newest write in m_losses
-    node::Losses m_losses; ///< of failovers that promise nothing
+    FailoverLosses m_losses; ///< of failovers that promise nothing
     bool m_isQuorum = false;
 };
 

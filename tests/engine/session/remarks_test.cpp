@@ -155,6 +155,21 @@ TEST(Remarks, NameAFailoverThatLosesAnAcknowledgedWrite)
     EXPECT_THAT(failover(""), IsEmpty());
 }
 
+TEST(Remarks, CountAWriteAsLostOnlyIfItsClientWasTold)
+{
+    const auto failover = [](const std::string& settings, const std::string& lines) {
+        return remarksOn("cluster replication acknowledge=async clients=2 latency=2ms " + settings
+                         + "\nrun 100ms\nrule drop Ship from n1\n" + lines
+                         + "\nrun 20ms\ncrash n1\nrun 3s");
+    };
+    const std::string unheard = "cut n1 -> c1\nrequest put k 1 from c1\n";
+    EXPECT_THAT(failover("clientPatience=100ms", unheard), IsEmpty());
+    EXPECT_THAT(failover("", unheard), IsEmpty()) << "the next primary answers the retry";
+    EXPECT_THAT(failover("", "request put j 1 from c2\nuntil replied\n" + unheard),
+                ElementsAre(EndsWith("without the writes of j")));
+    EXPECT_THAT(failover("", "request delete absent\nuntil replied"), IsEmpty());
+}
+
 TEST(Remarks, NameADiskThatForgetsInACrash)
 {
     const auto crashed = [](const std::string& lines) {

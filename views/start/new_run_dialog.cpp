@@ -131,11 +131,6 @@ QLayout* NewRunDialog::makeTraffic()
     return row;
 }
 
-QString NewRunDialog::traffic() const
-{
-    return m_traffic->isChecked() ? trafficLine(m_rate->value()) : QString();
-}
-
 void NewRunDialog::choose(const QString& protocol)
 {
     m_protocol->setCurrentIndex(std::max(m_protocol->findData(protocol), 0));
@@ -212,11 +207,13 @@ void NewRunDialog::applyMistake()
 
 QString NewRunDialog::scenario() const
 {
-    auto cluster = (written() + u' ' + m_added).trimmed();
-    if (m_traffic->isChecked()) {
-        cluster += QStringLiteral(" clients=%1").arg(clientsFor(cluster, m_rate->value()));
+    const auto cluster = (written() + u' ' + m_added).trimmed();
+    if (!m_traffic->isChecked()) {
+        return cluster + u'\n';
     }
-    return cluster + u'\n';
+    const int rate = m_rate->value();
+    return QStringLiteral("%1 clients=%2\n%3\n")
+        .arg(cluster, QString::number(clientsFor(cluster, rate)), trafficLine(rate));
 }
 
 QString NewRunDialog::written() const

@@ -42,7 +42,7 @@ struct Protocol
     std::vector<Mistake> mistakes;
 };
 
-/// Asks for a cluster, and describes it as the first line of a scenario.
+/// Asks for a cluster, and describes it as a scenario.
 class NewRunDialog final : public QDialog
 {
     Q_OBJECT
@@ -51,11 +51,8 @@ public:
     explicit NewRunDialog(std::vector<Protocol> protocols, QWidget* parent = nullptr);
 
     /// "cluster raft seed=7 nodes=3": what the person has typed, and what the mistake and the
-    /// traffic need.
+    /// traffic need. With traffic, a `load` line follows.
     [[nodiscard]] QString scenario() const;
-
-    /// The line that starts the traffic; empty if it is switched off.
-    [[nodiscard]] QString traffic() const;
 
     void choose(const QString& protocol);
     [[nodiscard]] QTableWidget& settings() { return *m_settings; }

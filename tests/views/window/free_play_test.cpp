@@ -168,18 +168,6 @@ TEST_F(FreePlay, TheAnswerAppearsBesideTheRequest)
     EXPECT_TRUE(waitUntil([&] { return labelText("answer").isEmpty(); }));
 }
 
-TEST_F(FreePlay, ANewRunWithTrafficKeepsPlaying)
-{
-    window().actions()["newRun"]->trigger();
-    auto* dialog = window().findChild<start::NewRunDialog*>();
-    dialog->findChild<QCheckBox*>()->setChecked(true);
-    emit dialog->wanted(dialog->scenario());
-    ASSERT_TRUE(waitUntil([&] { return run().events() > 10 && run().snapshot().running; }));
-    EXPECT_GT(run().trace()->about().clients.size(), 1U);
-    EXPECT_NE(run().session().asScenario().value().find("load loop=open rate=20/s"),
-              std::string::npos);
-}
-
 TEST(Traffic, EveryProtocolGetsEnoughClientsForItsRate)
 {
     for (const auto* protocol : node::catalog()) {

@@ -224,10 +224,6 @@ void StartCommands::askNewRun()
     }
     connect(dialog, &start::NewRunDialog::wanted, this, [this, dialog](const QString& scenario) {
         if (run(scenario)) {
-            // As an act: playing would stop at the end of a scenario that had this line.
-            if (const auto traffic = dialog->traffic(); !traffic.isEmpty()) {
-                m_shared.run.act(traffic.toStdString());
-            }
             dialog->accept();
         }
     });

@@ -1,12 +1,25 @@
 #include "engine/session/sources/simulated/simulated_source.h"
 
 #include "engine/session/checks.h"
+#include "engine/session/runner/statement.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <utility>
 
 namespace lightcone::session {
+namespace {
+
+/// Such a scenario is over before its first request, so playing does not stop at its end.
+bool onlyStartsLoads(const scenario::Plan& plan)
+{
+    return !plan.lines.empty() && std::ranges::all_of(plan.lines, [](const auto& line) {
+        return !line.line.when
+            && std::get_if<scenario::Load>(statementOf<scenario::Act>(line)) != nullptr;
+    });
+}
+
+} // namespace
 
 SimulatedSource::SimulatedSource(std::unique_ptr<Simulation> simulation, Heritage heritage,
                                  bool recorded)
@@ -98,7 +111,11 @@ bool SimulatedSource::step(Playback& playback, Instant limit)
     }
     if (playback.stopsAtEnd() && isOver()) {
         playback.setPassedEnd(true);
-        stop(playback, run().failures().empty() ? Kind::Over : Kind::OverWithFailure);
+        if (!run().failures().empty()) {
+            stop(playback, Kind::OverWithFailure);
+        } else if (playback.goal().kind != Goal::Kind::Play || !onlyStartsLoads(run().plan())) {
+            stop(playback, Kind::Over);
+        }
     }
     return true;
 }

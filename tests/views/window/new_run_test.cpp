@@ -1,0 +1,78 @@
+// The dialog "New run" with traffic, for every protocol.
+
+#include "engine/node/catalog.h"
+#include "engine/session/saving/saved_marks.h"
+#include "tests/views/real_run.h"
+#include "tests/views/window/opened.h"
+
+#include <gmock/gmock.h>
+
+namespace lightcone::window {
+namespace {
+
+class NewRunWithTraffic : public Opened
+{
+protected:
+    NewRunWithTraffic()
+    {
+        services.openText = [](const std::string& text) { return session::openScenario(text); };
+        for (const auto* protocol : node::catalog()) {
+            const auto id = QString::fromStdString(protocol->card().id);
+            services.protocols.push_back({id, id, {}, {}});
+        }
+    }
+
+    /// The number of the tenth reply; none if it has not come.
+    [[nodiscard]] EventId tenthReply() const
+    {
+        int replies = 0;
+        for (EventId id(1); run.has(id); ++id.value) {
+            if ((*run.trace())[id].kind == trace::Kind::Reply && ++replies == 10) {
+                return id;
+            }
+        }
+        return {};
+    }
+
+    /// Starts a run, and returns the fingerprint of its events up to the tenth reply.
+    std::uint32_t play(const QString& protocol, int pace)
+    {
+        transport.setPace(pace);
+        window.actions()["newRun"]->trigger();
+        auto* dialog = window.findChildren<start::NewRunDialog*>().back();
+        dialog->choose(protocol);
+        dialog->seed().setValue(7);
+        dialog->findChild<QCheckBox*>()->setChecked(true);
+        emit dialog->wanted(dialog->scenario());
+        EXPECT_TRUE(testing_support::waitUntil([&] { return bool(tenthReply()); }));
+        EXPECT_TRUE(run.snapshot().running) << "it keeps playing";
+        EXPECT_THAT(run.session().asScenario().value(),
+                    testing::HasSubstr("\nload loop=open rate=20/s"));
+        EXPECT_FALSE(run.session().canUndo()) << "the load is a line, not an act";
+        return tenthReply() ? session::fingerprintOf(*run.trace(), {}, tenthReply()) : 0;
+    }
+
+    MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
+};
+
+TEST_F(NewRunWithTraffic, EveryProtocolAnswersAndTheSeedDecidesTheRun)
+{
+    ASSERT_GE(services.protocols.size(), 7U);
+    for (const auto& protocol : services.protocols) {
+        SCOPED_TRACE(protocol.id.toStdString());
+        const auto first = play(protocol.id, Transport::paceCount - 2);
+        ASSERT_FALSE(HasFailure());
+        EXPECT_EQ(play(protocol.id, Transport::paceCount - 3), first);
+    }
+}
+
+TEST_F(NewRunWithTraffic, AScenarioWithOtherLinesStillPausesAtItsEnd)
+{
+    transport.setPace(Transport::paceCount - 2);
+    ASSERT_TRUE(window.startPage().run("cluster raft nodes=3\nrun 10ms\nload rate=20/s\n"));
+    EXPECT_TRUE(testing_support::waitUntil(
+        [&] { return run.snapshot().status.kind == session::Status::Kind::Over; }));
+}
+
+} // namespace
+} // namespace lightcone::window

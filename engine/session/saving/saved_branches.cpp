@@ -82,6 +82,8 @@ Result<void> runToSavedEnd(RestoredBranch& branch, const RestoredBranch* parent,
     if (!acts.empty() && statementOf<scenario::Stop>(acts.back()) != nullptr) {
         end = acts.back().line.when->event;
         acts.pop_back();
+    } else if (const auto marks = readMarks(branch.plan->scenario.text); !marks.steps.empty()) {
+        end = marks.steps.rbegin()->first; // the scenario of a recording may have no such line
     }
     auto past = parent != nullptr && branch.saved.forkedAt <= end
         ? commonPast(*parent->simulation, branch.saved.forkedAt, acts)

@@ -144,8 +144,9 @@ window::Services makeServices()
     };
     services.listProtocols = listProtocols;
     services.shelves = shelves;
-    services.flights = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
-        + QStringLiteral("/lightcone/flights");
+    const auto data = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation);
+    services.flights = data + QStringLiteral("/lightcone/flights");
+    services.unsaved = data + QStringLiteral("/lightcone/unsaved");
     services.manual = resources() + QStringLiteral("/manual");
     services.resources = resources();
     services.samples = resources() + QStringLiteral("/nodes");

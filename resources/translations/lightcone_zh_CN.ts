@@ -3975,7 +3975,121 @@
     </message>
 </context>
 <context>
+    <name>lightcone::window::Autosave</name>
+    <message>
+        <source>Saving in the background has failed, so a crash would lose unsaved work. %1</source>
+        <translation>后台保存失败，程序一旦崩溃，未保存的工作就会丢失。%1</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::RecoveryDialog</name>
+    <message>
+        <source>&amp;Recover</source>
+        <translation>恢复(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Save as…</source>
+        <translation>另存为(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>放弃(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>以后再说(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Recover unsaved work</source>
+        <translation>恢复未保存的工作</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>Last change</source>
+        <translation>最后更改</translation>
+    </message>
+    <message>
+        <source>Content</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>Unsaved sessions</source>
+        <translation>未保存的会话</translation>
+    </message>
+    <message>
+        <source>Damaged</source>
+        <translation>已损坏</translation>
+    </message>
+    <message>
+        <source>Branches: %1</source>
+        <translation>分支：%1</translation>
+    </message>
+    <message>
+        <source>Only the scenario</source>
+        <translation>只有场景</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>There is no unsaved work to recover.</source>
+        <translation>没有可恢复的未保存工作。</translation>
+    </message>
+    <message>
+        <source>Lightcone ended before this work was saved. You can also recover it later, under File ▸ Recover unsaved work.</source>
+        <translation>Lightcone 在这些工作保存之前就结束了。你也可以以后通过“文件 ▸ 恢复未保存的工作”来恢复。</translation>
+    </message>
+    <message>
+        <source>This copy is incomplete or was changed. You can save what is left of it, and repair it in a text editor.</source>
+        <translation>这份副本不完整或已被改动。你可以保存剩下的内容，再用文本编辑器修复。</translation>
+    </message>
+    <message>
+        <source>This run had real processes, and nothing is started here. Save its scenario, and open that file to run it again.</source>
+        <translation>这次运行用的是真实进程，这里不会启动任何程序。请保存它的场景，再打开那个文件重新运行。</translation>
+    </message>
+    <message>
+        <source>Lightcone ended while it opened this copy, and that may happen again. You can save the copy without opening it.</source>
+        <translation>Lightcone 上次在打开这份副本时结束了，这可能再次发生。你可以不打开它，直接另存。</translation>
+    </message>
+    <message>
+        <source>The session opens with its branches, actions and notes.</source>
+        <translation>会话将连同它的分支、操作和笔记一起打开。</translation>
+    </message>
+    <message>
+        <source>Recovering %1…</source>
+        <translation>正在恢复 %1…</translation>
+    </message>
+    <message>
+        <source>Cannot recover %1</source>
+        <translation>无法恢复 %1</translation>
+    </message>
+    <message>
+        <source>Save the session</source>
+        <translation>保存会话</translation>
+    </message>
+    <message>
+        <source>Scenarios (*.scenario)</source>
+        <translation>场景 (*.scenario)</translation>
+    </message>
+    <message>
+        <source>Saved as %1.</source>
+        <translation>已保存为 %1。</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::window::FileCommands</name>
+    <message>
+        <source>Recover unsaved work…</source>
+        <translation>恢复未保存的工作…</translation>
+    </message>
     <message>
         <source>All files (*);;Scenarios (*.scenario);;Recorded runs (*.lightcone *.flight)</source>
         <translation>所有文件 (*);;场景 (*.scenario);;录制的运行 (*.lightcone *.flight)</translation>

@@ -4,6 +4,7 @@
 #include "views/run/file_set.h"
 #include "views/theme/picture_file.h"
 #include "views/window/commands/log_commands.h"
+#include "views/window/recovery/recovery_dialog.h"
 
 #include <QApplication>
 #include <QDeadlineTimer>
@@ -52,6 +53,7 @@ Desktop::Desktop(Services services, CommandLine commandLine, QObject* parent)
     , m_commandLine(std::move(commandLine))
     , m_settings(m_commandLine.settings)
     , m_transport(m_cursor, m_run)
+    , m_autosave(m_commandLine.picture.isEmpty() ? m_services.unsaved : QString(), m_run)
 {
     m_theme.setMode(m_commandLine.mode.value_or(m_settings.mode()));
     m_theme.setReducedMotion(m_settings.reducedMotion());
@@ -109,6 +111,20 @@ void Desktop::makeWindow()
         m_settings.setLanguage(language);
         m_languageChange.start(0);
     });
+    auto* files = m_window->findChild<FileCommands*>();
+    m_autosave.watch(*files);
+    connect(&m_autosave, &Autosave::failed, m_window.get(), &MainWindow::warn);
+    connect(files, &FileCommands::recoveryWanted, this, [this] { offerUnsaved(true); });
+}
+
+void Desktop::offerUnsaved(bool alsoIfNone)
+{
+    auto copies = UnsavedCopy::takeAbandoned(m_autosave.folder());
+    if (alsoIfNone || !copies.empty()) {
+        RecoveryDialog(std::move(copies), m_autosave, *m_window->findChild<FileCommands*>(),
+                       m_window.get())
+            .exec();
+    }
 }
 
 /// Replaces the window, but not while one of its commands waits for a dialog or for long work.
@@ -145,11 +161,18 @@ int Desktop::run()
     QTimer look;
     connect(&look, &QTimer::timeout, this, [this] {
         if (interrupted != 0) {
+            m_autosave.flush(); // nobody is asked, so the next start offers the work
             m_window->rememberLayout();
             QCoreApplication::exit(0);
         }
     });
     look.start(interruptLook);
+    start();
+    return QApplication::exec();
+}
+
+void Desktop::start()
+{
     m_window->show();
     const auto file = fileToOpen();
     if (const auto refusals = modules::refusals(); !refusals.empty()) {
@@ -165,17 +188,18 @@ int Desktop::run()
     }
     if (m_commandLine.file.isEmpty()) {
         m_window->startPage().show();
-        QTimer::singleShot(0, m_window->findChild<LiveCommands*>(),
-                           &LiveCommands::offerInterrupted);
-    } else {
-        QTimer::singleShot(0, m_window.get(), [this, file] {
+    }
+    QTimer::singleShot(0, m_window.get(), [this, file] {
+        if (m_commandLine.file.isEmpty()) {
+            m_window->findChild<LiveCommands*>()->offerInterrupted();
+        } else {
             m_window->open(file);
             if (m_commandLine.at) {
                 m_transport.goTo(EventId(*m_commandLine.at));
             }
-        });
-    }
-    return QApplication::exec();
+        }
+        offerUnsaved(false);
+    });
 }
 
 Result<void> Desktop::openForPicture(const QString& file)

@@ -6,6 +6,7 @@
 #include "views/window/main_window.h"
 #include "views/window/parts/module_watch.h"
 #include "views/window/parts/transport.h"
+#include "views/window/recovery/autosave.h"
 #include "views/window/services.h"
 #include "views/window/settings.h"
 
@@ -42,6 +43,11 @@ public:
     /// Runs until the window is closed, or writes the picture. Returns the exit status.
     int run();
 
+    /// The first part of run(): shows the window. The event loop then opens the file, and offers
+    /// what a crash has left.
+    void start();
+
+    [[nodiscard]] Autosave& autosave() { return m_autosave; }
     [[nodiscard]] MainWindow& window() const { return *m_window; }
     [[nodiscard]] run::RunView& runView() { return m_run; }
 
@@ -49,6 +55,7 @@ private:
     void speak(const QString& language);
     void makeWindow();
     void changeLanguage();
+    void offerUnsaved(bool alsoIfNone);
     int drawPicture();
     Result<void> openForPicture(const QString& file);
     [[nodiscard]] QString fileToOpen() const;
@@ -60,6 +67,7 @@ private:
     run::RunView m_run;
     theme::Cursor& m_cursor = m_run.cursor();
     Transport m_transport;
+    Autosave m_autosave;
     ModuleWatch m_modules;
     QTranslator m_own;
     QTranslator m_qt;

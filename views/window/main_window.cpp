@@ -651,6 +651,7 @@ void MainWindow::closeEvent(QCloseEvent* event)
         event->ignore();
         return;
     }
+    emit m_files->closing();
     rememberLayout();
     event->accept();
 }

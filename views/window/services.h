@@ -63,6 +63,9 @@ struct Services
 
     /// The folder with the parts of web pages; empty: none are exported.
     QString resources{};
+
+    /// The folder for copies of unsaved sessions; empty: none are written or offered.
+    QString unsaved{};
 };
 
 } // namespace lightcone::window

@@ -16,6 +16,13 @@ std::string workOf(const run::RunView& run)
     return text ? session::workIn(*text) : std::string();
 }
 
+bool hasNotes(const run::RunView& run)
+{
+    return std::ranges::any_of(run.snapshot().branches, [](const auto& each) {
+        return !UnsavedWork::notesOf(each).empty();
+    });
+}
+
 } // namespace
 
 std::vector<trace::Annotation> UnsavedWork::notesOf(const session::Branch& branch)
@@ -47,10 +54,13 @@ bool UnsavedWork::any(const run::RunView& run, bool isLesson) const
     if (!fitsInAScenario(run)) {
         return !branches(run).empty();
     }
-    const bool hasNotes = std::ranges::any_of(
-        run.snapshot().branches, [](const auto& branch) { return !notesOf(branch).empty(); });
-    const bool hasActs = run.session().canUndo() || run.snapshot().branches.size() > 1;
-    return (hasNotes || (hasActs && (m_keeps || !isLesson))) && workOf(run) != m_work;
+    return (m_keeps || !isLesson ? mayHaveAny(run) : hasNotes(run)) && workOf(run) != m_work;
+}
+
+bool UnsavedWork::mayHaveAny(const run::RunView& run)
+{
+    return run.session().canUndo() || run.showsRealNodes() // these have no undo
+        || run.snapshot().branches.size() > 1 || hasNotes(run);
 }
 
 std::vector<session::Branch> UnsavedWork::branches(const run::RunView& run) const
@@ -69,6 +79,12 @@ std::vector<session::Branch> UnsavedWork::branches(const run::RunView& run) cons
     std::stable_partition(unsaved.begin(), unsaved.end(),
                           [&](const auto& each) { return each.id == snapshot.current; });
     return unsaved;
+}
+
+void UnsavedWork::recovered()
+{
+    *this = {};
+    keep();
 }
 
 void UnsavedWork::savedScenario(const std::string& text)

@@ -23,10 +23,18 @@ public:
     /// Whether leaving loses something. Experiments in a lesson count only after keep().
     [[nodiscard]] bool any(const run::RunView&, bool isLesson) const;
 
+    /// Whether the run has notes, acts or several branches, saved or not. It reads no trace.
+    [[nodiscard]] static bool mayHaveAny(const run::RunView&);
+
+    /// session::workIn() of the run when it was opened or saved.
+    [[nodiscard]] const std::string& savedWork() const { return m_work; }
+
     /// The branches that need a recording, the current one first.
     [[nodiscard]] std::vector<session::Branch> branches(const run::RunView&) const;
 
     void keep() { m_keeps = true; }
+    /// The run came from a copy, so none of its work is in a file.
+    void recovered();
     void savedScenario(const std::string& text);
     void savedRecording(const run::RunView&, const session::Branch&,
                         std::vector<trace::Annotation> notes);
@@ -40,7 +48,7 @@ private:
         std::vector<trace::Annotation> notes{};
     };
 
-    std::string m_work; ///< session::workIn() when the run was opened or saved
+    std::string m_work;
     std::map<session::BranchId, Recorded> m_recorded;
     bool m_keeps = false;
 };

@@ -26,8 +26,14 @@
 namespace lightcone::window {
 namespace {
 
-/// Asks for a file name; empty if the user cancels. Adds a missing extension before asking whether
-/// to overwrite.
+bool isSavedSession(const QString& path)
+{
+    const auto text = session::scenarioTextOf(path.toStdString());
+    return text && !session::readMarks(*text).fingerprints.empty();
+}
+
+} // namespace
+
 QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
                  const QString& filter)
 {
@@ -37,14 +43,6 @@ QString askWhere(QWidget* parent, const QString& title, const QString& suggested
     dialog.selectFile(suggested);
     return dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().value(0) : QString();
 }
-
-bool isSavedSession(const QString& path)
-{
-    const auto text = session::scenarioTextOf(path.toStdString());
-    return text && !session::readMarks(*text).fingerprints.empty();
-}
-
-} // namespace
 
 QString suggestedFile(const QString& path)
 {
@@ -61,6 +59,7 @@ FileCommands::FileCommands(const WindowContext& shared, Actions& actions, QWidge
 {
     actions.begin(tr("File"));
     actions.add("open", tr("&Open…"), {QKeySequence::Open}, [this] { askOpen(); });
+    actions.add("recover", tr("Recover unsaved work…"), {}, [this] { emit recoveryWanted(); });
     actions.add("reload", tr("Run it from the star&t again"), {Qt::CTRL | Qt::Key_R},
                 [this] { reload(); });
     actions.add("saveScenario", tr("&Save the session"), {QKeySequence::Save}, [this] { save(); });
@@ -137,8 +136,7 @@ void FileCommands::open(const QString& wanted)
             && isSavedSession(path)) {
             m_sessionPath = path;
         }
-        m_shared.settings.opened(path);
-        emit recentChanged();
+        addRecent(path);
         emit opened();
     }
 }
@@ -189,6 +187,12 @@ bool FileCommands::replaceRun(const Source& source)
     return true;
 }
 
+void FileCommands::markRecovered(const QString& sessionPath)
+{
+    m_unsaved.recovered();
+    m_sessionPath = sessionPath;
+}
+
 void FileCommands::setOpening(bool opening)
 {
     m_opening = opening;
@@ -221,6 +225,12 @@ bool FileCommands::isLesson(const QString& path) const
         return std::ranges::any_of(shelf.items,
                                    [&](const auto& item) { return QFileInfo(item.path) == file; });
     });
+}
+
+void FileCommands::addRecent(const QString& path)
+{
+    m_shared.settings.opened(path);
+    emit recentChanged();
 }
 
 void FileCommands::fillRecent(QMenu& menu)
@@ -352,9 +362,8 @@ bool FileCommands::saveBranch(const session::Branch& branch)
 
 void FileCommands::announce(const QString& path, const QString& sentence)
 {
-    m_shared.settings.opened(path);
     emit saved();
-    emit recentChanged();
+    addRecent(path);
     emit told(sentence.arg(path));
 }
 

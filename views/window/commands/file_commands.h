@@ -21,6 +21,11 @@ namespace lightcone::window {
 /// A name in the home directory for a file that belongs to this one, without an extension.
 QString suggestedFile(const QString& path);
 
+/// Asks for a file name; empty if the user cancels. Adds a missing extension before asking whether
+/// to overwrite.
+QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
+                 const QString& filter);
+
 /// The commands that open and save runs. Knows the file of the open run and whether it has unsaved
 /// actions.
 class FileCommands final : public QObject
@@ -49,6 +54,9 @@ public:
         return m_sessionPath.isEmpty() ? m_path : m_sessionPath;
     }
 
+    /// Where Save writes without asking; may be empty.
+    [[nodiscard]] const QString& sessionPath() const { return m_sessionPath; }
+
     /// Continues with the files and the unsaved work of another window.
     void takeOver(const FileCommands& old);
 
@@ -71,6 +79,11 @@ public:
     /// Marks this run as containing work that the user wants to keep.
     void keep() { m_unsaved.keep(); }
 
+    [[nodiscard]] const UnsavedWork& unsaved() const { return m_unsaved; }
+
+    /// Marks the run that was just opened as unsaved work of that file, which may be empty.
+    void markRecovered(const QString& sessionPath);
+
     struct Source
     {
         QString path; ///< empty if the run is not a file
@@ -85,6 +98,7 @@ public:
     /// stays: the user kept it or cancelled, or the new one cannot be opened.
     bool replaceRun(const Source& source);
 
+    void addRecent(const QString& path);
     void fillRecent(QMenu& menu);
     void refresh();
 
@@ -93,6 +107,9 @@ signals:
     void openingChanged();
     /// The open run is about to be replaced.
     void replacing();
+    /// The window closes, after the user has saved or discarded the work.
+    void closing();
+    void recoveryWanted();
     /// A file was opened by the user.
     void opened();
     /// Other people's files are to be opened.
@@ -116,7 +133,7 @@ private:
     Actions& m_actions;
     QWidget& m_window;
     QString m_path;
-    QString m_sessionPath; ///< where Save writes without asking
+    QString m_sessionPath;
     UnsavedWork m_unsaved;
     bool m_opening = false;
     bool m_saving = false; ///< another thread uses the session

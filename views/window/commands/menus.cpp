@@ -181,7 +181,7 @@ void MainWindow::buildMenus()
     auto* file = addMenu(tr("&File"),
                          {"startPage", "newRun", "ownNodes", "", "open", "openLogs", "openFolder"});
     m_recent = file->addMenu(tr("Open &recent"));
-    for (const auto* id : {"connect", "startCluster", "health", "flightRecorder"}) {
+    for (const auto* id : {"recover", "connect", "startCluster", "health", "flightRecorder"}) {
         file->addAction(m_actions[QString::fromLatin1(id)]);
     }
     connect(m_recent, &QMenu::aboutToShow, this, [this] { m_files->fillRecent(*m_recent); });

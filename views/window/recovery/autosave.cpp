@@ -1,0 +1,200 @@
+#include "views/window/recovery/autosave.h"
+
+#include "engine/session/saving/saved_branches.h"
+#include "views/run/file_set.h"
+#include "views/theme/text.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace lightcone::window {
+namespace {
+
+constexpr std::chrono::seconds autosaveInterval(1);
+
+/// A run that only advances is written less often, because it can be run again.
+constexpr std::chrono::seconds autosaveProgressInterval(5);
+
+} // namespace
+
+Autosave::Autosave(QString folder, const run::RunView& run, QObject* parent)
+    : QObject(parent)
+    , m_folder(std::move(folder))
+    , m_run(run)
+{
+    m_writer.setMaxThreadCount(1);
+    m_timer.setInterval(autosaveInterval);
+    connect(&m_timer, &QTimer::timeout, this, &Autosave::look);
+}
+
+Autosave::~Autosave()
+{
+    m_writer.waitForDone();
+}
+
+void Autosave::watch(FileCommands& files)
+{
+    if (m_folder.isEmpty()) {
+        return;
+    }
+    m_files = &files;
+    connect(&files, &FileCommands::replacing, this, &Autosave::discard);
+    connect(&files, &FileCommands::closing, this, &Autosave::discard);
+    connect(&files, &FileCommands::pathChanged, &m_timer, qOverload<>(&QTimer::start));
+    connect(&files, &FileCommands::saved, this, &Autosave::look);
+}
+
+void Autosave::adopt(std::shared_ptr<UnsavedCopy> copy)
+{
+    m_writer.start([this, copy = std::move(copy)]() mutable {
+        (void)removeCopy();
+        m_copy = std::move(copy);
+    });
+    m_ordered.reset();
+}
+
+void Autosave::flush()
+{
+    m_writer.waitForDone();
+    if (m_timer.isActive() && m_files && m_run.trace()) {
+        auto last = order();
+        last.running = false;
+        start(std::move(last));
+        m_writer.waitForDone();
+    }
+    QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
+}
+
+Autosave::Order Autosave::order() const
+{
+    const auto& snapshot = m_run.snapshot();
+    const auto can = m_run.can();
+    Order order;
+    order.content.simulated = m_run.takesActs()
+        && std::ranges::all_of(snapshot.branches, [](const auto& each) { return each.can.repeat; });
+    order.mayHaveWork = (order.content.simulated || (can.grow && can.writeScenario))
+        && UnsavedWork::mayHaveAny(m_run);
+    if (!order.mayHaveWork) {
+        return order;
+    }
+    order.revision = snapshot.revision;
+    order.running = snapshot.running;
+    order.shown =
+        m_run.cursor().followsEnd() ? EventId(trace::Trace::mostEvents) : m_run.cursor().event();
+    for (const auto& branch : snapshot.branches) {
+        order.notes.push_back(UnsavedWork::notesOf(branch));
+    }
+    order.savedWork = m_files->unsaved().savedWork();
+    order.content.name = m_files->shownPath().isEmpty() ? q(m_run.trace()->about().card.title)
+                                                        : run::nameOfFileSet(m_files->shownPath());
+    order.content.path = m_files->path();
+    order.content.sessionPath = m_files->sessionPath();
+    return order;
+}
+
+void Autosave::look()
+{
+    if (m_pending > 0 || !m_timer.isActive() || !m_files || !m_run.trace()) {
+        return;
+    }
+    if (auto next = order(); next != m_ordered || (m_failure && next.mayHaveWork)) {
+        start(std::move(next));
+    }
+}
+
+/// No earlier order may be waiting, because it could belong to another session.
+void Autosave::start(Order order)
+{
+    {
+        const std::scoped_lock lock(m_mutex);
+        m_session = &m_run.session();
+    }
+    m_ordered = order;
+    ++m_pending;
+    m_writer.start([this, order = std::move(order)] {
+        const auto done = update(order);
+        const bool hasCopy = m_copy != nullptr;
+        QMetaObject::invokeMethod(
+            this,
+            [this, done, hasCopy] {
+                --m_pending;
+                if (!done || hasCopy) { // otherwise nothing was learned about the disk
+                    report(done);
+                }
+            },
+            Qt::QueuedConnection);
+    });
+}
+
+void Autosave::report(const Result<void>& done)
+{
+    const auto before = std::exchange(m_failure, done ? std::nullopt : std::optional(done.error()));
+    // An error of the disk names a file. One of the session does not, and must not hide it.
+    if (m_failure && (!before || before->file.empty() != m_failure->file.empty())) {
+        emit failed(tr("Saving in the background has failed, so a crash would lose unsaved "
+                       "work. %1")
+                        .arg(q(done.error().text())));
+    }
+}
+
+/// The session may end after this call.
+void Autosave::discard()
+{
+    m_timer.stop();
+    m_ordered.reset();
+    {
+        const std::scoped_lock lock(m_mutex);
+        m_session = nullptr;
+    }
+    m_writer.start([this] { (void)removeCopy(); });
+}
+
+Result<void> Autosave::update(const Order& order)
+{
+    if (!order.mayHaveWork) {
+        return removeCopy();
+    }
+    std::unique_lock lock(m_mutex);
+    if (m_session == nullptr) {
+        return {};
+    }
+    const auto text = m_session->asSession(order.shown);
+    lock.unlock();
+    if (!text) {
+        return text.error();
+    }
+    auto work = session::workIn(*text);
+    if (work == order.savedWork) {
+        return removeCopy();
+    }
+    if (m_copy && !m_copy->exists()) {
+        (void)removeCopy();
+    }
+    if (order.running && work == m_writtenWork && !m_progressDue.hasExpired()) {
+        return {};
+    }
+    if (!m_copy) {
+        const auto made = UnsavedCopy::create(m_folder);
+        if (!made) {
+            return made.error();
+        }
+        m_copy = *made;
+    }
+    auto content = order.content;
+    content.session = *text;
+    m_copy->markOpening(false);
+    auto written = m_copy->write(content);
+    m_writtenWork = written ? std::move(work) : std::string();
+    m_progressDue.setRemainingTime(autosaveProgressInterval);
+    return written;
+}
+
+Result<void> Autosave::removeCopy()
+{
+    m_writtenWork.clear();
+    const auto copy = std::exchange(m_copy, nullptr);
+    return copy ? copy->remove() : Result<void>();
+}
+
+} // namespace lightcone::window

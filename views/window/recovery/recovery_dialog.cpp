@@ -1,0 +1,217 @@
+#include "views/window/recovery/recovery_dialog.h"
+
+#include "engine/core/output_file.h"
+#include "engine/session/saving/saved_branches.h"
+#include "engine/session/sources/simulated/simulated_source.h"
+#include "views/theme/text.h"
+#include "views/theme/theme.h"
+
+#include <QFileInfo>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace lightcone::window {
+
+RecoveryDialog::RecoveryDialog(std::vector<std::shared_ptr<UnsavedCopy>> copies, Autosave& autosave,
+                               FileCommands& files, QWidget* parent)
+    : QDialog(parent)
+    , m_autosave(autosave)
+    , m_files(files)
+    , m_heading(new QLabel(this))
+    , m_list(new QTreeWidget(this))
+    , m_detail(new QLabel(this))
+    , m_recover(new QPushButton(tr("&Recover"), this))
+    , m_save(new QPushButton(tr("&Save as…"), this))
+    , m_discard(new QPushButton(tr("&Discard"), this))
+    , m_later(new QPushButton(this))
+{
+    setWindowTitle(tr("Recover unsaved work"));
+    resize(660, 340);
+    for (auto* label : {m_heading, m_detail}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setWordWrap(true);
+    }
+    m_detail->setObjectName("detail");
+    m_detail->setProperty("kind", "muted");
+    m_detail->setMinimumHeight(2 * m_detail->fontMetrics().lineSpacing());
+    m_detail->setAlignment(Qt::AlignTop);
+    m_recover->setObjectName("recover");
+    m_save->setObjectName("save");
+    m_discard->setObjectName("discard");
+    m_later->setObjectName("later");
+    m_list->setHeaderLabels({tr("Run"), tr("Last change"), tr("Content")});
+    m_list->setAccessibleName(tr("Unsaved sessions"));
+    m_list->setRootIsDecorated(false);
+    m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_list->header()->setSectionResizeMode(2, QHeaderView::Stretch);
+    for (auto& copy : copies) {
+        auto content = copy->read();
+        addRow(m_offers.emplace_back(Offer{std::move(copy), std::move(content)}));
+    }
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_discard);
+    row->addWidget(m_save);
+    row->addStretch(1);
+    row->addWidget(m_later);
+    row->addWidget(m_recover);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(theme::Space::wide, theme::Space::wide, theme::Space::wide,
+                               theme::Space::wide);
+    column->setSpacing(theme::Space::medium);
+    column->addWidget(m_heading);
+    column->addWidget(m_list, 1);
+    column->addWidget(m_detail);
+    column->addLayout(row);
+    m_list->setCurrentItem(m_list->topLevelItem(0));
+    connect(m_list, &QTreeWidget::itemSelectionChanged, this, &RecoveryDialog::refresh);
+    connect(m_list, &QTreeWidget::itemDoubleClicked, m_recover, &QPushButton::click,
+            Qt::QueuedConnection);
+    connect(m_recover, &QPushButton::clicked, this, &RecoveryDialog::recover);
+    connect(m_save, &QPushButton::clicked, this, &RecoveryDialog::saveAs);
+    connect(m_discard, &QPushButton::clicked, this, &RecoveryDialog::discard);
+    connect(m_later, &QPushButton::clicked, this, &QDialog::reject);
+    refresh();
+}
+
+void RecoveryDialog::addRow(const Offer& offer)
+{
+    const auto& content = offer.content;
+    QStringList names;
+    if (const auto branches = session::readBranches(content.session, {})) {
+        for (const auto& branch : *branches) {
+            names << q(branch.name);
+        }
+    }
+    const auto summary = content.damaged ? tr("Damaged")
+        : content.simulated              ? tr("Branches: %1").arg(names.join(QStringLiteral(", ")))
+                                         : tr("Only the scenario");
+    auto* item = new QTreeWidgetItem(
+        m_list,
+        QStringList{content.damaged ? tr("Unknown") : content.name,
+                    offer.copy->writtenAt().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")),
+                    summary});
+    item->setToolTip(0,
+                     plainTip(content.sessionPath.isEmpty() ? content.path : content.sessionPath));
+    item->setToolTip(2, plainTip(summary));
+}
+
+const RecoveryDialog::Offer* RecoveryDialog::chosen() const
+{
+    const int row = m_list->indexOfTopLevelItem(m_list->selectedItems().value(0));
+    return row < 0 ? nullptr : &m_offers[static_cast<std::size_t>(row)];
+}
+
+void RecoveryDialog::refresh()
+{
+    const auto* offer = chosen();
+    const bool opens = offer != nullptr && offer->opens();
+    const bool suspect = opens && offer->copy->isMarkedOpening();
+    m_heading->setText(m_offers.empty()
+                           ? tr("There is no unsaved work to recover.")
+                           : tr("Lightcone ended before this work was saved. You can also recover "
+                                "it later, under File ▸ Recover unsaved work."));
+    m_later->setText(m_offers.empty() ? tr("&Close") : tr("&Later"));
+    m_recover->setEnabled(opens);
+    m_save->setEnabled(offer != nullptr);
+    m_discard->setEnabled(offer != nullptr);
+    (opens && !suspect ? m_recover : m_later)->setDefault(true);
+    if (offer == nullptr) {
+        m_detail->clear();
+    } else if (offer->content.damaged) {
+        m_detail->setText(tr("This copy is incomplete or was changed. You can save what is left "
+                             "of it, and repair it in a text editor."));
+    } else if (!opens) {
+        m_detail->setText(tr("This run had real processes, and nothing is started here. Save its "
+                             "scenario, and open that file to run it again."));
+    } else if (suspect) {
+        m_detail->setText(tr("Lightcone ended while it opened this copy, and that may happen "
+                             "again. You can save the copy without opening it."));
+    } else {
+        m_detail->setText(tr("The session opens with its branches, actions and notes."));
+    }
+}
+
+void RecoveryDialog::recover()
+{
+    const auto offer = *chosen();
+    const auto& content = offer.content;
+    bool whole = false;
+    const auto open = [&](const Progress& progress) -> Result<std::unique_ptr<session::Session>> {
+        offer.copy->markOpening(true);
+        auto branches =
+            session::restoreBranches(content.session, offer.copy->file().toStdString(), progress);
+        if (!branches) {
+            offer.copy->markOpening(false);
+            return branches.error();
+        }
+        whole =
+            std::ranges::all_of(*branches, [](const auto& each) { return each.notice.empty(); });
+        return session::restoredSession(std::move(*branches));
+    };
+    // Save must not overwrite what was written to the file after the crash.
+    const QFileInfo saved(content.sessionPath);
+    const bool unchanged = saved.isFile() && saved.lastModified() <= offer.copy->writtenAt();
+    if (!m_files.replaceRun({content.path, tr("Recovering %1…").arg(content.name),
+                             tr("Cannot recover %1").arg(content.name), open})) {
+        offer.copy->markOpening(false);
+        refresh();
+        return;
+    }
+    m_files.markRecovered(unchanged ? content.sessionPath : QString());
+    if (whole) {
+        m_autosave.adopt(offer.copy);
+    } else {
+        offer.copy->markOpening(false); // it stays, because it has more than the open run
+    }
+    accept();
+    emit m_files.opened();
+}
+
+void RecoveryDialog::saveAs()
+{
+    const auto& content = chosen()->content;
+    const auto path = askWhere(this, tr("Save the session"),
+                               suggestedFile(content.path) + QStringLiteral("-recovered.scenario"),
+                               tr("Scenarios (*.scenario)"));
+    if (path.isEmpty()) {
+        return;
+    }
+    if (const auto written = writeFile(path.toStdString(), content.session); !written) {
+        m_detail->setText(q(written.error().text()));
+        return;
+    }
+    m_files.addRecent(path);
+    removeChosen(tr("Saved as %1.").arg(path));
+}
+
+void RecoveryDialog::discard()
+{
+    removeChosen({});
+    if (m_offers.empty()) {
+        reject();
+    }
+}
+
+/// Leaves no row selected, so that a double click cannot remove two copies.
+void RecoveryDialog::removeChosen(const QString& message)
+{
+    const auto row = chosen() - m_offers.data();
+    if (const auto removed = chosen()->copy->remove(); !removed) {
+        m_detail->setText((message + u' ' + q(removed.error().text())).trimmed());
+        return;
+    }
+    m_later->setFocus();
+    {
+        const QSignalBlocker quiet(m_list);
+        delete m_list->takeTopLevelItem(static_cast<int>(row));
+        m_offers.erase(m_offers.begin() + row);
+        m_list->clearSelection();
+    }
+    refresh();
+    m_detail->setText(message);
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,56 @@
+#pragma once
+
+#include "views/window/commands/file_commands.h"
+#include "views/window/recovery/autosave.h"
+#include "views/window/recovery/unsaved_copy.h"
+
+#include <QDialog>
+#include <QLabel>
+#include <QPushButton>
+#include <QTreeWidget>
+
+#include <memory>
+#include <vector>
+
+namespace lightcone::window {
+
+/// Offers the copies that windows have left behind. It owns them while it exists, so no other
+/// window offers them too. It opens only simulations, and never starts a program.
+class RecoveryDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    RecoveryDialog(std::vector<std::shared_ptr<UnsavedCopy>> copies, Autosave& autosave,
+                   FileCommands& files, QWidget* parent);
+
+private:
+    struct Offer
+    {
+        std::shared_ptr<UnsavedCopy> copy;
+        UnsavedCopy::Content content;
+
+        [[nodiscard]] bool opens() const { return content.simulated && !content.damaged; }
+    };
+
+    void addRow(const Offer&);
+    [[nodiscard]] const Offer* chosen() const;
+    void refresh();
+    void recover();
+    void saveAs();
+    void discard();
+    void removeChosen(const QString& message);
+
+    Autosave& m_autosave;
+    FileCommands& m_files;
+    std::vector<Offer> m_offers; ///< one for each row
+    QLabel* m_heading;
+    QTreeWidget* m_list;
+    QLabel* m_detail;
+    QPushButton* m_recover;
+    QPushButton* m_save;
+    QPushButton* m_discard;
+    QPushButton* m_later;
+};
+
+} // namespace lightcone::window

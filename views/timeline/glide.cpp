@@ -2,8 +2,10 @@
 
 #include <QPainter>
 
+#include <algorithm>
 #include <cmath>
 #include <optional>
+#include <utility>
 
 namespace lightcone::timeline {
 
@@ -24,6 +26,22 @@ std::optional<double> shiftBetween(const picture::Scale& from, const picture::Sc
     return std::nullopt;
 }
 
+/// How far an earlier picture reaches beyond the left or right edge of the newest; 0 if it does not
+/// touch that edge. Layouts differ, so the two are joined at the event that is nearest to the edge.
+double reachBeyond(const picture::Scale& newest, bool left, const RenderedTimelinePtr& earlier)
+{
+    if (!earlier) {
+        return 0;
+    }
+    const auto& knots = newest.steps->knots;
+    const auto first =
+        std::ranges::lower_bound(knots, newest.gutter, {}, &picture::StepAxis::Knot::x);
+    const auto& seam = left && first != knots.end() ? *first : newest.steps->knotAt(newest.width);
+    const double away = earlier->scale.x(seam.event, seam.at) - seam.x;
+    const double reach = left ? away : -away;
+    return reach > 0 && reach < newest.plotWidth() ? reach : 0;
+}
+
 } // namespace
 
 Glide::Glide()
@@ -39,7 +57,8 @@ Glide::Glide()
 void Glide::go(const RenderedTimelinePtr& from, const RenderedTimeline& to)
 {
     if (!to.glides || !from || !from->scale.steps || from->version != to.version
-        || from->scale.width != to.scale.width) {
+        || from->scale.width != to.scale.width || from->scale.gutter != to.scale.gutter
+        || from->scale.height != to.scale.height || from->lanes != to.lanes) {
         stop();
         return;
     }
@@ -56,25 +75,41 @@ void Glide::go(const RenderedTimelinePtr& from, const RenderedTimeline& to)
         }
         return;
     }
-    if (std::abs(shift) < 0.01) {
-        return;
-    }
-    if (!m_behind || std::abs(m_behindOffset) > width / 2) {
-        m_behind = from;
-        m_behindOffset = 0;
-    }
-    m_behindOffset += shift;
     m_offset -= shift;
-    if (!m_ticks.isActive()) {
+    fillEdge(from, to.scale);
+    if (std::abs(m_offset) < 0.01) {
+        stop();
+    } else if (!m_ticks.isActive()) {
         m_sinceTick.start();
         m_ticks.start();
     }
+}
+
+/// Chooses the picture for the open edge. The newest lags no further than that one can fill.
+void Glide::fillEdge(const RenderedTimelinePtr& from, const picture::Scale& newest)
+{
+    const bool left = m_offset > 0;
+    const auto reachOf = [&](const auto& earlier) { return reachBeyond(newest, left, earlier); };
+    const double needed = std::abs(m_offset);
+    // The far end of an earlier picture has arrows that were still under way.
+    if (const double kept = reachOf(m_behind); kept < needed || kept > newest.plotWidth() / 2) {
+        if (reachOf(m_spare) == 0) {
+            m_spare = from;
+        }
+        if (reachOf(m_spare) >= std::min(needed, kept)) {
+            m_behind = std::exchange(m_spare, nullptr);
+        }
+    }
+    const double reach = reachOf(m_behind);
+    m_behindOffset = left ? -reach : reach;
+    m_offset = std::clamp(m_offset, -reach, reach);
 }
 
 void Glide::stop()
 {
     m_offset = 0;
     m_behind.reset();
+    m_spare.reset();
     m_ticks.stop();
 }
 
@@ -100,9 +135,7 @@ void Glide::paint(QPainter& painter, const RenderedTimeline& newest) const
         painter.drawImage(QPointF(std::round(offset), 0), image);
     };
     painter.save();
-    if (m_behind) {
-        paintPlot(m_behind->image, m_offset + m_behindOffset);
-    }
+    paintPlot(m_behind->image, m_offset + m_behindOffset);
     paintPlot(newest.image, m_offset);
     painter.restore();
 }

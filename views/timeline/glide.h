@@ -36,10 +36,12 @@ signals:
     void rested();
 
 private:
+    void fillEdge(const RenderedTimelinePtr& from, const picture::Scale& newest);
     void tick();
 
     double m_offset = 0;
     RenderedTimelinePtr m_behind; ///< fills the edge that the newest picture leaves open
+    RenderedTimelinePtr m_spare; ///< replaces m_behind as soon as it can fill the edge
     double m_behindOffset = 0; ///< from the newest picture
     double m_rush = 0; ///< about how many pixels have passed in the last second
     QElapsedTimer m_sincePicture;

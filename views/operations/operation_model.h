@@ -43,6 +43,7 @@ public:
 
     [[nodiscard]] bool settled() const { return m_table->serial == m_serial; }
     [[nodiscard]] const std::vector<measure::OperationRow>& rows() const { return m_table->rows; }
+    [[nodiscard]] const trace::TracePtr& trace() const { return m_table->trace; } ///< of the rows
     [[nodiscard]] std::size_t total() const { return m_table->total; }
 
     /// Why the query cannot be evaluated for some event; empty if it can.

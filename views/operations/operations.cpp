@@ -17,6 +17,7 @@ using theme::Space;
 namespace {
 
 constexpr double unansweredChoice = -1;
+constexpr int measuredRows = 50; ///< for the width of a column
 
 } // namespace
 
@@ -99,7 +100,8 @@ void Operations::makeTable()
     m_table->verticalHeader()->setDefaultSectionSize(Space::section);
     auto* header = m_table->horizontalHeader();
     header->setHighlightSections(false);
-    header->setResizeContentsPrecision(0); // the visible rows
+    // Not 0, "the visible rows": Qt then measures all rows of a table that it has not laid out.
+    header->setResizeContentsPrecision(measuredRows);
     header->setSortIndicatorShown(true);
     header->setSortIndicator(OperationModel::Latency, Qt::DescendingOrder);
     setFocusProxy(m_table);
@@ -174,6 +176,9 @@ void Operations::showRows()
 
 void Operations::choose(const QModelIndex& index)
 {
+    if (m_model.trace() != m_run.trace()) {
+        return;
+    }
     const auto row = m_model.rows().at(static_cast<std::size_t>(index.row()));
     const auto& trace = *m_run.trace();
     m_chosen = row.asked.id;

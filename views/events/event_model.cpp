@@ -66,8 +66,8 @@ EventModel::EventModel(const theme::Theme& theme, run::RunView& run, QObject* pa
     : QAbstractTableModel(parent)
     , m_theme(theme)
     , m_run(run)
-    , m_all(std::min(run.events(), mostRows))
 {
+    m_rows->all = std::min(run.events(), mostRows);
     connect(&run, &run::RunView::branchChanged, this, &EventModel::restart);
     connect(&run, &run::RunView::grew, this, [this](quint64, quint64 to) { grew(to); });
     connect(&m_search, &Search::progressed, this, &EventModel::take);
@@ -96,9 +96,7 @@ void EventModel::restart()
 {
     beginResetModel();
     m_search.stop();
-    m_judged = 0;
-    m_matches.clear();
-    m_all = std::min(m_run.events(), mostRows);
+    *m_rows = {.all = std::min(m_run.events(), mostRows)};
     if (!m_filter.isEmpty() && m_run.trace()) {
         const auto context = query::Context::of(m_run.trace()->about(), query::Scope::Events);
         auto parsed = query::Query::parse(m_filter.toStdString(), context);
@@ -123,9 +121,9 @@ void EventModel::grew(quint64 to)
         return;
     }
     const auto all = std::min<std::uint64_t>(to, mostRows);
-    if (all > m_all) {
-        beginInsertRows({}, static_cast<int>(m_all), static_cast<int>(all) - 1);
-        m_all = all;
+    if (all > m_rows->all) {
+        beginInsertRows({}, static_cast<int>(m_rows->all), static_cast<int>(all) - 1);
+        m_rows->all = all;
         endInsertRows();
     }
 }
@@ -133,11 +131,11 @@ void EventModel::grew(quint64 to)
 void EventModel::take()
 {
     std::vector<std::uint64_t> found;
-    m_judged = m_search.take(found);
+    m_rows->judged = m_search.take(found);
     if (!found.empty()) {
-        const auto first = static_cast<int>(m_matches.size());
+        const auto first = static_cast<int>(m_rows->matches.size());
         beginInsertRows({}, first, first + static_cast<int>(found.size()) - 1);
-        m_matches.insert(m_matches.end(), found.begin(), found.end());
+        m_rows->matches.insert(m_rows->matches.end(), found.begin(), found.end());
         endInsertRows();
     }
     emit progressed();
@@ -149,9 +147,9 @@ std::optional<double> EventModel::progress() const
         return std::nullopt;
     }
     const auto wanted = m_search.wanted();
-    return m_judged >= wanted
+    return m_rows->judged >= wanted
         ? std::nullopt
-        : std::optional(static_cast<double>(m_judged) / static_cast<double>(wanted));
+        : std::optional(static_cast<double>(m_rows->judged) / static_cast<double>(wanted));
 }
 
 EventId EventModel::eventAt(int row) const
@@ -160,18 +158,18 @@ EventId EventModel::eventAt(int row) const
         return {};
     }
     const auto place = static_cast<std::size_t>(row);
-    const auto event = m_question ? m_matches[place] : place + 1;
-    // A view can ask while another run is opened, before restart() was called.
+    const auto event = m_question ? m_rows->matches[place] : place + 1;
+    // A lesson can hide events again, and a view can ask before restart() was called.
     return EventId(event <= m_run.events() ? event : 0);
 }
 
 int EventModel::rowOf(EventId event) const
 {
     if (!m_question) {
-        return static_cast<int>(std::min(event.value, m_all)) - 1;
+        return static_cast<int>(std::min(event.value, m_rows->all)) - 1;
     }
-    const auto after = std::ranges::upper_bound(m_matches, event.value);
-    return static_cast<int>(after - m_matches.begin()) - 1;
+    const auto after = std::ranges::upper_bound(m_rows->matches, event.value);
+    return static_cast<int>(after - m_rows->matches.begin()) - 1;
 }
 
 int EventModel::rowCount(const QModelIndex& parent) const
@@ -179,7 +177,7 @@ int EventModel::rowCount(const QModelIndex& parent) const
     if (parent.isValid()) {
         return 0;
     }
-    return static_cast<int>(m_question ? m_matches.size() : m_all);
+    return static_cast<int>(m_question ? m_rows->matches.size() : m_rows->all);
 }
 
 int EventModel::columnCount(const QModelIndex& parent) const

@@ -2,6 +2,7 @@
 
 #include "engine/trace/trace.h"
 #include "views/events/search.h"
+#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/theme/theme.h"
 
@@ -53,6 +54,13 @@ signals:
     void progressed();
 
 private:
+    struct Rows
+    {
+        std::vector<std::uint64_t> matches{};
+        std::uint64_t judged = 0; ///< all matches up to this event are known
+        std::uint64_t all = 0; ///< the number of rows without a filter
+    };
+
     void restart();
     void grew(quint64 to);
     void take();
@@ -65,9 +73,7 @@ private:
     QString m_filter;
     std::optional<query::Query> m_question;
     Search m_search;
-    std::vector<std::uint64_t> m_matches;
-    std::uint64_t m_judged = 0; ///< all matches up to this event are known
-    std::uint64_t m_all = 0; ///< the number of rows without a filter
+    run::OfTrace<Rows> m_rows{m_run};
 };
 
 } // namespace lightcone::events

@@ -179,11 +179,11 @@ void Events::showMenu(const QModelIndex& index, const QPoint& at)
         menu.addSeparator();
         menu.addAction(trace::isCauseGuessed(*m_run.trace(), event) ? tr("Go to its guessed cause")
                                                                     : tr("Go to its cause"),
-                       this, [this, cause] {
+                       this, run::onThisTrace(m_run, [this, cause] {
                            if (m_run.has(cause)) {
                                m_cursor.setEvent(cause, m_run.timeOf(cause));
                            }
-                       });
+                       }));
     }
     menu.exec(at);
 }

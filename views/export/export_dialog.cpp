@@ -55,6 +55,7 @@ ExportDialog::ExportDialog(const theme::Theme& theme, theme::Cursor& cursor, run
     , m_formats(std::move(formats))
     , m_visible(visible)
 {
+    *m_viewsFit = true;
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Export"));
     build();
@@ -357,6 +358,10 @@ void ExportDialog::writeWithModule(Entry::Kind kind, const Choice& chosen)
 
 void ExportDialog::writeTimeline(picture::SvgOptions options, const Choice& chosen)
 {
+    if (!*m_viewsFit) {
+        options.look = {.words = options.look.words};
+        options.folds.clear();
+    }
     options.first = chosen.first;
     options.last = chosen.last;
     const auto measure = std::make_shared<theme::FontMeasure>(m_theme);

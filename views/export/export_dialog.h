@@ -4,6 +4,7 @@
 #include "engine/picture/drawing/drawing.h"
 #include "engine/picture/timeline/timeline_svg.h"
 #include "engine/session/session.h"
+#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
@@ -118,6 +119,7 @@ private:
     const theme::Theme& m_theme;
     theme::Cursor& m_cursor;
     run::RunView& m_run;
+    run::OfTrace<bool> m_viewsFit{m_run}; ///< false once the views are those of another trace
     std::vector<View> m_views;
     std::vector<Format> m_formats;
     std::optional<std::pair<Instant, Instant>> m_visible;

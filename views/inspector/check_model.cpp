@@ -130,6 +130,7 @@ CheckModel::Row CheckModel::linearizable(const session::Linearity& linearity) co
 void CheckModel::refresh()
 {
     auto rows = gathered();
+    *m_hasEvents = true;
     if (rows == m_rows) {
         return;
     }
@@ -262,9 +263,9 @@ QVariant CheckModel::data(const QModelIndex& index, int role) const
     case Qt::DecorationRole:
         return index.column() == What ? QVariant(icon(m_theme, row.state)) : QVariant();
     case FindingRole:
-        return static_cast<qulonglong>(row.finding.value);
+        return static_cast<qulonglong>(*m_hasEvents ? row.finding.value : 0);
     case EventRole:
-        return static_cast<qulonglong>(row.at.value);
+        return static_cast<qulonglong>(*m_hasEvents ? row.at.value : 0);
     default:
         return {};
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/theme/theme.h"
 
@@ -75,6 +76,7 @@ private:
     const theme::Theme& m_theme;
     run::RunView& m_run;
     std::vector<Row> m_rows;
+    run::OfTrace<bool> m_hasEvents{m_run}; ///< false while the rows are those of another trace
 };
 
 } // namespace lightcone::inspector

@@ -17,7 +17,12 @@ FlightModel::FlightModel(const theme::Theme& theme, run::RunView& run, QObject* 
     , m_run(run)
 {
     connect(&run, &run::RunView::stateChanged, this, &FlightModel::refresh);
-    connect(&run, &run::RunView::opened, this, &FlightModel::refresh);
+    connect(&run, &run::RunView::branchChanged, this, [this] {
+        beginResetModel();
+        m_rows->clear();
+        m_messages = 0;
+        endResetModel();
+    });
     refresh();
 }
 
@@ -62,11 +67,12 @@ void FlightModel::refresh()
     m_now = m_run.state() ? m_run.state()->now : Instant{};
     m_messages = static_cast<int>(
         std::ranges::count_if(rows, [](const Next& next) { return next.timer.empty(); }));
-    const bool sameRows = rows.size() == m_rows.size()
-        && std::ranges::equal(rows, m_rows, [](const Next& a, const Next& b) { return a.same(b); });
+    const bool sameRows = rows.size() == m_rows->size()
+        && std::ranges::equal(rows, *m_rows,
+                              [](const Next& a, const Next& b) { return a.same(b); });
     if (sameRows) {
-        m_rows = std::move(rows);
-        if (!m_rows.empty()) {
+        *m_rows = std::move(rows);
+        if (!m_rows->empty()) {
             emit dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
         }
         return;
@@ -81,7 +87,7 @@ void FlightModel::refresh()
                       ? QModelIndex()
                       : createIndex(static_cast<int>(found - rows.begin()), old.column()));
     }
-    m_rows = std::move(rows);
+    *m_rows = std::move(rows);
     changePersistentIndexList(persistent, moved);
     emit layoutChanged();
 }
@@ -125,7 +131,7 @@ QString FlightModel::whenText(const Next& next) const
 
 int FlightModel::rowCount(const QModelIndex& parent) const
 {
-    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
+    return parent.isValid() ? 0 : static_cast<int>(m_rows->size());
 }
 
 int FlightModel::columnCount(const QModelIndex& parent) const

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/trace/trace.h"
+#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/theme/theme.h"
 
@@ -46,7 +47,7 @@ public:
     void refresh();
 
     /// row < rowCount()
-    [[nodiscard]] const Next& at(int row) const { return m_rows[static_cast<std::size_t>(row)]; }
+    [[nodiscard]] const Next& at(int row) const { return (*m_rows)[static_cast<std::size_t>(row)]; }
     [[nodiscard]] int messages() const { return m_messages; }
 
     /// The scenario line that makes this the next event: "pick #12", "pick n3 election".
@@ -69,7 +70,7 @@ private:
 
     const theme::Theme& m_theme;
     run::RunView& m_run;
-    std::vector<Next> m_rows;
+    run::OfTrace<std::vector<Next>> m_rows{m_run};
     Instant m_now{};
     int m_messages = 0;
 };

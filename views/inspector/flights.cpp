@@ -62,13 +62,15 @@ Flights::Flights(const theme::Theme& theme, theme::Cursor& cursor, run::RunView&
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
             &Flights::refresh);
     connect(&m_model, &QAbstractItemModel::layoutChanged, this, &Flights::refresh);
+    connect(&m_model, &QAbstractItemModel::modelReset, this, &Flights::refresh);
     connect(&run, &run::RunView::changed, this, &Flights::refresh);
     refresh();
 }
 
 int Flights::row() const
 {
-    return m_list->currentIndex().row();
+    const int current = m_list->currentIndex().row();
+    return current < m_model.rowCount() ? current : -1;
 }
 
 std::string Flights::messageLine(const char* verb) const
@@ -122,18 +124,18 @@ void Flights::fillMenu(const QPoint& at)
         menu.addAction(tr("Delay…"), m_delay, &QPushButton::click);
         menu.addSeparator();
         const auto sent = m_model.at(row()).message;
-        menu.addAction(tr("Go to where it was sent"), this, [this, sent] {
-            if (m_run.has(sent)) {
-                m_cursor.setEvent(sent, (*m_run.trace())[sent].at);
-            }
-        });
+        menu.addAction(tr("Go to where it was sent"), this, run::onThisTrace(m_run, [this, sent] {
+                           if (m_run.has(sent)) {
+                               m_cursor.setEvent(sent, (*m_run.trace())[sent].at);
+                           }
+                       }));
     }
     menu.exec(m_list->viewport()->mapToGlobal(at));
 }
 
 void Flights::refresh()
 {
-    const bool any = row() >= 0 && row() < m_model.rowCount();
+    const bool any = row() >= 0;
     const bool message = any && m_model.at(row()).timer.empty();
     m_now->setEnabled(any);
     m_now->setText(any && !message ? tr("Fire now") : tr("Deliver"));

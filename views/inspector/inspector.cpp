@@ -62,6 +62,17 @@ EventId stoppedAt(const trace::Trace& trace, const trace::NodeState& node, Event
     return {};
 }
 
+/// About::names() refers to its trace, but the tree of fields may outlive that.
+describe::NodeNames lastingNames(const std::weak_ptr<const trace::Trace>& source)
+{
+    auto names = describe::plainNames();
+    names.name = [source](NodeId node) {
+        const auto trace = source.lock();
+        return trace ? trace->about().nameOf(node) : describe::plainNames().name(node);
+    };
+    return names;
+}
+
 bool linkIsCut(const trace::ClusterState& state, NodeId from, NodeId to)
 {
     return std::ranges::any_of(state.links, [&](const trace::LinkState& link) {
@@ -324,7 +335,7 @@ void Inspector::refreshFields()
         }
     }
     m_tree->setVisible(node.state.exists());
-    m_model.show(node.state, before, m_run.trace()->about().names());
+    m_model.show(node.state, before, lastingNames(m_run.trace()));
 }
 
 void Inspector::showAllFields(bool all)

@@ -68,10 +68,10 @@ void Player::startOver()
     m_again.clear();
     m_starting = m_plays = m_wantsPlay = m_hides = m_returns = false;
     m_variant = 0;
-    m_story = Story(lines(), m_run.events());
+    *m_story = Story(lines(), m_run.events());
     m_place = 0;
-    m_focus = {};
-    m_stepped = m_put = m_peeked = m_refusal = {};
+    *m_focus = {};
+    m_stepped = *m_put = *m_peeked = *m_refusal = {};
     m_timer.stop();
     setPhase(Phase::Exploring);
 }
@@ -85,7 +85,7 @@ void Player::setTranslate(Translate translate)
 
 const Stop* Player::stop() const
 {
-    return m_place < m_story.stops().size() ? &m_story.stops()[m_place] : nullptr;
+    return m_place < m_story->stops().size() ? &m_story->stops()[m_place] : nullptr;
 }
 
 const LineResult* Player::line() const
@@ -169,8 +169,8 @@ void Player::leaveWay()
     m_way.reset();
     const QScopedValueRollback<bool> mine(m_mine, true);
     m_run.hideNothing();
-    m_story = Story(lines(), m_run.events());
-    m_place = m_story.placeAt(m_cursor.event());
+    *m_story = Story(lines(), m_run.events());
+    m_place = m_story->placeAt(m_cursor.event());
 }
 
 void Player::goOn()
@@ -188,10 +188,10 @@ void Player::goOn()
         return;
     }
     const auto next = stop() != nullptr ? m_place + 1 : std::size_t{0};
-    if (next < m_story.stops().size() && m_story.stops()[next].at <= shownAt(here())) {
+    if (next < m_story->stops().size() && m_story->stops()[next].at <= shownAt(here())) {
         stand(next);
-    } else if (next < m_story.stops().size()) {
-        move({here(), m_story.stops()[next].at, next});
+    } else if (next < m_story->stops().size()) {
+        move({here(), m_story->stops()[next].at, next});
     } else if (m_run.isRecorded()) {
         move({here(), EventId(m_run.events()), next});
     } else {
@@ -216,9 +216,9 @@ void Player::runOn()
 void Player::move(Way way)
 {
     m_way = std::move(way);
-    m_focus = {};
+    *m_focus = {};
     m_starting = false;
-    m_peeked = m_refusal = {};
+    *m_peeked = *m_refusal = {};
     m_quiet.start();
     m_timer.start(frameInterval);
     setPhase(m_phase == Phase::Trying ? m_phase : Phase::Moving);
@@ -299,12 +299,12 @@ void Player::arrive()
     {
         const QScopedValueRollback<bool> mine(m_mine, true);
         m_run.hideNothing();
-        m_story = Story(lines(), m_run.events());
+        *m_story = Story(lines(), m_run.events());
     }
     if (m_phase == Phase::Trying) {
         m_timer.stop();
         emit changed();
-    } else if (place < m_story.stops().size()) {
+    } else if (place < m_story->stops().size()) {
         stand(place);
     } else {
         end();
@@ -313,9 +313,9 @@ void Player::arrive()
 
 void Player::end()
 {
-    m_place = m_story.stops().empty() ? 0 : m_story.stops().size() - 1;
-    m_focus = {};
-    m_peeked = m_refusal = {};
+    m_place = m_story->stops().empty() ? 0 : m_story->stops().size() - 1;
+    *m_focus = {};
+    *m_peeked = *m_refusal = {};
     m_timer.stop();
     putCursor(EventId(m_run.events()));
     setPhase(Phase::Over);
@@ -325,14 +325,14 @@ void Player::end()
 void Player::stand(std::size_t place)
 {
     m_place = place;
-    m_peeked = {};
+    *m_peeked = {};
     // A recording has no open question, so each is asked like one that is asked again.
     const auto asked = stop()->line;
     if (m_run.isRecorded() && isTelling() && !m_asked && stop()->kind == Stop::Kind::Question
         && lines()[asked].judged && !given(asked)) {
         m_asked = asked;
         hideAfter(here(), m_run.timeOf(here()));
-        m_story = Story(lines(), m_run.events());
+        *m_story = Story(lines(), m_run.events());
     }
     putCursor(shownAt(here()));
     showPlace();
@@ -389,14 +389,14 @@ void Player::putCursor(EventId event)
     const QScopedValueRollback<bool> mine(m_mine, true);
     const auto& trace = *m_run.trace();
     const EventId end(m_run.events());
-    const bool nothingAfter = m_place + 1 >= m_story.stops().size();
+    const bool nothingAfter = m_place + 1 >= m_story->stops().size();
     if (!m_run.has(event) || (nothingAfter && trace[end].at == trace[event].at)) {
         m_cursor.setFollowsEnd(true);
         m_cursor.setInstant(end, m_run.now());
     } else {
         m_cursor.setEvent(event, trace[event].at);
     }
-    m_put = m_cursor.event();
+    *m_put = m_cursor.event();
 }
 
 void Player::peek(EventId event)
@@ -413,8 +413,8 @@ void Player::peek(EventId event)
         m_cursor.setEvent(event, (*m_run.trace())[event].at);
     }
     m_starting = false;
-    m_put = m_peeked = event;
-    m_focus = lesson::focusOn(*m_run.trace(), {&event, 1}, event);
+    *m_put = *m_peeked = event;
+    *m_focus = lesson::focusOn(*m_run.trace(), {&event, 1}, event);
     m_timer.stop();
     emit changed();
 }
@@ -422,19 +422,19 @@ void Player::peek(EventId event)
 void Player::showPlace()
 {
     const auto* told = line();
-    m_focus = {};
-    m_peeked = m_refusal = {};
+    *m_focus = {};
+    *m_peeked = *m_refusal = {};
     if (told != nullptr && m_run.trace()) {
-        const auto before = m_place > 0 ? m_story.stops()[m_place - 1].at : EventId{};
+        const auto before = m_place > 0 ? m_story->stops()[m_place - 1].at : EventId{};
         if (stop()->kind == Stop::Kind::Verdict) {
             const auto at = here();
-            m_focus = lesson::focusOn(*m_run.trace(), {&at, 1}, at);
+            *m_focus = lesson::focusOn(*m_run.trace(), {&at, 1}, at);
         } else if (!told->about.empty()) {
-            m_focus = told->about;
+            *m_focus = told->about;
         } else {
-            m_focus = lesson::focusOf(*m_run.trace(), before, here());
+            *m_focus = lesson::focusOf(*m_run.trace(), before, here());
         }
-        m_refusal = lesson::refusalOf(*m_run.trace(), before, here(), m_focus);
+        *m_refusal = lesson::refusalOf(*m_run.trace(), before, here(), *m_focus);
     }
     m_phase = asksNow() ? Phase::Asking : Phase::Standing;
     startReading();
@@ -460,7 +460,7 @@ void Player::goBack()
     if (m_way) {
         const auto from = m_way->from; // the text that was just left
         leaveWay();
-        m_place = m_story.placeAt(from);
+        m_place = m_story->placeAt(from);
     } else if (m_phase != Phase::Over && stop() != nullptr && m_place > 0) {
         --m_place;
     }
@@ -476,7 +476,7 @@ void Player::goTo(std::size_t stop)
     }
     leaveWay();
     leaveQuestion();
-    if (stop >= m_story.stops().size()) {
+    if (stop >= m_story->stops().size()) {
         return;
     }
     if (isNarrating()) {
@@ -511,7 +511,7 @@ void Player::answer(const std::string& choice)
 
 void Player::askAgain(std::size_t line)
 {
-    const auto& stops = m_story.stops();
+    const auto& stops = m_story->stops();
     const auto question = std::ranges::find_if(stops, [&](const Stop& each) {
         return each.kind == Stop::Kind::Question && each.line == line;
     });
@@ -523,8 +523,8 @@ void Player::askAgain(std::size_t line)
     leaveQuestion();
     m_asked = line;
     hideAfter(at, m_run.timeOf(at)); // later events would reveal the answer
-    m_story = Story(lines(), m_run.events());
-    stand(m_story.placeAt(at));
+    *m_story = Story(lines(), m_run.events());
+    stand(m_story->placeAt(at));
 }
 
 /// Gives up a question that was asked again.
@@ -534,7 +534,7 @@ void Player::leaveQuestion()
         m_asked.reset();
         const QScopedValueRollback<bool> mine(m_mine, true);
         m_run.hideNothing();
-        m_story = Story(lines(), m_run.events());
+        *m_story = Story(lines(), m_run.events());
     }
 }
 
@@ -575,7 +575,7 @@ void Player::startReading()
 
 double Player::read() const
 {
-    if (m_phase != Phase::Standing || !m_automatic || m_peeked || m_reading <= Duration{}) {
+    if (m_phase != Phase::Standing || !m_automatic || *m_peeked || m_reading <= Duration{}) {
         return 0;
     }
     const auto passed = static_cast<double>(m_since.nsecsElapsed());
@@ -611,14 +611,14 @@ void Player::look()
     if (m_phase == Phase::Trying || m_return) {
         return;
     }
-    const auto before = std::exchange(m_story, Story(lines(), m_run.events()));
+    const auto before = std::exchange(*m_story, Story(lines(), m_run.events()));
     if (m_starting && stop() != nullptr) {
         // The steps that start the nodes may pass further texts. The person stays at this one.
         m_starting = m_run.snapshot().running || m_stepped.value == m_run.events();
         stand(m_place);
         return;
     }
-    if (before.stops() != m_story.stops() || (m_phase == Phase::Asking) != asksNow()) {
+    if (before.stops() != m_story->stops() || (m_phase == Phase::Asking) != asksNow()) {
         settleOnCursor();
     } else if (!m_run.snapshot().running) {
         emit changed();
@@ -643,8 +643,8 @@ void Player::takeBranch()
     m_way.reset();
     m_asked.reset();
     m_starting = false;
-    m_put = m_peeked = m_refusal = {};
-    m_story = Story(lines(), m_run.events());
+    *m_put = *m_peeked = *m_refusal = {};
+    *m_story = Story(lines(), m_run.events());
     if (hasLeftScript()) {
         m_wantsPlay = m_plays;
         m_left->changed = m_left->changed || m_left->branch == m_run.snapshot().current;
@@ -657,7 +657,7 @@ void Player::takeBranch()
     if (!isNarrating() || !m_run.trace()) {
         return;
     }
-    m_place = m_story.placeAt(m_cursor.event());
+    m_place = m_story->placeAt(m_cursor.event());
     if (moved) {
         runOn();
     } else {
@@ -669,16 +669,16 @@ void Player::takeBranch()
 void Player::settleOnCursor()
 {
     // New events move the cursor before this class hears of them.
-    m_story = Story(lines(), m_run.events());
-    if (m_peeked && m_cursor.event() == m_peeked) {
+    *m_story = Story(lines(), m_run.events());
+    if (*m_peeked && m_cursor.event() == *m_peeked) {
         return;
     }
-    const auto place = m_story.placeAt(m_cursor.event());
-    const bool stays = isNarrating() && stop() != nullptr && m_cursor.event() == m_put;
-    const bool same =
-        stop() != nullptr && place < m_story.stops().size() && m_story.stops()[place].at == here();
+    const auto place = m_story->placeAt(m_cursor.event());
+    const bool stays = isNarrating() && stop() != nullptr && m_cursor.event() == *m_put;
+    const bool same = stop() != nullptr && place < m_story->stops().size()
+        && m_story->stops()[place].at == here();
     if (!same && !stays) {
-        m_put = {};
+        *m_put = {};
         m_place = place;
     }
     if (isNarrating() && m_phase != Phase::Over) {

@@ -3,6 +3,7 @@
 #include "engine/lesson/focus.h"
 #include "engine/lesson/pacing.h"
 #include "views/lesson/story.h"
+#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
@@ -52,7 +53,7 @@ public:
     [[nodiscard]] bool isOnItsWay() const { return m_way || m_variant != 0; }
 
     /// Whether the run has texts that can be told.
-    [[nodiscard]] bool hasTexts() const { return !m_story.texts().empty() || m_left; }
+    [[nodiscard]] bool hasTexts() const { return !m_story->texts().empty() || m_left; }
 
     /// Starts the lesson, or returns to the place where the person left it.
     void tell();
@@ -89,9 +90,9 @@ public:
 
     /// Shows an earlier event, and keeps the text. None: the text's own moment again.
     void peek(EventId event);
-    [[nodiscard]] EventId peeked() const { return m_peeked; }
+    [[nodiscard]] EventId peeked() const { return *m_peeked; }
     /// The refusal that the present text is about; none if there is none.
-    [[nodiscard]] EventId refusal() const { return m_refusal; }
+    [[nodiscard]] EventId refusal() const { return *m_refusal; }
 
     /// Whether the present place is a question that waits for its answer.
     [[nodiscard]] bool asksNow() const;
@@ -102,7 +103,7 @@ public:
     [[nodiscard]] bool isAutomatic() const { return m_automatic; }
     void setAutomatic(bool automatic);
 
-    [[nodiscard]] const Story& story() const { return m_story; }
+    [[nodiscard]] const Story& story() const { return *m_story; }
     /// The present place as an index of Story::stops(); its size before the first.
     [[nodiscard]] std::size_t place() const { return m_place; }
     [[nodiscard]] const Stop* stop() const;
@@ -114,7 +115,7 @@ public:
     [[nodiscard]] Score score() const { return scoreOf(lines(), m_again); }
 
     /// What the present text is about. Nothing while the picture moves.
-    [[nodiscard]] const lesson::Focus& focus() const { return m_focus; }
+    [[nodiscard]] const lesson::Focus& focus() const { return *m_focus; }
     /// The state fields that would give the answer to the open question away.
     [[nodiscard]] std::vector<std::string> covered() const;
 
@@ -199,7 +200,7 @@ private:
     theme::Cursor& m_cursor;
     run::RunView& m_run;
     Translate m_translate;
-    Story m_story;
+    run::OfTrace<Story> m_story{m_run};
     std::size_t m_place = 0;
     Phase m_phase = Phase::Exploring;
     bool m_automatic = false;
@@ -212,9 +213,9 @@ private:
     std::uint64_t m_variant = 0; ///< the number of the one that is awaited
     const session::Session* m_session = nullptr; ///< only to tell it from the next one
     std::weak_ptr<const trace::Trace> m_trace; ///< likewise
-    EventId m_put{}; ///< where this object has put the cursor
-    EventId m_peeked{};
-    EventId m_refusal{};
+    run::OfTrace<EventId> m_put{m_run}; ///< where this object has put the cursor
+    run::OfTrace<EventId> m_peeked{m_run};
+    run::OfTrace<EventId> m_refusal{m_run};
     bool m_mine = false; ///< this object itself moves the cursor or the run
     std::optional<Way> m_way;
     std::optional<Left> m_left;
@@ -222,7 +223,7 @@ private:
     std::optional<std::size_t> m_asked; ///< the line that is asked again
     Answers m_again;
     EventId m_stepped{}; ///< the end of the run when the nodes were last asked to start
-    lesson::Focus m_focus;
+    run::OfTrace<lesson::Focus> m_focus{m_run};
     QTimer m_timer;
     QElapsedTimer m_since; ///< of the way, or of the text
     QElapsedTimer m_quiet; ///< since the run's last change

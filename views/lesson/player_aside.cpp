@@ -71,8 +71,8 @@ void Player::leave()
 {
     m_timer.stop();
     m_starting = false;
-    m_focus = {};
-    m_peeked = m_refusal = {};
+    *m_focus = {};
+    *m_peeked = *m_refusal = {};
     if (m_return) {
         m_left = std::exchange(m_return, std::nullopt)->left;
         m_left->script = false;
@@ -285,8 +285,8 @@ void Player::land()
         return;
     }
     m_return.reset();
-    m_story = Story(lines(), m_run.events());
-    m_place = m_story.placeAt(left.at);
+    *m_story = Story(lines(), m_run.events());
+    m_place = m_story->placeAt(left.at);
     m_phase = Phase::Standing;
     if (left.over) {
         end();

@@ -70,7 +70,7 @@ void Digester::begin()
 {
     const auto& trace = m_run.trace();
     const auto expected = std::exchange(m_expected, {});
-    m_digest.reset();
+    m_digest->reset();
     m_awaited = trace && trace::isImported(trace->about()) ? trace : nullptr;
     if (m_awaited) {
         m_worker.order({trace, expected.trace == trace ? expected.inputs : nullptr});
@@ -107,7 +107,7 @@ bool Digester::work(const Order& order)
         [this, digest] {
             if (digest->trace == m_awaited) {
                 m_awaited.reset();
-                m_digest = digest;
+                m_digest.take(digest->trace, digest);
                 emit changed();
             }
         },

@@ -2,6 +2,7 @@
 
 #include "engine/import/module.h"
 #include "engine/trace/logged.h"
+#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/run/standing.h"
 #include "views/run/worker.h"
@@ -54,7 +55,7 @@ public:
     void expect(trace::TracePtr trace, InputsPtr inputs);
 
     /// nullptr while it is being made, and if the run was not imported.
-    [[nodiscard]] const DigestPtr& digest() const { return m_digest; }
+    [[nodiscard]] const DigestPtr& digest() const { return *m_digest; }
     [[nodiscard]] bool settled() const { return !m_awaited; }
 
     void begin();
@@ -73,7 +74,7 @@ private:
     run::RunView& m_run;
     Order m_expected{};
     trace::TracePtr m_awaited;
-    DigestPtr m_digest;
+    run::OfTrace<DigestPtr> m_digest{m_run};
     run::Worker<Order> m_worker;
 };
 

@@ -129,8 +129,7 @@ EventId Findings::firstSight() const
 
 void Findings::refresh()
 {
-    const auto& digest = m_digester.digest();
-    if (!digest || digest->trace != m_run.trace()) {
+    if (!m_digester.digest()) {
         clear();
         return;
     }

@@ -163,8 +163,7 @@ void LogLines::follow()
 {
     const auto& digest = m_digester.digest();
     const auto event = m_run.cursor().event();
-    if (!digest || digest->trace != m_run.trace() || !isVisible()
-        || (std::exchange(m_followed, event) == event && event)) {
+    if (!digest || !isVisible() || (std::exchange(m_followed, event) == event && event)) {
         return;
     }
     const auto& trace = *digest->trace;
@@ -266,7 +265,8 @@ void LogLines::load(const LogFile& file, std::uint64_t line)
 
 void LogLines::goToLine(int row)
 {
-    if (m_file == nullptr || row < 0 || static_cast<std::size_t>(row) >= m_rows.size()) {
+    if (!m_digester.digest() || m_file == nullptr || row < 0
+        || static_cast<std::size_t>(row) >= m_rows.size()) {
         return;
     }
     const auto line = m_rows[static_cast<std::size_t>(row)];

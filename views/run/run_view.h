@@ -4,6 +4,7 @@
 #include "engine/session/session.h"
 #include "views/theme/cursor.h"
 
+#include <QMetaMethod>
 #include <QObject>
 #include <QTimer>
 
@@ -20,7 +21,8 @@ namespace lightcone::run {
 /// second, and that requests states. The window never waits for the engine.
 ///
 /// The trace, the states and the cursor always belong together: when the branch or its past
-/// changes, all of them change before the first signal.
+/// changes, all of them change before the first signal. Views keep what they derive from the trace
+/// in an OfTrace.
 class RunView final : public QObject
 {
     Q_OBJECT
@@ -150,6 +152,11 @@ signals:
     void acted();
     /// An act has a syntax error.
     void failed(const QString& sentence);
+    /// A signal has one more receiver. Tests use this to paint between any two receivers.
+    void receiverAdded(const QMetaMethod& signal);
+
+protected:
+    void connectNotify(const QMetaMethod& signal) override { emit receiverAdded(signal); }
 
 private:
     /// One trace, and everything that names its events.

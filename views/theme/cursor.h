@@ -3,6 +3,7 @@
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 
+#include <QMetaMethod>
 #include <QObject>
 
 namespace lightcone::run {
@@ -58,6 +59,12 @@ signals:
 
     /// Timelines should show this range.
     void shown(Instant first, Instant last);
+
+    /// A signal has one more receiver. Tests use this to paint between any two receivers.
+    void receiverAdded(const QMetaMethod& signal);
+
+protected:
+    void connectNotify(const QMetaMethod& signal) override { emit receiverAdded(signal); }
 
 private:
     friend class run::RunView; // moves it together with the trace, before anybody hears of either

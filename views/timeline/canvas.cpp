@@ -27,6 +27,20 @@ picture::Scale wholeRun(const picture::Scale& scale, const run::RunView& run)
     return scale.fitted(Instant{}, std::max(run.now(), Instant(Duration(1'000'000))));
 }
 
+/// What may still be shown of a picture when another trace has arrived.
+RenderedTimelinePtr pixelsOf(const RenderedTimeline& picture)
+{
+    return std::make_shared<RenderedTimeline>(RenderedTimeline{.scale = picture.scale,
+                                                               .image = picture.image,
+                                                               .minimapScale = picture.minimapScale,
+                                                               .minimap = picture.minimap,
+                                                               .lanes = picture.lanes,
+                                                               .types = picture.types,
+                                                               .mostScroll = picture.mostScroll,
+                                                               .events = picture.events,
+                                                               .kinds = picture.kinds});
+}
+
 } // namespace
 
 Canvas::Canvas(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, QWidget* parent)
@@ -85,7 +99,7 @@ void Canvas::begin()
     }
     m_fitted = live;
     m_whole = false;
-    m_view.room = 1;
+    m_room = 1;
     m_steps = m_lesson || !hasTimes() || (m_prefersSteps && !live);
     restart();
 }
@@ -93,14 +107,15 @@ void Canvas::begin()
 void Canvas::restart()
 {
     ++m_version;
+    *m_prepared = nullptr;
     m_scale.folds.clear(); // they may not be quiet on this branch
     m_scale.steps.reset();
-    m_view = {.room = m_view.room};
+    *m_view = {};
     m_glide.stop();
     m_picking = false;
     m_lastCursor = {};
     if (!m_run.isOpen()) {
-        m_prepared.reset();
+        m_pixels.reset();
         m_fitted = false;
         update();
         emit shownChanged();
@@ -127,7 +142,7 @@ picture::TimelineOptions Canvas::options() const
     options.lightCone = m_cursor.cone() || options.pastOnly;
     options.scroll = m_scroll;
     options.showCursor = false;
-    options.lit = m_lit;
+    options.lit = *m_lit;
     options.lesson = m_lesson;
     options.steps = m_steps;
     run::Wording::translate(options.words,
@@ -177,8 +192,9 @@ void Canvas::orderNow(bool glides)
     wanted.last = EventId(m_run.events());
     wanted.scale = m_scale;
     wanted.options = options();
-    wanted.view = m_view;
-    if (m_view.last.value >= m_run.events() && !m_lesson) {
+    wanted.view = *m_view;
+    wanted.view.room = m_room;
+    if (m_view->last.value >= m_run.events() && !m_lesson) {
         wanted.view.now = m_run.now();
     }
     wanted.glides = glides && m_drag != Drag::Pan && !m_theme.reducedMotion();
@@ -197,7 +213,11 @@ void Canvas::receive(const RenderedTimelinePtr& picture)
     if (!m_run.isOpen()) {
         return;
     }
-    const auto before = std::exchange(m_prepared, picture);
+    const auto before = *m_prepared;
+    m_pixels = pixelsOf(*picture);
+    if (picture->version == m_version) {
+        m_prepared.take(picture->trace, picture);
+    }
     if (std::exchange(m_scale.gutter, picture->scale.gutter) != m_scale.gutter && m_whole) {
         order();
     }
@@ -209,7 +229,7 @@ void Canvas::receive(const RenderedTimelinePtr& picture)
 
 bool Canvas::settled() const
 {
-    return m_prepared && m_prepared->serial == m_serial && m_preparer.idle()
+    return *m_prepared && prepared()->serial == m_serial && m_preparer.idle()
         && m_glide.offset() == 0 && !m_glide.rests();
 }
 
@@ -231,11 +251,11 @@ void Canvas::revealSelection()
         && (*m_run.trace())[event].at == m_cursor.instant()) {
         lane = (*m_run.trace())[event].node;
     }
-    if (!lane || !m_prepared) {
+    if (!lane || !prepared()) {
         return;
     }
     lane = options().laneOf(lane);
-    const auto& lanes = m_prepared->lanes;
+    const auto& lanes = prepared()->lanes;
     const auto place = static_cast<std::size_t>(std::ranges::find(lanes, lane) - lanes.begin());
     const auto places = picture::placeLanes(lanes.size(), height());
     const auto y = places.y(place, m_scroll);
@@ -338,7 +358,7 @@ void Canvas::pan(double pixels)
 {
     if (m_steps) {
         holdSteps();
-        m_view.x -= pixels;
+        m_view->x -= pixels;
     }
     setScale(m_steps ? m_scale : m_scale.panned(pixels));
 }
@@ -375,7 +395,7 @@ void Canvas::show(Instant first, Instant last)
 void Canvas::centreOn(Instant instant)
 {
     if (m_steps) {
-        m_view.last = trace::newestEvent;
+        m_view->last = trace::newestEvent;
         anchorAt(instant == m_cursor.instant() ? m_cursor.event() : lastAtOrBefore(instant), 0.5);
         setScale(m_scale);
         return;
@@ -394,7 +414,7 @@ void Canvas::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
-    if (!m_prepared || !m_run.isOpen()) {
+    if (!prepared() || !m_run.trace()) {
         painter.setPen(m_theme.colour(picture::Ink::Faint));
         painter.setFont(m_theme.font(picture::Typeface::Ui, theme::Type::body));
         painter.drawText(rect(), Qt::AlignCenter,
@@ -402,27 +422,27 @@ void Canvas::paintEvent(QPaintEvent*)
                                         : tr("Open a run from the library"));
         return;
     }
-    const auto& old = m_prepared->scale;
+    const auto& old = prepared()->scale;
     if (old.steps || m_steps) {
-        m_glide.paint(painter, *m_prepared);
+        m_glide.paint(painter, *prepared());
     } else if (old == m_scale) {
-        painter.drawImage(QPointF(0, 0), m_prepared->image);
+        painter.drawImage(QPointF(0, 0), prepared()->image);
     } else {
         // Shows the previous picture at the new position until the next one is ready.
-        const double ratio = m_prepared->image.devicePixelRatio();
-        const QRectF gutter(0, 0, old.gutter * ratio, m_prepared->image.height());
-        const QRectF plot(old.gutter * ratio, 0, m_prepared->image.width() - old.gutter * ratio,
-                          m_prepared->image.height());
+        const double ratio = prepared()->image.devicePixelRatio();
+        const QRectF gutter(0, 0, old.gutter * ratio, prepared()->image.height());
+        const QRectF plot(old.gutter * ratio, 0, prepared()->image.width() - old.gutter * ratio,
+                          prepared()->image.height());
         const double left = m_scale.x(old.first);
         const double right = m_scale.x(old.last());
         painter.save();
         painter.setClipRect(QRectF(m_scale.gutter, 0, width() - m_scale.gutter, height()));
-        painter.drawImage(QRectF(left, 0, right - left, old.height), m_prepared->image, plot);
+        painter.drawImage(QRectF(left, 0, right - left, old.height), prepared()->image, plot);
         painter.restore();
-        painter.drawImage(QRectF(0, 0, old.gutter, old.height), m_prepared->image, gutter);
+        painter.drawImage(QRectF(0, 0, old.gutter, old.height), prepared()->image, gutter);
     }
     auto shown = options();
-    shown.lanes = m_prepared->lanes;
+    shown.lanes = prepared()->lanes;
     if (m_steps == (m_scale.steps != nullptr)) {
         painter.save();
         painter.setClipRect(QRectF(m_scale.gutter - 8, 0, width(), height()));

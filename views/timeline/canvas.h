@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/picture/timeline/timeline_svg.h"
+#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
@@ -79,8 +80,12 @@ public:
 
     [[nodiscard]] const picture::Scale& scale() const { return m_scale; }
 
-    /// The newest picture; nullptr before the first.
-    [[nodiscard]] const RenderedTimelinePtr& prepared() const { return m_prepared; }
+    /// The newest picture; nullptr before the first. A picture of another trace stays until the
+    /// next one is ready, but without the parts that name events.
+    [[nodiscard]] const RenderedTimelinePtr& prepared() const
+    {
+        return *m_prepared ? *m_prepared : m_pixels;
+    }
 
     /// The tooltip for an element; empty for nothing.
     [[nodiscard]] QString describe(const picture::Subject& subject) const;
@@ -156,17 +161,19 @@ private:
     theme::Cursor& m_cursor;
     run::RunView& m_run;
     TimelineRenderer m_preparer;
-    RenderedTimelinePtr m_prepared;
+    run::OfTrace<RenderedTimelinePtr> m_prepared{m_run};
+    RenderedTimelinePtr m_pixels; ///< of the newest picture
     std::shared_ptr<theme::Painter> m_painter; ///< used by the renderer's thread
     std::unique_ptr<theme::Painter> m_ownPainter; ///< used by the window's thread
     std::shared_ptr<const picture::TextMeasure> m_measure;
     picture::Scale m_scale{};
     bool m_steps = true; ///< the axis that is shown
     bool m_prefersSteps = true;
-    picture::StepAxisView m_view{};
+    run::OfTrace<picture::StepAxisView> m_view{m_run};
+    double m_room = 1; ///< stretches the arrows of steps
     Glide m_glide;
     bool m_lesson = false;
-    picture::Lit m_lit{};
+    run::OfTrace<picture::Lit> m_lit{m_run};
     bool m_selecting = false; ///< the cursor is moved by this widget
     bool m_whole = false; ///< keeps all of a recording in view, until the user moves
     double m_scroll = 0;

@@ -58,9 +58,9 @@ bool Canvas::unfold(const picture::Subject& subject, QPointF at)
     if (subject.kind == picture::Subject::Kind::Fold && m_steps) {
         if (subject.count > 0) {
             holdSteps();
-            m_view.anchor = subject.event;
-            m_view.x = m_scale.x(subject.event, m_run.timeOf(subject.event));
-            m_view.unfolded.emplace_back(subject.event, subject.last);
+            m_view->anchor = subject.event;
+            m_view->x = m_scale.x(subject.event, m_run.timeOf(subject.event));
+            m_view->unfolded.emplace_back(subject.event, subject.last);
             setScale(m_scale);
         }
         return subject.count > 0;

@@ -19,13 +19,11 @@ using picture::Subject;
 
 Subject Canvas::subjectAt(QPointF at) const
 {
-    // The picture of another trace stays until the next one is ready, but names other events.
-    if (!m_prepared || m_prepared->version != m_version
-        || (m_steps ? !m_scale.steps : !(m_prepared->scale == m_scale))) {
+    if (!*m_prepared || (m_steps ? !m_scale.steps : !(prepared()->scale == m_scale))) {
         return {};
     }
     const double offset = at.x() < m_scale.gutter ? 0 : m_glide.offset();
-    return m_prepared->drawing.hit({at.x() - offset, at.y()}, 5);
+    return prepared()->drawing.hit({at.x() - offset, at.y()}, 5);
 }
 
 /// The last event at or left of x.
@@ -181,7 +179,7 @@ void Canvas::wheelEvent(QWheelEvent* event)
     const auto angle = event->angleDelta();
     if (event->modifiers() & Qt::ShiftModifier) {
         const int delta = angle.y() != 0 ? angle.y() : angle.x();
-        const double most = m_prepared ? m_prepared->mostScroll : 0;
+        const double most = prepared() ? prepared()->mostScroll : 0;
         m_scroll = std::clamp(m_scroll - delta / 4.0, 0.0, most);
         order();
     } else if (std::abs(angle.x()) > std::abs(angle.y())) {
@@ -220,7 +218,7 @@ void Canvas::mouseMoveEvent(QMouseEvent* event)
         setCursor(Qt::ClosedHandCursor);
     }
     if (m_drag == Drag::Pan) {
-        const double most = m_prepared ? m_prepared->mostScroll : 0;
+        const double most = prepared() ? prepared()->mostScroll : 0;
         m_scroll = std::clamp(m_scroll - (at.y() - m_dragged.y()), 0.0, most);
         pan(m_dragged.x() - at.x());
         m_dragged = at;
@@ -310,10 +308,10 @@ void Canvas::keyPressEvent(QKeyEvent* event)
     const bool control = event->modifiers() & Qt::ControlModifier;
     const auto on = control ? m_cursor.node() : NodeId{};
     const auto selectLane = [this](int by) {
-        if (!m_prepared || m_prepared->lanes.empty()) {
+        if (!prepared() || prepared()->lanes.empty()) {
             return;
         }
-        auto lanes = m_prepared->lanes;
+        auto lanes = prepared()->lanes;
         std::erase(lanes, picture::clientsLane);
         const auto count = static_cast<int>(lanes.size());
         const auto now = std::ranges::find(lanes, m_cursor.node());

@@ -18,7 +18,7 @@ void Canvas::chooseSteps(bool steps)
         } else if (m_cursor.event().value < m_run.events() && !m_lesson) {
             anchorAt(m_cursor.event(), share);
         } else {
-            m_view.anchor = {};
+            m_view->anchor = {};
         }
     }
     setSteps(steps);
@@ -48,8 +48,8 @@ void Canvas::setSteps(bool steps)
     m_glide.stop();
     m_scale.folds.clear();
     if (steps && m_lesson) {
-        m_view.last = m_cursor.event();
-        m_view.now = m_cursor.instant();
+        m_view->last = m_cursor.event();
+        m_view->now = m_cursor.instant();
     }
     if (m_scale.steps) {
         const auto first = m_scale.first;
@@ -62,8 +62,9 @@ void Canvas::setSteps(bool steps)
 void Canvas::setLesson(bool lesson)
 {
     m_lesson = lesson;
-    m_lit = lesson ? m_lit : picture::Lit{};
-    m_view = {};
+    *m_lit = lesson ? *m_lit : picture::Lit{};
+    *m_view = {};
+    m_room = 1;
     m_prefersSteps = m_prefersSteps || lesson;
     setSteps(m_steps || lesson);
     if (m_steps && m_run.isOpen()) {
@@ -74,7 +75,7 @@ void Canvas::setLesson(bool lesson)
 
 void Canvas::setLit(const picture::Lit& lit)
 {
-    if (std::exchange(m_lit, lit) != lit) {
+    if (std::exchange(*m_lit, lit) != lit) {
         orderNow(true);
     }
 }
@@ -88,33 +89,33 @@ bool Canvas::isShort(Instant first, Instant last) const
 
 void Canvas::anchorAt(EventId event, double share)
 {
-    m_view.anchor = std::max(event, EventId(1));
-    m_view.x = m_scale.gutter + share * m_scale.plotWidth();
+    m_view->anchor = std::max(event, EventId(1));
+    m_view->x = m_scale.gutter + share * m_scale.plotWidth();
 }
 
 /// Stops following the end: what is seen stays where it is.
 void Canvas::holdSteps()
 {
-    if (m_view.anchor || !m_scale.steps) {
+    if (m_view->anchor || !m_scale.steps) {
         return;
     }
     const auto& knots = m_scale.steps->knots;
     // The last knot may be the present, which is no event.
     const auto& knot = m_scale.steps->knotAt(
         std::min(m_scale.gutter + m_scale.plotWidth() / 2, knots.back().x - 1));
-    m_view.anchor = knot.event;
-    m_view.x = knot.x;
+    m_view->anchor = knot.event;
+    m_view->x = knot.x;
 }
 
 void Canvas::followSteps(bool moved)
 {
     const auto event = m_cursor.event();
-    if (m_lesson && (!m_selecting || event > m_view.last)) {
-        m_view = {event, m_cursor.instant(), {}, 0, m_view.room};
+    if (m_lesson && (!m_selecting || event > m_view->last)) {
+        *m_view = {event, m_cursor.instant()};
         return;
     }
     if (event.value >= m_run.events() && !m_selecting) {
-        m_view.anchor = {};
+        m_view->anchor = {};
         return;
     }
     holdSteps();
@@ -132,24 +133,24 @@ void Canvas::followSteps(bool moved)
 
 void Canvas::receiveSteps(const RenderedTimelinePtr& before)
 {
-    const auto& shown = m_prepared->scale;
-    if (!m_steps || m_prepared->version != m_version) {
-        return;
+    if (!m_steps || *m_prepared == before) {
+        return; // the picture may be one of another trace
     }
+    const auto& shown = prepared()->scale;
     m_scale.steps = shown.steps;
     if (!shown.steps) {
         m_glide.stop();
         return;
     }
     m_scale.first = shown.first;
-    m_glide.go(before, *m_prepared);
-    if (m_prepared->serial != m_serial) {
+    m_glide.go(before, *prepared());
+    if (prepared()->serial != m_serial) {
         return;
     }
     if (m_whole && !(shown.steps->showsBegin && shown.steps->showsEnd)) {
         setSteps(false);
         order();
-    } else if (std::exchange(m_view.anchor, {})) {
+    } else if (std::exchange(m_view->anchor, {})) {
         holdSteps(); // an anchor near the picture is the cheapest, and the edges may have moved it
     }
 }
@@ -157,7 +158,7 @@ void Canvas::receiveSteps(const RenderedTimelinePtr& before)
 /// Closer, the arrows get longer. Further than their usual length, time takes over.
 void Canvas::zoomSteps(double x, double factor)
 {
-    if (factor > 1 && m_view.room <= 1) {
+    if (factor > 1 && m_room <= 1) {
         if (!m_scale.steps || !m_scale.steps->showsBegin || !m_scale.steps->showsEnd) {
             setSteps(false);
             setScale(m_scale.zoomed(x, factor));
@@ -166,10 +167,10 @@ void Canvas::zoomSteps(double x, double factor)
     }
     if (m_scale.steps) {
         const auto& knot = m_scale.steps->knotAt(x);
-        m_view.anchor = knot.event;
-        m_view.x = knot.x;
+        m_view->anchor = knot.event;
+        m_view->x = knot.x;
     }
-    m_view.room = std::clamp(m_view.room / factor, 1.0, 4.0);
+    m_room = std::clamp(m_room / factor, 1.0, 4.0);
     setScale(m_scale);
 }
 

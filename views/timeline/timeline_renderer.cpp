@@ -61,6 +61,7 @@ public:
         made->kinds = m_kinds.count();
         made->serial = order.serial;
         made->version = order.version;
+        made->trace = order.trace;
         if (order.question) {
             made->judged = m_filter->judged();
             made->matches = m_matches->size();

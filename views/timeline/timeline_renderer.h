@@ -59,6 +59,7 @@ struct RenderedTimeline
     std::uint64_t version = 0; ///< of its request
     std::shared_ptr<const std::vector<std::uint32_t>> found{};
     std::string problem{}; ///< the error from evaluating the query for an event
+    trace::TracePtr trace{};
 };
 
 using RenderedTimelinePtr = std::shared_ptr<const RenderedTimeline>;

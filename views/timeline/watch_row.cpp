@@ -48,15 +48,13 @@ WatchRow::WatchRow(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
 
 bool WatchRow::settled() const
 {
-    return m_judged.value >= m_run.events() || !m_problem.empty();
+    return m_found->judged.value >= m_run.events() || !m_found->problem.empty();
 }
 
 void WatchRow::restart()
 {
     ++m_version;
-    m_periods.clear();
-    m_problem.clear();
-    m_judged = {};
+    *m_found = {};
     m_ordered = false;
     order();
     update();
@@ -69,10 +67,10 @@ void WatchRow::order()
         return;
     }
     m_ordered = true;
-    Part part{m_run.trace(), m_run.states(), m_judged,
-              EventId(std::min(m_run.events(), m_judged.value + longest)), m_version};
-    if (!m_periods.empty()) {
-        part.periods.push_back(m_periods.back());
+    Part part{m_run.trace(), m_run.states(), m_found->judged,
+              EventId(std::min(m_run.events(), m_found->judged.value + longest)), m_version};
+    if (!m_found->periods.empty()) {
+        part.periods.push_back(m_found->periods.back());
     }
     m_worker.order(std::move(part));
 }
@@ -90,15 +88,15 @@ bool WatchRow::judge(Part& part)
 
 void WatchRow::receive(const Part& part)
 {
-    if (part.version != m_version) {
+    if (part.version != m_version || part.trace != m_run.trace()) {
         return;
     }
-    if (!m_periods.empty()) {
-        m_periods.pop_back();
+    if (!m_found->periods.empty()) {
+        m_found->periods.pop_back();
     }
-    m_periods.insert(m_periods.end(), part.periods.begin(), part.periods.end());
-    m_problem = part.problem;
-    m_judged = part.last;
+    m_found->periods.insert(m_found->periods.end(), part.periods.begin(), part.periods.end());
+    m_found->problem = part.problem;
+    m_found->judged = part.last;
     m_ordered = false;
     if (!m_later.isActive()) {
         order();
@@ -110,9 +108,9 @@ void WatchRow::receive(const Part& part)
 double WatchRow::xOf(EventId event) const
 {
     const auto& trace = *m_run.trace();
-    const auto end = event ? event : m_judged;
+    const auto end = event ? event : m_found->judged;
     return m_canvas.scale().x(
-        end, !event && m_judged.value == m_run.events() ? m_run.now() : trace[end].at);
+        end, !event && m_found->judged.value == m_run.events() ? m_run.now() : trace[end].at);
 }
 
 void WatchRow::paintBars(QPainter& painter) const
@@ -121,11 +119,12 @@ void WatchRow::paintBars(QPainter& painter) const
     painter.fillRect(QRectF(scale.gutter, watchTextHeight + 3, scale.plotWidth(), 1),
                      m_theme.colour(picture::Ink::Line));
     double painted = scale.gutter;
-    for (auto period = m_periods.begin(); painted < scale.width; ++period) {
-        period = std::partition_point(period, m_periods.end(), [&](const query::Period& each) {
-            return xOf(each.end) < painted;
-        });
-        if (period == m_periods.end() || xOf(period->begin) > scale.width) {
+    for (auto period = m_found->periods.begin(); painted < scale.width; ++period) {
+        period =
+            std::partition_point(period, m_found->periods.end(), [&](const query::Period& each) {
+                return xOf(each.end) < painted;
+            });
+        if (period == m_found->periods.end() || xOf(period->begin) > scale.width) {
             break;
         }
         const double from = std::max(xOf(period->begin), scale.gutter);
@@ -145,14 +144,14 @@ void WatchRow::paintEvent(QPaintEvent*)
         x >= scale.gutter && x <= scale.width) {
         painter.fillRect(QRectF(x - 0.7, 0, 1.4, height()), m_theme.colour(Ink::Cursor));
     }
-    const auto remark = !m_problem.empty()      ? q(m_problem)
-        : !m_periods.empty()                    ? QString()
-        : settled() || m_run.snapshot().running ? tr("never so far")
-                                                : tr("searching…");
+    const auto remark = !m_found->problem.empty() ? q(m_found->problem)
+        : !m_found->periods.empty()               ? QString()
+        : settled() || m_run.snapshot().running   ? tr("never so far")
+                                                  : tr("searching…");
     painter.setFont(m_theme.font(picture::Typeface::Data, theme::Type::small));
-    painter.setPen(m_theme.colour(!m_problem.empty() ? Ink::Bad
-                                      : hasFocus()   ? Ink::Cursor
-                                                     : Ink::Muted));
+    painter.setPen(m_theme.colour(!m_found->problem.empty() ? Ink::Bad
+                                      : hasFocus()          ? Ink::Cursor
+                                                            : Ink::Muted));
     const auto label = remark.isEmpty() ? q(text()) : q(text()) + QStringLiteral(" · ") + remark;
     painter.drawText(QRectF(scale.gutter, 0, scale.plotWidth(), watchTextHeight), Qt::AlignVCenter,
                      painter.fontMetrics().elidedText(label, Qt::ElideMiddle,
@@ -177,8 +176,8 @@ void WatchRow::mousePressEvent(QMouseEvent* event)
         return;
     }
     const auto period = std::ranges::partition_point(
-        m_periods, [&](const query::Period& each) { return xOf(each.end) < x - slack; });
-    if (period != m_periods.end()) {
+        m_found->periods, [&](const query::Period& each) { return xOf(each.end) < x - slack; });
+    if (period != m_found->periods.end()) {
         goTo(*period);
     }
 }
@@ -186,14 +185,14 @@ void WatchRow::mousePressEvent(QMouseEvent* event)
 void WatchRow::keyPressEvent(QKeyEvent* event)
 {
     const auto here =
-        std::ranges::lower_bound(m_periods, m_cursor.event(), {}, &query::Period::begin);
+        std::ranges::lower_bound(m_found->periods, m_cursor.event(), {}, &query::Period::begin);
     const auto next =
-        std::ranges::upper_bound(m_periods, m_cursor.event(), {}, &query::Period::begin);
+        std::ranges::upper_bound(m_found->periods, m_cursor.event(), {}, &query::Period::begin);
     if (event->key() == Qt::Key_Delete) {
         deleteLater();
-    } else if (event->key() == Qt::Key_Right && next != m_periods.end()) {
+    } else if (event->key() == Qt::Key_Right && next != m_found->periods.end()) {
         goTo(*next);
-    } else if (event->key() == Qt::Key_Left && here != m_periods.begin()) {
+    } else if (event->key() == Qt::Key_Left && here != m_found->periods.begin()) {
         goTo(*std::prev(here));
     } else {
         QWidget::keyPressEvent(event);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/query/moment.h"
+#include "views/run/of_trace.h"
 #include "views/run/worker.h"
 #include "views/timeline/canvas.h"
 
@@ -22,7 +23,7 @@ public:
              const Canvas& canvas, query::Query query);
 
     [[nodiscard]] const std::string& text() const { return m_query.text(); }
-    [[nodiscard]] const std::vector<query::Period>& periods() const { return m_periods; }
+    [[nodiscard]] const std::vector<query::Period>& periods() const { return m_found->periods; }
 
     /// Whether all events have been judged.
     [[nodiscard]] bool settled() const;
@@ -45,6 +46,13 @@ private:
         std::string problem{};
     };
 
+    struct Found
+    {
+        std::vector<query::Period> periods{};
+        std::string problem{};
+        EventId judged{};
+    };
+
     void restart();
     void order();
     bool judge(Part& part);
@@ -58,9 +66,7 @@ private:
     run::RunView& m_run;
     const Canvas& m_canvas;
     const query::Query m_query;
-    std::vector<query::Period> m_periods;
-    std::string m_problem;
-    EventId m_judged{};
+    run::OfTrace<Found> m_found{m_run};
     std::uint64_t m_version = 0;
     bool m_ordered = false;
     QTimer m_later;

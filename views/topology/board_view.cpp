@@ -51,11 +51,7 @@ BoardView::BoardView(const theme::Theme& theme, theme::Cursor& cursor, run::RunV
         update();
     });
     connect(&theme, &theme::Theme::changed, this, &BoardView::dress);
-    connect(&run, &run::RunView::opened, this, [this] {
-        m_which = 0;
-        m_board = {};
-        m_state.reset();
-    });
+    connect(&run, &run::RunView::opened, this, [this] { m_which = 0; });
     dress();
 }
 
@@ -71,9 +67,9 @@ void BoardView::refresh(picture::TopologyOptions options)
     options.width = width();
     options.height = height();
     const bool sameSize = options.width == m_options.width && options.height == m_options.height;
-    const bool same = sameSize && m_state == m_run.state() && options.lit == m_options.lit
+    const bool same = sameSize && *m_state == m_run.state() && options.lit == m_options.lit
         && options.covered == m_options.covered && options.words.phrases == m_options.words.phrases
-        && (!m_board.showsAges || options.now == m_options.now);
+        && (!m_board->showsAges || options.now == m_options.now);
     m_options = std::move(options);
     if (!same) {
         layOut(sameSize);
@@ -82,51 +78,51 @@ void BoardView::refresh(picture::TopologyOptions options)
 
 void BoardView::layOut(bool animated)
 {
-    m_state = m_run.trace() ? m_run.state() : nullptr;
-    auto board = m_state ? picture::board(m_run.trace()->about(), *m_state, m_run.trace().get(),
-                                          m_options, *m_measure, m_which)
-                         : picture::Board{};
-    if (!animated || m_theme.reducedMotion() || m_board.drawing.items.empty()) {
+    *m_state = m_run.trace() ? m_run.state() : nullptr;
+    auto board = *m_state ? picture::board(m_run.trace()->about(), **m_state, m_run.trace().get(),
+                                           m_options, *m_measure, m_which)
+                          : picture::Board{};
+    if (!animated || m_theme.reducedMotion() || m_board->drawing.items.empty()) {
         m_frames.stop();
-    } else if (picture::changes(m_board.drawing, board.drawing)) {
+    } else if (picture::changes(m_board->drawing, board.drawing)) {
         if (!m_moving.isValid() || m_moving.elapsed() >= calmMilliseconds) {
-            m_before = m_board.drawing;
+            m_before = m_board->drawing;
             m_frames.start();
         } else {
             m_frames.stop();
         }
         m_moving.start();
     }
-    m_board = std::move(board);
+    *m_board = std::move(board);
     m_image = {};
     update();
 }
 
 picture::Drawing BoardView::shown() const
 {
-    return picture::blend(m_before, m_board.drawing,
+    return picture::blend(m_before, m_board->drawing,
                           static_cast<double>(m_moving.elapsed()) / animationMilliseconds);
 }
 
 void BoardView::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
-    if (isMoving() || m_board.drawing.items.empty()
+    if (isMoving() || m_board->drawing.items.empty()
         || painter.paintEngine()->type() != QPaintEngine::Raster) {
         painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
-        m_painter->paint(painter, isMoving() ? shown() : m_board.drawing);
+        m_painter->paint(painter, isMoving() ? shown() : m_board->drawing);
         return;
     }
     const double ratio = painter.deviceTransform().m11();
     if (m_image.isNull() || m_image.devicePixelRatio() != ratio) {
-        m_image = m_painter->image(m_board.drawing, ratio);
+        m_image = m_painter->image(m_board->drawing, ratio);
     }
     painter.drawImage(QPoint(), m_image);
 }
 
 Subject BoardView::subjectAt(QPointF at) const
 {
-    return m_board.drawing.hit({at.x(), at.y()}, 2);
+    return m_board->drawing.hit({at.x(), at.y()}, 2);
 }
 
 void BoardView::mouseMoveEvent(QMouseEvent* event)
@@ -144,7 +140,7 @@ void BoardView::mousePressEvent(QMouseEvent* event)
 
 void BoardView::keyPressEvent(QKeyEvent* event)
 {
-    if (event->key() != Qt::Key_B || !m_state) {
+    if (event->key() != Qt::Key_B || !*m_state) {
         QWidget::keyPressEvent(event);
         return;
     }
@@ -159,9 +155,9 @@ void BoardView::choose(const Subject& subject)
         layOut(false);
     } else if (subject.kind == Subject::Kind::Node) {
         m_cursor.setNode(subject.node);
-    } else if (subject.kind == Subject::Kind::Cell && m_state == m_run.state() && m_run.states()) {
+    } else if (subject.kind == Subject::Kind::Cell && *m_state == m_run.state() && m_run.states()) {
         m_searches.order(
-            {m_board.cells[subject.count], m_run.trace(), m_run.states(), m_state->event});
+            {m_board->cells[subject.count], m_run.trace(), m_run.states(), (*m_state)->event});
     }
 }
 
@@ -184,7 +180,7 @@ bool BoardView::event(QEvent* event)
         QToolTip::hideText();
         return true;
     }
-    const auto tip = QString::fromStdString(m_board.cells[subject.count].tip).toHtmlEscaped();
+    const auto tip = QString::fromStdString(m_board->cells[subject.count].tip).toHtmlEscaped();
     QToolTip::showText(help->globalPos(),
                        QStringLiteral("<b>%1</b>%2%3")
                            .arg(tip, tip.isEmpty() ? QString() : QStringLiteral("<br>"),

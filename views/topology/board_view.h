@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/picture/boards/board.h"
+#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/run/worker.h"
 #include "views/theme/painter.h"
@@ -27,7 +28,7 @@ public:
     /// the board shows has changed.
     void refresh(picture::TopologyOptions options);
 
-    [[nodiscard]] const picture::Board& board() const { return m_board; }
+    [[nodiscard]] const picture::Board& board() const { return *m_board; }
     [[nodiscard]] bool isMoving() const { return m_frames.isActive(); }
 
 protected:
@@ -60,9 +61,9 @@ private:
     std::unique_ptr<theme::Painter> m_painter;
     std::unique_ptr<theme::FontMeasure> m_measure;
     picture::TopologyOptions m_options;
-    session::StatePtr m_state; ///< the one that m_board shows
+    run::OfTrace<session::StatePtr> m_state{m_run}; ///< the one that m_board shows
     std::size_t m_which = 0; ///< among the run's boards
-    picture::Board m_board;
+    run::OfTrace<picture::Board> m_board{m_run};
     picture::Drawing m_before; ///< what the animation leaves
     QImage m_image; ///< of m_board at rest
     QElapsedTimer m_moving;

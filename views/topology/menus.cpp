@@ -25,7 +25,8 @@ void Topology::offer(QMenu& menu, const QString& text, const std::string& line)
     } else {
         action->setToolTip(plainTip(q(line)));
     }
-    connect(action, &QAction::triggered, this, [this, line] { act(line); });
+    connect(action, &QAction::triggered, this,
+            run::onThisTrace(m_run, [this, line] { act(line); }));
 }
 
 void Topology::addClockAndDisk(QMenu& menu, NodeId node)
@@ -139,21 +140,21 @@ QMenu* Topology::messageMenu(const Subject& flight)
     offer(*menu, tr("Delay by 10 ms"), "delay " + number + " 10ms");
     offer(*menu, tr("Delay by 100 ms"), "delay " + number + " 100ms");
     auto* other = menu->addAction(tr("Delay…"));
-    connect(other, &QAction::triggered, this, [this, number] {
+    connect(other, &QAction::triggered, this, [this, number, trace = m_run.trace()] {
         bool agreed = false;
         const auto text = QInputDialog::getText(this, tr("Delay the message"), tr("By how much:"),
                                                 QLineEdit::Normal, QStringLiteral("20ms"), &agreed);
-        if (agreed && !text.trimmed().isEmpty()) {
+        if (agreed && trace == m_run.trace() && !text.trimmed().isEmpty()) {
             act("delay " + number + " " + text.trimmed().toStdString());
         }
     });
     menu->addSeparator();
     auto* sent = menu->addAction(tr("Go to where it was sent"));
-    connect(sent, &QAction::triggered, this, [this, flight] {
-        if (m_run.has(flight.event)) {
-            m_cursor.setEvent(flight.event, (*m_run.trace())[flight.event].at);
-        }
-    });
+    connect(sent, &QAction::triggered, this, run::onThisTrace(m_run, [this, flight] {
+                if (m_run.has(flight.event)) {
+                    m_cursor.setEvent(flight.event, (*m_run.trace())[flight.event].at);
+                }
+            }));
     // On a busy link a message usually covers the link, so its menu includes the link's commands.
     if (flight.node && flight.peer) {
         auto* link = linkMenu(flight.node, flight.peer);
@@ -172,7 +173,7 @@ void Topology::openMenu(QMenu* menu, QPoint at)
 
 void Topology::contextMenuEvent(QContextMenuEvent* event)
 {
-    if (m_drawing.items.empty()) {
+    if (m_drawing->items.empty()) {
         return;
     }
     const auto subject = subjectAt(event->pos());
@@ -211,7 +212,7 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
 QString Topology::spoken(NodeId node) const
 {
     QStringList parts;
-    for (const auto& item : m_drawing.items) {
+    for (const auto& item : m_drawing->items) {
         const auto* text = std::get_if<picture::TextItem>(&item.shape);
         if (text != nullptr && item.subject.kind == Subject::Kind::Node
             && item.subject.node == node) {

@@ -25,13 +25,13 @@ void Topology::partitionAlong(QPointF from, QPointF to)
     std::string left;
     std::string right;
     bool any = false;
-    for (const auto& [node, rect] : m_layout.nodes) {
+    for (const auto& [node, rect] : m_layout->nodes) {
         const auto centre = centreOfCard(rect);
         const double side =
             line.dx() * (centre.y() - from.y()) - line.dy() * (centre.x() - from.x());
         auto& names = side < 0 ? left : right;
         names += (names.empty() ? "" : " ") + name(node);
-        for (const auto& [other, otherRect] : m_layout.nodes) {
+        for (const auto& [other, otherRect] : m_layout->nodes) {
             any = any
                 || line.intersects({centre, centreOfCard(otherRect)}, nullptr)
                     == QLineF::BoundedIntersection;

@@ -77,7 +77,6 @@ Topology::Topology(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
     connect(m_legendButton, &QToolButton::clicked, this, [this] { showLegend(true); });
     connect(&theme, &theme::Theme::changed, this, &Topology::dress);
     connect(&run, &run::RunView::opened, this, [this] {
-        m_hovered = {};
         m_zoom = {};
         m_partitionButton->setChecked(false);
         refresh();
@@ -100,7 +99,7 @@ void Topology::dress()
         {18, 18, {{picture::MarkItem{picture::Mark::Cut, {9, 9}, 16, picture::Ink::Muted}}}});
     painter.end();
     m_partitionButton->setIcon(QPixmap::fromImage(scissors));
-    m_shownState.reset();
+    m_shownState->reset();
     update();
     refresh();
 }
@@ -111,9 +110,9 @@ picture::TopologyOptions Topology::options() const
     options.width = m_area.width;
     options.height = m_area.height;
     options.selected = m_cursor.node();
-    options.hovered = m_hovered;
+    options.hovered = *m_hovered;
     options.positions = m_positions;
-    options.lit = m_lit;
+    options.lit = *m_lit;
     options.covered = m_covered;
     options.scale = m_scale;
     options.zoom = m_zoom;
@@ -144,7 +143,7 @@ bool Topology::isShown(const picture::TopologyOptions& wanted) const
         return a.first == b.first && a.second.x == b.second.x && a.second.y == b.second.y;
     };
     const auto moves = [](const picture::Item& item) { return item.key != 0; };
-    return m_shownState == m_run.state() && wanted.width == shown.width
+    return *m_shownState == m_run.state() && wanted.width == shown.width
         && wanted.height == shown.height && wanted.selected == shown.selected
         && wanted.hovered == shown.hovered && wanted.lit == shown.lit
         && wanted.covered == shown.covered && wanted.scale == shown.scale
@@ -152,16 +151,16 @@ bool Topology::isShown(const picture::TopologyOptions& wanted) const
         && wanted.words.phrases == shown.words.phrases
         && std::ranges::equal(wanted.positions, shown.positions, same)
         && (wanted.now == shown.now
-            || (wanted.now > shown.now && std::ranges::none_of(m_drawing.items, moves)));
+            || (wanted.now > shown.now && std::ranges::none_of(m_drawing->items, moves)));
 }
 
 void Topology::refresh()
 {
     const auto& state = m_run.state();
     if (!m_run.isOpen() || !m_run.trace() || !state || width() < 60 || height() < 60) {
-        m_drawing = {};
-        m_layout = {};
-        m_shownState.reset();
+        *m_drawing = {};
+        *m_layout = {};
+        m_shownState->reset();
         m_legendButton->hide();
         m_partitionButton->hide();
         m_board->hide();
@@ -179,10 +178,10 @@ void Topology::refresh()
     if (isShown(wanted)) {
         return;
     }
-    m_shownState = state;
+    *m_shownState = state;
     m_shownOptions = wanted;
-    m_layout = picture::placeNodes(about, *state, wanted);
-    m_drawing = picture::topology(about, *state, m_run.trace().get(), wanted, *m_measure);
+    *m_layout = picture::placeNodes(about, *state, wanted);
+    *m_drawing = picture::topology(about, *state, m_run.trace().get(), wanted, *m_measure);
     m_legendButton->show();
     m_partitionButton->setVisible(offersFaults());
     update(QRegion(rect()) - m_board->geometry());
@@ -192,7 +191,7 @@ void Topology::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
-    if (m_drawing.items.empty()) {
+    if (m_drawing->items.empty()) {
         painter.setPen(m_theme.colour(picture::Ink::Faint));
         painter.setFont(m_theme.font(picture::Typeface::Ui, theme::Type::body));
         painter.drawText(rect(), Qt::AlignCenter,
@@ -201,7 +200,7 @@ void Topology::paintEvent(QPaintEvent*)
                                                    : tr("Looking…"));
         return;
     }
-    m_painter->paint(painter, m_drawing);
+    m_painter->paint(painter, *m_drawing);
     if (m_drag == Drag::Line) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(QPen(m_theme.colour(picture::Ink::Bad), 4, Qt::DashLine, Qt::RoundCap));
@@ -233,7 +232,7 @@ QString Topology::shownName(NodeId node) const
 
 Subject Topology::subjectAt(QPointF at) const
 {
-    return m_drawing.hit({at.x(), at.y()}, 5);
+    return m_drawing->hit({at.x(), at.y()}, 5);
 }
 
 bool Topology::isCut(NodeId from, NodeId to) const
@@ -275,7 +274,7 @@ void Topology::mousePressEvent(QMouseEvent* event)
         setCursor(Qt::ClosedHandCursor);
         return;
     }
-    if (event->button() != Qt::LeftButton || m_drawing.items.empty()) {
+    if (event->button() != Qt::LeftButton || m_drawing->items.empty()) {
         return;
     }
     m_pressed = event->position();
@@ -284,7 +283,7 @@ void Topology::mousePressEvent(QMouseEvent* event)
     if (subject.kind == Subject::Kind::Node && !m_partitionButton->isChecked()) {
         m_drag = Drag::OnCard;
         m_dragged = subject.node;
-        if (const auto* rect = m_layout.find(subject.node)) {
+        if (const auto* rect = m_layout->find(subject.node)) {
             m_grip = m_pressed - toQt(rect->centre());
         }
     } else {
@@ -323,10 +322,10 @@ void Topology::mouseMoveEvent(QMouseEvent* event)
     const auto subject = subjectAt(at);
     const bool draws = subject.kind == Subject::Kind::None || m_partitionButton->isChecked();
     const bool isIdle =
-        m_drawing.items.empty() || (!offersFaults() && subject.kind != Subject::Kind::Node);
+        m_drawing->items.empty() || (!offersFaults() && subject.kind != Subject::Kind::Node);
     setCursor(isIdle ? Qt::ArrowCursor : draws ? Qt::CrossCursor : Qt::PointingHandCursor);
-    if (!(subject == m_hovered)) {
-        m_hovered = subject;
+    if (!(subject == *m_hovered)) {
+        *m_hovered = subject;
         refresh();
     }
 }
@@ -388,7 +387,7 @@ void Topology::mouseDoubleClickEvent(QMouseEvent* event)
 
 void Topology::wheelEvent(QWheelEvent* event)
 {
-    if (m_drawing.items.empty()) {
+    if (m_drawing->items.empty()) {
         return;
     }
     // Two fingers on a touchpad move a picture that is larger than its view; a wheel has no phase.
@@ -430,8 +429,8 @@ bool Topology::event(QEvent* event)
         }
         return true;
     }
-    if (event->type() == QEvent::Leave && m_hovered.kind != Subject::Kind::None) {
-        m_hovered = {};
+    if (event->type() == QEvent::Leave && m_hovered->kind != Subject::Kind::None) {
+        *m_hovered = {};
         refresh();
     }
     return QWidget::event(event);
@@ -439,11 +438,11 @@ bool Topology::event(QEvent* event)
 
 bool Topology::focusNextPrevChild(bool next)
 {
-    if (m_layout.nodes.empty()) {
+    if (m_layout->nodes.empty()) {
         return QWidget::focusNextPrevChild(next);
     }
     std::vector<NodeId> nodes;
-    for (const auto& [node, rect] : m_layout.nodes) {
+    for (const auto& [node, rect] : m_layout->nodes) {
         nodes.push_back(node);
     }
     const auto now = std::ranges::find(nodes, m_cursor.node());
@@ -462,7 +461,7 @@ bool Topology::focusNextPrevChild(bool next)
 void Topology::keyPressEvent(QKeyEvent* event)
 {
     const auto node = m_cursor.node();
-    const bool known = node && m_layout.find(node) != nullptr;
+    const bool known = node && m_layout->find(node) != nullptr;
     if (event->modifiers() & Qt::ControlModifier) {
         const QPointF middle = toQt(m_area.centre());
         switch (event->key()) {
@@ -482,7 +481,7 @@ void Topology::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Enter:
     case Qt::Key_Menu:
         if (known && offersFaults()) {
-            const auto* rect = m_layout.find(node);
+            const auto* rect = m_layout->find(node);
             openMenu(nodeMenu(node),
                      mapToGlobal(QPoint(static_cast<int>(rect->x + 12),
                                         static_cast<int>(rect->y + rect->height))));
@@ -525,8 +524,8 @@ void Topology::keyPressEvent(QKeyEvent* event)
 
 void Topology::setLit(const picture::Lit& lit)
 {
-    if (!(lit == m_lit)) {
-        m_lit = lit;
+    if (!(lit == *m_lit)) {
+        *m_lit = lit;
         refresh();
     }
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/picture/topology/topology.h"
+#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/painter.h"
@@ -32,8 +33,8 @@ public:
              QWidget* parent = nullptr);
 
     /// The current drawing.
-    [[nodiscard]] const picture::Drawing& drawing() const { return m_drawing; }
-    [[nodiscard]] const picture::TopologyLayout& layout() const { return m_layout; }
+    [[nodiscard]] const picture::Drawing& drawing() const { return *m_drawing; }
+    [[nodiscard]] const picture::TopologyLayout& layout() const { return *m_layout; }
 
     [[nodiscard]] const BoardView& board() const { return *m_board; }
 
@@ -124,10 +125,10 @@ private:
     run::RunView& m_run;
     std::unique_ptr<theme::Painter> m_painter;
     std::unique_ptr<theme::FontMeasure> m_measure;
-    picture::Drawing m_drawing;
-    picture::TopologyLayout m_layout;
+    run::OfTrace<picture::Drawing> m_drawing{m_run};
+    run::OfTrace<picture::TopologyLayout> m_layout{m_run};
     std::map<NodeId, picture::Point> m_positions;
-    picture::Lit m_lit;
+    run::OfTrace<picture::Lit> m_lit{m_run};
     std::vector<std::string> m_covered;
     double m_scale = 0;
     picture::Zoom m_zoom;
@@ -136,10 +137,11 @@ private:
     Legend* m_legend;
     QToolButton* m_legendButton;
     QToolButton* m_partitionButton; ///< checked: the picture shows how to make a partition
-    session::StatePtr m_shownState; ///< of m_drawing; nullptr: it must be made again
+    /// Of m_drawing; nullptr: it must be made again.
+    run::OfTrace<session::StatePtr> m_shownState{m_run};
     picture::TopologyOptions m_shownOptions;
     NodeId m_announced{};
-    picture::Subject m_hovered;
+    run::OfTrace<picture::Subject> m_hovered{m_run};
     Drag m_drag = Drag::None;
     NodeId m_dragged{};
     QPointF m_pressed;

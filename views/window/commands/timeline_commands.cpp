@@ -91,7 +91,7 @@ TimelineCommands::TimelineCommands(const WindowContext& shared, Actions& actions
         }
     });
     connect(&canvas, &timeline::Canvas::picked, this,
-            [this](EventId to) { askText(m_arrowFrom, to == m_arrowFrom ? EventId{} : to); });
+            [this](EventId to) { askText(*m_arrowFrom, to == *m_arrowFrom ? EventId{} : to); });
     connect(&canvas, &timeline::Canvas::annotationOpened, this, &TimelineCommands::askText);
     connect(&canvas, &timeline::Canvas::shownChanged, this, &TimelineCommands::refresh);
     connect(&shared.cursor, &theme::Cursor::changed, this, &TimelineCommands::refresh);
@@ -125,14 +125,17 @@ void TimelineCommands::fill(QMenu& menu, QPoint at)
     }
     if (subject.kind == Kind::Annotation) {
         menu.addAction(tr("Change the text…"), this,
-                       [this, subject] { askText(subject.event, subject.last); });
+                       run::onThisTrace(m_shared.run,
+                                        [this, subject] { askText(subject.event, subject.last); }));
         menu.addAction(tr("Remove"), this, [this, trace, subject] {
             trace->annotations().remove(subject.event, subject.last);
             m_canvas.redraw();
         });
     } else if (event) {
-        menu.addAction(m_actions["note"]->text(), this, [this, event] { askText(event, {}); });
-        menu.addAction(m_actions["arrow"]->text(), this, [this, event] { beginArrow(event); });
+        menu.addAction(m_actions["note"]->text(), this,
+                       run::onThisTrace(m_shared.run, [this, event] { askText(event, {}); }));
+        menu.addAction(m_actions["arrow"]->text(), this,
+                       run::onThisTrace(m_shared.run, [this, event] { beginArrow(event); }));
     }
     menu.addSeparator();
     if (subject.kind == Kind::Message && event && (*trace)[subject.event].payload) {
@@ -209,7 +212,7 @@ void TimelineCommands::foldQuiet(std::optional<Instant> around)
 
 void TimelineCommands::beginArrow(EventId from)
 {
-    m_arrowFrom = from;
+    *m_arrowFrom = from;
     m_canvas.pick();
     emit told(
         tr("Click the event at which the arrow points, or go there and press Enter. Esc cancels."));
@@ -219,7 +222,7 @@ void TimelineCommands::askText(EventId event, EventId to)
 {
     const auto trace = m_shared.run.trace();
     if (std::max(event, to).value > m_shared.run.events()) {
-        return; // the branch has changed while a menu was open
+        return; // a lesson has hidden it while a menu was open
     }
     auto& all = trace->annotations();
     QString text;

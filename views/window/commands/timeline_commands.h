@@ -1,5 +1,6 @@
 #pragma once
 
+#include "views/run/of_trace.h"
 #include "views/timeline/canvas.h"
 #include "views/window/commands/actions.h"
 #include "views/window/window_context.h"
@@ -34,7 +35,7 @@ private:
     WindowContext m_shared;
     Actions& m_actions;
     timeline::Canvas& m_canvas;
-    EventId m_arrowFrom{};
+    run::OfTrace<EventId> m_arrowFrom{m_shared.run};
 };
 
 } // namespace lightcone::window

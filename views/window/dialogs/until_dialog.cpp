@@ -98,9 +98,9 @@ QLayout* UntilDialog::makeSearchRow()
     m_answer->setWordWrap(true);
     m_answer->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     connect(m_answer, &QLabel::linkActivated, this,
-            [this] { emit reached(m_field->currentText().trimmed(), m_found); });
+            [this] { emit reached(m_field->currentText().trimmed(), *m_found); });
     const auto forget = [this] {
-        m_found = {};
+        *m_found = {};
         m_answer->clear();
     };
     connect(m_field, &QComboBox::editTextChanged, this, forget);
@@ -133,7 +133,7 @@ Result<std::optional<EventId>> UntilDialog::moment(Search which, EventId from)
 void UntilDialog::search(Search which)
 {
     const auto trace = m_run.trace();
-    const auto found = moment(which, m_found ? m_found : m_cursor.event());
+    const auto found = moment(which, *m_found ? *m_found : m_cursor.event());
     mark(found.has_error() ? std::optional(found.error()) : std::nullopt);
     if (!found) {
         return;
@@ -145,12 +145,14 @@ void UntilDialog::search(Search which)
         return;
     }
     using run::Wording;
-    m_found = **found;
+    if (!m_found.take(trace, **found)) {
+        return;
+    }
     const auto place =
         tr("Event %1, at %2")
-            .arg(Wording::count(m_found.value), run::timeIn(*trace, (*trace)[m_found].at));
+            .arg(Wording::count(m_found->value), run::timeIn(*trace, (*trace)[*m_found].at));
     m_answer->setText(QStringLiteral("<a href=\"go\">%1</a> · %2")
-                          .arg(place, Wording::sentence(*trace, m_found).toHtmlEscaped()));
+                          .arg(place, Wording::sentence(*trace, *m_found).toHtmlEscaped()));
 }
 
 void UntilDialog::watch()
@@ -194,7 +196,11 @@ void UntilDialog::start()
 {
     const auto question = m_field->currentText().trimmed();
     if (!m_cursor.followsEnd() && m_cursor.event().value < m_run.events()) {
+        const auto trace = m_run.trace();
         const auto found = moment(Search::Next, m_cursor.event());
+        if (trace != m_run.trace()) {
+            return;
+        }
         if (!found) {
             mark(found.error());
             return;

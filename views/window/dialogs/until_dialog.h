@@ -1,5 +1,6 @@
 #pragma once
 
+#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
@@ -47,7 +48,8 @@ private:
     QComboBox* m_field;
     QLabel* m_error;
     QLabel* m_answer;
-    EventId m_found{}; ///< the moment that is shown; the next search begins there
+    /// The moment that is shown; the next search begins there.
+    run::OfTrace<EventId> m_found{m_run};
     bool m_searching = false;
 };
 

@@ -43,8 +43,7 @@ void RequestAnswer::expect(const QString& request, EventId after)
 
 void RequestAnswer::startOver()
 {
-    m_read = m_after;
-    m_act = m_request = m_reply = {};
+    *m_seen = {.read = m_after};
 }
 
 void RequestAnswer::read()
@@ -54,25 +53,27 @@ void RequestAnswer::read()
     if (m_asked.isEmpty() || !m_run.trace()) {
         return;
     }
-    if (m_reply && !m_run.has(m_reply)) {
+    if (m_seen->read < m_after || (m_seen->reply && !m_run.has(m_seen->reply))) {
         startOver();
     }
     const auto& trace = *m_run.trace();
-    while (!m_reply && m_read.value < m_run.events()) {
-        m_read = EventId(m_read.value + 1);
-        const auto& event = trace[m_read];
-        if (!m_act && event.kind == Kind::Act && run::textOf(event).starts_with("request")) {
-            m_act = m_read;
-        } else if (m_act && event.kind == Kind::Request && event.cause == m_act) {
-            m_request = m_read;
-        } else if (m_request && event.kind == Kind::Reply && event.cause == m_request) {
-            m_reply = m_read;
+    while (!m_seen->reply && m_seen->read.value < m_run.events()) {
+        m_seen->read = EventId(m_seen->read.value + 1);
+        const auto& event = trace[m_seen->read];
+        if (!m_seen->act && event.kind == Kind::Act && run::textOf(event).starts_with("request")) {
+            m_seen->act = m_seen->read;
+        } else if (m_seen->act && event.kind == Kind::Request && event.cause == m_seen->act) {
+            m_seen->request = m_seen->read;
+        } else if (m_seen->request && event.kind == Kind::Reply && event.cause == m_seen->request) {
+            m_seen->reply = m_seen->read;
         }
     }
-    if (m_reply) {
-        const bool done = trace[m_reply].detail == static_cast<std::uint8_t>(node::Answer::Done);
-        say(tr("Answer: %1").arg(run::Wording::words(trace, m_reply)), done ? Ink::Good : Ink::Bad);
-    } else if (m_act) {
+    if (m_seen->reply) {
+        const bool done =
+            trace[m_seen->reply].detail == static_cast<std::uint8_t>(node::Answer::Done);
+        say(tr("Answer: %1").arg(run::Wording::words(trace, m_seen->reply)),
+            done ? Ink::Good : Ink::Bad);
+    } else if (m_seen->act) {
         say(m_run.snapshot().running ? tr("Waiting for the answer…") : tr("Play to get the answer"),
             Ink::Muted);
     } else {
@@ -92,7 +93,7 @@ void RequestAnswer::say(const QString& text, picture::Ink ink)
     setText(fontMetrics().elidedText(text, Qt::ElideRight, answerWidth));
     setToolTip(plainTip(m_asked + u'\n' + text));
     setAccessibleName(text);
-    if (m_reply) {
+    if (m_seen->reply) {
         QAccessibleEvent alert(this, QAccessible::Alert);
         QAccessible::updateAccessibility(&alert);
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/theme/theme.h"
 
@@ -19,6 +20,14 @@ public:
     void expect(const QString& request, EventId after);
 
 private:
+    struct Seen
+    {
+        EventId read{};
+        EventId act{};
+        EventId request{};
+        EventId reply{};
+    };
+
     void startOver();
     void read();
     void say(const QString& text, picture::Ink ink);
@@ -27,10 +36,7 @@ private:
     run::RunView& m_run;
     QString m_asked; ///< empty: nothing
     EventId m_after{};
-    EventId m_read{};
-    EventId m_act{};
-    EventId m_request{};
-    EventId m_reply{};
+    run::OfTrace<Seen> m_seen{m_run};
 };
 
 } // namespace lightcone::window

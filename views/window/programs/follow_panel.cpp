@@ -157,9 +157,10 @@ FollowPanel::FollowPanel(const theme::Theme& theme, theme::Cursor& cursor, run::
         if (!m_worker.idle()) {
             m_again.start();
         } else if (isVisible() && m_run.events() != m_events) {
-            order(m_story ? std::optional(m_story->subject) : std::nullopt, Why::Grown);
+            order(m_value, Why::Grown);
         }
     });
+    connect(&run, &run::RunView::branchChanged, this, &FollowPanel::forgetStory);
     connect(&run, &run::RunView::changed, this, [this] {
         if (isVisible() && !m_again.isActive()) {
             m_again.start();
@@ -209,10 +210,16 @@ void FollowPanel::follow(std::optional<std::int64_t> value)
 
 void FollowPanel::clear()
 {
+    m_value.reset();
+    forgetStory();
+}
+
+void FollowPanel::forgetStory()
+{
     m_events = 0;
     m_values->clear();
     m_count->clear();
-    take({{}, {}, {}, Why::Grown, ++m_orders}, fail({}));
+    take({m_run.trace(), {}, {}, Why::Grown, ++m_orders}, fail({}));
 }
 
 void FollowPanel::order(std::optional<std::int64_t> value, Why why)
@@ -225,16 +232,17 @@ void FollowPanel::order(std::optional<std::int64_t> value, Why why)
 
 void FollowPanel::take(const Order& order, const Result<hosting::Story>& story)
 {
-    if (order.number != m_orders) {
+    if (order.number != m_orders
+        || !m_story.take(order.trace, story ? std::optional(*story) : std::nullopt)) {
         return;
     }
-    m_story = story ? std::optional(*story) : std::nullopt;
     m_headline->setText(inOurWords(story ? story->headline : story.error().message));
     m_evidence->setText(story ? inOurWords(story->evidence) : QString());
-    m_view->setStory(m_story.value_or(hosting::Story{}), std::nullopt);
+    m_view->setStory(m_story->value_or(hosting::Story{}), std::nullopt);
     listSteps();
     picture::Lit lit;
     if (story) {
+        m_value = story->subject;
         listValues();
         for (const auto& step : story->steps) {
             if (step.message) {
@@ -252,22 +260,22 @@ void FollowPanel::take(const Order& order, const Result<hosting::Story>& story)
 
 void FollowPanel::listValues()
 {
-    if (!m_story) {
+    if (!*m_story) {
         return;
     }
-    const auto lost = static_cast<int>(m_story->lost.size());
-    m_what->setText(m_story->ofCounter ? tr("Finding") : tr("Value"));
-    m_count->setText(lost == 0                ? QString()
-                         : m_story->ofCounter ? tr("of %1").arg(lost)
-                                              : tr("%1 missing").arg(lost));
+    const auto lost = static_cast<int>((*m_story)->lost.size());
+    m_what->setText((*m_story)->ofCounter ? tr("Finding") : tr("Value"));
+    m_count->setText(lost == 0                   ? QString()
+                         : (*m_story)->ofCounter ? tr("of %1").arg(lost)
+                                                 : tr("%1 missing").arg(lost));
     if (m_values->hasFocus() && m_values->lineEdit()->isModified()) {
         return; // the person is typing
     }
     m_values->clear();
-    for (const auto value : m_story->lost) {
+    for (const auto value : (*m_story)->lost) {
         m_values->addItem(QString::number(value));
     }
-    const auto text = QString::number(m_story->subject);
+    const auto text = QString::number((*m_story)->subject);
     m_values->setCurrentIndex(m_values->findText(text));
     m_values->setEditText(text);
 }
@@ -277,10 +285,10 @@ void FollowPanel::listSteps()
 {
     const QSignalBlocker quiet(m_steps);
     m_steps->clear();
-    if (!m_story) {
+    if (!*m_story) {
         return;
     }
-    const auto& steps = m_story->steps;
+    const auto& steps = (*m_story)->steps;
     std::vector<std::size_t> places(steps.size());
     std::iota(places.begin(), places.end(), 0);
     std::ranges::stable_sort(places, {}, [&](std::size_t place) {
@@ -303,17 +311,17 @@ void FollowPanel::listSteps()
 /// Lets the timeline show the messages of the story.
 void FollowPanel::showStretch()
 {
-    if (!m_story || !m_run.trace()) {
+    if (!*m_story || !m_run.trace()) {
         return;
     }
-    auto first = m_story->steps.front().event;
+    auto first = (*m_story)->steps.front().event;
     auto last = first;
-    for (const auto& step : m_story->steps) {
+    for (const auto& step : (*m_story)->steps) {
         if (step.message) {
             first = std::min(first, step.message);
             last = std::max(last,
                             step.way == hosting::StoryStep::Way::Came && step.stop
-                                    && !m_story->ofCounter
+                                    && !(*m_story)->ofCounter
                                 ? step.message
                                 : step.event);
         }
@@ -339,12 +347,12 @@ void FollowPanel::chooseStep(std::size_t step)
 
 void FollowPanel::choose(int row)
 {
-    if (!m_story || row < 0) {
+    if (!*m_story || row < 0) {
         return;
     }
     const std::size_t place = m_steps->item(row)->data(stepRole).toULongLong();
-    m_view->setStory(*m_story, place);
-    const auto event = m_story->steps[place].event;
+    m_view->setStory(**m_story, place);
+    const auto event = (*m_story)->steps[place].event;
     if (event && event.value <= m_run.events()) {
         m_cursor.setEvent(event, (*m_run.trace())[event].at);
     }

@@ -2,6 +2,7 @@
 
 #include "engine/hosting/module.h"
 #include "engine/picture/drawing/lit.h"
+#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/run/worker.h"
 #include "views/theme/theme.h"
@@ -63,7 +64,7 @@ public:
     /// Forgets the story of another run.
     void clear();
 
-    [[nodiscard]] const std::optional<hosting::Story>& story() const { return m_story; }
+    [[nodiscard]] const std::optional<hosting::Story>& story() const { return *m_story; }
 
 signals:
     /// A story that follow() has asked for is shown.
@@ -86,6 +87,7 @@ private:
     };
 
     QLayout* makeHead();
+    void forgetStory();
     void order(std::optional<std::int64_t> value, Why why);
     void take(const Order& order, const Result<hosting::Story>& story);
     void listValues();
@@ -106,7 +108,8 @@ private:
     QListWidget* m_steps;
     QLabel* m_evidence;
     QTimer m_again;
-    std::optional<hosting::Story> m_story;
+    run::OfTrace<std::optional<hosting::Story>> m_story{m_run};
+    std::optional<std::int64_t> m_value; ///< of the newest story; another branch follows it too
     std::uint64_t m_orders = 0;
     std::uint64_t m_events = 0; ///< of the run, at the last order
     run::Worker<Order> m_worker; ///< last, because its thread calls this object

@@ -32,14 +32,14 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
     actions.need(hosting::Module::name, {"follow"});
     connect(m_follow, &FollowPanel::told, this, &ProgramPanels::showStory);
     connect(m_follow, &FollowPanel::litChanged, this, [this](const picture::Lit& lit) {
-        m_lit = lit;
+        *m_lit = lit;
         if (m_storyInFront) {
             emit litChanged(lit);
         }
     });
     connect(m_followDock, &QDockWidget::visibilityChanged, this, [this](bool visible) {
         if (std::exchange(m_storyInFront, visible) != visible) {
-            emit litChanged(visible ? m_lit : picture::Lit{});
+            emit litChanged(visible ? *m_lit : picture::Lit{});
         }
     });
     connect(m_strip, &ResultStrip::eventWanted, &shared.transport, &Transport::goTo);
@@ -224,7 +224,7 @@ void ProgramPanels::followFinding(EventId violation)
 
 void ProgramPanels::showStory()
 {
-    if (m_followDock->isHidden() && !m_followDock->isFloating()) {
+    if (m_followDock->isHidden()) {
         m_beside.show();
         m_window.removeDockWidget(m_followDock); // or it would get a second tab
         m_window.tabifyDockWidget(&m_beside, m_followDock);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "views/run/of_trace.h"
 #include "views/window/commands/program_commands.h"
 #include "views/window/parts/dock.h"
 #include "views/window/programs/follow_panel.h"
@@ -33,7 +34,7 @@ public:
     void followFinding(EventId violation);
 
     /// The messages of the story, while it is in front.
-    [[nodiscard]] picture::Lit lit() const { return m_storyInFront ? m_lit : picture::Lit{}; }
+    [[nodiscard]] picture::Lit lit() const { return m_storyInFront ? *m_lit : picture::Lit{}; }
 
 signals:
     void litChanged(const picture::Lit& lit);
@@ -65,7 +66,7 @@ private:
     const hosting::Challenge* m_challenge = nullptr;
     QAction m_back; ///< from a small run to its challenge
     const hosting::Challenge* m_shrunkFrom = nullptr;
-    picture::Lit m_lit; ///< of the story
+    run::OfTrace<picture::Lit> m_lit{m_shared.run}; ///< of the story
     bool m_storyInFront = false;
     QTimer m_watchTimer;
 };

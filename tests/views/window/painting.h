@@ -1,0 +1,100 @@
+#pragma once
+
+#include "views/run/run_view.h"
+#include "views/window/desktop.h"
+#include "views/window/parts/dock.h"
+
+#include <QAction>
+#include <QApplication>
+#include <QMetaMethod>
+#include <QPointer>
+#include <QScopedValueRollback>
+#include <QTest>
+
+#include <gtest/gtest.h>
+
+#include <functional>
+#include <utility>
+
+namespace lightcone::window {
+
+/// Paints all windows at once, with the panels that are closed or behind a tab.
+inline void paintEverything()
+{
+    for (auto* window : QApplication::topLevelWidgets()) {
+        if (!window->isVisible()) {
+            continue;
+        }
+        (void)window->grab();
+        for (const auto* dock : window->findChildren<Dock*>()) {
+            if (dock->visibleRegion().isEmpty()) {
+                (void)dock->widget()->grab();
+            }
+        }
+    }
+}
+
+/// Calls a function between any two receivers of each signal of the run and its cursor. Qt may
+/// paint there: QProgressBar::setValue() does. It replaces the window, whose views must connect
+/// after this object has.
+class BetweenNotifications
+{
+public:
+    BetweenNotifications(Desktop& desktop, std::function<void()> call)
+        : m_call(std::move(call))
+    {
+        QObject::connect(&m_gap, &QAction::triggered, &m_gap, [this] {
+            if (!m_busy) {
+                const QScopedValueRollback busy(m_busy, true);
+                m_call();
+            }
+        });
+        follow(desktop.runView());
+        follow(desktop.runView().cursor());
+        const QPointer old = &desktop.window();
+        emit old->languageChosen(QStringLiteral("en"));
+        EXPECT_TRUE(QTest::qWaitFor([&] { return old.isNull(); }, 20'000));
+    }
+
+    /// How many places there are, in all signals together.
+    [[nodiscard]] int gaps() const { return m_gaps; }
+
+private:
+    template <class Sender>
+    void follow(Sender& sender)
+    {
+        const auto addGap = [this, &sender](const QMetaMethod& signal) {
+            if (m_connects || signal.enclosingMetaObject() != &Sender::staticMetaObject
+                || signal == QMetaMethod::fromSignal(&Sender::receiverAdded)) {
+                return;
+            }
+            const QScopedValueRollback connects(m_connects, true);
+            const auto& action = QAction::staticMetaObject;
+            QObject::connect(&sender, signal, &m_gap,
+                             action.method(action.indexOfSlot("trigger()")));
+            ++m_gaps;
+        };
+        QObject::connect(&sender, &Sender::receiverAdded, &m_gap, addGap);
+        const auto& type = Sender::staticMetaObject;
+        for (int i = type.methodOffset(); i < type.methodCount(); ++i) {
+            addGap(type.method(i)); // before the first receiver
+        }
+    }
+
+    std::function<void()> m_call;
+    QAction m_gap;
+    int m_gaps = 0;
+    bool m_busy = false;
+    bool m_connects = false;
+};
+
+/// Sends one part of a drag with the left button. Like a real one, it passes on to the parents.
+inline void sendMouse(QWidget& target, QEvent::Type type, QPoint at)
+{
+    QMouseEvent event(type, at, target.mapToGlobal(at),
+                      type == QEvent::MouseMove ? Qt::NoButton : Qt::LeftButton,
+                      type == QEvent::MouseButtonRelease ? Qt::NoButton : Qt::LeftButton, {});
+    QApplication::sendEvent(&target, &event);
+}
+
+} // namespace lightcone::window

@@ -3395,10 +3395,6 @@
 <context>
     <name>lightcone::window::Dock</name>
     <message>
-        <source>Undock</source>
-        <translation>脱离停靠</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>关闭</translation>
     </message>

@@ -53,8 +53,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     setWindowTitle(QStringLiteral("Lightcone"));
     setWindowIcon(QIcon(QStringLiteral(":/icons/lightcone.svg")));
     setAcceptDrops(true);
-    setDockOptions(QMainWindow::AllowNestedDocks | QMainWindow::AllowTabbedDocks
-                   | QMainWindow::GroupedDragging);
+    setDockOptions(QMainWindow::AllowNestedDocks | QMainWindow::AllowTabbedDocks);
     setTabPosition(Qt::AllDockWidgetAreas, QTabWidget::North);
     buildPanels();
     addCommands();
@@ -253,7 +252,6 @@ void MainWindow::resetLayout()
     m_calm.forget();
     m_tools->show();
     for (auto* dock : m_docks) {
-        dock->setFloating(false);
         dock->setVisible(true);
     }
     addDockWidget(Qt::LeftDockWidgetArea, m_libraryDock);
@@ -460,7 +458,7 @@ void MainWindow::connectFilters()
 void MainWindow::showOperations()
 {
     // A stored layout may be older than this panel.
-    if (m_operationsDock->isHidden() && !m_operationsDock->isFloating()) {
+    if (m_operationsDock->isHidden()) {
         tabifyDockWidget(m_topologyDock, m_operationsDock);
     }
     m_operationsDock->show();

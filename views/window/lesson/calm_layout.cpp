@@ -17,17 +17,14 @@ void CalmLayout::enter(QDockWidget& picture, QDockWidget& timeline,
     m_picture = &picture;
     m_timeline = &timeline;
     for (auto* dock : rest) {
-        // Floating panels stay visible.
-        if (dock != &picture && dock != &timeline && !dock->isFloating()) {
+        if (dock != &picture && dock != &timeline) {
             dock->hide();
         }
     }
     tools.hide();
-    if (!picture.isFloating() && !timeline.isFloating()) {
-        // One above the other, wherever the user has put them.
-        m_window.addDockWidget(Qt::LeftDockWidgetArea, &picture);
-        m_window.splitDockWidget(&picture, &timeline, Qt::Vertical);
-    }
+    // One above the other, wherever a saved layout has put them.
+    m_window.addDockWidget(Qt::LeftDockWidgetArea, &picture);
+    m_window.splitDockWidget(&picture, &timeline, Qt::Vertical);
     picture.show();
     timeline.show();
     size();
@@ -55,14 +52,43 @@ void CalmLayout::leave()
 /// So a hidden window is not maximized while it restores.
 bool CalmLayout::restore(const QByteArray& saved)
 {
-    if (m_window.isVisible()) {
-        return m_window.restoreState(saved, m_version);
-    }
     const auto state = m_window.windowState();
-    m_window.setWindowState(Qt::WindowNoState);
+    const bool hidden = !m_window.isVisible();
+    if (hidden) {
+        m_window.setWindowState(Qt::WindowNoState);
+    }
     const bool restored = m_window.restoreState(saved, m_version);
-    m_window.setWindowState(state);
+    dockFloatingPanels();
+    if (hidden) {
+        m_window.setWindowState(state);
+    }
     return restored;
+}
+
+/// A layout of an earlier release can have panels that float, alone or as tabs of one window. A
+/// single panel returns to its place. Tabs have lost theirs, and go to the right edge.
+void CalmLayout::dockFloatingPanels()
+{
+    QDockWidget* firstTab = nullptr;
+    for (auto* dock : m_window.findChildren<QDockWidget*>()) {
+        if (dock->parentWidget() == &m_window) {
+            dock->setFloating(false);
+        }
+        if (dock->window() == &m_window) {
+            continue;
+        }
+        const bool closed = dock->isHidden() && dock->testAttribute(Qt::WA_WState_ExplicitShowHide);
+        m_window.removeDockWidget(dock);
+        dock->setParent(&m_window);
+        m_window.addDockWidget(Qt::RightDockWidgetArea, dock);
+        dock->setFloating(false);
+        if (firstTab != nullptr) {
+            m_window.tabifyDockWidget(firstTab, dock);
+        } else {
+            firstTab = dock;
+        }
+        dock->setHidden(closed);
+    }
 }
 
 QByteArray CalmLayout::usual() const

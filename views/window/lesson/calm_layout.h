@@ -40,6 +40,8 @@ public:
     bool restore(const QByteArray& saved);
 
 private:
+    void dockFloatingPanels();
+
     QMainWindow& m_window;
     int m_version;
     bool m_on = false;

@@ -33,7 +33,7 @@ void MainWindow::hidePanels()
 {
     m_panelsBefore = saveState(layoutVersion);
     for (auto* dock : m_docks) {
-        if (dock != m_topologyDock && !dock->isFloating()) {
+        if (dock != m_topologyDock) {
             dock->hide();
         }
     }

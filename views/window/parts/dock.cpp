@@ -21,11 +21,11 @@ Dock::Dock(const theme::Theme& theme, const QString& id, const QString& title, Q
     m_title = makeTitle();
     setObjectName(id);
     setWidget(content);
+    setFeatures(DockWidgetClosable);
     m_none->setFixedHeight(1);
     setTitleBarWidget(m_title);
     paintTitle();
     const auto later = [this] { QTimer::singleShot(0, this, &Dock::settle); };
-    connect(this, &QDockWidget::topLevelChanged, this, later);
     connect(this, &QDockWidget::dockLocationChanged, this, later);
     connect(this, &QDockWidget::visibilityChanged, this, later);
     connect(&theme, &theme::Theme::changed, this, &Dock::paintTitle);
@@ -40,20 +40,15 @@ QWidget* Dock::makeTitle()
     m_label = new QLabel(windowTitle().toUpper(), bar);
     m_label->setProperty("kind", "section");
     layout->addWidget(m_label, 1);
-    const auto button = [&](const QString& hint, auto&& action) {
-        auto* made = new QToolButton(bar);
-        made->setProperty("quiet", true);
-        made->setFixedSize(18, 18);
-        made->setIconSize(QSize(10, 10));
-        made->setToolTip(hint);
-        made->setAccessibleName(hint);
-        made->setFocusPolicy(Qt::NoFocus);
-        connect(made, &QToolButton::clicked, this, action);
-        layout->addWidget(made);
-        return made;
-    };
-    m_float = button(tr("Undock"), [this] { setFloating(!isFloating()); });
-    m_close = button(tr("Close"), [this] { close(); });
+    m_close = new QToolButton(bar);
+    m_close->setProperty("quiet", true);
+    m_close->setFixedSize(18, 18);
+    m_close->setIconSize(QSize(10, 10));
+    m_close->setToolTip(tr("Close"));
+    m_close->setAccessibleName(m_close->toolTip());
+    m_close->setFocusPolicy(Qt::NoFocus);
+    connect(m_close, &QToolButton::clicked, this, &QWidget::close);
+    layout->addWidget(m_close);
     return bar;
 }
 
@@ -62,7 +57,6 @@ void Dock::paintTitle()
     auto font = m_theme.font(Typeface::Ui, Type::tiny);
     font.setLetterSpacing(QFont::AbsoluteSpacing, 0.4);
     m_label->setFont(font);
-    m_float->setIcon(m_theme.icon(QStringLiteral("float"), Ink::Faint));
     m_close->setIcon(m_theme.icon(QStringLiteral("close"), Ink::Faint));
 }
 
@@ -94,16 +88,13 @@ void Dock::settle()
 {
     const auto* window = qobject_cast<QMainWindow*>(parentWidget());
     bool tabbed = false;
-    if (window != nullptr && !isFloating()) {
+    if (window != nullptr) {
         for (const auto* other : window->tabifiedDockWidgets(this)) {
             tabbed = tabbed || !other->isHidden();
         }
         dressTabs(*window);
     }
-    QWidget* wanted = isFloating() ? nullptr
-        : tabbed || m_bare         ? m_none
-        : m_head != nullptr        ? m_head
-                                   : m_title;
+    QWidget* wanted = tabbed || m_bare ? m_none : m_head != nullptr ? m_head : m_title;
     if (titleBarWidget() == wanted) {
         return;
     }
@@ -111,9 +102,7 @@ void Dock::settle()
         old->hide();
     }
     setTitleBarWidget(wanted);
-    if (wanted != nullptr) {
-        wanted->show();
-    }
+    wanted->show();
 }
 
 } // namespace lightcone::window

@@ -8,8 +8,8 @@
 
 namespace lightcone::window {
 
-/// A panel that can be moved, undocked and closed. Its title bar is slim; a tabbed panel has only
-/// its tab, and an undocked one has a window frame.
+/// A panel that can be resized and closed, but not dragged or undocked. Its title bar is slim, and
+/// a tabbed panel has only its tab.
 class Dock final : public QDockWidget
 {
     Q_OBJECT
@@ -18,10 +18,10 @@ public:
     Dock(const theme::Theme& theme, const QString& id, const QString& title, QWidget* content,
          QWidget* parent);
 
-    /// Replaces the slim title bar; the panel can be dragged by it.
+    /// Replaces the slim title bar.
     void setHead(QWidget* head);
 
-    /// A bare panel has no title bar while it is docked.
+    /// A bare panel has no title bar.
     void setBare(bool bare);
 
     /// Updates the title bar when the panel becomes or stops being a tab.
@@ -40,7 +40,6 @@ private:
     QWidget* m_head = nullptr;
     bool m_bare = false;
     QLabel* m_label = nullptr;
-    QToolButton* m_float = nullptr;
     QToolButton* m_close = nullptr;
 };
 

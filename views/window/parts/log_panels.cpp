@@ -77,8 +77,7 @@ void LogPanels::place()
     const bool were = std::exchange(m_shown, trace && trace::isImported(trace->about()));
     for (const auto& [dock, beside] : {std::pair(m_findingsDock, &m_beside.inspector),
                                        std::pair(m_linesDock, &m_beside.events)}) {
-        if (m_shown && !dock->isFloating() && !beside->isFloating()
-            && (!were || dock->isHidden())) {
+        if (m_shown && (!were || dock->isHidden())) {
             // Qt would keep the place that a restored layout gave it, as a second tab.
             m_window.removeDockWidget(dock);
             m_window.tabifyDockWidget(beside, dock);
@@ -99,7 +98,6 @@ void LogPanels::place()
 void LogPanels::reset()
 {
     for (auto* dock : {m_findingsDock, m_linesDock}) {
-        dock->setFloating(false);
         dock->hide();
     }
     place();

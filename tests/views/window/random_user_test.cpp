@@ -1,26 +1,53 @@
 // A user who clicks at random. LIGHTCONE_SEEDS=10 lets ten users try, LIGHTCONE_SEED=7 only that
 // one. The seed decides what the user does. What the run has done by then depends on the machine.
+//
+// LIGHTCONE_MINUTES=6 is the long run: each user stays that long, and makes far longer runs.
+// Without sanitizers, it also reports each step that keeps the window's thread busy for too long.
 
 #include "engine/core/dice.h"
 #include "tests/support/seeds.h"
+#include "tests/views/window/painting.h"
 #include "tests/views/window/real_window.h"
+#include "views/charts/plot_view.h"
 #include "views/start/new_run_dialog.h"
+#include "views/timeline/strips.h"
+#include "views/timeline/watch_row.h"
 #include "views/window/dialogs/find_dialog.h"
 #include "views/window/dialogs/until_dialog.h"
 
 #include <QAbstractItemView>
+#include <QDeadlineTimer>
+#include <QHeaderView>
 #include <QInputDialog>
 #include <QMessageBox>
 #include <QSlider>
+#include <QTabBar>
 #include <QTest>
 #include <QThread>
 
+#include <ctime>
 #include <map>
 
 namespace lightcone::window {
 namespace {
 
 constexpr std::uint64_t longRun = 10'000;
+
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+constexpr bool isSanitized = true;
+#elif defined(__has_feature)
+constexpr bool isSanitized = __has_feature(address_sanitizer) || __has_feature(thread_sanitizer);
+#else
+constexpr bool isSanitized = false;
+#endif
+
+/// The processor time of the calling thread. Other programs and threads do not add to it.
+Duration threadTime()
+{
+    timespec time{};
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+    return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
+}
 
 const std::string busyCluster = R"(# <h1>Title</h1>
 # try: <h1>Crash one.</h1>
@@ -59,23 +86,37 @@ protected:
         QObject::connect(&run(), &run::RunView::changed, &m_loop, [this] { count(); });
     }
 
-    /// Goes on until the user has done enough of everything that matters.
+    /// Goes on until the user has done enough of everything that matters, or for the long run's
+    /// time.
     void play(std::uint64_t seed)
     {
         m_dice = Dice(seed);
         m_done.clear();
+        m_end = QDeadlineTimer(static_cast<qint64>(m_minutes * 60'000));
+        m_longest = {};
+        m_mostEvents = 0;
+        m_stepBegan = threadTime();
         QTimer::singleShot(0, &m_loop, [this] { step(); });
         m_loop.exec();
-        EXPECT_TRUE(hasDoneEnough()) << testing::PrintToString(m_done);
         RecordProperty("steps", m_done["step"]);
+        if (m_minutes > 0) {
+            fmt::print(stderr, "seed {}: up to {} events, longest step {}; {}\n", seed,
+                       m_mostEvents, isSanitized ? "not measured" : m_longestStep,
+                       testing::PrintToString(m_done));
+        } else {
+            EXPECT_TRUE(hasDoneEnough()) << testing::PrintToString(m_done);
+        }
     }
+
+    std::vector<std::string> freezes;
 
 private:
     bool hasDoneEnough()
     {
         return m_done["step"] >= 500 && m_done["shortened"] >= 4 && m_done["undo"] >= 4
             && m_done["branch"] >= 3 && m_done["search"] >= 2 && m_done["language"] >= 2
-            && hasLearnedEnough();
+            && m_done["drag"] >= 10 && m_done["filter"] >= 5 && m_done["watch"] >= 3
+            && m_done["paint"] >= 20 && hasLearnedEnough();
     }
 
     bool hasLearnedEnough()
@@ -102,8 +143,44 @@ private:
         m_done["branch"] += run().snapshot().branches.size() > m_branches ? 1 : 0;
         m_events = run().events();
         m_branches = run().snapshot().branches.size();
-        if (m_events > 5 * longRun && run().snapshot().running) {
+        m_mostEvents = std::max(m_mostEvents, m_events);
+        if (m_events > (m_minutes > 0 ? 100 : 5) * longRun && run().snapshot().running) {
             run().session().pause(); // keeps the test quick
+        }
+    }
+
+    /// While the views hear of another trace, paints before the first of them and between some
+    /// others. AnotherTrace's tests paint between all, which is too slow here.
+    void paintBetween()
+    {
+        const bool first = m_painted.lock() != run().trace();
+        m_painted = run().trace();
+        m_changing = m_changing || first;
+        if (first || (m_changing && m_paintDice.chance(4.0 / m_between.gaps()))) {
+            const auto began = threadTime();
+            paintEverything();
+            ++m_done["paint"];
+            m_stepBegan += threadTime() - began; // the test's own work
+        }
+    }
+
+    /// A step lasts until the window can take the next input, so late results count too.
+    void measureStep()
+    {
+        const auto now = threadTime();
+        const auto took = now - std::exchange(m_stepBegan, now);
+        if (m_minutes <= 0 || isSanitized) {
+            return;
+        }
+        const auto told = fmt::format("{} ({}) took {} at {} events", m_done["step"],
+                                      m_doing.toStdString(), toText(took), m_events);
+        if (took > m_longest) {
+            m_longest = took;
+            m_longestStep = told;
+        }
+        if (took > std::chrono::seconds(1)) {
+            freezes.push_back("step " + told);
+            fmt::print(stderr, "{}\n", freezes.back());
         }
     }
 
@@ -117,23 +194,41 @@ private:
     {
         constexpr int mostSteps = 5000;
         const bool waits = QThread::currentThread()->loopLevel() > 1;
-        if (!waits && (hasDoneEnough() || HasFailure() || m_done["step"] > mostSteps)) {
+        measureStep();
+        m_changing = false;
+        const bool ends =
+            m_minutes > 0 ? m_end.hasExpired() : hasDoneEnough() || m_done["step"] > mostSteps;
+        if (!waits && (ends || HasFailure())) {
             m_loop.quit();
             return;
         }
         // First, because a command may open a dialog and wait for the next step.
         QTimer::singleShot(static_cast<int>(m_dice.below(12)), &m_loop, [this] { step(); });
+        if (m_dice.chance(0.004)) {
+            changeLanguage(); // in the middle of a drag, a search, a menu or a dialog
+        }
         if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
             pick(*menu);
         } else if (auto* popup = QApplication::activePopupWidget()) {
             popup->close();
         } else if (auto* modal = qobject_cast<QDialog*>(QApplication::activeModalWidget())) {
             answer(*modal);
-        } else if (!waits) { // otherwise the window takes no input
+        } else if (!waits // otherwise the window takes no input
+                   && (m_waitsUntil.hasExpired() || !run().snapshot().running)) {
             ++m_done["step"];
             m_answers = 0;
+            dragOn();
             act();
+            for (const auto* dock : window().findChildren<Dock*>()) {
+                EXPECT_EQ(dock->window(), &window()) << "a panel floats";
+            }
         }
+    }
+
+    void changeLanguage()
+    {
+        trigger(QLocale().language() == QLocale::Chinese ? "english" : "chinese");
+        ++m_done["language"];
     }
 
     void act()
@@ -141,6 +236,7 @@ private:
         auto dialogs = window().findChildren<QWidget*>();
         dialogs.removeIf([](QWidget* each) { return !each->isWindow() || !each->isVisible(); });
         const auto choice = m_dice.below(100);
+        m_doing = QStringLiteral("open, answer or run");
         if (!dialogs.isEmpty() && choice < 40) {
             use(*anyOf(dialogs));
         } else if (!run().isOpen()) {
@@ -152,14 +248,18 @@ private:
             run().session().answer(anyOf(run().snapshot().question->choices));
         } else if (run().events() < longRun && choice < 50) {
             run().session().runFor(std::chrono::seconds(10));
+        } else if (m_minutes > 0 && m_dice.chance(0.03)) {
+            runLong();
+        } else if (m_dice.chance(0.25)) {
+            look();
         } else if (choice < 55) {
             trigger(anyOf(std::array{"undo", "undo", "undo", "redo", "send", "send", "crash",
                                      "fork", "runFor", "runFor", "toEnd", "goTo", "until"}));
         } else if (choice < 57) {
-            trigger(QLocale().language() == QLocale::Chinese ? "english" : "chinese");
-            ++m_done["language"];
+            changeLanguage();
             trigger("runFor"); // a quick hand opens a dialog before the window is replaced
         } else if (choice < 62) {
+            m_doing = QStringLiteral("switch the branch");
             run().session().switchTo(anyOf(run().snapshot().branches).id);
         } else if (choice < 80) {
             point();
@@ -168,9 +268,115 @@ private:
         }
     }
 
+    /// Lets the run grow for a while, as a user does who waits for it.
+    void runLong()
+    {
+        run().session().runFor(std::chrono::seconds(600));
+        m_waitsUntil = QDeadlineTimer(static_cast<qint64>(m_dice.below(4000)));
+    }
+
+    /// What changes the views and leaves the run alone, mostly.
+    void look()
+    {
+        const auto choice = m_dice.below(10);
+        if (choice < 5) {
+            beginDrag();
+        } else if (choice < 8) {
+            filter();
+        } else {
+            watch();
+        }
+    }
+
+    template <class... Widgets>
+    QWidget* anyShown()
+    {
+        QList<QWidget*> kinds;
+        const auto addOne = [&](auto all) {
+            all.removeIf([](const QWidget* each) { return each->visibleRegion().isEmpty(); });
+            if (!all.isEmpty()) {
+                kinds << anyOf(all);
+            }
+        };
+        (addOne(window().findChildren<Widgets*>()), ...);
+        return kinds.isEmpty() ? nullptr : anyOf(kinds);
+    }
+
+    QPoint anyPlaceIn(const QWidget& target)
+    {
+        return {static_cast<int>(m_dice.unit() * target.width()),
+                static_cast<int>(m_dice.unit() * target.height())};
+    }
+
+    /// The button stays down during the next steps.
+    void beginDrag()
+    {
+        auto* target = anyShown<timeline::Canvas, timeline::Minimap, timeline::WatchRow,
+                                topology::Topology, charts::PlotView, QHeaderView, QTabBar, Dock>();
+        if (m_dragged || target == nullptr) {
+            return;
+        }
+        m_doing = QStringLiteral("drag ") + QLatin1String(target->metaObject()->className());
+        auto at = anyPlaceIn(*target);
+        if (const auto* header = qobject_cast<QHeaderView*>(target)) {
+            target = header->viewport();
+        } else if (const auto* dock = qobject_cast<Dock*>(target); dock && m_dice.chance(0.5)) {
+            at = dock->mapToParent(QPoint(dock->width(), at.y())); // the separator beside it
+            target = &window();
+        } else if (dock != nullptr) {
+            target = dock->titleBarWidget();
+            at = anyPlaceIn(*target);
+        }
+        ++m_done["drag"];
+        m_dragged = target;
+        m_hand = at;
+        sendMouse(*target, QEvent::MouseButtonPress, at);
+    }
+
+    void dragOn()
+    {
+        if (m_dragged) {
+            m_hand += QPoint(static_cast<int>(m_dice.between(-200, 200)),
+                             static_cast<int>(m_dice.between(-150, 150)));
+            sendMouse(*m_dragged, QEvent::MouseMove, m_hand);
+        }
+        if (m_dragged && m_dice.chance(0.3)) {
+            sendMouse(*std::exchange(m_dragged, nullptr), QEvent::MouseButtonRelease, m_hand);
+        }
+    }
+
+    void filter()
+    {
+        const QList<QWidget*> panels{window().findChild<events::Events*>(),
+                                     window().findChild<timeline::Timeline*>(),
+                                     window().findChild<operations::Operations*>()};
+        auto* panel = anyOf(panels);
+        if (panel == panels.back()) {
+            trigger("operations");
+        }
+        auto* field = panel->findChild<QLineEdit*>();
+        field->setText(anyOf(std::array{"", "kind == drop", "kind == send", "node == n2",
+                                        "latency > 5ms", "kind == reply or", "event > 9000"}));
+        m_doing = QStringLiteral("filter ") + field->text();
+        ++m_done["filter"];
+        QTest::keyClick(field, Qt::Key_Return);
+    }
+
+    void watch()
+    {
+        m_doing = QStringLiteral("watch");
+        if (auto* row = anyShown<timeline::WatchRow>(); row != nullptr && m_dice.chance(0.4)) {
+            QTest::keyClick(row, anyOf(std::array{Qt::Key_Left, Qt::Key_Right, Qt::Key_Delete}));
+        } else if (window().findChild<timeline::Timeline*>()->watch(anyOf(
+                       std::array{"kind == send", "kind == reply", "count(up) < 3", "all(up)"}))) {
+            ++m_done["watch"];
+        }
+    }
+
     /// Stays in the lesson for a while: its buttons, sliders and links, and acts in between.
     void learn()
     {
+        m_doing = QStringLiteral("lesson");
         // Acts and undos can leave a run whose lesson never comes to its end.
         const bool beginsAgain = m_inLesson == 0 && m_done["step"] > 500 && !hasLearnedEnough();
         m_inLesson = m_inLesson > 0 ? m_inLesson - 1 : beginsAgain ? 120 : 40;
@@ -225,6 +431,7 @@ private:
     {
         auto* action = window().actions()[id];
         if (action->isEnabled()) {
+            m_doing = id;
             m_done["undo"] += id == QStringLiteral("undo") && run().events() > longRun ? 1 : 0;
             action->trigger();
         }
@@ -243,8 +450,8 @@ private:
             const auto* list = dock->findChild<QAbstractItemView*>();
             target = list != nullptr ? list->viewport() : target;
         }
-        const QPoint at(static_cast<int>(m_dice.unit() * target->width()),
-                        static_cast<int>(m_dice.unit() * target->height()));
+        m_doing = QStringLiteral("point at ") + target->accessibleName();
+        const auto at = anyPlaceIn(*target);
         QHelpEvent help(QEvent::ToolTip, at, target->mapToGlobal(at));
         QApplication::sendEvent(target, &help);
         if (m_dice.chance(0.25)) {
@@ -258,6 +465,7 @@ private:
     void pick(QMenu& menu)
     {
         const QPointer action = menu.actions().isEmpty() ? nullptr : anyOf(menu.actions());
+        m_doing = QStringLiteral("menu ") + (action ? action->text() : QString());
         menu.close();
         if (action && action->isEnabled() && action->objectName() != QStringLiteral("shrink")) {
             action->trigger();
@@ -267,6 +475,7 @@ private:
     void answer(QDialog& dialog)
     {
         constexpr int mostAnswers = 200;
+        m_doing = QStringLiteral("dialog ") + dialog.windowTitle();
         const bool isProgress = dialog.inherits("QProgressDialog");
         if (!isProgress && ++m_answers > mostAnswers) {
             ADD_FAILURE() << "the dialog takes no answer: " << dialog.windowTitle().toStdString();
@@ -304,6 +513,7 @@ private:
     /// A window that does not block the main one.
     void use(QWidget& other)
     {
+        m_doing = QStringLiteral("window ") + other.windowTitle();
         const auto click = [&other](const char* name) {
             other.findChild<QAbstractButton*>(QLatin1String(name))->click();
         };
@@ -331,6 +541,22 @@ private:
     int m_answers = 0; ///< to dialogs, since the last step
     std::uint64_t m_events = 0;
     std::size_t m_branches = 1;
+    QPointer<QWidget> m_dragged;
+    QPoint m_hand;
+
+    const double m_minutes = qEnvironmentVariable("LIGHTCONE_MINUTES").toDouble();
+    QDeadlineTimer m_end;
+    QDeadlineTimer m_waitsUntil{0};
+    std::uint64_t m_mostEvents = 0;
+    QString m_doing; ///< for the report of a long step
+    Duration m_stepBegan{};
+    Duration m_longest{};
+    std::string m_longestStep;
+
+    Dice m_paintDice;
+    std::weak_ptr<const trace::Trace> m_painted;
+    bool m_changing = false; ///< another trace has arrived since the last step
+    BetweenNotifications m_between{*desktop, [this] { paintBetween(); }};
 };
 
 TEST_F(RandomUser, CannotCrashTheWindowOrMixTwoTraces)
@@ -342,6 +568,7 @@ TEST_F(RandomUser, CannotCrashTheWindowOrMixTwoTraces)
         SCOPED_TRACE(test::replayCommand(seed));
         play(seed);
     }
+    EXPECT_EQ(freezes, std::vector<std::string>()) << "steps that froze the window";
 }
 
 } // namespace

@@ -17,11 +17,36 @@ bool has(const std::vector<NodeId>& nodes, NodeId node)
 }
 
 /// Keeps the list sorted, so that the order of the attempts is no part of a fingerprint.
+void addSorted(std::vector<NodeId>& nodes, NodeId node)
+{
+    nodes.insert(std::ranges::lower_bound(nodes, node), node);
+}
+
 void addOnce(std::vector<NodeId>& nodes, NodeId node)
 {
     if (!has(nodes, node)) {
-        nodes.insert(std::ranges::lower_bound(nodes, node), node);
+        addSorted(nodes, node);
     }
+}
+
+/// Whether the order of the servers has chosen one of them three times. Twice is usual: a node
+/// names a leader that has just failed, or sends the client to its home node first.
+bool goInCircles(const std::vector<NodeId>& turns)
+{
+    return std::ranges::any_of(turns,
+                               [&](NodeId node) { return std::ranges::count(turns, node) > 2; });
+}
+
+/// The first server from `first` on, in their order, that was not asked; none if all were.
+NodeId firstNotAsked(const std::vector<NodeId>& servers, NodeId first,
+                     const std::vector<NodeId>& asked)
+{
+    const auto isNew = [&](NodeId server) { return !has(asked, server); };
+    auto found = std::find_if(std::ranges::find(servers, first), servers.end(), isNew);
+    if (found == servers.end()) {
+        found = std::ranges::find_if(servers, isNew);
+    }
+    return found == servers.end() ? NodeId{} : *found;
 }
 
 } // namespace
@@ -74,6 +99,7 @@ void Client::onReply(Instant now, NodeId from, RequestId request, Answer answer,
         if (!m_settings.retryRefused || m_current->operation.only) {
             finish(now, answer, from, body, effects);
         } else {
+            addOnce(m_round.asked, from);
             moveOnFrom(from);
             pauseBeforeNext(now);
         }
@@ -96,16 +122,25 @@ void Client::redirected(Instant now, NodeId from, const PayloadPtr& body, Effect
         return;
     }
     const auto* hint = payloadIf<Redirect>(body.get());
-    const auto to = hint != nullptr ? hint->to : NodeId{};
+    auto to = hint != nullptr ? hint->to : NodeId{};
     // Ends a redirect loop.
     const bool circling = ++m_current->redirects > m_servers.size();
     if (to == from || !isServer(to) || circling) {
+        addOnce(m_round.asked, from);
         moveOnFrom(from);
         pauseBeforeNext(now);
         return;
     }
     if (!m_round.turns.empty()) {
-        addOnce(m_round.asked, to);
+        addOnce(m_round.asked, from);
+    }
+    if (goInCircles(m_round.turns) && has(m_round.asked, to)) {
+        // Otherwise each node that names the same silent one would cost a time-out.
+        if (const auto other = firstNotAsked(m_servers, from, m_round.asked)) {
+            to = other;
+        } else {
+            m_round = {};
+        }
     }
     m_believed = to;
     ask(now, to, effects);
@@ -113,19 +148,20 @@ void Client::redirected(Instant now, NodeId from, const PayloadPtr& body, Effect
 
 void Client::moveOnFrom(NodeId failed)
 {
-    auto next = serverAfter(failed);
-    if (has(m_round.turns, next)) {
-        for (std::size_t i = 0; i < m_servers.size() && has(m_round.asked, next); ++i) {
-            next = serverAfter(next);
-        }
-        if (has(m_round.asked, next)) {
+    m_believed = serverAfter(failed);
+    if (!goInCircles(m_round.turns)) {
+        addSorted(m_round.turns, m_believed);
+    }
+    if (goInCircles(m_round.turns)) {
+        if (const auto other = firstNotAsked(m_servers, m_believed, m_round.asked)) {
+            m_believed = other;
+        } else {
             m_round = {};
         }
     }
-    addOnce(m_round.turns, next);
-    addOnce(m_round.asked, failed);
-    addOnce(m_round.asked, next);
-    m_believed = next;
+    if (m_servers.size() == 1) {
+        m_round = {}; // It would only keep apart the states of a search.
+    }
 }
 
 void Client::renew(Instant now, NodeId from, Effects& effects)
@@ -175,6 +211,13 @@ void Client::giveUpOnAnswer(Instant now, Effects& effects)
     const auto& current = *m_current;
     effects.emplace_back(TimedOut{idOf(current.operation), current.asked, now - current.askedAt});
     if (!current.operation.only) {
+        // A node that had only the rest of an operation's time is asked again. Otherwise the end of
+        // each operation could fall on the only node that serves.
+        const bool wasCutShort =
+            now >= deadline() && current.tries > 1 && now - current.askedAt < m_settings.timeout;
+        if (!wasCutShort) {
+            addOnce(m_round.asked, current.asked);
+        }
         moveOnFrom(current.asked);
     }
     pauseBeforeNext(now);

@@ -470,21 +470,23 @@ void addPickInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
         "Site Reliability Engineering, chapter 20");
     addInvariant<SharesFollowWeights>(
         list, "shares follow weights",
-        "Weighted and round-robin algorithms give each backend its share, apart from random "
-        "variation.",
+        "With strategy=none, weightedRandom and smoothWeighted give each backend the share of its "
+        "weight, and random and roundRobin equal shares, apart from random variation.",
         "Katevenis, Sidiropoulos, Courcoubetis 1991; nginx 1.3.1, upstream round robin");
     addInvariant<FailuresAttractNoLoad>(
         list, "failures attract no load",
-        "With least connections, a backend that always fails does not get most of the requests.",
+        "With algorithm=leastConnections and strategy=none, a backend that always fails and has at "
+        "most a third of the weights gets at most three quarters of the requests.",
         "Site Reliability Engineering, chapter 20, Least-Loaded Round Robin");
     addInvariant<SlowStart>(
         list, "slow start",
         "A backend that has returned gets no more requests at once than its slow start allows.",
         "HAProxy Configuration Manual, slowstart");
-    addInvariant<FailingBackendsAreEjected>(list, "failing backends are ejected",
-                                            "A backend is ejected after the set number of failures "
-                                            "in a row, unless too many are ejected already.",
-                                            "Envoy documentation, outlier detection");
+    addInvariant<FailingBackendsAreEjected>(
+        list, "failing backends are ejected",
+        "A backend is ejected after ejectAfter failures in a row, unless that is 0 or too many are "
+        "ejected already.",
+        "Envoy documentation, outlier detection");
 }
 
 std::vector<std::unique_ptr<node::Invariant>> LoadBalancer::invariants(const node::SetupPtr&)

@@ -265,10 +265,10 @@ private:
 
 void addRequestInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
-    addInvariant<AnsweredOnce>(
-        list, "answered once",
-        "Every request that an agent has taken is answered once, or reported as failed.",
-        "Site Reliability Engineering, chapter 22");
+    addInvariant<AnsweredOnce>(list, "answered once",
+                               "Every request that an agent has taken is answered once, or "
+                               "reported as failed, unless the agent crashes.",
+                               "Site Reliability Engineering, chapter 22");
     addInvariant<RetriesWithinBudget>(
         list, "retries within the budget",
         "An agent retries no more often than its retry budget allows.",

@@ -317,11 +317,10 @@ void addOwnershipInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
     addInvariant<LimitedMoves>(list, "limited moves",
                                "No more shards move at once than concurrentMoves allows.",
                                "DeCandia et al. 2007, §6.5");
-    addInvariant<MonotoneResizing>(
-        list, "monotone resizing",
-        "A strategy that promises it moves keys only to a node that joins, and only from one that "
-        "leaves.",
-        "Karger et al. 1997, §4; Thaler and Ravishankar 1998");
+    addInvariant<MonotoneResizing>(list, "monotone resizing",
+                                   "With any strategy but modulo, keys move only to a node that "
+                                   "joins, and only from one that leaves.",
+                                   "Karger et al. 1997, §4; Thaler and Ravishankar 1998");
 }
 
 } // namespace lightcone::protocols::partitioning

@@ -262,10 +262,11 @@ private:
 
 void addReadInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
-    addInvariant<FreshReads>(
-        list, "fresh reads",
-        "A read never returns an older value than any client had seen before the read began.",
-        "Paxos Made Simple, §3; Gray and Cheriton, Leases, SOSP 1989");
+    addInvariant<FreshReads>(list, "fresh reads",
+                             "A read never returns an older value than any client had seen before "
+                             "the read began. This is judged with mode=single, and with "
+                             "reads=lease, which needs clocks within leaseDriftBound.",
+                             "Paxos Made Simple, §3; Gray and Cheriton, Leases, SOSP 1989");
 }
 
 } // namespace lightcone::protocols::paxos

@@ -661,11 +661,11 @@ std::vector<std::unique_ptr<node::Invariant>> Raft::invariants(const node::Setup
         "If a server has executed an entry at an index, no other server ever "
         "executes a different entry there.",
         "Ongaro 2014, figure 3.2 and §3.6.3");
-    addInvariant<FreshReads>(
-        list, "fresh reads",
-        "A read sees every change of its key that was committed before it reached its "
-        "leader.",
-        "Ongaro 2014, §6.4");
+    addInvariant<FreshReads>(list, "fresh reads",
+                             "A read sees every change of its key that was committed before it "
+                             "reached its leader. This is judged with readMode=readIndex, and with "
+                             "lease, which needs clocks within leaseDriftBound.",
+                             "Ongaro 2014, §6.4");
     addInvariant<DurableAcknowledgements>(
         list, "durable acknowledgements",
         "When a command is answered, it is on the disks of a majority.",

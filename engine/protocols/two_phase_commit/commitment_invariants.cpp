@@ -329,18 +329,17 @@ void addCommitmentInvariants(std::vector<std::unique_ptr<node::Invariant>>& list
     addInvariant<NoReversal>(list, "AC2: no reversal",
                              "A node does not reverse its decision after it has reached one.",
                              "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC2");
-    addInvariant<CommitNeedsAllVotes>(
-        list, "AC3: commit needs all votes",
-        "The decision to commit is only reached if every participant has voted yes.",
-        "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC3");
+    addInvariant<CommitNeedsAllVotes>(list, "AC3: commit needs all votes",
+                                      "The decision to commit is only reached if every participant "
+                                      "has voted yes or, with readOnlyVotes, read-only.",
+                                      "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC3");
     addInvariant<AbortNeedsAReason>(
         list, "AC4: abort needs a reason",
         "A transaction is only aborted where something failed or somebody voted no.",
         "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC4");
-    addInvariant<DoubtIsAsked>(
-        list, "AC5: doubt asks",
-        "A participant in doubt keeps asking, so it decides once all failures are repaired.",
-        "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC5");
+    addInvariant<DoubtIsAsked>(list, "AC5: doubt asks",
+                               "A participant in doubt keeps asking for the decision.",
+                               "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC5");
 }
 
 } // namespace lightcone::protocols::two_phase_commit

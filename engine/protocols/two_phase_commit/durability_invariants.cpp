@@ -287,7 +287,9 @@ void addDurabilityInvariants(std::vector<std::unique_ptr<node::Invariant>>& list
                                "Mohan, Lindsay, Obermarck 1986, §2");
     addInvariant<LoggedBeforeTold>(
         list, "a decision is logged before it is told",
-        "A node announces a commit only after the decision is on its own disk.",
+        "A node announces a commit only after the decision is on its own disk. With "
+        "variant=presumedCommit, a coordinator also presumes it for a transaction without a "
+        "record.",
         "Mohan, Lindsay, Obermarck 1986, §2; Bernstein, Hadzilacos, Goodman 1987, §7.4");
     addInvariant<NothingForgottenTooEarly>(
         list, "nothing is forgotten too early",
@@ -295,8 +297,8 @@ void addDurabilityInvariants(std::vector<std::unique_ptr<node::Invariant>>& list
         "presume the same decision.",
         "Mohan, Lindsay, Obermarck 1986, PA and PC");
     addInvariant<AcknowledgedSurvives>(list, "acknowledged commits survive",
-                                       "If a client hears of a commit, all participants have the "
-                                       "transaction on disk, and none undoes it.",
+                                       "If a client hears of a commit, all participants that voted "
+                                       "yes have the transaction on disk, and none undoes it.",
                                        "Gray 1978; Bernstein, Hadzilacos, Goodman 1987, §7.3, AC2");
 }
 

@@ -46,6 +46,8 @@ struct StepChange
 };
 constexpr StepChange stepChanges[] = {
     {"load_balancer", 2, "", "keepsTurns=false forgiveEvery=0s"},
+    {"load_balancer", 3, "", "passOnAfter=0"},
+    {"partitioning", 5, "", "cancelsMoves=false"},
     {"paxos", 8, "reads=lease", ""},
     {"paxos", 9, "mode=multi", "catchUpWindow=0 preVote=false"},
     {"raft", 7, "readMode=lease", "mistake=leaseGuardsOnlyHigherTerms"},

@@ -42,7 +42,7 @@ void LoadBalancer::request(const Moment& moment, RequestId id, const Fetch& fetc
     }
     const bool underWay = std::any_of(m_open.begin(), m_open.end(),
                                       [&](const auto& each) { return each.second.request == id; });
-    if (underWay || answerAgain(id, out) || redirectHome(id, out)) {
+    if (underWay || answerAgain(id, out) || redirectHome(id, out) || passOn(id, out)) {
         return; // A retry of a running request waits for the same answer.
     }
     const auto serial = ++m_serial;
@@ -65,10 +65,48 @@ bool LoadBalancer::redirectHome(RequestId id, Out& out)
     return true;
 }
 
+/// A client stays with an agent that refuses, although another one may reach the backends. So an
+/// agent whose requests keep failing passes each new one on. It takes those that come back, and so
+/// finds out when it works again.
+bool LoadBalancer::passOn(RequestId id, Out& out)
+{
+    const auto& agents = m_plan->agents;
+    if (agents.size() == 1 || parameters().passOnAfter == 0) {
+        return false;
+    }
+    std::uint32_t failures = 0;
+    for (auto each = m_ended.rbegin(); each != m_ended.rend() && !each->backend; ++each) {
+        if (each->request == id) {
+            return false;
+        }
+        failures += each->attempts > 0 ? 1 : 0;
+    }
+    if (failures < parameters().passOnAfter) {
+        return false;
+    }
+    // Each request of a client goes to another one, because some may be down.
+    const auto own = static_cast<std::size_t>(std::ranges::find(agents, self()) - agents.begin());
+    const auto other = agents[(own + 1 + id.sequence % (agents.size() - 1)) % agents.size()];
+    out.note("has failed {} requests in a row: passes this one on to {}", failures,
+             m_plan->nameOf(other));
+    remember({id, NodeId{}, 0});
+    out.redirect(id, other);
+    return true;
+}
+
+void LoadBalancer::remember(const Ended& ended)
+{
+    m_ended.push_back(ended);
+    if (m_ended.size() > endedKept) {
+        m_ended.pop_front();
+    }
+}
+
 bool LoadBalancer::answerAgain(RequestId id, Out& out)
 {
-    const auto known = std::find_if(m_ended.begin(), m_ended.end(),
-                                    [&](const Ended& each) { return each.request == id; });
+    const auto known = std::find_if(m_ended.begin(), m_ended.end(), [&](const Ended& each) {
+        return each.request == id && each.attempts > 0;
+    });
     if (known == m_ended.end()) {
         return false;
     }
@@ -254,10 +292,7 @@ void LoadBalancer::finish(std::uint64_t serial, NodeId backend, Out& out)
     out.disarm(Timer::Retry, serial);
     out.disarm(Timer::Hedge, serial);
     out.disarm(Timer::Deadline, serial);
-    m_ended.push_back({open.request, backend, open.attempts});
-    if (m_ended.size() > endedKept) {
-        m_ended.pop_front();
-    }
+    remember({open.request, backend, open.attempts});
     if (backend) {
         ++m_served;
         out.reply(open.request, Fetched{backend, open.attempts});

@@ -31,6 +31,10 @@ std::vector<node::ParameterCard> agentCards()
         {.name = "hedgeAfter",
          .text = "The time after which an agent begins a second attempt in parallel; 0 for never.",
          .range = {0ns, 24h}},
+        {.name = "passOnAfter",
+         .text = "The number of consecutive failed requests after which an agent sends clients to "
+                 "another agent first; 0 for never.",
+         .range = {0, 50}},
         {.name = "cancels",
          .text = "Whether an attempt that is no longer needed is withdrawn from the queue."},
     };
@@ -250,7 +254,7 @@ node::Card LoadBalancer::card()
         {"full", "A backend whose queue is full."},
     };
     card.layout = node::Layout::Tiers;
-    card.behaviour = 2;
+    card.behaviour = 3;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

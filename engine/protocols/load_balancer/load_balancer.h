@@ -114,6 +114,8 @@ private:
     void startAgent();
     void request(const Moment&, RequestId, const Fetch&, Out&);
     bool redirectHome(RequestId, Out&);
+    bool passOn(RequestId, Out&);
+    void remember(const Ended&);
     bool answerAgain(RequestId, Out&);
     void attempt(const Moment&, std::uint64_t serial, Out&);
     [[nodiscard]] NodeId pickBalancer(const Moment&, const Open&);

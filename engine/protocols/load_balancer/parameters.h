@@ -103,6 +103,7 @@ struct Parameters
     std::uint32_t tableSize = 2039;
     std::uint32_t attempts = 3;
     std::uint32_t retryReserve = 10;
+    std::uint32_t passOnAfter = 5;
     std::uint32_t maxInFlight = 64;
     std::uint32_t unhealthyAfter = 3;
     std::uint32_t healthyAfter = 2;
@@ -124,7 +125,8 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        retryBudget, retryReserve, hedgeAfter, cancels, upstreamTimeout, maxInFlight,
                        probeEvery, unhealthyAfter, healthyAfter, ejectAfter, ejectFor, mostEjected,
                        slowStart, service, serviceTime, spread, slowShare, slowTimes, concurrency,
-                       queueLimit, warmUp, coldTimes, mistake, keepsTurns, forgiveEvery))
+                       queueLimit, warmUp, coldTimes, mistake, keepsTurns, forgiveEvery,
+                       passOnAfter))
 
 /// The weights of that many backends from "5 1 1"; all 1 if the text is empty. The error says what
 /// was expected.

@@ -58,6 +58,7 @@ struct Open
 BOOST_DESCRIBE_STRUCT(Open, (), (request, key, since, attempts, failures, underWay, avoid))
 
 /// The result of a request, kept in case the client did not receive it. No backend: it failed.
+/// No attempts: it was passed on to another agent.
 struct Ended
 {
     RequestId request{};

@@ -44,6 +44,9 @@ std::vector<node::ParameterCard> parameterCards()
         {.name = "concurrentMoves",
          .text = "The maximum number of shards that move at once.",
          .range = {1, 1000}},
+        {.name = "cancelsMoves",
+         .text = "Whether a move is cancelled when its shard gets another destination before the "
+                 "handover. Otherwise a move to a dead node waits for that node."},
         {.name = "splitKeys", .text = "A range with more keys is split; 0 for never."},
         {.name = "splitLoad",
          .text = "A range with more requests per second is split; 0 for never."},
@@ -98,7 +101,8 @@ std::vector<node::RequestCard> requestCards()
          .sample = "lose s2",
          .needsOperator = true},
         {.name = "move",
-         .text = "Moves one shard to a node.",
+         .text = "Moves one shard to a node. Naming its owner cancels a move that has not reached "
+                 "the handover.",
          .sample = "move 1 s2",
          .needsOperator = true},
         {.name = "split",
@@ -164,7 +168,7 @@ node::Card Partitioning::card()
          "told to."},
     };
     card.layout = node::Layout::Tiers;
-    card.behaviour = 4;
+    card.behaviour = 5;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

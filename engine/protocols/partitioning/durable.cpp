@@ -39,6 +39,10 @@ void perform(Holdings& store, const BeginAttempt& write)
 void perform(Holdings& store, const KeepPiece& write)
 {
     const auto& piece = write.piece;
+    if (piece.attempt == 0) {
+        store.incoming.erase(piece.shard);
+        return;
+    }
     auto& incoming = store.incoming[piece.shard];
     if (piece.piece == 0) {
         incoming = {piece.begin, piece.end, write.from, piece.number, piece.attempt, 0, {}};

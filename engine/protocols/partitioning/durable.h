@@ -132,6 +132,7 @@ struct BeginAttempt
 BOOST_DESCRIBE_STRUCT(BeginAttempt, (), (attempt))
 
 /// A piece of a shard that moves here. The first piece of an attempt replaces earlier ones.
+/// Attempt 0 discards them.
 struct KeepPiece
 {
     NodeId from{};
@@ -174,7 +175,7 @@ struct TakeOver
 };
 BOOST_DESCRIBE_STRUCT(TakeOver, (), (grant))
 
-/// An empty `at` means that the shard cannot be split.
+/// An empty `at` leaves the shard as it is: it cannot be split, or its move is cancelled.
 struct CutShard
 {
     ShardId shard = 0;

@@ -8,7 +8,7 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
-/// After a split or merge, a shard stays unchanged for this many reports.
+/// After a split, a merge or a cancelled move, a shard stays unchanged for this many reports.
 constexpr int quietReports = 5;
 
 } // namespace
@@ -195,6 +195,10 @@ void Partitioning::drive(const Change& change, Out& out)
     switch (change.kind) {
     case ChangeKind::Move:
         if (change.step == ChangeStep::Working) {
+            if (isUnwanted(change)) {
+                // The move must go on if the owner cannot cancel it, so it gets both orders.
+                out.send(change.from, Released{number, change.shard});
+            }
             out.send(change.from, Migrate{number, change.shard, change.to});
         } else {
             out.send(change.from, Release{number, change.shard});
@@ -255,6 +259,10 @@ void Partitioning::onMessage(const Moment&, NodeId, const Handed& news, Out& out
 
 void Partitioning::onMessage(const Moment&, NodeId, const Released& news, Out& out)
 {
+    if (m_role == Role::Storage) {
+        cancelMove(news, out);
+        return;
+    }
     const auto found = m_directory.changes.find(news.number);
     if (found != m_directory.changes.end() && found->second.step == ChangeStep::Releasing) {
         commit(EndChange{news.number, true, {}}, out);
@@ -270,11 +278,16 @@ void Partitioning::onMessage(const Moment& moment, NodeId, const Reshaped& news,
         return;
     }
     const auto change = found->second;
+    if (change.kind == ChangeKind::Move) {
+        endCancelled(moment, change, out);
+        return;
+    }
     commit(EndChange{news.number, news.done, news.at}, out);
     m_known.erase(change.shard);
     m_known.erase(change.other);
     // Wait before the next change: the known load belongs to the old shape.
-    m_quiet[change.shard] = m_quiet[change.other] = moment.now + quietReports * parameters().report;
+    keepQuiet(moment, change.shard);
+    keepQuiet(moment, change.other);
     if (!news.done) {
         out.note("shard {} stays as it is", change.shard);
     } else if (change.kind == ChangeKind::Split) {
@@ -284,6 +297,11 @@ void Partitioning::onMessage(const Moment& moment, NodeId, const Reshaped& news,
                  change.shard);
     }
     pump(out);
+}
+
+void Partitioning::keepQuiet(const Moment& moment, ShardId shard)
+{
+    m_quiet[shard] = moment.now + quietReports * parameters().report;
 }
 
 /// Lost nodes whose leases have ended no longer serve: their shards go to other nodes.

@@ -149,6 +149,8 @@ struct Release
 };
 BOOST_DESCRIBE_STRUCT(Release, (), (number, shard))
 
+/// The old owner confirms Release. From the map service, it asks the owner to cancel that move.
+/// Nodes that cannot cancel ignore it.
 struct Released
 {
     Epoch number = 0;
@@ -183,7 +185,7 @@ struct MergeShards
 };
 BOOST_DESCRIBE_STRUCT(MergeShards, (), (number, left, right))
 
-/// The result of a split (with its place) or a merge.
+/// The result of a split (with its place) or a merge. A cancelled move is not done.
 struct Reshaped
 {
     Epoch number = 0;

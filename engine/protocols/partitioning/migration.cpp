@@ -49,9 +49,15 @@ void Partitioning::onMessage(const Moment&, NodeId from, const Migrate& order, O
         }
         return;
     }
+    if (order.number == shard.asked) {
+        out.refusesBecause("the move is cancelled");
+        out.send(from, Reshaped{order.number, false, {}});
+        return;
+    }
     const auto going = m_outgoing.find(order.shard);
     const bool known = going != m_outgoing.end() && going->second.number >= order.number;
-    if (known || order.number <= shard.epoch || shard.standing == Standing::Frozen) {
+    if (known || order.number <= std::max(shard.epoch, shard.asked)
+        || shard.standing == Standing::Frozen) {
         out.ignoresBecause("it knows of this move already");
         return;
     }
@@ -81,7 +87,8 @@ void Partitioning::nextPiece(ShardId id, Out& out)
     going.cells.clear();
     if (going.phase == Phase::Copying) {
         going.cells = takeCells(going.rest, entries, parameters().chunk);
-        if (going.cells.empty()) {
+        // A handover cannot be cancelled, so even an empty shard waits for one answer before it.
+        if (going.cells.empty() && (going.piece > 0 || !parameters().cancelsMoves)) {
             going.phase = Phase::CatchingUp;
         }
     }

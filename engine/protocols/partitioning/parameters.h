@@ -58,11 +58,12 @@ struct Parameters
     Duration lease = std::chrono::milliseconds(0);
     double leaseDriftBound = 1.1;
     Mistake mistake = Mistake::None;
+    bool cancelsMoves = true;
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (strategy, nodes, spares, routers, slots, tokens, weights, bounds, groups,
                        chunk, concurrentMoves, splitKeys, splitLoad, mergeKeys, balance, retry,
-                       report, retention, lease, leaseDriftBound, mistake))
+                       report, retention, lease, leaseDriftBound, mistake, cancelsMoves))
 
 /// Whether keys are placed by their hash, so that the set of nodes determines the owners.
 constexpr bool isHashed(Strategy strategy)

@@ -25,8 +25,8 @@ BOOST_DESCRIBE_ENUM(Timer, Again, Drive, Report, Resend, Discard)
 
 /// A router, the map service or a storage node of a partitioned store. One source file for each
 /// part of the protocol: router (clients and owners), serving (a storage node's answers), migration
-/// (moving shards), map_service (the map and its changes), operator (the operator's requests),
-/// balance (automatic splits, merges and moves).
+/// (moving shards), cancellation (of moves), map_service (the map and its changes), operator (the
+/// operator's requests), balance (automatic splits, merges and moves).
 class Partitioning
 {
 public:
@@ -115,6 +115,12 @@ private:
     void sayAdopted(NodeId from, ShardId, Epoch number, Out&);
     void noteWrite(ShardId, const std::string& key);
 
+    // cancellation.cpp
+    [[nodiscard]] bool isUnwanted(const Change&) const;
+    void cancelMove(const Released&, Out&);
+    void endCancelled(const Moment&, const Change&, Out&);
+    void discardCancelled(const NewMap&, Out&);
+
     // map_service.cpp
     void foundMap(const Moment&, Out&);
     [[nodiscard]] Instant leaseEnd(const Moment&) const;
@@ -132,6 +138,7 @@ private:
     void replaceLost(const Moment&, Out&);
     void replaceLost(NodeId, Out&);
     void grant(const Place&, NodeId to, Out&);
+    void keepQuiet(const Moment&, ShardId);
     void sumLoads();
     [[nodiscard]] std::size_t movesUnderWay() const;
 

@@ -139,6 +139,10 @@ void Partitioning::tryAgain(std::uint64_t number, Out& out)
 
 void Partitioning::onMessage(const Moment&, NodeId, const NewMap& map, Out& out)
 {
+    if (m_role == Role::Storage) {
+        discardCancelled(map, out);
+        return;
+    }
     if (m_role != Role::Router) {
         out.ignoresBecause("it is no router");
         return;

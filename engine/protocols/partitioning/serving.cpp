@@ -35,6 +35,9 @@ void Partitioning::foundStore(Out& out)
         commit(BeginAttempt{m_holdings.attempts + 1}, out);
         m_round = m_holdings.attempts << roundBits;
     }
+    if (parameters().cancelsMoves && !m_holdings.incoming.empty()) {
+        askMap(out); // The moves may have been cancelled while this node was down.
+    }
     std::vector<ShardId> frozen;
     for (const auto& [id, shard] : m_holdings.shards) {
         if (shard.standing == Standing::Frozen) {

@@ -49,7 +49,7 @@ struct Shard
     Standing standing = Standing::Owned;
     NodeId to{}; ///< the current owner; for Frozen the next one
     Epoch handed = 0; ///< the move that hands it over, or has done so
-    Epoch asked = 0; ///< the newest split or merge that was requested, completed or not
+    Epoch asked = 0; ///< the newest split or merge, completed or not, or cancelled move
     kv::Entries entries{};
     Sessions sessions{};
 

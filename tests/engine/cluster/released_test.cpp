@@ -128,7 +128,8 @@ TEST(ReleasedSteps, NeedSettingsWhereAStepWasCorrected)
     expect("replication", "acknowledge=semiSync",
            "fallBack=true dropAfter=0s catchUpWindow=0 admitsUnderLoad=false repeatsSeal=false "
            "countsUnacknowledged=true");
-    expect("load_balancer", "backends=4", "keepsTurns=false forgiveEvery=0s");
+    expect("load_balancer", "backends=4", "keepsTurns=false forgiveEvery=0s passOnAfter=0");
+    expect("partitioning", "nodes=3", "cancelsMoves=false");
 }
 
 TEST(ReleasedSteps, MayDifferWhereNoSettingRestoresThem)

@@ -278,6 +278,62 @@ TEST(Agent, SendsClientsHomeOnce)
     EXPECT_EQ(agent.sent<Ask>().size(), 1U);
 }
 
+/// They wait for an agent's refusal, so no time-out takes them to another agent.
+sim::Settings patientClients()
+{
+    auto settings = Cluster::steady();
+    settings.clientTimeout = 1500ms;
+    settings.clientPatience = 5s;
+    return settings;
+}
+
+/// The answers to the requests of client 1, one after the other: + is done, - is not.
+std::string outcomesOf(Cluster& cluster, int requests)
+{
+    std::string outcomes;
+    while (requests-- > 0) {
+        cluster.ask(Fetch{"x"});
+        cluster.until([&] { return cluster.outcome().has_value(); }, 6s);
+        outcomes += cluster.answered().answer == node::Answer::Done ? "+" : "-";
+    }
+    return outcomes;
+}
+
+TEST(Agent, PassesClientsOnWhileItsRequestsFail)
+{
+    auto parameters = plain();
+    parameters.agents = 2;
+    Cluster cluster(parameters, patientClients());
+    cluster.act(sim::Isolate{NodeId(cluster.agent(1))});
+    EXPECT_EQ(outcomesOf(cluster, 9), "------+++") << "a2 sends the client home once";
+    EXPECT_EQ(cluster.problem(), "");
+}
+
+TEST(Agent, TakesWhatComesBackFromAnAgentThatIsDown)
+{
+    auto parameters = plain();
+    parameters.agents = 2;
+    Cluster cluster(parameters, patientClients());
+    cluster.crash(cluster.agent(2));
+    cluster.act(sim::Isolate{NodeId(cluster.agent(1))});
+    EXPECT_EQ(outcomesOf(cluster, 7), "-------");
+    cluster.heal();
+    EXPECT_EQ(outcomesOf(cluster, 2), "++");
+    EXPECT_EQ(cluster.problem(), "");
+}
+
+TEST(Agent, PassesClientsOnToEachOtherAgent)
+{
+    auto parameters = plain();
+    parameters.agents = 3;
+    for (const std::uint32_t down : {2U, 3U}) {
+        Cluster cluster(parameters, patientClients());
+        cluster.crash(cluster.agent(down));
+        cluster.act(sim::Isolate{NodeId(cluster.agent(1))});
+        EXPECT_THAT(outcomesOf(cluster, 12), testing::EndsWith("+++")) << down;
+    }
+}
+
 TEST(Agent, LeavesOperatorsRequestsToThoseWhoTheyAreFor)
 {
     Driven agent(agentNode);

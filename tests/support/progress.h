@@ -1,0 +1,66 @@
+#pragma once
+
+#include "engine/node/hosted.h"
+#include "engine/sim/chaos.h"
+#include "engine/sim/world.h"
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// Two checks of progress, for any protocol. Three clients with the default settings repeat the
+/// plan's requests throughout a random run, and one member is far from the others.
+///
+/// 1. The faults stop changing; cuts, crashes and pauses may remain. If a fresh client that is sent
+///    straight to some node is served, each client that reaches that node is served within a bound.
+/// 2. After healing, each restarted node serves again within a bound. Then all clients are served.
+namespace lightcone::test {
+
+/// A cluster some time after a node was restarted.
+struct Comeback
+{
+    const sim::World& then; ///< right after the restart
+    const sim::World& now;
+    NodeId node;
+
+    /// What a fresh client that asks only `to` is told now; nullptr unless it is done.
+    [[nodiscard]] node::PayloadPtr replyOf(NodeId to, const node::PayloadPtr& request) const;
+
+    /// Whether this number in the node's state is above what any node had at the restart.
+    [[nodiscard]] bool hasPassedAll(std::string_view field) const;
+
+    template <class P>
+    [[nodiscard]] const P& machine(NodeId id) const
+    {
+        return node::machineOf<P>(*now.sights()[id.value - 1].node);
+    }
+};
+
+struct ProgressPlan
+{
+    const node::Protocol* protocol = nullptr;
+    std::string parameters{}; ///< "nodes=3 preVote=false"
+    std::vector<node::PayloadPtr> requests{}; ///< each is judged by itself
+
+    /// Whether a client with this reply was served. Without it, each that is done counts.
+    std::function<bool(const node::Payload& reply)> succeeded{};
+    std::function<bool(const Comeback&)> servesAgain{};
+
+    /// The bound of the first check. A request that no node serves can take half of it first.
+    Duration answeredWithin = std::chrono::seconds(10);
+    Duration servesWithin = std::chrono::seconds(3); ///< the bound of the second
+
+    /// Clocks drift by up to a fifth and are never set, so leases need leaseDriftBound=1.5.
+    sim::ChaosSettings chaos{.mostSkew = Duration::zero()};
+};
+
+/// The first problem of these seeds, with the acts of its run. Invariants are checked too.
+std::optional<std::string> findStall(const ProgressPlan&, std::uint64_t seeds);
+
+/// Fails the test on a problem. LIGHTCONE_SEEDS and LIGHTCONE_SEED choose the seeds. The longest
+/// waits become properties of the test.
+void checkProgress(const ProgressPlan&, std::uint64_t seeds);
+
+} // namespace lightcone::test

@@ -116,6 +116,7 @@ TEST(PartitioningInvariants, OneOwnerAfterTheHandoverLeft)
     parameters.mistake = Mistake::OldOwnerServes;
     Watched watched("one owner", parameters);
     watched.receive(first, mapService, Migrate{2, 1, NodeId(second)});
+    watched.receive(first, second, Copied{2, 1, 1, 0});
     watched.receive(first, 1, Do{{clientId(1), 1}, NodeId(1), 1, 1, kv::Get{"a"}});
     EXPECT_EQ(watched.problem(), "s1 answers for shard 1 after it has handed it over to s2");
 }

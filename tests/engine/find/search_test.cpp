@@ -242,9 +242,9 @@ TEST(Search, ASoleVoterLeadsOnlyOnceItsVoteIsDurable)
     const auto run = session::recordScenario(planOf(R"(
 cluster raft preVote=false checkQuorum=false clients=3 seed=184
 at 0s request removeServer n5 from c3
-at 0s request changeMembers {n2} from c3
 at 50ms request transferLeadership n5
 at 200ms request removeServer n3
+at 685ms request changeMembers {n2} from c3 to n4
 at 700ms crash n1
 at 780ms restart n1
 at 950ms crash n1

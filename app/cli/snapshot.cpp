@@ -7,6 +7,8 @@
 #include "engine/describe/described.h"
 #include "engine/node/catalog.h"
 
+#include <boost/program_options/value_semantic.hpp>
+
 #include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
@@ -102,6 +104,44 @@ struct ReadStore
     std::string source; ///< the member that it comes from
 };
 
+ReadStore storeIn(const describe::Value& entries, const cluster::ClusterHealth& health,
+                  std::string source)
+{
+    cluster::StoreSnapshot snapshot{health.cluster, health.protocol, cluster::wallNow(), {}};
+    const auto& pairs = entries.children();
+    for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
+        snapshot.entries.emplace_hint(snapshot.entries.end(), pairs[i].asText(),
+                                      pairs[i + 1].asText());
+    }
+    return {std::move(snapshot), std::move(source)};
+}
+
+/// What one member has applied, whether or not the cluster serves.
+Result<ReadStore> readStoreOf(OperatorLink& link, const std::string& name)
+{
+    const auto& health = link.health();
+    const auto members = link.admin().known().welcome.members;
+    const auto member = std::ranges::find(members, name, &cluster::MemberAddress::name);
+    const auto* protocol = node::findProtocol(health.protocol);
+    const auto* known = health.member(name);
+    if (member == members.end() || known == nullptr) {
+        return fail("--from: there is no member named '" + name + "'");
+    }
+    const auto unsuited =
+        fail("--from: expected a member that applies a log to all keys, found " + name);
+    const auto& comparison = known->status.comparison;
+    if (protocol == nullptr || comparison == cluster::cannotCompare
+        || comparison == cluster::nothingToCompare) {
+        return unsuited;
+    }
+    const auto state = stateOfMember(link, protocol->card(), *member);
+    if (!state) {
+        return state.error();
+    }
+    const auto* entries = state->findPath("store.entries");
+    return entries != nullptr ? Result<ReadStore>(storeIn(*entries, health, name)) : unsuited;
+}
+
 /// The node that answers a read has applied every write that was acknowledged before.
 Result<ReadStore> readStore(OperatorLink& link)
 {
@@ -124,13 +164,7 @@ Result<ReadStore> readStore(OperatorLink& link)
     if (entries == nullptr) {
         return unsuited;
     }
-    cluster::StoreSnapshot snapshot{health.cluster, health.protocol, cluster::wallNow(), {}};
-    const auto& pairs = entries->children();
-    for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
-        snapshot.entries.emplace_hint(snapshot.entries.end(), pairs[i].asText(),
-                                      pairs[i + 1].asText());
-    }
-    return ReadStore{std::move(snapshot), std::move(source)};
+    return storeIn(*entries, health, std::move(source));
 }
 
 /// Many clients at once, so that they share commits.
@@ -179,7 +213,11 @@ Result<void> saveSnapshot(const Options& given, const std::string& where, const 
         return apart;
     }
     const auto link = OperatorLink::open(given, where);
-    const auto read = link ? readStore(**link) : link.error();
+    if (!link) {
+        return link.error();
+    }
+    const auto read =
+        given.has("from") ? readStoreOf(**link, given.get<std::string>("from")) : readStore(**link);
     auto written = read ? writeFile(file, cluster::encodeSnapshot(read->snapshot)) : read.error();
     if (written) {
         std::cout << fmt::format("saved {} keys of cluster {} from {} in {}\n",
@@ -220,6 +258,11 @@ Result<void> loadSnapshot(const Options& given, const std::string& where, const 
 int withClusterAndFile(std::string_view verb, const Words& arguments, decltype(saveSnapshot)& work)
 {
     Options given(verb);
+    if (verb == "snapshot") {
+        given.add()("from", boost::program_options::value<std::string>(),
+                    "the keys in the memory of this member, also if the cluster does not serve; "
+                    "acknowledged writes may be missing");
+    }
     addOperatorOptions(given);
     if (const auto status = given.parse(arguments)) {
         return *status;

@@ -2,6 +2,7 @@
 #include "app/cli/numbers.h"
 #include "app/cli/operator_link.h"
 #include "app/cli/printable_output.h"
+#include "engine/cluster/clocks.h"
 
 #include <boost/json.hpp>
 
@@ -62,13 +63,18 @@ boost::json::object healthJson(const cluster::ClusterHealth& health)
             {"leader", health.leader},
             {"problems", boost::json::value_from(health.problems)},
             {"warnings", boost::json::value_from(health.warnings)},
+            {"checked", boost::json::value_from(health.checked)},
+            {"unchecked", boost::json::value_from(health.unchecked)},
             {"members", std::move(members)}};
 }
 
 void printHealth(const cluster::ClusterHealth& health)
 {
     std::cout << fmt::format("cluster {} ({}) {}", health.cluster, health.protocol,
-                             health.problems.empty() ? "is healthy" : "needs attention");
+                             !health.problems.empty() ? "needs attention"
+                                 : health.unchecked.empty()
+                                 ? "is healthy"
+                                 : "is healthy as far as it was checked");
     if (const auto* leader = health.member(health.leader)) {
         std::cout << fmt::format("; {} has led for {}", leader->name,
                                  cluster::ageText(leader->status.roleSeconds));
@@ -96,6 +102,23 @@ void printHealth(const cluster::ClusterHealth& health)
     }
     for (const auto& warning : health.warnings) {
         std::cout << "warning: " << warning << '\n';
+    }
+    for (const auto& check : health.checked) {
+        std::cout << "checked: " << check << '\n';
+    }
+    for (const auto& check : health.unchecked) {
+        std::cout << "not checked: " << check << '\n';
+    }
+}
+
+/// Nodes that have just connected need about a second to compare their data.
+void awaitComparison(OperatorLink& link)
+{
+    const auto end = cluster::steadyNow() + std::chrono::seconds(3);
+    while (link.health().problems.empty() && link.health().isComparing
+           && cluster::steadyNow() < end) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(100));
+        static_cast<void>(link.refresh()); // the last answers stay
     }
 }
 
@@ -146,6 +169,7 @@ int clusterStatus(const Words& arguments)
     if (!link) {
         return complain("status", link.error());
     }
+    awaitComparison(**link);
     const auto& health = (*link)->health();
     if (given.has("watch")) {
         watchHealth(**link, given.has("json"));

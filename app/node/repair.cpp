@@ -1,6 +1,8 @@
 #include "app/node/repair.h"
 
+#include "engine/cluster/admin/peer_probe.h"
 #include "engine/cluster/clocks.h"
+#include "engine/cluster/host/fixed_members.h"
 #include "engine/cluster/host/roster.h"
 #include "engine/cluster/host/status.h"
 #include "engine/cluster/storage/recovery.h"
@@ -67,6 +69,9 @@ struct Offline
     cluster::FolderFooting footing;
     cluster::Salvaged data;
     node::SetupPtr setup; ///< with the members that operators have added
+    std::vector<cluster::MemberAddress> members; ///< the same, without the removed ones
+    cluster::FolderMembers configured;
+    std::optional<cluster::FolderMembers> before; ///< those of the directory, if they differ
     bool removed = false;
     std::unique_ptr<node::Node> node;
 
@@ -118,6 +123,17 @@ Result<Offline> readOffline(const Repair& repair)
     const auto members =
         cluster::merged(*settings.protocol, {settings.setup, settings.members, {}}, roster);
     offline.setup = members ? members->setup : settings.setup;
+    offline.members = members ? members->members : settings.members;
+    offline.configured = cluster::fixedMembersOf(*settings.protocol, settings.setup, settings.self,
+                                                 settings.members);
+    if (const auto stored = valueOf(cluster::storedMembers(files, directory));
+        stored && !cluster::haveSameMembers(*stored, offline.configured)) {
+        offline.before = stored;
+        offline.members = stored->members;
+        offline.members.insert(offline.members.end(), roster.added.begin(), roster.added.end());
+    }
+    std::erase_if(offline.members,
+                  [&](const auto& each) { return std::ranges::count(roster.removed, each.id); });
     offline.removed = std::ranges::count(roster.removed, settings.self) != 0;
     offline.node = node::nodeOnDisk(*settings.protocol, settings.self, offline.setup,
                                     *offline.data.recovered.disk);
@@ -165,6 +181,12 @@ void printRow(std::string_view name, const std::string& text)
     std::cout << fmt::format("  {:8} {}\n", name, cluster::printable(text));
 }
 
+/// The log of a protocol that changes its members names them itself, whatever is configured.
+bool needsAlone(const Repair& repair, const Offline& offline)
+{
+    return offline.before && cluster::changesMembers(repair.settings.protocol->card());
+}
+
 void printWaysOut(const Repair& repair, const Offline& offline, bool hasKeys)
 {
     const auto& settings = repair.settings;
@@ -179,6 +201,12 @@ void printWaysOut(const Repair& repair, const Offline& offline, bool hasKeys)
         return;
     }
     const bool isUsable = !offline.data.damage && !offline.hasNothing();
+    if (isUsable && offline.before) {
+        offer("put the members back into the configuration, and then", commandFor(repair, ""));
+        if (offline.configured.voters.empty()) {
+            offer("to go on with the configured members", commandFor(repair, "reconfigure"));
+        }
+    }
     if (hasKeys) {
         offer("to save these keys", commandFor(repair, "snapshot") + " --output FILE");
     }
@@ -190,7 +218,7 @@ void printWaysOut(const Repair& repair, const Offline& offline, bool hasKeys)
         offer(offline.hasOtherHistory()
                   ? "to keep this history, and lose what only the other one has"
                   : "if the others have lost theirs, and this member has the latest log",
-              commandFor(repair, "recover"));
+              commandFor(repair, needsAlone(repair, offline) ? "recover --alone" : "recover"));
     }
     if (isUsable && !offline.identity.outdated.empty() && !offline.hasOtherHistory()) {
         offer("to go on with this data although it is outdated", commandFor(repair, "unmark"));
@@ -226,6 +254,9 @@ Result<void> inspect(const Repair& repair)
     }
     if (!members.empty()) {
         printRow("members", members);
+    }
+    if (offline->before) {
+        printRow("before", cluster::membersText(*offline->before) + ", not as configured now");
     }
     const auto contents = rescue.contents(*stored.disk);
     if (contents) {
@@ -311,6 +342,53 @@ Result<void> replace(const Repair& repair)
     return begun;
 }
 
+/// Fails if the cluster can serve without this member. Returns the names of the members that run
+/// with their data nevertheless.
+Result<std::vector<std::string>> checkOthersAreDown(const Repair& repair, const Offline& offline)
+{
+    const auto& settings = repair.settings;
+    const auto& card = settings.protocol->card();
+    const auto tls = settings.tls.given() ? cluster::openTls(settings.tls) : cluster::TlsPtr();
+    if (!tls) {
+        return fail("cannot ask whether the other members run: " + tls.error().text());
+    }
+    cluster::Hello hello;
+    hello.software = "lightcone-node recover";
+    hello.cluster = settings.cluster;
+    hello.protocol = card.id;
+    hello.shapes = cluster::exchangedShapes(card);
+    hello.from = settings.self;
+    hello.belongs.clusterId = settings.clusterId;
+    hello.belongs.exchanged = cluster::messageShapes(card);
+    const auto voters = offline.before
+        ? offline.before->voters
+        : node::rescueOf(*settings.protocol).positionOf(*offline.node, false).members;
+    std::vector<std::string> names;
+    std::size_t voting = 0;
+    std::string why;
+    for (const auto& peer : cluster::probePeers(hello, *tls, offline.members)) {
+        if (!peer.presence.hasData) {
+            continue;
+        }
+        names.push_back(cluster::printable(peer.member.name));
+        voting += static_cast<std::size_t>(std::ranges::count(voters, peer.member.id));
+        if (peer.presence.leads || peer.hasRemovedAsker) {
+            why = names.back() + (peer.presence.leads ? " leads" : " has removed " + settings.name);
+        }
+    }
+    if (2 * voting > voters.size() || 2 * names.size() > offline.members.size()) {
+        why = "that is a majority";
+    }
+    if (why.empty()) {
+        return names;
+    }
+    return fail(fmt::format(
+        "nothing was changed, because {0} still {1} and {2}: they may have writes that {3} lacks. "
+        "Start {3} as it is, or replace it; to give up their data, stop them and repeat this "
+        "command",
+        cluster::namesText(names), names.size() == 1 ? "runs" : "run,", why, settings.name));
+}
+
 Result<void> recover(const Repair& repair)
 {
     const auto& settings = repair.settings;
@@ -325,6 +403,20 @@ Result<void> recover(const Repair& repair)
         return fail(fmt::format("the cluster cannot start again from {}: {}; next: {}",
                                 settings.name, writes.error().message,
                                 commandFor(repair, "inspect")));
+    }
+    if (needsAlone(repair, *offline) && !repair.alone) {
+        return fail(fmt::format("{} belongs to a cluster of {}: put these members back into the "
+                                "configuration, or run {}",
+                                settings.directory, cluster::membersText(*offline->before),
+                                commandFor(repair, "recover --alone")));
+    }
+    const auto running = checkOthersAreDown(repair, *offline);
+    if (!running) {
+        return running.error();
+    }
+    if (!running->empty()) {
+        std::cout << "Still running, and perhaps with later data: " << cluster::namesText(*running)
+                  << ".\n";
     }
     const auto last = rescue.positionOf(*offline->node, false).last;
     const auto loss = fmt::format(
@@ -349,7 +441,13 @@ Result<void> recover(const Repair& repair)
     const auto storage = cluster::Storage::open(settings.directory, *settings.protocol,
                                                 {settings.cluster, settings.self});
     auto done = storage ? (*storage)->commit(*writes) : storage.error();
-    if (done = done ? (*storage)->close() : done; !done) {
+    done = done ? (*storage)->close() : done;
+    // Last, so that an interrupted recovery does not let the node start with other members.
+    if (done) {
+        done = cluster::keepMembers(cluster::posixFilesystem(), settings.directory,
+                                    offline->configured);
+    }
+    if (!done) {
         return fail(done.error().message + "; repeat this command before you start the node");
     }
     std::cout << fmt::format(
@@ -404,12 +502,44 @@ Result<void> unmark(const Repair& repair)
     return done;
 }
 
+Result<void> reconfigure(const Repair& repair)
+{
+    const auto& settings = repair.settings;
+    const auto offline = readUndamaged(repair);
+    if (!offline) {
+        return offline.error();
+    }
+    if (!offline->before) {
+        return fail(settings.directory
+                    + " knows no other members; start the node: " + commandFor(repair, ""));
+    }
+    if (!offline->before->voters.empty()) {
+        return fail("the quorums of the new members need not overlap those of the old ones; next: "
+                    + commandFor(repair, "inspect"));
+    }
+    const auto loss = fmt::format(
+        "{} belongs to a cluster of {}, and will belong to one of {}. No data moves: the cluster "
+        "loses each key whose place depends on the members. Do the same on each member.",
+        settings.directory, cluster::membersText(*offline->before),
+        cluster::membersText(offline->configured));
+    auto done = agreeTo(repair, loss);
+    if (done) {
+        done = cluster::keepMembers(cluster::posixFilesystem(), settings.directory,
+                                    offline->configured);
+    }
+    if (done) {
+        std::cout << "Start the node:\n  " << commandFor(repair, "") << '\n';
+    }
+    return done;
+}
+
 constexpr std::array repairVerbs{
     RepairVerb{"inspect", "shows what its data directory has, and the ways out", inspect},
     RepairVerb{"snapshot", "saves the keys of its data directory in a file", snapshot},
     RepairVerb{"replace", "prepares an empty data directory in place of a lost one", replace},
     RepairVerb{"recover", "starts the cluster again from this member's data alone", recover},
     RepairVerb{"unmark", "lets it start on data that its peers have refused", unmark},
+    RepairVerb{"reconfigure", "lets it start with other members than before", reconfigure},
 };
 
 } // namespace
@@ -424,7 +554,7 @@ std::string repairHelp()
 {
     std::string lines;
     for (const auto& verb : repairVerbs) {
-        lines += fmt::format("  {:9} {}\n", verb.name, verb.help);
+        lines += fmt::format("  {:12} {}\n", verb.name, verb.help);
     }
     return lines;
 }

@@ -5460,6 +5460,14 @@
         <translation>集群 %1 运行正常。</translation>
     </message>
     <message>
+        <source>Cluster %1 is healthy as far as it was checked.</source>
+        <translation>集群 %1 在已检查的范围内运行正常。</translation>
+    </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>未检查：%1</translation>
+    </message>
+    <message>
         <source>Cluster %1 needs attention.</source>
         <translation>集群 %1 需要处理。</translation>
     </message>

@@ -81,8 +81,11 @@ void HealthDialog::refresh()
     }
     const auto& health = *report.health;
     const bool good = health.problems.empty();
-    auto verdict = (good ? tr("Cluster %1 is healthy.") : tr("Cluster %1 needs attention."))
-                       .arg(q(health.cluster));
+    auto verdict =
+        (!good                          ? tr("Cluster %1 needs attention.")
+             : health.unchecked.empty() ? tr("Cluster %1 is healthy.")
+                                        : tr("Cluster %1 is healthy as far as it was checked."))
+            .arg(q(health.cluster));
     if (const auto* leader = health.member(health.leader)) {
         verdict += u' '
             + tr("%1 has led for %2.")
@@ -103,6 +106,9 @@ void HealthDialog::refresh()
     }
     for (const auto& warning : health.warnings) {
         problems << tr("Warning: %1").arg(q(warning));
+    }
+    for (const auto& check : health.unchecked) {
+        problems << tr("Not checked: %1").arg(q(check));
     }
     m_problems->setText(problems.join(u'\n'));
     m_problems->setHidden(problems.isEmpty());

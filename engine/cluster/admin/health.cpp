@@ -59,6 +59,91 @@ std::string problemOfLog(const MemberHealth& member, const MemberHealth& best,
     return status.role == "joining" ? member.name + " is not in the view yet" : "";
 }
 
+/// The running voters that compare their data in this way.
+std::vector<std::string> membersThat(const ClusterHealth& health, std::string_view comparison)
+{
+    std::vector<std::string> names;
+    for (const auto& member : health.members) {
+        if (member.votes && member.whyDown.empty() && member.status.comparison == comparison) {
+            names.push_back(member.name);
+        }
+    }
+    return names;
+}
+
+/// Those of the replicas whose data equals that of the first one, directly or through others. Each
+/// must say so itself, because only it knows whether the comparison covered its whole log.
+std::vector<std::string> equalToFirst(const ClusterHealth& health,
+                                      const std::vector<std::string>& replicas)
+{
+    const auto names = [&](const std::string& member, const std::string& other) {
+        return std::ranges::count(health.member(member)->status.equalTo, other) != 0;
+    };
+    std::vector<std::string> equal{replicas.front()};
+    for (std::size_t i = 0; i < equal.size(); ++i) {
+        for (const auto& other : replicas) {
+            if (std::ranges::count(equal, other) == 0 && names(other, equal[i])
+                && names(equal[i], other)) {
+                equal.push_back(other);
+            }
+        }
+    }
+    return equal;
+}
+
+void concludeComparison(ClusterHealth& health, const std::vector<std::string>& replicas)
+{
+    std::vector<std::string> largest;
+    for (auto rest = replicas; !rest.empty(); rest.erase(rest.begin())) {
+        if (auto equal = equalToFirst(health, rest); equal.size() > largest.size()) {
+            largest = std::move(equal);
+        }
+    }
+    std::vector<std::string> equal;
+    std::vector<std::string> others;
+    std::vector<std::int64_t> indexes;
+    for (const auto& name : replicas) {
+        if (largest.size() > 1 && std::ranges::count(largest, name) != 0) {
+            equal.push_back(name);
+            indexes.push_back(health.member(name)->status.equalAt);
+        } else {
+            others.push_back(name);
+        }
+    }
+    if (!equal.empty()) {
+        const auto [first, last] = std::ranges::minmax(indexes);
+        health.checked.push_back(fmt::format("{} had the same data at entry {}{}", namesText(equal),
+                                             first, first == last ? "" : " or later"));
+    }
+    if (!others.empty()) {
+        health.unchecked.push_back("no comparison has confirmed the data of " + namesText(others));
+        health.isComparing = replicas.size() > 1;
+    }
+}
+
+void concludeChecks(ClusterHealth& health)
+{
+    const auto earlier = membersThat(health, "");
+    const auto replicas = membersThat(health, comparesByHash);
+    const auto mayBeReplica = [](const MemberHealth& each) {
+        return each.votes && each.status.comparison != nothingToCompare;
+    };
+    if (std::ranges::count_if(health.members, mayBeReplica) > 1) {
+        concludeComparison(health, replicas);
+        if (const auto others = membersThat(health, cannotCompare); !others.empty()) {
+            health.unchecked.push_back(
+                fmt::format("the data of {} cannot be compared, because no common log says when "
+                            "it must be equal",
+                            namesText(others)));
+        }
+    }
+    if (!earlier.empty()) {
+        health.unchecked.push_back(
+            fmt::format("the data of {} is neither compared nor watched: that needs release 0.4",
+                        namesText(earlier)));
+    }
+}
+
 } // namespace
 
 void conclude(ClusterHealth& health)
@@ -120,6 +205,7 @@ void conclude(ClusterHealth& health)
             }
         }
     }
+    concludeChecks(health);
 }
 
 std::string ageText(std::int64_t seconds)

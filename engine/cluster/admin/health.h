@@ -31,6 +31,9 @@ struct ClusterHealth
     std::string leader{}; ///< empty: no member that answered leads
     std::vector<std::string> problems{}; ///< one sentence each; none: the cluster is healthy
     std::vector<std::string> warnings{}; ///< the same for what may become a problem
+    std::vector<std::string> checked{}; ///< the same for the comparisons that have succeeded
+    std::vector<std::string> unchecked{}; ///< the same for those that were not made
+    bool isComparing = false; ///< one of those may still be made
 
     [[nodiscard]] const MemberHealth* member(const std::string& name) const
     {
@@ -39,7 +42,8 @@ struct ClusterHealth
     }
 };
 
-/// Derives the leader, each member's lag and vote, and the problems from the members' answers.
+/// Derives the leader, each member's lag and vote, the problems and the checks from the members'
+/// answers.
 void conclude(ClusterHealth&);
 
 /// "12 s", "3 min", "5 h", "40 d"; "-" if not known.

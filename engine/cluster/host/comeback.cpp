@@ -45,7 +45,10 @@ void Comeback::begin(Host& host, const Membership& membership)
 {
     m_host = &host;
     m_membership = &membership;
-    host.onAhead = [this](NodeId leader, std::uint64_t index) { stepAside(leader, index); };
+    host.onAhead = [this](NodeId leader, std::uint64_t index) {
+        stepAside(fmt::format("it is ahead of its leader {}, which lacks the committed entry {}",
+                              nameOf(leader), index));
+    };
     host.onCaughtUp = [this] {
         if (!std::exchange(m_hasCaughtUp, true)) {
             advance();
@@ -76,8 +79,14 @@ Bytes Comeback::standing() const
     const bool withDetail = std::ranges::any_of(
         m_peers.byNode, [](const auto& each) { return !each.second.isWhole(); });
     Standing standing{m_footing.lineage, m_rescue->positionOf(m_host->node(), withDetail)};
-    standing.position.footing = m_whyAhead.empty() ? m_footing.footing : node::Footing::CatchingUp;
+    standing.position.footing = m_host->isAside() ? node::Footing::CatchingUp : m_footing.footing;
     return describe::toBytes(standing);
+}
+
+Presence Comeback::presence() const
+{
+    const bool hasData = node::Position{m_footing.footing}.isWhole() && !m_host->isAside();
+    return {hasData, hasData && m_host->roles().leads(m_host->node())};
 }
 
 std::optional<Rejected> Comeback::whyOtherLineage(const std::string& name, const Hello& hello) const
@@ -123,7 +132,7 @@ void Comeback::acceptedBy(NodeId peer)
     }
     if (hasChanged) {
         // A full disk has its own alarm, and this boot remembers the list.
-        static_cast<void>(keepFooting(*m_files, m_directory, m_footing));
+        static_cast<void>(store(m_footing));
     }
 }
 
@@ -138,7 +147,7 @@ std::string Comeback::whatItDidWithout(NodeId peer) const
                        then->last, now.last, twoHistories);
 }
 
-Result<void> Comeback::hear(NodeId peer, BytesView standing)
+Result<BytesView> Comeback::hear(NodeId peer, BytesView standing)
 {
     ByteReader reader(standing);
     auto [lineage, position] = describe::decode<Standing>(reader);
@@ -162,7 +171,7 @@ Result<void> Comeback::hear(NodeId peer, BytesView standing)
     if (beginsToWait) {
         onNews();
     }
-    return {};
+    return standing.substr(reader.position());
 }
 
 void Comeback::advance()
@@ -198,10 +207,16 @@ void Comeback::tryToBoot()
     m_host->startAfter(m_opening.writes);
 }
 
+/// If the node's files are gone, the directory of that name may be another node's.
+Result<void> Comeback::store(const FolderFooting& footing)
+{
+    return m_host == nullptr || m_host->checkFiles() ? keepFooting(*m_files, m_directory, footing)
+                                                     : fail(m_host->whyFilesAreLost());
+}
+
 bool Comeback::keep(node::Footing footing)
 {
-    const auto kept =
-        keepFooting(*m_files, m_directory, {footing, m_footing.lineage, m_footing.without});
+    const auto kept = store({footing, m_footing.lineage, m_footing.without});
     m_whyNotKept = kept ? "" : kept.error().text();
     if (kept) {
         m_footing.footing = footing;
@@ -210,13 +225,16 @@ bool Comeback::keep(node::Footing footing)
 }
 
 /// The mark stays, because after a restart the node would not know what it had committed.
-void Comeback::stepAside(NodeId leader, std::uint64_t index)
+void Comeback::stepAside(const std::string& why)
 {
-    m_whyAhead = fmt::format("it is ahead of its leader {}, which lacks the committed entry {}, so "
-                             "{}, and acknowledged writes may exist only here",
-                             nameOf(leader), index, twoHistories);
-    m_log(LogLevel::Error, "takes no more part", {{"why", m_whyAhead}});
-    if (const auto marked = markOutdated(*m_files, m_directory, m_whyAhead); !marked) {
+    if (!m_whyAside.empty() || !m_host->checkFiles()) {
+        return;
+    }
+    m_host->stepAside();
+    m_whyAside =
+        fmt::format("{}, so {}, and acknowledged writes may exist only here", why, twoHistories);
+    m_log(LogLevel::Error, "takes no more part", {{"why", m_whyAside}});
+    if (const auto marked = markOutdated(*m_files, m_directory, m_whyAside); !marked) {
         m_whyNotKept = marked.error().text();
     }
 }
@@ -250,9 +268,25 @@ std::string Comeback::whyWaiting() const
 void Comeback::addTo(NodeStatus& status) const
 {
     const auto footing = m_footing.footing;
-    if (!m_whyAhead.empty()) {
+    if (m_host->isAside()) {
+        status.role = "aside";
+        status.leads = false;
+    }
+    if (const auto& why = m_host->whyFilesAreLost(); !why.empty()) {
+        const bool hasKeys = status.comparison == comparesByHash && m_host->hasBooted();
         status.alarms.push_back(
-            m_whyAhead
+            why + ", so it takes no more part"
+            + (hasKeys ? "; if no other member has the data, do not stop it before 'lightcone-cli "
+                         "snapshot --from "
+                       + nameOf(m_host->self()) + "' has saved the keys in its memory"
+                       : ""));
+        return;
+    }
+    if (!m_whyAside.empty()) {
+        std::erase_if(status.alarms,
+                      [&](const auto& each) { return m_whyAside.starts_with(each); });
+        status.alarms.push_back(
+            m_whyAside
             + ": it takes no more part; stop it, and run 'lightcone-node inspect' on it");
     } else if (footing == node::Footing::Founder) {
         status.alarms.emplace_back("the cluster starts again from its data: run 'lightcone-node "

@@ -59,8 +59,14 @@ public:
     /// log is as it was.
     [[nodiscard]] std::string whatItDidWithout(NodeId peer) const;
 
-    /// The error: these bytes are no Standing, or one of another lineage.
-    Result<void> hear(NodeId peer, BytesView standing);
+    /// Returns the bytes after the Standing. The error: they begin with none, or with one of
+    /// another lineage.
+    Result<BytesView> hear(NodeId peer, BytesView standing);
+
+    /// The node's history is not that of the others. It keeps its data, and takes no more part.
+    void stepAside(const std::string& why);
+
+    [[nodiscard]] Presence presence() const;
 
     /// Repeats what has failed on a full disk.
     void retry() { advance(); }
@@ -74,7 +80,7 @@ private:
     void advance();
     void tryToBoot();
     bool keep(node::Footing);
-    void stepAside(NodeId leader, std::uint64_t index);
+    Result<void> store(const FolderFooting&);
     [[nodiscard]] std::string nameOf(NodeId) const;
     [[nodiscard]] std::string whyWaiting() const;
 
@@ -92,7 +98,7 @@ private:
     bool m_mayBoot = false;
     bool m_wasAccepted = false; ///< by any peer, in this boot
     bool m_hasCaughtUp = false;
-    std::string m_whyAhead;
+    std::string m_whyAside;
     std::string m_whyNotKept; ///< the last error of keep()
 };
 

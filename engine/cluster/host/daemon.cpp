@@ -2,7 +2,9 @@
 
 #include "engine/cluster/clocks.h"
 #include "engine/cluster/host/comeback.h"
+#include "engine/cluster/host/fixed_members.h"
 #include "engine/cluster/host/metrics_port.h"
+#include "engine/cluster/host/replica_check.h"
 #include "engine/cluster/host/roster.h"
 #include "engine/cluster/host/status_sources.h"
 #include "engine/cluster/random_seed.h"
@@ -43,6 +45,7 @@ public:
         : m_executor(std::move(executor))
         , m_plan(std::move(plan))
         , m_log(std::move(log))
+        , m_replicas(*m_plan.protocol, m_log)
         , m_flushing(m_executor)
         , m_reporting(m_executor)
         , m_control(*this)
@@ -84,11 +87,17 @@ public:
             return comeback.error();
         }
         m_comeback = std::move(*comeback);
+        if (auto fits = checkMembers(files, m_plan.directory, *m_plan.protocol, m_plan.setup,
+                                     m_plan.self, m_records->peers());
+            !fits) {
+            return fits;
+        }
         m_outlet = std::make_unique<Gate>();
         HostPlan host{m_plan.protocol, m_plan.setup, m_plan.self, randomSeed(), m_plan.feed};
         host.rescue = watchfulRescue(*m_plan.protocol, *m_plan.setup);
         m_host = std::make_shared<Host>(m_executor, std::move(host), std::move(*storage), *m_outlet,
                                         m_log);
+        m_host->onStep = [this](const node::Node& node) { m_replicas.afterStep(node); };
         makePeerGatekeeper();
         return listen();
     }
@@ -115,9 +124,12 @@ public:
                       {{"peer", peer.name}, {"why", kept.error().text()}});
             }
             m_comeback->meet(hello);
+            m_replicas.meet(hello.from, m_host->node());
         };
+        m_peerGatekeeper->presence = [this] { return m_comeback->presence(); };
         m_peerGatekeeper->onStanding = [this](NodeId peer, BytesView standing) {
-            return m_comeback->hear(peer, standing);
+            const auto rest = m_comeback->hear(peer, standing);
+            return rest ? m_replicas.hear(*m_plan.setup->member(peer), *rest) : rest.error();
         };
         m_peerGatekeeper->onReport = [this](NodeId peer, const PeerReport& report) {
             m_records->advance(peer, report.durable);
@@ -136,6 +148,10 @@ public:
         check(!m_peers, "a node begins once");
         m_membership = {m_plan.setup, std::move(members), {}};
         const auto identity = ownIdentity();
+        // Only `recover` needs the addresses, and only if its configuration lacks them.
+        static_cast<void>(keepMembers(
+            filesystem(), m_plan.directory,
+            fixedMembersOf(*m_plan.protocol, m_plan.setup, m_plan.self, m_membership.members)));
 
         Peers::Plan plan;
         plan.hello.purpose = Purpose::Peer;
@@ -148,7 +164,7 @@ public:
         plan.hello.belongs = m_belongs;
         plan.report = [this] { return m_host->report(); };
         plan.origin = [this] { return m_comeback->origin(); };
-        plan.standing = [this] { return m_comeback->standing(); };
+        plan.standing = [this] { return m_comeback->standing() + m_replicas.digests(); };
         plan.onExcluded = [this](const MemberAddress& peer, Rejection code,
                                  const std::string& why) {
             const auto since =
@@ -319,7 +335,7 @@ private:
             if (!self || self->m_stopped) {
                 return;
             }
-            if (code == Rejection::Data) {
+            if (code == Rejection::Data && self->m_host->checkFiles()) {
                 // If this fails, the peer refuses the next start too.
                 static_cast<void>(markOutdated(self->filesystem(), self->m_plan.directory, why));
             }
@@ -330,8 +346,21 @@ private:
         });
     }
 
+    void checkData()
+    {
+        if (!m_host->checkFiles() || !m_host->hasBooted()) {
+            return;
+        }
+        m_replicas.tick(m_host->node(), betweenReports);
+        const auto why = m_replicas.whyOutvoted(m_host->node());
+        if (!why.empty() && watchfulRescue(*m_plan.protocol, *m_plan.setup) != nullptr) {
+            m_comeback->stepAside(why);
+        }
+    }
+
     void reportRegularly()
     {
+        checkData();
         m_comeback->retry();
         m_peers->reportToAll();
         static_cast<void>(m_records->flush()); // the next round tries again
@@ -419,6 +448,7 @@ private:
     Belonging m_belongs;
     std::unique_ptr<PeerRecords> m_records;
     std::unique_ptr<Comeback> m_comeback;
+    ReplicaCheck m_replicas;
     Membership m_membership;
     Roster m_stored; ///< the roster in the data directory
     std::unique_ptr<Gate> m_outlet;
@@ -453,6 +483,9 @@ Result<void> Daemon::Inside::changeRoster(const Roster& roster)
         exclude(Rejection::Removed, "an operator has removed this member");
     }
     if (next->roster != m_stored) {
+        if (!m_host->checkFiles()) {
+            return fail(m_host->whyFilesAreLost());
+        }
         if (auto kept = storeRoster(filesystem(), m_plan.directory, next->roster); !kept) {
             return kept;
         }
@@ -534,6 +567,7 @@ NodeStatus Daemon::Inside::status() const
             status.unreached.push_back(member.name);
         }
     }
+    m_replicas.addTo(status, m_host->node());
     m_comeback->addTo(status);
     status.diskFull = !m_host->alarm().empty();
     if (status.diskFull) {

@@ -47,6 +47,9 @@ Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
         std::move(storage), executor, [this](std::uint64_t upTo) { onSynced(upTo); },
         [this](const Error& error) { onDiskFailed(error); }, m_plan.quickCommit);
     m_committer->watchRoom([this](const std::string& whyNone) {
+        if (!checkFiles()) {
+            return; // The disk is not full.
+        }
         m_alarm = whyNone;
         if (whyNone.empty()) {
             m_log(LogLevel::Info, "the disk has room again");
@@ -158,6 +161,9 @@ void Host::step(Input what, HybridTime time, Handler handler)
     handler(*m_node, node::Moment{now, m_dice}, m_effects);
     m_roles.afterStep(*m_node, *m_plan.setup, cause, m_effects);
     perform(entry);
+    if (onStep) {
+        onStep(*m_node);
+    }
     if (m_rejoin != nullptr) {
         watchCatchUp();
     }
@@ -310,7 +316,7 @@ void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded)
     if (m_over) {
         return;
     }
-    if (standsAside()) {
+    if (redirectsClients()) {
         answer({0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
         return;
     }
@@ -395,6 +401,9 @@ void Host::onDiskFailed(const Error& error)
     }
     // Messages that waited for the disk must never leave.
     m_outbox.clear();
+    if (!checkFiles()) {
+        return; // A restart would begin without the data, and its memory may be the last copy.
+    }
     stop(error.text());
     if (onFailed) {
         onFailed(error);
@@ -441,7 +450,7 @@ void Host::onWake()
         if (!timer) {
             break;
         }
-        if (m_isAhead) {
+        if (m_isAside) {
             continue;
         }
         if (m_rejoin != nullptr && !m_rejoin->fires(*timer)) {

@@ -104,6 +104,9 @@ public:
     /// node makes no more steps, so that it keeps its data.
     std::function<void(NodeId leader, std::uint64_t index)> onAhead;
 
+    /// Called after each step.
+    std::function<void(const node::Node&)> onStep;
+
     /// Boots the node from its disk.
     void start();
 
@@ -113,6 +116,17 @@ public:
     void startAfter(const std::vector<node::PayloadPtr>& writes);
     void endRejoin() { m_rejoin = nullptr; }
     [[nodiscard]] bool hasBooted() const { return m_node != nullptr; }
+
+    /// The node makes no more steps, and sends clients to the others. Its state stays readable.
+    void stepAside() { m_isAside = true; }
+    [[nodiscard]] bool isAside() const { return m_isAside; }
+
+    /// Steps aside if the data directory has lost a file that the next boot needs. Returns whether
+    /// all files are in place.
+    bool checkFiles();
+
+    /// Empty until checkFiles() has failed.
+    [[nodiscard]] const std::string& whyFilesAreLost() const { return m_whyFilesAreLost; }
 
     /// Records the last entry of the input log and stops the node.
     void stop(const std::string& why);
@@ -226,7 +240,7 @@ private:
     void forgetAskers();
     void hintIfLeader(NodeId lost);
     [[nodiscard]] bool receives(NodeId from, const node::Payload& message);
-    [[nodiscard]] bool standsAside() const { return m_rejoin != nullptr || m_isAhead; }
+    [[nodiscard]] bool redirectsClients() const { return m_rejoin != nullptr || m_isAside; }
     void watchCatchUp();
 
     using Tell = std::function<void()>;
@@ -264,7 +278,8 @@ private:
     std::uint64_t m_writtenBeforeBoot = 0; ///< explorers count writes from the boot on
     std::optional<std::uint64_t> m_caughtUpAt; ///< the write that must be durable
     std::map<NodeId, bool> m_contactsBeforeBoot;
-    bool m_isAhead = false;
+    bool m_isAside = false;
+    std::string m_whyFilesAreLost;
     RoleWatch m_roles;
     Counters m_counters;
     std::map<NodeId, PeerReport> m_fullPeers;

@@ -1,7 +1,7 @@
 #include "engine/cluster/host/host.h"
 
-/// How a host guards a node that has lost data, or that has data which its leader lacks. It holds
-/// inputs back before the input log records them, so explorers repeat the same steps.
+/// How a host guards a node that has lost data or files, or that has data which its leader lacks.
+/// It holds inputs back before the input log records them, so explorers repeat the same steps.
 namespace lightcone::cluster {
 
 void Host::beginRejoin(node::Rejoin& rejoin)
@@ -24,22 +24,37 @@ void Host::startAfter(const std::vector<node::PayloadPtr>& writes)
     }
 }
 
+bool Host::checkFiles()
+{
+    if (!m_whyFilesAreLost.empty()) {
+        return false;
+    }
+    const auto inPlace = m_committer->checkFiles();
+    if (!inPlace) {
+        m_whyFilesAreLost = inPlace.error().text();
+        m_alarm.clear(); // so that the others take writes
+        stepAside();
+        m_log(LogLevel::Error, "takes no more part", {{"why", m_whyFilesAreLost}});
+    }
+    return inPlace.has_value();
+}
+
 bool Host::receives(NodeId from, const node::Payload& message)
 {
-    if (m_isAhead || (m_rejoin != nullptr && !m_rejoin->receives(*m_node, from, message))) {
+    if (m_isAside || (m_rejoin != nullptr && !m_rejoin->receives(*m_node, from, message))) {
         return false;
     }
     const auto index = m_plan.rescue != nullptr ? m_plan.rescue->contradicted(*m_node, message) : 0;
-    m_isAhead = index != 0;
-    if (m_isAhead && onAhead) {
+    m_isAside = index != 0;
+    if (m_isAside && onAhead) {
         onAhead(from, index);
     }
-    return !m_isAhead;
+    return !m_isAside;
 }
 
 void Host::watchCatchUp()
 {
-    if (m_rejoin == nullptr || m_isAhead) {
+    if (m_rejoin == nullptr || m_isAside) {
         return;
     }
     if (!m_caughtUpAt && m_rejoin->hasCaughtUp(*m_node)) {

@@ -38,6 +38,15 @@ void readField(const boost::json::value& json, std::vector<std::string>& into)
 
 } // namespace
 
+std::string namesText(const std::vector<std::string>& names)
+{
+    std::string text;
+    for (std::size_t i = 0; i < names.size(); ++i) {
+        text += (i == 0 ? "" : i + 1 == names.size() ? " and " : ", ") + names[i];
+    }
+    return text;
+}
+
 std::string printable(std::string text)
 {
     std::ranges::replace_if(
@@ -84,6 +93,7 @@ std::string metricsText(const NodeStatus& status, const std::string& software)
     add("term", status.termNumber, "The node's term, ballot or epoch.");
     add("committed_index", status.committed, "The last committed entry of the log.");
     add("applied_index", status.applied, "The last applied entry of the log.");
+    add("compared_index", status.equalAt, "The last entry at which a peer had the same data.");
     add("peers_unreached", std::ssize(status.unreached), "Peers without a connection.");
     add("peer_round_trip_microseconds", status.roundTripMicroseconds,
         "The round trip to the farthest peer.");

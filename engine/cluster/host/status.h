@@ -12,6 +12,11 @@ namespace lightcone::cluster {
 /// The health reports a member that is behind and commits nothing for this long.
 constexpr std::int64_t stallSeconds = 5;
 
+/// The values of NodeStatus::comparison. It is empty for releases up to 0.3.
+constexpr const char* comparesByHash = "hash";
+constexpr const char* cannotCompare = "impossible";
+constexpr const char* nothingToCompare = "noReplica";
+
 /// The status that a node reports on its control port and in its metrics. Numbers are -1 where they
 /// do not apply or are not known.
 struct NodeStatus
@@ -42,12 +47,17 @@ struct NodeStatus
 
     std::int64_t roundTripMicroseconds = -1; ///< to the farthest peer, with injected latency
     std::string roundTripWarning{}; ///< one sentence, if the time-outs are too short for that
+
+    std::string comparison{}; ///< how it compares its data with that of its peers
+    std::vector<std::string> equalTo{}; ///< the peers with the same data, since they last connected
+    std::int64_t equalAt = -1; ///< the newest index at which one of them had the same data
 };
 BOOST_DESCRIBE_STRUCT(NodeStatus, (),
                       (role, leads, roleSeconds, term, termNumber, committed, committedBefore,
                        applied, voters, removed, unreached, dataBytes, freeBytes, diskFull,
                        certificateExpires, alarms, upSeconds, leaderChanges, requests, refused,
-                       messages, commits, roundTripMicroseconds, roundTripWarning))
+                       messages, commits, roundTripMicroseconds, roundTripWarning, comparison,
+                       equalTo, equalAt))
 
 boost::json::object statusJson(const NodeStatus&);
 
@@ -56,6 +66,9 @@ NodeStatus statusFrom(const boost::json::object&);
 
 /// The status in Prometheus' text format, version 0.0.4.
 std::string metricsText(const NodeStatus&, const std::string& software);
+
+/// "n1", "n1 and n2", "n1, n2 and n3".
+std::string namesText(const std::vector<std::string>&);
 
 /// Replaces control characters, so that a text from another machine is safe on a terminal.
 std::string printable(std::string text);

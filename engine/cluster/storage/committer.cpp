@@ -161,6 +161,7 @@ public:
     [[nodiscard]] std::uint64_t durable() const { return m_durable; }
     [[nodiscard]] std::uint64_t reserve() const { return m_storage->reserve(); }
     [[nodiscard]] std::uint64_t checkpointBytes() const { return m_storage->checkpointBytes(); }
+    Result<void> checkFiles() { return m_storage->checkFiles(); }
 
 private:
     using Batch = std::vector<node::PayloadPtr>;
@@ -591,6 +592,11 @@ std::uint64_t Committer::forced() const
 void Committer::watchRoom(std::function<void(const std::string& whyNone)> onRoom)
 {
     m_work->watchRoom(std::move(onRoom));
+}
+
+Result<void> Committer::checkFiles()
+{
+    return m_work->checkFiles();
 }
 
 void Committer::witness()

@@ -72,6 +72,9 @@ public:
     /// Storage::checkpointBytes().
     [[nodiscard]] std::uint64_t checkpointBytes() const;
 
+    /// Storage::checkFiles().
+    Result<void> checkFiles();
+
     /// Updates the witness file now if it lacks the last commit. Without this call, the update
     /// follows after this turn's messages have been sent.
     void witness();

@@ -192,7 +192,7 @@ public:
 
     Result<std::unique_ptr<DirectoryLock>> lock(const std::string& directory) override
     {
-        const auto path = directory + "/lock";
+        const auto path = directory + "/" + lockName;
         auto file = openFile(path, O_RDWR | O_CREAT, "open");
         if (!file) {
             return file.error();
@@ -273,6 +273,19 @@ public:
             return refusal("look at " + path, errno);
         }
         return static_cast<std::uint64_t>(about.st_size);
+    }
+
+    Result<std::optional<FileStamp>> stamp(const std::string& path) override
+    {
+        struct stat about = {};
+        if (uninterrupted([&] { return ::stat(path.c_str(), &about); }) == 0) {
+            return std::optional(FileStamp{static_cast<std::uint64_t>(about.st_dev), about.st_ino,
+                                           static_cast<std::uint64_t>(about.st_size)});
+        }
+        if (errno == ENOENT || errno == ENOTDIR) {
+            return std::optional<FileStamp>();
+        }
+        return refusal("look at " + path, errno);
     }
 
     Result<void> rename(const std::string& from, const std::string& to) override

@@ -34,6 +34,8 @@ public:
     virtual void bypassCache() { }
 };
 
+constexpr const char* lockName = "lock";
+
 /// An exclusive lock on a directory while this object lives.
 class DirectoryLock
 {
@@ -42,6 +44,14 @@ public:
     virtual ~DirectoryLock() = default;
     DirectoryLock(const DirectoryLock&) = delete;
     DirectoryLock& operator=(const DirectoryLock&) = delete;
+};
+
+/// Which file a name refers to, and its size.
+struct FileStamp
+{
+    std::uint64_t device = 0;
+    std::uint64_t inode = 0;
+    std::uint64_t bytes = 0;
 };
 
 /// The operating system's functions that storage uses. Tests replace them to inject errors and
@@ -76,6 +86,12 @@ public:
     virtual std::optional<std::uint64_t> available(const std::string& /*directory*/)
     {
         return std::nullopt;
+    }
+
+    /// Nothing if there is no such file. The default is for files that never change unasked.
+    virtual Result<std::optional<FileStamp>> stamp(const std::string& /*path*/)
+    {
+        return std::optional(FileStamp{});
     }
 
     /// Makes created, renamed and removed names durable.

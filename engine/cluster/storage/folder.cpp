@@ -11,8 +11,30 @@ namespace lightcone::cluster {
 
 namespace {
 
-constexpr const char* identityName = "identity";
 constexpr const char* footingName = "footing";
+constexpr const char* membersName = "fixed-members";
+
+/// Nothing if the directory has no such file.
+template <class T>
+Result<std::optional<T>> readIfThere(Filesystem& files, const std::string& directory,
+                                     const char* name, Result<T> (*decode)(BytesView))
+{
+    const auto exists = hasFile(files, directory, name);
+    if (!exists) {
+        return exists.error();
+    }
+    if (!*exists) {
+        return std::optional<T>();
+    }
+    const auto bytes = files.read(directory + "/" + name);
+    const auto found = bytes ? decode(*bytes) : bytes.error();
+    if (!found) {
+        return fail(fmt::format("{}/{} is damaged ({}): put the data directory back as the node "
+                                "left it, or replace the member",
+                                directory, name, found.error().message));
+    }
+    return std::optional(*found);
+}
 
 Result<FolderIdentity> readIdentity(Filesystem& files, const std::string& directory)
 {
@@ -44,21 +66,21 @@ std::string drawId()
 
 Result<std::optional<FolderFooting>> storedFooting(Filesystem& files, const std::string& directory)
 {
-    const auto exists = hasFile(files, directory, footingName);
-    if (!exists) {
-        return exists.error();
-    }
-    if (!*exists) {
-        return std::optional<FolderFooting>();
-    }
-    const auto bytes = files.read(directory + "/" + footingName);
-    const auto found = bytes ? decodeFooting(*bytes) : bytes.error();
-    if (!found) {
-        return fail(fmt::format("{}/{} is damaged ({}): put the data directory back as the node "
-                                "left it, or replace the member",
-                                directory, footingName, found.error().message));
-    }
-    return std::optional(*found);
+    return readIfThere(files, directory, footingName, decodeFooting);
+}
+
+Result<std::optional<FolderMembers>> storedMembers(Filesystem& files, const std::string& directory)
+{
+    return readIfThere(files, directory, membersName, decodeMembers);
+}
+
+Result<void> keepMembers(Filesystem& files, const std::string& directory,
+                         const FolderMembers& members)
+{
+    const auto stored = storedMembers(files, directory);
+    return stored && *stored == members
+        ? Result<void>()
+        : replaceFile(files, directory, membersName, encodeMembers(members));
 }
 
 Result<void> keepFooting(Filesystem& files, const std::string& directory,
@@ -138,7 +160,8 @@ Result<void> beginReplacement(Filesystem& files, const std::string& directory, s
         return names.error();
     }
     for (const auto& name : *names) {
-        if (name != "lock" && name != "lost+found" && name != identityName && name != footingName) {
+        if (name != lockName && name != "lost+found" && name != identityName
+            && name != footingName) {
             return fail(fmt::format("expected an empty data directory, found {0}/{1}: move the "
                                     "directory away ('mv {0} {0}.old'), and keep it until the "
                                     "member works again",

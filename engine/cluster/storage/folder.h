@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/cluster/storage/filesystem.h"
+#include "engine/cluster/wire/messages.h"
 #include "engine/core/error.h"
 #include "engine/node/rescue.h"
 
@@ -59,6 +60,21 @@ BOOST_DESCRIBE_STRUCT(FolderFooting, (), (footing, lineage, without))
 /// Nothing if the directory has none.
 Result<std::optional<FolderFooting>> storedFooting(Filesystem&, const std::string& directory);
 Result<void> keepFooting(Filesystem&, const std::string& directory, const FolderFooting&);
+
+/// The members of the configuration that the data belongs to. Earlier builds ignore its file.
+struct FolderMembers
+{
+    std::vector<MemberAddress> members{}; ///< with their addresses at the last boot
+    std::vector<NodeId> voters{}; ///< those that form the first quorums, if the protocol has any
+    friend bool operator==(const FolderMembers&, const FolderMembers&) = default;
+};
+BOOST_DESCRIBE_STRUCT(FolderMembers, (), (members, voters))
+
+/// Nothing if the directory has none.
+Result<std::optional<FolderMembers>> storedMembers(Filesystem&, const std::string& directory);
+
+/// Makes them durable, unless they are there already.
+Result<void> keepMembers(Filesystem&, const std::string& directory, const FolderMembers&);
 
 /// Also that of a marked directory. Generates a new one if the directory has none.
 Result<FolderIdentity> storedIdentity(Filesystem&, const std::string& directory);

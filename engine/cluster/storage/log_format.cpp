@@ -21,6 +21,7 @@ constexpr BytesView checkpointMagic{"LCKPT\r\n\x1A", 8};
 constexpr BytesView witnessMagic{"LCWIT\r\n\x1A", 8};
 constexpr BytesView identityMagic{"LCIDN\r\n\x1A", 8};
 constexpr BytesView footingMagic{"LCFTG\r\n\x1A", 8};
+constexpr BytesView membersMagic{"LCFIX\r\n\x1A", 8};
 constexpr BytesView peerMagic{"LCPER\r\n\x1A", 8};
 constexpr BytesView rosterMagic{"LCMEM\r\n\x1A", 8};
 constexpr BytesView snapshotMagic{"LCSNP\r\n\x1A", 8};
@@ -276,6 +277,16 @@ Bytes encodeFooting(const FolderFooting& footing)
 Result<FolderFooting> decodeFooting(BytesView file)
 {
     return decodeFramed<FolderFooting>(footingMagic, file);
+}
+
+Bytes encodeMembers(const FolderMembers& members)
+{
+    return framed(membersMagic, describe::toBytes(members));
+}
+
+Result<FolderMembers> decodeMembers(BytesView file)
+{
+    return decodeFramed<FolderMembers>(membersMagic, file);
 }
 
 Bytes encodePeerRecord(const PeerRecord& record)

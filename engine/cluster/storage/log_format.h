@@ -117,6 +117,8 @@ Result<Witness> decodeWitness(BytesView file);
 
 constexpr const char* witnessName = "witness";
 
+constexpr const char* identityName = "identity";
+
 struct FolderIdentity;
 Bytes encodeIdentity(const FolderIdentity&);
 Result<FolderIdentity> decodeIdentity(BytesView file);
@@ -124,6 +126,10 @@ Result<FolderIdentity> decodeIdentity(BytesView file);
 struct FolderFooting;
 Bytes encodeFooting(const FolderFooting&);
 Result<FolderFooting> decodeFooting(BytesView file);
+
+struct FolderMembers;
+Bytes encodeMembers(const FolderMembers&);
+Result<FolderMembers> decodeMembers(BytesView file);
 
 struct PeerRecord;
 Bytes encodePeerRecord(const PeerRecord&);

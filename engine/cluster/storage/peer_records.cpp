@@ -79,6 +79,15 @@ std::string PeerRecords::whyNot(const std::string& name, const Hello& hello) con
     return {};
 }
 
+std::vector<NodeId> PeerRecords::peers() const
+{
+    std::vector<NodeId> all;
+    for (const auto& [peer, record] : m_records) {
+        all.push_back(peer);
+    }
+    return all;
+}
+
 Result<void> PeerRecords::meet(const Hello& hello)
 {
     if (hello.belongs.folder.empty()) {

@@ -14,6 +14,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace lightcone::cluster {
 
@@ -38,6 +39,8 @@ public:
     /// Why a peer's data conflicts with its record; empty if it does not. A build that reports
     /// nothing about its data is always accepted.
     [[nodiscard]] std::string whyNot(const std::string& name, const Hello&) const;
+
+    [[nodiscard]] std::vector<NodeId> peers() const;
 
     /// Updates the record of an accepted peer durably.
     Result<void> meet(const Hello&);

@@ -130,7 +130,57 @@ Result<void> Storage::boot()
     if (const auto written = finishCheckpoint(plan, *bytes); !written) {
         return written.error();
     }
+    for (const auto* name : {lockName, witnessName}) {
+        if (const auto noted = need(name, true); !noted) {
+            return noted.error();
+        }
+    }
+    m_needed[identityName] = {}; // A mark replaces this file.
     return recycle(recovered->read);
+}
+
+Result<void> Storage::need(const std::string& name, bool isOpen)
+{
+    const auto stamp = m_files->stamp(path(name));
+    if (!stamp) {
+        return stamp.error();
+    }
+    const std::lock_guard guard(m_shared);
+    m_needed[name] = {stamp->value_or(FileStamp{}), isOpen};
+    return {};
+}
+
+Result<void> Storage::compare(const std::string& name, const Needed& needed) const
+{
+    const auto found = m_files->stamp(path(name));
+    if (!found) {
+        return found.error();
+    }
+    if (!*found) {
+        const auto directory = m_files->stamp(m_directory);
+        return fail((directory && !*directory ? "the data directory " + m_directory : path(name))
+                    + " was deleted or moved while the node ran");
+    }
+    const auto& [device, inode, bytes] = **found;
+    if (needed.isOpen && (device != needed.stamp.device || inode != needed.stamp.inode)) {
+        return fail(path(name) + " was replaced by another file while the node ran");
+    }
+    if (bytes < needed.stamp.bytes) {
+        return fail(path(name) + " was truncated while the node ran");
+    }
+    return {};
+}
+
+Result<void> Storage::checkFiles()
+{
+    // A checkpoint takes files off the list before it removes them.
+    const std::lock_guard guard(m_shared);
+    for (auto each = m_needed.begin(); !m_lost && each != m_needed.end(); ++each) {
+        if (const auto same = compare(each->first, each->second); !same) {
+            m_lost = same.error();
+        }
+    }
+    return m_lost ? Result<void>(*m_lost) : Result<void>();
 }
 
 /// A crash can leave records that were written but not yet durable. They count from now on, so they
@@ -321,8 +371,11 @@ Result<CheckpointPlan> Storage::beginCheckpoint()
 
 Result<void> Storage::writeCheckpoint(const CheckpointPlan& plan, const node::Disk& disk)
 {
-    const auto bytes = fillCheckpoint(plan, disk);
-    return bytes ? finishCheckpoint(plan, *bytes) : bytes.error();
+    // Another node may own the directory's name by now.
+    auto inPlace = checkFiles();
+    const auto bytes = inPlace ? fillCheckpoint(plan, disk) : inPlace.error();
+    inPlace = bytes ? checkFiles() : bytes.error();
+    return inPlace ? finishCheckpoint(plan, *bytes) : inPlace;
 }
 
 /// Writes the file under another name and returns its size.
@@ -369,6 +422,9 @@ Result<void> Storage::finishCheckpoint(const CheckpointPlan& plan, std::uint64_t
     if (const auto synced = m_files->syncDirectory(m_directory); !synced) {
         return synced.error();
     }
+    if (const auto noted = need(name, false); !noted) {
+        return noted.error();
+    }
     std::vector<std::string> old;
     {
         const std::lock_guard guard(m_shared);
@@ -379,6 +435,9 @@ Result<void> Storage::finishCheckpoint(const CheckpointPlan& plan, std::uint64_t
         // and then failed.
         if (m_checkpoint != 0 && m_checkpoint != plan.segment) {
             old.push_back(checkpointName(m_checkpoint));
+        }
+        for (const auto& each : old) {
+            m_needed.erase(each);
         }
         m_checkpoint = plan.segment;
         m_checkpointBytes = bytes;
@@ -466,7 +525,8 @@ Result<std::uint64_t> Storage::nextSegmentBytes()
 
 Result<void> Storage::prepareSegment(const GoOn& goOn)
 {
-    const auto bytes = nextSegmentBytes();
+    const auto inPlace = checkFiles();
+    const auto bytes = inPlace ? nextSegmentBytes() : inPlace.error();
     if (!bytes) {
         return bytes.error();
     }
@@ -518,6 +578,9 @@ Result<void> Storage::rotate()
         }
         m_durable = m_nextRecord - 1;
     }
+    if (auto inPlace = checkFiles(); !inPlace) {
+        return inPlace;
+    }
     const auto spare = takeSpare();
     // Without a prepared segment the current one grows: slower, but as safe.
     return spare ? goOnIn(*spare) : Result<void>{};
@@ -545,6 +608,15 @@ Result<void> Storage::goOnIn(const Spare& spare)
     }
     if (const auto synced = m_files->syncDirectory(m_directory); !synced) {
         return synced.error();
+    }
+    if (const auto noted = need(name, true); !noted) {
+        return noted.error();
+    }
+    {
+        const std::lock_guard guard(m_shared);
+        if (const auto last = m_needed.find(segmentName(m_segmentNumber)); last != m_needed.end()) {
+            last->second.isOpen = false;
+        }
     }
     m_segment = std::move(writer);
     m_segmentNumber = head.segment;

@@ -11,6 +11,7 @@
 #include <atomic>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -94,6 +95,10 @@ public:
 
     [[nodiscard]] const std::string& directory() const { return m_directory; }
 
+    /// Fails if a file that the next boot needs was deleted, moved, replaced or truncated. Writes
+    /// to such a file still succeed. From then on no file is created. For any thread.
+    Result<void> checkFiles();
+
     /// Makes the records durable. After a crash, a prefix of them may be durable. After an error
     /// all later calls fail, because the state of the failed write is unknown. Large compactions
     /// become durable only with the next checkpoint.
@@ -140,10 +145,19 @@ private:
         std::uint64_t bytes = 0;
     };
 
+    /// A file that the next boot needs.
+    struct Needed
+    {
+        FileStamp stamp{};
+        bool isOpen = false; ///< some file systems renumber a file that nobody has open
+    };
+
     Storage(std::string directory, const node::Protocol& protocol, const Identity& identity,
             const StorageLimits& limits, Filesystem& files);
 
     Result<void> boot();
+    Result<void> need(const std::string& name, bool isOpen);
+    [[nodiscard]] Result<void> compare(const std::string& name, const Needed&) const;
     Result<void> settle(const std::string& segment);
     Result<void> recycle(const std::vector<std::string>& names);
     Result<std::optional<Spare>> makeSpare(std::uint64_t bytes, const GoOn& goOn);
@@ -188,6 +202,8 @@ private:
     Bytes m_buffer;
 
     mutable std::mutex m_shared; ///< guards what both threads use
+    std::map<std::string, Needed> m_needed;
+    std::optional<Error> m_lost; ///< the first failure of checkFiles()
     std::vector<Spare> m_spares;
     std::uint64_t m_spareNumber = 0;
     std::uint64_t m_checkpoint = 0; ///< the number of the newest durable checkpoint

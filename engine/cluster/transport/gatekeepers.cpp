@@ -391,7 +391,9 @@ PeerGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
     onReport(hello.from, {});
     m_onPeer(hello.from);
     receiver->meet();
-    return Entrance{m_identity->welcome(), std::move(receiver)};
+    auto welcome = m_identity->welcome();
+    welcome.presence = presence();
+    return Entrance{std::move(welcome), std::move(receiver)};
 }
 
 void PeerGatekeeper::tellClients(const Roster& roster)

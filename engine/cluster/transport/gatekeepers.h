@@ -60,6 +60,9 @@ public:
     /// Until then it is not heard: it may be a copy that somebody tries on other ports.
     std::function<bool(const Hello&)> isAtItsAddress;
 
+    /// For the Welcome of a peer.
+    std::function<Presence()> presence;
+
     /// Called once for each connection, before its first frame is heard.
     std::function<void(const MemberAddress&, const Hello&)> onMet;
 

@@ -62,6 +62,9 @@ Result<T> readGreeting(BytesView bytes, std::string_view what)
     if constexpr (requires { value.roundTrip; }) {
         const auto roundTrip = describe::decode<Duration>(rest);
         value.roundTrip = rest.ok() ? roundTrip : Duration();
+        if (const auto presence = describe::decode<Presence>(rest); rest.ok()) {
+            value.presence = presence;
+        }
     }
     if constexpr (std::is_same_v<T, Hello>) {
         if (const auto origin = describe::decode<Origin>(rest); rest.ok()) {
@@ -94,8 +97,11 @@ Bytes withMagic(const T& value)
     if (value.belongs != Belonging{}) {
         describe::encode(value.belongs, writer);
         if constexpr (requires { value.roundTrip; }) {
-            if (value.roundTrip != Duration::zero()) {
+            if (value.roundTrip != Duration::zero() || value.presence) {
                 describe::encode(value.roundTrip, writer);
+            }
+            if (value.presence) {
+                describe::encode(*value.presence, writer);
             }
         }
     }

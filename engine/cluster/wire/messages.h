@@ -114,6 +114,15 @@ struct MemberAddress
 };
 BOOST_DESCRIBE_STRUCT(MemberAddress, (), (id, name, peer, control, takesRequests))
 
+/// What a node tells a peer in its Welcome. Releases up to 0.3 neither send nor read it.
+struct Presence
+{
+    bool hasData = true; ///< it has all that it ever confirmed, and takes part
+    bool leads = false;
+    friend bool operator==(const Presence&, const Presence&) = default;
+};
+BOOST_DESCRIBE_STRUCT(Presence, (), (hasData, leads))
+
 /// Accepts a Hello. A newer build may append members.
 struct Welcome
 {
@@ -129,6 +138,7 @@ struct Welcome
 
     /// The round trip that the node's time-outs are made for; 0: not known. It follows `belongs`.
     Duration roundTrip{};
+    std::optional<Presence> presence{}; ///< follows `roundTrip`
 };
 BOOST_DESCRIBE_STRUCT(Welcome, (),
                       (version, software, cluster, protocol, shapes, node, incarnation, members))

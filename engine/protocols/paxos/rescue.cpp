@@ -2,6 +2,7 @@
 
 #include "engine/describe/described.h"
 #include "engine/kv/replay.h"
+#include "engine/node/replicated.h"
 #include "engine/protocols/paxos/paxos.h"
 
 #include <algorithm>
@@ -151,7 +152,7 @@ private:
     Slot m_target = 0;
 };
 
-class PaxosRescue final : public node::Rescue
+class PaxosRescue final : public node::Rescue, public node::Replicated
 {
 public:
     [[nodiscard]] node::Replacement replacement(const node::Setup& setup,
@@ -175,6 +176,7 @@ public:
         position.leads = paxos.role() == Role::Leader;
         position.epoch = paxos.ballot();
         position.last = position.leads ? paxos.nextSlot() - 1 : paxos.lastSlot();
+        position.members.assign(paxos.plan().acceptors.begin(), paxos.plan().acceptors.end());
         const auto* proposal = paxos.entryAt(1);
         if (withDetail && paxos.parameters().mode == Mode::Single && proposal != nullptr) {
             position.detail = describe::toBytes(*proposal);
@@ -241,6 +243,20 @@ public:
         const auto& snapshot = disk.snapshot;
         return kv::contentsAfter(snapshot ? snapshot->store : kv::Store(), disk.log,
                                  snapshot ? snapshot->last + 1 - disk.logStart : 0);
+    }
+
+    [[nodiscard]] node::Replica replicaOf(const node::Node& node) const override
+    {
+        const auto& paxos = node::machineOf<Paxos>(node);
+        if (paxos.parameters().mode == Mode::Single) {
+            return {node::Replica::Kind::Unordered};
+        }
+        return {node::Replica::Kind::Ordered, paxos.lastApplied(), &paxos.store()};
+    }
+
+    bool applyAgain(const node::Node& node, std::uint64_t index, kv::Store& store) const override
+    {
+        return kv::replay(node::machineOf<Paxos>(node).entryAt(index), store);
     }
 };
 

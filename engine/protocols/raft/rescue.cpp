@@ -1,6 +1,7 @@
 #include "engine/protocols/raft/rescue.h"
 
 #include "engine/kv/replay.h"
+#include "engine/node/replicated.h"
 #include "engine/protocols/raft/raft.h"
 
 #include <algorithm>
@@ -145,7 +146,7 @@ private:
     Index m_target = 0;
 };
 
-class RaftRescue final : public node::Rescue
+class RaftRescue final : public node::Rescue, public node::Replicated
 {
 public:
     [[nodiscard]] node::Replacement replacement(const node::Setup& setup, NodeId) const override
@@ -223,6 +224,17 @@ public:
         const auto& snapshot = disk.snapshot;
         return kv::contentsAfter(snapshot ? snapshot->store : kv::Store(), disk.log,
                                  snapshot ? snapshot->lastIndex + 1 - disk.logStart : 0);
+    }
+
+    [[nodiscard]] node::Replica replicaOf(const node::Node& node) const override
+    {
+        const auto& raft = node::machineOf<Raft>(node);
+        return {node::Replica::Kind::Ordered, raft.lastApplied(), &raft.store()};
+    }
+
+    bool applyAgain(const node::Node& node, std::uint64_t index, kv::Store& store) const override
+    {
+        return kv::replay(node::machineOf<Raft>(node).entryAt(index), store);
     }
 };
 

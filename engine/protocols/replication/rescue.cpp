@@ -1,6 +1,7 @@
 #include "engine/protocols/replication/rescue.h"
 
 #include "engine/kv/replay.h"
+#include "engine/node/replicated.h"
 #include "engine/protocols/replication/replication.h"
 
 #include <algorithm>
@@ -228,7 +229,7 @@ private:
     std::set<std::tuple<NodeId, std::uint32_t, std::uint64_t>> m_copied;
 };
 
-class ReplicationRescue final : public node::Rescue
+class ReplicationRescue final : public node::Rescue, public node::Replicated
 {
 public:
     [[nodiscard]] node::Replacement replacement(const node::Setup& setup,
@@ -345,6 +346,33 @@ public:
             }
         }
         return all;
+    }
+
+    [[nodiscard]] node::Replica replicaOf(const node::Node& node) const override
+    {
+        const auto& machine = node::machineOf<Replication>(node);
+        if (machine.parameters().strategy == Strategy::Quorum) {
+            return {node::Replica::Kind::Unordered};
+        }
+        if (machine.isMonitor()) {
+            return {};
+        }
+        return {node::Replica::Kind::Ordered, machine.applied(), &machine.store()};
+    }
+
+    /// A failover can revert applied writes, unless all members had them.
+    [[nodiscard]] std::uint64_t historyAt(const node::Node& node,
+                                          std::uint64_t index) const override
+    {
+        const auto& machine = node::machineOf<Replication>(node);
+        const bool isFinal = machine.parameters().strategy == Strategy::Chain
+            || machine.parameters().acknowledge == Acknowledge::Sync;
+        return isFinal || index == 0 ? 0 : machine.epochAt(index);
+    }
+
+    bool applyAgain(const node::Node& node, std::uint64_t index, kv::Store& store) const override
+    {
+        return kv::replay(node::machineOf<Replication>(node).entryAt(index), store);
     }
 };
 

@@ -1,12 +1,10 @@
 #include "engine/cluster/storage/folder.h"
 #include "engine/cluster/storage/log_format.h"
-#include "tests/app/node/node_program.h"
-#include "tests/app/node/real_cluster.h"
+#include "tests/app/node/bad_day.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <regex>
 #include <sys/resource.h>
 #include <sys/stat.h>
 
@@ -17,143 +15,6 @@ namespace {
 using cluster::testing::eventually;
 using ::testing::HasSubstr;
 using ::testing::Not;
-
-/// Real processes in a folder `demo`, and an operator who types what the manual says.
-class BadDay : public NodeProgramTest
-{
-protected:
-    void begin(const std::string& options, std::uint32_t count = 3)
-    {
-        nodes = std::make_unique<test::RealCluster>(count, "--no-tls " + options);
-        std::filesystem::remove(at("demo"));
-        std::filesystem::create_directory_symlink(nodes->path("cluster"), at("demo"));
-    }
-
-    /// A cluster with x = 1 on all members.
-    void beginWithData(const std::string& options)
-    {
-        begin(options);
-        nodes->startAll();
-        untilHealthy();
-        ask("put x 1");
-        untilLevel();
-    }
-
-    Outcome type(const std::string& line, const std::string& answer = "yes")
-    {
-        const auto programs = std::filesystem::path(LIGHTCONE_NODE_PATH).parent_path().string();
-        test::Process shell({"/bin/sh", "-c",
-                             fmt::format("cd '{}' && PATH='{}':$PATH && printf '{}' | {}", at(""),
-                                         programs, answer, line)},
-                            at("typed" + std::to_string(++m_typed)));
-        const auto status = shell.wait(std::chrono::seconds(90));
-        return {status && WIFEXITED(*status) ? WEXITSTATUS(*status) : -1, shell.output()};
-    }
-
-    std::string succeed(const std::string& line)
-    {
-        const auto outcome = type(line);
-        EXPECT_EQ(outcome.status, 0) << line << "\n" << outcome.output << nodes->said();
-        return outcome.output;
-    }
-
-    std::string ask(const std::string& words, const std::string& more = {})
-    {
-        return succeed(fmt::format("lightcone-cli request {} '{}' --timeout 30s {}", operatorFile,
-                                   words, more));
-    }
-
-    Outcome status() { return type(std::string("lightcone-cli status ") + operatorFile); }
-
-    void untilStatus(const std::string& pattern)
-    {
-        Outcome last;
-        EXPECT_TRUE(eventually([&] {
-            last = status();
-            return std::regex_search(last.output, std::regex(pattern));
-        })) << pattern
-            << "\n"
-            << last.output << nodes->said();
-    }
-    void untilHealthy() { untilStatus("is healthy"); }
-
-    /// Until n1 to n3 have no lag.
-    void untilLevel() { untilStatus(R"((\n  n\d +\w+ +\d+ +[1-9]\d* +0 [^\n]*){3})"); }
-
-    /// Types the commands of a section of the manual, and returns their output.
-    std::string follow(const std::string& heading)
-    {
-        const auto page = testing::contentsOf(LIGHTCONE_SOURCE_DIR
-                                              "/resources/manual/guides/when-things-go-wrong.md");
-        const auto first = page.find("```\n", page.find("\n## " + heading + "\n"));
-        EXPECT_NE(first, std::string::npos) << heading;
-        std::istringstream lines(page.substr(first + 4, page.find("```", first + 4) - first - 4));
-        std::string said;
-        for (std::string line; std::getline(lines, line);) {
-            std::smatch start;
-            if (std::regex_match(line, start,
-                                 std::regex(R"(lightcone-node --config demo/n(\d).*)"))) {
-                nodes->start(static_cast<std::uint32_t>(std::stoi(start[1])));
-            } else if (line.starts_with("lightcone-cli status")) {
-                untilHealthy();
-            } else {
-                said += succeed(line);
-            }
-        }
-        return said;
-    }
-
-    [[nodiscard]] std::string dataOf(std::uint32_t node) const
-    {
-        return at("demo/" + nodes->nameOf(node) + "/data");
-    }
-
-    [[nodiscard]] std::string commandFor(const std::string& verb, std::uint32_t node) const
-    {
-        return fmt::format("lightcone-node {} --config demo/{}/node.toml", verb,
-                           nodes->nameOf(node));
-    }
-
-    void replace(std::uint32_t node)
-    {
-        std::filesystem::remove_all(dataOf(node));
-        succeed(commandFor("replace", node));
-    }
-
-    void killAll()
-    {
-        for (std::uint32_t node = 1; node <= nodes->addresses.size(); ++node) {
-            nodes->kill(node);
-        }
-    }
-
-    /// Takes a copy of the node's directory; the node then runs again.
-    void backUp(std::uint32_t node)
-    {
-        nodes->kill(node);
-        std::filesystem::copy(dataOf(node), dataOf(node) + ".copy");
-        nodes->start(node);
-        untilHealthy();
-    }
-
-    void putBack(std::uint32_t node)
-    {
-        std::filesystem::remove_all(dataOf(node));
-        std::filesystem::rename(dataOf(node) + ".copy", dataOf(node));
-    }
-
-    int exitStatusOf(std::uint32_t node)
-    {
-        const auto status = nodes->node(node).wait();
-        return status && WIFEXITED(*status) ? WEXITSTATUS(*status) : -1;
-    }
-
-    static constexpr const char* operatorFile = "demo/operator/cluster.toml";
-    std::unique_ptr<test::RealCluster> nodes;
-
-private:
-    int m_typed = 0;
-};
 
 /// The protocols that keep a log on each of three members.
 class BadDayOfALog : public BadDay, public ::testing::WithParamInterface<std::string>
@@ -407,9 +268,9 @@ TEST_F(BadDay, AMemberAheadOfItsLeaderKeepsItsDataAndIsAnAlarm)
     nodes->node(1).send(SIGCONT);
     untilStatus("alarm: n1.* is ahead of its leader.*lightcone-node inspect");
     nodes->kill(1);
-    EXPECT_THAT(follow("A member is ahead of its leader"), HasSubstr("saved "));
+    EXPECT_THAT(follow("A member has another history"), HasSubstr("saved "));
     const auto saved =
-        cluster::decodeSnapshot(testing::contentsOf(at("ahead.snapshot"))).value().entries;
+        cluster::decodeSnapshot(testing::contentsOf(at("n1.snapshot"))).value().entries;
     EXPECT_THAT(saved, ::testing::Contains(::testing::Pair("x", "1")));
 }
 

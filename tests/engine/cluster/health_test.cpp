@@ -90,6 +90,51 @@ TEST(Health, AReplicaOutsideTheViewIsAProblem)
     EXPECT_THAT(problemsBesideALeader("joining", 0), ElementsAre("n2 is not in the view yet"));
 }
 
+/// For each of n1, n2, …: how it compares its data, and the peers that had the same.
+ClusterHealth compared(const std::vector<std::pair<std::string, std::vector<std::string>>>& members)
+{
+    ClusterHealth health;
+    for (const auto& [comparison, equalTo] : members) {
+        health.members.push_back(
+            {.name = "n" + std::to_string(health.members.size() + 1),
+             .status = {
+                 .upSeconds = 9, .comparison = comparison, .equalTo = equalTo, .equalAt = 7}});
+    }
+    conclude(health);
+    EXPECT_THAT(health.problems, IsEmpty());
+    return health;
+}
+
+TEST(Health, ReplicasAreEqualThroughAThirdOne)
+{
+    const auto health = compared(
+        {{"hash", {"n3"}}, {"hash", {"n3"}}, {"hash", {"n1", "n2"}}, {nothingToCompare, {}}});
+    EXPECT_THAT(health.checked, ElementsAre("n1, n2 and n3 had the same data at entry 7"));
+    EXPECT_THAT(health.unchecked, IsEmpty());
+    EXPECT_FALSE(health.isComparing);
+}
+
+TEST(Health, AReplicaMustConfirmItsOwnData)
+{
+    const auto health = compared({{"hash", {}}, {"hash", {"n1", "n3"}}, {"hash", {"n1", "n2"}}});
+    EXPECT_THAT(health.checked, ElementsAre("n2 and n3 had the same data at entry 7"));
+    EXPECT_THAT(health.unchecked, ElementsAre("no comparison has confirmed the data of n1"));
+    EXPECT_TRUE(health.isComparing);
+}
+
+TEST(Health, SaysWhatCannotBeCompared)
+{
+    using ::testing::HasSubstr;
+    const auto mixed = compared({{"hash", {"n2"}}, {"hash", {"n1"}}, {"", {}}});
+    EXPECT_THAT(mixed.unchecked, ElementsAre(HasSubstr("n3 is neither compared nor watched")));
+    EXPECT_FALSE(mixed.isComparing);
+    EXPECT_FALSE(compared({{"hash", {}}, {"", {}}}).isComparing) << "it has no peer to wait for";
+    EXPECT_THAT(compared({{cannotCompare, {}}, {cannotCompare, {}}}).unchecked,
+                ElementsAre(HasSubstr("n1 and n2 cannot be compared")));
+    EXPECT_THAT(compared({{"hash", {}}}).unchecked, IsEmpty());
+    EXPECT_THAT(compared({{nothingToCompare, {}}, {nothingToCompare, {}}}).unchecked, IsEmpty());
+}
+
 TEST(Health, OtherLagIsNoProblem)
 {
     EXPECT_THAT(problemsOf({.role = "follower", .committed = 7, .committedBefore = 6}, 8),

@@ -67,6 +67,12 @@ TEST(Messages, TheReleaseReadsGreetingsThatSayWhoseTheyAre)
     welcome.roundTrip = std::chrono::milliseconds(250);
     EXPECT_TRUE(toBody(welcome).starts_with(withoutRoundTrip));
     EXPECT_EQ(readWelcome(toBody(welcome))->roundTrip, welcome.roundTrip);
+    EXPECT_FALSE(readWelcome(toBody(welcome))->presence);
+    welcome.roundTrip = {};
+    welcome.presence = Presence{false, true};
+    EXPECT_TRUE(toBody(welcome).starts_with(withoutRoundTrip));
+    EXPECT_EQ(readWelcome(toBody(welcome))->roundTrip, Duration());
+    EXPECT_TRUE(readWelcome(toBody(welcome))->presence == welcome.presence);
 }
 
 /// A file that was written by hand from the documentation, not by this code.

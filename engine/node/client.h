@@ -59,7 +59,7 @@ BOOST_DESCRIBE_STRUCT(ClientState, (),
 /// machine: a driver reports events and executes the effects.
 ///
 /// Redirects can lead the client back to the same few nodes for ever. When the order of the servers
-/// gives a node its second turn, the client therefore goes to one that it has not asked yet.
+/// gives a node its third turn, the client therefore goes to those that it has not asked yet.
 ///
 /// Nodes know a client by an id, at first its own. If they have dropped its session, it goes on
 /// under a new id. Transmit, current() and the driver's reports have the id that the nodes know;
@@ -182,8 +182,8 @@ private:
     /// operations, and ends with an answer or when all servers were asked.
     struct Round
     {
-        std::vector<NodeId> turns{}; ///< the servers that the order has chosen
-        std::vector<NodeId> asked{}; ///< also those that redirects have named
+        std::vector<NodeId> turns{}; ///< a server for each time that the order has chosen it
+        std::vector<NodeId> asked{}; ///< those that have failed it, in any way
     };
 
     void beginNext(Instant now, Effects&);

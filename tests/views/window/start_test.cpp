@@ -199,6 +199,8 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
     auto* search = dialog->findChild<QPushButton*>("search");
     auto* watch = dialog->findChild<QPushButton*>("watch");
     auto* question = dialog->findChild<QLineEdit*>("question");
+    const auto choices = dialog->findChildren<QComboBox*>();
+    auto* strategy = *std::ranges::find(choices, QString("Try:"), &QComboBox::accessibleName);
     const auto says = [&](const char* part) {
         return waitUntil(
             [&] { return dialog->findChild<QLabel*>("outcome")->text().contains(part); });
@@ -208,10 +210,10 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
     search->click(); // stops it
     EXPECT_TRUE(says("Nothing was found"));
     EXPECT_FALSE(watch->isEnabled());
-    dialog->findChild<QComboBox*>()->setCurrentIndex(static_cast<int>(find::Strategy::All));
+    strategy->setCurrentIndex(static_cast<int>(find::Strategy::All));
     search->click();
     EXPECT_TRUE(says("There is none within this budget"));
-    dialog->findChild<QComboBox*>()->setCurrentIndex(0);
+    strategy->setCurrentIndex(0);
     question->clear();
     search->click();
     ASSERT_TRUE(says("Found a run that breaks"));
@@ -227,6 +229,20 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
     run.session().switchTo(first.id);
     EXPECT_TRUE(waitUntil([&] { return run.trace() == first.trace && window->settled(); }));
     EXPECT_EQ(run.session().asScenario().value().find("say \""), std::string::npos);
+}
+
+TEST_F(StartWindow, FindsARunThatLosesAnAcknowledgedWrite)
+{
+    testing_support::perform(run, "cluster replication acknowledge=async\nrun 1s");
+    window->actions()["find"]->trigger();
+    auto* dialog = window->findChild<FindDialog*>();
+    dialog->findChild<QComboBox*>("anomaly")->setCurrentIndex(
+        static_cast<int>(find::Anomaly::LostWrite));
+    EXPECT_FALSE(dialog->findChild<QLineEdit*>("question")->isEnabled());
+    dialog->findChild<QPushButton*>("search")->click();
+    const auto* outcome = dialog->findChild<QLabel*>("outcome");
+    EXPECT_TRUE(waitUntil([&] { return outcome->text().contains("were lost in a failover"); }))
+        << outcome->text().toStdString();
 }
 
 TEST_F(StartWindow, ASearchSaysThatItStoppedLongRuns)

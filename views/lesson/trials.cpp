@@ -31,6 +31,7 @@ Trials::Trials(run::RunView& run, Player& player, QObject* parent)
 
 Trials::~Trials()
 {
+    dropJudge();
     ++m_comparisons;
     m_pool.waitForDone();
 }
@@ -54,8 +55,7 @@ void Trials::forget()
     m_task.reset();
     m_hint = m_reached = m_told = false;
     m_problem.clear();
-    m_judge.reset();
-    m_judgedTrace.reset();
+    dropJudge();
     m_comparison.reset();
     ++m_comparisons;
     m_chosen.clear();
@@ -204,9 +204,20 @@ EventId Trials::taskBegin() const
     return EventId(last);
 }
 
+/// Judging a long run takes minutes, so nothing may wait for a judge that is no longer needed.
+void Trials::dropJudge()
+{
+    m_judge.reset();
+    m_judgedTrace.reset();
+    ++m_droppedJudges;
+}
+
 /// Hands the events that people have seen to the judge, unless it is at work.
 void Trials::judge()
 {
+    if (m_judging && m_judgedTrace != m_run.trace()) {
+        dropJudge();
+    }
     const auto states = m_run.states();
     if (!m_task || m_mode != Mode::FreePlay || m_judging || !states
         || m_run.snapshot().current <= m_before) {
@@ -226,11 +237,14 @@ void Trials::judge()
     }
     m_judging = true;
     m_judged = m_run.events();
-    m_pool.start([this, by = m_judge, states, last = EventId(m_judged)] {
-        const auto reached = by->advance(*states, last);
-        QMetaObject::invokeMethod(
-            this, [this, by, reached] { takeJudgement(by, reached); }, Qt::QueuedConnection);
-    });
+    m_pool.start(
+        [this, by = m_judge, states, last = EventId(m_judged), dropped = m_droppedJudges.load()] {
+            Progress progress;
+            progress.cancelled = [&] { return m_droppedJudges != dropped; };
+            const auto reached = by->advance(*states, last, progress);
+            QMetaObject::invokeMethod(
+                this, [this, by, reached] { takeJudgement(by, reached); }, Qt::QueuedConnection);
+        });
 }
 
 void Trials::takeJudgement(const std::shared_ptr<session::TaskJudge>& by, EventId reached)

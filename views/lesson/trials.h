@@ -75,6 +75,7 @@ signals:
 private:
     void forget();
     void judge();
+    void dropJudge();
     void takeJudgement(const std::shared_ptr<session::TaskJudge>& by, EventId reached);
     void compare(const std::array<std::string, 2>& texts);
     [[nodiscard]] EventId taskBegin() const;
@@ -98,6 +99,7 @@ private:
     trace::TracePtr m_judgedTrace;
     std::uint64_t m_judged = 0; ///< events
     bool m_judging = false;
+    std::atomic<std::uint64_t> m_droppedJudges{0}; ///< a change cancels the one at work
     std::atomic<std::uint64_t> m_comparisons{0}; ///< a newer one cancels the older
     QThreadPool m_pool;
 };

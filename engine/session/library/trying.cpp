@@ -109,7 +109,7 @@ EventId TaskJudge::violationUpTo(EventId last) const
     return {};
 }
 
-EventId TaskJudge::answerUpTo(const trace::StateSource& states, EventId last)
+EventId TaskJudge::answerUpTo(const trace::StateSource& states, EventId last, const Progress& work)
 {
     // An answer that is another text than the query's says why it cannot be judged.
     const auto holds = [this](EventId id, const query::Cluster* cluster) {
@@ -129,12 +129,12 @@ EventId TaskJudge::answerUpTo(const trace::StateSource& states, EventId last)
     states.visit(ends, [&](EventId id, const trace::ClusterState& state) {
         const query::RecordedCluster cluster(state);
         reached = holds(id, &cluster) ? id : EventId{};
-        return !reached;
+        return !reached && !work.cancelled();
     });
     return reached;
 }
 
-EventId TaskJudge::advance(const trace::StateSource& states, EventId last)
+EventId TaskJudge::advance(const trace::StateSource& states, EventId last, const Progress& work)
 {
     if (m_reached || last <= m_judged) {
         return m_reached;
@@ -142,7 +142,7 @@ EventId TaskJudge::advance(const trace::StateSource& states, EventId last)
     if (m_wantsViolation) {
         m_reached = violationUpTo(last);
     } else if (m_query) {
-        m_reached = answerUpTo(states, last);
+        m_reached = answerUpTo(states, last, work);
     } else if (const auto verdict = linearityOf(m_trace, last);
                verdict.state == Linearity::State::Broken && verdict.reply > m_after) {
         m_reached = verdict.reply;

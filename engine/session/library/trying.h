@@ -27,12 +27,13 @@ public:
 
     /// Judges the events up to `last`. Returns the event at which the goal was reached; none if not
     /// yet. The cost grows with the new events, but "not linearizable" reads the whole history.
-    EventId advance(const trace::StateSource&, EventId last);
+    /// Cancelling ends the reading of states. The judge is of no use after that.
+    EventId advance(const trace::StateSource&, EventId last, const Progress& = {});
 
 private:
     TaskJudge(trace::TracePtr, EventId after);
     [[nodiscard]] EventId violationUpTo(EventId last) const;
-    EventId answerUpTo(const trace::StateSource&, EventId last);
+    EventId answerUpTo(const trace::StateSource&, EventId last, const Progress&);
 
     trace::TracePtr m_trace;
     EventId m_after;

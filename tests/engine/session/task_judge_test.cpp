@@ -1,0 +1,26 @@
+#include "engine/session/library/trying.h"
+
+#include <gtest/gtest.h>
+
+namespace lightcone::session {
+namespace {
+
+// The window waits for a task's judge when it closes or changes its language.
+TEST(TaskJudge, ReadsNoMoreStatesOnceItIsCancelled)
+{
+    const auto plan = prepare(scenario::parseScenario("cluster raft nodes=3\nrun 2s\n").value());
+    const auto run = recordScenario(plan.value()).value();
+    scenario::Task task;
+    task.goal = "count(role == leader) == 1";
+    const auto reached = [&](bool cancelled) {
+        Progress progress;
+        progress.cancelled = [cancelled] { return cancelled; };
+        auto judge = TaskJudge::of(task, run.trace, EventId(5)).value();
+        return judge.advance(*run.states, EventId(run.trace->size()), progress);
+    };
+    EXPECT_GT(reached(false).value, 10U);
+    EXPECT_EQ(reached(true).value, 0U);
+}
+
+} // namespace
+} // namespace lightcone::session

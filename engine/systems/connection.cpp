@@ -106,8 +106,7 @@ Alarm::Alarm(Loop& loop)
 Alarm::~Alarm()
 {
     cancel();
-    AsioError ignored;
-    m_inner->timer.cancel(ignored);
+    m_inner->timer.cancel();
 }
 
 void Alarm::set(Duration after, std::function<void()> function)

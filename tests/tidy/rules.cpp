@@ -284,6 +284,19 @@ void checkNamespace(const Source& source, std::vector<Finding>& findings)
     }
 }
 
+/// Only older versions of fmt declare it in <fmt/format.h>.
+void checkJoinHeader(const Source& source, std::vector<Finding>& findings)
+{
+    const auto use = std::ranges::find_if(source.code, [](const std::string& line) {
+        return line.find("fmt::join(") != std::string::npos;
+    });
+    if (use != source.code.end()
+        && std::ranges::find(source.lines, "#include <fmt/ranges.h>"s) == source.lines.end()) {
+        findings.push_back({source.path, static_cast<int>(use - source.code.begin()) + 1,
+                            "fmt::join needs #include <fmt/ranges.h>"});
+    }
+}
+
 } // namespace
 
 std::vector<Finding> checkArrows(const Source& source)
@@ -379,6 +392,7 @@ std::vector<Finding> checkShape(const Source& source)
         }
     }
     checkNamespace(source, findings);
+    checkJoinHeader(source, findings);
     return findings;
 }
 

@@ -79,6 +79,7 @@ INSTANTIATE_TEST_SUITE_P(
                     Sample{"engine/episodes/a.cpp", "bool a = line.starts_with(\"fire \");\n"},
                     Sample{"app/cli/a.cpp", "bool a = why.starts_with(\"no disk space: \");\n"},
                     Sample{"views/charts/a.cpp", "bool a = name == \"in line\";\n"},
+                    Sample{"app/cli/a.cpp", "auto a = fmt::join(names, comma);\n"},
                     Sample{"engine/session/core/a.cpp", "std::thread worker;\n"},
                     Sample{"engine/faults/a.cpp", "auto a = std::chrono::steady_clock::now();\n"},
                     Sample{"engine/programs/a.cpp", "#include \"engine/systems/system.h\"\n"}));

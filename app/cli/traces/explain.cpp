@@ -8,6 +8,7 @@
 #include "engine/session/runner/runner.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <iostream>
 
 namespace lightcone::cli {

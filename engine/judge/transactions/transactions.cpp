@@ -1,6 +1,7 @@
 #include "engine/judge/transactions/transactions.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace lightcone::judge {
 

@@ -5,6 +5,7 @@
 #include "engine/systems/etcd/raftpb.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace lightcone::systems::etcd {
 

@@ -1,6 +1,7 @@
 #include "engine/systems/postgres/launch.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace lightcone::systems::postgres {
 

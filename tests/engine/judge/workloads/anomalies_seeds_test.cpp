@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 
 #include <array>
+#include <fmt/ranges.h>
 #include <numeric>
 #include <set>
 #include <sstream>

@@ -138,7 +138,10 @@ public:
             }
         }
         bool mayExplore = m_goal.strategy == Strategy::Automatic;
-        for (std::uint64_t round = 0; !isOver() && (m_exploration || !systematic);) {
+        // The first round begins even if judging the written scenario has used up the time.
+        bool isFirst = !isStopped();
+        for (std::uint64_t round = 0; (isFirst || !isOver()) && (m_exploration || !systematic);
+             isFirst = false) {
             if (mayExplore && m_findings.steps >= randomFirst) {
                 mayExplore = false;
                 (void)beginExploring(); // some scenarios allow only random runs
@@ -287,10 +290,11 @@ private:
         return hasEnough() || (m_goal.steps != 0 && m_findings.steps >= m_goal.steps);
     }
 
+    [[nodiscard]] bool isStopped() const { return isDone() || m_work.cancelled(); }
+
     [[nodiscard]] bool isOver() const
     {
-        return isDone() || m_work.cancelled()
-            || (m_goal.time != Duration::zero() && spent() >= m_goal.time);
+        return isStopped() || (m_goal.time != Duration::zero() && spent() >= m_goal.time);
     }
 
     /// The runs of one round, on all threads. If the search ends meanwhile, the last are missing.
@@ -304,7 +308,7 @@ private:
         std::atomic<bool> over{false};
         const bool elects = HeldElection::isPossible(*m_context.plan, m_context.budget);
         m_pool.run(runsInRound, [&](std::size_t i, unsigned thread) {
-            if (over) {
+            if (over && i > 0) {
                 return;
             }
             const bool holds = elects && i % runsPerElection == runsPerElection - 1;

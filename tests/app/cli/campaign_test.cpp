@@ -43,7 +43,7 @@ TEST_F(CliTest, ASearchCountsTheRunsThatItCouldNotFinish)
 {
     put("small.scenario", "cluster raft nodes=3\n");
     const auto command = "find " + at("small.scenario") + " --broken --json";
-    const auto endless = cli(command + " --settle 10000s --time 1s");
+    const auto endless = cli(command + " --settle 10000s --time 1us");
     EXPECT_EQ(endless.status, 0);
     EXPECT_GE(boost::json::parse(endless.out).at("unfinished").as_int64(), 1);
     EXPECT_THAT(endless.err, testing::HasSubstr("runs were stopped after 500000 steps"));

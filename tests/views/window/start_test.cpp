@@ -253,8 +253,7 @@ TEST_F(StartWindow, ASearchSaysThatItStoppedLongRuns)
     window->actions()["find"]->trigger();
     auto* dialog = window->findChild<FindDialog*>();
     for (auto* box : dialog->findChildren<QSpinBox*>()) {
-        // No faults. The scenario is judged as it is written first, which takes its time too.
-        box->setValue(box->accessibleName() == "Seconds to search" ? 8 : box->minimum());
+        box->setValue(box->minimum()); // no faults, and one second
     }
     dialog->findChild<QPushButton*>("search")->click();
     const auto* outcome = dialog->findChild<QLabel*>("outcome");

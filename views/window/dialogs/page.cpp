@@ -128,6 +128,7 @@ bool ManualViewer::load(const QUrl& place)
     const bool readable = file.open(QIODevice::ReadOnly);
     auto* page = m_text->document();
     page->clear();
+    page->setLayoutEnabled(false); // or Qt lays a table out again after each of its cells
     if (!readable) {
         QTextCursor(page).insertText(tr("%1 cannot be read.").arg(file.fileName()), {});
     } else if (file.fileName().endsWith(QStringLiteral(".md"))) {
@@ -140,6 +141,7 @@ bool ManualViewer::load(const QUrl& place)
         code.setFontFamilies({QFontDatabase::systemFont(QFontDatabase::FixedFont).family()});
         QTextCursor(page).insertText(QString::fromUtf8(file.readAll()), code);
     }
+    page->setLayoutEnabled(true);
     m_text->moveCursor(QTextCursor::Start);
     scrollTo(0);
     return readable;

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "engine/session/open.h"
+#include "tests/support/waiting.h"
 #include "views/run/run_view.h"
 
 #include <QCoreApplication>
-#include <QDeadlineTimer>
 
 #include <gtest/gtest.h>
 
@@ -16,11 +16,11 @@ namespace lightcone::testing_support {
 template <class Done>
 bool waitUntil(Done done)
 {
-    const QDeadlineTimer deadline(20'000);
-    while (!done() && !deadline.hasExpired()) {
+    const auto isDoneAfterEvents = [&] {
         QCoreApplication::processEvents(QEventLoop::AllEvents, 5);
-    }
-    return done();
+        return done();
+    };
+    return done() || test::comesTrue(isDoneAfterEvents);
 }
 
 /// Opens a scenario and runs it to its end, until everything is judged.

@@ -1,11 +1,11 @@
 #include "engine/trace/formats/lightcone_file.h"
 #include "tests/app/cli/program.h"
 #include "tests/engine/judge/store_run.h"
+#include "tests/support/waiting.h"
 
 #include <boost/json/parse.hpp>
 
 #include <csignal>
-#include <thread>
 #include <unistd.h>
 
 namespace lightcone::cli {
@@ -41,15 +41,6 @@ protected:
     {
         put("bin/etcd", "#!/bin/sh\n" + lines);
         std::filesystem::permissions(at("bin/etcd"), std::filesystem::perms::owner_all);
-    }
-
-    template <class Condition>
-    static bool happens(Condition condition)
-    {
-        for (int i = 0; i < 6000 && !condition(); ++i) {
-            std::this_thread::sleep_for(std::chrono::milliseconds(10));
-        }
-        return condition();
     }
 
     std::string ownPath() const { return "PATH=" + at("bin"); }
@@ -137,14 +128,15 @@ TEST_F(RealSystemCli, ProcessesAndDataGoWhenWeAreKilled)
         ::_exit(127);
     }
     ASSERT_GT(host, 0);
-    EXPECT_TRUE(happens([&] { return std::filesystem::exists(at("child")); }));
+    EXPECT_TRUE(test::comesTrue([&] { return std::filesystem::exists(at("child")); }));
     EXPECT_FALSE(std::filesystem::is_empty(at("tmp")));
     ::kill(host, SIGKILL);
     ::waitpid(host, nullptr, 0);
-    EXPECT_TRUE(happens([&] { return std::filesystem::is_empty(at("tmp")); }));
+    EXPECT_TRUE(test::comesTrue([&] { return std::filesystem::is_empty(at("tmp")); }));
     const auto child = "/proc/" + std::to_string(std::stoi(read("child"))) + "/cwd";
     std::error_code error;
-    EXPECT_TRUE(happens([&] { return std::filesystem::read_symlink(child, error).empty(); }));
+    EXPECT_TRUE(
+        test::comesTrue([&] { return std::filesystem::read_symlink(child, error).empty(); }));
 }
 
 TEST_F(RealSystemCli, RemovesOnlyItsOwnAbandonedFolders)

@@ -4,6 +4,7 @@
 #include "engine/session/open.h"
 #include "engine/session/runner/recording.h"
 #include "tests/support/partial_build.h"
+#include "tests/support/waiting.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -66,9 +67,7 @@ TEST(Modules, ARecordingCanGoOnWhenItsProtocolHasCome)
     refresh();
     EXPECT_FALSE(run.whyNot("crash n1"));
     EXPECT_TRUE(run.act("crash n1", EventId(10)));
-    for (int i = 0; i < 3000 && run.snapshot().branches.size() < 2; ++i) {
-        std::this_thread::sleep_for(std::chrono::milliseconds(10));
-    }
+    EXPECT_TRUE(test::comesTrue([&] { return run.snapshot().branches.size() > 1; }));
     EXPECT_EQ(run.snapshot().branches.size(), 2U) << run.snapshot().problem;
 }
 

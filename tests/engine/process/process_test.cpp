@@ -1,4 +1,5 @@
 #include "engine/process/process.h"
+#include "tests/support/waiting.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -13,7 +14,6 @@
 #include <string>
 #include <sys/shm.h>
 #include <sys/wait.h>
-#include <thread>
 #include <unistd.h>
 
 namespace lightcone::process {
@@ -106,15 +106,6 @@ bool stillRuns(const std::string& id)
     return !state.empty() && state != "Z" && state != "X";
 }
 
-template <class Condition>
-bool happens(Condition condition)
-{
-    for (int i = 0; i < 2000 && !condition(); ++i) {
-        std::this_thread::sleep_for(10ms);
-    }
-    return condition();
-}
-
 // timeout makes a process group, and setsid a session.
 TEST(Processes, TakeTheirChildrenInOtherGroupsAlong)
 {
@@ -124,17 +115,17 @@ TEST(Processes, TakeTheirChildrenInOtherGroupsAlong)
                 .value();
         Process* const one = process.get();
         std::string child;
-        ASSERT_TRUE(happens([&] {
+        ASSERT_TRUE(test::comesTrue([&] {
             Process::wait({&one, 1}, 0ms);
             child = one->nextLine().value_or(child);
             return !child.empty();
         }));
         process->pause();
-        EXPECT_TRUE(happens([&] { return systemStateOf(child) == "T"; })) << wrapper;
+        EXPECT_TRUE(test::comesTrue([&] { return systemStateOf(child) == "T"; })) << wrapper;
         process->resume();
-        EXPECT_TRUE(happens([&] { return systemStateOf(child) == "S"; })) << wrapper;
+        EXPECT_TRUE(test::comesTrue([&] { return systemStateOf(child) == "S"; })) << wrapper;
         process.reset();
-        EXPECT_TRUE(happens([&] { return !stillRuns(child); })) << wrapper;
+        EXPECT_TRUE(test::comesTrue([&] { return !stillRuns(child); })) << wrapper;
     }
 }
 
@@ -155,9 +146,7 @@ TEST(Processes, DoNotOutliveUsWhenWeAreKilled)
             ::pause();
         }
     }
-    for (int i = 0; i < 2000 && !std::filesystem::exists(path); ++i) {
-        std::this_thread::sleep_for(10ms);
-    }
+    EXPECT_TRUE(test::comesTrue([&] { return std::filesystem::exists(path); }));
     std::string sleeper;
     std::ifstream(path) >> sleeper;
     std::filesystem::remove(path);
@@ -165,10 +154,7 @@ TEST(Processes, DoNotOutliveUsWhenWeAreKilled)
     EXPECT_TRUE(stillRuns(sleeper));
     ::kill(host, SIGKILL);
     ::waitpid(host, nullptr, 0);
-    for (int i = 0; i < 2000 && stillRuns(sleeper); ++i) {
-        std::this_thread::sleep_for(10ms);
-    }
-    EXPECT_FALSE(stillRuns(sleeper));
+    EXPECT_TRUE(test::comesTrue([&] { return !stillRuns(sleeper); }));
 }
 
 // As PostgreSQL: another user if we are root, shared memory, and a child in a session of its own.
@@ -210,9 +196,9 @@ TEST(Processes, LeaveNothingWhenWeAreKilledDuringTheirPause)
     std::istringstream(line) >> user >> child >> segment;
     EXPECT_EQ(user, program.user ? program.user->id : ::getuid());
     ASSERT_GE(segment, 0);
-    EXPECT_TRUE(happens([&] { return !stillRuns(child); }));
+    EXPECT_TRUE(test::comesTrue([&] { return !stillRuns(child); }));
     shmid_ds status{};
-    EXPECT_TRUE(happens([&] { return ::shmctl(segment, IPC_STAT, &status) != 0; }));
+    EXPECT_TRUE(test::comesTrue([&] { return ::shmctl(segment, IPC_STAT, &status) != 0; }));
 }
 
 #endif

@@ -3,13 +3,13 @@
 #include "engine/session/open.h"
 #include "engine/session/runner/recording.h"
 #include "engine/trace/hash.h"
+#include "tests/support/waiting.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <filesystem>
 #include <fstream>
-#include <thread>
 #include <unistd.h>
 
 namespace lightcone::session {
@@ -22,18 +22,6 @@ using trace::Kind;
 const std::string probes =
     "cluster program command=\"python3 probe.py\" folder=\"" LIGHTCONE_SOURCE_DIR
     "/tests/engine/programs\" workload=echo nodes=2 rate=0 time=60m timeout=60m ";
-
-template <class Condition>
-bool comesTrue(Condition condition)
-{
-    for (int i = 0; i < 12'000; ++i) {
-        if (condition()) {
-            return true;
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(5));
-    }
-    return false;
-}
 
 /// The state of a process as the system gives it: "T" if it is stopped; empty if it is gone.
 std::string stateOfProcess(std::int64_t id)
@@ -51,7 +39,7 @@ protected:
     {
         session = startPrograms(planPrograms(scenario::parseScenario(text).value()).value());
         session->play({});
-        EXPECT_TRUE(comesTrue(
+        EXPECT_TRUE(test::comesTrue(
             [&] { return now().status.kind == session::Status::Kind::Running || now().finished; }));
     }
 
@@ -64,11 +52,11 @@ protected:
     }
     bool ends() const
     {
-        return comesTrue([&] { return now().finished; });
+        return test::comesTrue([&] { return now().finished; });
     }
     bool flies(std::size_t count) const
     {
-        return comesTrue([&] { return state().flights.size() == count; });
+        return test::comesTrue([&] { return state().flights.size() == count; });
     }
     std::string flight(std::size_t place) const
     {
@@ -93,7 +81,8 @@ protected:
     {
         const auto before = all(Kind::Act).size();
         session->act(line, last()).value();
-        EXPECT_TRUE(comesTrue([&] { return all(Kind::Act).size() > before; })) << now().problem;
+        EXPECT_TRUE(test::comesTrue([&] { return all(Kind::Act).size() > before; }))
+            << now().problem;
     }
 
     /// Lets n1 tell n2 a word.
@@ -101,7 +90,7 @@ protected:
     {
         const auto before = all(Kind::Reply).size();
         act("request echo " + word + " to n1");
-        EXPECT_TRUE(comesTrue([&] { return all(Kind::Reply).size() > before; }));
+        EXPECT_TRUE(test::comesTrue([&] { return all(Kind::Reply).size() > before; }));
     }
 
     testing::AssertionResult hears(const std::string& words) const
@@ -110,7 +99,8 @@ protected:
             const auto node = state().nodes[1].state;
             return node.exists() ? node.find("heard")->asText() : "?";
         };
-        return testing::AssertionResult(comesTrue([&] { return heard() == words; })) << heard();
+        return testing::AssertionResult(test::comesTrue([&] { return heard() == words; }))
+            << heard();
     }
 
     std::unique_ptr<Session> session;
@@ -149,7 +139,7 @@ TEST_F(OwnNodes, AKeptRunOpensAsItEndedAndGoesOnFromItsPast)
     EXPECT_EQ(now().branch().trace, kept->result.trace);
     EXPECT_EQ(last().value, kept->result.trace->size());
     session->act("crash n2", all(Kind::Request).at(0)).value();
-    EXPECT_TRUE(comesTrue([&] { return all(Kind::Crash).size() == 1; })) << now().problem;
+    EXPECT_TRUE(test::comesTrue([&] { return all(Kind::Crash).size() == 1; })) << now().problem;
 }
 
 TEST_F(OwnNodes, LoseMessagesToEachFaultUntilItEnds)
@@ -197,7 +187,7 @@ TEST_F(OwnNodes, AreStoppedKilledAndRestarted)
     start();
     const auto first = pidOf(2);
     act("pause n2");
-    EXPECT_TRUE(comesTrue([&] { return stateOfProcess(first) == "T"; }));
+    EXPECT_TRUE(test::comesTrue([&] { return stateOfProcess(first) == "T"; }));
     EXPECT_EQ(session->whyNot("restart n2"), "n2 is not crashed");
     tell("a");
     EXPECT_TRUE(all(Kind::Deliver, "tell").empty());
@@ -211,7 +201,7 @@ TEST_F(OwnNodes, AreStoppedKilledAndRestarted)
     ASSERT_TRUE(hears("b"));
     const auto second = pidOf(2);
     session->pause();
-    EXPECT_TRUE(comesTrue([&] { return stateOfProcess(second) == "T"; }));
+    EXPECT_TRUE(test::comesTrue([&] { return stateOfProcess(second) == "T"; }));
     start(); // the next run begins before this one ends, as in the window
     EXPECT_EQ(stateOfProcess(second), "");
 }
@@ -236,7 +226,7 @@ TEST_F(OwnNodes, GetOnlyWhatIsPickedByHand)
     EXPECT_TRUE(all(Kind::Reply).empty()) << "no client gives up while the person thinks";
     session->act("pick " + told, last()).value();
     EXPECT_TRUE(
-        comesTrue([&] { return now().problem == "message " + told + " is not under way"; }));
+        test::comesTrue([&] { return now().problem == "message " + told + " is not under way"; }));
     session->step(1);
     EXPECT_TRUE(flies(1));
 }
@@ -254,8 +244,8 @@ TEST_F(OwnNodes, GoOnFromThePastInNewProcesses)
     const auto sent = all(Kind::Send, "tell").at(1);
     session->act("drop #" + std::to_string(sent.value), sent).value();
     session->play({});
-    ASSERT_TRUE(
-        comesTrue([&] { return all(Kind::Drop).size() == 1 && all(Kind::Reply).size() == 2; }));
+    ASSERT_TRUE(test::comesTrue(
+        [&] { return all(Kind::Drop).size() == 1 && all(Kind::Reply).size() == 2; }));
     EXPECT_EQ(now().problem, "");
     EXPECT_EQ(now().branch().forkedAt, sent);
     EXPECT_EQ(now().branch().trace->annotations().upTo(sent).size(), 1U);
@@ -281,11 +271,11 @@ TEST_F(OwnNodes, DoNotShowTheirOldNotesAgain)
     tell("slowly");
     tell("b");
     ASSERT_TRUE(hears("slowly b"));
-    ASSERT_TRUE(comesTrue([&] { return all(Kind::Note).size() == 3; }));
+    ASSERT_TRUE(test::comesTrue([&] { return all(Kind::Note).size() == 3; }));
     act("heal");
     session->undo();
     session->play({});
-    ASSERT_TRUE(comesTrue(
+    ASSERT_TRUE(test::comesTrue(
         [&] { return session->canRedo() && now().status.kind == session::Status::Kind::Running; }));
     tell("c");
     ASSERT_TRUE(hears("slowly b c"));
@@ -303,7 +293,7 @@ TEST_F(OwnNodes, SayWhereTheyAnswerDifferently)
     tell("b");
     session->fork(all(Kind::Reply).at(1), "again");
     session->play({});
-    ASSERT_TRUE(comesTrue([&] { return !now().problem.empty(); }));
+    ASSERT_TRUE(test::comesTrue([&] { return !now().problem.empty(); }));
     EXPECT_THAT(now().problem,
                 HasSubstr("n1 answered differently at #" + std::to_string(sent.value) + ": "));
     EXPECT_THAT(now().problem,
@@ -324,7 +314,7 @@ TEST_F(OwnNodes, SayWhatAChangedProgramLeavesOut)
                                std::filesystem::copy_options::overwrite_existing);
     session->fork(all(Kind::Send, "tell").at(0), "changed");
     session->play({});
-    EXPECT_TRUE(comesTrue([&] { return !now().problem.empty(); }));
+    EXPECT_TRUE(test::comesTrue([&] { return !now().problem.empty(); }));
     std::filesystem::remove(path);
     // The changed program also fails at n2, and its complaints may come before or after.
     std::string notes;
@@ -340,12 +330,12 @@ TEST_F(OwnNodes, RepeatAWholeWorkloadWithItsFaults)
           + "latency=0ms..20ms loss=20% duplicate=20%\nload rate=100/s\nat +100ms crash n2\nat "
             "+50ms restart n2\nat +50ms pause n1\nat +50ms resume n1\nuntil msg is init_ok or kind "
             "== reply\nrun 100ms\nsay \"enough\"");
-    ASSERT_TRUE(comesTrue([&] { return !all(Kind::Say).empty(); }));
+    ASSERT_TRUE(test::comesTrue([&] { return !all(Kind::Say).empty(); }));
     const auto said = all(Kind::Say).at(0);
     const auto hash = trace::traceHash(*now().branch().trace->fork(said, ""));
-    ASSERT_TRUE(comesTrue([&] { return last() > said; }));
+    ASSERT_TRUE(test::comesTrue([&] { return last() > said; }));
     session->act("cut n1 n2", said).value();
-    ASSERT_TRUE(comesTrue([&] { return !all(Kind::Cut).empty(); })) << now().problem;
+    ASSERT_TRUE(test::comesTrue([&] { return !all(Kind::Cut).empty(); })) << now().problem;
     EXPECT_EQ(now().problem, "");
     EXPECT_EQ(trace::traceHash(*now().branch().trace->fork(said, "")), hash);
 }
@@ -368,7 +358,7 @@ TEST_F(OwnNodes, RunUntilAQueryHolds)
     start();
     session->runUntil("n2.heard == \"a\"").value();
     act("request echo a");
-    ASSERT_TRUE(comesTrue([&] { return !now().running; }));
+    ASSERT_TRUE(test::comesTrue([&] { return !now().running; }));
     EXPECT_EQ(now().status.detail, "n2.heard == \"a\"");
 }
 
@@ -396,7 +386,7 @@ TEST_F(OwnNodes, AreSavedAsARecordingAndAsAScenario)
     EXPECT_THAT(session->asScenario().error().message, HasSubstr("save the recorded run"));
     EXPECT_THAT(openScenario(text).error().message, HasSubstr("needs your consent"));
     start(text);
-    ASSERT_TRUE(comesTrue([&] { return !all(Kind::Cut).empty(); }));
+    ASSERT_TRUE(test::comesTrue([&] { return !all(Kind::Cut).empty(); }));
     EXPECT_EQ(all(Kind::Request).size(), 2U);
 }
 

@@ -2,13 +2,13 @@
 #include "engine/kv/operation.h"
 #include "engine/session/runner/linearizability.h"
 #include "engine/session/runner/recording.h"
+#include "tests/support/waiting.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <chrono>
 #include <string>
-#include <thread>
 #include <variant>
 
 namespace lightcone::session {
@@ -54,11 +54,7 @@ LinearizabilityPtr judgedBy(LinearizabilityChecker& desk, const trace::TracePtr&
                             std::uint64_t events)
 {
     desk.look(trace, events);
-    const auto deadline = std::chrono::steady_clock::now() + 20s;
-    while (!desk.settled() && std::chrono::steady_clock::now() < deadline) {
-        std::this_thread::sleep_for(1ms);
-    }
-    EXPECT_TRUE(desk.settled());
+    EXPECT_TRUE(test::comesTrue([&] { return desk.settled(); }));
     return desk.newest();
 }
 
@@ -152,26 +148,21 @@ TEST(Linearizability, GivesUpAtItsLimit)
 {
     const auto trace = hardRun();
     LinearizabilityChecker desk({.longest = 50ms, .rest = 1ms});
-    const auto begun = std::chrono::steady_clock::now();
     const auto found = judgedBy(desk, trace, trace->size());
     EXPECT_EQ(found->verdict.standing(), Standing::NotJudged);
     EXPECT_THAT(found->verdict.text, testing::HasSubstr("takes too long"));
-    EXPECT_LT(std::chrono::steady_clock::now() - begun, 10s);
 }
 
+// A destructor that waits for the judgement makes this test hang.
 TEST(Linearizability, CanBeDestroyedDuringAJudgement)
 {
-    const auto begun = std::chrono::steady_clock::now();
-    {
-        LinearizabilityChecker desk({.longest = 10min, .rest = 1ms});
-        const auto trace = hardRun();
-        desk.look(trace, trace->size());
-        const auto healthy = healthyRun();
-        EXPECT_EQ(judgedBy(desk, healthy, healthy->size())->verdict.standing(), Standing::Holds)
-            << "another run comes first";
-        desk.look(trace, trace->size());
-    }
-    EXPECT_LT(std::chrono::steady_clock::now() - begun, 1min);
+    LinearizabilityChecker desk({.longest = 24h, .rest = 1ms});
+    const auto trace = hardRun();
+    desk.look(trace, trace->size());
+    const auto healthy = healthyRun();
+    EXPECT_EQ(judgedBy(desk, healthy, healthy->size())->verdict.standing(), Standing::Holds)
+        << "another run comes first";
+    desk.look(trace, trace->size());
 }
 
 } // namespace

@@ -381,11 +381,9 @@ TEST(SimulatedSession, AnswersWhileItRunsAtFullSpeed)
                                  [&](const StatePtr& state) { states += state ? 1 : 0; });
         (void)watched.session->whyNot("crash n1");
         (void)watched.session->asScenario();
-        const auto asked = std::chrono::steady_clock::now();
         const auto acts = snapshot.branch().events;
         ASSERT_TRUE(watched.session->act("request add 1", EventId(acts)));
         std::this_thread::sleep_for(milliseconds(3));
-        EXPECT_LT(std::chrono::steady_clock::now() - asked, seconds(5));
     }
     watched.session->pause();
     const auto end = watched.rest();

@@ -3,6 +3,7 @@
 #include "engine/session/session.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 #include "tests/engine/session/ring_plan.h"
+#include "tests/support/waiting.h"
 
 #include <gtest/gtest.h>
 
@@ -10,7 +11,6 @@
 #include <future>
 #include <memory>
 #include <string>
-#include <thread>
 #include <utility>
 
 namespace lightcone::session {
@@ -33,12 +33,9 @@ struct Watched
     template <class Condition>
     Snapshot until(Condition condition)
     {
-        for (int i = 0; i < 20'000; ++i) {
-            auto snapshot = session->snapshot();
-            if (condition(snapshot)) {
-                return snapshot;
-            }
-            std::this_thread::sleep_for(std::chrono::milliseconds(1));
+        Snapshot snapshot;
+        if (test::comesTrue([&] { return condition(snapshot = session->snapshot()); })) {
+            return snapshot;
         }
         ADD_FAILURE() << "waited in vain: " << static_cast<int>(session->snapshot().status.kind);
         return session->snapshot();

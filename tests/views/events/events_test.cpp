@@ -1,4 +1,5 @@
 #include "tests/support/views/fake_session.h"
+#include "tests/support/waiting.h"
 #include "views/events/events.h"
 
 #include <QAbstractItemModelTester>
@@ -25,12 +26,12 @@ protected:
 
     void settle(const EventModel& model)
     {
-        const auto done = [&] { return !model.progress() && model.rowCount() >= 0; };
-        for (int i = 0; i < 500 && (!done() || i < 5); ++i) {
+        int rounds = 0; // the model hears of a change only some events later
+        ASSERT_TRUE(test::comesTrue([&] {
             run.soon();
-            QCoreApplication::processEvents(QEventLoop::AllEvents, 10);
             QTest::qWait(1);
-        }
+            return ++rounds >= 5 && !model.progress();
+        }));
     }
 
     theme::Theme theme;
@@ -73,7 +74,8 @@ TEST_F(Listed, FilterFollowsAGrowingRun)
     const int before = model.rowCount();
     session->grow(20000);
     run.soon();
-    QTest::qWait(30);
+    EXPECT_TRUE(
+        QTest::qWaitFor([&] { return model.rowCount() > before; }, test::longestWait.count()));
     settle(model);
     EXPECT_EQ(model.rowCount(), before + 20000);
 }

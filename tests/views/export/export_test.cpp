@@ -1,9 +1,9 @@
 #include "engine/session/open.h"
+#include "tests/views/real_run.h"
 #include "views/export/event_formats.h"
 #include "views/export/export_dialog.h"
 
 #include <QApplication>
-#include <QDeadlineTimer>
 #include <QFile>
 #include <QImage>
 #include <QMessageBox>
@@ -34,7 +34,8 @@ protected:
         ASSERT_TRUE(opened) << opened.error().text();
         run.open(std::move(*opened));
         run.session().play({session::Pace::Kind::Unbounded, 1});
-        ASSERT_TRUE(soon([this] { return !run.snapshot().running && run.events() > 20; }));
+        ASSERT_TRUE(testing_support::waitUntil(
+            [this] { return !run.snapshot().running && run.events() > 20; }));
         cursor.setEvent(EventId(10), (*run.trace())[EventId(10)].at);
         View view{QStringLiteral("Timeline"), [] {
                       picture::Drawing drawing;
@@ -49,15 +50,6 @@ protected:
             eventFormats(), std::pair(Instant{}, cursor.instant()), nullptr);
         dialog->setAttribute(Qt::WA_DeleteOnClose, false);
         dialog->show();
-    }
-
-    static bool soon(const std::function<bool()>& holds)
-    {
-        const QDeadlineTimer deadline(10'000);
-        while (!holds() && !deadline.hasExpired()) {
-            QCoreApplication::processEvents(QEventLoop::AllEvents, 10);
-        }
-        return holds();
     }
 
     /// Sets the combo box that has this entry.
@@ -88,9 +80,9 @@ protected:
         const auto path = folder.filePath(name);
         const auto edits = dialog->findChildren<QLineEdit*>();
         edits.back()->setText(path);
-        EXPECT_TRUE(soon([this] { return writeButton()->isEnabled(); }));
+        EXPECT_TRUE(testing_support::waitUntil([this] { return writeButton()->isEnabled(); }));
         writeButton()->click();
-        EXPECT_TRUE(soon([this] { return writeButton()->isEnabled(); }));
+        EXPECT_TRUE(testing_support::waitUntil([this] { return writeButton()->isEnabled(); }));
         QFile file(path);
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
@@ -168,7 +160,7 @@ TEST_F(ExportTest, SaysWhichFileCannotBeWritten)
 {
     choose(QStringLiteral("Events: json"));
     written(QStringLiteral("no/such/folder.json"));
-    EXPECT_TRUE(soon([this] { return !complaint().empty(); }));
+    EXPECT_TRUE(testing_support::waitUntil([this] { return !complaint().empty(); }));
     EXPECT_THAT(complaint(), HasSubstr("no/such/folder.json"));
 }
 
@@ -216,7 +208,7 @@ TEST_F(ExportTest, OffersAPlayablePageFirstWithWhatWasDoneByHand)
     engine.close();
     const auto events = run.events();
     ASSERT_TRUE(run.session().act("crash n2", EventId(events)));
-    ASSERT_TRUE(soon([&] { return run.events() > events; }));
+    ASSERT_TRUE(testing_support::waitUntil([&] { return run.events() > events; }));
     qputenv("LIGHTCONE_WEB_ENGINES", folder.path().toUtf8());
     dialog->offerPages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {});
     const auto page = written(QStringLiteral("run.html"));

@@ -1,3 +1,4 @@
+#include "tests/support/waiting.h"
 #include "tests/views/lesson/told.h"
 #include "views/lesson/choices.h"
 #include "views/lesson/heading.h"
@@ -119,7 +120,8 @@ TEST_F(ToldInPanel, EndShowsTheScoreAndWhatComesNext)
     skip();
     player.goOn();
     session->change([](auto& snapshot) { snapshot.finished = true; });
-    ASSERT_TRUE(QTest::qWaitFor([&] { return player.phase() == Phase::Over; }, 5000));
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return player.phase() == Phase::Over; }, test::longestWait.count()));
     EXPECT_TRUE(shows("A majority elects."));
     EXPECT_TRUE(shows("Who leads next?")) << "to try again";
     const QSignalSpy next(&panel, &Panel::nextWanted);

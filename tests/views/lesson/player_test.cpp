@@ -1,3 +1,4 @@
+#include "tests/support/waiting.h"
 #include "tests/views/lesson/told.h"
 
 #include <QTest>
@@ -88,7 +89,7 @@ TEST_F(Told, EventsAppearOnlyWhenTheyAreTold)
     const auto end = reach(1, 40);
     EXPECT_EQ(player.phase(), Phase::Moving);
     EXPECT_LT(run.events(), end.value);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return run.events() > 20; }, 5000));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return run.events() > 20; }, test::longestWait.count()));
     EXPECT_EQ(cursor.event(), EventId(run.events())) << "the cursor moves with the story";
     player.goOn();
     EXPECT_EQ(run.events(), end.value) << "going on while the picture moves jumps to the text";
@@ -166,7 +167,8 @@ TEST_F(Told, EndsWhenNothingMoreIsTold)
     skip();
     player.goOn();
     session->change([](auto& snapshot) { snapshot.finished = true; });
-    EXPECT_TRUE(QTest::qWaitFor([&] { return player.phase() == Phase::Over; }, 5000));
+    EXPECT_TRUE(
+        QTest::qWaitFor([&] { return player.phase() == Phase::Over; }, test::longestWait.count()));
     player.goBack();
     EXPECT_EQ(player.line()->text, "That was all.");
 }
@@ -203,9 +205,10 @@ TEST_F(Told, AutomaticPaceGivesATextItsTime)
     player.tell();
     EXPECT_EQ(player.read(), 0);
     player.setAutomatic(true);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return player.read() > 0; }, 2000));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return player.read() > 0; }, test::longestWait.count()));
     EXPECT_EQ(player.phase(), Phase::Standing);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return player.phase() == Phase::Moving; }, 20'000));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return player.phase() == Phase::Moving; },
+                                test::longestWait.count()));
 }
 
 TEST_F(Told, ReducedMotionJumps)

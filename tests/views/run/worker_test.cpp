@@ -1,3 +1,4 @@
+#include "tests/support/waiting.h"
 #include "views/run/worker.h"
 
 #include <gtest/gtest.h>
@@ -5,25 +6,10 @@
 #include <atomic>
 #include <chrono>
 #include <future>
-#include <thread>
 #include <vector>
 
 namespace lightcone::run {
 namespace {
-
-/// Waits until the condition holds; returns false if it never does.
-template <class Holds>
-bool soon(Holds holds)
-{
-    const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(10);
-    while (!holds()) {
-        if (std::chrono::steady_clock::now() > until) {
-            return false;
-        }
-        std::this_thread::yield();
-    }
-    return true;
-}
 
 TEST(Worker, ExecutesOnlyTheNewestOrder)
 {
@@ -47,7 +33,7 @@ TEST(Worker, ExecutesOnlyTheNewestOrder)
     EXPECT_TRUE(worker.isStale());
     EXPECT_FALSE(worker.idle());
     go.set_value();
-    ASSERT_TRUE(soon([&] { return worker.idle(); }));
+    ASSERT_TRUE(test::comesTrue([&] { return worker.idle(); }));
     EXPECT_EQ(done, (std::vector<int>{1, 3}));
 }
 
@@ -65,10 +51,10 @@ TEST(Worker, ContinuesUntilANewerOrderArrives)
         return true;
     });
     worker.order(0);
-    ASSERT_TRUE(soon([&] { return rounds > 3; }));
+    ASSERT_TRUE(test::comesTrue([&] { return rounds > 3; }));
     EXPECT_FALSE(worker.idle());
     worker.order(-1);
-    ASSERT_TRUE(soon([&] { return worker.idle(); }));
+    ASSERT_TRUE(test::comesTrue([&] { return worker.idle(); }));
     EXPECT_TRUE(second);
 }
 
@@ -80,7 +66,7 @@ TEST(Worker, CanEndWithWorkRemaining)
         return true;
     });
     worker.order(1);
-    ASSERT_TRUE(soon([&] { return rounds > 0; }));
+    ASSERT_TRUE(test::comesTrue([&] { return rounds > 0; }));
     // The worker's destructor must not block for ever.
 }
 

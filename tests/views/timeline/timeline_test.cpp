@@ -1,9 +1,9 @@
 #include "tests/engine/picture/sample.h"
 #include "tests/support/views/fake_session.h"
+#include "tests/support/waiting.h"
 #include "tests/views/real_run.h"
 #include "views/timeline/timeline.h"
 
-#include <QElapsedTimer>
 #include <QSignalSpy>
 #include <QTest>
 #include <QToolButton>
@@ -35,12 +35,11 @@ protected:
 
     void settle()
     {
-        QElapsedTimer clock;
-        clock.start();
-        do {
+        ASSERT_TRUE(test::comesTrue([&] {
             run.soon();
             QCoreApplication::processEvents(QEventLoop::AllEvents, 5);
-        } while (!canvas().settled() && clock.elapsed() < 5000);
+            return canvas().settled();
+        }));
         QCoreApplication::processEvents();
         ASSERT_TRUE(canvas().settled());
     }
@@ -390,7 +389,7 @@ TEST_F(Overviewed, TheOverviewFollowsAGrowingRun)
             run.soon();
             return run.now() >= before + std::chrono::seconds(10);
         },
-        20'000));
+        test::longestWait.count()));
     settle();
     EXPECT_LE(canvas().scale().first, Instant{});
     EXPECT_GE(canvas().scale().last(), run.now());
@@ -469,7 +468,8 @@ TEST(TimelineRenderer, DetectsAnotherRun)
         order.measure = std::make_shared<theme::FontMeasure>(theme);
         order.serial = serial;
         preparer.order(std::move(order));
-        return QTest::qWaitFor([&] { return last && last->serial == serial; });
+        return QTest::qWaitFor([&] { return last && last->serial == serial; },
+                               test::longestWait.count());
     };
     ASSERT_TRUE(picture(noted(20'000), 1));
     EXPECT_EQ(last->events, 20'000U);

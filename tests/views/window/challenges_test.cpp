@@ -22,14 +22,6 @@ namespace {
 class ChallengeWindow : public RealWindow
 {
 protected:
-    /// Programs start slowly on a busy machine.
-    template <class Done>
-    static bool comes(const Done& done)
-    {
-        for (int i = 0; i < 9 && !testing_support::waitUntil(done); ++i) { }
-        return done();
-    }
-
     /// All that the row above the panels says, with the names of its buttons for screen readers.
     [[nodiscard]] std::string row() const
     {
@@ -46,7 +38,7 @@ protected:
 
     [[nodiscard]] testing::AssertionResult says(const std::string& words) const
     {
-        return comes([&] { return row().find(words) != std::string::npos; })
+        return testing_support::waitUntil([&] { return row().find(words) != std::string::npos; })
             ? testing::AssertionSuccess()
             : testing::AssertionFailure() << row();
     }
@@ -72,7 +64,8 @@ protected:
         QTimer::singleShot(0, &window(),
                            [this] { window().findChild<ConsentDialog*>()->accept(); });
         window().open(file);
-        ASSERT_TRUE(comes([&] { return panel().isVisible() && panel().story(); }));
+        ASSERT_TRUE(
+            testing_support::waitUntil([&] { return panel().isVisible() && panel().story(); }));
     }
 
     [[nodiscard]] FollowPanel& panel() const { return *window().findChild<FollowPanel*>(); }
@@ -101,7 +94,8 @@ TEST_F(ChallengeWindow, AChallengeRunsFromTheStartPageAndAgainWhenItsProgramChan
     page.choose(0);
     ASSERT_EQ(page.lessons().topLevelItemCount(), 14);
     emit page.lessons().itemClicked(page.lessons().topLevelItem(0), 0);
-    ASSERT_TRUE(comes([&] { return window().findChild<ProgramDialog*>() != nullptr; }));
+    ASSERT_TRUE(testing_support::waitUntil(
+        [&] { return window().findChild<ProgramDialog*>() != nullptr; }));
     auto* dialog = window().findChild<ProgramDialog*>();
     dialog->findChild<QLineEdit*>("command")->setText("python3 -B '" + folder.filePath("mine.py")
                                                       + "'");
@@ -128,10 +122,10 @@ TEST_F(ChallengeWindow, ALostBroadcastIsFollowedToItsCauseAndShrunk)
 
     auto* checks = window().findChild<inspector::Checks*>()->findChild<QTreeView*>();
     emit checks->clicked(checks->model()->index(2, 0));
-    EXPECT_TRUE(comes([&] { return story().subject == 8; }));
+    EXPECT_TRUE(testing_support::waitUntil([&] { return story().subject == 8; }));
 
     press("Shrink");
-    ASSERT_TRUE(comes([&] {
+    ASSERT_TRUE(testing_support::waitUntil([&] {
         const auto* dialog = window().findChild<SeedDialog*>();
         return dialog != nullptr && !dialog->isWorking();
     }));
@@ -140,9 +134,9 @@ TEST_F(ChallengeWindow, ALostBroadcastIsFollowedToItsCauseAndShrunk)
     EXPECT_THAT(
         row(),
         testing::ContainsRegex("to 2 nodes, 1 request, 1 fault. It failed in [1-8] of 8 runs."));
-    ASSERT_TRUE(comes([&] { return story().steps.size() == 3; }));
+    ASSERT_TRUE(testing_support::waitUntil([&] { return story().steps.size() == 3; }));
     EXPECT_LT(run().events(), 60U);
-    EXPECT_TRUE(comes([&] { return storyTabs() == 1; }));
+    EXPECT_TRUE(testing_support::waitUntil([&] { return storyTabs() == 1; }));
 
     press("Run again");
     EXPECT_TRUE(says("The small run failed"));
@@ -177,7 +171,7 @@ TEST_F(ChallengeWindow, ARecordingShowsItsTargetsAndFigures)
         says("Challenge 3a: Broadcast, alone|All targets are met, but with other settings."));
     EXPECT_TRUE(says("stable latency: median 0 ms"));
     press("Follow a value");
-    EXPECT_TRUE(comes([&] { return story().subject == 7; }));
+    EXPECT_TRUE(testing_support::waitUntil([&] { return story().subject == 7; }));
 }
 
 } // namespace

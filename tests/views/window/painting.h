@@ -1,5 +1,6 @@
 #pragma once
 
+#include "tests/support/waiting.h"
 #include "views/run/run_view.h"
 #include "views/window/desktop.h"
 #include "views/window/stage/stage.h"
@@ -56,7 +57,7 @@ public:
         follow(desktop.runView().cursor());
         const QPointer old = &desktop.window();
         emit old->languageChosen(QStringLiteral("en"));
-        EXPECT_TRUE(QTest::qWaitFor([&] { return old.isNull(); }, 20'000));
+        EXPECT_TRUE(QTest::qWaitFor([&] { return old.isNull(); }, test::longestWait.count()));
     }
 
     /// How many places there are, in all signals together.

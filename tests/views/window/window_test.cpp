@@ -1,3 +1,4 @@
+#include "tests/support/waiting.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/window/compare/compare_page.h"
@@ -96,9 +97,10 @@ TEST_F(Opened, PlayingInThePastMovesOnlyTheCursor)
     transport.goTo(EventId(5));
     transport.play();
     EXPECT_TRUE(session->log.empty());
-    EXPECT_TRUE(QTest::qWaitFor([&] { return cursor.event() > EventId(5); }, 2000));
+    EXPECT_TRUE(
+        QTest::qWaitFor([&] { return cursor.event() > EventId(5); }, test::longestWait.count()));
     // At the end the engine continues.
-    EXPECT_TRUE(QTest::qWaitFor([&] { return last() == "play"; }, 2000));
+    EXPECT_TRUE(QTest::qWaitFor([&] { return last() == "play"; }, test::longestWait.count()));
 }
 
 TEST_F(Opened, StepsByTheEventsOfTheSelectedNode)

@@ -1,6 +1,7 @@
 #include "engine/cluster/storage/committer.h"
 #include "tests/engine/cluster/gate.h"
 #include "tests/engine/cluster/notebook.h"
+#include "tests/support/waiting.h"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
@@ -92,7 +93,7 @@ protected:
     template <class Condition>
     void until(Condition condition)
     {
-        const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+        const auto deadline = std::chrono::steady_clock::now() + test::longestWait;
         while (!condition()) {
             ASSERT_LT(std::chrono::steady_clock::now(), deadline) << "it did not come about";
             context.restart();

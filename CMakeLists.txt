@@ -42,11 +42,12 @@ if(LIGHTCONE_WINDOW)
     find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Svg Charts)
 endif()
 
-add_subdirectory(engine)
+# Ninja begins in this order. The views come first, so that no core waits for their precompiled header.
 if(LIGHTCONE_WINDOW)
     add_subdirectory(resources)
     add_subdirectory(views)
 endif()
+add_subdirectory(engine)
 add_subdirectory(app)
 if(LIGHTCONE_TESTS)
     enable_testing()

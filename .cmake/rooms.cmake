@@ -13,10 +13,10 @@ function(lightcone_sources result)
     set(${result} "${all}" PARENT_SCOPE)
 endfunction()
 
-# The sources that moc makes of the headers of `folder`, into `result`. moc is not shown what these
-# headers include: it needs nothing of that, and takes twenty times as long with it. From a header
-# without Q_OBJECT it makes an empty source, so that nothing is to be changed here for a new class.
-function(lightcone_moc result folder)
+# Adds what moc makes of the headers of `folder` to the target. moc is not shown what these headers
+# include: it needs nothing of that, and takes twenty times as long with it. From a header without
+# Q_OBJECT it makes an empty source, so that nothing is to be changed here for a new class.
+function(lightcone_moc target folder)
     file(GLOB_RECURSE headers CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/${folder}/*.h")
     string(MAKE_C_IDENTIFIER "${folder}" room)
     set(made "")
@@ -31,73 +31,72 @@ function(lightcone_moc result folder)
         string(APPEND text "#include \"${file}\"\n")
     endforeach()
     file(MAKE_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}/moc")
-    set_source_files_properties(${made} PROPERTIES HEADER_FILE_ONLY ON)
     set(all "${CMAKE_CURRENT_BINARY_DIR}/moc/${room}.cpp")
     file(CONFIGURE OUTPUT "${all}" CONTENT "${text}")
-    set(${result} "${all}" ${made} PARENT_SCOPE)
+    target_sources(${target} PRIVATE "${all}")
+    # As commands of the target itself, they would wait until its libraries are linked.
+    add_custom_target(moc_${room} DEPENDS ${made})
+    add_dependencies(${target} moc_${room})
 endfunction()
 
-# The precompiled header of one side of the house: engine, views, tests or view_tests.
-function(lightcone_use_pch target side)
-    if(LIGHTCONE_PCH AND TARGET lightcone_${side}_pch)
-        target_precompile_headers(${target} REUSE_FROM lightcone_${side}_pch)
-    endif()
-endfunction()
-
-# HOUSE: headers of our own that most sources of that side reach. Only where a build is made from
-# nothing and not changed: with them, a change to one of them is a change to all sources.
-function(lightcone_add_pch side)
+# Makes the precompiled header of a profile. GCC can crash if it has other options than its user.
+# HOUSE: headers of our own that most sources of that profile reach. Only release builds take them: a
+# change to one of them is then a change to all sources.
+function(lightcone_add_pch profile)
     cmake_parse_arguments(ARG "" "" "HEADERS;HOUSE;LIBRARIES" ${ARGN})
     if(NOT LIGHTCONE_PCH)
         return()
     endif()
-    set(source "${CMAKE_CURRENT_BINARY_DIR}/lightcone_${side}_pch.cpp")
+    set(target lightcone_${profile}_pch)
+    set(source "${CMAKE_CURRENT_BINARY_DIR}/${target}.cpp")
     file(CONFIGURE OUTPUT "${source}" CONTENT "// Carries the precompiled header.\n")
-    add_library(lightcone_${side}_pch OBJECT "${source}")
-    target_link_libraries(lightcone_${side}_pch PUBLIC ${ARG_LIBRARIES})
-    target_precompile_headers(lightcone_${side}_pch PRIVATE ${ARG_HEADERS})
+    add_library(${target} OBJECT EXCLUDE_FROM_ALL "${source}")
+    target_link_libraries(${target} PUBLIC ${ARG_LIBRARIES})
+    target_compile_options(${target} PRIVATE ${LIGHTCONE_OPTIONS_${profile}})
+    target_precompile_headers(${target} PRIVATE ${ARG_HEADERS})
     if(CMAKE_BUILD_TYPE STREQUAL "Release")
         list(TRANSFORM ARG_HOUSE PREPEND "${PROJECT_SOURCE_DIR}/")
-        target_precompile_headers(lightcone_${side}_pch PRIVATE ${ARG_HOUSE})
-        target_include_directories(lightcone_${side}_pch PRIVATE "${PROJECT_SOURCE_DIR}")
+        target_precompile_headers(${target} PRIVATE ${ARG_HOUSE})
+        target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
     endif()
 endfunction()
 
-# For code that is not hot: a release build compiles it in two thirds of the time. GCC can crash if a
-# precompiled header has another level than its user, so sources of the engine's side go without one.
-function(lightcone_optimise_less)
-    foreach(target IN LISTS ARGN)
-        if(TARGET ${target})
-            target_compile_options(${target} PRIVATE ${LIGHTCONE_LESS_OPTIMISED})
-            get_target_property(header ${target} PRECOMPILE_HEADERS_REUSE_FROM)
-            if(header STREQUAL "lightcone_engine_pch" AND LIGHTCONE_LESS_OPTIMISED)
-                set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-            endif()
-        endif()
-    endforeach()
+# Gives a target the options and the precompiled header of a profile: hot, warm or cold in the engine,
+# and views, tests or view_tests. Its sources are compiled in batches of equal size, because a batch of
+# a few sources instantiates most templates again.
+function(lightcone_compile_as target profile)
+    if(profile MATCHES "hot|cold" AND "${LIGHTCONE_OPTIONS_${profile}}" STREQUAL "${LIGHTCONE_OPTIONS_warm}")
+        set(profile warm) # one precompiled header is enough
+    endif()
+    target_compile_options(${target} PRIVATE ${LIGHTCONE_OPTIONS_${profile}})
+    if(TARGET lightcone_${profile}_pch)
+        target_precompile_headers(${target} REUSE_FROM lightcone_${profile}_pch)
+    endif()
+    get_target_property(sources ${target} SOURCES)
+    list(FILTER sources INCLUDE REGEX "\\.cpp$")
+    list(LENGTH sources count)
+    math(EXPR size "${count} / (${count} / 80 + 1) + 2") # with room for a generated source
+    set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE ${size})
 endfunction()
 
-# lightcone_unit(NAME <target> TYPE OBJECT|STATIC|SHARED FOLDERS … [WITHOUT <folders>] [SIDE views]
+# lightcone_unit(NAME <target> TYPE OBJECT|STATIC|SHARED PROFILE <profile> FOLDERS … [WITHOUT <folders>]
 #                [LIBRARIES …])
 # Folders that a unity build compiles together, so that it instantiates their common templates once.
 function(lightcone_unit)
-    cmake_parse_arguments(ARG "" "NAME;TYPE;SIDE" "FOLDERS;WITHOUT;LIBRARIES" ${ARGN})
+    cmake_parse_arguments(ARG "" "NAME;TYPE;PROFILE" "FOLDERS;WITHOUT;LIBRARIES" ${ARGN})
     lightcone_sources(sources ${ARG_FOLDERS})
     lightcone_sources(others ${ARG_WITHOUT})
     list(REMOVE_ITEM sources "" ${others})
-    if(ARG_SIDE STREQUAL "views")
-        foreach(folder IN LISTS ARG_FOLDERS)
-            lightcone_moc(made ${folder})
-            list(APPEND sources ${made})
-        endforeach()
-    else()
-        set(ARG_SIDE engine)
-    endif()
     add_library(${ARG_NAME} ${ARG_TYPE} ${sources})
+    if(ARG_PROFILE STREQUAL "views")
+        foreach(folder IN LISTS ARG_FOLDERS)
+            lightcone_moc(${ARG_NAME} ${folder})
+        endforeach()
+    endif()
     set_target_properties(${ARG_NAME} PROPERTIES DEFINE_SYMBOL "")
     target_include_directories(${ARG_NAME} PUBLIC "$<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>")
     target_link_libraries(${ARG_NAME} PUBLIC ${LIGHTCONE_BASICS} ${ARG_LIBRARIES})
-    lightcone_use_pch(${ARG_NAME} ${ARG_SIDE})
+    lightcone_compile_as(${ARG_NAME} ${ARG_PROFILE})
     # A fuzzer watches comparisons to guess keywords. That slows down rooms that parse nothing.
     if(LIGHTCONE_FUZZ AND ARG_FOLDERS MATCHES "engine/(protocols|sim|find)")
         target_compile_options(${ARG_NAME} PRIVATE
@@ -118,15 +117,18 @@ function(lightcone_publish name)
     set_property(GLOBAL APPEND PROPERTY LIGHTCONE_MODULES ${name})
 endfunction()
 
-# lightcone_program(NAME <program> FOLDER <folder> SIDE engine|views LIBRARIES …)
+# lightcone_program(NAME <program> FOLDER <folder> PROFILE <profile> LIBRARIES … [LINKS …])
+# Only the linker waits for LINKS, so the sources compile while modules are still being built.
 function(lightcone_program)
-    cmake_parse_arguments(ARG "" "NAME;FOLDER;SIDE" "LIBRARIES" ${ARGN})
+    cmake_parse_arguments(ARG "" "NAME;FOLDER;PROFILE" "LIBRARIES;LINKS" ${ARGN})
     lightcone_sources(sources ${ARG_FOLDER})
-    add_executable(${ARG_NAME} ${sources})
-    target_include_directories(${ARG_NAME} PRIVATE "${PROJECT_SOURCE_DIR}")
-    target_compile_definitions(${ARG_NAME} PRIVATE
+    set(objects ${ARG_NAME}_objects)
+    add_library(${objects} OBJECT ${sources})
+    target_compile_definitions(${objects} PRIVATE
         LIGHTCONE_VERSION="${PROJECT_VERSION}"
         LIGHTCONE_RESOURCE_DIR="${PROJECT_SOURCE_DIR}/resources")
-    target_link_libraries(${ARG_NAME} PRIVATE ${ARG_LIBRARIES})
-    lightcone_use_pch(${ARG_NAME} ${ARG_SIDE})
+    target_link_libraries(${objects} PUBLIC ${ARG_LIBRARIES})
+    lightcone_compile_as(${objects} ${ARG_PROFILE})
+    add_executable(${ARG_NAME})
+    target_link_libraries(${ARG_NAME} PRIVATE ${ARG_LINKS} ${objects})
 endfunction()

@@ -4,11 +4,16 @@ set(LIGHTCONE_ENGINE_HEADERS
     <algorithm> <array> <chrono> <compare> <cstdint> <deque> <filesystem> <functional> <map> <memory>
     <optional> <set> <span> <string> <string_view> <tuple> <unordered_map> <utility> <variant> <vector>
     <fmt/format.h> <boost/container/flat_map.hpp> <boost/container/flat_set.hpp> <boost/describe.hpp>
-    <boost/mp11.hpp> <boost/json.hpp>)
+    <boost/mp11.hpp> <charconv> <cmath> <fmt/ranges.h>)
+lightcone_add_pch(hot HEADERS ${LIGHTCONE_ENGINE_HEADERS} LIBRARIES ${LIGHTCONE_BASICS}
+                  HOUSE engine/node/hosted.h engine/node/step.h engine/kv/store.h)
+list(APPEND LIGHTCONE_ENGINE_HEADERS <boost/json.hpp> <fstream> <sstream> <thread>)
 set(LIGHTCONE_ENGINE_HEADERS "${LIGHTCONE_ENGINE_HEADERS}" PARENT_SCOPE)
-lightcone_add_pch(engine HEADERS ${LIGHTCONE_ENGINE_HEADERS}
-                  HOUSE engine/node/protocol.h engine/describe/described.h
-                  LIBRARIES ${LIGHTCONE_BASICS})
+lightcone_add_pch(warm HEADERS ${LIGHTCONE_ENGINE_HEADERS} LIBRARIES ${LIGHTCONE_BASICS}
+                  HOUSE engine/trace/index.h engine/script/script.h engine/judge/checks.h)
+lightcone_add_pch(cold HEADERS ${LIGHTCONE_ENGINE_HEADERS} LIBRARIES ${LIGHTCONE_BASICS}
+                  HOUSE engine/session/session.h engine/session/runner/recording.h
+                        engine/picture/boards/board.h engine/measure/meter.h)
 
 # What a protocol stands on. A module fits if it was built with the same of these headers.
 set(open core describe language kv node)
@@ -26,7 +31,7 @@ namespace lightcone::modules {
 const char* headersHash() { return "@hash@"; }
 }
 ]])
-lightcone_unit(NAME lightcone_engine TYPE SHARED FOLDERS ${open} engine/modules
+lightcone_unit(NAME lightcone_engine TYPE SHARED PROFILE hot FOLDERS ${open} engine/modules
                LIBRARIES ${CMAKE_DL_LIBS})
 add_library(lightcone::engine ALIAS lightcone_engine)
 target_sources(lightcone_engine PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/headers_hash.cpp"
@@ -40,18 +45,18 @@ if(NOT PROJECT_IS_TOP_LEVEL)
 endif()
 
 # What the first window needs: traces, the simulator, questions, pictures and sessions.
-lightcone_unit(NAME lightcone_trace TYPE OBJECT FOLDERS engine/trace
+lightcone_unit(NAME lightcone_trace TYPE OBJECT PROFILE warm FOLDERS engine/trace
                LIBRARIES PkgConfig::zstd ZLIB::ZLIB)
-lightcone_unit(NAME lightcone_simulation TYPE OBJECT
+lightcone_unit(NAME lightcone_simulation TYPE OBJECT PROFILE warm
                FOLDERS engine/faults engine/sim engine/script engine/session/runner)
-lightcone_unit(NAME lightcone_questions TYPE OBJECT
+lightcone_unit(NAME lightcone_questions TYPE OBJECT PROFILE warm
                FOLDERS engine/query engine/history engine/judge engine/measure
                WITHOUT engine/judge/raft engine/judge/transactions engine/judge/workloads)
 set(cold engine/picture/boards engine/picture/topology engine/episodes/wording engine/episodes/stored)
-lightcone_unit(NAME lightcone_picture TYPE OBJECT FOLDERS engine/picture engine/episodes WITHOUT ${cold})
-lightcone_unit(NAME lightcone_session TYPE OBJECT
+lightcone_unit(NAME lightcone_picture TYPE OBJECT PROFILE warm FOLDERS engine/picture engine/episodes
+               WITHOUT ${cold})
+lightcone_unit(NAME lightcone_session TYPE OBJECT PROFILE cold
                FOLDERS engine/scenario engine/lesson engine/session ${cold} WITHOUT engine/session/runner)
-lightcone_optimise_less(lightcone_session)
 add_library(lightcone_runs SHARED)
 target_link_libraries(lightcone_runs PUBLIC lightcone_engine
                       PRIVATE lightcone_trace lightcone_simulation lightcone_questions
@@ -64,7 +69,8 @@ file(GLOB protocolFiles CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/protocols
 foreach(file IN LISTS protocolFiles)
     cmake_path(GET file PARENT_PATH folder)
     cmake_path(GET folder FILENAME name)
-    lightcone_unit(NAME lightcone_protocol_${name} TYPE SHARED FOLDERS engine/protocols/${name})
+    lightcone_unit(NAME lightcone_protocol_${name} TYPE SHARED PROFILE hot
+                   FOLDERS engine/protocols/${name})
     lightcone_add_entry(lightcone_protocol_${name} ${name} "")
     lightcone_publish(protocol_${name})
     add_dependencies(lightcone_catalog module_protocol_${name})
@@ -72,26 +78,37 @@ foreach(file IN LISTS protocolFiles)
 endforeach()
 
 # Two modules use Asio, and one process must not have two copies of it.
-lightcone_unit(NAME lightcone_asio TYPE SHARED FOLDERS engine/asio
+lightcone_unit(NAME lightcone_asio TYPE SHARED PROFILE hot FOLDERS engine/asio
                LIBRARIES OpenSSL::SSL OpenSSL::Crypto)
 target_compile_definitions(lightcone_asio PUBLIC BOOST_ASIO_SEPARATE_COMPILATION)
-lightcone_unit(NAME lightcone_process TYPE STATIC FOLDERS engine/process LIBRARIES lightcone_engine)
-lightcone_unit(NAME lightcone_judges TYPE SHARED
+lightcone_unit(NAME lightcone_process TYPE STATIC PROFILE cold FOLDERS engine/process
+               LIBRARIES lightcone_engine)
+lightcone_unit(NAME lightcone_judges TYPE SHARED PROFILE warm
                FOLDERS engine/judge/raft engine/judge/transactions engine/judge/workloads
                LIBRARIES lightcone_runs)
-lightcone_unit(NAME lightcone_hosting TYPE SHARED FOLDERS engine/hosting
+lightcone_unit(NAME lightcone_hosting TYPE SHARED PROFILE warm FOLDERS engine/hosting
                LIBRARIES lightcone_judges lightcone_process)
-lightcone_unit(NAME lightcone_find TYPE SHARED FOLDERS engine/find LIBRARIES lightcone_runs)
-lightcone_unit(NAME lightcone_web TYPE SHARED FOLDERS engine/web WITHOUT engine/web/wasm
+lightcone_unit(NAME lightcone_find TYPE SHARED PROFILE warm FOLDERS engine/find LIBRARIES lightcone_runs)
+lightcone_unit(NAME lightcone_web TYPE SHARED PROFILE cold FOLDERS engine/web WITHOUT engine/web/wasm
                LIBRARIES lightcone_runs ZLIB::ZLIB)
-lightcone_unit(NAME lightcone_import TYPE SHARED FOLDERS engine/import
+lightcone_unit(NAME lightcone_import TYPE SHARED PROFILE warm FOLDERS engine/import
                LIBRARIES lightcone_judges PkgConfig::pcre2 ZLIB::ZLIB)
-lightcone_unit(NAME lightcone_programs TYPE SHARED FOLDERS engine/programs
+lightcone_unit(NAME lightcone_programs TYPE SHARED PROFILE warm FOLDERS engine/programs
                LIBRARIES lightcone_hosting)
-lightcone_unit(NAME lightcone_systems TYPE SHARED FOLDERS engine/systems
+lightcone_unit(NAME lightcone_systems TYPE SHARED PROFILE warm FOLDERS engine/systems
                LIBRARIES lightcone_hosting lightcone_asio)
-lightcone_unit(NAME lightcone_cluster TYPE SHARED FOLDERS engine/cluster
-               LIBRARIES lightcone_runs lightcone_process lightcone_asio PkgConfig::tomlplusplus)
+
+# Nodes and their clients are hot; what watches and manages them is not. The linker keeps the first
+# copy of a template, so the hot objects come first.
+set(watching admin mirror recorder source)
+list(TRANSFORM watching PREPEND engine/cluster/)
+set(ground lightcone_runs lightcone_process lightcone_asio PkgConfig::tomlplusplus)
+lightcone_unit(NAME lightcone_cluster TYPE SHARED PROFILE hot FOLDERS engine/cluster WITHOUT ${watching}
+               LIBRARIES ${ground})
+lightcone_unit(NAME lightcone_cluster_watching TYPE OBJECT PROFILE warm FOLDERS ${watching}
+               LIBRARIES ${ground})
+target_link_libraries(lightcone_cluster PRIVATE $<TARGET_OBJECTS:lightcone_cluster_watching>)
+add_dependencies(lightcone_cluster lightcone_cluster_watching)
 
 # A folder under engine/systems with a system.cpp is a real system. The scenario language gets their
 # names, and the module their objects.

@@ -10,15 +10,14 @@ include(tests)
 
 lightcone_add_pch(tests HEADERS ${LIGHTCONE_ENGINE_HEADERS} <gmock/gmock.h> <gtest/gtest.h>
                   HOUSE engine/node/hosted.h engine/trace/trace.h engine/sim/world.h
-                        engine/session/session.h
+                        engine/session/session.h engine/session/runner/recording.h
                   LIBRARIES ${LIGHTCONE_BASICS} GTest::gmock GTest::gtest)
 if(LIGHTCONE_WINDOW)
     lightcone_add_pch(view_tests
                       HEADERS ${LIGHTCONE_VIEWS_HEADERS} <gmock/gmock.h> <gtest/gtest.h>
+                      HOUSE ${LIGHTCONE_VIEWS_HOUSE}
                       LIBRARIES ${LIGHTCONE_BASICS} Qt6::Widgets GTest::gmock GTest::gtest)
 endif()
-
-lightcone_compile_quickly(lightcone_tests_pch lightcone_view_tests_pch)
 
 # What every test stands on.
 add_library(lightcone_test_base INTERFACE)
@@ -31,8 +30,7 @@ target_compile_definitions(lightcone_test_base INTERFACE
 lightcone_sources(supportSources tests/support)
 add_library(lightcone_test_support STATIC ${supportSources})
 target_link_libraries(lightcone_test_support PUBLIC lightcone_test_base lightcone_runs)
-lightcone_use_pch(lightcone_test_support tests)
-lightcone_compile_quickly(lightcone_test_support)
+lightcone_compile_as(lightcone_test_support tests)
 
 foreach(room core describe language kv)
     lightcone_test(NAME test_${room} FOLDER tests/engine/${room} LIBRARIES lightcone_engine)
@@ -77,6 +75,16 @@ if(LIGHTCONE_WINDOW)
     lightcone_test(NAME test_desktop FOLDER tests/app/desktop LABEL view SIDE views
                    PROGRAM lightcone DEFINE LIGHTCONE_DESKTOP_PATH LIBRARIES ${window})
 endif()
+
+# The plan of the build, and the scripts of CI.
+file(GLOB scripts CONFIGURE_DEPENDS ci/*_test.py)
+foreach(script IN LISTS scripts)
+    cmake_path(GET script STEM name)
+    if(LIGHTCONE_WINDOW) # a plain build needs Qt
+        add_test(NAME "ci: ${name}" COMMAND python3 -B "${script}")
+        set_tests_properties("ci: ${name}" PROPERTIES LABELS tidy COST 512)
+    endif()
+endforeach()
 
 lightcone_benches(tests/bench)
 lightcone_fuzzers(tests/fuzz)

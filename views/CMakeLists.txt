@@ -10,8 +10,12 @@ set(LIGHTCONE_VIEWS_HEADERS
     <QPainter> <QPushButton> <QRegularExpression> <QScrollArea> <QStyle> <QTimer> <QToolButton>
     <QToolTip> <QTreeView> <QVBoxLayout> <QWidget>)
 set(LIGHTCONE_VIEWS_HEADERS "${LIGHTCONE_VIEWS_HEADERS}" PARENT_SCOPE)
-lightcone_add_pch(views HEADERS ${LIGHTCONE_VIEWS_HEADERS}
-                  HOUSE engine/session/session.h views/run/run_view.h views/theme/theme.h
+set(LIGHTCONE_VIEWS_HOUSE
+    engine/session/session.h engine/session/runner/recording.h engine/episodes/wording.h
+    engine/session/lesson/machine.h engine/measure/meter.h views/run/run_view.h
+    views/run/staged_run.h views/run/wording.h views/theme/text.h views/theme/theme.h)
+set(LIGHTCONE_VIEWS_HOUSE "${LIGHTCONE_VIEWS_HOUSE}" PARENT_SCOPE)
+lightcone_add_pch(views HEADERS ${LIGHTCONE_VIEWS_HEADERS} HOUSE ${LIGHTCONE_VIEWS_HOUSE}
                   LIBRARIES ${LIGHTCONE_BASICS} Qt6::Widgets Qt6::Svg)
 
 # The engine lays the pictures out and Qt paints them, so little time is spent here.
@@ -19,11 +23,9 @@ set(pictures theme run topology timeline charts)
 set(panels inspector events operations library connect export lesson start logs episodes)
 list(TRANSFORM pictures PREPEND views/)
 list(TRANSFORM panels PREPEND views/)
-lightcone_unit(NAME lightcone_views_pictures TYPE STATIC SIDE views FOLDERS ${pictures}
+lightcone_unit(NAME lightcone_views_pictures TYPE STATIC PROFILE views FOLDERS ${pictures}
                LIBRARIES lightcone_runs Qt6::Widgets Qt6::Svg Qt6::Charts)
-lightcone_unit(NAME lightcone_views_panels TYPE STATIC SIDE views FOLDERS ${panels}
+lightcone_unit(NAME lightcone_views_panels TYPE STATIC PROFILE views FOLDERS ${panels}
                LIBRARIES lightcone_views_pictures)
-lightcone_unit(NAME lightcone_views_window TYPE STATIC SIDE views FOLDERS views/window
+lightcone_unit(NAME lightcone_views_window TYPE STATIC PROFILE views FOLDERS views/window
                LIBRARIES lightcone_views_panels)
-lightcone_optimise_less(lightcone_views_pch lightcone_views_pictures lightcone_views_panels
-                        lightcone_views_window)

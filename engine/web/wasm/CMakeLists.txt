@@ -13,6 +13,14 @@ set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_UNITY_BUILD ON)
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 
+# Clones share what they have compiled. em++ is a script, whose file does not tell its version.
+find_program(LIGHTCONE_CCACHE ccache)
+if(LIGHTCONE_CCACHE)
+    set(CMAKE_CXX_COMPILER_LAUNCHER "${CMAKE_COMMAND}" -E env "CCACHE_BASEDIR=${root}"
+        CCACHE_COMPILERTYPE=clang CCACHE_COMPILERCHECK=string:emscripten-${EMSCRIPTEN_VERSION}
+        "${LIGHTCONE_CCACHE}")
+endif()
+
 # The machine's headers of Boost and fmt, without those of its C library beside them.
 file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/include")
 foreach(header IN ITEMS boost/json.hpp fmt/format.h)

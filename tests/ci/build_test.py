@@ -1,0 +1,48 @@
+"""What a plain `cmake -B build` plans. Nothing is compiled."""
+
+import json
+import pathlib
+import re
+import subprocess
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+
+
+def output_of(*command):
+    return subprocess.check_output(command, cwd=ROOT, text=True)
+
+
+class PlainBuild(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = cls.enterClassContext(tempfile.TemporaryDirectory())
+        output_of("cmake", "-B", cls.folder, "-G", "Ninja", "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON")
+        cls.units = cls.planned()
+
+    @classmethod
+    def planned(cls):
+        return json.loads(pathlib.Path(cls.folder, "compile_commands.json").read_text())
+
+    def test_is_the_build_of_the_release_preset(self):
+        output_of("cmake", "--preset", "release", "-B", self.folder)
+        self.assertEqual(self.planned(), self.units)
+        self.assertLess(len(self.units), 200)
+
+    def test_optimises_the_hot_code_of_real_nodes_in_full(self):
+        hot = re.compile("engine/(describe|kv|node|cluster/(host|storage|transport|wire))/"
+                         r"|engine/protocols/\w+/protocol\.cpp")
+        levels = {re.findall(r" -O\w", unit["command"])[-1] for unit in self.units
+                  if "/tests/CMakeFiles/" not in unit["file"] and "/Unity/" in unit["file"]
+                  and hot.search(pathlib.Path(unit["file"]).read_text())}
+        self.assertEqual(levels, {" -O2"})
+
+    def test_lets_no_source_of_a_program_wait_for_a_library(self):
+        objects = [re.search(r" -o (\S+)", unit["command"])[1] for unit in self.units
+                   if "/tests/CMakeFiles/" not in unit["file"]]
+        commands = output_of("ninja", "-C", self.folder, "-t", "commands", *objects)
+        self.assertEqual(re.findall(r"(?:-o|qc) (\S+\.(?:so|a)) ", commands), [])
+
+
+unittest.main()

@@ -1,5 +1,6 @@
 # Runs when ctest starts: lists the tests of `program` and registers each under the label its
-# file's name asks for. Instances of one parameterised test stay together in one ctest entry.
+# file's name asks for. Instances of one parameterised test stay together in one ctest entry,
+# except those of the whole window, which are long.
 # In: program, name, label (overrides the file's), environment, slowness (a factor for time limits).
 
 cmake_policy(VERSION 3.23)
@@ -34,7 +35,9 @@ if(NOT EXISTS "${listing}" OR "${program}" IS_NEWER_THAN "${listing}"
         elseif(line MATCHES "^          \"file\": \"(.*)\",$")
             set(file "${CMAKE_MATCH_1}")
             set(filter "${suite}.${test}")
-            string(REGEX REPLACE "/[^./]+$" "/*" filter "${filter}")
+            if(NOT name STREQUAL "test_view_window")
+                string(REGEX REPLACE "/[^./]+$" "/*" filter "${filter}")
+            endif()
             if(filter IN_LIST seen)
                 continue()
             endif()
@@ -52,11 +55,20 @@ if(NOT EXISTS "${listing}" OR "${program}" IS_NEWER_THAN "${listing}"
             math(EXPR timeout "${timeout} * ${slowness}")
             string(REGEX REPLACE "/\\*$" "" shown "${filter}")
             string(REGEX REPLACE "^test_" "" room "${name}")
+            # ctest begins with the highest cost. The hash mixes tests that wait with tests that
+            # compute, and the kinds that can be long begin earlier.
+            string(MD5 cost "${filter}")
+            string(SUBSTRING "${cost}" 0 2 cost)
+            if(NOT kind MATCHES "unit|paper" OR filter MATCHES "/" OR room STREQUAL "cli")
+                string(APPEND cost "+128")
+            endif()
+            math(EXPR cost "0x${cost}+1")
             string(APPEND script
                    "add_test([==[${room}: ${shown}]==] [==[${program}]==] "
                    "[==[--gtest_filter=${filter}]==] --gtest_brief=1)\n"
                    "set_tests_properties([==[${room}: ${shown}]==] PROPERTIES "
-                   "LABELS ${kind} TIMEOUT ${timeout} ENVIRONMENT [==[${environment}]==])\n")
+                   "LABELS ${kind} TIMEOUT ${timeout} COST ${cost} "
+                   "ENVIRONMENT [==[${environment}]==])\n")
         endif()
     endforeach()
     file(WRITE "${listing}" "${script}")

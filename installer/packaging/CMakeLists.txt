@@ -73,5 +73,5 @@ if(LIGHTCONE_TESTS AND LIGHTCONE_WINDOW AND NOT LIGHTCONE_SANITIZE)
     add_test(NAME "package: installs into an empty root"
              COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/check-install" "${PROJECT_BINARY_DIR}")
     set_tests_properties("package: installs into an empty root" PROPERTIES
-                         LABELS package TIMEOUT 600)
+                         LABELS package TIMEOUT 600 COST 512)
 endif()

@@ -1,0 +1,169 @@
+#!/usr/bin/env python3
+"""Runs the tests of some rooms under the address sanitizer, within a fixed time.
+
+Usage: .ci/sanitize.py BUILD_FOLDER SECONDS [ROOM...]
+
+Rooms that have changed since their commit in .ci/sanitized come first, the newest change first.
+The last third of the time belongs to the other rooms, whose order turns with each commit.
+A room that is run to its end without a finding gets HEAD in .ci/sanitized; you may commit that.
+
+The exit status is 1 after a finding, and 77 if no room was run to its end.
+"""
+
+import enum
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from pathlib import Path
+
+LEDGER = Path(".ci/sanitized")
+JOBS = len(os.sched_getaffinity(0))
+
+# The build is not optimised. Longer tests are left to `.ci/run all`, whose build is.
+LONGEST_TEST_SECONDS = 10
+
+# Their nodes run in real time, and this build can be too slow for their time-outs.
+REAL_TIME_ROOMS = {"cli", "cluster", "node_program", "programs", "systems"}
+
+FURTHER_FOLDERS = {"cli": "app/cli", "node_program": "app/node", "cluster": "engine/asio",
+                   "programs": "engine/hosting", "session": "engine/script"}
+
+
+class Outcome(enum.Enum):
+    PASSED = "passed"
+    FAILED = "FAILED"
+    TOO_SLOW = "stopped as too slow"
+    NOT_JUDGED = "failed in real time without a sanitizer's report"
+    NOT_RUN = "not run"
+
+
+def output_of(*command: str) -> str:
+    return subprocess.run(command, capture_output=True, text=True, check=True).stdout
+
+
+def sources_of(room: str) -> list[str]:
+    """The sources and tests of a room, as patterns for git."""
+    folders = ["engine/" + room.replace("protocol_", "protocols/"), FURTHER_FOLDERS.get(room, room)]
+    return [f"{side}{folder}/*.{ending}"
+            for side in ("", "tests/") for folder in folders for ending in ("h", "cpp")]
+
+
+def changed_rooms(rooms: list[str], ledger: dict[str, str]) -> list[str]:
+    """The rooms that have changed since they were sanitized, the newest change first."""
+    history = output_of("git", "rev-list", "HEAD").split()
+    ages = {}
+    for room in rooms:
+        since = f"{ledger[room]}..HEAD" if ledger.get(room) in history else "HEAD"
+        if output_of("git", "status", "--porcelain", "--", *sources_of(room)):
+            ages[room] = -1
+        elif newest := output_of("git", "rev-list", "-1", since, "--", *sources_of(room)):
+            ages[room] = history.index(newest.strip())
+    return sorted(ages, key=ages.__getitem__)
+
+
+def schedule(rooms: list[str], changed: list[str], turn: int,
+             share_used: Callable[[], float]) -> Iterator[str]:
+    """Gives each room at most once, until the time is used."""
+    first = turn % len(rooms)
+    waiting = rooms[first:] + rooms[:first]
+    for room in changed:
+        if share_used() < 2 / 3:
+            waiting.remove(room)
+            yield room
+    for room in waiting:
+        if share_used() < 1:
+            yield room
+
+
+def run_for(seconds: float, command: list[str], environment: dict[str, str] | None = None,
+            folder: str | None = None) -> tuple[int | None, str]:
+    """The command's status and output. A command that was stopped has no status."""
+    with tempfile.TemporaryFile("w+", errors="replace") as output:
+        process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output,
+                                   env=environment, cwd=folder, start_new_session=True)
+        status = None
+        try:
+            with suppress(subprocess.TimeoutExpired):
+                status = process.wait(seconds)
+        finally:
+            # Ninja needs the first signal to end its compilers.
+            for ending in signal.SIGTERM, signal.SIGKILL:
+                with suppress(ProcessLookupError, subprocess.TimeoutExpired):
+                    os.killpg(process.pid, ending)
+                    process.wait(5)
+        output.seek(0)
+        return status, output.read()
+
+
+def run_test(room: str, command: list[str], deadline: float) -> Outcome:
+    if time.monotonic() >= deadline:
+        return Outcome.NOT_RUN
+    with tempfile.TemporaryDirectory() as folder:
+        # Reports go to files, because a test may hide the output of the programs that it starts.
+        options = {name: f"{os.environ.get(name, '')}:log_path={folder}/sanitizer"
+                   for name in ("ASAN_OPTIONS", "UBSAN_OPTIONS")}
+        status, output = run_for(LONGEST_TEST_SECONDS, command, os.environ | options, folder)
+        reports = "".join(file.read_text(errors="replace")
+                          for file in Path(folder).glob("sanitizer.*"))
+    if re.search(r"ERROR: \w+Sanitizer: |runtime error: ", reports):
+        outcome = Outcome.FAILED
+    elif status == 0:
+        return Outcome.PASSED
+    elif status is None:
+        outcome, output = Outcome.TOO_SLOW, ""
+    else:
+        outcome = Outcome.NOT_JUDGED if room in REAL_TIME_ROOMS else Outcome.FAILED
+    print(f"{outcome.value}: {' '.join(command)}\n{output[-3000:]}{reports[:12000]}".rstrip())
+    return outcome
+
+
+def run_room(build: str, room: str, deadline: float) -> list[Outcome]:
+    listed = json.loads(output_of("ctest", "--test-dir", build, "--show-only=json-v1",
+                                  "-R", f"^{room}: "))["tests"]
+    with ThreadPoolExecutor(JOBS) as pool:
+        return list(pool.map(lambda test: run_test(room, test["command"], deadline), listed))
+
+
+def main(build: str, seconds: str, *named: str) -> int:
+    began = time.monotonic()
+    deadline = began + float(seconds)
+    targets = output_of("ninja", "-C", build, "-t", "targets", "all")
+    rooms = list(named) or sorted(set(re.findall(r"^test_(\w+): phony$", targets, re.M)) - {"tidy"})
+    ledger = dict(line.split() for line in LEDGER.read_text().splitlines())
+    queue = schedule(rooms, list(named) or changed_rooms(rooms, ledger),
+                     int(output_of("git", "rev-list", "--count", "HEAD")),
+                     lambda: (time.monotonic() - began) / float(seconds))
+    finished = []
+    failed = False
+    # A room's tests are one compilation, so each core builds another room.
+    while batch := [room for _, room in zip(range(JOBS), queue)]:
+        status, output = run_for(deadline - time.monotonic(),
+                                 ["ninja", "-C", build, *(f"test_{room}" for room in batch)])
+        if status or re.search(r":\d+:\d+: warning: ", output):
+            print(re.sub(r"(?m)^\[\d+/\d+\].*\n", "", output)[:12000])
+            return 1
+        for room in batch if status == 0 else []:
+            outcomes = run_room(build, room, deadline)
+            print(f"{room}: " + ", ".join(f"{outcomes.count(each)} {each.value}"
+                                          for each in Outcome if each in outcomes), flush=True)
+            if Outcome.FAILED in outcomes or not outcomes:
+                failed = True
+            elif Outcome.NOT_RUN not in outcomes:
+                finished.append(room)
+                ledger[room] = output_of("git", "rev-parse", "HEAD").strip()
+                LEDGER.write_text("".join(f"{each} {ledger[each]}\n" for each in sorted(ledger)))
+    if left := [room for room in rooms if room not in finished]:
+        print("left for another run:", *left)
+    return 1 if failed else 0 if finished else 77
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]) if len(sys.argv) > 2 else __doc__)

@@ -189,8 +189,10 @@ std::string recordOfTest(const Options& given, const programs::Settings& setting
     if (error) {
         refuse("cannot be made (" + error.message() + "): expected --record with a file", folder);
     }
-    const auto stem = fmt::format("{}/{:%Y%m%dT%H%M%S}-seed{}", folder,
-                                  fmt::localtime(std::time(nullptr)), settings.seed);
+    const auto now = std::time(nullptr);
+    std::tm local{};
+    ::localtime_r(&now, &local);
+    const auto stem = fmt::format("{}/{:%Y%m%dT%H%M%S}-seed{}", folder, local, settings.seed);
     auto path = stem + ".lightcone";
     for (int number = 2; std::filesystem::exists(path, error); ++number) {
         path = fmt::format("{}-{}.lightcone", stem, number);

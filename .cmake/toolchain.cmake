@@ -65,7 +65,12 @@ endif()
 # Each target has a profile, which gives it these options and a precompiled header. Without options,
 # it has those of the build type. GCC compiles -Og fastest; for clang that is -O1.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
-    set(LIGHTCONE_OPTIONS_warm -O1 -fstrict-aliasing $<$<CXX_COMPILER_ID:GNU>:-finline-small-functions>)
+    set(LIGHTCONE_OPTIONS_warm -O1 -fstrict-aliasing)
+    if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+        # At -O1, GCC does not know the ranges of values, and these two warnings are false alarms.
+        list(APPEND LIGHTCONE_OPTIONS_warm -finline-small-functions -Wno-maybe-uninitialized
+                                           -Wno-stringop-overflow)
+    endif()
     set(LIGHTCONE_OPTIONS_cold -Og)
 elseif(LIGHTCONE_FUZZ)
     set(LIGHTCONE_OPTIONS_cold -O0)

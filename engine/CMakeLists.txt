@@ -5,15 +5,13 @@ set(LIGHTCONE_ENGINE_HEADERS
     <optional> <set> <span> <string> <string_view> <tuple> <unordered_map> <utility> <variant> <vector>
     <fmt/format.h> <boost/container/flat_map.hpp> <boost/container/flat_set.hpp> <boost/describe.hpp>
     <boost/mp11.hpp> <charconv> <cmath> <fmt/ranges.h>)
+set(LIGHTCONE_ENGINE_HEADERS "${LIGHTCONE_ENGINE_HEADERS}" PARENT_SCOPE)
 lightcone_add_pch(hot HEADERS ${LIGHTCONE_ENGINE_HEADERS} LIBRARIES ${LIGHTCONE_BASICS}
                   HOUSE engine/node/hosted.h engine/node/step.h engine/kv/store.h)
-list(APPEND LIGHTCONE_ENGINE_HEADERS <boost/json.hpp> <fstream> <sstream> <thread>)
-set(LIGHTCONE_ENGINE_HEADERS "${LIGHTCONE_ENGINE_HEADERS}" PARENT_SCOPE)
 lightcone_add_pch(warm HEADERS ${LIGHTCONE_ENGINE_HEADERS} LIBRARIES ${LIGHTCONE_BASICS}
                   HOUSE engine/trace/index.h engine/script/script.h engine/judge/checks.h)
 lightcone_add_pch(cold HEADERS ${LIGHTCONE_ENGINE_HEADERS} LIBRARIES ${LIGHTCONE_BASICS}
-                  HOUSE engine/session/session.h engine/session/runner/recording.h
-                        engine/picture/boards/board.h engine/measure/meter.h)
+                  HOUSE engine/session/session.h engine/script/script.h)
 
 # What a protocol stands on. A module fits if it was built with the same of these headers.
 set(open core describe language kv node)
@@ -51,7 +49,10 @@ lightcone_unit(NAME lightcone_simulation TYPE OBJECT PROFILE warm
                FOLDERS engine/faults engine/sim engine/script engine/session/runner)
 lightcone_unit(NAME lightcone_questions TYPE OBJECT PROFILE warm
                FOLDERS engine/query engine/history engine/judge engine/measure
-               WITHOUT engine/judge/raft engine/judge/transactions engine/judge/workloads)
+               WITHOUT engine/judge/linearizability engine/judge/raft engine/judge/transactions
+                       engine/judge/workloads)
+lightcone_unit(NAME lightcone_linearizability TYPE OBJECT PROFILE hot
+               FOLDERS engine/judge/linearizability)
 set(cold engine/picture/boards engine/picture/topology engine/episodes/wording engine/episodes/stored)
 lightcone_unit(NAME lightcone_picture TYPE OBJECT PROFILE warm FOLDERS engine/picture engine/episodes
                WITHOUT ${cold})
@@ -59,8 +60,8 @@ lightcone_unit(NAME lightcone_session TYPE OBJECT PROFILE cold
                FOLDERS engine/scenario engine/lesson engine/session ${cold} WITHOUT engine/session/runner)
 add_library(lightcone_runs SHARED)
 target_link_libraries(lightcone_runs PUBLIC lightcone_engine
-                      PRIVATE lightcone_trace lightcone_simulation lightcone_questions
-                              lightcone_picture lightcone_session)
+                      PRIVATE lightcone_linearizability lightcone_trace lightcone_simulation
+                              lightcone_questions lightcone_picture lightcone_session)
 
 # A folder under engine/protocols with a protocol.cpp is a protocol. Who links lightcone_catalog gets
 # them all built.

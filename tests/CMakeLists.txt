@@ -8,7 +8,8 @@ if(LIGHTCONE_WINDOW)
 endif()
 include(tests)
 
-lightcone_add_pch(tests HEADERS ${LIGHTCONE_ENGINE_HEADERS} <gmock/gmock.h> <gtest/gtest.h>
+lightcone_add_pch(tests HEADERS ${LIGHTCONE_ENGINE_HEADERS} <boost/json.hpp> <gmock/gmock.h>
+                                <gtest/gtest.h>
                   HOUSE engine/node/hosted.h engine/trace/trace.h engine/sim/world.h
                         engine/session/session.h engine/session/runner/recording.h
                   LIBRARIES ${LIGHTCONE_BASICS} GTest::gmock GTest::gtest)

@@ -10,10 +10,7 @@ set(LIGHTCONE_VIEWS_HEADERS
     <QPainter> <QPushButton> <QRegularExpression> <QScrollArea> <QStyle> <QTimer> <QToolButton>
     <QToolTip> <QTreeView> <QVBoxLayout> <QWidget>)
 set(LIGHTCONE_VIEWS_HEADERS "${LIGHTCONE_VIEWS_HEADERS}" PARENT_SCOPE)
-set(LIGHTCONE_VIEWS_HOUSE
-    engine/session/session.h engine/session/runner/recording.h engine/episodes/wording.h
-    engine/session/lesson/machine.h engine/measure/meter.h views/run/run_view.h
-    views/run/staged_run.h views/run/wording.h views/theme/text.h views/theme/theme.h)
+set(LIGHTCONE_VIEWS_HOUSE engine/session/session.h views/run/run_view.h views/theme/theme.h)
 set(LIGHTCONE_VIEWS_HOUSE "${LIGHTCONE_VIEWS_HOUSE}" PARENT_SCOPE)
 lightcone_add_pch(views HEADERS ${LIGHTCONE_VIEWS_HEADERS} HOUSE ${LIGHTCONE_VIEWS_HOUSE}
                   LIBRARIES ${LIGHTCONE_BASICS} Qt6::Widgets Qt6::Svg)

@@ -245,7 +245,7 @@ public:
     {
         (void)m_writer.finish(EventId(m_transcript.trace().size()));
         auto bytes = written();
-        bytes.resize(bytes.size() - std::min(bytes.size(), formats::trailerSize));
+        bytes.erase(bytes.size() - std::min(bytes.size(), formats::trailerSize));
         return bytes;
     }
 

@@ -4,7 +4,7 @@
 Usage: .ci/sanitize.py BUILD_FOLDER SECONDS [ROOM...]
 
 Rooms that have changed since their commit in .ci/sanitized come first, the newest change first.
-The last third of the time belongs to the other rooms, whose order turns with each commit.
+After two thirds of the time, rooms begin only in their turn, which moves on with each commit.
 A room that is run to its end without a finding gets HEAD in .ci/sanitized; you may commit that.
 
 The exit status is 1 after a finding, and 77 if no room was run to its end.
@@ -13,6 +13,7 @@ The exit status is 1 after a finding, and 77 if no room was run to its end.
 import enum
 import json
 import os
+import random
 import re
 import signal
 import subprocess
@@ -34,7 +35,7 @@ LONGEST_TEST_SECONDS = 10
 REAL_TIME_ROOMS = {"cli", "cluster", "node_program", "programs", "systems"}
 
 FURTHER_FOLDERS = {"cli": "app/cli", "node_program": "app/node", "cluster": "engine/asio",
-                   "programs": "engine/hosting", "session": "engine/script"}
+                   "programs": "engine/hosting", "session": "engine/script", "sim": "support"}
 
 
 class Outcome(enum.Enum):
@@ -120,14 +121,17 @@ def run_test(room: str, command: list[str], deadline: float) -> Outcome:
     elif status is None:
         outcome, output = Outcome.TOO_SLOW, ""
     else:
-        outcome = Outcome.NOT_JUDGED if room in REAL_TIME_ROOMS else Outcome.FAILED
+        # GoogleTest ends with 1 after a failed expectation. Any other status is a crash.
+        outcome = Outcome.NOT_JUDGED if status == 1 and room in REAL_TIME_ROOMS else Outcome.FAILED
     print(f"{outcome.value}: {' '.join(command)}\n{output[-3000:]}{reports[:12000]}".rstrip())
     return outcome
 
 
-def run_room(build: str, room: str, deadline: float) -> list[Outcome]:
+def run_room(build: str, room: str, turn: int, deadline: float) -> list[Outcome]:
     listed = json.loads(output_of("ctest", "--test-dir", build, "--show-only=json-v1",
                                   "-R", f"^{room}: "))["tests"]
+    # Of a room that does not fit into the time, each commit runs another part.
+    random.Random(turn).shuffle(listed)
     with ThreadPoolExecutor(JOBS) as pool:
         return list(pool.map(lambda test: run_test(room, test["command"], deadline), listed))
 
@@ -138,8 +142,8 @@ def main(build: str, seconds: str, *named: str) -> int:
     targets = output_of("ninja", "-C", build, "-t", "targets", "all")
     rooms = list(named) or sorted(set(re.findall(r"^test_(\w+): phony$", targets, re.M)) - {"tidy"})
     ledger = dict(line.split() for line in LEDGER.read_text().splitlines())
-    queue = schedule(rooms, list(named) or changed_rooms(rooms, ledger),
-                     int(output_of("git", "rev-list", "--count", "HEAD")),
+    turn = int(output_of("git", "rev-list", "--count", "HEAD"))
+    queue = schedule(rooms, list(named) or changed_rooms(rooms, ledger), turn,
                      lambda: (time.monotonic() - began) / float(seconds))
     finished = []
     failed = False
@@ -151,12 +155,12 @@ def main(build: str, seconds: str, *named: str) -> int:
             print(re.sub(r"(?m)^\[\d+/\d+\].*\n", "", output)[:12000])
             return 1
         for room in batch if status == 0 else []:
-            outcomes = run_room(build, room, deadline)
+            outcomes = run_room(build, room, turn, deadline)
             print(f"{room}: " + ", ".join(f"{outcomes.count(each)} {each.value}"
                                           for each in Outcome if each in outcomes), flush=True)
             if Outcome.FAILED in outcomes or not outcomes:
                 failed = True
-            elif Outcome.NOT_RUN not in outcomes:
+            elif Outcome.NOT_RUN not in outcomes and Outcome.PASSED in outcomes:
                 finished.append(room)
                 ledger[room] = output_of("git", "rev-parse", "HEAD").strip()
                 LEDGER.write_text("".join(f"{each} {ledger[each]}\n" for each in sorted(ledger)))

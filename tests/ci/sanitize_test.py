@@ -63,6 +63,7 @@ class Outcomes(unittest.TestCase):
         self.assertEqual(self.outcome("core", "true"), Outcome.PASSED)
         self.assertEqual(self.outcome("core", "false"), Outcome.FAILED)
         self.assertEqual(self.outcome("cli", "false"), Outcome.NOT_JUDGED)
+        self.assertEqual(self.outcome("cli", "kill -KILL $$"), Outcome.FAILED)
         self.assertEqual(self.outcome("core", "sleep 9999", longest=0.1), Outcome.TOO_SLOW)
         self.assertEqual(self.outcome("core", "true", deadline=0), Outcome.NOT_RUN)
 

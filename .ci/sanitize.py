@@ -3,7 +3,8 @@
 
 Usage: .ci/sanitize.py BUILD_FOLDER SECONDS [ROOM...]
 
-Rooms that have changed since their commit in .ci/sanitized come first, the newest change first.
+Rooms that have changed since their commit in .ci/sanitized come first: those that need the least
+compilation, and among them the newest change. Only two quick rooms go before them.
 After two thirds of the time, rooms begin only in their turn, which moves on with each commit.
 A room that is run to its end without a finding gets HEAD in .ci/sanitized; you may commit that.
 
@@ -33,6 +34,9 @@ LONGEST_TEST_SECONDS = 10
 
 # Their nodes run in real time, and this build can be too slow for their time-outs.
 REAL_TIME_ROOMS = {"cli", "cluster", "node_program", "programs", "systems"}
+
+# They decode all files and messages. They need one library, so they fit without a compiler cache.
+ALWAYS = ["core", "describe"]
 
 FURTHER_FOLDERS = {"cli": "app/cli", "node_program": "app/node", "cluster": "engine/asio",
                    "programs": "engine/hosting", "session": "engine/script", "sim": "support"}
@@ -68,6 +72,11 @@ def changed_rooms(rooms: list[str], ledger: dict[str, str]) -> list[str]:
         elif newest := output_of("git", "rev-list", "-1", since, "--", *sources_of(room)):
             ages[room] = history.index(newest.strip())
     return sorted(ages, key=ages.__getitem__)
+
+
+def first_rooms(changed: list[str], compilations: Callable[[str], int]) -> list[str]:
+    """A room that needs all modules must not use up the time of rooms that need few."""
+    return ALWAYS + sorted((room for room in changed if room not in ALWAYS), key=compilations)
 
 
 def schedule(rooms: list[str], changed: list[str], turn: int,
@@ -143,8 +152,12 @@ def main(build: str, seconds: str, *named: str) -> int:
     rooms = list(named) or sorted(set(re.findall(r"^test_(\w+): phony$", targets, re.M)) - {"tidy"})
     ledger = dict(line.split() for line in LEDGER.read_text().splitlines())
     turn = int(output_of("git", "rev-list", "--count", "HEAD"))
-    queue = schedule(rooms, list(named) or changed_rooms(rooms, ledger), turn,
-                     lambda: (time.monotonic() - began) / float(seconds))
+
+    def compilations(room: str) -> int:
+        return output_of("ninja", "-C", build, "-t", "commands", f"test_{room}").count(" -c ")
+
+    first = list(named) or first_rooms(changed_rooms(rooms, ledger), compilations)
+    queue = schedule(rooms, first, turn, lambda: (time.monotonic() - began) / float(seconds))
     finished = []
     failed = False
     # A room's tests are one compilation, so each core builds another room.

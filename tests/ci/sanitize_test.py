@@ -24,6 +24,11 @@ class Schedule(unittest.TestCase):
     def test_changed_rooms_come_first_and_none_twice(self):
         self.assertEqual(self.taken("eb", 2, 100), "ebcdfa")
 
+    def test_rooms_that_build_quickly_come_before_the_others(self):
+        costs = {"cli": 30, "sim": 18, "query": 18, "core": 4, "kv": 4}
+        self.assertEqual(sanitize.first_rooms(list(costs), costs.get),
+                         ["core", "describe", "kv", "sim", "query", "cli"])
+
     def test_each_room_gets_its_turn_though_many_have_changed(self):
         runs = [self.taken("abcd", turn, 3) for turn in range(6)]
         self.assertEqual(runs, ["abc", "abc", "abc", "abd", "abe", "abf"])

@@ -2,10 +2,14 @@
 
 include_guard(GLOBAL)
 
-# Sources of the folders (relative to the project's root) into `result`.
+# Sources of the folders (relative to the project's root) into `result`. A source stands for itself.
 function(lightcone_sources result)
     set(all "")
     foreach(folder IN LISTS ARGN)
+        if(folder MATCHES "\\.cpp$")
+            list(APPEND all "${PROJECT_SOURCE_DIR}/${folder}")
+            continue()
+        endif()
         file(GLOB_RECURSE found CONFIGURE_DEPENDS
              "${PROJECT_SOURCE_DIR}/${folder}/*.cpp" "${PROJECT_SOURCE_DIR}/${folder}/*.h")
         list(APPEND all ${found})

@@ -43,24 +43,26 @@ if(NOT PROJECT_IS_TOP_LEVEL)
 endif()
 
 # What the first window needs: traces, the simulator, questions, pictures and sessions.
-lightcone_unit(NAME lightcone_trace TYPE OBJECT PROFILE warm FOLDERS engine/trace
+# These inner loops are over a tenth slower unless they are optimised in full.
+set(loops engine/judge/linearizability engine/history/jepsen engine/trace/index.cpp
+          engine/picture/timeline/timeline_index.cpp engine/picture/timeline/timeline_lanes.cpp
+          engine/picture/timeline/timeline_marks.cpp)
+lightcone_unit(NAME lightcone_loops TYPE OBJECT PROFILE hot FOLDERS ${loops})
+lightcone_unit(NAME lightcone_trace TYPE OBJECT PROFILE warm FOLDERS engine/trace WITHOUT ${loops}
                LIBRARIES PkgConfig::zstd ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_simulation TYPE OBJECT PROFILE warm
                FOLDERS engine/faults engine/sim engine/script engine/session/runner)
 lightcone_unit(NAME lightcone_questions TYPE OBJECT PROFILE warm
                FOLDERS engine/query engine/history engine/judge engine/measure
-               WITHOUT engine/judge/linearizability engine/judge/raft engine/judge/transactions
-                       engine/judge/workloads)
-lightcone_unit(NAME lightcone_linearizability TYPE OBJECT PROFILE hot
-               FOLDERS engine/judge/linearizability)
+               WITHOUT ${loops} engine/judge/raft engine/judge/transactions engine/judge/workloads)
 set(cold engine/picture/boards engine/picture/topology engine/episodes/wording engine/episodes/stored)
 lightcone_unit(NAME lightcone_picture TYPE OBJECT PROFILE warm FOLDERS engine/picture engine/episodes
-               WITHOUT ${cold})
+               WITHOUT ${loops} ${cold})
 lightcone_unit(NAME lightcone_session TYPE OBJECT PROFILE cold
                FOLDERS engine/scenario engine/lesson engine/session ${cold} WITHOUT engine/session/runner)
 add_library(lightcone_runs SHARED)
 target_link_libraries(lightcone_runs PUBLIC lightcone_engine
-                      PRIVATE lightcone_linearizability lightcone_trace lightcone_simulation
+                      PRIVATE lightcone_loops lightcone_trace lightcone_simulation
                               lightcone_questions lightcone_picture lightcone_session)
 
 # A folder under engine/protocols with a protocol.cpp is a protocol. Who links lightcone_catalog gets

@@ -146,7 +146,16 @@ Result<Value> Reader::readText()
             }
             continue;
         }
-        const auto size = describe::utf8Length(m_text.substr(m_place.at));
+        const auto rest = m_text.substr(m_place.at);
+        const auto isPlain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
+        if (const std::string_view plain(rest.begin(), std::ranges::find_if_not(rest, isPlain));
+            !plain.empty()) {
+            value.text += plain;
+            m_place.at += plain.size();
+            m_place.column += static_cast<decltype(m_place.column)>(plain.size());
+            continue;
+        }
+        const auto size = describe::utf8Length(rest);
         if (size == 0) {
             return wrong(fmt::format("expected UTF-8, {}", found()));
         }

@@ -13,6 +13,8 @@ using trace::Direction;
 
 namespace {
 
+constexpr std::size_t mostTabledEnds = 32;
+
 node::PayloadPtr payloadOfLink(const LinkModel& model)
 {
     if (model.bandwidth == unlimited) {
@@ -174,11 +176,13 @@ Network::Network(std::vector<NodeId> ends, const LinkModel& plan, const Dice& di
     , m_dice(dice)
     , m_plan(plan)
     , m_usual(plan)
+    , m_tabledEnds(kind == Kind::Closed ? std::min(m_ends->size(), mostTabledEnds) : 0)
 {
-    const auto links = kind == Kind::Closed ? m_ends->size() * m_ends->size() : 0;
-    m_closedTraffic.reserve(links);
-    for (std::uint64_t i = 0; i < links; ++i) {
-        m_closedTraffic.push_back({dice.fork(i + 1)});
+    m_table.reserve(m_tabledEnds * m_tabledEnds);
+    for (std::size_t from = 0; from < m_tabledEnds; ++from) {
+        for (std::size_t to = 0; to < m_tabledEnds; ++to) {
+            m_table.push_back(unusedTraffic((*m_ends)[from], (*m_ends)[to]));
+        }
     }
 }
 
@@ -202,13 +206,35 @@ std::size_t Network::placeOf(NodeId end) const
         : static_cast<std::size_t>(std::ranges::find(ends, end) - ends.begin());
 }
 
+/// The purpose of a link's dice is part of every run.
+Network::Traffic Network::unusedTraffic(NodeId from, NodeId to) const
+{
+    return {m_dice.fork(m_kind == Kind::Closed ? placeOf(from) * m_ends->size() + placeOf(to) + 1
+                                               : std::uint64_t{from.value} << 32 | to.value)};
+}
+
 Network::Traffic& Network::trafficOn(NodeId from, NodeId to)
 {
     if (m_kind == Kind::Closed) {
-        return m_closedTraffic[placeOf(from) * m_ends->size() + placeOf(to)];
+        const auto row = placeOf(from);
+        const auto column = placeOf(to);
+        if (std::max(row, column) < m_tabledEnds) {
+            return m_table[row * m_tabledEnds + column];
+        }
     }
-    const auto purpose = std::uint64_t{from.value} << 32 | to.value;
-    return m_openTraffic.try_emplace({from, to}, Traffic{m_dice.fork(purpose)}).first->second;
+    const Link link{from, to};
+    auto found = m_otherTraffic.lower_bound(link);
+    if (found == m_otherTraffic.end() || found->first != link) {
+        found = m_otherTraffic.emplace_hint(found, link, unusedTraffic(from, to));
+    }
+    return found->second;
+}
+
+std::size_t Network::bytes() const
+{
+    constexpr std::size_t mapEntry = sizeof(Link) + 4 * sizeof(void*);
+    return m_table.size() * sizeof(Traffic) + m_otherTraffic.size() * (mapEntry + sizeof(Traffic))
+        + m_changes.size() * (mapEntry + sizeof(LinkChange)) + m_cuts.size() * sizeof(Link);
 }
 
 bool Network::isPerfect(NodeId from, NodeId to) const
@@ -293,14 +319,24 @@ Instant Network::Requeued::moved(Instant planned) const
 
 std::vector<Network::Requeued> Network::requeue(Instant now)
 {
-    std::vector<Requeued> changed;
-    const auto& ends = *m_ends;
-    for (std::size_t i = 0; i < m_closedTraffic.size(); ++i) {
-        auto& traffic = m_closedTraffic[i];
-        if (traffic.queueEnd <= now) {
-            continue;
+    std::vector<Link> queued;
+    for (std::size_t i = 0; i < m_table.size(); ++i) {
+        if (m_table[i].queueEnd > now) {
+            queued.emplace_back((*m_ends)[i / m_tabledEnds], (*m_ends)[i % m_tabledEnds]);
         }
-        Requeued link{ends[i / ends.size()], ends[i % ends.size()], now, traffic.queueEnd, now};
+    }
+    for (const auto& [link, traffic] : m_otherTraffic) {
+        if (traffic.queueEnd > now) {
+            queued.push_back(link);
+        }
+    }
+    std::ranges::sort(queued, {}, [this](const Link& link) {
+        return std::pair(placeOf(link.first), placeOf(link.second));
+    });
+    std::vector<Requeued> changed;
+    for (const auto& [from, to] : queued) {
+        auto& traffic = trafficOn(from, to);
+        Requeued link{from, to, now, traffic.queueEnd, now};
         const auto bandwidth = model(link.from, link.to).bandwidth;
         if (bandwidth == traffic.queuedAt) {
             continue;
@@ -354,6 +390,9 @@ std::vector<trace::LinkState> Network::links() const
     }
     for (const auto from : m_change.empty() ? std::vector<NodeId>() : *m_ends) {
         for (const auto to : *m_ends) {
+            if (isClient(from) && isClient(to) && m_ends->size() > mostTabledEnds) {
+                break;
+            }
             all.emplace_back(from, to);
         }
     }

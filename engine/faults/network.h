@@ -120,7 +120,11 @@ public:
     [[nodiscard]] const std::vector<ActiveRule>& rules() const { return m_rules; }
     [[nodiscard]] LinkModel model(NodeId from, NodeId to) const;
 
-    /// The links that are cut or changed.
+    /// The memory that a copy needs for the links.
+    [[nodiscard]] std::size_t bytes() const;
+
+    /// The links that are cut or changed. Where there are many clients, a change of the whole
+    /// network leaves out the links between them, which carry nothing.
     [[nodiscard]] std::vector<trace::LinkState> links() const;
 
     /// The index of a rule by its name or its number from 1; nothing if there is none.
@@ -140,6 +144,7 @@ private:
 
     [[nodiscard]] std::size_t placeOf(NodeId) const;
     [[nodiscard]] bool isPerfect(NodeId from, NodeId to) const;
+    [[nodiscard]] Traffic unusedTraffic(NodeId from, NodeId to) const;
     Traffic& trafficOn(NodeId from, NodeId to);
     const ActiveRule* ruleFor(NodeId from, NodeId to, std::string_view type, Dice&);
 
@@ -151,8 +156,9 @@ private:
     LinkModel m_usual; ///< the plan with that change
     std::map<Link, LinkChange> m_changes;
     boost::container::flat_set<Link> m_cuts;
-    std::vector<Traffic> m_closedTraffic; ///< by the places of both ends
-    std::map<Link, Traffic> m_openTraffic;
+    std::size_t m_tabledEnds; ///< so many of the first ends have their links in a table, for speed
+    std::vector<Traffic> m_table; ///< by the places of both ends
+    std::map<Link, Traffic> m_otherTraffic; ///< made at a link's first use
     std::vector<ActiveRule> m_rules;
     std::uint32_t m_ruleIds = 0;
 };

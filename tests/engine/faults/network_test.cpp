@@ -90,5 +90,26 @@ TEST(Network, ReportsOnlyWhatChanges)
     EXPECT_EQ(network.apply(RemoveRule{"all"}).at(0).releases, held);
 }
 
+TEST(Network, KeepsOnlyTheLinksThatAreUsedAndTheirDice)
+{
+    std::vector<NodeId> ends{n1, n2};
+    for (std::uint32_t number = 1; number <= 1000; ++number) {
+        ends.push_back(clientId(number));
+    }
+    const LinkModel model{LatencyModel::exponential(1ms)};
+    Network network(ends, model, Dice(7));
+    const auto unused = network.bytes();
+    EXPECT_LT(unused, 100'000U);
+    for (std::size_t place = 0; place < ends.size(); ++place) {
+        auto dice = Dice(7).fork(place * ends.size() + 2);
+        ASSERT_EQ(network.drawLatency(ends[place], n2), model.latency.draw(dice)) << place;
+        ASSERT_EQ(network.drawLatency(ends[place], n2), model.latency.draw(dice)) << place;
+    }
+    EXPECT_GT(network.bytes(), unused);
+    EXPECT_LT(network.bytes(), 300'000U);
+    network.apply(ChangeNetwork{{.loss = 0.1}});
+    EXPECT_EQ(network.links().size(), 2U + 4 * 1000);
+}
+
 } // namespace
 } // namespace lightcone::faults

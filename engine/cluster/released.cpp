@@ -34,6 +34,10 @@ constexpr ReleasedProtocol releasedProtocols[] = {
     {"paxos", 9, 27, "leaderless"},
     {"raft", 8, 19, "feeds"},
     {"replication", 8, 31, "feeds"},
+    // Release 0.4, where it differs
+    {"load_balancer", 3, 46, "operated"},
+    {"partitioning", 5, 22, "leaseUntil"},
+    {"replication", 11, 34, "unacknowledged"},
 };
 
 /// A change of a protocol's steps since release 0.2. Each raise of Card::behaviour has a row.
@@ -43,6 +47,7 @@ struct StepChange
     std::uint32_t behaviour; ///< after the change
     std::string_view when; ///< the settings under which steps differ; empty: any
     std::string_view restoredBy; ///< the settings that take the old steps; empty: none do
+    bool onlyAddsInputs = false; ///< old steps are repeated as they are; old explorers lack the new
 };
 constexpr StepChange stepChanges[] = {
     {"load_balancer", 2, "", "keepsTurns=false forgiveEvery=0s"},
@@ -50,8 +55,10 @@ constexpr StepChange stepChanges[] = {
     {"partitioning", 5, "", "cancelsMoves=false"},
     {"paxos", 8, "reads=lease", ""},
     {"paxos", 9, "mode=multi", "catchUpWindow=0 preVote=false"},
+    {"paxos", 10, "", "", true},
     {"raft", 7, "readMode=lease", "mistake=leaseGuardsOnlyHigherTerms"},
     {"raft", 8, "", "catchUpWindow=0"},
+    {"raft", 9, "", "checksNewMajority=false"},
     {"replication", 7, "", "fallBack=true dropAfter=0s"},
     {"replication", 8, "", "catchUpWindow=0"},
     {"replication", 9, "", "admitsUnderLoad=false"},
@@ -90,7 +97,7 @@ Repetition repetitionOfRelease(const node::Card& card, const ReleasedProtocol& r
             continue;
         }
         behaviour = change.behaviour;
-        if (appliesTo(change, parameters)) {
+        if (!change.onlyAddsInputs && appliesTo(change, parameters)) {
             const auto restored = withOldSteps(change, repetition.parameters);
             repetition.exact = repetition.exact && restored.has_value();
             repetition.parameters = restored.value_or(repetition.parameters);
@@ -150,7 +157,12 @@ Result<describe::Value> decodeState(const node::Card& card, BytesView bytes)
 std::uint64_t announcedShapes(const node::Card& card, const describe::Value& parameters)
 {
     for (const auto& released : releasedProtocols) {
-        if (released.id != card.id || released.parameters != card.parameters.size()) {
+        const auto addsInputs = [&](const StepChange& change) {
+            return change.id == card.id && change.behaviour > released.behaviour
+                && change.onlyAddsInputs;
+        };
+        if (released.id != card.id || released.parameters != card.parameters.size()
+            || std::ranges::any_of(stepChanges, addsInputs)) {
             continue;
         }
         const auto repetition = repetitionOfRelease(card, released, parameters);

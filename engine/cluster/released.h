@@ -7,7 +7,7 @@
 
 #include <cstdint>
 
-/// How this build takes the steps of releases 0.2 and 0.3, whose nodes give only their inputs.
+/// How this build takes the steps of releases 0.2 to 0.4, whose nodes give only their inputs.
 namespace lightcone::cluster {
 
 /// Whether a node that announces `shapes` to explorers has this build's types of state and writes,

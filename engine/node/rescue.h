@@ -7,13 +7,14 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 /// What a real node does after its disk was lost or put back from a copy. Papers assume that this
 /// never happens, so it stands beside the protocol's class: a driver holds messages and timers back
-/// from it, and its steps stay the same.
+/// from it, and tells its peers to forget the votes of the old disk.
 namespace lightcone::node {
 
 /// How far a node's disk can be trusted.
@@ -56,6 +57,10 @@ struct Positions
 {
     std::map<NodeId, Position> byNode{};
 
+    /// Peers that were heard and have not stored the news of this node's new disk, and other peers
+    /// that are not known to understand such news.
+    std::set<NodeId> uninformed{};
+
     [[nodiscard]] const Position* of(NodeId node) const
     {
         const auto found = byNode.find(node);
@@ -65,6 +70,12 @@ struct Positions
     {
         const auto* position = of(node);
         return position != nullptr && position->isWhole();
+    }
+
+    /// Whether the peer tells of this node's new disk ahead of each further vote.
+    [[nodiscard]] bool isWitness(NodeId node) const
+    {
+        return isWhole(node) && !uninformed.contains(node);
     }
     [[nodiscard]] NodeId founder() const
     {
@@ -98,6 +109,22 @@ struct Opening
     std::string why{}; ///< what it waits for, if positions alone do not say that
     std::vector<PayloadPtr> writes{}; ///< what its disk needs before the boot
 };
+
+/// A candidate that was not heard may still count a vote of the old disk. That does no harm if it
+/// understands the news, and needs a witness for each quorum. Otherwise the node waits for it.
+inline Opening waitForCandidates(const Positions& peers, std::vector<NodeId> candidates,
+                                 bool hasWitnessInEachQuorum)
+{
+    std::erase_if(candidates, [&](NodeId each) {
+        return peers.of(each) != nullptr
+            || (hasWitnessInEachQuorum && !peers.uninformed.contains(each));
+    });
+    if (candidates.empty() || peers.founder()) {
+        return {};
+    }
+    return {std::move(candidates),
+            "members that may still count a vote of its old disk, and that the others cannot tell"};
+}
 
 /// Keeps a node that has forgotten its promises from doing harm, from one start until it has
 /// caught up. Meanwhile the driver sends clients to other nodes.
@@ -145,7 +172,22 @@ struct Replacement
     std::string text{}; ///< what happens, or what is lost; follows the member's name
 };
 
-/// A protocol's rules for lost and restored disks. Stateless.
+/// A parameter, or a part of one, that gives stored data its meaning. Data directories keep these
+/// texts, so they must be the same in each release.
+struct FixedParameter
+{
+    std::string name{}; ///< "script"
+    std::string value{}; ///< readable, and the same for all spellings of one meaning
+    std::string part{}; ///< "the steps of buy"; empty: the whole parameter
+    bool isShared = true; ///< members with different values must not work together
+    friend bool operator==(const FixedParameter&, const FixedParameter&) = default;
+};
+BOOST_DESCRIBE_STRUCT(FixedParameter, (), (name, value, part, isShared))
+
+/// What follows if a member starts with another value. The text is a whole clause.
+using Reconfiguration = Replacement;
+
+/// A protocol's rules for lost and restored disks, and for changed parameters. Stateless.
 class Rescue
 {
 public:
@@ -166,6 +208,30 @@ public:
 
     /// nullptr: the node takes part at once.
     [[nodiscard]] virtual std::unique_ptr<Rejoin> rejoin(const Arrival&) const { return nullptr; }
+
+    /// If the node counts a vote of this peer, whose disk was replaced: the timer that makes it
+    /// forget that vote. The driver fires it before the node's next message.
+    [[nodiscard]] virtual std::optional<TimerId> forgetting(const Node&, NodeId /*peer*/) const
+    {
+        return std::nullopt;
+    }
+
+    /// A vote for a candidate must not reach the node that has replaced the candidate.
+    [[nodiscard]] virtual bool isVote(const Payload& /*message*/) const { return false; }
+
+    /// All other parameters may change between two starts, and new parts may be added.
+    [[nodiscard]] virtual std::vector<FixedParameter> fixedParameters(const Setup&) const
+    {
+        return {};
+    }
+
+    /// The disk was written with `before`. `now` is nullptr if that part no longer exists.
+    [[nodiscard]] virtual Reconfiguration reconfiguration(const FixedParameter& /*before*/,
+                                                          const FixedParameter* /*now*/,
+                                                          const Disk&) const
+    {
+        return {Reconfiguration::Kind::Loses, "stored data may get another meaning"};
+    }
 
     /// The writes with which a cluster starts again from this node's data. `alone`: as its only
     /// member. The error says why that cannot be.

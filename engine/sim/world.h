@@ -163,6 +163,9 @@ public:
     /// The number of operations that have begun or are queued, and have not ended.
     [[nodiscard]] std::size_t openRequests() const;
 
+    /// The memory that a copy needs for clients, links and messages under way.
+    [[nodiscard]] std::size_t bytesBesideMembers() const;
+
 private:
     friend class Site;
     friend class SiteRunner;
@@ -200,6 +203,16 @@ private:
         EventId cause{};
     };
 
+    /// A member's durable knowledge that a disk was replaced. Its messages carry it.
+    struct DiskNews
+    {
+        NodeId node{};
+        std::uint32_t boots = 0; ///< of that node, before the replacement
+        EventId cause{};
+        EventId knownAfter{};
+        bool isHandled = false; ///< the member counts no vote of the old disk
+    };
+
     struct Machine
     {
         NodeId id;
@@ -215,6 +228,7 @@ private:
         std::vector<Due> parked{}; ///< events that wait for Resume
         std::uint32_t boots = 0;
         Shared<Comeback> comeback{}; ///< only from a replaced disk until the member has caught up
+        std::vector<DiskNews> news{};
     };
 
     /// The requests of a load: `first` in turn or, with a workload, then what it creates.
@@ -318,6 +332,8 @@ private:
     void replaceDisk(Slot, EventId cause, trace::Sink*);
     void startReplaced(Slot, EventId cause, trace::Sink*);
     void hearPeers(Slot);
+    void passNews(const Machine& from, Machine& to, EventId sent) const;
+    bool forgetVotesBefore(std::uint32_t packet, trace::Sink*);
     bool openDisk(Slot, trace::Sink*);
     void advanceComebacks(trace::Sink*);
     void watchCatchUp(Slot, trace::Sink*);
@@ -386,6 +402,7 @@ private:
     std::vector<std::uint32_t> m_freeTimers;
     std::vector<node::Sight> m_sights;
     std::vector<NodeId> m_replaced; ///< see node::Observation; includes all that have a Comeback
+    bool m_hasDiskNews = false;
 
     // The last step, and buffers that are reused.
     struct Step

@@ -60,6 +60,8 @@ void World::replaceDisk(Slot place, EventId cause, trace::Sink* sink)
     if (std::ranges::count(m_replaced, machine.id) == 0) {
         m_replaced.push_back(machine.id);
     }
+    machine.news = {{machine.id, machine.boots, cause, m_last, true}};
+    m_hasDiskNews = true;
     noteOf(place, cause, "loses its disk, and gets an empty one", sink);
     if (ran) {
         startReplaced(place, cause, sink);
@@ -75,10 +77,16 @@ void World::startReplaced(Slot place, EventId cause, trace::Sink* sink)
             drop(*findPacket(packet.name), trace::DropReason::Down, sink);
         }
     }
+    const auto& rescue = node::rescueOf(protocol());
+    for (auto& peer : m_machines) {
+        std::erase_if(peer.outbox, [&](const Outgoing& each) {
+            return each.packet.to == place && rescue.isVote(*each.packet.payload);
+        });
+    }
     auto& machine = m_machines[place];
     auto& comeback = machine.comeback.own();
     comeback.cause = cause;
-    comeback.start(node::rescueOf(protocol()),
+    comeback.start(rescue,
                    node::nodeOnDisk(protocol(), machine.id, setup(), machine.storage.disk()));
     hearPeers(place);
     if (openDisk(place, sink)) {
@@ -91,7 +99,8 @@ void World::hearPeers(Slot place)
     const auto& rescue = node::rescueOf(protocol());
     auto& self = m_machines[place];
     auto& heard = self.comeback.own().peers().byNode;
-    for (const auto& peer : m_machines) {
+    const EventId now(m_last.value + 1);
+    for (auto& peer : m_machines) {
         const bool waits = waitsToBoot(peer);
         if (&peer == &self || (peer.life != Life::Up && !waits)
             || m_network.isCut(peer.id, self.id)) {
@@ -103,7 +112,49 @@ void World::hearPeers(Slot place)
                 peer.comeback->isBlank ? node::Footing::Blank : node::Footing::CatchingUp;
         }
         heard[peer.id] = std::move(position);
+        passNews(self, peer, now);
+        passNews(peer, self, now);
     }
+}
+
+void World::passNews(const Machine& from, Machine& to, EventId sent) const
+{
+    for (const auto& news : from.news) {
+        const auto isKnown = [&](const DiskNews& own) {
+            return own.node == news.node && own.boots >= news.boots;
+        };
+        if (news.knownAfter < sent && std::ranges::none_of(to.news, isKnown)) {
+            to.news.push_back({news.node, news.boots, news.cause, m_last});
+        }
+    }
+}
+
+/// The receiver gets the news that travels ahead of this message. Returns whether that has taken a
+/// step. The message then arrives next.
+bool World::forgetVotesBefore(std::uint32_t slot, trace::Sink* sink)
+{
+    auto& packet = m_packets[slot];
+    const auto place = packet.to;
+    auto& machine = m_machines[place];
+    passNews(m_machines[packet.from], machine, packet.name);
+    for (auto& news : machine.news) {
+        const auto timer = std::exchange(news.isHandled, true)
+            ? std::nullopt
+            : node::rescueOf(protocol()).forgetting(*machine.node, news.node);
+        if (!timer) {
+            continue;
+        }
+        if (std::exchange(packet.heldBy, 0) != 0) {
+            packet.order = nextOrder();
+        }
+        packet.due = std::min(packet.due, m_instant);
+        m_agenda.push({packet.due, packet.order, slot, DueKind::Message});
+        const auto text = fmt::format("learns that {} has a new disk", nameOf(news.node));
+        arm(place, *timer, Duration::zero(), noteOf(place, news.cause, text, sink));
+        fireTimer(*findTimer(machine.id, *timer), sink);
+        return true;
+    }
+    return false;
 }
 
 /// Returns whether the node may boot. Its disk then has the writes that the rules ask for.

@@ -120,6 +120,9 @@ void World::deliver(std::uint32_t slot, trace::Sink* sink)
         drop(slot, DropReason::Down, sink);
         return;
     }
+    if (m_hasDiskNews && arrived.channel == Channel::Message && forgetVotesBefore(slot, sink)) {
+        return;
+    }
     const auto packet = take(slot);
     const auto from = idOf(packet.from);
     const auto event = record(sink, [&] {

@@ -182,6 +182,12 @@ std::vector<Packet> World::packets() const
     return all;
 }
 
+std::size_t World::bytesBesideMembers() const
+{
+    return m_callers.size() * sizeof(Caller) + m_packets.size() * sizeof(Packet)
+        + m_network.bytes();
+}
+
 bool World::hasLoad() const
 {
     return std::ranges::any_of(

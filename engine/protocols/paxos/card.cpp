@@ -128,6 +128,12 @@ std::vector<node::MistakeCard> mistakeCards()
          "learned means chosen"},
         {"staleReads", "A leader answers reads at once, without making sure that it still leads.",
          "fresh reads", "mode=multi"},
+        {"countsLostVotes",
+         "A proposer still counts the promise of an acceptor whose disk was replaced since.",
+         "a chosen value stays chosen",
+         "",
+         "",
+         {"replaced"}},
     };
 }
 
@@ -167,7 +173,7 @@ node::Card Paxos::card()
         {"proposing", "Gathers acceptances of a single decree: phase 2."},
         {"leader", "Did phase 1 once for all slots, and proposes each command in the next one."},
     };
-    card.behaviour = 9;
+    card.behaviour = 10;
     card.layout = node::Layout::Ring;
     card.parameters = parameterCards();
     card.requests = requestCards();

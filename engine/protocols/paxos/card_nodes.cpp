@@ -17,7 +17,8 @@ void describeNodes(node::Pictures& pictures)
                            {{"ballot", "!ballot", ""},
                             {"ballot", "member=learner", ""},
                             {"timer.election", "role=follower", "election"},
-                            {"timer.backOff", "", "backOff"}});
+                            {"timer.backOff", "", "backOff"},
+                            {"newRun.preVote", "", "true"}});
     pictures.facts = {
         {"", "role=preparing and votes.size=0|1", "seeks promises"},
         {"", "role=preparing", "{votes.size} of {quorum} promises"},

@@ -53,9 +53,10 @@ enum class Mistake : std::uint8_t {
     SkipsOpenSlots,
     AcceptsBeforeDurable,
     StaleReads,
+    CountsLostVotes,
 };
 BOOST_DESCRIBE_ENUM(Mistake, None, ForgetsPromise, IgnoresAccepted, SharedBallots, DisjointQuorums,
-                    SkipsOpenSlots, AcceptsBeforeDurable, StaleReads)
+                    SkipsOpenSlots, AcceptsBeforeDurable, StaleReads, CountsLostVotes)
 
 struct Parameters
 {

@@ -48,7 +48,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Message& message,
     std::visit([&](const auto& held) { onMessage(moment, from, held, out); }, message);
 }
 
-void Paxos::onTimer(const Moment& moment, Timer timer, Out& out)
+void Paxos::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& out)
 {
     switch (timer) {
     case Timer::Election:
@@ -72,6 +72,9 @@ void Paxos::onTimer(const Moment& moment, Timer timer, Out& out)
         break;
     case Timer::BackOff:
         tryAgain(moment, out);
+        break;
+    case Timer::PeerReplaced:
+        forgetVotes(NodeId(static_cast<std::uint32_t>(about)), out);
         break;
     case Timer::CatchUp:
         askOthers(out);

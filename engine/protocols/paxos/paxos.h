@@ -24,8 +24,9 @@ enum class Timer : std::uint8_t {
     Retry, ///< some nodes have not answered a Prepare or an Accept
     BackOff, ///< the pause after a rejection is over
     CatchUp, ///< a single decree: nothing learned yet, ask the others
+    PeerReplaced, ///< a driver fires it about a peer whose disk was replaced
 };
-BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Retry, BackOff, CatchUp)
+BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Retry, BackOff, CatchUp, PeerReplaced)
 
 /// A process of Lamport's consensus algorithm: proposer, acceptor and learner as its plan says, for
 /// one decree or a log of them. Sections refer to "Paxos Made Simple" (2001) unless they name "The
@@ -52,7 +53,7 @@ public:
 
     void onStart(const Moment& moment, const Durable& disk, Out& out);
     void onMessage(const Moment& moment, NodeId from, const Message& message, Out& out);
-    void onTimer(const Moment& moment, Timer timer, Out& out);
+    void onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& out);
     void onRequest(const Moment& moment, RequestId id, const Request& request, Out& out);
 
     [[nodiscard]] NodeId self() const { return m_seat.self; }
@@ -91,12 +92,16 @@ public:
         return slot <= m_chosenIndex || m_chosenAhead.contains(slot);
     }
 
+    /// Whether an incomplete quorum counts this acceptor, whose disk was replaced.
+    [[nodiscard]] bool mustForget(NodeId acceptor) const;
+
 private:
     // proposer.cpp: phase 1
     [[nodiscard]] Ballot nextBallot(Ballot after) const;
     void beginBallot(const Moment&, Out&);
     void sendPrepare(Out&);
     void onMessage(const Moment&, NodeId, const Promise&, Out&);
+    void forgetVotes(NodeId acceptor, Out&);
     void gather(Slot first, const Slots& entries);
     void considerPhase2(const Moment&, Out&);
     void beginSingle(const Moment&, Out&);

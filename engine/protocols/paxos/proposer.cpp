@@ -97,6 +97,28 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
     considerPhase2(moment, out);
 }
 
+/// In a log, its acceptances may count: it promises nothing until their slots are chosen.
+bool Paxos::mustForget(NodeId acceptor) const
+{
+    const auto tally = isSingle() ? m_tallies.find(1) : m_tallies.end();
+    const bool counts = (m_role == Role::Preparing && m_votes.contains(acceptor))
+        || (tally != m_tallies.end() && tally->second.acceptors.contains(acceptor));
+    return counts && !makes(Mistake::CountsLostVotes);
+}
+
+/// The new disk has neither the promise nor the acceptance. The next retry asks its node again.
+void Paxos::forgetVotes(NodeId acceptor, Out& out)
+{
+    if (!mustForget(acceptor)) {
+        return;
+    }
+    m_votes.erase(acceptor);
+    for (auto& [slot, tally] : m_tallies) {
+        tally.acceptors.erase(acceptor);
+    }
+    out.note("no longer counts the vote of n{}", acceptor.value);
+}
+
 /// Keeps the highest-numbered proposal for each slot, which may have been chosen (§2.2, P2c).
 void Paxos::gather(Slot first, const Slots& entries)
 {
@@ -172,8 +194,10 @@ void Paxos::repeatProposal(const Moment& moment, Out& out)
     const auto tally = m_tallies.find(1);
     if (tally != m_tallies.end() && tally->second.ballot > m_ballot) {
         const auto higher = tally->second.ballot;
-        out.note("gives up ballot {}: n{} has promised {}", m_ballot,
-                 tally->second.acceptors.begin()->value, higher);
+        if (const auto& acceptors = tally->second.acceptors; !acceptors.empty()) {
+            out.note("gives up ballot {}: n{} has promised {}", m_ballot, acceptors.begin()->value,
+                     higher);
+        }
         yield(moment, higher, out);
         return;
     }

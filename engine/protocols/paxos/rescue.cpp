@@ -10,6 +10,7 @@
 // An acceptor that has lost its disk has forgotten its promises and votes, and a proposer its
 // ballots. It first hears from a member of every quorum, and promises the highest ballot that they
 // know. It promises nothing more until it has learned each slot in which it may have voted.
+// Those members tell each proposer of the new disk, so that it forgets the votes of the old one.
 namespace lightcone::protocols::paxos {
 namespace {
 
@@ -54,7 +55,10 @@ public:
         if (!isWitnessed && !opening.waitsFor.empty()) {
             return opening;
         }
-        opening.waitsFor.clear();
+        opening = waitForProposers(paxos);
+        if (!opening.waitsFor.empty()) {
+            return opening;
+        }
         if (paxos.parameters().mode == Mode::Single) {
             takeProposal(paxos, opening);
         } else if (!isWitnessed) {
@@ -110,6 +114,27 @@ public:
 
 private:
     [[nodiscard]] const node::Positions& peers() const { return *m_arrival.peers; }
+
+    /// The learners of a single decree count acceptances too.
+    [[nodiscard]] node::Opening waitForProposers(const Paxos& paxos) const
+    {
+        const auto& plan = paxos.plan();
+        if (!plan.acceptors.contains(paxos.self())) {
+            return {};
+        }
+        auto counting = plan.proposers;
+        if (paxos.parameters().mode == Mode::Single) {
+            counting.assign(plan.learners.begin(), plan.learners.end());
+        }
+        std::erase(counting, paxos.self());
+        NodeSet others;
+        for (const auto acceptor : plan.acceptors) {
+            if (!peers().isWitness(acceptor)) {
+                others.insert(acceptor);
+            }
+        }
+        return waitForCandidates(peers(), std::move(counting), !isAnyQuorum(plan, others));
+    }
 
     /// A single decree: if a value was chosen, the highest proposal of the others has it (§2.2).
     void takeProposal(const Paxos& paxos, node::Opening& opening)
@@ -194,6 +219,55 @@ public:
     [[nodiscard]] std::unique_ptr<node::Rejoin> rejoin(const node::Arrival& arrival) const override
     {
         return std::make_unique<ProcessRejoin>(arrival);
+    }
+
+    [[nodiscard]] std::optional<node::TimerId> forgetting(const node::Node& node,
+                                                          NodeId peer) const override
+    {
+        if (!node::machineOf<Paxos>(node).mustForget(peer)) {
+            return std::nullopt;
+        }
+        return node::TimerId{static_cast<std::uint16_t>(Timer::PeerReplaced), peer.value};
+    }
+
+    [[nodiscard]] bool isVote(const node::Payload& message) const override
+    {
+        return std::holds_alternative<Promise>(node::payloadAs<Message>(message));
+    }
+
+    [[nodiscard]] std::vector<node::FixedParameter>
+    fixedParameters(const node::Setup& setup) const override
+    {
+        const auto& parameters = *static_cast<const Parameters*>(setup.typed.get());
+        auto correct = parameters;
+        correct.mistake = Mistake::None;
+        const Plan plan(correct);
+        std::string proposers;
+        for (const auto proposer : plan.proposers) {
+            proposers += fmt::format("{}n{}", proposers.empty() ? "" : " ", proposer.value);
+        }
+        const bool isGrid = parameters.quorums == QuorumKind::Grid;
+        return {{"mode", describe::nameOf(parameters.mode)},
+                {"quorums", describe::nameOf(parameters.quorums)},
+                {isGrid ? "columns" : "q1", std::to_string(plan.quorums.phase1Size())},
+                {"q2", std::to_string(plan.quorums.phase2Size())},
+                {"proposers", proposers}};
+    }
+
+    [[nodiscard]] node::Reconfiguration reconfiguration(const node::FixedParameter& before,
+                                                        const node::FixedParameter*,
+                                                        const node::Disk&) const override
+    {
+        using Kind = node::Reconfiguration::Kind;
+        if (before.name == "mode") {
+            return {Kind::Breaks, "a log and a single decree do not fit each other"};
+        }
+        return {Kind::Loses,
+                before.name == "proposers"
+                    ? "two proposers can use one ballot, unless all members had the same ballot "
+                      "when they stopped"
+                    : "a new quorum can miss a chosen value, unless all members had the same log "
+                      "when they stopped"};
     }
 
     [[nodiscard]] Result<std::vector<node::PayloadPtr>> found(const node::Node& node,

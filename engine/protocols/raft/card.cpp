@@ -72,6 +72,9 @@ std::vector<node::ParameterCard> parameterCards()
         {.name = "catchUpLog",
          .text = "By how many bytes of log a snapshot is postponed while a node catches up, or by "
                  "twice the store if that is more; 0 for none."},
+        {.name = "checksNewMajority",
+         .text = "Whether a leader refuses a change of members if half of the new voters have not "
+                 "answered for the longest election timeout."},
         {.name = "logs",
          .text = "The initial logs: a term for each entry and what it puts, if anything: \"n1: 1 1 "
                  "4:x=1; n2: 1\"; empty for none."},
@@ -154,6 +157,12 @@ std::vector<node::MistakeCard> mistakeCards()
          "A follower that has renewed a lease ignores only candidates of a higher term. A late "
          "answer raises its term, and then it votes.",
          "fresh reads", "readMode=lease", "nodes=3"},
+        {"countsLostVotes",
+         "A candidate still counts the vote of a node whose disk was replaced since.",
+         "leader completeness",
+         "",
+         "",
+         {"replaced"}},
     };
 }
 
@@ -179,7 +188,7 @@ node::Card Raft::card()
         {"learner", "Receives the log without a vote."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 8;
+    card.behaviour = 9;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

@@ -132,6 +132,20 @@ void Raft::suspectLeader(Out& out)
             std::min<Duration>(heartbeat / 5 + turn * heartbeat, parameters().electionTimeoutHigh));
 }
 
+bool Raft::mustForget(NodeId peer) const
+{
+    return m_role == Role::Candidate && m_votes.contains(peer) && !makes(Mistake::CountsLostVotes);
+}
+
+/// The new disk does not know this term, so its node may have helped an earlier leader since.
+void Raft::forgetVote(NodeId peer, Out& out)
+{
+    if (mustForget(peer)) {
+        m_votes.erase(peer);
+        out.note("no longer counts the vote of n{}", peer.value);
+    }
+}
+
 void Raft::countVotes(const Moment& moment, Out& out)
 {
     if (!isMajority(configuration(), m_votes)) {

@@ -96,6 +96,10 @@ void Raft::changeMembers(const Moment& moment, RequestId id, NodeSet voters, Out
             return;
         }
     }
+    if (auto why = whyNoMajority(moment, voters); !why.empty()) {
+        out.refuse(id, std::move(why));
+        return;
+    }
     m_change = MemberChange{id, std::move(voters), {}};
     auto next = configuration();
     if (makes(Mistake::UnsafeMembershipChange) || changesTooEarly()) {
@@ -116,6 +120,25 @@ void Raft::changeMembers(const Moment& moment, RequestId id, NodeSet voters, Out
     } else {
         continueChange(moment, out);
     }
+}
+
+/// A configuration is in force as soon as it is in the log. Without a majority it could neither be
+/// committed nor taken back. New servers count, because they must catch up before they vote.
+std::string Raft::whyNoMajority(const Moment& moment, const NodeSet& voters) const
+{
+    NodeSet silent;
+    for (const auto& [node, progress] : m_progress) {
+        const bool hasCaughtUp = m_change || configuration().votes(node);
+        if (hasCaughtUp && voters.contains(node)
+            && moment.now > progress.heardAt + parameters().electionTimeoutHigh) {
+            silent.insert(node);
+        }
+    }
+    if (!parameters().checksNewMajority || 2 * silent.size() < voters.size()) {
+        return {};
+    }
+    return fmt::format("the voters {} would have no majority, because no answer comes from {}",
+                       textOf(voters), textOf(silent));
 }
 
 /// The mistake: the leader changes one member before it has committed an entry of its term. Another
@@ -178,6 +201,10 @@ void Raft::enterJoint(const Moment& moment, Out& out)
         if (!each.done) {
             return;
         }
+    }
+    if (auto why = whyNoMajority(moment, m_change->voters); !why.empty()) {
+        abandonChange(moment, std::move(why), out);
+        return;
     }
     const auto& now = configuration();
     out.note("enters joint consensus of {} and {}", textOf(now.voters), textOf(m_change->voters));

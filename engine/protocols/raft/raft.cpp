@@ -73,7 +73,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Message& message, 
     std::visit([&](const auto& held) { onMessage(moment, from, held, out); }, message);
 }
 
-void Raft::onTimer(const Moment& moment, Timer timer, Out& out)
+void Raft::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& out)
 {
     switch (timer) {
     case Timer::Election:
@@ -91,6 +91,9 @@ void Raft::onTimer(const Moment& moment, Timer timer, Out& out)
         break;
     case Timer::HeldEntries:
         sendHeldEntries(moment, out);
+        break;
+    case Timer::PeerReplaced:
+        forgetVote(NodeId(static_cast<std::uint32_t>(about)), out);
         break;
     case Timer::Transfer:
         endTransfer(moment, out);

@@ -24,8 +24,9 @@ enum class Timer : std::uint8_t {
     Transfer, ///< cancels a leadership transfer
     LeaderLost, ///< a real node fires it when its connection to the leader closes
     HeldEntries, ///< sends the entries that a thrifty leader has held back
+    PeerReplaced, ///< a driver fires it about a peer whose disk was replaced
 };
-BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Transfer, LeaderLost, HeldEntries)
+BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Transfer, LeaderLost, HeldEntries, PeerReplaced)
 
 /// A server of the Raft consensus algorithm (Ongaro, "Consensus: Bridging Theory and Practice",
 /// 2014). Section and figure numbers refer to it; "paper" means Ongaro and Ousterhout 2014. One
@@ -52,7 +53,7 @@ public:
 
     void onStart(const Moment& moment, const Durable& disk, Out& out);
     void onMessage(const Moment& moment, NodeId from, const Message& message, Out& out);
-    void onTimer(const Moment& moment, Timer timer, Out& out);
+    void onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& out);
     void onRequest(const Moment& moment, RequestId id, const Request& request, Out& out);
 
     [[nodiscard]] NodeId self() const { return m_seat.self; }
@@ -90,6 +91,9 @@ public:
     /// nullptr if the log does not have it, or no longer.
     [[nodiscard]] const Entry* entryAt(Index index) const;
 
+    /// Whether an open election counts the vote of this peer, whose disk was replaced.
+    [[nodiscard]] bool mustForget(NodeId peer) const;
+
 private:
     // raft.cpp
     void beginWithLog(Out&);
@@ -101,6 +105,7 @@ private:
     void becomeLeader(const Moment&, Out&);
     void beginElection(const Moment&, Out&);
     void suspectLeader(Out&);
+    void forgetVote(NodeId peer, Out&);
     void countVotes(const Moment&, Out&);
     void onMessage(const Moment&, NodeId, const RequestPreVote&, Out&);
     void onMessage(const Moment&, NodeId, const PreVote&, Out&);
@@ -187,6 +192,7 @@ private:
     void refreshPeers(const Moment&);
     [[nodiscard]] NodeSet otherVoters() const;
     void changeMembers(const Moment&, RequestId, NodeSet voters, Out&);
+    [[nodiscard]] std::string whyNoMajority(const Moment&, const NodeSet& voters) const;
     void appendConfiguration(const Moment&, Configuration, Out&);
     void continueChange(const Moment&, Out&);
     void enterJoint(const Moment&, Out&);

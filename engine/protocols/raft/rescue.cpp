@@ -7,7 +7,8 @@
 #include <algorithm>
 
 // A server that has lost its disk has forgotten its term, its vote and its entries. It first hears
-// from a member of every majority, and votes again only when it has the log of a leader.
+// from a member of every majority, and votes again only when it has the log of a leader. Those
+// members tell each candidate of the new disk, so that it forgets a vote of the old one.
 namespace lightcone::protocols::raft {
 namespace {
 
@@ -49,8 +50,7 @@ public:
                 best = &position;
             }
         }
-        const bool isWitnessed =
-            peers().founder() || (isCovered(best->members) && isCovered(best->oldMembers));
+        const bool isWitnessed = peers().founder() || isCovered(*best, &node::Positions::isWhole);
         node::Opening opening;
         if (!isWitnessed) {
             opening.waitsFor = missing(*best, raft.self());
@@ -59,6 +59,14 @@ public:
             }
             // The operator has accepted the loss. The best log that is left should lead.
             m_isDone = own.end() == best->end();
+        }
+        NodeSet others(best->members.begin(), best->members.end());
+        others.insert(best->oldMembers.begin(), best->oldMembers.end());
+        others.erase(raft.self());
+        opening = waitForCandidates(peers(), {others.begin(), others.end()},
+                                    isCovered(*best, &node::Positions::isWitness));
+        if (!opening.waitsFor.empty()) {
+            return opening;
         }
         // Of two voters, each has all committed entries, and neither wins without the other.
         if (!isWitnessed || (best->members.size() == 2 && best->oldMembers.empty())) {
@@ -120,12 +128,16 @@ public:
 private:
     [[nodiscard]] const node::Positions& peers() const { return *m_arrival.peers; }
 
-    /// Whether each majority of these voters has a member with all its data.
-    [[nodiscard]] bool isCovered(const std::vector<NodeId>& voters) const
+    /// Whether each majority of this position's voters has such a member.
+    [[nodiscard]] bool isCovered(const node::Position& best,
+                                 bool (node::Positions::*is)(NodeId) const) const
     {
-        const auto whole =
-            std::ranges::count_if(voters, [&](NodeId voter) { return peers().isWhole(voter); });
-        return 2 * whole >= std::ssize(voters);
+        const auto covers = [&](const std::vector<NodeId>& voters) {
+            const auto such =
+                std::ranges::count_if(voters, [&](NodeId voter) { return (peers().*is)(voter); });
+            return 2 * such >= std::ssize(voters);
+        };
+        return covers(best.members) && covers(best.oldMembers);
     }
 
     [[nodiscard]] std::vector<NodeId> missing(const node::Position& best, NodeId self) const
@@ -174,6 +186,20 @@ public:
     [[nodiscard]] std::unique_ptr<node::Rejoin> rejoin(const node::Arrival& arrival) const override
     {
         return std::make_unique<ServerRejoin>(arrival);
+    }
+
+    [[nodiscard]] std::optional<node::TimerId> forgetting(const node::Node& node,
+                                                          NodeId peer) const override
+    {
+        if (!node::machineOf<Raft>(node).mustForget(peer)) {
+            return std::nullopt;
+        }
+        return node::TimerId{static_cast<std::uint16_t>(Timer::PeerReplaced), peer.value};
+    }
+
+    [[nodiscard]] bool isVote(const node::Payload& message) const override
+    {
+        return std::holds_alternative<Vote>(node::payloadAs<Message>(message));
     }
 
     [[nodiscard]] Result<std::vector<node::PayloadPtr>> found(const node::Node& node,

@@ -106,7 +106,7 @@ void Simulation::addKeyframe()
 {
     constexpr std::uint64_t bytesForAnEvent = 64;
     constexpr std::uint64_t leastParts = 8;
-    const auto states = encodedSize(m_run->world().sights());
+    const auto states = encodedSize(m_run->world().sights()) + m_run->world().bytesBesideMembers();
     const auto bytes = states + m_run->lines().size() * sizeof(script::LineState)
         + m_run->world().openRequests() * sizeof(node::Client::Operation);
     const auto last = m_run->last();

@@ -122,9 +122,10 @@ TEST(ReleasedSteps, NeedSettingsWhereAStepWasCorrected)
         EXPECT_TRUE(repetition.parameters == parametersOf(id, recorded + " " + added))
             << describe::toText(repetition.parameters);
     };
-    expect("raft", "nodes=3 mistake=forgetsVote", "catchUpWindow=0");
+    expect("raft", "nodes=3 mistake=forgetsVote", "catchUpWindow=0 checksNewMajority=false");
     expect("paxos", "nodes=3", "catchUpWindow=0");
-    expect("raft", "readMode=lease", "mistake=leaseGuardsOnlyHigherTerms catchUpWindow=0");
+    expect("raft", "readMode=lease",
+           "mistake=leaseGuardsOnlyHigherTerms catchUpWindow=0 checksNewMajority=false");
     expect("replication", "acknowledge=semiSync",
            "fallBack=true dropAfter=0s catchUpWindow=0 admitsUnderLoad=false repeatsSeal=false "
            "countsUnacknowledged=true");
@@ -156,6 +157,29 @@ TEST(ReleasedSteps, OfRelease03AreRepeatedToo)
                 == parametersOf("replication",
                                 "acknowledge=semiSync dropAfter=1s admitsUnderLoad=false "
                                 "repeatsSeal=false countsUnacknowledged=true"));
+}
+
+TEST(ReleasedSteps, OfRelease04AreRepeatedToo)
+{
+    const std::vector<std::tuple<std::string, std::size_t, std::uint64_t>> announcements{
+        {"load_balancer", 46, 0xA25F149E163C0267},
+        {"partitioning", 22, 0x68AD686873BE3574},
+        {"paxos", 27, 0x83BF1C956A19E468},
+        {"raft", 19, 0x5B3BA7261A4F92F7},
+        {"replication", 34, 0xC247DA4695F3E2C6},
+        {"saga", 11, 0x52C81A8771AFDEE1},
+        {"two_phase_commit", 15, 0x0291278987D3F727},
+    };
+    for (const auto& [id, count, announced] : announcements) {
+        const auto& protocol = *node::findProtocol(id);
+        const auto parameters = parametersOf(id, "");
+        Bytes bytes;
+        for (std::size_t i = 0; i < count; ++i) {
+            describe::encode(parameters.children()[i], bytes);
+        }
+        ASSERT_TRUE(hasOurTypes(protocol.card(), announced)) << id;
+        EXPECT_TRUE(repetitionOf(protocol, announced, bytes).value().exact) << id;
+    }
 }
 
 TEST(ReleasedSteps, AreAnnouncedByNodesThatStillTakeThem)
@@ -192,7 +216,7 @@ TEST(ReleasedSteps, AreNotGuessedFromInvalidParameters)
 {
     Bytes bytes;
     describe::encode(parametersOf("raft", ""), bytes);
-    for (const auto& wrong : {Bytes(), bytes.substr(0, bytes.size() - 1), bytes + "more"}) {
+    for (const auto& wrong : {Bytes(), bytes.substr(0, bytes.size() / 2), bytes + "more"}) {
         EXPECT_FALSE(repetitionOf(*node::findProtocol("raft"), pinnedOf("raft").watched, wrong));
     }
 }

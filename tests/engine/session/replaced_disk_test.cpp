@@ -144,11 +144,12 @@ run 5s
                 IsEmpty());
 }
 
-// A limit of the rules, which the manual names: n2 cannot hear n1, which still counts its old vote.
-TEST(ReplacedDisk, InvariantsStillJudgeWhatFollowsFromAForgottenVote)
+/// n2 cannot hear n1, which has its old vote. n3 must pass the news on.
+std::string forgottenVote(const std::string& mistake, const std::string& meanwhile)
 {
-    EXPECT_THAT(failuresWhenReplacing(R"(
-cluster raft nodes=5 preVote=false checkQuorum=false latency=1ms
+    return "cluster raft preVote=false checkQuorum=false latency=1ms electionTimeoutLow=2s "
+           "electionTimeoutHigh=3s mistake="
+        + mistake + R"(
 fire n4 election
 run 20ms
 rule hold RequestVote from n1 to n3 as late
@@ -157,15 +158,70 @@ cut n1 n5
 fire n1 election
 run 3ms
 pause n1
+cut n1 n2
 disk n2 replace
 run 120ms
+)" + meanwhile
+        + R"(
 cut n4 n3
 request put x 1 to n4
 until replied
+resume n1
+unrule late
+until n1.votes ~ n3 within 10ms
+)";
+}
+
+TEST(ReplacedDisk, ACandidateForgetsTheVoteOfTheOldDisk)
+{
+    for (const auto* meanwhile : {"", "crash n3\nrestart n3", "disk n5 replace\nrun 120ms"}) {
+        EXPECT_THAT(failuresWhenReplacing(forgottenVote("none", meanwhile)), IsEmpty());
+        EXPECT_THAT(failuresWhenReplacing(forgottenVote("countsLostVotes", meanwhile)),
+                    testing::Contains(HasSubstr("leader completeness")));
+    }
+}
+
+TEST(ReplacedDisk, AProposerOfASingleDecreeForgetsTheAcceptanceOfTheOldDisk)
+{
+    const std::string lines = R"(
+rule hold Accept from n1 to n3 as late
+partition {n1 n2 n3} {n4 n5}
+request propose green from c1 to n1
+until n1.role == proposing and n1.votes ~ n2 within 20ms
+pause n1
+partition {n1} {n2 n3 n4 n5}
+disk n2 replace
+partition {n1 n3} {n2 n4 n5}
+request propose blue from c2 to n5
+until n5.chosenIndex == 1 within 20ms
 unrule late
 resume n1
-run 3ms
-expect broken "leader completeness"
+run 10ms
+heal
+expect eventually all(chosenIndex == 1 and log.0.command.value == blue) within 2s
+)";
+    for (const std::string learning : {"distinguished", "everyone"}) {
+        const auto cluster = "cluster paxos mode=single latency=1ms clients=2 learning=" + learning;
+        EXPECT_THAT(failuresWhenReplacing(cluster + lines), IsEmpty());
+        EXPECT_THAT(failuresWhenReplacing(cluster + " mistake=countsLostVotes" + lines),
+                    testing::Contains(HasSubstr("was broken")));
+    }
+}
+
+TEST(ReplacedDisk, AVoteForTheOldDiskDoesNotReachTheNewOne)
+{
+    EXPECT_THAT(failuresWhenReplacing(R"(cluster raft preVote=false checkQuorum=false latency=1ms
+fire n4 election
+run 20ms
+partition {n1 n2} {n3 n4 n5}
+disk n2 slow=50ms
+fire n1 election
+until n2.votedFor == n1 within 10ms
+partition {n2} {n1 n3 n4 n5}
+disk n1 replace
+heal n1 n2
+expect never kind == deliver and node == n1 and msg is Vote
+run 100ms
 )"),
                 IsEmpty());
 }

@@ -146,7 +146,10 @@ TEST(ReplacedDiskSeeds, Paxos)
 
 TEST(ReplacedDiskSeeds, ASingleDecree)
 {
-    runWithReplacements("paxos mode=single nodes=3", Judged::Invariants, 60, proposal);
+    for (const std::string settings : {"nodes=3", "nodes=5", "nodes=5 learning=everyone"}) {
+        SCOPED_TRACE(settings);
+        runWithReplacements("paxos mode=single " + settings, Judged::Invariants, 60, proposal);
+    }
 }
 
 TEST(ReplacedDiskSeeds, SynchronousReplicas)

@@ -160,5 +160,14 @@ TEST(PreVote, IsAnsweredOnlyWithoutALeader)
     EXPECT_TRUE(acceptor.written<Pledge>().empty());
 }
 
+TEST(PreVotes, AreWrittenByNewRunThoughTheyAreNoDefault)
+{
+    EXPECT_FALSE(Parameters{}.preVote);
+    const auto& rows = paxosProtocol().card().pictures.fields;
+    const auto row = std::ranges::find(rows, "newRun.preVote", &node::WordsCard::name);
+    ASSERT_NE(row, rows.end());
+    EXPECT_EQ(row->words, "true");
+}
+
 } // namespace
 } // namespace lightcone::protocols::paxos

@@ -145,6 +145,31 @@ std::string askTheDeposed(Mistake mistake)
     return cluster.problem();
 }
 
+// n2 votes for n1, gets an empty disk while n1 is paused, and helps the old leader n4.
+std::string voteAndLoseTheDisk(Mistake mistake)
+{
+    Cluster cluster(multiWith(mistake));
+    EXPECT_TRUE(cluster.elect(4));
+    cluster.run(100ms);
+    cluster.act(sim::AddRule{{.message = "Prepare", .to = NodeId(3)}});
+    cluster.split({{1, 2, 3}, {4, 5}});
+    cluster.ask(Campaign{}, 1, 2);
+    EXPECT_TRUE(cluster.until([&] { return cluster.at(1).votes().contains(NodeId(2)); }));
+    cluster.act(sim::Pause{NodeId(1)});
+    cluster.split({{1}, {2, 3, 4, 5}});
+    cluster.act(sim::ReplaceDisk{NodeId(2)});
+    cluster.run(200ms);
+    cluster.split({{1, 3}, {2, 4, 5}});
+    cluster.ask(kv::Put{"x", "1"}, 4);
+    EXPECT_EQ(cluster.answered().answer, node::Answer::Done);
+    cluster.dropNoMore();
+    cluster.act(sim::Resume{NodeId(1)});
+    EXPECT_TRUE(cluster.until([&] { return cluster.at(1).votes().contains(NodeId(3)); }));
+    cluster.ask(kv::Put{"x", "2"}, 1);
+    cluster.run(20ms);
+    return cluster.problem();
+}
+
 std::vector<Case> cases()
 {
     return {{"forgetsPromise", acceptAgainstAPromise},
@@ -153,7 +178,8 @@ std::vector<Case> cases()
             {"disjointQuorums", choosePastEachOther},
             {"skipsOpenSlots", changeLeaderWithAnOpenSlot},
             {"acceptsBeforeDurable", acceptEarly},
-            {"staleReads", askTheDeposed}};
+            {"staleReads", askTheDeposed},
+            {"countsLostVotes", voteAndLoseTheDisk}};
 }
 
 class PaxosMistakes : public testing::TestWithParam<Case>

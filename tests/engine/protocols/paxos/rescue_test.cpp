@@ -45,5 +45,19 @@ TEST(ChosenValue, IsContradictedOnlyByAnotherValue)
     EXPECT_EQ(test::contradicted(rescue(), process, Accept{1, 1, {putOf(1, "b")}, 0}), 0U);
 }
 
+TEST(ReplacedAcceptor, WaitsForAProposerThatTheOthersCannotTell)
+{
+    for (const auto uninformed : {4U, 5U}) {
+        test::Rejoining<Paxos> process(rescue(), 1, multi());
+        for (const auto peer : {2U, 3U, 4U}) {
+            process.hear(peer, {.epoch = 2});
+        }
+        process.peers.uninformed = {NodeId(uninformed)};
+        EXPECT_THAT(process.open().waitsFor, testing::ElementsAre(NodeId(5)));
+        process.hear(5, {.epoch = 5});
+        EXPECT_EQ(process.opened().ballot, 5U);
+    }
+}
+
 } // namespace
 } // namespace lightcone::protocols::paxos

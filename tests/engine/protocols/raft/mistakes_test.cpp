@@ -264,6 +264,31 @@ std::string voteBesideALease(Mistake mistake)
     return cluster.problem();
 }
 
+// n2 votes for n1, gets an empty disk while n1 is paused, and helps the old leader n4.
+std::string voteAndLoseTheDisk(Mistake mistake)
+{
+    Cluster cluster(plainWith(mistake));
+    EXPECT_TRUE(cluster.elect(4));
+    cluster.run(100ms);
+    cluster.act(sim::AddRule{{.message = "RequestVote", .to = NodeId(3)}});
+    cluster.split({{1, 2, 3}, {4, 5}});
+    cluster.ask(Campaign{}, 1, 2);
+    EXPECT_TRUE(cluster.until([&] { return cluster.at(1).votes().contains(NodeId(2)); }));
+    cluster.act(sim::Pause{NodeId(1)});
+    cluster.split({{1}, {2, 3, 4, 5}});
+    cluster.act(sim::ReplaceDisk{NodeId(2)});
+    cluster.run(200ms);
+    cluster.split({{1, 3}, {2, 4, 5}});
+    cluster.ask(kv::Put{"x", "1"}, 4);
+    EXPECT_EQ(cluster.answered().answer, node::Answer::Done);
+    cluster.dropNoMore();
+    cluster.act(sim::Resume{NodeId(1)});
+    EXPECT_TRUE(cluster.until([&] { return cluster.at(1).votes().contains(NodeId(3)); }));
+    cluster.ask(kv::Put{"x", "2"}, 1);
+    cluster.run(20ms);
+    return cluster.problem();
+}
+
 std::vector<Case> cases()
 {
     return {{"commitOldTermByCounting", figure8},
@@ -276,7 +301,8 @@ std::vector<Case> cases()
             {"forgetsClients", askTheNext},
             {"changesMembersTooEarly", changeTwice},
             {"heartbeatsWithoutDisk", hang},
-            {"leaseGuardsOnlyHigherTerms", voteBesideALease}};
+            {"leaseGuardsOnlyHigherTerms", voteBesideALease},
+            {"countsLostVotes", voteAndLoseTheDisk}};
 }
 
 class Mistakes : public testing::TestWithParam<Case>

@@ -66,5 +66,19 @@ TEST(CommittedEntry, IsContradictedOnlyByALeaderThatLacksIt)
     EXPECT_EQ(by({1, 0, 0, logOf({1}), 0, 1}), 0U) << "a late message";
 }
 
+TEST(ReplacedServer, WaitsForACandidateThatTheOthersCannotTell)
+{
+    for (const auto uninformed : {4U, 5U}) {
+        test::Rejoining<Raft> server(rescue(), 1, {});
+        for (const auto peer : {2U, 3U, 4U}) {
+            server.hear(peer, serverAt(4));
+        }
+        server.peers.uninformed = {NodeId(uninformed)};
+        EXPECT_THAT(server.open().waitsFor, testing::ElementsAre(NodeId(5)));
+        server.hear(5, serverAt(5));
+        EXPECT_EQ(server.opened().term, 5U);
+    }
+}
+
 } // namespace
 } // namespace lightcone::protocols::raft

@@ -29,7 +29,8 @@ constexpr std::uint64_t roundsOfSeed = 4;
 /// The maximum number of snapshots from which later runs can continue.
 constexpr std::size_t mostMoments = 256;
 
-/// One of so many runs holds messages across an election, if the protocol has elections.
+/// One of so many runs holds messages across an election, if the protocol has elections. Another
+/// one replaces a disk during an election, if the budget allows that.
 constexpr std::size_t runsPerElection = 8;
 
 /// The automatic search begins its systematic part after so many random steps.
@@ -307,16 +308,19 @@ private:
         std::vector<std::optional<WalkResult>> results(runsInRound);
         std::atomic<bool> over{false};
         const bool elects = HeldElection::isPossible(*m_context.plan, m_context.budget);
+        const bool replaces = LostVote::isPossible(*m_context.plan, m_context.budget);
         m_pool.run(runsInRound, [&](std::size_t i, unsigned thread) {
             if (over && i > 0) {
                 return;
             }
             const bool holds = elects && i % runsPerElection == runsPerElection - 1;
+            const bool loses = replaces && i % runsPerElection == runsPerElection - 2;
             const auto kind = round == 0 && i == 0 ? Walk::Kind::Undisturbed
                 : holds                            ? Walk::Kind::HoldsElection
+                : loses                            ? Walk::Kind::LosesVote
                                                    : Walk::Kind::Random;
             auto dice = Dice(m_seed).fork(round * runsInRound + i + 1);
-            const bool goesOn = !holds && !m_moments.empty() && dice.chance(0.5);
+            const bool goesOn = !holds && !loses && !m_moments.empty() && dice.chance(0.5);
             const auto& start = goesOn ? *m_moments[dice.below(m_moments.size())] : *m_fresh;
             results[i] = Walk(m_context, start, dice, m_known).run(kind);
             // Only the caller's thread may use `m_work`.

@@ -24,8 +24,9 @@ const describe::Shape* rolesOf(const node::Card& card)
     return shape != nullptr && shape->kind == describe::ShapeKind::Enum ? shape : nullptr;
 }
 
-/// The messages under way between two members whose link is not cut.
-std::vector<sim::Packet> messagesOnOpenLinks(const sim::World& world)
+} // namespace
+
+std::vector<sim::Packet> HeldElection::messagesOnOpenLinks(const sim::World& world)
 {
     auto packets = world.packets();
     const auto ends = world.everyone();
@@ -36,7 +37,8 @@ std::vector<sim::Packet> messagesOnOpenLinks(const sim::World& world)
     return packets;
 }
 
-HeldElection::Move deliveryOf(EventId message, const sim::World& world, Duration pause)
+HeldElection::Move HeldElection::deliveryOf(EventId message, const sim::World& world,
+                                            Duration pause)
 {
     const auto packets = world.packets();
     const auto packet = std::ranges::find(packets, message, &sim::Packet::name);
@@ -45,8 +47,6 @@ HeldElection::Move deliveryOf(EventId message, const sim::World& world, Duration
     }
     return {sim::DeliverMessage{message}, "deliver " + nameInScenario(*packet, world), pause};
 }
-
-} // namespace
 
 bool HeldElection::isPossible(const scenario::Plan& plan, const Budget& budget)
 {

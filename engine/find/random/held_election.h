@@ -43,6 +43,11 @@ public:
     Move next(const sim::World&, Budget& left, Dice&);
     [[nodiscard]] bool isOver() const { return m_stage == Stage::Over; }
 
+    /// The messages under way between two members whose link is not cut.
+    static std::vector<sim::Packet> messagesOnOpenLinks(const sim::World&);
+    static Move holdBack(const sim::Packet&, const sim::World&, Budget&);
+    static Move deliveryOf(EventId message, const sim::World&, Duration pause);
+
 private:
     enum class Stage : std::uint8_t {
         Depose,
@@ -62,7 +67,6 @@ private:
     Move cutAgain(Budget&, Dice&);
     Move release(const sim::World&, Dice&);
     Move ask(NodeId, bool reads, const sim::World&, Budget&, Dice&);
-    Move holdBack(const sim::Packet&, const sim::World&, Budget&);
     [[nodiscard]] bool leads(const node::Sight&) const;
     [[nodiscard]] NodeId otherLeader(const sim::World&) const;
 

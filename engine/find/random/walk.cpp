@@ -188,6 +188,8 @@ WalkResult Walk::run(Kind kind)
     }
     if (kind == Kind::HoldsElection) {
         m_election.emplace(*m_context.plan, m_context.picker.requests());
+    } else if (kind == Kind::LosesVote) {
+        m_lostVote.emplace(*m_context.plan, m_context.picker.requests());
     } else if (kind == Kind::Random && swarm.aims) {
         m_trigger.emplace(m_context.plan->protocol->card(), m_dice);
     }
@@ -202,7 +204,9 @@ WalkResult Walk::run(Kind kind)
         if (ownAt <= now) {
             found = performOwn();
         } else if (m_nextAct <= now && now < m_context.end) {
-            found = m_election ? holdElection(swarm) : act(swarm);
+            found = m_election ? follow(m_election, swarm)
+                : m_lostVote   ? follow(m_lostVote, swarm)
+                               : act(swarm);
         }
     }
     // Without time to settle, the last acts are at the very end.
@@ -283,12 +287,13 @@ bool Walk::act(const Swarm& swarm)
     return false;
 }
 
-bool Walk::holdElection(const Swarm& swarm)
+template <class Tactic>
+bool Walk::follow(std::optional<Tactic>& tactic, const Swarm& swarm)
 {
-    const auto move = m_election->next(m_at.world, m_at.left, m_dice);
+    const auto move = tactic->next(m_at.world, m_at.left, m_dice);
     m_nextAct = std::chrono::ceil<std::chrono::milliseconds>(m_at.world.instant() + move.pause);
-    if (m_election->isOver()) {
-        m_election.reset();
+    if (tactic->isOver()) {
+        tactic.reset();
         m_nextAct += later(swarm.gap) - m_at.world.instant();
     }
     if (!move.action) {

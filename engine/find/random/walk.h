@@ -4,6 +4,7 @@
 #include "engine/find/budget.h"
 #include "engine/find/past.h"
 #include "engine/find/random/held_election.h"
+#include "engine/find/random/lost_vote.h"
 #include "engine/find/random/picker.h"
 #include "engine/find/random/state_hash.h"
 #include "engine/find/random/trigger.h"
@@ -114,6 +115,7 @@ public:
         Undisturbed, ///< only the scenario itself
         Random,
         HoldsElection, ///< a HeldElection comes before the random acts
+        LosesVote, ///< a LostVote does
     };
 
     WalkResult run(Kind);
@@ -128,7 +130,8 @@ public:
 private:
     bool passTime(Instant until);
     bool act(const Swarm&);
-    bool holdElection(const Swarm&);
+    template <class Tactic>
+    bool follow(std::optional<Tactic>&, const Swarm&);
     void awaitRecovery();
     bool perform(const sim::Action&);
     bool performOwn();
@@ -152,6 +155,7 @@ private:
     Instant m_nextAct = Instant::max();
     std::optional<Trigger> m_trigger;
     std::optional<HeldElection> m_election;
+    std::optional<LostVote> m_lostVote;
     NodeId m_target{}; ///< the next act is aimed at this node
     bool m_repaired = false;
     query::RunningCluster m_cluster;

@@ -64,5 +64,17 @@ TEST(HeldElection, BreaksNoCorrectLease)
     }
 }
 
+TEST(LostVote, BreaksOnlyACandidateThatCountsIt)
+{
+    const Search goal{.budget = {.replaced = 1}, .steps = 300'000, .shrinks = false, .threads = 1};
+    for (const std::string cluster : {"cluster raft", "cluster paxos"}) {
+        const auto broken = search(planOf(cluster + " mistake=countsLostVotes\n"), goal).value();
+        EXPECT_THAT(broken.list.at(0).scenario, testing::HasSubstr(" replace"));
+        const auto correct = search(planOf(cluster + "\n"), goal).value();
+        EXPECT_TRUE(correct.list.empty()) << correct.list.front().scenario;
+        EXPECT_EQ(correct.unrepeated, 0U);
+    }
+}
+
 } // namespace
 } // namespace lightcone::find

@@ -1,5 +1,6 @@
 #include "engine/cluster/host/comeback.h"
 
+#include "engine/cluster/host/fixed_parameters.h"
 #include "engine/describe/described.h"
 #include "engine/describe/text.h"
 
@@ -16,22 +17,28 @@ const node::Rescue* watchfulRescue(const node::Protocol& protocol, const node::S
     return errs ? nullptr : &node::rescueOf(protocol);
 }
 
-Comeback::Comeback(Filesystem& files, const Storage& storage, Log log)
+Comeback::Comeback(Filesystem& files, const Storage& storage, PeerNews news, Log log)
     : m_files(&files)
     , m_directory(storage.directory())
     , m_rescue(&node::rescueOf(storage.protocol()))
     , m_declared(storage.folder().replaced)
     , m_log(std::move(log))
+    , m_news(std::move(news))
 {
 }
 
-Result<std::unique_ptr<Comeback>> Comeback::open(Filesystem& files, const Storage& storage, Log log)
+Result<std::unique_ptr<Comeback>> Comeback::open(Filesystem& files, const Storage& storage,
+                                                 const node::Setup& setup, NodeId self, Log log)
 {
-    const auto stored = storedFooting(files, storage.directory());
+    const auto disks = storedNews(files, storage.directory());
+    const auto stored = disks ? storedFooting(files, storage.directory()) : disks.error();
     if (!stored) {
         return stored.error();
     }
-    std::unique_ptr<Comeback> comeback(new Comeback(files, storage, std::move(log)));
+    PeerNews news(self, storage.folder().replaced, *disks,
+                  fixedParametersOf(storage.protocol(), setup));
+    std::unique_ptr<Comeback> comeback(
+        new Comeback(files, storage, std::move(news), std::move(log)));
     comeback->m_footing = stored->value_or(FolderFooting{});
     // Release 0.2 prepares a replacement without that file.
     if (!*stored && comeback->m_declared != 0 && storage.incarnation() == 1
@@ -74,13 +81,13 @@ Origin Comeback::origin() const
     return {m_footing.lineage, m_footing.footing == node::Footing::Blank};
 }
 
-Bytes Comeback::standing() const
+Bytes Comeback::standing(Bytes digests) const
 {
     const bool withDetail = std::ranges::any_of(
         m_peers.byNode, [](const auto& each) { return !each.second.isWhole(); });
     Standing standing{m_footing.lineage, m_rescue->positionOf(m_host->node(), withDetail)};
     standing.position.footing = m_host->isAside() ? node::Footing::CatchingUp : m_footing.footing;
-    return describe::toBytes(standing);
+    return describe::toBytes(standing) + m_news.after(std::move(digests));
 }
 
 PeerStatus Comeback::presence() const
@@ -109,6 +116,7 @@ std::optional<Rejected> Comeback::whyOtherLineage(const std::string& name, const
 void Comeback::meet(const Hello& hello)
 {
     m_peers.byNode.erase(hello.from); // What it told before may be of another disk.
+    passOn(m_news.meet(hello));
     if (!hello.origin && m_footing.lineage == 0) {
         m_peers.byNode[hello.from].known = false;
         advance();
@@ -165,13 +173,47 @@ Result<BytesView> Comeback::hear(NodeId peer, BytesView standing)
         std::erase_if(m_peers.byNode,
                       [](const auto& each) { return each.second.footing != node::Footing::Blank; });
     }
+    const auto rest = standing.substr(reader.position());
+    const auto replaced = m_news.hear(peer, rest);
+    if (!replaced) {
+        return replaced.error();
+    }
+    passOn(*replaced);
     const bool beginsToWait = m_peers.of(peer) == nullptr && !position.isWhole();
     m_peers.byNode[peer] = std::move(position);
     advance();
     if (beginsToWait) {
         onNews();
     }
-    return standing.substr(reader.position());
+    return rest;
+}
+
+void Comeback::passOn(const std::vector<NodeId>& replaced)
+{
+    m_host->distrust(m_news.distrusted());
+    for (const auto peer : replaced) {
+        m_host->peerReplaced(peer);
+    }
+    storeNews();
+    if (!replaced.empty()) {
+        onNews();
+    }
+}
+
+/// A full disk has its own alarm. Until the news is stored, this node is no witness.
+bool Comeback::storeNews()
+{
+    const auto* disks = m_news.unstored();
+    if (disks != nullptr && m_host->checkFiles() && keepNews(*m_files, m_directory, *disks)) {
+        m_news.markStored();
+    }
+    return m_news.unstored() == nullptr;
+}
+
+void Comeback::retry()
+{
+    storeNews();
+    advance();
 }
 
 void Comeback::advance()
@@ -183,7 +225,8 @@ void Comeback::advance()
     const bool isOver = footing == node::Footing::Founder
         ? m_rescue->isFounded(m_host->node(), m_peers)
         : footing != node::Footing::Whole && m_hasCaughtUp;
-    if (isOver && keep(node::Footing::Whole)) {
+    // The old disk may have been a witness of another replacement.
+    if (isOver && storeNews() && keep(node::Footing::Whole)) {
         m_host->endRejoin();
         m_log(LogLevel::Info,
               footing == node::Footing::Founder ? "the cluster has its data again"
@@ -194,6 +237,12 @@ void Comeback::advance()
 
 void Comeback::tryToBoot()
 {
+    m_peers.uninformed.clear();
+    for (const auto& member : m_membership->members) {
+        if (m_news.isUninformed(member.id)) {
+            m_peers.uninformed.insert(member.id);
+        }
+    }
     m_opening = m_rejoin->open(m_host->node());
     const bool wasBlank = origin().blank;
     // The lineage is on disk before any data of it.
@@ -296,6 +345,12 @@ void Comeback::addTo(NodeStatus& status) const
             "it {}, and takes no part until it has caught up{}",
             footing == node::Footing::Restored ? "has an older copy of its data" : "was replaced",
             m_opening.waitsFor.empty() ? "" : ": it " + whyWaiting()));
+    }
+    for (const auto& member : m_membership->members) {
+        const auto why = m_news.whyIgnored(member.id);
+        if (!why.empty() && std::ranges::count(m_membership->roster.removed, member.id) == 0) {
+            status.alarms.push_back(fmt::format("it ignores {}, which {}", member.name, why));
+        }
     }
     if (!m_host->hasBooted()) {
         status.role = "waiting";

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/cluster/host/host.h"
+#include "engine/cluster/host/peer_news.h"
 #include "engine/cluster/host/roster.h"
 #include "engine/cluster/host/status.h"
 #include "engine/cluster/log.h"
@@ -34,9 +35,10 @@ const node::Rescue* watchfulRescue(const node::Protocol&, const node::Setup&);
 class Comeback
 {
 public:
-    static Result<std::unique_ptr<Comeback>> open(Filesystem&, const Storage&, Log);
+    static Result<std::unique_ptr<Comeback>> open(Filesystem&, const Storage&, const node::Setup&,
+                                                  NodeId self, Log);
 
-    /// Called when standing() has news that peers wait for.
+    /// Called when standing() has news that must reach each peer before the next message.
     std::function<void()> onNews;
 
     /// Called when a blank node has joined a later lineage. It has accepted peers of any until now.
@@ -46,7 +48,9 @@ public:
     void begin(Host&, const Membership&);
 
     [[nodiscard]] Origin origin() const;
-    [[nodiscard]] Bytes standing() const;
+
+    /// The Standing, these encoded Digests, and the News.
+    [[nodiscard]] Bytes standing(Bytes digests) const;
 
     [[nodiscard]] std::optional<Rejected> whyOtherLineage(const std::string& name,
                                                           const Hello&) const;
@@ -69,15 +73,17 @@ public:
     [[nodiscard]] PeerStatus presence() const;
 
     /// Repeats what has failed on a full disk.
-    void retry() { advance(); }
+    void retry();
 
     /// Adds its alarms.
     void addTo(NodeStatus&) const;
 
 private:
-    Comeback(Filesystem&, const Storage&, Log);
+    Comeback(Filesystem&, const Storage&, PeerNews, Log);
 
     void advance();
+    void passOn(const std::vector<NodeId>& replaced);
+    bool storeNews();
     void tryToBoot();
     bool keep(node::Footing);
     Result<void> store(const FolderFooting&);
@@ -89,6 +95,7 @@ private:
     const node::Rescue* m_rescue;
     std::int64_t m_declared; ///< FolderIdentity::replaced
     Log m_log;
+    PeerNews m_news;
     FolderFooting m_footing;
     Host* m_host = nullptr;
     const Membership* m_membership = nullptr;

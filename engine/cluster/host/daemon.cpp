@@ -3,6 +3,7 @@
 #include "engine/cluster/clocks.h"
 #include "engine/cluster/host/comeback.h"
 #include "engine/cluster/host/fixed_members.h"
+#include "engine/cluster/host/fixed_parameters.h"
 #include "engine/cluster/host/metrics_port.h"
 #include "engine/cluster/host/replica_check.h"
 #include "engine/cluster/host/roster.h"
@@ -82,14 +83,17 @@ public:
         m_belongs.boot = randomSeed();
         m_belongs.durable = (*storage)->durable();
         m_belongs.exchanged = messageShapes(m_plan.protocol->card());
-        auto comeback = Comeback::open(files, **storage, m_log);
+        auto comeback = Comeback::open(files, **storage, *m_plan.setup, m_plan.self, m_log);
         if (!comeback) {
             return comeback.error();
         }
         m_comeback = std::move(*comeback);
-        if (auto fits = checkMembers(files, m_plan.directory, *m_plan.protocol, m_plan.setup,
-                                     m_plan.self, m_records->peers());
-            !fits) {
+        auto fits = checkMembers(files, m_plan.directory, *m_plan.protocol, m_plan.setup,
+                                 m_plan.self, m_records->peers());
+        fits = fits ? checkParameters(files, m_plan.directory, *m_plan.protocol, *m_plan.setup,
+                                      (*storage)->disk())
+                    : fits;
+        if (!fits) {
             return fits;
         }
         m_outlet = std::make_unique<Gate>();
@@ -164,7 +168,7 @@ public:
         plan.hello.belongs = m_belongs;
         plan.report = [this] { return m_host->report(); };
         plan.origin = [this] { return m_comeback->origin(); };
-        plan.standing = [this] { return m_comeback->standing() + m_replicas.digests(); };
+        plan.standing = [this] { return m_comeback->standing(m_replicas.digests()); };
         plan.onExcluded = [this](const MemberAddress& peer, Rejection code,
                                  const std::string& why) {
             const auto since =
@@ -192,7 +196,7 @@ public:
         m_controlGatekeeper.onExplorer = [this] { flushSoon(); };
         m_peers->start();
         adopt(Roster(m_stored));
-        m_comeback->onNews = [this] { m_peers->reportToAll(); };
+        m_comeback->onNews = [this] { m_peers->announce(); };
         m_comeback->onLineage = [this] {
             boost::asio::post(m_executor, [weak = weak_from_this()] {
                 if (const auto self = weak.lock()) {

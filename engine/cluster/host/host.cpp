@@ -222,6 +222,9 @@ void Host::deliver(const MessageName& name, HybridTime sent, const node::Payload
                    Bytes encoded)
 {
     ++m_counters.messages;
+    if (!m_replacedPeers.empty() && !m_isAside) {
+        forgetVotes();
+    }
     const auto time = m_clock.merge(wallNow(), sent);
     if (m_faults.isDeaf(name.from)) {
         append(MessageDropped{name, m_plan.self, trace::DropReason::Cut}, time);
@@ -458,12 +461,17 @@ void Host::onWake()
             m_alarms.arm(*timer, now + heldTimerPause);
             continue;
         }
-        step(TimerFired{timer->kind, timer->about}, tick(),
-             [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
-                 node.onTimer(moment, *timer, effects);
-             });
+        fire(*timer);
     }
     wakeAt();
+}
+
+void Host::fire(node::TimerId timer)
+{
+    step(TimerFired{timer.kind, timer.about}, tick(),
+         [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
+             node.onTimer(moment, timer, effects);
+         });
 }
 
 } // namespace lightcone::cluster

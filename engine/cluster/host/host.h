@@ -117,6 +117,14 @@ public:
     void endRejoin() { m_rejoin = nullptr; }
     [[nodiscard]] bool hasBooted() const { return m_node != nullptr; }
 
+    /// The peer has another disk. The node forgets the votes of the old one before its next
+    /// message, and votes for the old one no longer leave.
+    void peerReplaced(NodeId peer);
+
+    /// What the node must not receive from a peer.
+    enum class Distrust : std::uint8_t { Votes, Messages };
+    void distrust(std::map<NodeId, Distrust> peers) { m_distrusted = std::move(peers); }
+
     /// The node makes no more steps, and sends clients to the others. Its state stays readable.
     void stepAside() { m_isAside = true; }
     [[nodiscard]] bool isAside() const { return m_isAside; }
@@ -192,6 +200,7 @@ private:
         node::PayloadPtr payload{};
         RequestId request{};
         node::Answer answer = node::Answer::Done;
+        bool isForOldDisk = false; ///< it is dropped when it leaves
     };
 
     /// A message that a fault delays or holds.
@@ -242,6 +251,8 @@ private:
     [[nodiscard]] bool receives(NodeId from, const node::Payload& message);
     [[nodiscard]] bool redirectsClients() const { return m_rejoin != nullptr || m_isAside; }
     void watchCatchUp();
+    void forgetVotes();
+    void fire(node::TimerId);
 
     using Tell = std::function<void()>;
     Result<void> apply(const faults::Crash&, const Tell&);
@@ -278,6 +289,8 @@ private:
     std::uint64_t m_writtenBeforeBoot = 0; ///< explorers count writes from the boot on
     std::optional<std::uint64_t> m_caughtUpAt; ///< the write that must be durable
     std::map<NodeId, bool> m_contactsBeforeBoot;
+    std::vector<NodeId> m_replacedPeers; ///< the node may still count their votes
+    std::map<NodeId, Distrust> m_distrusted;
     bool m_isAside = false;
     std::string m_whyFilesAreLost;
     RoleWatch m_roles;

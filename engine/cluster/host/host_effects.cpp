@@ -154,7 +154,7 @@ void Host::transmit(const Outgoing& outgoing)
                 (*self)->deliverToSelf(header, body);
             }
         });
-    } else if (!m_outlet->send(outgoing.to, header, outgoing.payload)) {
+    } else if (outgoing.isForOldDisk || !m_outlet->send(outgoing.to, header, outgoing.payload)) {
         dropped(outgoing, trace::DropReason::Down);
     }
 }

@@ -1,5 +1,8 @@
 #include "engine/cluster/host/host.h"
 
+#include <algorithm>
+#include <utility>
+
 /// How a host guards a node that has lost data or files, or that has data which its leader lacks.
 /// It holds inputs back before the input log records them, so explorers repeat the same steps.
 namespace lightcone::cluster {
@@ -39,8 +42,37 @@ bool Host::checkFiles()
     return inPlace.has_value();
 }
 
+void Host::peerReplaced(NodeId peer)
+{
+    m_replacedPeers.push_back(peer);
+    const auto mark = [&](Outgoing& each) {
+        if (each.to == peer && node::rescueOf(*m_plan.protocol).isVote(*each.payload)) {
+            each.isForOldDisk = true;
+        }
+    };
+    std::ranges::for_each(m_outbox, mark);
+    std::ranges::for_each(m_held, mark, &HeldMessage::outgoing);
+    for (auto& [due, each] : m_delayed) {
+        mark(each);
+    }
+}
+
+void Host::forgetVotes()
+{
+    for (const auto peer : std::exchange(m_replacedPeers, {})) {
+        if (const auto timer = node::rescueOf(*m_plan.protocol).forgetting(*m_node, peer)) {
+            fire(*timer);
+        }
+    }
+}
+
 bool Host::receives(NodeId from, const node::Payload& message)
 {
+    if (const auto found = m_distrusted.find(from); found != m_distrusted.end()
+        && (found->second == Distrust::Messages
+            || node::rescueOf(*m_plan.protocol).isVote(message))) {
+        return false;
+    }
     if (m_isAside || (m_rejoin != nullptr && !m_rejoin->receives(*m_node, from, message))) {
         return false;
     }

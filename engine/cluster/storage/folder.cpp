@@ -13,6 +13,8 @@ namespace {
 
 constexpr const char* footingName = "footing";
 constexpr const char* membersName = "fixed-members";
+constexpr const char* parametersName = "fixed-parameters";
+constexpr const char* newsName = "replaced-disks";
 
 /// Nothing if the directory has no such file.
 template <class T>
@@ -89,6 +91,48 @@ Result<void> keepFooting(Filesystem& files, const std::string& directory,
     return replaceFile(files, directory, footingName, encodeFooting(footing));
 }
 
+Result<FolderParameters> storedParameters(Filesystem& files, const std::string& directory)
+{
+    const auto stored = readIfThere(files, directory, parametersName, decodeFolderParameters);
+    if (!stored) {
+        return stored.error();
+    }
+    return stored->value_or(FolderParameters{});
+}
+
+Result<void> keepParameters(Filesystem& files, const std::string& directory,
+                            const FolderParameters& parameters)
+{
+    return replaceFile(files, directory, parametersName, encodeFolderParameters(parameters));
+}
+
+Result<FolderNews> storedNews(Filesystem& files, const std::string& directory)
+{
+    const auto stored = readIfThere(files, directory, newsName, decodeFolderNews);
+    if (!stored) {
+        return stored.error();
+    }
+    return stored->value_or(FolderNews{});
+}
+
+Result<void> keepNews(Filesystem& files, const std::string& directory, const FolderNews& news)
+{
+    return replaceFile(files, directory, newsName, encodeFolderNews(news));
+}
+
+bool isUnused(Filesystem& files, const std::string& directory)
+{
+    const auto names = files.list(directory);
+    if (!names) {
+        const auto stamp = files.stamp(directory);
+        return stamp && !*stamp;
+    }
+    return std::ranges::none_of(*names, [](const std::string& name) {
+        return name == identityName || numberInName(name, "checkpoint")
+            || numberInName(name, "log");
+    });
+}
+
 Result<FolderIdentity> storedIdentity(Filesystem& files, const std::string& directory)
 {
     const auto exists = hasFile(files, directory, identityName);
@@ -146,7 +190,10 @@ Result<void> markOutdated(Filesystem& files, const std::string& directory, const
     return keepIdentity(files, directory, *identity);
 }
 
-Result<void> beginReplacement(Filesystem& files, const std::string& directory, std::int64_t now)
+namespace {
+
+Result<void> prepareEmpty(Filesystem& files, const std::string& directory, node::Footing footing,
+                          std::int64_t now)
 {
     if (const auto made = files.makeDirectory(directory); !made) {
         return made.error();
@@ -168,8 +215,20 @@ Result<void> beginReplacement(Filesystem& files, const std::string& directory, s
                                     directory, name));
         }
     }
-    const auto kept = keepFooting(files, directory, {node::Footing::Blank, 0});
+    const auto kept = keepFooting(files, directory, {footing, 0});
     return kept ? keepIdentity(files, directory, {{}, drawId(), now}) : kept;
+}
+
+} // namespace
+
+Result<void> beginReplacement(Filesystem& files, const std::string& directory, std::int64_t now)
+{
+    return prepareEmpty(files, directory, node::Footing::Blank, now);
+}
+
+Result<void> beginAnew(Filesystem& files, const std::string& directory)
+{
+    return prepareEmpty(files, directory, node::Footing::Whole, 0);
 }
 
 Result<void> readmit(Filesystem& files, const std::string& directory, const FolderFooting& footing,

@@ -8,7 +8,9 @@
 #include <boost/describe.hpp>
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -76,6 +78,33 @@ Result<std::optional<FolderMembers>> storedMembers(Filesystem&, const std::strin
 /// Makes them durable, unless they are there already.
 Result<void> keepMembers(Filesystem&, const std::string& directory, const FolderMembers&);
 
+/// The parameters that the data was written with. Earlier builds ignore its file.
+struct FolderParameters
+{
+    std::vector<node::FixedParameter> fixed{};
+};
+BOOST_DESCRIBE_STRUCT(FolderParameters, (), (fixed))
+
+/// Empty if the directory has none.
+Result<FolderParameters> storedParameters(Filesystem&, const std::string& directory);
+Result<void> keepParameters(Filesystem&, const std::string& directory, const FolderParameters&);
+
+/// What a node knows of replaced and restored disks in its cluster. Earlier builds ignore its file.
+struct FolderNews
+{
+    std::map<NodeId, std::int64_t> replaced{}; ///< the latest FolderIdentity::replaced, if not 0
+    std::set<NodeId> listeners{}; ///< the peers that understood such news when they were last heard
+    friend bool operator==(const FolderNews&, const FolderNews&) = default;
+};
+BOOST_DESCRIBE_STRUCT(FolderNews, (), (replaced, listeners))
+
+/// Empty if the directory has none.
+Result<FolderNews> storedNews(Filesystem&, const std::string& directory);
+Result<void> keepNews(Filesystem&, const std::string& directory, const FolderNews&);
+
+/// Whether the directory is missing, or neither a node nor an operator has prepared it.
+bool isUnused(Filesystem&, const std::string& directory);
+
 /// Also that of a marked directory. Generates a new one if the directory has none.
 Result<FolderIdentity> storedIdentity(Filesystem&, const std::string& directory);
 
@@ -97,6 +126,9 @@ Result<void> markOutdated(Filesystem&, const std::string& directory, const std::
 /// Prepares an empty directory whose node replaces a member that has lost its data. `now` is
 /// FolderIdentity::replaced.
 Result<void> beginReplacement(Filesystem&, const std::string& directory, std::int64_t now);
+
+/// Prepares an empty directory whose node founds a new cluster with its peers.
+Result<void> beginAnew(Filesystem&, const std::string& directory);
 
 /// Lifts the mark, and lets the peers accept the directory once more. It must be locked.
 Result<void> readmit(Filesystem&, const std::string& directory, const FolderFooting&,

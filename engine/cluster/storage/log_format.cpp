@@ -22,6 +22,8 @@ constexpr BytesView witnessMagic{"LCWIT\r\n\x1A", 8};
 constexpr BytesView identityMagic{"LCIDN\r\n\x1A", 8};
 constexpr BytesView footingMagic{"LCFTG\r\n\x1A", 8};
 constexpr BytesView membersMagic{"LCFIX\r\n\x1A", 8};
+constexpr BytesView parametersMagic{"LCPAR\r\n\x1A", 8};
+constexpr BytesView newsMagic{"LCREP\r\n\x1A", 8};
 constexpr BytesView peerMagic{"LCPER\r\n\x1A", 8};
 constexpr BytesView rosterMagic{"LCMEM\r\n\x1A", 8};
 constexpr BytesView snapshotMagic{"LCSNP\r\n\x1A", 8};
@@ -287,6 +289,26 @@ Bytes encodeMembers(const FolderMembers& members)
 Result<FolderMembers> decodeMembers(BytesView file)
 {
     return decodeFramed<FolderMembers>(membersMagic, file);
+}
+
+Bytes encodeFolderParameters(const FolderParameters& parameters)
+{
+    return framed(parametersMagic, describe::toBytes(parameters));
+}
+
+Result<FolderParameters> decodeFolderParameters(BytesView file)
+{
+    return decodeFramed<FolderParameters>(parametersMagic, file);
+}
+
+Bytes encodeFolderNews(const FolderNews& news)
+{
+    return framed(newsMagic, describe::toBytes(news));
+}
+
+Result<FolderNews> decodeFolderNews(BytesView file)
+{
+    return decodeFramed<FolderNews>(newsMagic, file);
 }
 
 Bytes encodePeerRecord(const PeerRecord& record)

@@ -131,6 +131,14 @@ struct FolderMembers;
 Bytes encodeMembers(const FolderMembers&);
 Result<FolderMembers> decodeMembers(BytesView file);
 
+struct FolderParameters;
+Bytes encodeFolderParameters(const FolderParameters&);
+Result<FolderParameters> decodeFolderParameters(BytesView file);
+
+struct FolderNews;
+Bytes encodeFolderNews(const FolderNews&);
+Result<FolderNews> decodeFolderNews(BytesView file);
+
 struct PeerRecord;
 Bytes encodePeerRecord(const PeerRecord&);
 Result<PeerRecord> decodePeerRecord(BytesView file);

@@ -133,6 +133,9 @@ private:
         if (m_early.size() < mostFrames && m_earlyBytes + body.size() <= mostBytes) {
             m_early.emplace_back(kind, body);
             m_earlyBytes += body.size();
+        } else if (kind == FrameKind::Report) { // Later messages may rely on its news.
+            return fail("too many frames have come before " + m_peer.name
+                        + " answered at its address: connect again");
         }
         return {};
     }

@@ -26,6 +26,7 @@ struct Peers::Outbound
     std::string lastWhy; ///< the reason of the last failure, to log it only once
     bool takesReports = false; ///< the connection has wire 2 or later
     PeerReport reported; ///< the last one on this connection
+    bool awaitsStanding = false;
     std::uint64_t boot = 0;
     bool removed = false;
 
@@ -34,6 +35,7 @@ struct Peers::Outbound
         if (connection && takesReports
             && connection->send(FrameKind::Report, describe::toBytes(now), standing)) {
             reported = now;
+            awaitsStanding = awaitsStanding && standing.empty();
         }
     }
 
@@ -116,6 +118,14 @@ void Peers::reportToAll()
     }
 }
 
+void Peers::announce()
+{
+    for (auto& [id, outbound] : m_outbound) {
+        outbound->awaitsStanding = outbound->takesReports;
+    }
+    reportToAll();
+}
+
 void Peers::setRoster(const Roster& roster)
 {
     m_roster = roster;
@@ -177,7 +187,8 @@ std::uint64_t Peers::bootOf(NodeId peer) const
 bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr& message)
 {
     const auto found = m_outbound.find(to);
-    if (found == m_outbound.end() || !found->second->connection) {
+    // If its queue had no room for the standing, the next regular report tries again.
+    if (found == m_outbound.end() || !found->second->connection || found->second->awaitsStanding) {
         return false;
     }
     // The message may acknowledge a write, so report the number of durable records first.
@@ -267,6 +278,7 @@ void Peers::opened(Outbound& outbound, const ConnectionPtr& connection, const We
 {
     outbound.connection = connection;
     outbound.takesReports = welcome.version >= reportingWire;
+    outbound.awaitsStanding = outbound.takesReports;
     outbound.boot = welcome.belongs.boot;
     outbound.report(m_plan.report(), m_plan.standing());
     sendRoster(outbound);

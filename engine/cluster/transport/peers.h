@@ -61,6 +61,9 @@ public:
     /// Sends the current PeerReport to all peers.
     void reportToAll();
 
+    /// The same, and no further message goes to a peer before the standing.
+    void announce();
+
     /// Connects to added members, disconnects removed ones, and passes the roster on.
     void setRoster(const Roster&);
 

@@ -24,6 +24,35 @@ public:
                       "that no longer have them"};
     }
 
+    /// The map keeps the shards, so their first number and bounds may change.
+    [[nodiscard]] std::vector<node::FixedParameter>
+    fixedParameters(const node::Setup& setup) const override
+    {
+        const auto& parameters = *static_cast<const Parameters*>(setup.typed.get());
+        const auto strategy = parameters.strategy;
+        std::vector<node::FixedParameter> fixed{
+            {"strategy", isHashed(strategy) ? "hashed" : describe::nameOf(strategy)}};
+        if (strategy == Strategy::Column) {
+            const auto groups = parseGroups(parameters).value();
+            fixed.push_back({"groups", groups.front().front(), "the first column"});
+            for (const auto& group : groups) {
+                for (const auto& column : group) {
+                    fixed.push_back({"groups", group.front(), "the group of " + column});
+                }
+            }
+        }
+        return fixed;
+    }
+
+    [[nodiscard]] node::Reconfiguration reconfiguration(const node::FixedParameter& before,
+                                                        const node::FixedParameter*,
+                                                        const node::Disk&) const override
+    {
+        using Kind = node::Reconfiguration::Kind;
+        return {before.name == "strategy" ? Kind::Breaks : Kind::Loses,
+                "stored keys would be looked for in other shards"};
+    }
+
     /// The shards that it owns, or has begun to hand over.
     [[nodiscard]] std::optional<Contents> contents(const node::Disk& disk) const override
     {

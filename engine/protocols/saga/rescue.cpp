@@ -1,8 +1,89 @@
 #include "engine/protocols/saga/rescue.h"
 
+#include "engine/protocols/saga/saga.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+
 // The log of sagas and the numbers of each service have one copy.
 namespace lightcone::protocols::saga {
 namespace {
+
+constexpr const char* stepsPart = "the steps of ";
+constexpr const char* actionsPart = "the actions of ";
+constexpr const char* ownerPart = "the service of ";
+constexpr const char* originsPart = "the nodes where sagas begin";
+
+std::string fixedText(const Sum& sum)
+{
+    std::string text;
+    for (const auto& term : sum) {
+        text += term.minus ? " -" : text.empty() ? " " : " +";
+        text += term.kind == Term::Kind::Number ? std::to_string(term.number) : term.name;
+    }
+    return text;
+}
+
+/// Without injected failures, which may change at any time.
+std::string fixedText(const LocalTransaction& action)
+{
+    constexpr std::array verbs{"add ", "take ", "set ", "read ", "need"};
+    constexpr std::array comparisons{" <", " <=", " >", " >=", " ==", " !="};
+    std::string text;
+    for (const auto& each : action.operations) {
+        text += text.empty() ? "" : ", ";
+        text += verbs.at(static_cast<std::size_t>(each.verb)) + each.key + fixedText(each.sum);
+        if (each.verb == Verb::Need) {
+            text +=
+                comparisons.at(static_cast<std::size_t>(each.comparison)) + fixedText(each.right);
+        } else if (each.verb == Verb::Read) {
+            text += " as " + each.into;
+        }
+    }
+    return text;
+}
+
+void addFixedParts(const Plan& plan, const SagaPlan& saga, std::vector<node::FixedParameter>& fixed)
+{
+    constexpr std::array kinds{"", " pivot", " retriable"};
+    std::string steps;
+    std::string actions;
+    for (const auto& step : saga.steps) {
+        const auto* gap = steps.empty() ? "" : "; ";
+        steps += gap + step.name + " on " + plan.nameOf(plan.nodeOf(step))
+            + kinds.at(static_cast<std::size_t>(step.kind));
+        actions +=
+            gap + fixedText(step.action) + (step.undo ? " undo " + fixedText(*step.undo) : "");
+    }
+    fixed.push_back({"script", steps, stepsPart + saga.name});
+    fixed.push_back({"script", actions, actionsPart + saga.name});
+}
+
+/// The sagas that may still take steps, as far as this disk shows, each with its name in the
+/// script.
+std::map<SagaId, std::string> unfinishedSagas(const Durable& disk)
+{
+    std::map<SagaId, std::string> open;
+    for (const auto& run : disk.runs) {
+        if (run.open() || !run.settled) {
+            open[run.saga] = run.type;
+        }
+    }
+    std::set<SagaId> pending;
+    for (const auto& [key, record] : disk.records) {
+        pending.insert(record.pending.begin(), record.pending.end());
+    }
+    for (const auto& post : disk.outbox) {
+        pending.insert(std::visit([](const auto& event) { return event.saga; }, post.event));
+    }
+    for (const auto& entry : disk.entries) {
+        if (pending.contains(entry.saga) || entry.state == EntryState::Parked) {
+            open[entry.saga] = entry.type;
+        }
+    }
+    return open;
+}
 
 class SagaRescue final : public node::Rescue
 {
@@ -17,6 +98,64 @@ public:
                       "compensated, and new ones would be taken for repetitions"
                     : "had the only copy of its numbers, and of the steps that it must be able to "
                       "compensate"};
+    }
+
+    [[nodiscard]] std::vector<node::FixedParameter>
+    fixedParameters(const node::Setup& setup) const override
+    {
+        const auto& parameters = *static_cast<const Parameters*>(setup.typed.get());
+        const Plan plan(parameters);
+        std::string origins;
+        for (const auto origin : plan.origins) {
+            origins += (origins.empty() ? "" : " ") + plan.nameOf(origin);
+        }
+        std::vector<node::FixedParameter> fixed{
+            {"mode", describe::nameOf(parameters.mode)},
+            {"script", origins, originsPart},
+            {"commutative", fmt::to_string(parameters.commutative), {}, false},
+            {"versionFile", fmt::to_string(parameters.versionFile), {}, false}};
+        for (const auto& saga : plan.script.sagas) {
+            addFixedParts(plan, saga, fixed);
+        }
+        for (const auto& service : plan.script.services) {
+            for (const auto& [key, value] : service.data) {
+                if (plan.nameOf(plan.ownerOf(key)) == service.name) {
+                    fixed.push_back({"script", service.name, ownerPart + key});
+                }
+            }
+        }
+        return fixed;
+    }
+
+    [[nodiscard]] node::Reconfiguration reconfiguration(const node::FixedParameter& before,
+                                                        const node::FixedParameter* now,
+                                                        const node::Disk& stored) const override
+    {
+        using Kind = node::Reconfiguration::Kind;
+        const auto& disk = node::durableOf<Saga>(stored);
+        if (disk.newest == 0 && disk.transactions == 0) {
+            return {};
+        }
+        if (before.name == "mode" || before.part == originsPart) {
+            return {Kind::Breaks, "new sagas would get the numbers of earlier ones"};
+        }
+        if (before.part.starts_with(ownerPart) && now != nullptr) {
+            return {Kind::Loses, "that number begins again with its initial value"};
+        }
+        for (const auto& [saga, type] : unfinishedSagas(disk)) {
+            if (before.part == stepsPart + type || before.part.empty()) {
+                return {
+                    Kind::Breaks,
+                    fmt::format("saga {} is still open, and must end before this change", saga)};
+            }
+            if (before.part == actionsPart + type) {
+                return {Kind::Loses,
+                        fmt::format("saga {} is still open, and can undo other changes than it "
+                                    "has made",
+                                    saga)};
+            }
+        }
+        return {};
     }
 };
 

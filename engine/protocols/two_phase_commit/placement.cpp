@@ -103,6 +103,15 @@ NodeId Placement::ownerOf(std::string_view key) const
     return NodeId(m_coordinators + 1 + place % m_participants);
 }
 
+std::vector<std::string> Placement::namedKeys() const
+{
+    std::vector<std::string> keys;
+    for (const auto& [key, placed] : m_placed) {
+        keys.push_back(key);
+    }
+    return keys;
+}
+
 TransactionId Placement::nextId(NodeId coordinator, TransactionId after) const
 {
     const TransactionId place = coordinator.value - 1;

@@ -20,6 +20,9 @@ public:
     [[nodiscard]] bool isCoordinator(NodeId node) const { return node.value <= m_coordinators; }
     [[nodiscard]] NodeId ownerOf(std::string_view key) const;
 
+    /// The keys in `data`, sorted.
+    [[nodiscard]] std::vector<std::string> namedKeys() const;
+
     /// The coordinator of a transaction.
     [[nodiscard]] NodeId coordinatorOf(TransactionId transaction) const
     {

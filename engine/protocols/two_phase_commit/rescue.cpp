@@ -6,6 +6,21 @@
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
+/// The keys that `data` takes from their usual owners. Initial values count only at the first boot.
+std::string exceptionsOf(Parameters parameters)
+{
+    const auto placement = Placement::of(parameters).value();
+    parameters.data.clear();
+    const auto usual = Placement::of(parameters).value();
+    std::string text;
+    for (const auto& key : placement.namedKeys()) {
+        if (const auto owner = placement.ownerOf(key); owner != usual.ownerOf(key)) {
+            text += fmt::format("{}{}: {}", text.empty() ? "" : "; ", placement.nameOf(owner), key);
+        }
+    }
+    return text;
+}
+
 class CommitRescue final : public node::Rescue
 {
 public:
@@ -19,6 +34,26 @@ public:
                       "participant and abort on another"
                     : "had the only copy of its keys, and of its part of each prepared "
                       "transaction"};
+    }
+
+    [[nodiscard]] std::vector<node::FixedParameter>
+    fixedParameters(const node::Setup& setup) const override
+    {
+        const auto& parameters = *static_cast<const Parameters*>(setup.typed.get());
+        return {{"data", exceptionsOf(parameters)},
+                {"variant", describe::nameOf(parameters.variant)}};
+    }
+
+    [[nodiscard]] node::Reconfiguration reconfiguration(const node::FixedParameter& before,
+                                                        const node::FixedParameter*,
+                                                        const node::Disk&) const override
+    {
+        using Kind = node::Reconfiguration::Kind;
+        return {
+            Kind::Loses,
+            before.name == "data"
+                ? "a key that gets another owner loses its committed value"
+                : "a transaction that is in doubt on any participant can get the wrong outcome"};
     }
 
     /// Without the writes of transactions that are only prepared.

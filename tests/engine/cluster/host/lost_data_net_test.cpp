@@ -164,6 +164,79 @@ TEST_P(DiskTrouble, ASmallDiskTakesMoreWritesThanItsSize)
     EXPECT_LT(cluster.daemons.at(victim)->status().dataBytes, capacity);
 }
 
+/// A protocol, and whether n2 comes back with an older copy instead of an empty disk.
+class LostVoteOfARealNode : public ::testing::TestWithParam<std::tuple<std::string, bool>>
+{
+};
+
+INSTANTIATE_TEST_SUITE_P(All, LostVoteOfARealNode,
+                         ::testing::Combine(::testing::Values("raft", "paxos"), ::testing::Bool()));
+
+TEST_P(LostVoteOfARealNode, IsForgottenThroughAWitnessThatHasRestarted)
+{
+    const auto& [protocol, restores] = GetParam();
+    std::map<std::string, std::string> settings{
+        {"electionTimeoutLow", "1000s"}, {"electionTimeoutHigh", "2000s"}, {"preVote", "false"}};
+    settings.insert(protocol == "raft" ? std::pair{"checkQuorum", "false"}
+                                       : std::pair{"retry", "1000s"});
+    boost::asio::io_context io;
+    testing::Loopback cluster(io, {protocol, settings, true});
+    const NodeId candidate(1);
+    const NodeId voter(2);
+    const NodeId witness(3);
+    const auto reachesAll = [&](NodeId id) {
+        return cluster.daemons.at(id)->status().unreached.empty();
+    };
+    const auto inject = [&](const Fault& fault) {
+        ASSERT_TRUE(cluster.daemons.at(candidate)->host().injectFault(fault, "test", "a rule"));
+    };
+    const auto counts = [&](const char* name) {
+        return cluster.field(candidate, "votes").find(name) != std::string::npos;
+    };
+    const auto directory = (cluster.directory.path / "2").string();
+    cluster.stop(voter);
+    std::filesystem::copy(directory, directory + ".copy");
+    cluster.start(voter);
+    ASSERT_TRUE(
+        cluster.runUntil([&] { return std::ranges::all_of(cluster.setup->ids(), reachesAll); }));
+    for (const auto other : {3U, 4U, 5U}) {
+        inject(faults::AddRule{{.to = NodeId(other)}, fmt::format("to{}", other)});
+    }
+    testing::AskingClient(io, *cluster.protocol).ask({cluster.members[0].peer}, "campaign");
+    ASSERT_TRUE(cluster.runUntil([&] { return counts("n2"); }));
+
+    cluster.stop(voter);
+    std::filesystem::remove_all(directory);
+    if (restores) {
+        std::filesystem::rename(directory + ".copy", directory);
+    }
+    ASSERT_TRUE(restores ? readmit(posixFilesystem(), directory, {node::Footing::Restored}, 1)
+                         : beginReplacement(posixFilesystem(), directory, 1));
+    // With the wrong port, no node that starts now can talk to the candidate.
+    std::swap(cluster.members[0].peer, cluster.members[0].control);
+    for (const auto other : {3U, 4U, 5U, 2U}) {
+        cluster.stop(NodeId(other));
+        cluster.start(NodeId(other));
+    }
+    ASSERT_TRUE(cluster.runUntil([&] { return cluster.daemons.at(voter)->host().hasBooted(); }));
+    for (const auto other : {2U, 3U, 4U, 5U}) {
+        cluster.stop(NodeId(other));
+    }
+    ASSERT_TRUE(cluster.runUntil(
+        [&] { return cluster.daemons.at(candidate)->status().unreached.size() == 4; }));
+    std::swap(cluster.members[0].peer, cluster.members[0].control);
+    cluster.start(witness);
+    ASSERT_TRUE(cluster.runUntil([&] {
+        return cluster.daemons.at(candidate)->status().unreached.size() == 3
+            && cluster.daemons.at(witness)->status().unreached.size() == 3;
+    }));
+    ASSERT_TRUE(counts("n2"));
+    inject(faults::RemoveRule{"to3"});
+    ASSERT_TRUE(cluster.runUntil([&] { return counts("n3"); }));
+    EXPECT_FALSE(counts("n2"));
+    EXPECT_TRUE(cluster.leaders().empty());
+}
+
 } // namespace
 
 } // namespace lightcone::cluster

@@ -1,0 +1,79 @@
+#include "engine/cluster/host/fixed_parameters.h"
+#include "engine/session/runner/recording.h"
+
+#include <gtest/gtest.h>
+
+#include <fmt/format.h>
+
+namespace lightcone::cluster {
+namespace {
+
+using Harm = node::Reconfiguration::Kind;
+
+/// The worst that a member says to the second cluster line, after a run of the scenario.
+Harm harmOfChange(const std::string& before, const std::string& now)
+{
+    const auto planOf = [](const std::string& text) {
+        return prepare(scenario::parseScenario("cluster " + text + "\n").value()).value();
+    };
+    const auto first = planOf(before);
+    const auto& protocol = *first->protocol;
+    const auto recording = session::recordScenario(first).value();
+    auto worst = Harm::Works;
+    for (const auto& sight : recording.run->world().sights()) {
+        const auto changes =
+            harmfulChanges(protocol, *sight.disk, fixedParametersOf(protocol, *first->setup),
+                           fixedParametersOf(protocol, *planOf(now)->setup));
+        worst = changes.empty() ? worst : std::max(worst, changes.front().kind);
+    }
+    return worst;
+}
+
+TEST(FixedParameters, AreThoseThatGiveDataItsMeaning)
+{
+    const std::vector<std::tuple<std::string, std::string, Harm>> cases{
+        {"raft", "heartbeat=10ms readMode=log", Harm::Works},
+        {"paxos", "q1=3 q2=3 window=4", Harm::Works},
+        {"paxos", "q1=4", Harm::Loses},
+        {"paxos nodes=4", "quorums=grid columns=2", Harm::Loses},
+        {"paxos", "proposers=n1", Harm::Loses},
+        {"paxos", "mode=single", Harm::Breaks},
+        {"two_phase_commit", "data=\"p1: a=5\"", Harm::Works},
+        {"two_phase_commit", "data=\"p2: a\"", Harm::Loses},
+        {"two_phase_commit", "variant=presumedCommit", Harm::Loses},
+        {"partitioning", "chunk=2 tokens=8", Harm::Works},
+        {"partitioning", "strategy=range", Harm::Breaks},
+        {"partitioning strategy=column", "groups=\"name price | text | stock sold\"", Harm::Works},
+        {"partitioning strategy=column", "groups=\"name | text price | stock\"", Harm::Loses},
+    };
+    for (const auto& [cluster, change, harm] : cases) {
+        EXPECT_EQ(harmOfChange(cluster, cluster + " " + change), harm) << cluster << ' ' << change;
+    }
+}
+
+TEST(FixedParameters, LetAScriptChangeWhileNoSagaIsOpen)
+{
+    for (const std::string mode : {"orchestrated", "choreographed"}) {
+        SCOPED_TRACE(mode);
+        const auto cluster = [&](const char* first, const char* last) {
+            return fmt::format("saga mode={} script=\"service shop left=5 service till cash=0 saga "
+                               "sell {} step pack on shop: take left 1 undo add left 1 step pay on "
+                               "till: add cash {}\"",
+                               mode, first, last);
+        };
+        const auto open = cluster("", "1 pivot") + "\ncrash till\nrequest start sell\nrun 50ms";
+        const auto over = cluster("", "1 pivot") + "\nrequest start sell\nrun 5s";
+        const auto longer = cluster("step look on shop: nothing", "1 pivot");
+        EXPECT_EQ(harmOfChange(open, longer), Harm::Breaks);
+        EXPECT_EQ(harmOfChange(over, longer), Harm::Works);
+        EXPECT_EQ(harmOfChange(open, cluster("", "2 pivot")), Harm::Loses);
+        EXPECT_EQ(
+            harmOfChange(open, cluster("", "1 pivot timeout 1s saga ask step s on shop: nothing")),
+            Harm::Works);
+        EXPECT_EQ(harmOfChange(over, cluster("step look on till: nothing", "1 pivot")),
+                  mode == "orchestrated" ? Harm::Works : Harm::Breaks);
+    }
+}
+
+} // namespace
+} // namespace lightcone::cluster

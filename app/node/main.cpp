@@ -1,3 +1,4 @@
+#include "app/node/first_start.h"
 #include "app/node/init.h"
 #include "app/node/logging.h"
 #include "app/node/repair.h"
@@ -21,6 +22,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <exception>
+#include <filesystem>
 #include <iostream>
 #include <new>
 #include <string>
@@ -96,6 +98,8 @@ options::options_description nodeOptions()
     add("control", text("HOST:PORT"), "where to listen for explorers");
     add("metrics", text("HOST:PORT"), "where to listen for Prometheus; off by default");
     add("data", text("DIR"), "where its data is");
+    add("state-dir", text("DIR"),
+        "where it notes that it has run, outside the data's volume; else beside the configuration");
     add("authority", text("FILE"), "TLS: the authority's certificate, PEM");
     add("certificate", text("FILE"), "TLS: the node's certificate, PEM");
     add("key", text("FILE"), "TLS: the certificate's key, PEM");
@@ -350,6 +354,9 @@ int serve(const Settings& settings, const std::string& again)
     std::set_new_handler(endWithoutMemory);
     static_cast<void>(std::signal(SIGPIPE, SIG_IGN)); // The reader of the log may end first.
     auto plan = planOf(settings);
+    if (const auto hasData = checkFirstStart(settings, again); !hasData) {
+        return complain(hasData.error());
+    }
     const auto log = openLog(settings);
     // All work except disk syncs runs on one thread.
     boost::asio::io_context io(1);
@@ -358,6 +365,12 @@ int serve(const Settings& settings, const std::string& again)
     if (!daemon) {
         complain(withWayOut(daemon.error(), settings, again));
         return mayPass(daemon.error()) ? failed : wrong;
+    }
+    if (const auto noted = noteFirstStart(settings); !noted) {
+        log(cluster::LogLevel::Warning,
+            "cannot note its start, so it will not notice a missing data volume",
+            {{"why", noted.error().text()},
+             {"next", "give --state-dir a folder that it can write"}});
     }
     int status = fine;
     boost::asio::signal_set signals(io, SIGTERM, SIGINT);
@@ -411,7 +424,11 @@ int run(const options::variables_map& given, const RepairVerb* verb)
         wanted = readNodeFile(textOf(given, "config"));
     }
     takeFlags(given, wanted);
-    const auto settings = understand(wanted);
+    auto settings = understand(wanted);
+    settings.stateDirectory = textOf(given, "state-dir");
+    if (settings.stateDirectory.empty() && given.count("config") != 0) {
+        settings.stateDirectory = std::filesystem::absolute(textOf(given, "config")).parent_path();
+    }
     const auto again = optionsAgain(textOf(given, "config"), textOf(given, "data"));
     if (verb == nullptr) {
         try {

@@ -5,6 +5,7 @@
 #include "engine/cluster/admin/peer_probe.h"
 #include "engine/cluster/clocks.h"
 #include "engine/cluster/host/fixed_members.h"
+#include "engine/cluster/host/fixed_parameters.h"
 #include "engine/cluster/host/roster.h"
 #include "engine/cluster/host/status.h"
 #include "engine/cluster/storage/recovery.h"
@@ -57,12 +58,19 @@ struct Offline
     std::vector<cluster::MemberAddress> members; ///< the same, without the removed ones
     cluster::FolderMembers configured;
     std::optional<cluster::FolderMembers> before; ///< those of the directory, if they differ
+    cluster::FolderParameters parameters; ///< as configured
+    std::vector<node::Reconfiguration> changes; ///< see harmfulChanges()
     bool removed = false;
     std::unique_ptr<node::Node> node;
 
     [[nodiscard]] bool hasNothing() const
     {
         return data.recovered.incarnation == 0 || footing.footing == node::Footing::Blank;
+    }
+
+    [[nodiscard]] bool cannotFollow() const
+    {
+        return !changes.empty() && changes.front().kind == node::Reconfiguration::Kind::Breaks;
     }
 
     [[nodiscard]] bool hasOtherHistory() const
@@ -118,8 +126,15 @@ Offline readOffline(const Repair& repair)
     std::erase_if(offline.members,
                   [&](const auto& each) { return std::ranges::count(roster.removed, each.id); });
     offline.removed = std::ranges::count(roster.removed, settings.self) != 0;
-    offline.node = node::nodeOnDisk(*settings.protocol, settings.self, offline.setup,
-                                    *offline.data.recovered.disk);
+    const auto& protocol = *settings.protocol;
+    const auto& disk = *offline.data.recovered.disk;
+    offline.parameters = cluster::fixedParametersOf(protocol, *settings.setup);
+    offline.changes = harmfulChanges(
+        protocol, disk, valueOf(cluster::storedParameters(files, directory)), offline.parameters);
+    // A node must not boot on data that has another meaning.
+    const auto empty = protocol.makeDisk();
+    offline.node = node::nodeOnDisk(protocol, settings.self, offline.setup,
+                                    offline.cannotFollow() ? *empty : disk);
     return offline;
 }
 
@@ -139,7 +154,18 @@ Offline readUndamaged(const Repair& repair)
     if (!offline.lock) {
         refuse(repair.settings.directory + " cannot be written: expected the node's own user");
     }
+    if (offline.cannotFollow()) {
+        refuse(fmt::format("{} cannot follow {}: put the parameter back", repair.settings.directory,
+                           offline.changes.front().text));
+    }
     return offline;
+}
+
+Result<void> keepConfiguration(const Repair& repair, const Offline& offline)
+{
+    auto& files = cluster::posixFilesystem();
+    const auto kept = keepParameters(files, repair.settings.directory, offline.parameters);
+    return kept ? keepMembers(files, repair.settings.directory, offline.configured) : kept;
 }
 
 std::string footingText(node::Footing footing)
@@ -190,6 +216,12 @@ void printWaysOut(const Repair& repair, const Offline& offline, bool hasKeys)
             offer("to go on with the configured members", commandFor(repair, "reconfigure"));
         }
     }
+    if (isUsable && !offline.before && !offline.changes.empty()) {
+        offer("put the parameters back into the configuration, and then", commandFor(repair, ""));
+        if (!offline.cannotFollow()) {
+            offer("to go on with the configured parameters", commandFor(repair, "reconfigure"));
+        }
+    }
     if (hasKeys) {
         offer("to save these keys", commandFor(repair, "snapshot") + " --output FILE");
     }
@@ -237,6 +269,9 @@ void inspect(const Repair& repair)
     }
     if (offline.before) {
         printRow("before", cluster::membersText(*offline.before) + ", not as configured now");
+    }
+    for (const auto& change : offline.changes) {
+        printRow("refuses", change.text);
     }
     const auto contents = rescue.contents(*stored.disk);
     if (contents) {
@@ -399,8 +434,7 @@ void recover(const Repair& repair)
     done = done ? (*storage)->close() : done;
     // Last, so that an interrupted recovery does not let the node start with other members.
     if (done) {
-        done = cluster::keepMembers(cluster::posixFilesystem(), settings.directory,
-                                    offline.configured);
+        done = keepConfiguration(repair, offline);
     }
     if (!done) {
         refuse(done.error().message + "; repeat this command before you start the node");
@@ -451,22 +485,39 @@ void reconfigure(const Repair& repair)
 {
     const auto& settings = repair.settings;
     const auto offline = readUndamaged(repair);
-    if (!offline.before) {
-        refuse(settings.directory
-               + " knows no other members; start the node: " + commandFor(repair, ""));
+    if (!offline.before && offline.changes.empty()) {
+        refuse(settings.directory + " knows no other members or parameters; start the node: "
+               + commandFor(repair, ""));
     }
-    if (!offline.before->voters.empty()) {
+    if (offline.before && !offline.before->voters.empty()) {
         refuse("the quorums of the new members need not overlap those of the old ones; next: "
                + commandFor(repair, "inspect"));
     }
-    const auto loss = fmt::format(
-        "{} belongs to a cluster of {}, and will belong to one of {}. No data moves: the cluster "
-        "loses each key whose place depends on the members. Do the same on each member.",
-        settings.directory, cluster::membersText(*offline.before),
-        cluster::membersText(offline.configured));
-    agreeTo(repair, loss);
-    required(
-        cluster::keepMembers(cluster::posixFilesystem(), settings.directory, offline.configured));
+    std::string loss;
+    if (offline.before) {
+        loss = fmt::format(
+            "{} belongs to a cluster of {}, and will belong to one of {}. No data moves: the "
+            "cluster loses each key whose place depends on the members.\n",
+            settings.directory, cluster::membersText(*offline.before),
+            cluster::membersText(offline.configured));
+    }
+    for (const auto& change : offline.changes) {
+        loss += fmt::format("You must accept {}.\n", change.text);
+    }
+    agreeTo(repair, loss + "Do the same on each member.");
+    required(keepConfiguration(repair, offline));
+    std::cout << "Start the node:\n  " << commandFor(repair, "") << '\n';
+}
+
+void reset(const Repair& repair)
+{
+    const auto& settings = repair.settings;
+    agreeTo(repair,
+            fmt::format("{} will found a new, empty cluster with the other members that you reset. "
+                        "Members that still have data refuse it. If its old data returns, all "
+                        "writes since now are lost.",
+                        settings.name));
+    required(cluster::beginAnew(cluster::posixFilesystem(), settings.directory));
     std::cout << "Start the node:\n  " << commandFor(repair, "") << '\n';
 }
 
@@ -476,7 +527,9 @@ constexpr std::array repairVerbs{
     RepairVerb{"replace", "prepares an empty data directory in place of a lost one", replace},
     RepairVerb{"recover", "starts the cluster again from this member's data alone", recover},
     RepairVerb{"unmark", "lets it start on data that its peers have refused", unmark},
-    RepairVerb{"reconfigure", "lets it start with other members than before", reconfigure},
+    RepairVerb{"reconfigure", "lets it start with other members or parameters than before",
+               reconfigure},
+    RepairVerb{"reset", "prepares an empty data directory for a new, empty cluster", reset},
 };
 
 } // namespace

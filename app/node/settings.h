@@ -55,6 +55,7 @@ enum class LogFormat : unsigned char { Text, Json };
 struct Settings : cluster::DaemonPlan
 {
     std::string name{};
+    std::string stateDirectory{}; ///< for the note of its first start; empty: it has none
     cluster::TlsFiles tlsFiles{};
     std::string logLevel = "info";
     LogFormat logFormat = LogFormat::Text;

@@ -383,6 +383,84 @@ TEST_F(Mistake, RecoverAsksWithTheNodesCertificateAndGoesOnBesideAMinority)
     EXPECT_THAT(succeed(commandFor("recover --alone", 1)), StartsWith("Still running, and"));
 }
 
+TEST_F(Mistake, MembersWithoutTheirVolumesFoundNoSecondCluster)
+{
+    beginWithData("");
+    killAll();
+    for (const auto node : {1U, 2U, 3U}) {
+        std::filesystem::rename(dataOf(node), dataOf(node) + ".volume");
+    }
+    EXPECT_THAT(refusalOf(2),
+                ContainsRegex("n2 has run before.*node replace.*node reset --config"));
+    EXPECT_FALSE(std::filesystem::exists(dataOf(2)));
+    std::filesystem::create_directories(dataOf(3) + "/lost+found");
+    EXPECT_THAT(refusalOf(3), HasSubstr("has run before"));
+    EXPECT_EQ(type(commandFor("reset", 2), "no").status, 2);
+    refusalOf(2);
+    follow("Begin anew");
+    EXPECT_THAT(ask("get x"), Not(HasSubstr("value 1")));
+    killAll();
+    EXPECT_THAT(type(commandFor("reset", 2)).output, HasSubstr("expected an empty data directory"));
+}
+
+TEST_F(Mistake, AMemberThatCannotNoteItsStartWarnsAndServes)
+{
+    begin("", 1);
+    test::Process node({LIGHTCONE_NODE_PATH, "--config", at(configOf(1)), "--state-dir",
+                        at(configOf(1)) + "/state"},
+                       at("alone"));
+    ask("put x 1");
+    EXPECT_THAT(node.output(), HasSubstr("cannot note its start"));
+}
+
+TEST_F(Mistake, OtherQuorumsNeedTheOperatorsWordOnEachMember)
+{
+    beginWithData("--protocol paxos");
+    nodes->kill(1);
+    // A directory of an earlier release learns them.
+    ASSERT_TRUE(std::filesystem::remove(dataOf(1) + "/fixed-parameters"));
+    nodes->start(1);
+    untilHealthy();
+    for (const auto node : {1U, 2U, 3U}) {
+        nodes->kill(node);
+        edit(node, R"(nodes = "3")", "$&\nq1 = \"3\"");
+        EXPECT_THAT(refusalOf(node), ContainsRegex(R"('q1' from "2" to "3".*node reconfigure')"));
+        EXPECT_THAT(succeed(commandFor("inspect", node)),
+                    HasSubstr(commandFor("reconfigure", node)));
+        succeed(commandFor("reconfigure", node));
+        nodes->start(node);
+        untilStatus(node == 3 ? "is healthy" : "n3: it ignores n1, which differs in 'q");
+    }
+    EXPECT_THAT(ask("get x"), HasSubstr("value 1"));
+}
+
+TEST_F(Mistake, AScriptDoesNotChangeUnderAnOpenSaga)
+{
+    begin("--protocol saga", 0);
+    const auto count = static_cast<std::uint32_t>(nodes->addresses.size());
+    for (std::uint32_t node = 1; node <= count; ++node) {
+        edit(
+            node, R"(\[parameters\])",
+            "[parameters]\nscript = \"service flights seats=5 service hotels rooms=5 service cards "
+            "service mail saga trip step seat on flights: take seats 1 undo add seats 1 step room "
+            "on hotels: take rooms 1 pivot\"");
+    }
+    nodes->start(1);
+    nodes->start(2);
+    ASSERT_TRUE(cluster::testing::eventually([&] {
+        type(fmt::format("lightcone-cli request {} 'start trip' --timeout 200ms", operatorFile));
+        return ask("status 1").find("seat") != std::string::npos;
+    }));
+    nodes->kill(1);
+    const auto before = edit(1, "step seat", "step look on mail: nothing $&");
+    EXPECT_THAT(refusalOf(1), ContainsRegex("the steps of trip in 'script'.*saga . is still open"));
+    EXPECT_THAT(type(commandFor("reconfigure", 1)).output, HasSubstr("put the parameter back"));
+    EXPECT_THAT(succeed(commandFor("inspect", 1)), HasSubstr("is still open"));
+    put(configOf(1), before);
+    nodes->start(1);
+    ask("status 1");
+}
+
 } // namespace
 
 } // namespace lightcone::node_program

@@ -1,0 +1,64 @@
+#include "app/node/first_start.h"
+
+#include "engine/cluster/storage/folder.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::node_program {
+namespace {
+
+std::string startNoteName(const Settings& settings)
+{
+    return settings.name + ".started";
+}
+
+/// A folder that is used again for another cluster has no valid note.
+std::string startNoteText(const Settings& settings)
+{
+    return fmt::format("cluster {} {}\n", settings.cluster, settings.clusterId);
+}
+
+bool hasStartNote(const Settings& settings)
+{
+    if (settings.stateDirectory.empty()) {
+        return false;
+    }
+    const auto note =
+        cluster::posixFilesystem().read(settings.stateDirectory + "/" + startNoteName(settings));
+    return note && *note == startNoteText(settings);
+}
+
+} // namespace
+
+Result<void> checkFirstStart(const Settings& settings, const std::string& again)
+{
+    if (!hasStartNote(settings) || !isUnused(cluster::posixFilesystem(), settings.directory)) {
+        return {};
+    }
+    const bool isReplaceable =
+        node::rescueOf(*settings.protocol).replacement(*settings.setup, settings.self).kind
+        != node::Replacement::Kind::Breaks;
+    return fail(fmt::format(
+        "{} has run before, but {} has no data: mount its volume or put the directory back; {}to "
+        "begin anew with an empty cluster: lightcone-node reset {}",
+        settings.name, settings.directory,
+        isReplaceable ? "if only its data is lost: lightcone-node replace " + again + "; " : "",
+        again));
+}
+
+Result<void> noteFirstStart(const Settings& settings)
+{
+    if (settings.stateDirectory.empty()) {
+        return fail("it has no configuration file");
+    }
+    if (hasStartNote(settings)) {
+        return {};
+    }
+    auto& files = cluster::posixFilesystem();
+    const auto made = files.makeDirectory(settings.stateDirectory);
+    return made ? replaceFile(files, settings.stateDirectory, startNoteName(settings),
+                              startNoteText(settings))
+                : made;
+}
+
+} // namespace lightcone::node_program

@@ -128,7 +128,7 @@ struct Contact
     std::filesystem::path folder{}; ///< of a server that we have started
     std::string scheme{}; ///< of the address that was given; empty if it had none
     std::string resource{}; ///< what follows the address and a slash: a database, a page
-    std::map<std::string, std::string> options{}; ///< what follows a '?'; never a password
+    std::map<std::string, std::string> options{}; ///< for the client's library; some are secret
 };
 
 /// A connection over TCP or a Unix socket, with or without TLS.

@@ -77,6 +77,9 @@ enum class Cuts : std::uint8_t {
     HoldBack, ///< all bytes, until the link heals or a member closes the connection
 };
 
+struct Endpoint;
+struct WatchPlan;
+
 /// How people tell the system's own client where a cluster is.
 struct ClientConventions
 {
@@ -91,18 +94,21 @@ struct ClientConventions
     std::string key{};
     std::string user{}; ///< "name" or "name:password"
     std::string password{};
-    std::string port{}; ///< of `addresses`: PGPORT
-    std::string resource{}; ///< what follows the address: PGDATABASE
 
     bool hasResource = false; ///< a database or a page may follow the address: Contact::resource
     bool hasSockets = false; ///< an address may be the path of a Unix socket
     bool namesMembers = true; ///< its members name others, which can be asked too
-    std::vector<std::string> options{}; ///< what may follow a '?', besides user and password
-    std::map<std::string, std::string> optionVariables{}; ///< by option: {"sslmode", "PGSSLMODE"}
     std::string plainScheme{}; ///< of an address that speaks another protocol than `scheme`
     std::string example{}; ///< of an address; empty: the scheme, 127.0.0.1 and the usual port
     std::string group{}; ///< what Contact::group names, as the title of a field; empty if nothing
     std::string groupHint{};
+
+    // For a client with a syntax of its own: readEndpoints(), and what replaces `addresses`.
+    Result<std::vector<Endpoint>> (*read)(std::string_view) = nullptr;
+    std::string (*addressesIn)(const std::function<std::string(const std::string&)>&) = nullptr;
+
+    /// Before the first poll: adds what else the client would take from its variables and files.
+    Result<void> (*complete)(WatchPlan&, std::vector<Endpoint>&) = nullptr;
 };
 
 struct Traits

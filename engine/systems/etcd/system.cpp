@@ -3,14 +3,28 @@
 #include "engine/systems/etcd/rafthttp.h"
 #include "engine/systems/etcd/state.h"
 #include "engine/systems/etcd/wire_message.h"
+#include "engine/systems/watch/watch.h"
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <fmt/format.h>
 #include <openssl/sha.h>
 
 namespace lightcone::systems::etcd {
 namespace {
+
+/// With this variable, etcdctl uses TLS also without a scheme and without any file.
+Result<void> secureAsEtcdctl(WatchPlan&, std::vector<Endpoint>& endpoints)
+{
+    const auto* insecure = std::getenv("ETCDCTL_INSECURE_TRANSPORT");
+    if (insecure != nullptr && std::string_view(insecure).find_first_of("0fF") == 0) {
+        for (auto& each : endpoints) {
+            each.tls = each.tls.value_or(true);
+        }
+    }
+    return {};
+}
 
 constexpr std::string_view clusterToken = "lightcone";
 
@@ -52,7 +66,8 @@ public:
                                   .certificate = "ETCDCTL_CERT",
                                   .key = "ETCDCTL_KEY",
                                   .user = "ETCDCTL_USER",
-                                  .password = "ETCDCTL_PASSWORD"}})
+                                  .password = "ETCDCTL_PASSWORD",
+                                  .complete = secureAsEtcdctl}})
     {
     }
 

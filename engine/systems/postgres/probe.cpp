@@ -2,6 +2,7 @@
 
 #include "engine/describe/described.h"
 #include "engine/describe/utf8.h"
+#include "engine/systems/postgres/keywords.h"
 #include "engine/systems/postgres/sql_connection.h"
 #include "engine/systems/postgres/statements.h"
 
@@ -95,12 +96,6 @@ private:
 std::uint64_t distanceBehind(std::uint64_t own, std::uint64_t ahead)
 {
     return ahead > own ? ahead - own : 0;
-}
-
-bool isOnThisMachine(const Address& address)
-{
-    return address.isPath() || address.host == "localhost" || address.host == "::1"
-        || address.host.starts_with("127.");
 }
 
 std::optional<Store> storeIn(const Rows& rows)
@@ -207,8 +202,7 @@ private:
             m_sender = {status.text(8), static_cast<std::uint16_t>(status.count(9))};
         }
         if (m_sender.port != 0) {
-            // A remote server's loopback is not ours.
-            const bool isReachable = isOnThisMachine(m_address) || !isOnThisMachine(m_sender);
+            const bool isReachable = mayFollow(m_connection.contact(), m_sender);
             reading.others.push_back({m_sender.text(), "", "", isReachable ? m_sender : Address()});
             state.primary = m_resolve(m_sender.text());
         }

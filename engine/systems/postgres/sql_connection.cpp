@@ -1,126 +1,22 @@
 #include "engine/systems/postgres/sql_connection.h"
 
-#include "engine/describe/utf8.h"
+#include "engine/systems/postgres/keywords.h"
+#include "engine/systems/watch/poller.h"
 
 #include <algorithm>
 #include <charconv>
-#include <dlfcn.h>
-#include <map>
 #include <utility>
 
 namespace lightcone::systems::postgres {
 
 namespace {
 
-/// The part of libpq's interface that is used. It has not changed since the library's version 5.
-struct Libpq
-{
-    template <class Function>
-    struct Symbol
-    {
-        explicit Symbol(const char* name)
-            : call(handle() != nullptr ? reinterpret_cast<Function*>(::dlsym(handle(), name))
-                                       : nullptr)
-        {
-        }
-        Function* call;
-    };
-
-    static void* handle()
-    {
-        static void* const library = ::dlopen("libpq.so.5", RTLD_NOW | RTLD_LOCAL);
-        return library;
-    }
-
-    static constexpr int connectionBad = 1;
-    static constexpr int pollingFailed = 0;
-    static constexpr int pollingReading = 1;
-    static constexpr int pollingOk = 3;
-    static constexpr int commandOk = 1;
-    static constexpr int tuplesOk = 2;
-    static constexpr int inTransaction = 2;
-    static constexpr int inFailedTransaction = 3;
-    using Receiver = void(void*, const void*);
-
-    Symbol<void*(const char* const*, const char* const*, int)> connect{"PQconnectStartParams"};
-    Symbol<int(void*)> connectPoll{"PQconnectPoll"};
-    Symbol<void(void*)> finish{"PQfinish"};
-    Symbol<int(const void*)> status{"PQstatus"};
-    Symbol<int(const void*)> transactionStatus{"PQtransactionStatus"};
-    Symbol<int(const void*)> socket{"PQsocket"};
-    Symbol<char*(const void*)> errorMessage{"PQerrorMessage"};
-    Symbol<Receiver*(void*, Receiver*, void*)> setNoticeReceiver{"PQsetNoticeReceiver"};
-    Symbol<int(void*, int)> setNonblocking{"PQsetnonblocking"};
-    Symbol<int(void*, const char*)> sendQuery{"PQsendQuery"};
-    Symbol<int(void*)> flush{"PQflush"};
-    Symbol<int(void*)> consumeInput{"PQconsumeInput"};
-    Symbol<int(void*)> isBusy{"PQisBusy"};
-    Symbol<void*(void*)> getResult{"PQgetResult"};
-    Symbol<int(const void*)> resultStatus{"PQresultStatus"};
-    Symbol<char*(const void*, int)> errorField{"PQresultErrorField"};
-    Symbol<char*(void*)> commandStatus{"PQcmdStatus"};
-    Symbol<int(const void*)> rows{"PQntuples"};
-    Symbol<int(const void*)> columns{"PQnfields"};
-    Symbol<char*(const void*, int, int)> value{"PQgetvalue"};
-    Symbol<void(void*)> clear{"PQclear"};
-};
-
-const Libpq& pq()
-{
-    static const Libpq library;
-    return library;
-}
-
-std::string firstLineOf(const char* text)
-{
-    constexpr std::size_t longest = 300;
-    const std::string_view all = text != nullptr ? text : "";
-    return describe::asUtf8(describe::utf8Prefix(all.substr(0, all.find('\n')), longest));
-}
-
 std::string fieldOf(const void* result, char field)
 {
     return firstLineOf(pq().errorField.call(result, field));
 }
 
-/// What is empty here, libpq takes from its variables and files, as for psql.
-std::map<std::string, std::string> keywordsOf(const Contact& contact)
-{
-    const auto& address = contact.address;
-    auto words = contact.options;
-    words["host"] = address.host;
-    words["port"] = address.port != 0 ? std::to_string(address.port) : "";
-    words["user"] = contact.user;
-    words["password"] = contact.password;
-    words["client_encoding"] = "UTF8";
-    words.try_emplace("dbname", contact.resource.empty() ? "postgres" : contact.resource);
-    words.try_emplace("application_name", "lightcone");
-    words["target_session_attrs"] = "any"; // also if an application's URL wants only the primary
-    if (contact.isOurs) { // No variable may lead us to another server.
-        words["hostaddr"] = address.host;
-        words["options"] = "-c client_min_messages=warning";
-        words["sslmode"] = words["gssencmode"] = words["channel_binding"] = "disable";
-    } else if (contact.tls) {
-        const auto& files = filesOf(*contact.tls);
-        words.try_emplace("sslmode", files.authority.empty() ? "require" : "verify-full");
-        words.try_emplace("sslrootcert", files.authority);
-        words.try_emplace("sslcert", files.certificate);
-        words.try_emplace("sslkey", files.key);
-        words["sslpassword"] = files.passphrase;
-        if (!files.serverName.empty() && !address.isPath()) {
-            words["host"] = files.serverName;
-            words["hostaddr"] = address.host == "localhost" ? "127.0.0.1" : address.host;
-        }
-    }
-    return words;
-}
-
 } // namespace
-
-bool hasLibpq()
-{
-    return Libpq::handle() != nullptr;
-}
 
 std::string SqlAnswer::cell(std::size_t column) const
 {
@@ -183,19 +79,14 @@ void SqlConnection::connect()
         fail("cannot be reached without libpq: install the package libpq5");
         return;
     }
-    const auto words = keywordsOf(m_contact);
-    std::vector<const char*> names;
-    std::vector<const char*> values;
-    for (const auto& [name, value] : words) {
-        names.push_back(name.c_str());
-        values.push_back(value.c_str());
-    }
-    names.push_back(nullptr);
-    values.push_back(nullptr);
-    m_session = pq().connect.call(names.data(), values.data(), 0);
+    m_session = startSession(keywordsOf(m_contact));
     if (m_session == nullptr || pq().status.call(m_session) == Libpq::connectionBad) {
         fail("cannot be reached: " + lastError());
         return;
+    }
+    if (const auto* password = pq().password.call(m_session);
+        password != nullptr && m_contact.password.empty()) {
+        m_passwordFromFile = password;
     }
     const auto noticed = [](void* self, const void* notice) {
         if (fieldOf(notice, 'V') == "WARNING") {
@@ -324,6 +215,9 @@ void SqlConnection::fail(const std::string& why)
 void SqlConnection::finish()
 {
     m_alarm.cancel();
+    if (!m_passwordFromFile.empty()) {
+        m_answer.error = withoutSecrets(m_answer.error, {{.password = m_passwordFromFile}});
+    }
     std::exchange(m_done, {})(std::exchange(m_answer, {}));
 }
 

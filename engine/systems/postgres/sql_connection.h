@@ -9,9 +9,6 @@
 
 namespace lightcone::systems::postgres {
 
-/// Loads libpq at the first call. Nothing links it, so everything else works without it.
-bool hasLibpq();
-
 /// The result of a statement. NULL is an empty text.
 using Row = std::vector<std::string>;
 using Rows = std::vector<Row>;
@@ -54,6 +51,8 @@ public:
 
     void close();
 
+    [[nodiscard]] const Contact& contact() const { return m_contact; }
+
 private:
     void connect();
     void goOnConnecting();
@@ -69,6 +68,7 @@ private:
     Readiness m_readiness;
     Alarm m_alarm;
     void* m_session = nullptr; ///< a PGconn
+    std::string m_passwordFromFile; ///< no caller knows it, so it is taken out of errors here
     std::string m_sql;
     SqlAnswer m_answer;
     Done m_done;

@@ -1,14 +1,15 @@
+#include "engine/systems/postgres/addresses.h"
 #include "engine/systems/postgres/card.h"
 #include "engine/systems/postgres/checker.h"
 #include "engine/systems/postgres/client.h"
 #include "engine/systems/postgres/coordinator.h"
 #include "engine/systems/postgres/decoder.h"
 #include "engine/systems/postgres/failover.h"
+#include "engine/systems/postgres/keywords.h"
 #include "engine/systems/postgres/launch.h"
 #include "engine/systems/postgres/messages.h"
 #include "engine/systems/postgres/postgres.h"
 #include "engine/systems/postgres/probe.h"
-#include "engine/systems/postgres/sql_connection.h"
 
 namespace lightcone::systems::postgres {
 
@@ -30,29 +31,23 @@ Traits traitsOfPostgres()
 {
     const ClientConventions conventions{
         .scheme = "postgresql",
-        .addresses = "PGHOST",
         .authority = "PGSSLROOTCERT",
         .certificate = "PGSSLCERT",
         .key = "PGSSLKEY",
         .user = "PGUSER",
         .password = "PGPASSWORD",
-        .port = "PGPORT",
-        .resource = "PGDATABASE",
         .hasResource = true,
-        .hasSockets = true,
-        .options = {"sslmode", "sslrootcert", "sslcert", "sslkey", "sslcrl", "channel_binding",
-                    "gssencmode", "passfile", "dbname", "application_name", "connect_timeout",
-                    "target_session_attrs"},
-        .optionVariables = {{"sslmode", "PGSSLMODE"}},
+        .read = readConnections,
+        .addressesIn = connectionInVariables,
+        .complete = resolveConnections,
     };
     return {.programs =
                 {{"postgres", "postgresql", {}, {"/usr/lib/postgresql/*/bin", "/usr/pgsql-*/bin"}},
                  {.program = "initdb", .package = "postgresql", .besideFirst = true},
                  {.program = "pg_basebackup", .package = "postgresql", .besideFirst = true}},
             .onePort = true,
-            .usualPort = 5432,
+            .usualPort = usualServerPort,
             .conventions = conventions,
-            .forks = {{.scheme = "postgres"}},
             .refusesRoot = true};
 }
 

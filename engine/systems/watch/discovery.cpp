@@ -30,6 +30,23 @@ std::vector<Credentials> credentialsToTry(std::vector<Credentials> tries, const 
     return tries;
 }
 
+/// The credentials of an address, completed by those of the plan.
+std::vector<Credentials> loginsOf(Credentials own, const Credentials& usual,
+                                  Discovery::Logins logins)
+{
+    const bool isOnly = logins == Discovery::Logins::One;
+    if (isOnly && own.user.empty()) {
+        own.user = usual.user;
+    }
+    if (own.password.empty() && (isOnly || !own.user.empty())) {
+        own.password = usual.password;
+    }
+    if (own.user.empty() && !own.password.empty() && usual.password.empty()) {
+        return {{usual.user, own.password}, own};
+    }
+    return {own};
+}
+
 /// A name from another machine as a word of queries; empty if it begins with no letter.
 std::string wordOfName(std::string_view name)
 {
@@ -63,15 +80,9 @@ Result<void> Discovery::begin(const std::vector<Endpoint>& endpoints, Logins log
     }
     m_tls = std::move(*tls);
     const bool usually = !m_plan.authority.empty() || !m_plan.certificate.empty()
+        || !m_plan.serverName.empty()
         || std::ranges::any_of(endpoints, [](const auto& each) { return each.tls == true; });
     for (const auto& each : endpoints) {
-        auto own = each.credentials;
-        if (logins == Logins::One && own.user.empty()) {
-            own.user = m_plan.credentials.user;
-        }
-        if (own.password.empty() && (logins == Logins::One || !own.user.empty())) {
-            own.password = m_plan.credentials.password;
-        }
         const bool secure = each.tls.value_or(usually);
         m_insistsOnTls = m_insistsOnTls || secure;
         Contact contact{.address = {each.host, each.port},
@@ -79,7 +90,8 @@ Result<void> Discovery::begin(const std::vector<Endpoint>& endpoints, Logins log
                         .scheme = each.scheme,
                         .resource = each.resource,
                         .options = each.options};
-        dial(std::move(contact), {own}).given = true;
+        dial(std::move(contact), loginsOf(each.credentials, m_plan.credentials, logins)).given =
+            true;
     }
     return {};
 }

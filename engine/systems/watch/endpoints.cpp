@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <utility>
 
 namespace lightcone::systems {
@@ -32,16 +31,6 @@ Result<void> undoPercentEscapes(std::string_view text, std::string& plain)
     return {};
 }
 
-std::string withPercentEscapes(std::string_view text)
-{
-    std::string escaped;
-    for (const char c : text) {
-        const bool isSpecial = std::string_view("/%@?&=, ").find(c) != std::string_view::npos;
-        escaped += isSpecial ? fmt::format("%{:02X}", static_cast<int>(c)) : std::string(1, c);
-    }
-    return escaped;
-}
-
 /// Removes the text up to the first separator, and that one.
 std::string_view takeUpTo(std::string_view& text, char separator)
 {
@@ -50,8 +39,7 @@ std::string_view takeUpTo(std::string_view& text, char separator)
     return part;
 }
 
-/// Reads one word of the addresses. Where a resource may follow, it is a URL as libpq takes it,
-/// which can have several hosts. Otherwise it is one address, as for etcdctl and redis-cli.
+/// Reads one address, as etcdctl and redis-cli take it, or the URL of a page.
 class EndpointReader
 {
 public:
@@ -61,12 +49,11 @@ public:
     {
     }
 
-    Result<std::vector<Endpoint>> read(std::string_view text)
+    Result<Endpoint> read(std::string_view text)
     {
         if (text.starts_with('/') && m_conventions.hasSockets) {
             const auto address = addressIn(text);
-            return std::vector<Endpoint>{
-                {.host = address->host, .port = address->port, .shown = address->text()}};
+            return Endpoint{.host = address->host, .port = address->port, .shown = address->text()};
         }
         auto done = takeScheme(text);
         done = done ? takeCredentials(text) : done;
@@ -74,15 +61,7 @@ public:
         if (!done) {
             return done.error();
         }
-        std::vector<Endpoint> endpoints;
-        while (endpoints.empty() || !text.empty()) {
-            auto endpoint = endpointAt(takeUpTo(text, ','));
-            if (!endpoint) {
-                return endpoint.error();
-            }
-            endpoints.push_back(std::move(*endpoint));
-        }
-        return endpoints;
+        return endpointAt(text);
     }
 
 private:
@@ -92,7 +71,6 @@ private:
             fmt::format("expected a host and a port, such as 127.0.0.1:{}", m_traits.usualPort));
     }
 
-    /// A scheme says nothing about TLS unless it has a sibling for that.
     Result<void> takeScheme(std::string_view& text)
     {
         const auto end = text.find("://");
@@ -107,15 +85,15 @@ private:
         };
         const auto& secure = m_conventions.tlsScheme;
         if (isOf(&ClientConventions::tlsScheme)) {
-            m_common.tls = true;
+            m_endpoint.tls = true;
         } else if (isOf(&ClientConventions::scheme)) {
-            m_common.tls = secure.empty() ? std::nullopt : std::optional(false);
+            m_endpoint.tls = false;
         } else if (!isOf(&ClientConventions::plainScheme)) {
             return fail(fmt::format("expected {}://{} at its beginning, or only host:port",
                                     m_conventions.scheme,
                                     secure.empty() ? "" : " or " + secure + "://"));
         }
-        m_common.scheme = scheme;
+        m_endpoint.scheme = scheme;
         text.remove_prefix(end + 3);
         return {};
     }
@@ -127,7 +105,7 @@ private:
         if (at == std::string_view::npos) {
             return {};
         }
-        if (m_common.scheme.empty()) {
+        if (m_endpoint.scheme.empty()) {
             return fail(fmt::format("expected {}:// before a password, and %2C or %20 for a comma "
                                     "or a blank in it",
                                     m_conventions.scheme));
@@ -139,12 +117,12 @@ private:
         const bool hasUser =
             m_conventions.hasResource || password.find(':') != std::string_view::npos;
         text.remove_prefix(at + 1);
-        auto& into = m_common.credentials;
+        auto& into = m_endpoint.credentials;
         const auto done = undoPercentEscapes(hasUser ? takeUpTo(password, ':') : "", into.user);
         return done ? undoPercentEscapes(password, into.password) : done;
     }
 
-    /// Leaves the hosts. Without options, a page keeps its query and its escapes.
+    /// Leaves the host. A page keeps its query and its escapes.
     Result<void> takeResource(std::string_view& text)
     {
         const auto end = std::min(text.find_first_of("/?"), text.size());
@@ -158,39 +136,8 @@ private:
         if (std::ranges::any_of(rest, [](char c) { return static_cast<unsigned char>(c) < ' '; })) {
             return noAddress();
         }
-        const bool hasOptions = !m_conventions.options.empty();
-        const auto resource = takeUpTo(rest, hasOptions ? '?' : '#');
-        m_shownEnd = resource.empty() ? "" : "/" + std::string(resource);
-        if (!hasOptions) {
-            m_common.resource = resource;
-            return {};
-        }
-        auto done = undoPercentEscapes(resource, m_common.resource);
-        while (done && !rest.empty()) {
-            done = takeOption(takeUpTo(rest, '&'));
-        }
-        return done;
-    }
-
-    Result<void> takeOption(std::string_view option)
-    {
-        auto value = option;
-        const std::string name(takeUpTo(value, '='));
-        auto* into = name == "user" ? &m_common.credentials.user
-            : name == "password"    ? &m_common.credentials.password
-            : name == "host"        ? &m_host
-            : name == "port"        ? &m_port
-                                    : nullptr;
-        if (into == nullptr) {
-            if (std::ranges::count(m_conventions.options, name) == 0) {
-                return fail(fmt::format("expected user, password, host, port, {} after the ?",
-                                        fmt::join(m_conventions.options, ", ")));
-            }
-            m_shownEnd += (m_common.options.empty() ? "?" : "&") + std::string(option);
-            into = &m_common.options[name];
-        }
-        into->clear();
-        return undoPercentEscapes(value, *into);
+        m_endpoint.resource = takeUpTo(rest, '#');
+        return {};
     }
 
     /// A path has a port only if one is given.
@@ -209,74 +156,37 @@ private:
 
     [[nodiscard]] Result<Endpoint> endpointAt(std::string_view host) const
     {
-        std::string plain;
-        if (m_conventions.options.empty()) {
-            plain = host;
-        } else if (const auto done = undoPercentEscapes(host, plain); !done) {
-            return done.error();
-        }
-        if (!m_host.empty() && !plain.empty()) {
-            return fail("expected a host before the ? or after it, and not both");
-        }
-        const auto address = addressIn(plain + m_host + (m_port.empty() ? "" : ":" + m_port));
+        const auto address = addressIn(host);
         if (!address) {
             return address.error();
         }
-        auto endpoint = m_common;
+        auto endpoint = m_endpoint;
         endpoint.host = address->host;
         endpoint.port = address->port;
-        endpoint.shown = (endpoint.scheme.empty() ? "" : endpoint.scheme + "://")
-            + (address->isPath() ? withPercentEscapes(address->text()) : address->text())
-            + m_shownEnd;
+        endpoint.shown = (endpoint.scheme.empty() ? "" : endpoint.scheme + "://") + address->text()
+            + (endpoint.resource.empty() ? "" : "/" + endpoint.resource);
         return endpoint;
     }
 
     const Traits& m_traits;
     const ClientConventions& m_conventions;
-    Endpoint m_common{}; ///< to all hosts
-    std::string m_shownEnd; ///< what follows a host, without secrets
-    std::string m_host; ///< from the options
-    std::string m_port;
+    Endpoint m_endpoint{};
 };
 
-/// Where the word that begins a text ends. The commas of a URL with options belong to it, unless
-/// another URL follows.
-std::size_t endOfAddress(std::string_view text, const ClientConventions& conventions)
+Result<std::vector<Endpoint>> readEachEndpoint(const Traits& traits, std::string_view text)
 {
-    const auto blank = std::min(text.find_first_of(" \t\r\n"), text.size());
-    const auto word = text.substr(0, blank);
-    const auto scheme = word.find("://");
-    if (conventions.options.empty() || scheme > word.find(',')
-        || scheme == std::string_view::npos) {
-        return std::min(word.find(','), blank);
-    }
-    const auto next = word.find("://", scheme + 1);
-    const auto end =
-        next != std::string_view::npos ? std::min(word.rfind(',', next), blank) : blank;
-    return word.substr(0, end).find_last_not_of(',') + 1;
-}
-
-/// The hosts of a variable as a URL, with what other variables add.
-std::string urlOf(const ClientConventions& conventions, std::string_view hosts,
-                  const std::function<std::string(const std::string& variable)>& read)
-{
-    const auto allPorts = read(conventions.port);
-    std::string_view ports = allPorts;
-    std::string url = conventions.scheme + "://";
-    for (std::string_view port; !hosts.empty(); url += hosts.empty() ? "" : ",") {
-        const auto host = withPercentEscapes(takeUpTo(hosts, ','));
-        port = ports.empty() ? port : takeUpTo(ports, ',');
-        url += host.find(':') != std::string::npos ? "[" + host + "]" : host;
-        url += port.empty() ? "" : ":" + std::string(port);
-    }
-    url += "/" + withPercentEscapes(read(conventions.resource));
-    auto separator = '?';
-    for (const auto& [option, variable] : conventions.optionVariables) {
-        if (const auto value = read(variable); !value.empty()) {
-            url += std::exchange(separator, '&') + option + "=" + withPercentEscapes(value);
+    constexpr std::string_view between = ", \t\r\n";
+    std::vector<Endpoint> endpoints;
+    for (auto begin = text.find_first_not_of(between); begin != std::string_view::npos;) {
+        const auto end = text.find_first_of(between, begin);
+        const auto read = EndpointReader(traits).read(text.substr(begin, end - begin));
+        if (!read) {
+            return fail(fmt::format("address {}: {}", endpoints.size() + 1, read.error().message));
         }
+        endpoints.push_back(*read);
+        begin = text.find_first_not_of(between, end);
     }
-    return url;
+    return endpoints;
 }
 
 Watchable watchableOf(const System& system, const Environment& environment)
@@ -310,10 +220,8 @@ Watchable watchableOf(const System& system, const Environment& environment)
     };
     auto& plan = made.fromEnvironment;
     plan.system = made.id;
-    plan.addresses = read(&ClientConventions::addresses);
-    if (!conventions.options.empty() && !plan.addresses.empty()) {
-        plan.addresses = urlOf(conventions, plan.addresses, readNamed);
-    }
+    plan.addresses = conventions.addressesIn != nullptr ? conventions.addressesIn(readNamed)
+                                                        : read(&ClientConventions::addresses);
     plan.authority = read(&ClientConventions::authority);
     plan.certificate = read(&ClientConventions::certificate);
     plan.key = read(&ClientConventions::key);
@@ -346,18 +254,10 @@ Result<std::vector<Endpoint>> readEndpoints(std::string_view system, std::string
     if (found == nullptr) {
         return fail(fmt::format("this build cannot watch '{}'", system));
     }
-    constexpr std::string_view between = ", \t\r\n";
-    std::vector<Endpoint> endpoints;
-    for (auto begin = text.find_first_not_of(between); begin != std::string_view::npos;) {
-        const auto end = begin + endOfAddress(text.substr(begin), found->traits().conventions);
-        const auto read = EndpointReader(found->traits()).read(text.substr(begin, end - begin));
-        if (!read) {
-            return fail(fmt::format("address {}: {}", endpoints.size() + 1, read.error().message));
-        }
-        endpoints.insert(endpoints.end(), read->begin(), read->end());
-        begin = text.find_first_not_of(between, end);
-    }
-    if (endpoints.empty() || endpoints.size() > mostEndpoints) {
+    const auto ownReader = found->traits().conventions.read;
+    auto endpoints =
+        ownReader != nullptr ? ownReader(text) : readEachEndpoint(found->traits(), text);
+    if (endpoints && (endpoints->empty() || endpoints->size() > mostEndpoints)) {
         return fail(fmt::format("expected 1 to {} addresses", mostEndpoints));
     }
     return endpoints;

@@ -9,8 +9,14 @@ std::string withoutSecrets(std::string text, const std::vector<Credentials>& all
 {
     constexpr std::size_t telling = 6; // so many letters of a password are no accident
     constexpr std::string_view instead = "[secret]";
+    std::vector<std::string> secrets;
     for (const auto& each : all) {
-        const auto& secret = each.password;
+        secrets.push_back(each.password);
+        if (const auto colon = each.user.find(':'); colon != std::string::npos) {
+            secrets.push_back(each.user.substr(colon + 1)); // written as for etcdctl
+        }
+    }
+    for (const auto& secret : secrets) {
         const auto beginning = secret.substr(0, telling);
         for (auto at = secret.empty() ? std::string::npos : text.find(beginning);
              at != std::string::npos; at = text.find(beginning, at + instead.size())) {
@@ -82,6 +88,8 @@ void Poller::take(Result<Reading> reading, Instant asked)
     } else if (!credentials().password.empty() && m_errors.find(why) == std::string::npos) {
         m_errors += "; " + why;
     }
+    // A member that has answered without a login may want one now.
+    m_hasAnswered = m_hasAnswered && credentials() != Credentials{};
     if (!m_hasAnswered) {
         m_try = (m_try + 1) % m_tries.size();
         m_waits = m_try != 0;

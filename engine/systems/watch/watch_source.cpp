@@ -320,14 +320,20 @@ Result<void> awaitMembers(Loop& loop, const Discovery& discovery, const Progress
 
 } // namespace
 
-Result<std::unique_ptr<session::Session>> watchSystem(const WatchPlan& plan,
+Result<std::unique_ptr<session::Session>> watchSystem(const WatchPlan& given,
                                                       const Progress& progress)
 {
-    const auto endpoints = readEndpoints(plan.system, plan.addresses);
+    auto plan = given;
+    auto endpoints = readEndpoints(plan.system, plan.addresses);
     if (!endpoints) {
         return endpoints.error();
     }
     const auto& system = *named(plan.system);
+    if (const auto complete = system.traits().conventions.complete) {
+        if (const auto done = complete(plan, *endpoints); !done) {
+            return done.error();
+        }
+    }
     const auto loop = std::make_shared<WatchLoop>();
     auto discovery = std::make_unique<Discovery>(
         loop->loop, plan, system.members(node::Parameters(system.card()).value()).value(),

@@ -248,6 +248,33 @@ TEST_F(Surveyed, EachMemberGetsThePasswordThatItTakesAndNoneGetsItWithoutTls)
     }
 }
 
+TEST_F(Surveyed, AServerNameAsksForTls)
+{
+    makeThree();
+    plan.serverName = "cluster";
+    begin("a:1");
+    EXPECT_NE(contacts["a"].tls, nullptr);
+    EXPECT_NE(contacts["b"].tls, nullptr);
+}
+
+TEST_F(Surveyed, TheUserGoesWithThePasswordOfAnAddress)
+{
+    servers["a"] = {"a", {}, "", "sesame"};
+    plan.credentials.user = "ann";
+    begin("redis://:sesame@a:1");
+    EXPECT_EQ(contacts["a"].user, "ann");
+}
+
+TEST_F(Surveyed, AMemberThatBeginsToWantThePasswordGetsIt)
+{
+    servers["a"] = {"a"};
+    plan.credentials.password = "sesame";
+    begin("a:1");
+    servers["a"].password = "sesame";
+    awaitPolls("a");
+    EXPECT_EQ(table(), "n1 a:1");
+}
+
 TEST_F(Surveyed, AServerCannotNameMembersWithoutEnd)
 {
     servers["a"] = {"a"};

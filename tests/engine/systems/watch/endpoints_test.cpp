@@ -94,25 +94,8 @@ TEST(Endpoints, OfHaproxyArePagesAndSockets)
     EXPECT_FALSE(readEndpoints("redis", "/run/a.sock"));
 }
 
-TEST(Endpoints, OfPostgresAreUrlsAsLibpqReadsThem)
+TEST(Endpoints, ComeFromTheEnvironmentOfPsql)
 {
-    const auto read =
-        readEndpoints("postgres",
-                      "postgres://ann@a:1,%2Frun/my%20db?password=ses,ame&sslmode=require, "
-                      "postgresql:///db?host=/run&port=7,postgresql://b")
-            .value();
-    ASSERT_EQ(read.size(), 4U);
-    EXPECT_EQ(read[0].shown, "postgres://a:1/my%20db?sslmode=require");
-    EXPECT_EQ(read[1].credentials, (Credentials{"ann", "ses,ame"}));
-    EXPECT_EQ(read[1].host + "|" + read[1].resource + "|" + read[1].options.at("sslmode"),
-              "/run|my db|require");
-    EXPECT_EQ(read[2].shown, "postgresql://%2Frun:7/db");
-    EXPECT_EQ(read[3].tls, std::nullopt) << "an authority decides";
-    for (const auto* text : {"postgres://a?sesame=1", "postgres://ann:1/sesame@a"}) {
-        EXPECT_THAT(readEndpoints("postgres", text).error().text(),
-                    testing::Not(testing::HasSubstr("sesame")));
-    }
-
     std::map<std::string, std::string> set{
         {"PGHOST", "/run,::1"}, {"PGPORT", "7"}, {"PGDATABASE", "db"}, {"PGSSLMODE", "require"}};
     const auto all = watchableSystems([&](const std::string& name) { return set[name]; });
@@ -126,6 +109,8 @@ TEST(Endpoints, AServerCannotEchoAPassword)
     EXPECT_EQ(withoutSecrets("'open-sesame', 'open-ses' and open", {secrets[0], secrets[2]}),
               "'[secret]', '[secret]' and open");
     EXPECT_EQ(withoutSecrets("a sec", secrets), "a [secret]");
+    EXPECT_EQ(withoutSecrets("no role ann:sesame", {{.user = "ann:sesame"}}),
+              "no role ann:[secret]");
 }
 
 } // namespace

@@ -7,6 +7,7 @@
 #include "engine/trace/event_text.h"
 #include "tests/engine/episodes/explained_run.h"
 #include "tests/engine/systems/watch/foreign.h"
+#include "tests/engine/systems/watch/variables.h"
 
 #include <gmock/gmock.h>
 
@@ -177,6 +178,10 @@ TEST_F(WatchedElsewhere, EtcdGetsNoEntryFromUsAndShowsItsAlarm)
     plan.addresses = fmt::format("127.0.0.1:{}", ports[0]);
     const auto control = "etcdctl --endpoints " + plan.addresses + " ";
     ASSERT_TRUE(foreign.runUntil(control + "get x -w json", "revision"));
+    {
+        const Variables secure("ETCDCTL_INSECURE_TRANSPORT=false");
+        EXPECT_THAT(whyNotConnect(), testing::HasSubstr("TLS handshake"));
+    }
     const auto before = foreign.run(control + "endpoint status");
     connect();
     ASSERT_TRUE(until([&] { return run->snapshot().branch().events > 40; }));

@@ -2,6 +2,7 @@
 
 #include "engine/describe/utf8.h"
 
+#include <cstdlib>
 #include <memory>
 #include <utility>
 
@@ -80,15 +81,23 @@ std::optional<Keywords> parseKeywords(const std::string& text)
     return list != nullptr ? std::optional(takeValues(list)) : std::nullopt;
 }
 
+/// No more than is needed, because a later libpq may refuse the empty value of a new keyword.
 Keywords builtInKeywords()
 {
+    // These have no default in the list, and must not be empty. Our servers always want a login.
+    const Keywords unlisted{{"require_auth", "!none"},
+                            {"sslcertmode", "allow"},
+                            {"min_protocol_version", "3.0"},
+                            {"max_protocol_version", "3.0"}};
+    const auto isSet = [](const char* variable) { return std::getenv(variable) != nullptr; };
     Keywords words;
     visitOptions(pq().parse.call("", nullptr), [&](const Libpq::Option& option) {
         const std::string keyword = option.keyword;
-        // No value says "no service", and the list lacks the default of sslcertmode.
-        if (option.variable != nullptr && !keyword.starts_with("service")) {
-            const auto* unlisted = keyword == "sslcertmode" ? "allow" : "";
-            words[keyword] = option.builtIn != nullptr ? option.builtIn : unlisted;
+        // No value says "no service".
+        if (option.variable != nullptr && !keyword.starts_with("service")
+            && (isSet(option.variable) || isSet("PGSERVICE"))) {
+            words[keyword] =
+                option.builtIn != nullptr ? option.builtIn : valueOf(unlisted, keyword);
         }
     });
     return words;

@@ -100,7 +100,7 @@ bool isSecret(const std::string& keyword);
 /// What a URI or a text of keyword=value says. libpq's error is dropped, as it repeats the text.
 std::optional<Keywords> parseKeywords(const std::string& text);
 
-/// Each keyword that has a variable, with the value that it has without one.
+/// Each keyword that the environment may change, with the value that it has otherwise.
 Keywords builtInKeywords();
 
 /// Adds what the service file, the variables and libpq's defaults say, and dials no server. There

@@ -69,6 +69,12 @@ std::vector<node::ParameterCard> logParameterCards()
         {.name = "catchUpLog",
          .text = "By how many bytes of log a snapshot is postponed while a node catches up, or by "
                  "twice the store if that is more; 0 for none."},
+    };
+}
+
+std::vector<node::ParameterCard> viewParameterCards()
+{
+    return {
         {.name = "admitsUnderLoad",
          .text = "Whether a node is admitted that lacks only the writes that are on their way to "
                  "it. Otherwise a distant node stays out while clients write."},
@@ -78,6 +84,12 @@ std::vector<node::ParameterCard> logParameterCards()
         {.name = "countsUnacknowledged",
          .text = "Whether discarded writes also count as lost if they were certainly never "
                  "acknowledged."},
+        {.name = "dropsDeaf",
+         .text = "Whether a primary, head or tail that does not hear the monitor leaves the view. "
+                 "Otherwise a one-way cut stops the service."},
+        {.name = "avoidsDeadViews",
+         .text = "Whether a view shrinks only to members that still report, and a last member "
+                 "that has lost data hands it to replicas that have the data."},
     };
 }
 
@@ -116,6 +128,9 @@ std::vector<node::ParameterCard> quorumParameterCards()
         {.name = "giveUpAfter",
          .text = "The time limit of an operation without enough answers (quorum).",
          .range = {1us, 24h}},
+        {.name = "retiresOldDisk",
+         .text = "Whether a replaced or restored node writes under a new name, and waits for the "
+                 "writes that its old disk confirmed. Otherwise writes can be lost (quorum)."},
         {.name = "mistake", .text = "Enables a mistake that people really make."},
     };
 }
@@ -205,10 +220,9 @@ node::Card Replication::card()
         {"replica", "A replica in a quorum store, which has no leader."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 11;
-    card.parameters = logParameterCards();
-    for (auto& each : quorumParameterCards()) {
-        card.parameters.push_back(std::move(each));
+    card.behaviour = 14;
+    for (const auto& some : {logParameterCards(), viewParameterCards(), quorumParameterCards()}) {
+        card.parameters.insert(card.parameters.end(), some.begin(), some.end());
     }
     card.requests = requestCards();
     card.mistakes = mistakeCards();

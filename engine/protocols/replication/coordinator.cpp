@@ -224,15 +224,15 @@ Version Replication::newVersion(const Coordination& operation, Out& out)
 {
     const bool byTime = parameters().versions == Versioning::LastWriterWins;
     Version version;
-    // A node whose disk was replaced finds the numbers that it has used in the versions.
+    // A node that has lost data and kept its name finds some of its numbers in the versions.
     auto known = contextOf(operation.versions);
     known.add(operation.context);
     if (const auto own = m_versions.find(operation.key); own != m_versions.end()) {
         known.add(contextOf(own->second));
     }
     auto& issued = m_issued[operation.key];
-    issued = std::max(issued, known.newestOf(self()));
-    version.dot = {self(), ++issued};
+    issued = std::max(issued, known.newestOf(writer()));
+    version.dot = {writer(), ++issued};
     version.at = operation.begunAt;
     for (const auto& seen : operation.versions) {
         version.at = std::max(version.at, seen.at + Duration(1));
@@ -322,7 +322,6 @@ void Replication::onMessage(const Moment&, NodeId from, const Fetch& fetch, Out&
     out.send(from, Fetched{fetch.operation, versionsOf(fetch.key)});
 }
 
-/// The node's own versions, and those that it holds for others.
 Siblings Replication::versionsOf(const std::string& key) const
 {
     Siblings versions;

@@ -29,6 +29,9 @@ void perform(Durable& disk, const TakeView& write)
     disk.view = write.view;
     disk.promised = std::max(disk.promised, write.view.epoch);
     disk.required.clear();
+    if (write.view.epoch == 0) {
+        disk.issued.clear(); // A new writer counts from 1, so that contexts have no gap.
+    }
 }
 
 void perform(Durable& disk, const Promise& write)

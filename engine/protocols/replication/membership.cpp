@@ -104,7 +104,7 @@ void Replication::beginShipping(const Moment& moment)
 
 void Replication::heartbeat(const Moment& moment, Out& out)
 {
-    const auto wanted = viewAfterStall(moment);
+    const auto wanted = handsOver() ? std::optional(view()) : viewAfterStall(moment);
     out.send(
         monitor(),
         Alive{m_epoch, moment.now, last(), epochAt(last()), serves(moment) && !wanted, m_lost});
@@ -130,9 +130,14 @@ void Replication::heartbeat(const Moment& moment, Out& out)
 void Replication::onMessage(const Moment& moment, NodeId from, const Lease& lease, Out& out)
 {
     if (m_watch) {
-        hearOfStall(moment, from, lease.view, out);
+        if (isHandOver(from, lease.view)) {
+            admitHeirs(moment, from, lease.view, out);
+        } else {
+            hearOfStall(moment, from, lease.view, out);
+        }
         return;
     }
+    m_untoldViews = 0;
     if (from != monitor() || lease.view.epoch < std::max(m_epoch, m_promised)) {
         out.ignoresBecause("view {} is over", lease.view.epoch);
         return;

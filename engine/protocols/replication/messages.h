@@ -29,7 +29,7 @@ BOOST_DESCRIBE_STRUCT(Alive, (), (epoch, at, last, lastEpoch, serves, lost))
 /// ends. The lease began when the member asked.
 ///
 /// Sent to the monitor, it says that writes are stalled, and which members should keep their
-/// leases.
+/// leases. If it names only nodes outside the view, the members have lost data that those have.
 struct Lease
 {
     View view{};
@@ -272,7 +272,8 @@ struct Append
 };
 BOOST_DESCRIBE_STRUCT(Append, (), (first, entries))
 
-/// A view that the monitor has decided, or that a node has adopted.
+/// A view that the monitor has decided, or that a node has adopted. A quorum store has no views:
+/// there the epoch is 0, and the only member is the node's new name as a writer.
 struct TakeView
 {
     View view{};
@@ -286,7 +287,8 @@ struct Promise
 };
 BOOST_DESCRIBE_STRUCT(Promise, (), (epoch))
 
-/// A node that is being admitted: writes are no longer acknowledged without it.
+/// A node that is being admitted: writes are no longer acknowledged without it. If it is the
+/// monitor, the stored view is only a proposal, which needs the monitor's decision.
 struct Require
 {
     Epoch epoch = 0;

@@ -37,11 +37,20 @@ bool Replication::isGone(const Moment& moment, NodeId node) const
         || moment.now - leased->second > std::max(parameters().suspectAfter, lease);
 }
 
+/// Whether at most one report of the node is overdue.
+bool Replication::isReporting(const Moment& moment, NodeId node) const
+{
+    const auto report = m_watch->reports.find(node);
+    return report != m_watch->reports.end()
+        && moment.now - report->second.heardAt <= 2 * parameters().heartbeat;
+}
+
 void Replication::onMessage(const Moment& moment, NodeId from, const Alive& alive, Out& out)
 {
     if (!m_watch) {
         return;
     }
+    trackIdleness(moment, from, alive);
     auto& report = m_watch->reports[from];
     report.epoch = alive.epoch;
     report.last = alive.last;
@@ -116,10 +125,30 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Admit& admi
     // for it.
     auto next = View{nextEpoch(), m_members};
     const auto report = m_watch->reports.find(admit.node);
-    if (report != m_watch->reports.end()
+    if (report != m_watch->reports.end() && !isBarred(admit.node)
         && moment.now - report->second.heardAt < parameters().suspectAfter) {
         next.members.push_back(admit.node);
     }
+    decide(moment, std::move(next), out);
+}
+
+bool Replication::isHandOver(NodeId from, const View& wanted) const
+{
+    const auto isOutside = [&](NodeId node) {
+        return node && node < monitor() && !isMember(node)
+            && std::ranges::count(wanted.members, node) == 1;
+    };
+    return parameters().avoidsDeadViews && !m_watch->sealing && wanted.epoch == m_epoch
+        && isMember(from) && !wanted.members.empty()
+        && std::ranges::all_of(wanted.members, isOutside);
+}
+
+/// Members that have lost data do not report, so the usual failover follows.
+void Replication::admitHeirs(const Moment& moment, NodeId from, const View& wanted, Out& out)
+{
+    out.note("hears that n{} has lost data: takes back {}", from.value, namesOf(wanted.members));
+    View next{nextEpoch(), m_members};
+    next.members.insert(next.members.end(), wanted.members.begin(), wanted.members.end());
     decide(moment, std::move(next), out);
 }
 
@@ -136,6 +165,7 @@ void Replication::decide(const Moment& moment, View next, Out& out)
     m_promised = std::max(m_promised, m_epoch);
     m_members = std::move(next.members);
     watch.sealing.reset();
+    m_idleSince.clear();
     out.write(TakeView{view()});
     out.note("decides on view {}: {}", m_epoch, namesOf(m_members));
     out.broadcast(allReplicas(), Lease{view(), std::nullopt});
@@ -160,13 +190,21 @@ void Replication::look(const Moment& moment, Out& out)
             there.push_back(node);
         }
     }
-    if (there.empty() || there.size() == m_members.size()) {
+    if (there.size() == m_members.size()) {
+        dropDeafMember(moment, out);
+        return;
+    }
+    if (there.empty()) {
         return; // Any of the failed nodes has all acknowledged writes when it comes back.
     }
     if (!isChain() && there.front() != front()) {
         out.note("has not heard n{} for too long: looks for another primary", front().value);
         beginSealing(moment, NodeSet(there.begin(), there.end()), out);
-    } else {
+        return;
+    }
+    // The rest may have failed a moment later. A view of them would shut out whole replicas.
+    const auto reports = [&](NodeId node) { return isReporting(moment, node); };
+    if (!parameters().avoidsDeadViews || std::ranges::any_of(there, reports)) {
         decide(moment, View{nextEpoch(), std::move(there)}, out);
     }
 }

@@ -98,6 +98,9 @@ struct Parameters
     bool admitsUnderLoad = true;
     bool repeatsSeal = true;
     bool countsUnacknowledged = false;
+    bool dropsDeaf = true;
+    bool avoidsDeadViews = true;
+    bool retiresOldDisk = true;
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (strategy, nodes, acknowledge, k, reads, guarantees, maxStaleness, heartbeat,
@@ -105,7 +108,7 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        snapshotChunk, n, r, w, versions, sloppy, readRepair, hintAfter, handoff,
                        antiEntropy, merkleDepth, giveUpAfter, mistake, fallBack, dropAfter,
                        catchUpWindow, catchUpLog, admitsUnderLoad, repeatsSeal,
-                       countsUnacknowledged))
+                       countsUnacknowledged, dropsDeaf, avoidsDeadViews, retiresOldDisk))
 
 /// Returns one sentence about the first parameter that is out of range.
 Result<void> validate(const Parameters&);

@@ -86,12 +86,13 @@ private:
     void settle(const Step& step)
     {
         if (step.restarted()) {
-            std::erase_if(m_said,
-                          [&](const auto& each) { return each.second.dot.node == step.node(); });
+            std::erase_if(m_said, [&](const auto& each) {
+                return coordinatorOf(each.second.dot) == step.node();
+            });
         }
         std::erase_if(m_said, [&](auto& each) {
             auto& [key, write] = each;
-            const auto* disk = step.diskOf(write.dot.node);
+            const auto* disk = step.diskOf(coordinatorOf(write.dot));
             if (disk == nullptr || !disk->issued.contains(key)
                 || disk->issued.at(key) < write.dot.number) {
                 return false;
@@ -164,7 +165,8 @@ private:
     std::map<std::string, std::vector<Write>> m_writes;
 };
 
-/// A replica removes a version only for one that replaces it.
+/// A replica removes a version only for one that replaces it. It also drops a new version whose dot
+/// it knows already, so no dot may be issued twice.
 class NothingIsDropped
 {
 public:
@@ -177,6 +179,7 @@ public:
         auto& known = m_known[step.place()];
         if (step.restarted()) {
             known = step.machine().versions();
+            m_replacements[step.place()] += step.isReplaced(step.node()) ? 1 : 0;
         }
         const auto versioning = step.parameters().versions;
         Verdict verdict;
@@ -188,13 +191,40 @@ public:
             }
             before = write.versions;
         });
+        step.forEachWritten<Issue>([&](const Issue&) {
+            step.forEachSent<StoreVersions>([&](NodeId to, const StoreVersions& store) {
+                verdict = verdict ? verdict : judgeNewVersion(step, to, store);
+            });
+        });
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_known); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_known, m_replacements); }
 
 private:
+    Verdict judgeNewVersion(const Step& step, NodeId to, const StoreVersions& store)
+    {
+        const auto* replica = step.machineOf(to);
+        if (replica == nullptr || store.versions.empty()) {
+            return std::nullopt;
+        }
+        const auto& fresh = store.versions.front();
+        // Without a lost disk, a context has the dot only if a client has made it up.
+        const auto hides = [&](const Version& old) {
+            return old.dot == fresh.dot
+                ? old.request != fresh.request
+                : m_replacements[step.place()] != 0 && old.context.has(fresh.dot);
+        };
+        if (std::ranges::none_of(replica->versionsOf(store.key), hides)) {
+            return std::nullopt;
+        }
+        return fmt::format(
+            "{} uses number {} for a second write of {}, which {} will drop as known",
+            nameOf(step.node()), fresh.dot.number, store.key, nameOf(to));
+    }
+
     PerPlace<Versions> m_known;
+    PerPlace<std::uint32_t> m_replacements; ///< boots on a disk that had not caught up
 };
 
 /// A hint is removed only when its owner has the versions on disk.

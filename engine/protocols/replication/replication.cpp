@@ -19,6 +19,7 @@ void Replication::onStart(const Moment& moment, const Durable& disk, Out& out)
         m_versions = disk.versions;
         m_hints = disk.hints;
         m_issued = disk.issued;
+        m_writer = disk.view.epoch == 0 ? disk.view.front() : NodeId{};
         for (const auto& [key, versions] : m_versions) {
             hearOf(versions);
         }

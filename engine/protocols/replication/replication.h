@@ -93,6 +93,17 @@ public:
         return m_operations;
     }
 
+    [[nodiscard]] std::uint64_t compared() const { return m_compared; }
+
+    /// The name in the dots that it issues.
+    [[nodiscard]] NodeId writer() const { return m_writer ? m_writer : self(); }
+
+    /// The node's own versions, and those that it holds for others.
+    [[nodiscard]] Siblings versionsOf(const std::string& key) const;
+
+    /// Whether it has lost data, and asks the monitor to go on with the members of view().
+    [[nodiscard]] bool handsOver() const { return m_admitting.contains(monitor()); }
+
     /// nullptr if there is none, or it was discarded.
     [[nodiscard]] const Entry* entryAt(Index index) const;
 
@@ -117,7 +128,18 @@ private:
     void measureService(const Moment&, NodeId from, const Alive&, Out&);
     void countOutage(Instant until);
     [[nodiscard]] bool isGone(const Moment&, NodeId) const;
+    [[nodiscard]] bool isReporting(const Moment&, NodeId) const;
+    [[nodiscard]] bool isHandOver(NodeId from, const View& wanted) const;
+    void admitHeirs(const Moment&, NodeId from, const View& wanted, Out&);
     [[nodiscard]] Epoch nextEpoch() const;
+
+    // deafness.cpp
+    void trackIdleness(const Moment&, NodeId from, const Alive&);
+    void dropDeafMember(const Moment&, Out&);
+    [[nodiscard]] bool hasSuccessor(const Moment&, NodeId member) const;
+    [[nodiscard]] bool isBarred(NodeId) const;
+    [[nodiscard]] bool staysOutOfChain() const;
+    [[nodiscard]] bool dropsDeaf() const;
 
     // stalls.cpp
     [[nodiscard]] std::optional<View> viewAfterStall(const Moment&) const;
@@ -230,7 +252,6 @@ private:
     void hearOf(const Siblings& versions);
     void forgetCallers();
     void written(std::uint64_t number, NodeId from, Out&);
-    [[nodiscard]] Siblings versionsOf(const std::string& key) const;
     bool keep(const std::string& key, const Siblings& versions, Out&);
 
     // repair.cpp: quorums
@@ -319,6 +340,10 @@ private:
     std::map<NodeId, Caller> m_callers{}; ///< the clients of a quorum store that it knows
     kv::Feeds m_feeds{}; ///< the followers that catch up
     Unacknowledged m_unacknowledged{}; ///< as a former primary or the monitor knows
+    NodeId m_writer{}; ///< none: its own name
+    PerNode<Instant> m_idleSince{}; ///< the monitor: members that should serve, and do not
+    PerNode<Epoch> m_barredUntil{}; ///< the monitor: the first view that may admit a deaf node
+    std::uint32_t m_untoldViews = 0; ///< learned from replicas since it last heard the monitor
 
     BOOST_DESCRIBE_CLASS(Replication, (), (), (),
                          (m_role, m_epoch, m_members, m_waitsFor, m_log, m_commit, m_applied,
@@ -328,7 +353,8 @@ private:
                           m_feederEcho, m_freshAsOf, m_pastReads, m_staleReads, m_worstStaleness,
                           m_lost, m_watch, m_conflicts, m_versions, m_hints, m_issued, m_operations,
                           m_suspects, m_compared, m_repaired, m_agreed, m_partsAt, m_answered,
-                          m_callers, m_feeds, m_unacknowledged))
+                          m_callers, m_feeds, m_unacknowledged, m_writer, m_idleSince,
+                          m_barredUntil, m_untoldViews))
 };
 
 constexpr auto facets(Tag<Replication>)
@@ -369,7 +395,11 @@ constexpr auto facets(Tag<Replication>)
                       FieldFacet{"answered", Facet::Detail},
                       FieldFacet{"callers", Facet::Detail},
                       FieldFacet{"feeds", Facet::Detail},
-                      FieldFacet{"unacknowledged", Facet::Detail}};
+                      FieldFacet{"unacknowledged", Facet::Detail},
+                      FieldFacet{"writer", Facet::Detail},
+                      FieldFacet{"idleSince", Facet::Detail},
+                      FieldFacet{"barredUntil", Facet::Detail},
+                      FieldFacet{"untoldViews", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::replication

@@ -1,10 +1,12 @@
 #include "engine/protocols/replication/rescue.h"
 
+#include "engine/describe/described.h"
 #include "engine/kv/replay.h"
 #include "engine/node/replicated.h"
 #include "engine/protocols/replication/replication.h"
 
 #include <algorithm>
+#include <chrono>
 #include <set>
 #include <tuple>
 
@@ -37,6 +39,44 @@ const View* viewIn(const Message& message)
         message);
 }
 
+/// Dots of an earlier disk can be anywhere, even in a client's context, so nobody can tell the node
+/// which numbers it has used. It takes a new name instead.
+std::vector<node::PayloadPtr> renaming(const Replication& machine, std::uint64_t disk)
+{
+    const auto writer = writerOf(machine.self(), disk);
+    if (!machine.parameters().retiresOldDisk || writer == machine.writer()) {
+        return {};
+    }
+    return {node::makePayloadOf<Write>(TakeView{View{0, {writer}}})};
+}
+
+/// A simulation counts whole seconds, which gives short names. On a real node, the nanoseconds are
+/// as good as a random number, even if the clock was set back.
+std::uint64_t diskNumberAt(Duration declared)
+{
+    constexpr std::chrono::seconds second(1);
+    return static_cast<std::uint64_t>(declared / second % 1'000'000 + (declared % second).count());
+}
+
+/// A coordinator counts what the old disk has confirmed until it gives up, and the write may reach
+/// the others only then. Their hashes get the same time to travel. The comparisons that the node
+/// has begun measure the time since its boot.
+bool hasOutlastedOldWrites(const Replication& machine)
+{
+    const auto& settings = machine.parameters();
+    return !settings.retiresOldDisk
+        || settings.antiEntropy * static_cast<std::int64_t>(machine.compared())
+        >= 2 * settings.giveUpAfter;
+}
+
+/// The node boots outside the view, and asks the monitor to admit these replicas.
+node::Opening handingOver(const Replication& machine, const View& heirs)
+{
+    const NodeId monitor(machine.parameters().nodes + 1);
+    return {.writes = {node::makePayloadOf<Write>(TakeView{heirs}),
+                       node::makePayloadOf<Write>(Require{heirs.epoch, monitor})}};
+}
+
 /// The three roles share one class, because only open() learns which one the node has.
 class NodeRejoin final : public node::Rejoin
 {
@@ -57,7 +97,9 @@ public:
     {
         const auto& machine = node::machineOf<Replication>(stored);
         if (isQuorumStore(machine)) {
-            return {lackingKeepers(machine, [&](NodeId peer, auto) { return isSource(peer); })};
+            return {lackingKeepers(machine, [&](NodeId peer, auto) { return isSource(peer); }),
+                    {},
+                    renaming(machine, diskNumberAt(m_arrival.declared))};
         }
         return machine.isMonitor() ? openMonitor(machine) : openReplica(machine);
     }
@@ -156,23 +198,78 @@ private:
         }
         const View view{peers().of(monitor)->membersEpoch, peers().of(monitor)->members};
         if (!view.has(machine.self())) {
+            const auto isWhole = [&](NodeId member) { return peers().isWhole(member); };
+            if (m_arrival.restored && machine.parameters().avoidsDeadViews
+                && std::ranges::none_of(view.members, isWhole)) {
+                return {view.members}; // Its copy may be the latest, and then it is taken back.
+            }
             node::Opening opening;
             if (view.epoch > machine.epoch() && !view.members.empty()) {
                 opening.writes.push_back(node::makePayloadOf<Write>(TakeView{view}));
             }
             return opening;
         }
-        // If all members are older copies, the best one goes on.
-        const auto own = positionOfNode(machine).end();
-        m_isDone = m_arrival.restored && std::ranges::all_of(view.members, [&](NodeId member) {
-                       const auto* other = peers().of(member);
-                       return member == machine.self()
-                           || (other != nullptr && !other->isWhole() && other->end() <= own);
-                   });
-        if (m_isDone) {
+        if (machine.handsOver() && machine.epoch() == view.epoch) {
             return {};
         }
-        return {view.members, "another member of its view to take over"};
+        return openMember(machine, view);
+    }
+
+    /// The monitor removes no member while none of them reports.
+    node::Opening openMember(const Replication& machine, const View& view)
+    {
+        const auto& settings = machine.parameters();
+        if (view.members.size() > 1) {
+            m_sharedView = view;
+        } else if (settings.avoidsDeadViews && isSemiSync(settings) && !settings.fallBack) {
+            return openAtLatestLog(machine, view); // It has acknowledged nothing alone.
+        } else if (settings.avoidsDeadViews && m_sharedView
+                   && m_sharedView->epoch + 1 == view.epoch) {
+            // The view has shrunk after the old disk was gone, so nobody has served in it.
+            auto heirs = m_sharedView->members;
+            std::erase(heirs, machine.self());
+            return handingOver(machine, {view.epoch, std::move(heirs)});
+        }
+        // If all members are older copies, the best one goes on.
+        const auto own = positionOfNode(machine).end();
+        const bool isBest =
+            m_arrival.restored && std::ranges::all_of(view.members, [&](NodeId member) {
+                const auto* other = peers().of(member);
+                return member == machine.self()
+                    || (other != nullptr && !other->isWhole() && other->end() <= own);
+            });
+        if (!isBest) {
+            return {view.members, "another member of its view to take over"};
+        }
+        m_isDone = !settings.avoidsDeadViews;
+        return m_isDone ? node::Opening{} : openAtLatestLog(machine, view);
+    }
+
+    /// No member has all its data, but a replica outside the view may have. With an older copy, an
+    /// operator has accepted the loss of what none has.
+    node::Opening openAtLatestLog(const Replication& machine, const View& view)
+    {
+        node::Opening opening;
+        auto latest = m_arrival.restored ? machine.self() : NodeId{};
+        auto end = positionOfNode(machine).end();
+        for (NodeId replica(1); replica.value <= machine.parameters().nodes; ++replica.value) {
+            if (view.has(replica)) {
+                continue;
+            }
+            const auto* other = peers().of(replica);
+            const bool isWhole = other != nullptr && other->known && other->isWhole();
+            if (other == nullptr || (!isWhole && !m_arrival.restored)) {
+                opening.waitsFor.push_back(replica);
+            } else if (other->hasData() && (!latest || other->end() > end)) {
+                latest = replica;
+                end = other->end();
+            }
+        }
+        if (!opening.waitsFor.empty()) {
+            return opening;
+        }
+        m_isDone = latest == machine.self();
+        return m_isDone ? opening : handingOver(machine, {view.epoch, {latest}});
     }
 
     void afterShip(const Replication& machine, const Ship& ship)
@@ -219,7 +316,7 @@ private:
     void markCopied(const Replication& machine, NodeId peer, std::uint32_t range,
                     std::uint64_t place)
     {
-        if (!isSource(peer) || range >= machine.ring().ranges()
+        if (!isSource(peer) || !hasOutlastedOldWrites(machine) || range >= machine.ring().ranges()
             || place >> machine.parameters().merkleDepth > 1) {
             return;
         }
@@ -231,6 +328,7 @@ private:
 
     node::Arrival m_arrival;
     bool m_isDone = false;
+    std::optional<View> m_sharedView; ///< the monitor's last view with this node and others
     Epoch m_targetEpoch = 0;
     Index m_target = 0;
     std::set<std::tuple<NodeId, std::uint32_t, std::uint64_t>> m_copied;
@@ -295,7 +393,8 @@ public:
         if (settings.n < settings.nodes) {
             return fail("with n below nodes, no replica has all keys");
         }
-        return std::vector<node::PayloadPtr>();
+        // Its data may be an older copy, and clients may still have contexts with later dots.
+        return renaming(machine, describe::hashOf(machine.versions()) + machine.writer().value);
     }
 
     [[nodiscard]] bool isFounded(const node::Node& node,

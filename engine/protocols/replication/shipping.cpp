@@ -96,8 +96,13 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Ship& ship,
 {
     if (ship.view.epoch > m_epoch && ship.view.epoch >= m_promised) {
         takeView(moment, ship.view, out);
+        m_untoldViews += isChain() && dropsDeaf() ? 1 : 0;
     }
     if (!accepts(from, ship.view, out)) {
+        return;
+    }
+    if (staysOutOfChain()) {
+        out.ignoresBecause("it does not hear the monitor");
         return;
     }
     m_feeder = from;

@@ -90,6 +90,7 @@ void Replication::hearOfStall(const Moment& moment, NodeId from, const View& wan
         out.ignoresBecause("the view has changed, or is changing");
         return;
     }
+    m_idleSince.erase(from); // Only a node with a lease reports a stall.
     // The outage began before the report, but not before the last one ended.
     if (m_freshAsOf <= watch.upAt) {
         watch.upAt = std::clamp(moment.now - stallTime(parameters()), m_freshAsOf, watch.upAt);

@@ -6,6 +6,8 @@
 namespace lightcone::protocols::replication {
 namespace {
 
+constexpr std::uint32_t namesPerDisk = 100; ///< more than a store can have nodes
+
 /// Last writer wins: the later timestamp; if they are equal, the higher dot.
 bool isNewer(const Version& a, const Version& b)
 {
@@ -18,6 +20,18 @@ bool replaces(const Version& a, const Version& b, Versioning versioning)
 }
 
 } // namespace
+
+NodeId writerOf(NodeId node, std::uint64_t disk)
+{
+    constexpr std::uint32_t disks = UINT32_MAX / namesPerDisk - 1;
+    const auto rest = static_cast<std::uint32_t>(disk % disks);
+    return NodeId((rest == 0 ? disks : rest) * namesPerDisk + node.value);
+}
+
+NodeId coordinatorOf(const Dot& dot)
+{
+    return NodeId(dot.node.value % namesPerDisk);
+}
 
 bool Clock::has(const Dot& dot) const
 {

@@ -10,7 +10,8 @@
 /// Versions of a value in a quorum store, and how two sets of them are merged.
 namespace lightcone::protocols::replication {
 
-/// Identifies one write of a key: the node that coordinated it, and its number there, from 1.
+/// Identifies one write of a key: its writer, and its number there, from 1. A writer is a
+/// coordinator on one disk: on the first disk it has the node's own name.
 struct Dot
 {
     NodeId node{};
@@ -18,6 +19,12 @@ struct Dot
     friend constexpr auto operator<=>(const Dot&, const Dot&) = default;
 };
 BOOST_DESCRIBE_STRUCT(Dot, (), (node, number))
+
+/// The node's name as a writer on a later disk: n103, n203 and so on for n3. Two disks get the same
+/// name only if their numbers differ by a multiple of about 43 million.
+NodeId writerOf(NodeId node, std::uint64_t disk);
+
+NodeId coordinatorOf(const Dot& dot);
 
 /// A set of writes of one key: for each node all writes up to a number, and some after a gap. A
 /// plain vector clock cannot express "the second and not the first", so two clients that write

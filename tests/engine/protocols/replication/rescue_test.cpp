@@ -37,6 +37,47 @@ TEST(ReplacedReplica, StaysOutOfTheViewUntilItHasTheLog)
     EXPECT_TRUE(replica.hasCaughtUp());
 }
 
+TEST(RestoredReplica, LeavesItsViewToALaterLogOutside)
+{
+    for (const Index theirs : {1U, 2U}) {
+        test::Rejoining<Replication> replica(rescue(), 2, {}, true);
+        replica.driven.receive(1, shipOfOne(all, 0, 1));
+        replica.hear(4, knowing(viewOf(5, {2})));
+        replica.hear(1, {});
+        EXPECT_THAT(replica.open().waitsFor, testing::ElementsAre(NodeId(3)));
+        replica.hear(3, {.footing = node::Footing::Restored, .lastEpoch = 1, .last = theirs});
+        EXPECT_EQ(replica.opened().view, theirs == 1 ? View{} : viewOf(5, {3}));
+        EXPECT_EQ(replica.hasCaughtUp(), theirs == 1);
+    }
+}
+
+TEST(RestoredReplica, GoesOnWhenAnOlderCopyHasLeftItTheView)
+{
+    test::Rejoining<Replication> replica(rescue(), 3, {}, true);
+    replica.driven.receive(1, shipOfOne(all, 0, 1));
+    replica.hear(1, {});
+    replica.hear(2, {.footing = node::Footing::Restored});
+    replica.hear(4, knowing(viewOf(5, {2})));
+    EXPECT_THAT(replica.open().waitsFor, testing::ElementsAre(NodeId(2)));
+    replica.hear(4, knowing(viewOf(6, {2, 3})));
+    EXPECT_TRUE(replica.open().waitsFor.empty());
+    EXPECT_TRUE(replica.hasCaughtUp());
+}
+
+TEST(RestoredKeeper, CountsFromOneUnderANewName)
+{
+    test::Rejoining<Replication> keeper(rescue(), 2, quorumOf(3), true);
+    keeper.driven.ask(PutOver{"x", "1", {}});
+    const auto writer = keeper.opened().view.front();
+    EXPECT_NE(writer, NodeId(2));
+    EXPECT_EQ(coordinatorOf({writer, 1}), NodeId(2));
+    EXPECT_TRUE(keeper.opened().issued.empty());
+    const node::HostedNode<Replication> founder(keeper.driven.machine());
+    auto disk = keeper.driven.disk();
+    disk.apply(node::payloadAs<Write>(*rescue().found(founder, false).value().at(0)));
+    EXPECT_GT(disk.view.front(), NodeId(99));
+}
+
 TEST(ReplacedMonitor, TakesTheNewestViewOfAllReplicas)
 {
     test::Rejoining<Replication> monitor(rescue(), 4, {});
@@ -58,6 +99,8 @@ TEST(ReplacedKeeper, CountsWhenItHasComparedEachRangeWithEnoughOthers)
     keeper.hear(3, {});
     EXPECT_FALSE(keeper.offer(2, Fetch{1, "x"}));
     EXPECT_FALSE(keeper.sends(Stored{1}));
+    keeper.driven.fire(Timer::AntiEntropy);
+    keeper.driven.fire(Timer::AntiEntropy);
     for (const auto range : {0U, 1U, 2U}) {
         keeper.offer(2, Compare{range, 1, 0});
         keeper.offer(3, Compare{range, 1, 77});

@@ -498,7 +498,15 @@ Result<node::PayloadPtr> requestOf(const SourceText& words, const node::Protocol
     }
     const auto from = end == std::string::npos ? words.text.size() : end + 1;
     const auto rest = std::string_view(words.text).substr(from);
-    const auto fields = describe::parseFields(request->byDefault, rest, names);
+    auto allowed = names;
+    if (request->byDefault.find("context") != nullptr) {
+        // A context comes from an answer, and can name writers that are no members.
+        allowed.find = [&names](std::string_view word) {
+            const auto member = names.find(word);
+            return member ? member : describe::plainNames().find(word);
+        };
+    }
+    const auto fields = describe::parseFields(request->byDefault, rest, allowed);
     if (!fields) {
         const auto column = fields.error().column;
         const auto where = words.placeOf(from + (column == 0 ? 0 : column - 1));

@@ -242,13 +242,25 @@ expect no write lost
                 IsEmpty());
 }
 
-// From a seed: the monitor has heard n3 last, and keeps only that node, whose disk is already gone.
+TEST(ReplacedDisk, AContextCanNameTheNewWriter)
+{
+    EXPECT_THAT(failuresWhenReplacing(R"(cluster replication strategy=quorum
+at 1s disk n2 replace
+at 9s request put x 1 to n2
+at 10s request putOver x 2 {upTo={n102=1}, beyond={}} to n1
+run 1s
+expect n3.conflicts == 0
+)"),
+                IsEmpty());
+}
+
+// n3 may have acknowledged writes alone.
 TEST(ReplacedDisk, AViewOfOnlyTheReplacedNodeServesNothing)
 {
     EXPECT_THAT(failuresWhenReplacing(R"(cluster replication strategy=chain
 request put x 1
 at 1s partition {n3 monitor} {n1 n2}
-at 1.1s disk n3 replace
+at 1.5s disk n3 replace
 at 2s heal
 expect size(monitor.members) == 1 and not n3.up
 expect never kind == reply and answer == done

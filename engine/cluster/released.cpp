@@ -64,6 +64,9 @@ constexpr StepChange stepChanges[] = {
     {"replication", 9, "", "admitsUnderLoad=false"},
     {"replication", 10, "strategy=primaryBackup", "repeatsSeal=false"},
     {"replication", 11, "acknowledge=semiSync", "countsUnacknowledged=true"},
+    {"replication", 12, "", "dropsDeaf=false"},
+    {"replication", 13, "", "avoidsDeadViews=false"},
+    {"replication", 14, "strategy=quorum", "retiresOldDisk=false"},
 };
 
 bool appliesTo(const StepChange& change, const describe::Value& parameters)

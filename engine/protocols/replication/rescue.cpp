@@ -375,6 +375,45 @@ public:
         return std::make_unique<NodeRejoin>(arrival);
     }
 
+    [[nodiscard]] std::vector<node::FixedParameter>
+    fixedParameters(const node::Setup& setup) const override
+    {
+        const auto& parameters = *static_cast<const Parameters*>(setup.typed.get());
+        std::vector<node::FixedParameter> fixed{
+            {"strategy", describe::nameOf(parameters.strategy)}};
+        if (parameters.strategy == Strategy::Quorum) {
+            fixed.push_back({"n", std::to_string(parameters.n)});
+            fixed.push_back({"versions", describe::nameOf(parameters.versions)});
+            fixed.push_back({"r", std::to_string(parameters.r), {}, false});
+            fixed.push_back({"w", std::to_string(parameters.w), {}, false});
+            fixed.push_back({"sloppy", fmt::to_string(parameters.sloppy), {}, false});
+        } else if (isSemiSync(parameters)) {
+            fixed.push_back({"k", std::to_string(parameters.k), {}, false});
+        }
+        return fixed;
+    }
+
+    [[nodiscard]] node::Reconfiguration reconfiguration(const node::FixedParameter& before,
+                                                        const node::FixedParameter* now,
+                                                        const node::Disk&) const override
+    {
+        using Kind = node::Reconfiguration::Kind;
+        const auto value = now != nullptr ? now->value : std::string();
+        if (before.name == "strategy" && (before.value == "quorum" || value == "quorum")) {
+            return {Kind::Breaks, "a quorum store and a log do not find each other's keys"};
+        }
+        const bool grows =
+            std::pair(value.size(), value) > std::pair(before.value.size(), before.value);
+        if (now != nullptr && before.name == (grows ? "r" : "k")) {
+            return {}; // A read or a failover asks more replicas than before.
+        }
+        return {Kind::Loses,
+                before.name == "versions"
+                    ? "concurrent versions of a key can be dropped"
+                    : "an acknowledged write can be missed, unless all replicas had it when they "
+                      "stopped"};
+    }
+
     [[nodiscard]] Result<std::vector<node::PayloadPtr>> found(const node::Node& node,
                                                               bool alone) const override
     {

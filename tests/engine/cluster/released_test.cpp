@@ -128,7 +128,7 @@ TEST(ReleasedSteps, NeedSettingsWhereAStepWasCorrected)
            "mistake=leaseGuardsOnlyHigherTerms catchUpWindow=0 checksNewMajority=false");
     expect("replication", "acknowledge=semiSync",
            "fallBack=true dropAfter=0s catchUpWindow=0 admitsUnderLoad=false repeatsSeal=false "
-           "countsUnacknowledged=true");
+           "countsUnacknowledged=true dropsDeaf=false avoidsDeadViews=false");
     expect("load_balancer", "backends=4", "keepsTurns=false forgiveEvery=0s passOnAfter=0");
     expect("partitioning", "nodes=3", "cancelsMoves=false");
 }
@@ -153,10 +153,12 @@ TEST(ReleasedSteps, OfRelease03AreRepeatedToo)
     ASSERT_TRUE(hasOurTypes(protocol.card(), announced));
     const auto repetition = repetitionOf(protocol, announced, bytes).value();
     EXPECT_TRUE(repetition.exact);
-    EXPECT_TRUE(repetition.parameters
-                == parametersOf("replication",
-                                "acknowledge=semiSync dropAfter=1s admitsUnderLoad=false "
-                                "repeatsSeal=false countsUnacknowledged=true"));
+    EXPECT_TRUE(
+        repetition.parameters
+        == parametersOf(
+            "replication",
+            "acknowledge=semiSync dropAfter=1s admitsUnderLoad=false "
+            "repeatsSeal=false countsUnacknowledged=true dropsDeaf=false avoidsDeadViews=false"));
 }
 
 TEST(ReleasedSteps, OfRelease04AreRepeatedToo)

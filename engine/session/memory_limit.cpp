@@ -1,22 +1,42 @@
 #include "engine/session/memory_limit.h"
 
 #include "engine/core/control_groups.h"
+#include "engine/session/resident_memory.h"
 
 #include <algorithm>
 
 namespace lightcone::session {
 
+namespace {
+
+using KnownBytes = std::optional<std::uint64_t>;
+
+KnownBytes leftWithin(KnownBytes least, KnownBytes most, KnownBytes used)
+{
+    if (!most) {
+        return least;
+    }
+    const auto left = *most - std::min(*most, used.value_or(0));
+    return std::min(least.value_or(left), left);
+}
+
+} // namespace
+
 std::optional<std::uint64_t> memoryLeft(const std::filesystem::path& root)
 {
+    return leftWithin(residentMemoryLeft(root),
+                      numberAfter(root / "proc/self/limits", "Max address space"),
+                      numberAfter(root / "proc/self/status", "VmSize:"));
+}
+
+std::optional<std::uint64_t> residentMemoryLeft(const std::filesystem::path& root)
+{
     auto least = numberAfter(root / "proc/meminfo", "MemAvailable:");
-    const auto limit = [&](std::optional<std::uint64_t> most, std::optional<std::uint64_t> used) {
-        if (most) {
-            const auto left = *most - std::min(*most, used.value_or(0));
-            least = std::min(least.value_or(left), left);
-        }
+    const auto limit = [&](KnownBytes most, KnownBytes used) {
+        least = leftWithin(least, most, used);
     };
-    limit(numberAfter(root / "proc/self/limits", "Max address space"),
-          numberAfter(root / "proc/self/status", "VmSize:"));
+    limit(numberAfter(root / "proc/self/limits", "Max resident set"),
+          numberAfter(root / "proc/self/status", "VmRSS:"));
     for (const auto& group : controlGroups("memory", root)) {
         // The system can drop cached files, so only anonymous memory counts.
         const auto figures = group / "memory.stat";

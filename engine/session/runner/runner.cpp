@@ -5,6 +5,7 @@
 #include "engine/scenario/marks.h"
 #include "engine/scenario/mistake_needs.h"
 #include "engine/session/runner/lost_writes.h"
+#include "engine/session/runner/running_line.h"
 #include "engine/session/runner/world_port.h"
 
 #include <algorithm>
@@ -14,8 +15,50 @@
 namespace lightcone::session {
 
 using script::statementOf;
+
+namespace {
+
+thread_local LineFollower lineFollower = nullptr;
+
+/// The line that waits or is due; after the end, the last one.
+std::size_t runningLineOf(const scenario::Plan& plan, const std::vector<script::LineState>& states)
+{
+    using Is = script::LineState::Is;
+    if (states.empty()) {
+        return plan.scenario.cluster.firstLine;
+    }
+    const auto hasBegun = [](const script::LineState& state) { return state.is != Is::Ahead; };
+    const auto next =
+        static_cast<std::size_t>(std::ranges::partition_point(states, hasBegun) - states.begin());
+    const bool waits = next > 0 && states[next - 1].is == Is::Waiting
+        && (statementOf<scenario::RunFor>(plan.lines[next - 1]) != nullptr
+            || statementOf<scenario::Until>(plan.lines[next - 1]) != nullptr);
+    return plan.lines[waits || next == states.size() ? next - 1 : next].line.place.line;
+}
+
+void tellLine(const scenario::Plan& plan, const std::vector<script::LineState>& states)
+{
+    if (const auto follower = lineFollower) {
+        follower(plan.scenario.file, runningLineOf(plan, states));
+    }
+}
+
+/// Building the world is the work of the cluster line.
+scenario::PlanPtr atClusterLine(scenario::PlanPtr plan)
+{
+    tellLine(*plan, {});
+    return plan;
+}
+
+} // namespace
+
+void followLines(LineFollower follower)
+{
+    lineFollower = follower;
+}
+
 Runner::Runner(scenario::PlanPtr plan)
-    : m_plan(std::move(plan))
+    : m_plan(atClusterLine(std::move(plan)))
     , m_world(*m_plan->protocol, m_plan->setup, m_plan->settings)
     , m_monitor(*m_plan->protocol, m_plan->setup)
     , m_script(m_plan->lines)
@@ -118,6 +161,7 @@ std::optional<Instant> Runner::nextAt(const RunOutput& output) const
 
 bool Runner::advance(const RunOutput& output)
 {
+    tellLine(*m_plan, m_script.lines());
     const auto what = next(output);
     if (what.what == Next::What::Nothing) {
         return false;

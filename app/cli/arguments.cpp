@@ -1,5 +1,9 @@
 #include "app/cli/arguments.h"
 
+#include "app/cli/grammar/common_forms.h"
+#include "app/cli/grammar/standard_streams.h"
+#include "app/cli/memory_guard.h"
+#include "app/cli/passwords.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/printable.h"
 
@@ -17,6 +21,33 @@ namespace {
 struct HelpShown
 {
 };
+
+/// --duration becomes the verb's own flag before the parser sees it. As one more option, it would
+/// make abbreviations ambiguous that people use: `host --du`.
+options::parsed_options parsedWords(options::command_line_parser& parser,
+                                    const std::string& duration)
+{
+    const auto isDuration = [&](const std::string& word) {
+        return !duration.empty() && word.substr(0, word.find('=')) == "--duration";
+    };
+    parser.extra_parser([&](const std::string& word) {
+        const auto value =
+            word.substr(std::min(word.size(), std::string_view("--duration=").size()));
+        return std::pair(isDuration(word) ? duration : std::string(), value);
+    });
+    auto parsed = parser.run();
+    for (const auto& word : parsed.options) {
+        // Only the words of the extra parser lack their flag among their tokens.
+        const bool isRenamed = word.string_key == duration
+            && (word.original_tokens.empty() || !word.original_tokens.front().starts_with("--"));
+        if (const auto time =
+                isRenamed ? parseDuration(withoutPassword(word.value.front())) : Duration();
+            !time) {
+            refuse("--duration: " + time.error().message);
+        }
+    }
+    return parsed;
+}
 
 } // namespace
 
@@ -55,20 +86,29 @@ void Options::read(const Words& arguments)
     const auto all = verbs();
     const auto verb = std::find_if(all.begin(), all.end(),
                                    [&](const Verb& known) { return known.name == m_verb; });
+    const auto usage = " (usage: lightcone-cli " + std::string(verb->usage) + ")";
+    const auto duration = otherNameOfDuration(m_verb);
     try {
         options::options_description everything;
         everything.add(m_named).add(m_words);
-        options::store(options::command_line_parser(arguments)
-                           .options(everything)
-                           .positional(m_positions)
-                           .run(),
-                       m_given);
+        options::command_line_parser parser(arguments);
+        auto parsed = parsedWords(parser.options(everything).positional(m_positions), duration);
+        const auto isHelp = [](const options::option& word) { return word.string_key == "help"; };
+        if (std::ranges::none_of(parsed.options, isHelp)) {
+            applyCommonForms(m_verb, parsed.options);
+        }
+        options::store(parsed, m_given);
         options::notify(m_given);
+    } catch (const options::unknown_option& error) {
+        refuse("unrecognised option '" + shownUnknownWord(error.get_option_name()) + "'" + usage);
     } catch (const options::error& error) {
-        refuse(std::string(error.what()) + " (usage: lightcone-cli " + std::string(verb->usage)
-               + ")");
+        refuse(error.what() + usage);
     }
     if (has("help")) {
+        if (!duration.empty()) {
+            add()("duration", options::value<std::string>(),
+                  ("how long, such as 10s: the same as --" + duration).c_str());
+        }
         std::cout << "Usage: lightcone-cli " << verb->usage << "\n"
                   << verb->summary << "\n\n"
                   << m_named;
@@ -76,11 +116,19 @@ void Options::read(const Words& arguments)
     }
     for (const auto* inputs : {"file", "scenario"}) {
         for (const auto& input : list(inputs)) {
-            if (isSameFile(input, "/proc/self/fd/1")) {
+            if (isSameFile(input, standardOutputPath)) {
                 refuse("is also the standard output: expected another file for the output", input);
             }
         }
+        if (has(inputs)) {
+            noteInput(list(inputs).front());
+        }
     }
+}
+
+void Options::imply(const std::string& name, std::string value)
+{
+    m_given.emplace(name, options::variable_value(std::move(value), true));
 }
 
 std::vector<std::string> Options::named() const

@@ -35,8 +35,12 @@ public:
     void word(const std::string& name);
     void words(const std::string& name);
 
-    /// Parses the arguments. Ends the verb if they are wrong, and after --help.
+    /// Parses the arguments, with their common forms. Ends the verb if they are wrong, and after
+    /// --help.
     void read(const Words& arguments);
+
+    /// Gives a value to an option that has none.
+    void imply(const std::string& name, std::string value);
 
     [[nodiscard]] bool has(const std::string& name) const { return m_given.count(name) != 0; }
     [[nodiscard]] bool isDefault(const std::string& name) const

@@ -1,4 +1,5 @@
 #include "app/cli/arguments.h"
+#include "app/cli/memory_guard.h"
 #include "app/cli/printable_output.h"
 #include "app/cli/verbs.h"
 #include "app/version.h"
@@ -9,102 +10,128 @@
 #include <array>
 #include <exception>
 #include <iostream>
+#include <utility>
 
 namespace lightcone::cli {
 
 namespace {
 
+constexpr std::string_view simulatingJob = "Simulate protocols";
+constexpr std::string_view inspectingJob = "Look into a run";
+constexpr std::string_view judgingJob = "Judge logs and histories";
+constexpr std::string_view testingJob = "Test your own program";
+constexpr std::string_view askingJob = "Use and watch a running cluster";
+constexpr std::string_view operatingJob = "Operate real nodes";
+
 constexpr std::array theVerbs{
-    Verb{"protocols", "protocols [PROTOCOL] [--json]",
+    Verb{simulatingJob, "protocols", "protocols [PROTOCOL] [--json]",
          "Lists the protocols with their parameters, requests, invariants and known mistakes.",
          &protocols},
-    Verb{"scenarios", "scenarios [PROTOCOL|PATH] [--json]",
+    Verb{simulatingJob, "scenarios", "scenarios [PROTOCOL|PATH] [--json]",
          "Lists the scenarios that come with Lightcone.", &scenarios},
-    Verb{"run", "run SCENARIO… [--seed N] [--set KEY=VALUE]… [--record FILE] [--json]",
+    Verb{simulatingJob, "run",
+         "run SCENARIO… [--seed N] [--set KEY=VALUE]… [--record FILE] [--json]",
          "Runs scenarios to their end and checks their expectations.", &run},
-    Verb{"lesson", "lesson SCENARIO [--language LANGUAGE] [--offers] [--session PATH...] [--json]",
+    Verb{simulatingJob, "lesson",
+         "lesson SCENARIO [--language LANGUAGE] [--offers] [--session PATH...] [--json]",
          "Shows how a lesson is told: when each text comes, and how long it stands.", &tellLesson},
-    Verb{"sweep",
+    Verb{simulatingJob, "sweep",
          "sweep SCENARIO --crash NODE [--down TIME] [--while QUERY]… [--end QUERY]… [--json]",
          "Runs a scenario once for each moment in which a node could crash.", &sweep},
-    Verb{"find",
+    Verb{simulatingJob, "find",
          "find SCENARIO --where QUERY | --broken | --loses-write | --not-linearizable [--set "
          "KEY=VALUE]… [--crashes N …] "
-         "[--time TIME | --steps N] [-o FOUND.scenario] [--json]",
+         "[--duration TIME | --steps N] [-o FOUND.scenario] [--json]",
          "Searches for a run that goes wrong, and writes the shortest scenario that shows it.",
          &findRuns},
-    Verb{"show", "show FILE [--where QUERY] [--limit N] [--json]",
+    Verb{inspectingJob, "explain", "explain FILE… [--json]",
+         "Tells what happened in a run, what it cost the clients, and why.", &explain},
+    Verb{inspectingJob, "show", "show FILE [--where QUERY] [--limit N] [--json]",
          "Lists the events of a trace or of a scenario's run.", &show},
-    Verb{"state", "state FILE --at EVENT [--node NODE] [--json]",
-         "Shows the nodes' states right after an event.", &state},
-    Verb{"when", "when FILE QUERY [--after EVENT | --before EVENT] [--json]",
+    Verb{inspectingJob, "state", "state FILE --at EVENT|TIME [--node NODE] [--json]",
+         "Shows the nodes' states right after an event, or at a time.", &state},
+    Verb{inspectingJob, "when",
+         "when FILE QUERY [--after EVENT|TIME | --before EVENT|TIME] [--json]",
          "Finds the first, next or previous moment at which something becomes true.", &when},
-    Verb{"follow", "follow FILE [--value N] [--json]",
-         "Follows one value through a run of programs: who got it from whom, and where it stopped.",
-         &followValue},
-    Verb{"challenge",
-         "challenge [NAME [--watch] [--shrink FILE] [--record FILE] -- PROGRAM…] [--json]",
-         "Lists the Gossip Glomers challenges, or runs your own program against one.",
-         &runChallenge},
-    Verb{"replay", "replay FILE [--json]",
-         "Runs a recorded simulation again and compares event by event.", &replay},
-    Verb{"export", "export FILE --to FORMAT [-o OUT] [--where QUERY] [--from TIME] [--until TIME]",
-         "Writes a run as a web page, a picture or data.", &exportTrace},
-    Verb{"import",
-         "import FILE… [-o OUT.lightcone] [--mapping FILE] [--expect LINE]… [--unread] "
-         "[--propose] [--json]",
-         "Reads logs, histories or traces of other programs, and judges them.", &importLogs},
-    Verb{"operations",
+    Verb{inspectingJob, "operations",
          "operations FILE [--sort latency] [--where QUERY] [--percentile P] [--limit N] [--json]",
          "Lists the clients' operations: how long each took, and where the time went.",
          &operations},
-    Verb{"explain", "explain FILE [--json]",
-         "Tells what happened in a run, what it cost the clients, and why.", &explain},
-    Verb{"stats", "stats FILE [--percentiles] [--json]",
+    Verb{inspectingJob, "stats", "stats FILE [--percentiles] [--json]",
          "Measures a run: latencies, throughput, messages, bytes, writes, unavailable time.",
          &stats},
-    Verb{"compare", "compare A B [--left KEY=VALUE]… [--right KEY=VALUE]… [--first] [--json]",
+    Verb{inspectingJob, "compare",
+         "compare A B [--left KEY=VALUE]… [--right KEY=VALUE]… [--first] [--json]",
          "Measures two runs side by side, and finds where they begin to differ.", &compare},
-    Verb{"check",
-         "check FILE… [--model MODEL] [--initial VALUE]… [--timeout SECONDS] [--memory SIZE] "
+    Verb{inspectingJob, "replay", "replay FILE [--json]",
+         "Runs a recorded simulation again and compares event by event.", &replay},
+    Verb{inspectingJob, "export",
+         "export FILE [-o OUT] [--to FORMAT] [--where QUERY] [--from TIME] [--until TIME]",
+         "Writes a run as a web page, a picture or data.", &exportTrace},
+    Verb{judgingJob, "import",
+         "import FILE… [-o OUT.lightcone] [--mapping FILE] [--expect LINE]… [--unread] "
+         "[--propose] [--json]",
+         "Reads logs, histories or traces of other programs, and judges them.", &importLogs},
+    Verb{judgingJob, "check",
+         "check FILE… [--model MODEL] [--initial VALUE]… [--timeout TIME] [--memory SIZE] "
          "[--order ORDER] [--json]",
          "Checks whether a trace or a Jepsen history is linearizable.", &checkHistory},
-    Verb{"request", "request CLUSTER REQUEST… [--node NODE] [--json]",
-         "Sends a request to real nodes (HOST:PORT[,HOST:PORT…] or a cluster file).", &request},
-    Verb{"load", "load CLUSTER [--clients N] [--mix MIX] [--rate R/s] [--history FILE] [--json]",
-         "Puts a load on real nodes and measures it.", &loadCluster},
-    Verb{"status", "status CLUSTER [--watch] [--json]",
-         "Shows who leads, and each node's term, log, lag, disk, version and alarms.",
-         &clusterStatus},
-    Verb{"watch", "watch ADDRESSES [--system SYSTEM] [--for TIME] [--json]",
-         "Says what happens in a running cluster, as it happens: our nodes or a real system.",
-         &watchCluster},
-    Verb{"members", "members CLUSTER [--json]", "Lists the members of a cluster.", &listMembers},
-    Verb{"member",
-         "member add CLUSTER HOST:PORT | remove CLUSTER NAME | replace CLUSTER NAME [HOST:PORT]",
-         "Changes the members of a running Raft cluster.", &changeMember},
-    Verb{"certify", "certify DIR [--days N]",
-         "Renews the certificates that 'lightcone-node init' wrote.", &certifyCluster},
-    Verb{"snapshot", "snapshot CLUSTER FILE", "Saves all keys and values of a running cluster.",
-         &snapshotCluster},
-    Verb{"restore", "restore CLUSTER FILE",
-         "Puts the keys and values of a snapshot into a new cluster.", &restoreCluster},
-    Verb{"host", "host --workload WORKLOAD [--nodes N] [--record FILE] [--json] -- PROGRAM…",
+    Verb{testingJob, "host",
+         "host --workload WORKLOAD [--nodes N] [--duration TIME] [--record FILE] [--json] -- "
+         "PROGRAM…",
          "Runs your own program as the nodes of a cluster, and judges it.", &hostNodes},
-    Verb{"test",
-         "test -w WORKLOAD --bin PROGRAM [--node-count N] [--time-limit SECONDS] [--rate R] …",
+    Verb{testingJob, "test",
+         "test -w WORKLOAD --bin PROGRAM [--node-count N] [--duration TIME] [--rate R] …",
          "Does the same with the flags, defaults and exit status of 'maelstrom test'.", &testNodes,
          testMisused},
+    Verb{testingJob, "challenge",
+         "challenge [NAME [--watch] [--shrink FILE] [--record FILE] -- PROGRAM…] [--json]",
+         "Lists the Gossip Glomers challenges, or runs your own program against one.",
+         &runChallenge},
+    Verb{testingJob, "follow", "follow FILE [--value N] [--json]",
+         "Follows one value through a run of programs: who got it from whom, and where it stopped.",
+         &followValue},
+    Verb{askingJob, "request", "request CLUSTER REQUEST… [--node NODE] [--json]",
+         "Sends a request to real nodes (HOST:PORT[,HOST:PORT…] or a cluster file).", &request},
+    Verb{askingJob, "load",
+         "load CLUSTER [--clients N] [--mix MIX] [--rate R/s] [--duration TIME] [--history FILE] "
+         "[--json]",
+         "Puts a load on real nodes and measures it.", &loadCluster},
+    Verb{askingJob, "status", "status CLUSTER [--watch] [--json]",
+         "Shows who leads, and each node's term, log, lag, disk, version and alarms.",
+         &clusterStatus},
+    Verb{askingJob, "watch", "watch ADDRESSES [--system SYSTEM] [--duration TIME] [--json]",
+         "Says what happens in a running cluster, as it happens: our nodes or a real system.",
+         &watchCluster},
+    Verb{operatingJob, "members", "members CLUSTER [--json]", "Lists the members of a cluster.",
+         &listMembers},
+    Verb{operatingJob, "member",
+         "member add CLUSTER HOST:PORT | remove CLUSTER NAME | replace CLUSTER NAME [HOST:PORT]",
+         "Changes the members of a running Raft cluster.", &changeMember},
+    Verb{operatingJob, "snapshot", "snapshot CLUSTER FILE",
+         "Saves all keys and values of a running cluster.", &snapshotCluster},
+    Verb{operatingJob, "restore", "restore CLUSTER FILE",
+         "Puts the keys and values of a snapshot into a new cluster.", &restoreCluster},
+    Verb{operatingJob, "certify", "certify DIR [--days N]",
+         "Renews the certificates that 'lightcone-node init' wrote.", &certifyCluster},
 };
 
 void usage(std::ostream& out)
 {
     out << "Usage: lightcone-cli VERB …\n\nRuns, checks and converts runs of distributed protocols "
-           "without a window.\n\n";
+           "without a window.\n";
+    std::string_view job;
     for (const auto& verb : theVerbs) {
+        if (std::exchange(job, verb.job) != verb.job) {
+            out << '\n' << job << ":\n";
+        }
         out << "  " << verb.usage << "\n      " << verb.summary << '\n';
     }
-    out << "\n  --protocol-module FILE loads the module of your own protocol, for any verb.\n";
+    out << "\nFor every verb:\n"
+           "  TIME has a unit: 200ms, 10s, 5m. --duration TIME says how long to run.\n"
+           "  SCENARIO and FILE may be the name of a lesson: the_leader_crashes, raft/figure_8.\n"
+           "  - in place of a file is the standard input or output.\n"
+           "  --protocol-module FILE loads the module of your own protocol.\n";
     out << "\n  VERB --help says more. Exit status: 0 fine, 1 an expectation or a replay failed or "
            "a "
            "history is not linearizable, 2 wrong usage or input, 3 gave up.\n";
@@ -146,10 +173,11 @@ int dispatch(const Words& arguments)
         for (const auto& known : theVerbs) {
             std::cerr << (&known == theVerbs.data() ? "" : ", ") << known.name;
         }
-        std::cerr << "), found '" << name << "'\n";
+        std::cerr << "), found '" << shownUnknownWord(name) << "'\n";
         return wrong;
     }
     const auto rest = helps ? Words{"--help"} : Words(words.begin() + 1, words.end());
+    guardMemory(verb->name);
     return attempt(
         verb->name, [&] { return verb->run(rest); }, verb->refusal);
 }
@@ -165,10 +193,12 @@ std::span<const Verb> verbs()
 
 int main(int argc, char** argv)
 {
-    const lightcone::cli::PrintableOutput output(std::cout);
-    const lightcone::cli::PrintableOutput errors(std::cerr);
+    const lightcone::cli::Words arguments(argv + 1, argv + argc);
+    const lightcone::cli::Passwords passwords(arguments);
+    const lightcone::cli::PrintableOutput output(std::cout, passwords);
+    const lightcone::cli::PrintableOutput errors(std::cerr, passwords);
     try {
-        const int status = lightcone::cli::dispatch({argv + 1, argv + argc});
+        const int status = lightcone::cli::dispatch(arguments);
         if (!std::cout.flush()) {
             std::cerr
                 << "lightcone-cli: the standard output could not be written: is the disk full?\n";
@@ -176,6 +206,7 @@ int main(int argc, char** argv)
         }
         return status;
     } catch (const std::exception& error) {
+        lightcone::cli::endIfOutOfMemory(error);
         std::cerr << "lightcone-cli: " << error.what() << '\n';
         return lightcone::cli::wrong;
     }

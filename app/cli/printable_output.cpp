@@ -24,8 +24,9 @@ std::size_t openEndOf(std::string_view text)
 
 } // namespace
 
-PrintableOutput::PrintableOutput(std::ostream& stream)
+PrintableOutput::PrintableOutput(std::ostream& stream, const Passwords& passwords)
     : m_stream(stream)
+    , m_passwords(passwords)
     , m_target(stream.rdbuf(this))
 {
 }
@@ -46,7 +47,8 @@ void PrintableOutput::control(std::ostream& stream, std::string_view sequence)
 
 bool PrintableOutput::pass(std::string_view text)
 {
-    const auto shown = describe::printable(text);
+    const auto shown = m_passwords.empty() ? describe::printable(text)
+                                           : describe::printable(m_passwords.hiddenIn(text));
     return m_target->sputn(shown.data(), std::ssize(shown)) == std::ssize(shown);
 }
 

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "app/cli/passwords.h"
+
 #include <ostream>
 #include <streambuf>
 #include <string>
@@ -8,11 +10,11 @@
 namespace lightcone::cli {
 
 /// While it exists, all that is written to the stream is made printable. So no verb can pass a
-/// file's control characters to a terminal, directly or through a pipe.
+/// file's control characters to a terminal, directly or through a pipe, or repeat a password.
 class PrintableOutput final : public std::streambuf
 {
 public:
-    explicit PrintableOutput(std::ostream&);
+    PrintableOutput(std::ostream&, const Passwords&);
     PrintableOutput(const PrintableOutput&) = delete;
     PrintableOutput& operator=(const PrintableOutput&) = delete;
     ~PrintableOutput() override;
@@ -27,6 +29,7 @@ private:
     bool pass(std::string_view text);
 
     std::ostream& m_stream;
+    const Passwords& m_passwords;
     std::streambuf* m_target;
     std::string m_open; ///< the beginning of a character or of "\r\n", which waits for its end
 };

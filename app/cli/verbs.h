@@ -19,6 +19,7 @@ using Words = std::vector<std::string>;
 
 struct Verb
 {
+    std::string_view job; ///< its heading in --help
     std::string_view name;
     std::string_view usage;
     std::string_view summary;

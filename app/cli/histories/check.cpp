@@ -8,6 +8,8 @@
 #include "engine/session/memory_limit.h"
 #include "engine/trace/parsed_number.h"
 
+#include <boost/lexical_cast/try_lexical_convert.hpp>
+
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -260,7 +262,10 @@ CheckOptions checkOptionsOf(const Options& given)
     if (given.list("file").empty()) {
         refuse("expected one file or more (.lightcone traces, .scenario files or histories)");
     }
-    wanted.seconds = given.find<double>("timeout").value_or(defaultTimeout);
+    if (const auto text = given.find("timeout");
+        text && !boost::conversion::try_lexical_convert(*text, wanted.seconds)) {
+        wanted.seconds = std::chrono::duration<double>(durationOf(given, "timeout")).count();
+    }
     if (!(wanted.seconds > 0 && wanted.seconds <= 1e6)) {
         refuse("expected --timeout with seconds above 0, at most 1000000");
     }
@@ -299,7 +304,8 @@ int checkHistory(const Words& arguments)
         "VALUE: what every key held before the first operation; KEY=VALUE: what one did")(
         "order", options::value<std::string>(),
         "lines or time: which order of a history counts; without it, both must give one verdict")(
-        "timeout", options::value<double>(), "seconds after which it gives up; 60 without it")(
+        "timeout", options::value<std::string>(),
+        "the time after which it gives up (60s); a plain number is seconds")(
         "memory", options::value<std::string>(),
         "how much the search may remember before it gives up, besides the history: 500MB, 4GB; "
         "without it 1GB, or half of the free memory")(

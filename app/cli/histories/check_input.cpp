@@ -1,6 +1,8 @@
 #include "app/cli/histories/check_input.h"
 
+#include "app/cli/grammar/standard_streams.h"
 #include "app/cli/logs/logs.h"
+#include "app/cli/memory_guard.h"
 #include "app/cli/nodes/load.h"
 #include "engine/history/jepsen/edn.h"
 #include "engine/history/jepsen/jepsen.h"
@@ -25,6 +27,15 @@ namespace {
 
 using history::Datum;
 using history::Operation;
+
+constexpr const char* nameOfStandardInput = "the standard input";
+
+/// By the first byte, which stays in the stream. Any other input needs no copy.
+bool mayBeScenarioOrPacked(std::istream& in)
+{
+    return std::string_view("#c \r\n\xEF\x1F").find(static_cast<char>(in.peek()))
+        != std::string_view::npos;
+}
 
 /// Takes nothing from the stream.
 bool beginsWithTrace(std::istream& in)
@@ -115,7 +126,7 @@ CheckInput ofRecording(const session::Recording& recording, const std::string& n
 
 CheckInput fromStdin(const judge::HistoryOptions& options)
 {
-    const std::string name = "the standard input";
+    const std::string name = nameOfStandardInput;
     if (!beginsWithTrace(std::cin)) {
         return required(ofText(std::cin, name, options));
     }
@@ -226,8 +237,11 @@ std::string CheckInput::place(const Operation& operation) const
 CheckInput openCheckInput(const std::string& path, const Options& given,
                           const judge::HistoryOptions& options)
 {
+    noteInput(path);
     if (path == "-") {
-        return fromStdin(options);
+        return asksForLogs(given) || mayBeScenarioOrPacked(std::cin)
+            ? openCheckInput(claimStandardInput(), given, options)
+            : fromStdin(options);
     }
     if (std::filesystem::is_directory(path) || asksForLogs(given)) {
         return ofLogs(path, given, options);
@@ -236,12 +250,11 @@ CheckInput openCheckInput(const std::string& path, const Options& given,
     if (!in) {
         refuse("the file cannot be read", path);
     }
-    if (path.ends_with(".scenario") || beginsWithTrace(in)) {
-        const auto recording = required(session::openRecording(path, ShownWork(path).work()));
-        return ofRecording(recording, path, options);
+    if (hasExtension(path, ".scenario") || beginsWithTrace(in)) {
+        return ofRecording(openOwnRun(path), path, options);
     }
     in.clear();
-    auto input = ofText(in, path, options);
+    auto input = ofText(in, path == standardInputPath ? nameOfStandardInput : path, options);
     return input || !isForeignToCheck(path) ? required(std::move(input))
                                             : ofLogs(path, given, options);
 }

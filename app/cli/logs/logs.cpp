@@ -1,5 +1,7 @@
 #include "app/cli/logs/logs.h"
 
+#include "app/cli/grammar/standard_streams.h"
+#include "app/cli/memory_guard.h"
 #include "app/cli/nodes/load.h"
 #include "engine/describe/printable.h"
 #include "engine/trace/formats/blocks.h"
@@ -32,6 +34,12 @@ importing::Options importOptionsOf(const Options& given)
     }
     options.format = given.find("format").value_or("");
     return options;
+}
+
+bool isNamedAsOurs(const std::string& path)
+{
+    return hasExtension(path, ".scenario") || path.ends_with(".flight")
+        || hasExtension(path, ".lightcone");
 }
 
 /// A pipe can be read only once, so its first byte decides.
@@ -135,14 +143,33 @@ session::Recording recordingIn(std::string bytes, const std::string& name)
     return {opened.trace, opened.states, {}, opened.hash, opened.damage};
 }
 
+session::Recording openOwnRun(const std::string& path)
+{
+    const ShownWork shown(path);
+    return required(path == standardInputPath && hasExtension(path, ".scenario")
+                        ? session::recordScenario(required(session::planOf(path)), shown.work())
+                        : session::openRecording(path, shown.work()));
+}
+
+session::Recording joinLogs(const Words& paths, const Options& given)
+{
+    if (const auto own = std::ranges::find_if(paths, isNamedAsOurs); own != paths.end()) {
+        refuse("is a whole run: expected it alone, or only logs", *own);
+    }
+    const auto inputs = required(importing::readInputs(paths, ShownWork("reading").work()));
+    const auto run = chosenRun(inputs, given);
+    return {run.trace, run.states};
+}
+
 session::Recording openAnyRun(const std::string& path, const Options& given)
 {
-    const bool isOurs =
-        path.ends_with(".scenario") || path.ends_with(".flight") || path.ends_with(".lightcone");
+    noteInput(path);
     const auto noLog = Error{"is no log: expected it without --mapping, --format and --run", path};
-    if (isOurs) {
-        return required(asksForLogs(given) ? noLog
-                                           : session::openRecording(path, ShownWork(path).work()));
+    if (isNamedAsOurs(path)) {
+        if (asksForLogs(given)) {
+            refuse(noLog);
+        }
+        return openOwnRun(path);
     }
     auto opened = logsOrRun(path);
     if (const auto* inputs = std::get_if<std::vector<importing::Input>>(&opened)) {

@@ -7,6 +7,7 @@
 // Uses the standard library's file system, so that Boost's is not linked.
 #define BOOST_DLL_USE_STD_FS
 #include "engine/session/saving/late_clock.h"
+#include "engine/trace/parsed_number.h"
 
 #include <boost/dll/runtime_symbol_info.hpp>
 
@@ -48,6 +49,9 @@ std::vector<scenario::Setting> overridesOf(const Options& options)
 
 session::Recording loadOne(const Options& options)
 {
+    if (const auto files = options.list("file"); files.size() > 1) {
+        return joinLogs(files, options);
+    }
     const auto file = options.only(
         "file", "expected one file (a .lightcone trace, a .scenario, a log or a folder of logs)");
     auto recording = openAnyRun(file, options);
@@ -120,6 +124,24 @@ Where whereOf(const Options& options, const trace::TracePtr& trace)
         judged->upTo(id.value);
         return judged->answers[id.value - 1];
     };
+}
+
+EventId eventOf(const Options& given, const std::string& option, const trace::Trace& trace,
+                AtTime which)
+{
+    const auto text = given.get<std::string>(option);
+    if (parseDuration(text)) {
+        const Instant time(durationOf(given, option));
+        return which == AtTime::LastUpTo ? eventAt(trace, time)
+                                         : EventId(eventAt(trace, time - Duration(1)).value + 1);
+    }
+    const auto event = trace::parsedNumber<std::uint64_t>(
+        text.substr(text.starts_with('#') || text.starts_with('+') ? 1 : 0));
+    if (!event || *event > trace.size()) {
+        refuse("--" + option + ": expected an event from 0 to " + std::to_string(trace.size())
+               + " or a time such as 200ms, found '" + text + "'");
+    }
+    return EventId(*event);
 }
 
 int statusOf(const session::Recording& recording)

@@ -20,7 +20,7 @@ std::vector<scenario::Setting> settingsOf(const Options&, const std::string& opt
 /// The settings from --set and --seed.
 std::vector<scenario::Setting> overridesOf(const Options&);
 
-/// Opens the verb's file. Reports damaged parts on stderr.
+/// Opens the verb's file, or joins its logs. Reports damaged parts on stderr.
 session::Recording loadOne(const Options&);
 
 /// Corrects the clocks of an old recording before it is measured, and says so on stderr.
@@ -34,6 +34,13 @@ Words filesBehind(const std::string& file);
 /// missing.
 using Where = std::function<bool(EventId, const trace::Event&)>;
 Where whereOf(const Options&, const trace::TracePtr&);
+
+/// Which event a time stands for. The first from a time on may lie behind the run's end.
+enum class AtTime : bool { LastUpTo, FirstFrom };
+
+/// The event that an option names: "812", "#812", or a time of the run, "200ms".
+EventId eventOf(const Options&, const std::string& option, const trace::Trace&,
+                AtTime = AtTime::LastUpTo);
 
 /// The exit status of a verb that has shown everything. A damaged file counts as wrong input.
 int statusOf(const session::Recording&);

@@ -1,3 +1,4 @@
+#include "app/cli/grammar/standard_streams.h"
 #include "app/cli/nodes/operator_link.h"
 #include "engine/cluster/admin/cluster_folders.h"
 #include "engine/cluster/clocks.h"
@@ -249,7 +250,8 @@ int changeMember(const Words& arguments)
     if (action != "add" && old == nullptr) {
         refuse("there is no member named '" + rest[2] + "'");
     }
-    if (action != "remove" && !given.has("dir") && !std::filesystem::exists(rest[1])) {
+    if (action != "remove" && !given.has("dir")
+        && (rest[1] == standardInputPath || !std::filesystem::exists(rest[1]))) {
         refuse("expected --dir, for the new member's folder");
     }
     const auto beside = (std::filesystem::path(rest[1]).parent_path() / "..").lexically_normal();

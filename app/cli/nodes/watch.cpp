@@ -3,6 +3,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/nodes/cluster.h"
 #include "app/cli/nodes/episode_feed.h"
+#include "app/cli/passwords.h"
 #include "engine/cluster/admin/cluster_file.h"
 #include "engine/cluster/source/connect.h"
 #include "engine/session/story_reader.h"
@@ -35,7 +36,8 @@ WatchedSession watchNodes(const Options& given, const std::string& where)
     if (isClusterFile(where)) {
         plan = required(session::readConnectPlan(where));
     } else {
-        boost::split(plan.addresses, where, boost::is_any_of(", "));
+        const auto addresses = withoutPassword(where);
+        boost::split(plan.addresses, addresses, boost::is_any_of(", "));
     }
     plan.token = tokenOf(given).value_or(plan.token);
     takeTlsFiles(given, plan);

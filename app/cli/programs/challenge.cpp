@@ -41,7 +41,10 @@ void listChallenges(std::span<const programs::Challenge> challenges, bool json)
 
 programs::Settings challengeSettings(const Options& given)
 {
-    const auto overrides = overridesOf(given);
+    auto overrides = overridesOf(given);
+    if (given.has("duration")) {
+        overrides.push_back({"time", toScenarioText(durationOf(given, "duration"))});
+    }
     const auto program =
         required(process::findProgram(given.list("program"), std::filesystem::current_path()));
     scenario::Scenario scenario;
@@ -104,6 +107,7 @@ int runChallenge(const Words& arguments)
         "shrink", options::value<std::string>(),
         "if a rule is broken, shrink the run and write its scenario to this file")("json",
                                                                                    "as JSON");
+    given.add()("duration", options::value<std::string>(), "how long clients ask, such as 10s");
     given.word("name");
     given.words("program");
     given.read(arguments);

@@ -1,3 +1,4 @@
+#include "app/cli/grammar/standard_streams.h"
 #include "app/cli/programs/host.h"
 #include "app/cli/programs/maelstrom_options.h"
 #include "engine/programs/search/recipe.h"
@@ -208,7 +209,7 @@ int testOnce(const Options& given, const programs::Settings& settings)
     if (!reported.run) {
         complain("test", reported.run.error());
     }
-    if (reported.recorded) {
+    if (reported.recorded && record != standardOutputPath) {
         (given.has("json") ? std::cerr : std::cout)
             << "To look at this run: lightcone " << programs::quotedWord(record) << std::endl;
     }

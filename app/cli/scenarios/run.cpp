@@ -1,5 +1,6 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
+#include "app/cli/memory_guard.h"
 #include "app/cli/nodes/load.h"
 #include "app/cli/programs/host.h"
 #include "app/cli/scenarios/grades.h"
@@ -125,6 +126,7 @@ boost::json::object toJson(const session::Recording& recording)
 /// Runs one scenario and returns its exit status. With --json the result is added to `rows`.
 int runOne(const std::string& file, const RunOptions& wanted, boost::json::array& rows)
 {
+    noteInput(file);
     if (auto scenario = wanted.allowsProgram ? session::programScenarioIn(file) : std::nullopt) {
         return hostScenario(std::move(*scenario), wanted.overrides, wanted.record,
                             wanted.json ? &rows : nullptr);

@@ -1,4 +1,5 @@
 #include "app/cli/arguments.h"
+#include "app/cli/grammar/standard_streams.h"
 #include "app/cli/json_text.h"
 #include "app/cli/nodes/load.h"
 #include "app/cli/numbers.h"
@@ -316,7 +317,7 @@ struct SearchedRun
 SearchedRun subjectOf(const std::string& file, const Options& given)
 {
     const auto overrides = overridesOf(given);
-    const bool isRecorded = file.ends_with(".lightcone") || file.ends_with(".flight");
+    const bool isRecorded = hasExtension(file, ".lightcone") || file.ends_with(".flight");
     if (!given.has("shrink") || !isRecorded) {
         return {required(session::planOf(file, overrides)), {}};
     }

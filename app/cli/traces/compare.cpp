@@ -1,4 +1,5 @@
 #include "app/cli/arguments.h"
+#include "app/cli/grammar/standard_streams.h"
 #include "app/cli/json_text.h"
 #include "app/cli/logs/logs.h"
 #include "app/cli/nodes/load.h"
@@ -370,7 +371,7 @@ session::Recording open(const Options& given, const std::string& file, const std
     if (overrides.empty()) {
         return openAnyRun(file, given);
     }
-    if (!file.ends_with(".scenario")) {
+    if (!hasExtension(file, ".scenario")) {
         refuse(file + " is a trace: settings can be given to a scenario");
     }
     const auto plan = required(session::planOf(file, overrides));

@@ -55,7 +55,7 @@ int explain(const Words& arguments)
     Options given("explain");
     given.add()("json", "as JSON: an object");
     addLogOptions(given);
-    given.word("file");
+    given.words("file");
     given.read(arguments);
     const auto recording = withRightClocks(loadOne(given), given);
     const auto& trace = recording.trace;

@@ -16,6 +16,7 @@
 #include "engine/web/slides.h"
 #include "engine/web/wording.h"
 
+#include <boost/algorithm/string/case_conv.hpp>
 #include <boost/program_options/value_semantic.hpp>
 
 #include <fmt/format.h>
@@ -34,6 +35,23 @@ std::string formatNames()
         names += std::string(format.name) + ", ";
     }
     return names + "svg, html, report, scenario";
+}
+
+/// The format that a file's extension names. ".json" is our own, although Chrome's has it too.
+std::optional<std::string> formatOfFile(const std::filesystem::path& file)
+{
+    auto extension = boost::to_lower_copy(file.extension().string()).erase(0, 1);
+    extension = extension == "htm" ? "html" : extension;
+    if (extension == "svg" || extension == "html" || extension == "scenario"
+        || trace::formats::findFormat(extension) != nullptr) {
+        return extension;
+    }
+    for (const auto& format : trace::formats::formats()) {
+        if (format.extension == extension) {
+            return std::string(format.name);
+        }
+    }
+    return std::nullopt;
 }
 
 web::Source sourceOf(const session::Recording& recording, const trace::formats::Excerpt& excerpt,
@@ -246,7 +264,8 @@ int exportTrace(const Words& arguments)
     namespace options = boost::program_options;
     Options given("export");
     given.add()("to", options::value<std::string>(), ("the format: " + formatNames()).c_str())(
-        "output,o", options::value<std::string>(), "the file to write; without it the terminal")(
+        "output,o", options::value<std::string>(),
+        "the file to write, whose extension implies --to; without it the terminal")(
         "where", options::value<std::string>(),
         "only events that match this query; svg dims the others")(
         "from", options::value<std::string>(), "only events from this time on: 200ms")(
@@ -262,8 +281,11 @@ int exportTrace(const Words& arguments)
     addLogOptions(given);
     given.word("file");
     given.read(arguments);
+    if (const auto format = formatOfFile(given.find("output").value_or(""))) {
+        given.imply("to", *format);
+    }
     if (!given.has("to")) {
-        refuse("expected --to FORMAT (" + formatNames() + ")");
+        refuse("expected --to FORMAT (" + formatNames() + "), or -o with the extension of one");
     }
     checkOptions(given);
     if (given.has("course")) {

@@ -53,22 +53,19 @@ void print(const trace::NodeState& node, const trace::About& about)
 int state(const Words& arguments)
 {
     Options given("state");
-    given.add()("at", options::value<std::uint64_t>(), "the event's number; 0 is before the first")(
+    given.add()("at", options::value<std::string>(),
+                "the event's number, 0 before the first; or a time: 200ms")(
         "node", options::value<std::string>(),
         "only this node")("json", "as JSON: an array with an object a node");
     addLogOptions(given);
     given.word("file");
     given.read(arguments);
     if (!given.has("at")) {
-        refuse("expected --at EVENT");
+        refuse("expected --at EVENT or --at TIME");
     }
     const auto recording = loadOne(given);
     const auto& about = recording.trace->about();
-    const EventId at(given.get<std::uint64_t>("at"));
-    if (at.value > recording.trace->size()) {
-        refuse("expected an event from 0 to " + std::to_string(recording.trace->size()) + ", found "
-               + std::to_string(at.value));
-    }
+    const auto at = eventOf(given, "at", *recording.trace);
     if (recording.states == nullptr) {
         refuse("the file carries no states, and this build does not know its protocol");
     }

@@ -5,26 +5,12 @@
 #include "engine/query/moment.h"
 #include "engine/trace/formats/event_line.h"
 #include "engine/trace/formats/wording.h"
-#include "engine/trace/parsed_number.h"
 
 #include <iostream>
 
 namespace lightcone::cli {
 
 namespace {
-
-/// "812" or "#812".
-EventId eventOf(const Options& given, const std::string& option, const trace::Trace& trace)
-{
-    const auto text = given.get<std::string>(option);
-    const auto event =
-        trace::parsedNumber<std::uint64_t>(text.substr(text.starts_with('#') ? 1 : 0));
-    if (!event || *event > trace.size()) {
-        refuse("--" + option + ": expected an event from 0 to " + std::to_string(trace.size())
-               + ", found '" + text + "'");
-    }
-    return EventId(*event);
-}
 
 Result<std::optional<EventId>> momentOf(const Options& given, const session::Recording& recording)
 {
@@ -33,7 +19,7 @@ Result<std::optional<EventId>> momentOf(const Options& given, const session::Rec
         given.list("query").front(), query::Context::of(trace.about(), query::Scope::Both)));
     const query::Past past{recording.trace, recording.states.get(), EventId(trace.size())};
     if (given.has("before")) {
-        return momentBefore(question, past, eventOf(given, "before", trace));
+        return momentBefore(question, past, eventOf(given, "before", trace, AtTime::FirstFrom));
     }
     return momentAfter(question, past,
                        given.has("after") ? eventOf(given, "after", trace) : EventId{});
@@ -44,9 +30,9 @@ Result<std::optional<EventId>> momentOf(const Options& given, const session::Rec
 int when(const Words& arguments)
 {
     Options given("when");
-    given.add()("after", options::value<std::string>(), "the next moment after this event")(
+    given.add()("after", options::value<std::string>(), "the next moment after this event or time")(
         "before", options::value<std::string>(),
-        "the last moment before this event")("json", "as JSON: event and time, or null");
+        "the last moment before this event or time")("json", "as JSON: event and time, or null");
     addLogOptions(given);
     given.word("file");
     given.word("query");

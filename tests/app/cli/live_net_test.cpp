@@ -62,6 +62,21 @@ TEST_F(LiveCliTest, AsksACluster)
     EXPECT_THAT(cli("request " + addresses + " get 'key=a key'").out, HasSubstr("\"two words\""));
 }
 
+TEST_F(LiveCliTest, TakesTheCommonForms)
+{
+    for (const std::string value : {"-", "'\"db://me:secret@here\"'"}) {
+        EXPECT_EQ(cli("request - put x " + value + " <" + at("cluster.toml")).status, 0) << value;
+    }
+    EXPECT_THAT(cli("request " + addresses + " get x").out, HasSubstr("db://me:secret@here"));
+    const auto& control = cluster->members.front().control;
+    put("saved", cli("snapshot " + control + " -").out);
+    EXPECT_THAT(cli("restore " + control + " - <" + at("saved")).out,
+                StartsWith("restored 1 keys"));
+    put("seen.edn", cli("load " + addresses + " --duration 1m --operations 20 --history -").out);
+    EXPECT_EQ(cli("check " + at("seen.edn")).status, 0);
+    EXPECT_EQ(cli("watch " + control + " --duration 100ms").status, 0);
+}
+
 TEST_F(LiveCliTest, WatchTellsEachEpisodeOnce)
 {
     const auto answered = boost::json::parse(cli("request " + addresses + " put x 1 --json").out);

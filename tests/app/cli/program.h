@@ -10,6 +10,7 @@
 #include <sstream>
 #include <string>
 #include <sys/wait.h>
+#include <vector>
 
 namespace lightcone::cli {
 
@@ -56,13 +57,27 @@ protected:
         return text.str();
     }
 
-    /// Runs the program with these arguments, quoted as in a shell.
-    Outcome cli(const std::string& words) const
+    /// Runs the program with these arguments, quoted as in a shell. lead: what stands before it
+    /// there.
+    Outcome cli(const std::string& words, const std::string& lead = {}) const
     {
         const auto command =
-            std::string(LIGHTCONE_CLI_PATH) + " " + words + " >" + at("out") + " 2>" + at("err");
+            lead + LIGHTCONE_CLI_PATH " " + words + " >" + at("out") + " 2>" + at("err");
         const int status = std::system(command.c_str());
         return {WIFEXITED(status) ? WEXITSTATUS(status) : -1, read("out"), read("err")};
+    }
+
+    /// The verbs that --help lists.
+    std::vector<std::string> verbNames() const
+    {
+        std::vector<std::string> names;
+        std::istringstream lines(cli("--help").out);
+        for (std::string line; std::getline(lines, line);) {
+            if (line.starts_with("  ") && line[2] >= 'a' && line[2] <= 'z') {
+                names.push_back(line.substr(2, line.find(' ', 2) - 2));
+            }
+        }
+        return names;
     }
 
     /// One sentence on stderr, nothing else, status 2.

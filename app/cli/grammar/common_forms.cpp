@@ -1,0 +1,157 @@
+#include "app/cli/grammar/common_forms.h"
+
+#include "app/cli/grammar/standard_streams.h"
+#include "app/cli/nodes/load.h"
+#include "app/cli/passwords.h"
+#include "engine/session/library/library.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fmt/ranges.h>
+
+namespace lightcone::cli {
+
+namespace {
+
+enum class WordRole : std::uint8_t {
+    Plain, ///< a number, a time, an address, or one of some names
+    Verbatim, ///< the user's own data, in which a password has a meaning
+    Input,
+    Run, ///< an input, or the name of a lesson
+    Streamed, ///< the same, and the verb reads `-` while it arrives
+    Output,
+    BinaryOutput,
+    Printed, ///< an output that the verb prints unless a file is named
+};
+
+struct WordForm
+{
+    std::string_view verbs; ///< empty: all
+    std::string_view options;
+    WordRole role;
+    int position = -1; ///< among the positional words; -1: any
+};
+
+/// The first row that fits counts.
+constexpr WordForm wordForms[]{
+    {"import", "file", WordRole::Input},
+    {"check", "file", WordRole::Streamed},
+    {"", "file scenario", WordRole::Run},
+    {"", "mapping expect-file nodes-file session token-file authority ca certificate key",
+     WordRole::Input},
+    {"export", "output", WordRole::Printed},
+    {"import", "output", WordRole::BinaryOutput},
+    {"", "record", WordRole::BinaryOutput},
+    {"", "output history shrink", WordRole::Output},
+    {"load", "where", WordRole::Input},
+    {"request status members snapshot restore", "words", WordRole::Input, 0},
+    {"member restore", "words", WordRole::Input, 1},
+    {"snapshot", "words", WordRole::BinaryOutput, 1},
+    {"request watch", "words", WordRole::Verbatim},
+    {"",
+     "query where eventually while end expect set left right initial mix key-prefix run cluster "
+     "user group program arguments",
+     WordRole::Verbatim},
+};
+
+bool listsWord(std::string_view list, std::string_view word)
+{
+    return fmt::format(" {} ", list).find(fmt::format(" {} ", word)) != std::string::npos;
+}
+
+WordRole roleOfWord(std::string_view verb, const options::option& word)
+{
+    if (verb == "watch" && word.position_key == 0 && word.value.front() == "-") {
+        return WordRole::Input;
+    }
+    for (const auto& form : wordForms) {
+        if ((form.verbs.empty() || listsWord(form.verbs, verb))
+            && listsWord(form.options, word.string_key)
+            && (form.position < 0 || form.position == word.position_key)) {
+            return form.role;
+        }
+    }
+    return WordRole::Plain;
+}
+
+/// The file of the lesson NAME or FOLDER/NAME. Any other word stays.
+std::string fileOfLesson(const std::string& word)
+{
+    auto file = word;
+    Words names;
+    for (const auto& entry : session::wholeLibrary(resources() / "scenarios")) {
+        const auto name = entry.file.stem().string();
+        if (word == name || word == entry.folder + "/" + name) {
+            names.push_back(entry.folder + "/" + name);
+            file = entry.file.string();
+        }
+    }
+    if (names.size() > 1) {
+        refuse(fmt::format("names several lessons: expected {}", fmt::join(names, " or ")), word);
+    }
+    return file;
+}
+
+bool isOutputRole(WordRole role)
+{
+    return role == WordRole::Output || role == WordRole::BinaryOutput || role == WordRole::Printed;
+}
+
+std::string resolvedWord(const std::string& word, WordRole role)
+{
+    if (isOutputRole(role)) {
+        return word == "-" ? claimStandardOutput(role == WordRole::BinaryOutput) : word;
+    }
+    if (word == "-") {
+        return role == WordRole::Input || role == WordRole::Run ? claimStandardInput() : word;
+    }
+    std::error_code ignored;
+    if (role == WordRole::Verbatim || exists(std::filesystem::symlink_status(word, ignored))) {
+        return word;
+    }
+    const auto shown = withoutPassword(word);
+    return role == WordRole::Run || role == WordRole::Streamed ? fileOfLesson(shown) : shown;
+}
+
+/// Once the standard input is copied, nobody can tell which file it was.
+void checkStandardInputIsNoOutput(std::string_view verb, const std::vector<options::option>& words)
+{
+    bool isRead = false;
+    Words outputs{std::string(standardOutputPath)};
+    for (const auto& word : words) {
+        if (isOutputRole(roleOfWord(verb, word))) {
+            outputs.insert(outputs.end(), word.value.begin(), word.value.end());
+        } else {
+            isRead = isRead || word.value == Words{"-"};
+        }
+    }
+    for (const auto& output : isRead ? outputs : Words()) {
+        checkNoInput(output, "the output", {std::string(standardInputPath)});
+    }
+}
+
+} // namespace
+
+std::string otherNameOfDuration(std::string_view verb)
+{
+    return listsWord("find host", verb) ? "time"
+        : verb == "test"                ? "time-limit"
+        : verb == "watch"               ? "for"
+                                        : "";
+}
+
+void applyCommonForms(std::string_view verb, std::vector<options::option>& words)
+{
+    std::erase_if(words, [&](const options::option& word) {
+        return roleOfWord(verb, word) == WordRole::Printed && word.value == Words{"-"};
+    });
+    checkStandardInputIsNoOutput(verb, words);
+    for (auto& word : words) {
+        const auto role = roleOfWord(verb, word);
+        for (auto& value : word.value) {
+            value = resolvedWord(value, role);
+        }
+    }
+}
+
+} // namespace lightcone::cli

@@ -1,0 +1,102 @@
+#include "app/cli/grammar/standard_streams.h"
+
+#include "app/wrong_input.h"
+#include "engine/session/resident_memory.h"
+#include "engine/trace/formats/blocks.h"
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <fmt/format.h>
+#include <iostream>
+#include <sstream>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <unistd.h>
+#include <utility>
+
+namespace lightcone::cli {
+
+namespace {
+
+std::string_view extensionOfInput;
+
+/// After its comments, a scenario begins with the cluster line.
+std::string_view extensionOfContent(std::string_view head)
+{
+    if (head.starts_with(trace::formats::fileMark)) {
+        return ".lightcone";
+    }
+    head.remove_prefix(head.starts_with("\xEF\xBB\xBF") ? 3 : 0);
+    std::istringstream lines{std::string(head)};
+    std::string word;
+    while (lines >> word && word.starts_with('#')) {
+        std::getline(lines, word);
+    }
+    return lines && word == "cluster" ? ".scenario" : "";
+}
+
+/// The copy and what is read from it must both fit into the memory.
+std::uint64_t mostInputBytes()
+{
+    rlimit limit{RLIM_INFINITY, RLIM_INFINITY};
+    ::getrlimit(RLIMIT_AS, &limit);
+    return std::min<std::uint64_t>(session::residentMemoryLeft().value_or(UINT64_MAX),
+                                   limit.rlim_cur)
+        / 2;
+}
+
+void requireOfInput(bool done)
+{
+    if (!done) {
+        refuse(std::string("the standard input cannot be read: ") + std::strerror(errno));
+    }
+}
+
+} // namespace
+
+std::string claimStandardInput()
+{
+    if (static bool isClaimed = false; std::exchange(isClaimed, true)) {
+        refuse("expected - for only one input");
+    }
+    const auto most = mostInputBytes();
+    const int copy = ::memfd_create("standard input", 0);
+    requireOfInput(copy >= 0);
+    std::string piece(1 << 20, '\0');
+    std::uint64_t size = 0;
+    while (const auto count = std::fread(piece.data(), 1, piece.size(), stdin)) {
+        if (size == 0) {
+            extensionOfInput = extensionOfContent({piece.data(), count});
+        }
+        size += count;
+        if (size > most) {
+            refuse(fmt::format("expected at most {} MiB on the standard input, half of the memory "
+                               "that this process may use",
+                               most >> 20));
+        }
+        requireOfInput(::write(copy, piece.data(), count) == static_cast<ssize_t>(count));
+    }
+    requireOfInput(std::ferror(stdin) == 0 && ::dup2(copy, STDIN_FILENO) >= 0);
+    ::close(copy);
+    return std::string(standardInputPath);
+}
+
+std::string claimStandardOutput(bool isBinary)
+{
+    if (std::cout.rdbuf() == std::cerr.rdbuf()) {
+        refuse("expected - for only one output");
+    }
+    if (isBinary && ::isatty(STDOUT_FILENO) != 0) {
+        refuse("- is a terminal: expected a pipe or a file for binary output");
+    }
+    std::cout.rdbuf(std::cerr.rdbuf());
+    return std::string(standardOutputPath);
+}
+
+bool hasExtension(const std::string& path, std::string_view extension)
+{
+    return path == standardInputPath ? extension == extensionOfInput : path.ends_with(extension);
+}
+
+} // namespace lightcone::cli

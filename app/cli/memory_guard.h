@@ -1,0 +1,19 @@
+#pragma once
+
+#include <exception>
+#include <string>
+#include <string_view>
+
+/// At its memory limit, a verb ends with a sentence that has file, line and limit.
+namespace lightcone::cli {
+
+/// Call it once, before threads start.
+void guardMemory(std::string_view verb);
+
+/// The file that the sentence names from now on. Its lines follow by themselves.
+void noteInput(const std::string& file);
+
+/// Ends the program with the sentence if this exception comes from a lack of memory.
+void endIfOutOfMemory(const std::exception&);
+
+} // namespace lightcone::cli

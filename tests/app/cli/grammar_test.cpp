@@ -1,0 +1,207 @@
+#include "tests/app/cli/program.h"
+
+#include <boost/json/parse.hpp>
+
+#include <set>
+#include <string>
+
+/// The forms that all verbs share.
+namespace lightcone::cli {
+
+namespace {
+
+using testing::HasSubstr;
+using testing::StartsWith;
+
+class Grammar : public CliTest
+{
+protected:
+    Grammar() { std::filesystem::current_path(folder); }
+    ~Grammar() override { std::filesystem::current_path(before); }
+
+    /// Runs the program with a file in a pipe, and calls the standard input by that file's name.
+    Outcome piped(const std::string& file, const std::string& words) const
+    {
+        auto outcome = cli(words, "cat " + file + " | ");
+        const std::string path = "/dev/stdin";
+        for (auto* text : {&outcome.out, &outcome.err}) {
+            for (auto at = text->find(path); at != std::string::npos; at = text->find(path)) {
+                text->replace(at, path.size(), file);
+            }
+        }
+        return outcome;
+    }
+
+    void expectSame(const Outcome& outcome, const std::string& words) const
+    {
+        const auto wanted = cli(words);
+        EXPECT_NE(wanted.out + wanted.err, "") << words;
+        EXPECT_EQ(outcome.status, wanted.status) << words;
+        EXPECT_EQ(outcome.out, wanted.out) << words;
+        EXPECT_EQ(outcome.err, wanted.err) << words;
+    }
+
+    const std::filesystem::path before = std::filesystem::current_path();
+    const std::string echo = " python3 " LIGHTCONE_SOURCE_DIR "/resources/nodes/echo.py";
+};
+
+TEST_F(Grammar, HelpGroupsTheVerbsByJob)
+{
+    const auto help = cli("--help").out;
+    EXPECT_THAT(help, HasSubstr("\n\nSimulate protocols:\n  protocols "));
+    EXPECT_THAT(help, HasSubstr("\n\nOperate real nodes:\n  members "));
+    std::istringstream lines(help);
+    std::set<std::string> headings;
+    for (std::string line; std::getline(lines, line);) {
+        EXPECT_TRUE(!line.ends_with(':') || headings.insert(line).second) << line;
+    }
+    EXPECT_EQ(verbNames().size(), 30U);
+}
+
+TEST_F(Grammar, EachVerbThatReadsAFileReadsTheStandardInput)
+{
+    ASSERT_EQ(cli("run election.scenario --record a.lightcone").status, 0);
+    // Quoted lines name their file without its folder.
+    put("stdin", "000100 VOTE S0|T1 votes for S0\n000200 LEAD S0|T1 becomes leader\n");
+    put("a.toml", "\n\ncluster = [\n");
+    put("names", "n1\nn7\n");
+    std::set<std::string> tried{"protocols", "scenarios", "certify", "host",
+                                "challenge"}; // read none
+    const auto expectRead = [&](const std::string& file, std::string words) {
+        tried.insert(words.substr(0, words.find(' ')));
+        const auto place = words.find('%');
+        const auto outcome = piped(file, words.replace(place, 1, "-"));
+        expectSame(outcome, words.replace(place, 1, file));
+        return outcome;
+    };
+    for (const auto* words : {"run %", "lesson %", "sweep % --crash n1 --settle 0s",
+                              "find % --broken --steps 100 --threads 1",
+                              "compare % a.lightcone --left seed=2 --first"}) {
+        EXPECT_LT(expectRead("election.scenario", words).status, 2) << words;
+    }
+    for (const auto* file : {"election.scenario", "a.lightcone"}) {
+        for (const auto* words :
+             {"show %", "state % --at 9", "when % 'any(up)'", "replay %", "export % --to csv",
+              "operations %", "explain %", "stats %", "check %"}) {
+            EXPECT_EQ(expectRead(file, words).status, 0) << words;
+        }
+    }
+    expectRead("a.lightcone", "follow %");
+    EXPECT_EQ(expectRead("stdin", "import %").status, 0);
+    EXPECT_EQ(expectRead("stdin", "explain %").status, 0);
+    for (const auto* words : {"request % get x", "load %", "status %", "watch %", "members %",
+                              "member remove % n1", "snapshot % s"}) {
+        EXPECT_THAT(expectRead("a.toml", words).err, HasSubstr("a.toml:3")) << words;
+    }
+    EXPECT_THAT(expectRead("stdin", "restore a.toml %").err, HasSubstr("expected a snapshot"));
+    EXPECT_THAT(expectRead("names", "test --nodes-file %").err, HasSubstr("'n7'"));
+    EXPECT_THAT(verbNames(), testing::UnorderedElementsAreArray(tried));
+    expectComplaint("compare - - <a.lightcone", "only one input");
+    expectComplaint("export - --to csv -o a.lightcone <a.lightcone", "is the input");
+}
+
+TEST_F(Grammar, AFileOnTheStandardOutputIsAloneThere)
+{
+    put("a.log", "000100 VOTE S0|T1 votes for S0\n");
+    for (const auto& words : std::vector<std::string>{
+             "run election.scenario --record -", "import a.log -o -",
+             "host --workload echo --nodes 1 --duration 50ms --record - --" + echo,
+             "challenge 1 --duration 50ms --record - --" + echo,
+             "test -w echo --node-count 1 --duration=50ms --record - --bin" + echo}) {
+        const auto outcome = cli(words);
+        EXPECT_THAT(outcome.err, HasSubstr(" events")) << words;
+        put("written.lightcone", outcome.out);
+        EXPECT_EQ(cli("show written.lightcone").status, 0) << words;
+    }
+    const auto found = cli("find election.scenario --where 'max(term) > 1' --threads 1 -o -");
+    put("found.scenario", found.out);
+    EXPECT_EQ(cli("run found.scenario").status, 1) << found.out;
+    expectSame(cli("export election.scenario --to csv -o -"), "export election.scenario --to csv");
+    expectComplaint("host --record - --shrink -", "only one output");
+    EXPECT_FALSE(std::filesystem::exists("-"));
+}
+
+TEST_F(Grammar, ALessonNeedsNoPath)
+{
+    const auto file =
+        boost::json::parse(cli("run the_leader_crashes --json").out).at(0).at("scenario");
+    const std::string path(file.as_string());
+    EXPECT_THAT(path, testing::EndsWith("/raft/the_leader_crashes.scenario"));
+    for (const std::string verb :
+         {"lesson --language zh_CN ", "sweep --crash nobody ", "find --shrink ", "show ",
+          "state --at 1s ", "when --query 'any(up)' ", "follow ", "replay ", "export --to csv ",
+          "operations ", "explain ", "stats ", "check ", "compare election.scenario "}) {
+        expectSame(cli(verb + "raft/the_leader_crashes"), verb + path);
+    }
+    expectComplaint("run cap", "names several lessons: expected ");
+    expectComplaint("run the_leader_crashes.scenario", "cannot be read");
+    put("the_leader_crashes", read("election.scenario"));
+    EXPECT_THAT(cli("run the_leader_crashes").out, StartsWith("Who leads?"));
+}
+
+TEST_F(Grammar, ATimeStandsForAnEvent)
+{
+    const std::string when = "when election.scenario 'count(role == leader) == 1' ";
+    const auto moment = boost::json::parse(cli(when + "--json").out).at("at").as_int64();
+    const auto time = [&](int later) { return std::to_string(moment + later) + "ns"; };
+    EXPECT_EQ(cli(when + "--after " + time(-1)).status, 0);
+    EXPECT_EQ(cli(when + "--after " + time(0)).out, "never\n");
+    EXPECT_EQ(cli(when + "--before " + time(0)).out, "never\n");
+    EXPECT_EQ(cli(when + "--before " + time(1)).status, 0);
+    EXPECT_EQ(cli(when + "--before 5m").status, 0);
+    const std::string state = "state election.scenario --at ";
+    EXPECT_THAT(cli(state + time(0)).out, HasSubstr("role leader"));
+    EXPECT_THAT(cli(state + time(-1)).out, HasSubstr("role candidate"));
+    expectSame(cli(state + "'#20'"), state + "20");
+    expectComplaint(state + "-1s", "not negative");
+}
+
+TEST_F(Grammar, TimesHaveUnitsAndARunHasADuration)
+{
+    for (const std::string time : {"10s", "1.5m", "10", "1e1"}) {
+        EXPECT_EQ(cli("check election.scenario --timeout " + time).status, 0) << time;
+    }
+    expectComplaint("check election.scenario --timeout 1000001s", "at most 1000000");
+    for (const std::string verb : {"find", "host", "test", "watch", "challenge 1 python3"}) {
+        EXPECT_THAT(cli(verb + " --help").out, HasSubstr("\n  --duration arg")) << verb;
+        EXPECT_THAT(cli(verb + " --duration 5").err, HasSubstr("--duration: expected a duration"))
+            << verb;
+    }
+    EXPECT_THAT(cli("find election.scenario --broken --threads 1 --duration 1ms").out,
+                HasSubstr("nothing found"));
+    expectComplaint("host --workload echo --duration 1441m", "at most a day");
+    expectComplaint("host --workload echo --du x", "expected --duplicate");
+    EXPECT_THAT(cli("challenge 1 --duration 50ms --" + echo).out, HasSubstr("with other settings"));
+}
+
+TEST_F(Grammar, AnExtensionImpliesTheFormat)
+{
+    const std::string command = "export election.scenario ";
+    for (const auto& [file, format] : {std::pair{"x.svg", "svg"},
+                                       {"x.HTML", "html"},
+                                       {"x.csv", "csv"},
+                                       {"x.json", "json"},
+                                       {"x.mmd", "mermaid"},
+                                       {"x.log", "shiviz"},
+                                       {"x.scenario", "scenario"}}) {
+        EXPECT_EQ(cli(command + "-o " + file).status, 0) << file;
+        cli(command + "-o named.csv --to " + format);
+        EXPECT_EQ(read(file), read("named.csv")) << file;
+    }
+    expectComplaint(command + "-o x.png", "expected --to FORMAT");
+}
+
+TEST_F(Grammar, ExplainJoinsSeveralLogs)
+{
+    std::filesystem::create_directory("logs");
+    put("logs/a.log", "000100 LEAD S0|T1 becomes leader\n");
+    put("logs/b.log", "000900 LEAD S1|T2 becomes leader\n");
+    const auto joined = cli("explain logs/a.log logs/b.log");
+    EXPECT_THAT(joined.out, testing::AllOf(HasSubstr("S0"), HasSubstr("S1")));
+    expectSame(joined, "explain logs");
+    expectComplaint("explain logs/a.log election.scenario", "expected it alone");
+}
+
+} // namespace
+
+} // namespace lightcone::cli

@@ -1,6 +1,7 @@
 // The command line and the node allocate with mimalloc: searches and Raft's leader make many small
 // objects. Debian builds it as C, where a failed `new` ends the program. These operators throw.
 
+#include "app/allocation_watcher.h"
 #include "engine/core/free_pacer.h"
 
 #include <cstddef>
@@ -8,6 +9,19 @@
 #include <new>
 
 namespace {
+
+void countAllocation(std::size_t size)
+{
+    constexpr std::size_t betweenCalls = 4 << 20;
+    thread_local std::size_t asked = 0;
+    asked += size;
+    if (asked >= betweenCalls) [[unlikely]] {
+        asked = 0;
+        if (lightcone::allocationWatcher != nullptr) {
+            lightcone::allocationWatcher(size);
+        }
+    }
+}
 
 void release(void* memory)
 {
@@ -19,6 +33,7 @@ void release(void* memory)
 
 void* operator new(std::size_t size)
 {
+    countAllocation(size);
     while (true) {
         if (void* memory = mi_malloc(size)) {
             return memory;

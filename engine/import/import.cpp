@@ -208,7 +208,8 @@ Recognition recognise(std::span<const Input> inputs)
         return {Is::Known, id, titleOf(*preset)};
     }
     const auto mapping = proposeMapping(inputs);
-    const bool isInferred = std::ranges::any_of(mapping.rules, &MappingRule::isGuess);
+    const bool isInferred = std::ranges::any_of(mapping.rules, &MappingRule::isGuess)
+        || std::ranges::any_of(mapping.fields, &Assignment::isGuess);
     return {choice.best > Fit::Possible || isInferred ? Is::Known : Is::Unknown, id,
             titleOf(mapping)};
 }

@@ -8,6 +8,7 @@
 #include "engine/language/pairs.h"
 #include "engine/picture/drawing/svg.h"
 #include "engine/picture/timeline/overview.h"
+#include "engine/trace/capabilities.h"
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/time_of_day.h"
 #include "engine/web/html.h"
@@ -34,6 +35,8 @@ public:
         , m_own(run.wording.own)
         , m_words(run.wording.pictures)
         , m_palette(palette)
+        , m_logBegan(trace::capabilitiesOf(m_about).readsLines ? trace::beginningOf(run.trace())
+                                                               : std::nullopt)
     {
     }
 
@@ -71,6 +74,24 @@ private:
             text += " · " + m_own(fmt::format("Seed {}", m_about.seed));
         }
         return text;
+    }
+
+    /// "2026-03-01 14:05:09 · " in a log with dates. Finer digits may come from spreading.
+    [[nodiscard]] std::string timeOfDayAt(Instant at) const
+    {
+        const auto time = trace::timeOfDay(m_logBegan, at);
+        return time ? trace::toIso(*time).substr(0, 19).replace(10, 1, " ") + " · " : "";
+    }
+
+    /// Where stamps have no year, only the quoted lines know the time of day.
+    [[nodiscard]] std::string timeOf(const Episode& episode) const
+    {
+        auto text = timeOfDayAt(episode.from);
+        if (text.empty() && episode.logged && !episode.logged->quotes.empty()) {
+            const auto& quoted = episode.logged->quotes.front().time;
+            text = quoted.find(':') != std::string::npos ? quoted + " · " : "";
+        }
+        return text + episodes::instantText(episode.from, m_about);
     }
 
     [[nodiscard]] std::string overviewOf(const episodes::Story& story, Instant from) const
@@ -139,10 +160,10 @@ private:
         std::string items;
         for (const auto id : events) {
             const auto& event = m_run.trace()[id];
-            items += element("li",
-                             fmt::format("#{} · {} · {} {}", id.value, toText(event.at),
-                                         event.node ? plain.name(event.node) : "",
-                                         plain.sentence(event)));
+            items += element(
+                "li",
+                fmt::format("#{} · {} · {} {}", id.value, timeOfDayAt(event.at) + toText(event.at),
+                            event.node ? plain.name(event.node) : "", plain.sentence(event)));
         }
         return items.empty() ? items
                              : "<details>" + element("summary", m_own("Evidence")) + "<ul>\n"
@@ -152,8 +173,8 @@ private:
     [[nodiscard]] std::string sectionOf(const Episode& episode, const std::string& pictures) const
     {
         const auto wording = episodes::wordingOf(episode, m_about, m_words);
-        auto out = "<section>\n<h2>" + escaped(wording.title)
-            + element("time", episodes::instantText(episode.from, m_about)) + "</h2>\n";
+        auto out = "<section>\n<h2>" + escaped(wording.title) + element("time", timeOf(episode))
+            + "</h2>\n";
         for (const auto& line : wording.lines) {
             out += element("p", line);
         }
@@ -182,6 +203,7 @@ private:
     const language::Phrases& m_own;
     const picture::Words& m_words;
     const picture::Palette& m_palette;
+    std::optional<trace::TimeOfDay> m_logBegan;
     picture::SvgMeasure m_measure;
 };
 

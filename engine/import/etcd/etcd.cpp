@@ -2,6 +2,7 @@
 
 #include "engine/import/etcd/etcd_sentences.h"
 #include "engine/import/hashicorp/hashicorp.h"
+#include "engine/import/input/json_line.h"
 #include "engine/import/json/json_tree.h"
 #include "engine/import/members/sentence.h"
 
@@ -139,7 +140,7 @@ std::size_t beginningOfEtcdLine(std::string_view text)
             return std::min(at > 1 ? stampBefore(text, at - 2) : 0, at - 1);
         }
     }
-    if (const auto json = text.find(R"({"level":")"); json != std::string_view::npos) {
+    if (const auto json = findJsonObject(text, R"("level")"); json != std::string_view::npos) {
         return json;
     }
     for (const std::string_view level : {" INFO: ", " WARN: ", "\tinfo\t", "\twarn\t"}) {
@@ -342,6 +343,7 @@ private:
         stream.hasTerm = stream.hasTerm || facts.term;
         if (read.boots && stream.stage == 0) {
             markStart(line);
+            line.startsEmpty = facts.term == 0U && facts.lastIndex == 0U;
         }
         if (facts.term && facts.role != RaftRole::Follower) {
             stream.stage = 0;

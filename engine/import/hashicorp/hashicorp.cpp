@@ -1,6 +1,7 @@
 #include "engine/import/hashicorp/hashicorp.h"
 
 #include "engine/import/hashicorp/hashicorp_clues.h"
+#include "engine/import/input/json_line.h"
 #include "engine/import/json/json_tree.h"
 #include "engine/import/members/sentence.h"
 
@@ -98,7 +99,7 @@ std::size_t beginningOfHashicorpLine(std::string_view text)
                 : std::min(stampBefore(text, end), at);
         }
     }
-    const auto json = text.find("{\"@");
+    const auto json = findJsonObject(text, "\"@");
     return json != std::string_view::npos ? json : 0;
 }
 

@@ -137,4 +137,30 @@ std::string_view plainJson(std::string_view written, std::string& room)
     return written.substr(1, written.size() - 2);
 }
 
+std::string_view compactJson(std::string_view text, std::string& room)
+{
+    room.resize(text.size());
+    auto* end = room.data();
+    bool isQuoted = false;
+    bool isEscaped = false;
+    for (const char letter : text) {
+        *end = letter;
+        end += isQuoted || (letter != ' ' && letter != '\t') ? 1 : 0;
+        isQuoted = isQuoted != (letter == '"' && !isEscaped);
+        isEscaped = letter == '\\' && !isEscaped;
+    }
+    return {room.data(), end};
+}
+
+std::size_t findJsonObject(std::string_view text, std::string_view key)
+{
+    for (auto at = text.find('{'); at != text.npos; at = text.find('{', at + 1)) {
+        const auto first = text.find_first_not_of(" \t", at + 1);
+        if (first != text.npos && text.substr(first).starts_with(key)) {
+            return at;
+        }
+    }
+    return text.npos;
+}
+
 } // namespace lightcone::importing

@@ -18,4 +18,10 @@ bool visitJsonObject(std::string_view text, const JsonVisitor&);
 /// `written`, or into `room` if there were escapes.
 std::string_view plainJson(std::string_view written, std::string& room);
 
+/// JSON without the blanks between its parts. The result points into `room`.
+std::string_view compactJson(std::string_view text, std::string& room);
+
+/// Where the first object begins whose first key begins so, with its quote; npos if none does.
+std::size_t findJsonObject(std::string_view text, std::string_view key);
+
 } // namespace lightcone::importing

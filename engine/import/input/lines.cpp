@@ -141,12 +141,16 @@ void takeGrepPrefix(TextLine& line)
 
 void takeDockerJson(TextLine& line, std::string& room)
 {
-    if (!line.text.starts_with("{\"log\":\"")) {
+    const auto key = line.text.starts_with('{') ? line.text.find('"') : noPlace;
+    const auto keys = line.text.substr(std::min(key, line.text.size()));
+    if (!keys.starts_with("\"log\"") && !keys.starts_with("\"stream\"")
+        && !keys.starts_with("\"attrs\"")
+        && !(keys.starts_with("\"time\"") && keys.find("\"stream\"") != noPlace)) {
         return;
     }
     auto inner = line;
     const auto take = [&](std::string_view path, std::string_view written) {
-        if (path == "log") {
+        if (path == "log" && written.starts_with('"')) {
             inner.text = plainJson(written, room);
         } else if (path == "time" && written.size() > 2) {
             inner.stamp = readStamp(written.substr(1, written.size() - 2));
@@ -207,6 +211,28 @@ TextLine unwrapped(TextLine line, std::string& room)
     }
     takeDockerJson(line, room);
     return line;
+}
+
+std::string_view pastBanner(std::string_view text)
+{
+    constexpr std::size_t longestBanner = 60;
+    constexpr std::size_t leastStamped = 3;
+    constexpr std::array<std::string_view, 6> ofLog{"eader", "EADER", "andidate",
+                                                    "erm ",  "Test",  "{\""};
+    Lines lines(text);
+    std::size_t end = 0;
+    std::size_t stamped = 0;
+    for (TextLine line; stamped < leastStamped && lines.next(line);) {
+        const auto has = [&](auto word) { return line.text.find(word) != noPlace; };
+        if (line.stamp || line.text.starts_with('{') || stampOfAnyLine(line.text)) {
+            ++stamped;
+        } else if (line.number > longestBanner || stamped > 1 || std::ranges::any_of(ofLog, has)) {
+            return text;
+        } else {
+            end = lines.offset();
+        }
+    }
+    return text.substr(stamped == leastStamped ? end : 0);
 }
 
 std::string_view sourceInPrefix(std::string_view prefix)

@@ -46,6 +46,10 @@ private:
 /// may point into `room`.
 TextLine unwrapped(TextLine, std::string& room);
 
+/// The text without what a program prints before it begins to write stamps. Such lines say nothing
+/// about the form of its log.
+std::string_view pastBanner(std::string_view text);
+
 /// The name in a prefix of any form: "node-1" for "15:04:05 [node-1] ". Empty if it has none.
 std::string_view sourceInPrefix(std::string_view prefix);
 

@@ -163,11 +163,11 @@ std::optional<Stamp> takeTimeOfDay(StampReader& reader)
     return stamp;
 }
 
-/// How far the zone is ahead of UTC.
-Duration takeZone(StampReader& reader)
+/// How far the zone is ahead of UTC, in Quarters.
+std::optional<std::int8_t> takeZone(StampReader& reader)
 {
     if (reader.take("Z")) {
-        return {};
+        return std::int8_t{0};
     }
     auto zone = reader;
     zone.take(" ");
@@ -179,7 +179,7 @@ Duration takeZone(StampReader& reader)
         return {};
     }
     reader = zone;
-    return std::chrono::minutes(hour * 60 + minute) * (sign == '-' ? -1 : 1);
+    return static_cast<std::int8_t>((hour * 4 + minute / 15) * (sign == '-' ? -1 : 1));
 }
 
 Duration guessedUnit(std::uint64_t whole, bool hasFraction)
@@ -250,13 +250,26 @@ std::optional<Stamp> takeStamp(std::string_view& text)
         }
         const auto from = date.year != 0 ? sys_days{} : sys_days(inYear / January / 1);
         stamp->time += sys_days(calendar) - from;
-        const auto zone = date.year != 0 ? takeZone(reader) : Duration{};
-        stamp->time -= zone;
-        stamp->converted = zone != Duration{};
+        stamp->zone = date.year != 0 ? takeZone(reader) : std::nullopt;
+        stamp->time -= Quarters(stamp->zone.value_or(0));
         stamp->since = date.year != 0 ? Stamp::Since::Epoch : Stamp::Since::NewYear;
     }
     text = reader.rest;
     return stamp;
+}
+
+std::optional<Stamp> stampOfAnyLine(std::string_view text)
+{
+    constexpr std::size_t latestBeginning = 40;
+    for (std::size_t at = 0; at < std::min(text.size(), latestBeginning); ++at) {
+        auto rest = text.substr(at);
+        const std::string_view before = at == 1 ? " [\"=IWEF" : " [\"=";
+        const bool beginsWord = at == 0 || before.find(text[at - 1]) != before.npos;
+        if (const auto stamp = beginsWord ? takeStamp(rest) : std::nullopt) {
+            return stamp;
+        }
+    }
+    return std::nullopt;
 }
 
 std::size_t stampBefore(std::string_view text, std::size_t end)

@@ -17,7 +17,7 @@ struct Stamp
     Duration time{};
     Duration grain{1}; ///< its last digit: the true time may be up to this much later
     Since since = Since::Anything;
-    bool converted = false; ///< to UTC, from the zone that it states
+    std::optional<std::int8_t> zone{}; ///< that it states, in Quarters; `time` is then in UTC
 };
 
 /// Stamps that count from NewYear have this leap year's calendar.
@@ -34,6 +34,9 @@ constexpr Duration latestStamp(std::int64_t{1} << 62);
 /// "0429 10:17:50.1" (glog), "260429 10:17:50", "17:07:59.527067". Without a zone it is taken as
 /// UTC.
 std::optional<Stamp> takeStamp(std::string_view& text);
+
+/// The first such stamp that begins a word near the beginning of a line of any form.
+std::optional<Stamp> stampOfAnyLine(std::string_view text);
 
 /// Where a stamp begins that ends exactly at `end`; npos if there is none.
 std::size_t stampBefore(std::string_view text, std::size_t end);

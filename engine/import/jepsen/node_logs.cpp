@@ -14,20 +14,6 @@ using namespace std::chrono_literals;
 /// A test sets its nodes up, and fetches their logs, within this time of its operations.
 constexpr Duration setUpTime = 7min;
 
-std::optional<Stamp> stampOfAnyLine(std::string_view text)
-{
-    constexpr std::size_t latestBeginning = 40;
-    for (std::size_t at = 0; at < std::min(text.size(), latestBeginning); ++at) {
-        auto rest = text.substr(at);
-        const bool beginsWord = at == 0 || hasPart(" [\"=", text.substr(at - 1, 1))
-            || (at == 1 && hasPart("IWEF", text.substr(0, 1)));
-        if (const auto stamp = beginsWord ? takeStamp(rest) : std::nullopt) {
-            return stamp;
-        }
-    }
-    return std::nullopt;
-}
-
 /// Any log: a time near the beginning of a line, and the usual words of a program that dies.
 bool readAnyLines(MemberLog& log)
 {
@@ -56,12 +42,21 @@ bool readAnyLines(MemberLog& log)
 /// Brings a file's stamps to the clock of the history. False if they do not fit the test.
 bool alignWith(const JepsenMarks& marks, std::span<MemberLine* const> lines)
 {
-    const auto last = std::find_if(lines.rbegin(), lines.rend(),
-                                   [](auto* line) { return line->stamp.has_value(); });
-    if (!marks.span || last == lines.rend()) {
+    std::vector<Stamp> last;
+    for (auto line = lines.rbegin(); line != lines.rend() && last.size() < 2; ++line) {
+        if (const auto& own = (*line)->stamp) {
+            last.push_back(*own);
+        }
+    }
+    if (!marks.span || last.empty()) {
         return false;
     }
-    const auto stamp = (*last)->stamp.value_or(Stamp{});
+    // The very last line may be another program's, with another clock.
+    const bool fitsBefore = last.back().time >= marks.span->first - setUpTime
+        && last.back().time <= marks.span->second + setUpTime;
+    const bool isOdd =
+        abs(last.front().time - last.back().time) > marks.span->second - marks.span->first;
+    const auto stamp = fitsBefore && isOdd ? last.back() : last.front();
     if (stamp.since != Stamp::Since::Epoch) {
         return stamp.since != Stamp::Since::Anything;
     }

@@ -68,6 +68,7 @@ struct MemberHistory
     std::vector<Duration> lines{}; ///< the times of its own lines, in order
     std::vector<Duration> terms{}; ///< of those with a term
     TimedLines starts{};
+    TimedLines wins{}; ///< with a term
 
     /// Whether it writes after that time, without having lost its data first.
     [[nodiscard]] bool keepsDataAt(Duration time) const
@@ -77,6 +78,21 @@ struct MemberHistory
                              start != starts.end() ? start->time : Duration::max());
     }
 };
+
+/// Whether the member's first win after its start is of a term that another has led before.
+bool leadsOldTerm(const std::map<NodeId, MemberHistory>& histories, const TimedLine& start,
+                  Duration since)
+{
+    const auto& wins = histories.at(start.line->node).wins;
+    const auto own = std::ranges::find_if(wins, [&](auto& win) { return win.time >= start.time; });
+    const auto isAhead = [&](const TimedLine& win) {
+        return win.time >= since && win.time < start.time - longestStartup
+            && win.line->sentence->facts.term >= own->line->sentence->facts.term;
+    };
+    return own != wins.end() && std::ranges::any_of(histories, [&](const auto& each) {
+               return std::ranges::any_of(each.second.wins, isAhead);
+           });
+}
 
 /// The starts that begin a new cluster, in order.
 TimedLines newClustersIn(const LinesOfMembers& members)
@@ -99,6 +115,9 @@ TimedLines newClustersIn(const LinesOfMembers& members)
             if (each.hasTerm()) {
                 history.terms.push_back(each.time);
             }
+            if (each.hasTerm() && each.line->sentence->facts.role == RaftRole::Leader) {
+                history.wins.push_back(each);
+            }
         }
         history.starts = emptyStartsIn(timed);
         std::ranges::sort(history.lines);
@@ -114,7 +133,8 @@ TimedLines newClustersIn(const LinesOfMembers& members)
         const auto keepsData = [&](const auto& each) {
             return each.second.keepsDataAt(start.time);
         };
-        if (hasTimeWithin(histories[start.line->node].terms, since, start.time)
+        if ((hasTimeWithin(histories[start.line->node].terms, since, start.time)
+             || leadsOldTerm(histories, start, since))
             && std::ranges::none_of(histories, keepsData)) {
             found.push_back(start);
         }

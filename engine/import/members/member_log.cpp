@@ -1,5 +1,6 @@
 #include "engine/import/members/member_log.h"
 
+#include "engine/import/input/zones.h"
 #include "engine/import/members/clusters.h"
 #include "engine/import/members/member_writer.h"
 #include "engine/import/members/sentence.h"
@@ -19,6 +20,24 @@ std::string_view shortNameOf(std::string_view id)
     }
     const bool isHost = hasPart(id, ":") && id.front() > '9' && id.front() != '[';
     return isHost && id.find('.') < id.find(':') ? id.substr(0, id.find('.')) : std::string_view();
+}
+
+/// Excerpts and clusters are told apart by their stamps, before the builder sees these.
+void settleZonesOfLines(std::deque<MemberLine>& lines)
+{
+    const auto isConverted = [](const MemberLine& line) {
+        return line.stamp && line.stamp->zone.value_or(0) != 0;
+    };
+    if (std::ranges::none_of(lines, isConverted)) {
+        return;
+    }
+    std::map<std::uint32_t, std::vector<Stamp*>> files;
+    for (auto& line : lines) {
+        if (line.stamp && line.stamp->since == Stamp::Since::Epoch) {
+            files[line.place.input].push_back(&*line.stamp);
+        }
+    }
+    settleZones(files, &Stamp::time);
 }
 
 } // namespace
@@ -47,6 +66,7 @@ bool MemberLog::read(Beginning beginning, const Reader& reader)
             take(given, beginning, reader, at);
         }
     }
+    settleZonesOfLines(m_lines);
     return true;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <set>
 
 namespace lightcone::importing {
 
@@ -120,9 +121,14 @@ void MemberWriter::tell(LinesOfMembers& members)
         markStops(member.second);
         gatherAsks(member.second);
     }
-    for (const auto& member : members) {
+    // Equal stamps stand in this order, so it must not be that in which the files were named.
+    std::set<std::pair<std::string_view, NodeId>> byFile;
+    for (const auto& [member, lines] : members) {
+        byFile.emplace(m_builder.fileOf(lines.front()->place), member);
+    }
+    for (const auto& each : byFile) {
         Turn turn;
-        for (const auto* line : member.second) {
+        for (const auto* line : members.at(each.second)) {
             if (m_builder.failed()) {
                 return;
             }
@@ -366,7 +372,9 @@ void MemberWriter::tellLine(const MemberLine& given, Turn& turn)
     if (!mark && given.sentence != nullptr) {
         mark = tellArrows(given, line, facts, turn);
     }
-    turn.begun = turn.begun || given.starts || given.sentence != nullptr;
+    // The library logs its configuration before its start.
+    turn.begun = turn.begun || given.starts || facts.term || facts.role || facts.leader
+        || facts.clue != Clue::None || facts.action != judge::raft::Action::None;
     turn.newest = given.stamp ? given.stamp->time : turn.newest;
     mark = mark ? mark : m_builder.note(line);
     if (!given.trace.empty()) {

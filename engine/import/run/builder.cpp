@@ -32,7 +32,7 @@ Mark addLine(Draft& draft, const Line& line, Entry entry)
     if (line.stamp) {
         entry.stamp = std::clamp(line.stamp->time, Duration{}, latestStamp - Duration(1));
         entry.since = line.stamp->since;
-        entry.converted = line.stamp->converted;
+        entry.zone = line.stamp->zone;
         entry.grain = static_cast<std::uint32_t>(
             std::clamp<Duration>(line.stamp->grain, Duration(1), std::chrono::seconds(1)).count());
     }
@@ -214,6 +214,11 @@ void Builder::mergeFilesByTime()
 RaftOptions& Builder::raftOptions()
 {
     return m_draft->raft;
+}
+
+bool Builder::hasClues() const
+{
+    return m_draft->raft.hasClues;
 }
 
 NodeId Builder::node(std::string_view name)
@@ -521,6 +526,22 @@ Builder::Seen Builder::seen(Mark mark) const
             Duration(entry.grain),
             mark.value < m_draft->ranks.size() ? m_draft->ranks[mark.value] : 0,
             entry.text};
+}
+
+Mark Builder::lineBefore(NodeId id, std::uint32_t rank) const
+{
+    constexpr std::uint32_t mostSearched = 500;
+    auto& draft = *m_draft;
+    if (const auto last = draft.lane(id).last; !last || draft.ranks[last.value] < rank) {
+        return last;
+    }
+    for (std::uint32_t back = 1; back <= std::min(rank, mostSearched); ++back) {
+        if (const auto mark = draft.order[rank - back];
+            draft[mark].lane == id && !draft[mark].text.empty()) {
+            return mark;
+        }
+    }
+    return {};
 }
 
 std::pair<Mark, Mark> Builder::endsOf(NodeId id) const

@@ -100,6 +100,7 @@ struct RaftOptions
     /// facts say nothing. Unless it holds, it also counts where they hold.
     std::optional<judge::Verdict> onLeaders{};
     std::size_t unreadLines = 0; ///< of unknown wording, so any of them could be a leader's
+    bool hasClues = true; ///< the reader knows the words with which this program gives reasons
 };
 
 /// Collects what an importer reads, in any order of lanes, and makes a run of it. The events of
@@ -183,6 +184,7 @@ public:
 
     /// How the facts are used; change it before finish().
     [[nodiscard]] RaftOptions& raftOptions();
+    [[nodiscard]] bool hasClues() const; ///< by those options
 
     // Verdicts. They stand directly after the event; with Mark {}, at the run's end.
     std::uint16_t rule(node::InvariantCard); ///< its index on the card
@@ -231,6 +233,7 @@ public:
     [[nodiscard]] std::span<const Told> facts() const;
     [[nodiscard]] Seen seen(Mark) const;
     [[nodiscard]] std::pair<Mark, Mark> endsOf(NodeId) const; ///< of its lane; none without lines
+    [[nodiscard]] Mark lineBefore(NodeId, std::uint32_t rank) const; ///< none if it is far back
 
     /// Its stamp, no more exact than it is written: "2026-03-01 14:05:09.250". Empty without one.
     [[nodiscard]] std::string timeOf(Mark, bool withDate) const;

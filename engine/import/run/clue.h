@@ -24,14 +24,15 @@ enum class Clue : std::uint8_t {
     Removed, ///< the peer; without one, the node itself
     Full,
     Stated, ///< a leader gives up for another reason
+    Recovery, ///< the node repairs its data after a crash
     TakeOver, ///< the peer has told the node to campaign
     HigherTerm, ///< in a message of the peer
 };
 
 /// The words after `cause` in a mapping, by Clue.
-constexpr std::array<std::string_view, 16> clueNames{
+constexpr std::array<std::string_view, 17> clueNames{
     "",         "shutdown", "fatal",          "handOver",    "request", "lostQuorum",
     "lostLock", "slowDisk", "lateHeartbeats", "unreachable", "reached", "noHeartbeat",
-    "added",    "removed",  "full",           "other"};
+    "added",    "removed",  "full",           "other",       "recovery"};
 
 } // namespace lightcone::importing

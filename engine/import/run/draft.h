@@ -66,7 +66,8 @@ struct Entry
     std::uint8_t detail = 0;
     std::uint16_t tag = 0;
     Stamp::Since since = Stamp::Since::Anything;
-    bool converted = false; ///< its stamp states a zone other than UTC
+    std::optional<std::int8_t> zone{}; ///< as in Stamp
+    std::int8_t moved = 0; ///< Quarters, to the time zone of the lines around it
     bool inferred = false;
     bool arrives = false; ///< a send that needs an inferred receipt
     bool received = false; ///< a send that has a receipt
@@ -203,6 +204,13 @@ void followVectorClocks(Draft&);
 
 /// Brings all stamps to one axis, and gives events without one the time of their neighbours.
 void placeInTime(Draft&);
+
+/// Keeps stamps that do not fit the lines around them from moving those.
+void mendOddStamps(Draft&);
+
+/// Lets terms order what stamps cannot. Without stamps it adds `waits`. With them it returns, by
+/// mark, what decides between events of one time: the lowest comes first. Empty if all are zero.
+std::vector<std::uint32_t> orderByTerms(Draft&);
 
 /// Counts the lines that have a time and a node, and those that gave facts.
 void countLines(Draft&);

@@ -104,7 +104,9 @@ public:
         auto verdicts = m_judge.verdicts();
         const auto& options = m_builder.raftOptions();
         for (std::size_t i = 0; i < (options.rules == Rules::All ? verdicts.size() : 1); ++i) {
-            auto verdict = withDoubts(verdicts.at(i), i == 0 && options.mayBeSeveralClusters);
+            auto verdict = withDoubts(
+                verdicts.at(i),
+                i == 0 && (options.mayBeSeveralClusters || areOfTwoTimes(verdicts.at(i))));
             const auto& card = judge::raft::cardOf(static_cast<judge::raft::Rule>(i));
             const auto rule = m_builder.rule(
                 {std::string(card.name), std::string(card.sentence), std::string(card.section)});
@@ -204,6 +206,20 @@ private:
     [[nodiscard]] const Builder::Told& toldAt(EventId place) const
     {
         return m_builder.facts()[place.value - 1];
+    }
+
+    /// A folder may still hold a node's file from an earlier run.
+    [[nodiscard]] bool areOfTwoTimes(const judge::Verdict& verdict) const
+    {
+        if (!verdict.event || !verdict.earlier) {
+            return false;
+        }
+        const auto endsOf = [this](EventId place) {
+            return m_builder.endsOf(m_builder.seen(toldAt(place).mark).node);
+        };
+        const auto end = m_builder.seen(endsOf(verdict.earlier).second);
+        const auto begin = m_builder.seen(endsOf(verdict.event).first);
+        return end.place.input != begin.place.input && begin.at - end.at > std::chrono::minutes(1);
     }
 
     [[nodiscard]] judge::Verdict withDoubts(const judge::Verdict& verdict, bool mayBeSeveral) const

@@ -86,6 +86,7 @@ class LaneMerger
 public:
     explicit LaneMerger(Draft& draft)
         : m_draft(draft)
+        , m_delays(orderByTerms(draft))
         , m_heads(draft.laneCount())
         , m_placed(draft.size() + 1)
         , m_awaited(draft.size() + 1)
@@ -107,9 +108,9 @@ public:
                 breakCircle();
                 continue;
             }
-            const auto [at, mark] = m_ready.top();
+            const auto [at, turn] = m_ready.top();
             m_ready.pop();
-            place(mark, at);
+            place(Mark(static_cast<std::uint32_t>(turn)), at);
             if (done % 16384 == 0) {
                 progress.report(std::min(static_cast<double>(done) / all, 1.0));
                 if (progress.cancelled()) {
@@ -159,7 +160,8 @@ private:
             m_awaited[missing.value] = true;
             m_waiting.emplace(missing, lane);
         } else {
-            m_ready.emplace(at, mark);
+            const std::uint64_t delay = m_delays.empty() ? 0 : m_delays[mark.value];
+            m_ready.emplace(at, delay << 32 | mark.value);
         }
     }
 
@@ -244,9 +246,10 @@ private:
         }
     }
 
-    using Ready = std::pair<Duration, Mark>;
+    using Ready = std::pair<Duration, std::uint64_t>; ///< the delay, and below it the mark
 
     Draft& m_draft;
+    std::vector<std::uint32_t> m_delays;
     std::vector<Mark> m_heads;
     std::vector<bool> m_placed;
     std::vector<bool> m_awaited;

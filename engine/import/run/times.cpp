@@ -28,7 +28,8 @@ Duration completedStamp(const Entry& entry, Duration near)
 }
 
 /// A stamp is completed by the one before it on its lane; the first by the run's fullest stamp.
-void completeStamps(Draft& draft, const Entry& fullest)
+/// Returns whether a lane's stamps jump.
+bool completeStamps(Draft& draft, const Entry& fullest)
 {
     using namespace std::chrono;
     constexpr Duration middle = sys_days(year(yearOfYearless) / July / 1).time_since_epoch();
@@ -38,6 +39,7 @@ void completeStamps(Draft& draft, const Entry& fullest)
         : completedStamp(fullest, middle);
     std::vector<Duration> near(draft.laneCount(), anchor);
     std::optional<Duration> firstCount;
+    bool jumps = false;
     for (auto& entry : draft.archive->entries) {
         if (entry.grain == 0 || counts) {
             continue;
@@ -49,8 +51,10 @@ void completeStamps(Draft& draft, const Entry& fullest)
         } else if (entry.since != Stamp::Since::Epoch) {
             entry.stamp = completedStamp(entry, before);
         }
+        jumps |= entry.stamp < before - minutes(1) || entry.stamp > before + minutes(10);
         before = entry.stamp = std::clamp(entry.stamp, Duration{}, latestStamp - days(400));
     }
+    return jumps;
 }
 
 /// An event without a stamp follows the one before it in its file, where that says anything. The
@@ -88,9 +92,13 @@ void sortLanes(Draft& draft)
         std::map<std::uint32_t, Duration> newest; // by file
         std::vector<std::pair<Duration, Mark>> order;
         for (auto mark = lane.first; mark; mark = draft[mark].next) {
+            if (draft[mark].grain != 0) {
+                newest.try_emplace(draft[mark].place.input, draft[mark].stamp);
+            }
+        }
+        for (auto mark = lane.first; mark; mark = draft[mark].next) {
             auto& entry = draft[mark];
-            auto& time = newest.try_emplace(entry.place.input, entry.grain != 0 ? entry.stamp : end)
-                             .first->second;
+            auto& time = newest.try_emplace(entry.place.input, end).first->second;
             time = entry.grain != 0 ? std::max(time, entry.stamp) : time;
             entry.stamp = entry.grain != 0 ? entry.stamp : time;
             order.emplace_back(time, mark);
@@ -119,7 +127,9 @@ void placeInTime(Draft& draft)
         return;
     }
     draft.archive->hasTimes = true;
-    completeStamps(draft, Entry(*fullest));
+    if (completeStamps(draft, Entry(*fullest))) {
+        mendOddStamps(draft);
+    }
     auto first = Duration::max();
     for (const auto& entry : entries) {
         first = entry.grain != 0 ? std::min(first, entry.stamp) : first;
@@ -147,7 +157,7 @@ std::string Builder::timeOf(Mark mark, bool withDate) const
     if (entry.grain == 0) {
         return {};
     }
-    const auto time = entry.stamp + draft.lane(entry.lane).zone;
+    const auto time = entry.stamp + draft.lane(entry.lane).zone - Quarters(entry.moved);
     if (draft.since == Stamp::Since::Anything) {
         return toText(time);
     }
@@ -167,7 +177,7 @@ std::string Builder::timeOf(Mark mark, bool withDate) const
         text.pop_back();
     }
     text.resize(text.size() - (text.ends_with('.') ? 1 : 0));
-    return text + (entry.converted ? " UTC" : "");
+    return text + (entry.zone.value_or(0) != 0 ? " UTC" : "");
 }
 
 } // namespace lightcone::importing

@@ -81,6 +81,11 @@ private:
                 m_found.campaigns[*member.campaign].leadership = newest();
             }
         }
+        // A supervisor goes on as before when it has started its database again.
+        if (member.stop.clue == Clue::Shutdown && facts.role && facts.role == member.role
+            && !facts.term && line.at - member.stop.at > sameMoment) {
+            member.stop = {};
+        }
         addClue(line, facts, member);
         addRole(line, facts, member);
         addVote(line, facts, member);
@@ -145,6 +150,12 @@ private:
         case Clue::LostLock:
         case Clue::Stated:
             endLeadership(line, member);
+            break;
+        case Clue::Recovery:
+            endLeadership(line, member);
+            if (member.leads) {
+                m_found.all[*member.leads].recovery = line;
+            }
             break;
         case Clue::Request:
             m_found.requests.push_back(line);
@@ -320,6 +331,7 @@ private:
             auto& campaign = m_found.campaigns[*member.campaign];
             campaign.preVote = facts.role == RaftRole::PreCandidate;
             campaign.ballot = facts.ballot ? facts.ballot : campaign.ballot;
+            campaign.term = facts.term && !repeats ? facts.term : campaign.term;
             joinIfLate(*member.campaign);
         }
     }
@@ -566,8 +578,9 @@ private:
         std::vector<std::size_t> taken;
         std::vector<std::size_t> later;
         for (const auto place : m_pending) {
-            const bool isLater =
-                leadership.term && m_found.campaigns[place].ballot > leadership.term;
+            const auto& campaign = m_found.campaigns[place];
+            const bool isLater = leadership.term
+                && (campaign.ballot ? campaign.ballot : campaign.term) > leadership.term;
             (isLater && later.size() < mostWaitingCampaigns ? later : taken).push_back(place);
         }
         m_pending = std::move(later);

@@ -39,6 +39,7 @@ struct Campaign
     NodeId node{};
     Cited line{}; ///< of a voter, if the candidate's own lines are missing
     std::optional<std::uint64_t> ballot{}; ///< only if it is certain
+    std::optional<std::uint64_t> term{}; ///< in its lines: the ballot, or one less
     bool preVote = false;
     std::optional<std::size_t> leadership{}; ///< the newest one at that time
     Cited trigger{}; ///< NoHeartbeat or TakeOver
@@ -64,6 +65,7 @@ struct Leadership
     // The leader's own lines.
     Cited end{}; ///< the first that ends it: a clue, or without a clue its next start
     Cited beforeEnd{}; ///< the one before `end`
+    Cited recovery{}; ///< shows that `end` was a crash
     Cited handOver{};
     Cited stepDown{};
     Cited deposedBy{}; ///< the message with a higher term before `stepDown`

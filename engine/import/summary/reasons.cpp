@@ -1,6 +1,7 @@
 #include "engine/import/summary/reasons.h"
 
 #include "engine/import/members/sentence.h"
+#include "engine/import/summary/plain_words.h"
 
 #include <algorithm>
 
@@ -17,6 +18,7 @@ constexpr Duration reachOfClues = 60s;
 constexpr Duration leastDelay = 500ms;
 constexpr Duration slackOfDelays = 2s;
 constexpr std::size_t delaysSearched = 64;
+constexpr std::size_t lastLinesSearched = 3;
 
 /// How long the disk or the heartbeat was late, by the line's own words.
 Duration delayIn(std::string_view text)
@@ -69,12 +71,16 @@ public:
     {
         const bool isKnown = removal() || handOver()
             || (m_ending.clue != Clue::LostQuorum && ending()) || delay() || ending() || request()
-            || higherTerm();
+            || higherTerm() || lastWords();
         if (!isKnown) {
-            if (isDeposedEarlier() || (!start() && !unreachable() && !silence())) {
-                noReason();
+            const bool isOfCandidate =
+                !isDeposedEarlier() && (start() || unreachable() || silence() || timer());
+            if (!isOfCandidate && !stepDown()) {
+                give(LoggedReason::Unknown, {m_begin});
             }
-            addGap();
+            if (m_result.namesFormer) {
+                addGap();
+            }
         }
         return std::move(m_result);
     }
@@ -135,7 +141,47 @@ private:
         return true;
     }
 
-    bool ending() { return m_ending && give(reasonOfEnd(m_ending.clue), {m_ending}); }
+    bool ending()
+    {
+        if (m_ending.clue == Clue::Stated && m_former->recovery) {
+            return give(LoggedReason::Fatal, {m_ending, m_former->recovery});
+        }
+        return m_ending && give(reasonOfEnd(m_ending.clue), {m_ending});
+    }
+
+    [[nodiscard]] std::string_view textOf(const Cited& line) const
+    {
+        return line ? m_builder.seen(line.mark).text : std::string_view();
+    }
+
+    [[nodiscard]] Cited lineBefore(NodeId node, const Cited& line) const
+    {
+        const auto mark = m_builder.lineBefore(node, line.rank);
+        if (!mark) {
+            return {};
+        }
+        const auto seen = m_builder.seen(mark);
+        return {.mark = mark, .node = node, .rank = seen.rank, .at = seen.at, .grain = seen.grain};
+    }
+
+    /// Where no reader knows the program's words, the leader's last lines may have the usual ones.
+    bool lastWords()
+    {
+        if (m_former == nullptr || m_builder.hasClues()) {
+            return false;
+        }
+        if (const auto& down = m_former->stepDown; down && down.rank < m_begin.rank) {
+            return saysLostQuorum(textOf(down)) && give(LoggedReason::LostQuorum, {down});
+        }
+        auto line = lineBefore(m_former->node, m_begin);
+        for (std::size_t i = 0; i < lastLinesSearched && line && isOfFormer(line); ++i) {
+            if (saysShutdown(textOf(line))) {
+                return give(LoggedReason::Shutdown, {line});
+            }
+            line = lineBefore(line.node, line);
+        }
+        return false;
+    }
 
     /// A leader logs a delay when it is over, which may be after the election.
     bool delay()
@@ -204,9 +250,14 @@ private:
     bool start()
     {
         const auto* campaign = m_campaign;
-        return campaign != nullptr && campaign->boot
-            && campaign->line.at - campaign->boot.at < reachOfClues
-            && (campaign->trigger || (m_former == nullptr && campaign->ballot.value_or(0) <= 1))
+        if (campaign == nullptr || !campaign->boot
+            || campaign->line.at - campaign->boot.at >= reachOfClues) {
+            return false;
+        }
+        // A log of unknown words does not show whether the node has had a leader in earlier terms.
+        const bool isFirst = campaign->ballot.value_or(campaign->term.value_or(0)) <= 1
+            || (m_builder.hasClues() && (!campaign->ballot || timerLine()));
+        return (campaign->trigger || (m_former == nullptr && isFirst))
             && (m_winner == nullptr || m_winner->isFirstHand)
             && give(LoggedReason::Start, {campaign->line}, campaign->node);
     }
@@ -239,10 +290,52 @@ private:
             && give(LoggedReason::HeartbeatsStopped, {m_campaign->trigger}, m_campaign->node);
     }
 
-    void noReason()
+    /// The candidate's line that says that its timer ran out: the campaign's, or the one before.
+    [[nodiscard]] Cited timerLine() const
     {
-        const auto deposed = m_former != nullptr ? m_former->deposedBy : Cited();
-        give(LoggedReason::Unknown, {deposed ? deposed : m_begin});
+        if (m_campaign != nullptr ? !m_campaign->isFirstHand() : m_begin.node != m_winner->node) {
+            return {};
+        }
+        if (m_begin.clue == Clue::NoHeartbeat
+            || saysTimerRanOut(textOf(m_begin), m_campaign != nullptr)) {
+            return m_begin;
+        }
+        const auto before = m_builder.hasClues() ? Cited() : lineBefore(m_begin.node, m_begin);
+        return before && m_begin.at - before.at <= leastDelay + before.grain
+                && saysTimerRanOut(textOf(before), false)
+            ? before
+            : Cited();
+    }
+
+    bool timer()
+    {
+        const auto line = timerLine();
+        if (!line) {
+            return false;
+        }
+        give(LoggedReason::HeartbeatsStopped, {line}, line.node);
+        // Otherwise the node may never have heard of that leader.
+        const auto own = m_campaign != nullptr ? m_campaign->term : std::nullopt;
+        const auto term = own || m_winner == nullptr ? own : m_winner->term;
+        m_result.namesFormer = m_former != nullptr && m_former->node != line.node
+            && !m_builder.hasClues() && m_former->term && term == *m_former->term + 1
+            && line.at - m_former->begin.at > line.grain + leastDelay;
+        return true;
+    }
+
+    /// A leader that hears of a higher term only from the winner does not know the reason.
+    bool stepDown()
+    {
+        if (m_former == nullptr) {
+            return false;
+        }
+        if (const auto& deposed = m_former->deposedBy; deposed && mayPrecede(deposed, m_end)) {
+            return (m_campaign != nullptr || deposed.peer != m_winner->node)
+                && give(LoggedReason::Stated, {deposed});
+        }
+        const auto& down = m_former->stepDown;
+        return down && down.rank <= m_begin.rank && saysWhy(textOf(down))
+            && give(LoggedReason::Stated, {down});
     }
 
     [[nodiscard]] bool lacksLines(NodeId node) const
@@ -255,7 +348,8 @@ private:
     void addGap()
     {
         auto& result = m_result;
-        const bool isUnknown = result.reason == LoggedReason::Unknown;
+        const bool isUnknown =
+            result.reason == LoggedReason::Unknown || result.reason == LoggedReason::Stated;
         const auto set = [&](LogGap gap, NodeId node, Mark line = {}) {
             result.gap = gap;
             result.gapOf = node;
@@ -269,7 +363,8 @@ private:
         } else if (isUnknown && lacksLines(candidate)) {
             set(LogGap::Missing, candidate);
         } else if (m_former == nullptr || m_winner == nullptr
-                   || result.reason == LoggedReason::Start) {
+                   || result.reason == LoggedReason::Start
+                   || result.reason == LoggedReason::Stated) {
             return;
         } else if (m_former->end.clue != Clue::None) { // It has noticed only afterwards.
             result.lines.push_back(m_former->end);
@@ -278,7 +373,7 @@ private:
         } else if (const auto last = m_builder.endsOf(m_former->node).second;
                    m_builder.seen(last).rank < m_begin.rank) {
             set(LogGap::Ends, m_former->node, last);
-        } else if (!isUnknown) {
+        } else if (!isUnknown && m_builder.hasClues()) {
             set(LogGap::Silent, m_former->node);
         }
     }
@@ -305,6 +400,7 @@ LoggedReason reasonOfEnd(Clue clue)
     case Clue::Shutdown:
         return LoggedReason::Shutdown;
     case Clue::Fatal:
+    case Clue::Recovery:
         return LoggedReason::Fatal;
     case Clue::LostQuorum:
         return LoggedReason::LostQuorum;

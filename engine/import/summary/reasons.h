@@ -13,6 +13,7 @@ struct Explanation
     episodes::LogGap gap = episodes::LogGap::None;
     NodeId gapOf{};
     Mark gapLine{};
+    bool namesFormer = true; ///< false if the leader that the witness missed may be another
 };
 
 Explanation explanationOf(const Election&, const Leaderships&, const Builder&);

@@ -183,7 +183,8 @@ private:
         const auto next = episode.formerTerm.value_or(0) + 1;
         return episode.formerTerm && episode.term > next
             && std::ranges::none_of(election.campaigns, [&](std::size_t place) {
-                   return m_found.campaigns[place].ballot.value_or(next) <= next;
+                   const auto& campaign = m_found.campaigns[place];
+                   return campaign.ballot.value_or(campaign.term.value_or(next)) <= next;
                });
     }
 
@@ -229,7 +230,8 @@ private:
         const auto hasYielded = [this](std::size_t place) {
             return m_found.campaigns[place].yielded && !m_found.campaigns[place].ballot;
         };
-        if (winner == nullptr && explanation.reason == episodes::LoggedReason::Unknown
+        if (winner == nullptr
+            && (explanation.reason == episodes::LoggedReason::Unknown || !explanation.namesFormer)
             && election.former && std::ranges::all_of(election.campaigns, hasYielded)) {
             return; // It has found the leader again.
         }
@@ -243,6 +245,10 @@ private:
         if (winner != nullptr) {
             episode.skipsTerms = skipsTerms(election, episode);
             addDurations(election, *winner, episode);
+        }
+        if (!explanation.namesFormer) {
+            episode.former = {};
+            episode.formerTerm.reset();
         }
         explanation.lines.push_back(last);
         tell(std::move(episode), std::move(explanation.lines), last);

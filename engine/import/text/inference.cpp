@@ -1,5 +1,6 @@
 /// Infers from a log of somebody's Raft where its lines have the node, the term and the role.
 
+#include "engine/import/input/json_line.h"
 #include "engine/import/text/appended_runs.h"
 #include "engine/import/text/labels.h"
 #include "engine/import/text/leader_evidence.h"
@@ -36,6 +37,21 @@ struct Specimen
     std::string term{};
 };
 
+/// The order in which files were named must not change what is inferred.
+std::vector<std::reference_wrapper<const Input>> firstByName(std::span<const Input> inputs,
+                                                             std::size_t most)
+{
+    std::multimap<std::string_view, const Input*> byName;
+    for (const auto& input : inputs) {
+        byName.emplace(input.name, &input);
+    }
+    std::vector<std::reference_wrapper<const Input>> first;
+    for (auto each = byName.begin(); each != byName.end() && first.size() < most; ++each) {
+        first.emplace_back(*each->second);
+    }
+    return first;
+}
+
 /// unread: gets the lines that fit no form. separatesRuns: also those without a line between them.
 std::vector<Specimen> specimensOf(const Mapping& mapping, std::span<const Input> inputs,
                                   std::vector<std::string>* unread = nullptr,
@@ -43,11 +59,12 @@ std::vector<Specimen> specimensOf(const Mapping& mapping, std::span<const Input>
 {
     std::vector<Specimen> all;
     auto reader = LineReader::of(mapping);
-    inputs = inputs.first(reader ? std::min(inputs.size(), inputsForInference) : 0);
-    for (const auto& input : inputs) {
+    const auto sample = firstByName(inputs, reader ? inputsForInference : 0);
+    std::string room;
+    for (const Input& input : sample) {
         Lines lines(input.binary ? "" : std::string_view(input.text));
         std::size_t run = 0;
-        auto left = linesForInference / inputs.size();
+        auto left = linesForInference / sample.size();
         std::optional<AppendedRuns> appended;
         if (separatesRuns) {
             appended.emplace(mapping, LineReader::of(mapping).value());
@@ -63,7 +80,9 @@ std::vector<Specimen> specimensOf(const Mapping& mapping, std::span<const Input>
             }
             run +=
                 appended && appended->before(reading, from) != AppendedRuns::Boundary::None ? 1 : 0;
-            const auto line = reading.searched.substr(0, bytesOfInferredLine);
+            const auto whole =
+                mapping.fields.empty() ? reading.searched : compactJson(reading.searched, room);
+            const auto line = whole.substr(0, bytesOfInferredLine);
             const auto role = reading[Slot::Role];
             const auto textAt =
                 mapping.fields.empty() ? line.find(reading[Slot::Text].substr(0, 40)) : 0;
@@ -87,47 +106,6 @@ std::string withoutNames(std::string pattern)
         }
     }
     return pattern;
-}
-
-/// More ways to say that a node changes its role than the presets dare to take.
-std::vector<MappingRule> boldPhrases(const std::string& node)
-{
-    const std::string own = "\\b(?<![a-z,] S\\d )(?i)(?<!not )(?<!try )(?<!n't )(?<!to )(?<!will "
-                            ")(?<!if )(?<!should )(?<!can )"
-                            "(?<!may )(?<!no longer )";
-    const std::string role =
-        R"([ _:'"(\[]*(?:the |a |new |state[ _]?)*(?<role>leader|candidate|follower))"
-        R"((?![a-z']|\W{1,3}(?:false|true|election|id\b)))";
-    std::vector<MappingRule> all{
-        {own
-         + R"(\b(?:bec[ao]m(?:es?|ing)|be|i am(?: now)?|i'm(?: now)?|new (?:role|state)|)"
-           R"((?:chang|turn|switch|transition|transform|convert|promot|mov|upgrad)\w*)"
-           R"((?: \w+){0,3} ?(?:(?:in)?to|-+>|=+>|→)))"
-         + role},
-        {R"((?i)(?:follower|candidate|leader)\W{0,3}(?:-+>|=+>|→|to)\W{0,2})" + role},
-        {own + R"(\b(?:w[io]ns?|winning) (?:the |an )?(?:elect|vote\b|leader))",
-         {{"role", "leader"}}},
-        {own + R"(\b(?<!leader )(?<!no one )(?:is|was|got|been) elected\b(?! by))",
-         {{"role", "leader"}}},
-        {R"((?i)(?:^|[\d\]:] )leader\W{0,2}\d+\W{1,3}(?:s )?term\b)", {{"role", "leader"}}},
-        {R"((?i)^(?=.*term).*\bis[_ ]?leader(?: is |\W{1,3})true)", {{"role", "leader"}}},
-        {own + R"(\b(?<timedOut>start|begin|initiat)\w* (?:an? |the |new |leader )*(?:election|vote) for (?:new )?term\W{1,2}(?<term>\d+))",
-         {{"role", "candidate"}}},
-        {"(?<![不未没])(?:成为|变为|变成|转为|转换为|当选)[了为新的 ]*(?i:leader|领导|主)",
-         {{"role", "leader"}}},
-        {"(?<![不未没])(?:成为|变为|变成|转为|转换为)[了新的 "
-         "]*(?i:candidate|候选)|(?:发起|开始)选举",
-         {{"role", "candidate"}}},
-        {"(?<![不未没])(?:成为|变为|变成|转为|转换为|变回)[了新的 ]*(?i:follower|跟随|追随)",
-         {{"role", "follower"}}},
-    };
-    if (!node.empty()) { // These are about the line's node only directly behind its name.
-        all.push_back({"^(?>.*?" + node
-                       + R"()(?i)\W{0,4}(?:(?:is|was|has been|got|gets)(?: now)? )?)"
-                         R"((?:now|elected(?: as)?|selected as|to))"
-                       + role + R"((?!\W{0,3}[a-z]{0,6}(?<!t)(?<!term)\W?\d))"});
-    }
-    return all;
 }
 
 class ColumnInference
@@ -167,6 +145,7 @@ public:
             || (sharedTerms().first > 0 && !inferRuns() && !hasAppendedRuns()
                 && contradictsItself())) {
             m_mapping.rules.resize(before);
+            std::erase_if(m_mapping.fields, [](const Assignment& each) { return each.isGuess; });
         } else {
             inferEvidence();
         }
@@ -232,6 +211,11 @@ private:
         rules.insert(isFirst ? rules.begin() : rules.end(), std::move(rule));
     }
 
+    [[nodiscard]] bool hasKey(std::string_view meaning) const
+    {
+        return std::ranges::count(m_mapping.fields, meaning, &Assignment::meaning) > 0;
+    }
+
     void readAgain() { m_lines = specimensOf(m_mapping, m_inputs); }
 
     /// Few values, which come again and again.
@@ -282,13 +266,13 @@ private:
 
     [[nodiscard]] std::vector<Column> nodeColumns() const
     {
-        constexpr std::string_view number = R"((?<node>\d{1,5})(?!\.?\d))";
+        const auto number = R"((?<node>\d{1,5})(?!\.?\d))" + std::string(beginsNoStamp);
         std::vector<std::string> patterns{
             nodeInSentence().pattern, fmt::format(R"(\b{}\W{{1,4}}{})", roleWord, number),
             R"((?:^|\d\]? |[A-Z]{4} |\.go:\d+: )(?<node>\d{1,2})(?=[ :,\]])(?!:\d))"};
         for (const auto& label : m_labels) {
             if (label.names == NumberLabel::Names::Anything) {
-                patterns.push_back(label.pattern + std::string(number));
+                patterns.push_back(label.pattern + number);
             }
         }
         // The number of a worker or a client is missing where Raft writes.
@@ -487,7 +471,7 @@ private:
             }
         }
         m_phrases = m_mapping.rules;
-        if (share([](const Specimen& each) { return each.role != 0; }) < 0.4) {
+        if (!hasKey("role") && share([](const Specimen& each) { return each.role != 0; }) < 0.4) {
             inferRoleColumn();
         }
         if (m_mapping.rules.size() > m_phrases.size()) {
@@ -519,7 +503,7 @@ private:
 
     void inferTermColumn()
     {
-        const std::string number = R"((?<term>\d{1,6})(?![\d.]))";
+        const auto number = R"((?<term>\d{1,6})(?![\d.]))" + std::string(beginsNoStamp);
         std::vector<std::string> patterns;
         if (!m_node.empty()) {
             const auto first = "^(?>.*?" + m_node + ")";
@@ -549,7 +533,8 @@ private:
 
     void inferTerm()
     {
-        if (share([](const Specimen& each) { return !each.term.empty(); }) < 0.5) {
+        if (!hasKey("term")
+            && share([](const Specimen& each) { return !each.term.empty(); }) < 0.5) {
             inferTermColumn();
         }
         // The term may stand anywhere in the line with which a node takes the lead.
@@ -562,8 +547,8 @@ private:
                 !isOfRole
                     ? std::string("^$")
                     : fmt::format(
-                        R"(^(?=.*?{}(?:{})).*?(?:(?<![A-Za-z_])(?:c?T|(?i:(?:my|cur(?:rent)?|rf\.current)?_?term))|任期)(?:\W{{0,3}}| is |为)(?<term>\d+))",
-                        start, withoutNames(phrase.pattern)),
+                        R"(^(?=.*?{}(?:{})).*?(?:(?<![A-Za-z_])(?:c?T|(?i:(?:my|cur(?:rent)?|rf\.current)?_?term))|任期)(?:\W{{0,3}}| is |为)(?<term>\d++){})",
+                        start, withoutNames(phrase.pattern), beginsNoStamp),
                 "term");
             for (std::size_t i = 0; i < m_lines.size(); ++i) {
                 if (m_lines[i].role == 'l' && m_lines[i].term.empty()

@@ -1,6 +1,7 @@
 #include "engine/import/text/labels.h"
 
 #include "engine/import/input/pattern.h"
+#include "engine/import/input/stamp.h"
 
 #include <algorithm>
 #include <array>
@@ -82,6 +83,10 @@ NumberLabel labelOf(std::string_view word, std::string_view gap)
             : label.pattern.ends_with(" *") ? ""
                                             : " *";
     }
+    if (const auto key = label.pattern.find("\":");
+        key != std::string::npos && gap.find(' ') == gap.npos) {
+        label.pattern.replace(key, 2, "\" *: *"); // JSON has any spacing.
+    }
     return label;
 }
 
@@ -114,6 +119,12 @@ std::vector<NumberLabel> labelsIn(const std::vector<std::string_view>& texts)
     for (const auto text : texts) {
         std::size_t numbers = 0;
         for (std::size_t at = 0; at < text.size() && numbers < numbersOfALine; ++at) {
+            const bool mayBeStamp =
+                (at == 0 || !isLabelDigit(text[at - 1])) && text[at] >= '0' && text[at] <= 'Z';
+            if (auto rest = text.substr(at); mayBeStamp && takeStamp(rest)) {
+                at = text.size() - rest.size() - 1;
+                continue;
+            }
             if (!isLabelDigit(text[at]) || (at > 0 && isLabelDigit(text[at - 1]))) {
                 continue;
             }

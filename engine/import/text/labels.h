@@ -6,6 +6,9 @@
 
 namespace lightcone::importing {
 
+/// A pattern that follows a number, and fails if that begins a date or a time of day.
+constexpr std::string_view beginsNoStamp = R"((?!:\d\d:\d\d(?!:)|[-/]\d\d[-/]\d\d))";
+
 /// What stands before a number in the lines of a log: "S", "term: ", "[".
 struct NumberLabel
 {

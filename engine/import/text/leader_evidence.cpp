@@ -35,7 +35,7 @@ std::optional<std::uint64_t> termIn(std::string_view text)
 
 constexpr std::string_view seenTerm =
     R"((?:(?<![a-z])(?:(?:args?\.|election|new|cur(?:rent)?|my)?_?term|(?-i:T))|任期))"
-    R"((?:[^\w-]{0,4}| is\W{0,3}| to |为)(?<seenTerm>\d{1,9})\b)";
+    R"((?:[^\w-]{0,4}| is\W{0,3}| to |为)(?<seenTerm>\d{1,9})\b(?!:\d\d:|-\d\d-))";
 
 } // namespace
 

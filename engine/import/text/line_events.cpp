@@ -16,6 +16,7 @@ constexpr std::uint32_t raftSlots =
 
 /// The tester of 6.824 lets a call to a dead server wait for up to seven seconds.
 constexpr Duration oldNodesWrite = std::chrono::seconds(10);
+constexpr Duration longestStart = std::chrono::seconds(1);
 
 std::optional<std::uint64_t> countIn(std::string_view text)
 {
@@ -26,29 +27,6 @@ std::optional<std::uint64_t> countIn(std::string_view text)
     return !text.empty() && read.ec == std::errc{} && read.ptr == text.data() + text.size()
         ? std::optional(count)
         : std::nullopt;
-}
-
-std::string inLowerCase(std::string_view text)
-{
-    std::string lower(text);
-    for (auto& letter : lower) {
-        letter = letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
-    }
-    return lower;
-}
-
-/// "Leader", "LEADER", "StateLeader", "pre-candidate".
-std::optional<RaftRole> raftRoleIn(std::string_view written)
-{
-    auto word = inLowerCase(written);
-    std::erase_if(word, [](char letter) { return letter == '-' || letter == '_'; });
-    word.erase(0, word.starts_with("state") ? 5 : word.starts_with("role") ? 4 : 0);
-    return word == "follower"    ? std::optional(RaftRole::Follower)
-        : word == "precandidate" ? std::optional(RaftRole::PreCandidate)
-        : word == "candidate"    ? std::optional(RaftRole::Candidate)
-        : word == "leader"       ? std::optional(RaftRole::Leader)
-        : word == "learner"      ? std::optional(RaftRole::Learner)
-                                 : std::nullopt;
 }
 
 } // namespace
@@ -80,7 +58,6 @@ LineEvents::LineEvents(const Mapping& mapping, const LineReader& reader, Builder
     , m_weighsEvidence(reader.knows(Slot::SeenTerm))
     , m_judgesTerms(m_weighsEvidence
                     || (mapping.judged && mapping.epoch.empty() && reader.knows(Slot::Term)))
-    , m_seen(limits::lanes + 1)
 {
     if (mapping.oneClock) {
         builder.setOneClock();
@@ -89,6 +66,8 @@ LineEvents::LineEvents(const Mapping& mapping, const LineReader& reader, Builder
     options.rules = !mapping.judged ? Rules::None
         : mapping.judgesOnlyLeaders ? Rules::OneLeader
                                     : Rules::All;
+    options.hasClues =
+        std::ranges::any_of(mapping.rules, [](auto& rule) { return !rule.cause.empty(); });
     options.epoch = mapping.epoch.empty() ? options.epoch : mapping.epoch;
 }
 
@@ -361,6 +340,28 @@ Builder LineEvents::finish() &&
     return std::move(builder);
 }
 
+/// A program prints a banner and its settings, and may say twice that it starts. Returns what a
+/// start in this line would be.
+trace::Kind LineEvents::followStart(const Reading& reading, const Line& line)
+{
+    using trace::Kind;
+    auto& life = m_lives[line.node.value];
+    const auto time = line.stamp ? std::optional(line.stamp->time) : std::nullopt;
+    life.since = life.since ? life.since : time;
+    const bool starts = reading.has(Slot::Started);
+    const bool isLater = (time && *time - life.since.value_or(*time) > longestStart)
+        || (starts && life.start == line.text);
+    const auto kind = isLater ? Kind::Restart : life.start ? Kind::Note : Kind::Start;
+    if (starts && !life.start) {
+        life.start = std::string(line.text);
+    }
+    life.isUp = isLater || reading.has(Slot::Crashed) || reading.has(Slot::To)
+        || reading.has(Slot::From) || reading.has(Slot::Vote) || reading.has(Slot::Commit)
+        || countIn(reading[Slot::Term]) > 0U
+        || (reading.has(Slot::Role) && raftRoleIn(reading[Slot::Role]) != RaftRole::Follower);
+    return kind;
+}
+
 Mark LineEvents::add(const Reading& reading, std::uint32_t input, std::string_view writer,
                      Scope scope)
 {
@@ -389,8 +390,12 @@ Mark LineEvents::add(const Reading& reading, std::uint32_t input, std::string_vi
         return mark;
     }
     Mark mark;
+    if (line.node.value >= m_lives.size()) {
+        m_lives.resize(line.node.value + 1);
+    }
+    auto& life = m_lives[line.node.value];
+    const auto starts = life.isUp ? Kind::Restart : followStart(reading, line);
     if (reading.has(Slot::Started) || reading.has(Slot::Crashed)) {
-        const auto starts = m_seen[line.node.value] ? Kind::Restart : Kind::Start;
         if (starts == Kind::Restart) {
             m_restarts[line.node] = stamp.value_or(Stamp{}).time;
         }
@@ -403,8 +408,8 @@ Mark LineEvents::add(const Reading& reading, std::uint32_t input, std::string_vi
         mark = addMessages(reading, line);
     }
     mark = mark ? mark : builder.note(line);
-    if (!m_seen[line.node.value]) {
-        m_seen[line.node.value] = true;
+    if (!life.hasLines) {
+        life.hasLines = true;
         m_writers.emplace(name);
     }
     for (const auto& [field, value] : reading.others) {

@@ -58,6 +58,15 @@ private:
         bool doubted = false; ///< a campaign began it that may be the old node's
     };
 
+    struct Life
+    {
+        bool hasLines = false;
+        bool isUp = false; ///< its first start is over
+        std::optional<Duration> since{};
+        std::optional<std::string> start{}; ///< the line that has told of it
+    };
+
+    trace::Kind followStart(const Reading&, const Line&);
     NodeId nodeOf(std::string_view written);
     NodeId peerOf(std::string_view written);
     bool readClock(std::string_view written);
@@ -93,7 +102,7 @@ private:
     std::optional<std::uint64_t> m_nextBallot; ///< the highest that one can have; after a run
     std::set<std::string, std::less<>> m_writers;
     std::set<std::string, std::less<>> m_oldWriters; ///< of the runs before
-    std::vector<bool> m_seen; ///< by node: whether it has a line
+    std::vector<Life> m_lives; ///< by node
 };
 
 } // namespace lightcone::importing

@@ -3,6 +3,7 @@
 #include "engine/import/input/json_line.h"
 
 #include <algorithm>
+#include <bit>
 
 namespace lightcone::importing {
 namespace {
@@ -28,7 +29,54 @@ const char* endOfView(std::string_view text)
     return text.data() + text.size();
 }
 
+/// Whether the pattern expects blanks between the parts of JSON.
+bool spellsJsonBlanks(std::string_view pattern)
+{
+    constexpr std::array<std::string_view, 6> parts{"\": ", "\":\\s", "\":.",
+                                                    "\" :", ", \"",   ",\\s"};
+    return std::ranges::any_of(parts,
+                               [&](auto part) { return pattern.find(part) != pattern.npos; });
+}
+
+/// No part of the line's stamp is a node or a term, whatever stands before it.
+void forgetGuessesInStamp(Reading& reading)
+{
+    const auto stamp = reading[Slot::Time];
+    const std::less<const char*> precedes;
+    for (auto left = reading.guessed; left != 0; left &= left - 1) {
+        const auto slot = static_cast<Slot>(std::countr_zero(left));
+        const auto* value = reading[slot].data();
+        if (slot != Slot::Time && !precedes(value, stamp.data())
+            && precedes(value, endOfView(stamp)) && stamp.find(':') != stamp.npos) {
+            reading.given &= ~(1U << static_cast<unsigned>(slot));
+            reading.guessed &= reading.given;
+        }
+    }
+}
+
 } // namespace
+
+std::string inLowerCase(std::string_view text)
+{
+    std::string lower(text);
+    for (auto& letter : lower) {
+        letter = letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
+    }
+    return lower;
+}
+
+std::optional<RaftRole> raftRoleIn(std::string_view written)
+{
+    auto word = inLowerCase(written);
+    std::erase_if(word, [](char letter) { return letter == '-' || letter == '_'; });
+    word.erase(0, word.starts_with("state") ? 5 : word.starts_with("role") ? 4 : 0);
+    return word == "follower"    ? std::optional(RaftRole::Follower)
+        : word == "precandidate" ? std::optional(RaftRole::PreCandidate)
+        : word == "candidate"    ? std::optional(RaftRole::Candidate)
+        : word == "leader"       ? std::optional(RaftRole::Leader)
+        : word == "learner"      ? std::optional(RaftRole::Learner)
+                                 : std::nullopt;
+}
 
 LineReader::Target LineReader::targetOf(std::string_view meaning, unsigned group,
                                         std::string_view value)
@@ -76,6 +124,7 @@ Result<LineReader> LineReader::of(const Mapping& mapping, Depth depth)
             reader.m_rules.back().clue =
                 clue != clueNames.end() ? static_cast<Clue>(clue - clueNames.begin()) : Clue::None;
             reader.m_rules.back().isGuess = rule.isGuess;
+            reader.m_rules.back().ignoresSpacing = rule.isGuess && !spellsJsonBlanks(rule.pattern);
             for (const auto& each : rule.sets) {
                 reader.m_rules.back().targets.push_back(
                     reader.targetOf(each.meaning, 0, each.value));
@@ -93,6 +142,8 @@ Result<LineReader> LineReader::of(const Mapping& mapping, Depth depth)
     add(reader.m_end, mapping.end, false);
     for (const auto& field : mapping.fields) {
         reader.m_fields.push_back(reader.targetOf(field.meaning, 0, field.value));
+        reader.m_fields.back().isGuess = field.isGuess;
+        reader.m_guessesRoles |= field.isGuess && reader.m_fields.back().slot == Slot::Role;
     }
     reader.m_fieldRooms.resize(reader.m_fields.size());
     return added ? Result<LineReader>(std::move(reader)) : added.error();
@@ -114,18 +165,15 @@ void LineReader::put(const Target& target, std::string_view value, Reading& read
     }
 }
 
-void LineReader::putAll(const Search& search, Reading& reading)
+void LineReader::putAll(const Search& search, std::string_view searched, Reading& reading)
 {
-    const auto* searchedEnd =
-        reading.searched.data() + std::min(reading.searched.size(), limits::lineBytes - 3);
+    const auto* searchedEnd = searched.data() + std::min(searched.size(), limits::lineBytes - 3);
     for (const auto& target : search.targets) {
         auto value = target.group != 0 ? search.pattern.group(target.group) : target.value;
         // The text goes on where the search had to end.
-        if (target.slot == Slot::Text && target.group != 0
-            && reading.searched.size() > limits::lineBytes && value.data() != nullptr
-            && endOfView(value) >= searchedEnd) {
-            value = {value.data(),
-                     static_cast<std::size_t>(endOfView(reading.searched) - value.data())};
+        if (target.slot == Slot::Text && target.group != 0 && searched.size() > limits::lineBytes
+            && value.data() != nullptr && endOfView(value) >= searchedEnd) {
+            value = {value.data(), static_cast<std::size_t>(endOfView(searched) - value.data())};
         }
         put(target, value, reading);
     }
@@ -242,26 +290,61 @@ bool LineReader::read(Lines& lines, Reading& reading)
         reading.is = Is::NotUnderstood;
         for (auto& rule : m_rules) {
             if (rule.isIndirect && rule.pattern.search(text)) {
-                putAll(rule, reading);
+                putAll(rule, text, reading);
             }
         }
         return true;
     }
+    readRules(reading, form == nullptr);
+    if (form != nullptr) {
+        putAll(*form, reading.searched, reading);
+    } else {
+        putFields(reading);
+    }
+    if (reading.guessed != 0) {
+        forgetGuessesInStamp(reading);
+    }
+    return true;
+}
+
+void LineReader::readRules(Reading& reading, bool isJson)
+{
+    std::string_view compact;
     for (auto& rule : m_rules) {
-        if (rule.pattern.search(reading.searched)) {
+        const bool isCompact = isJson && rule.ignoresSpacing;
+        if (isCompact && compact.empty()) {
+            compact = compactJson(reading.searched, m_compact);
+        }
+        if (rule.pattern.search(isCompact ? compact : reading.searched)) {
             const auto before = reading.given;
-            putAll(rule, reading);
+            putAll(rule, isCompact ? compact : reading.searched, reading);
             reading.guessed |= rule.isGuess ? reading.given & ~before : 0;
             reading.clue = reading.clue == Clue::None ? rule.clue : reading.clue;
         }
     }
-    if (form != nullptr) {
-        putAll(*form, reading);
+}
+
+/// A key counts before a guessed pattern. The same key may hold a role in one line, and a node or
+/// another state in the next.
+void LineReader::putFields(Reading& reading) const
+{
+    auto settled = reading.given & ~reading.guessed;
+    for (std::size_t i = 0; i < m_fields.size(); ++i) {
+        const auto& field = m_fields[i];
+        const auto value = m_fieldValues[i];
+        const bool isPeer = field.slot == Slot::From || field.slot == Slot::To;
+        if ((isPeer && m_guessesRoles && raftRoleIn(value))
+            || (field.slot == Slot::Role && field.isGuess && !raftRoleIn(value))) {
+            continue;
+        }
+        const auto bit = 1U << static_cast<unsigned>(field.slot);
+        if (!value.empty() && field.slot != Slot::Other && (settled & bit) == 0) {
+            reading.given &= ~bit;
+            reading.guessed = field.isGuess ? reading.guessed | bit : reading.guessed & ~bit;
+            settled |= bit;
+        }
+        put(field, value, reading);
     }
-    for (std::size_t i = 0; form == nullptr && i < m_fields.size(); ++i) {
-        put(m_fields[i], m_fieldValues[i], reading);
-    }
-    return true;
 }
 
 std::optional<std::string> LineReader::nextRun(Lines lines)

@@ -2,7 +2,7 @@
 
 #include "engine/import/input/lines.h"
 #include "engine/import/input/pattern.h"
-#include "engine/import/run/clue.h"
+#include "engine/import/run/raft_facts.h"
 #include "engine/import/text/mapping.h"
 #include "engine/import/text/slots.h"
 
@@ -12,6 +12,11 @@
 #include <vector>
 
 namespace lightcone::importing {
+
+std::string inLowerCase(std::string_view);
+
+/// "Leader", "LEADER", "StateLeader", "pre-candidate".
+std::optional<RaftRole> raftRoleIn(std::string_view written);
 
 /// What a mapping says of one line. The views are valid until the reader reads the next.
 struct Reading
@@ -77,6 +82,7 @@ private:
         std::string_view meaning{};
         unsigned group = 0; ///< 0: `value` is the value, or its path
         std::string_view value{};
+        bool isGuess = false; ///< of a field
     };
 
     struct Search
@@ -88,6 +94,8 @@ private:
         Clue clue = Clue::None;
         bool isGuess = false;
         bool isIndirect = false; ///< it reads only what LeaderEvidence needs, also without a form
+        bool ignoresSpacing =
+            false; ///< it is searched in JSON without the blanks between its parts
     };
 
     Result<void> add(std::vector<Search>&, const std::string& source, Pattern::Ends);
@@ -96,8 +104,10 @@ private:
     bool readForm(Search&, Lines&, Reading&);
     Search* formOf(Lines&, Reading&);
     bool readJson(Reading&);
+    void readRules(Reading&, bool isJson);
+    void putFields(Reading&) const;
     static void put(const Target&, std::string_view value, Reading&);
-    static void putAll(const Search&, Reading&);
+    static void putAll(const Search&, std::string_view searched, Reading&);
 
     std::vector<Search> m_forms;
     std::vector<Search> m_rules;
@@ -109,6 +119,8 @@ private:
     std::vector<std::string> m_fieldRooms;
     std::string m_window;
     std::string m_unwrapped;
+    std::string m_compact;
+    bool m_guessesRoles = false; ///< by a field
     std::uint32_t m_known = 0;
 };
 

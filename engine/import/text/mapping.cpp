@@ -86,7 +86,7 @@ public:
         } else if (m_word == "run" || m_word == "end") {
             auto& own = m_word == "run" ? m_mapping.run : m_mapping.end;
             return own.empty() ? pattern(own) : expected("one such line; join patterns with |");
-        } else if (m_word == "field") {
+        } else if (m_word == "field" || m_word == "guessField") {
             return assignment(m_mapping.fields);
         } else if (m_word == "set") {
             return m_mapping.rules.empty() ? fail("expected a line 'match PATTERN' before 'set'")
@@ -132,8 +132,8 @@ private:
                                                : expected("a duration such as 100us");
         }
         return fail(fmt::format(
-            "expected name, line, field, match, guess, set, cause, ignore, run, end, prefix, "
-            "unit, clocks, nodes, groups, epoch or judge, found '{}'",
+            "expected name, line, field, match, guess, guessField, set, cause, ignore, run, end, "
+            "prefix, unit, clocks, nodes, groups, epoch or judge, found '{}'",
             describe::utf8Prefix(m_word, 40)));
     }
 
@@ -164,7 +164,7 @@ private:
         if (!isMeaningName(meaning) || value.empty()) {
             return expected(m_word == "set" ? "MEANING = VALUE" : "MEANING = PATH");
         }
-        all.push_back({std::string(meaning), std::string(value)});
+        all.push_back({std::string(meaning), std::string(value), m_word == "guessField"});
         return {};
     }
 
@@ -249,7 +249,7 @@ Result<Mapping> parseMapping(std::string_view text, const std::string& file)
                              + std::max<std::size_t>(column, 1)};
         }
     }
-    if (mapping.lines.empty() == mapping.fields.empty()) {
+    if (mapping.lines.empty() && mapping.fields.empty()) {
         return Error{"expected either 'line PATTERN' for text or 'field MEANING = PATH' for JSON",
                      file};
     }
@@ -286,7 +286,7 @@ std::string mappingText(const Mapping& mapping)
         put("line", writtenPattern(form));
     }
     for (const auto& field : mapping.fields) {
-        put("field", field.meaning + " = " + field.value);
+        put(field.isGuess ? "guessField" : "field", field.meaning + " = " + field.value);
     }
     put("unit", mapping.unit > Duration{} ? toScenarioText(mapping.unit) : "");
     put("prefix", mapping.nodePrefix);

@@ -14,6 +14,8 @@ struct Assignment
 {
     std::string meaning;
     std::string value;
+    bool isGuess = false; ///< a field that gives at most a suspicion
+
     friend bool operator==(const Assignment&, const Assignment&) = default;
 };
 
@@ -37,7 +39,7 @@ struct Mapping
     /// counts. A form with "\n" reads several lines.
     std::vector<std::string> lines{};
 
-    std::vector<Assignment> fields{}; ///< if there are any, lines are JSON objects
+    std::vector<Assignment> fields{}; ///< for JSON objects that fit no form
     std::vector<MappingRule> rules{};
     std::vector<std::string> ignored{}; ///< lines that are understood, and are no events
     std::string run{}; ///< a line that begins another run; its group `name` names it

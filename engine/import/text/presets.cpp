@@ -1,6 +1,7 @@
 #include "engine/import/text/presets.h"
 
 #include "engine/import/import.h"
+#include "engine/import/text/json_keys.h"
 #include "engine/import/text/line_reader.h"
 #include "engine/import/text/system_mappings.h"
 #include "engine/import/text/text_log.h"
@@ -62,12 +63,36 @@ std::vector<MappingRule> raftPhrases()
     };
 }
 
+/// The keys that the system's logger uses in this text; none unless it writes JSON.
+std::vector<Assignment> keysOfSystem(const SystemMapping& system, std::string_view text)
+{
+    std::vector<Assignment> fields;
+    const auto hasKeys = [&](TextLine line) {
+        // The prefix of docker compose is known only by several lines.
+        Lines(line.text).next(line);
+        JsonKeys keys;
+        if (keys.add(line.text)) {
+            fields = keys.ofLogger();
+        }
+        return !fields.empty();
+    };
+    const bool isJson = text.find('{') != text.npos
+        && std::ranges::any_of(system.jsonCues,
+                               [&](auto cue) { return anyLineWith(text, cue, hasKeys); });
+    return isJson ? fields : std::vector<Assignment>();
+}
+
 /// The mapping of a system that reads a line with one of its cues.
 std::optional<Mapping> systemMappingFor(std::span<const Input> inputs)
 {
     for (const auto& input : inputs.first(std::min(inputs.size(), inputsForPresets))) {
         const auto text = std::string_view(input.text).substr(0, bytesForSystems);
         for (const auto& system : systemMappings()) {
+            if (auto fields = keysOfSystem(system, text); !fields.empty()) {
+                auto mapping = system.mapping;
+                mapping.fields = std::move(fields);
+                return mapping;
+            }
             std::optional<LineReader> reader;
             const auto isRead = [&](const TextLine& line) {
                 if (!reader) {
@@ -169,7 +194,7 @@ bool hasClockFirst(const Input& input)
 /// How many of the first lines the mapping makes events of; 0 if they are less than a third.
 std::size_t linesReadBy(LineReader& reader, const Input& input)
 {
-    Lines lines(input.head());
+    Lines lines(pastBanner(input.head()));
     std::size_t read = 0;
     std::size_t unread = 0;
     for (Reading reading; read + unread < linesForPresets && reader.read(lines, reading);) {
@@ -273,13 +298,53 @@ std::optional<Mapping> bestPreset(std::span<const Input> inputs, std::string_vie
 MappingRule nodeInSentence()
 {
     return {
-        R"(\b(?:(?i:raft|node|server|peer|leader|follower|candidate|replica|me)[ :=#_\[(-]{0,2}|S)(?<node>\d{1,3})\b(?!\.\d))"};
+        R"(\b(?:(?i:raft|node|server|peer|leader|follower|candidate|replica|me)[ :=#_\[(-]{0,2}|S)(?<node>\d{1,3})\b(?!\.\d|:\d\d:\d\d(?!:)))"};
 }
 
 std::vector<MappingRule> rolePhrases()
 {
     auto all = raftPhrases();
     all.resize(phrasesOfRoles);
+    return all;
+}
+
+std::vector<MappingRule> boldPhrases(const std::string& node)
+{
+    const std::string own = "\\b(?<![a-z,] S\\d )(?i)(?<!not )(?<!try )(?<!n't )(?<!to )(?<!will "
+                            ")(?<!if )(?<!should )(?<!can )"
+                            "(?<!may )(?<!no longer )";
+    const std::string role =
+        R"([ _:'"(\[]*(?:the |a |new |state[ _]?)*(?<role>leader|candidate|follower))"
+        R"((?![a-z']|\W{1,3}(?:false|true|election|id\b)))";
+    std::vector<MappingRule> all{
+        {own
+         + R"(\b(?:bec[ao]m(?:es?|ing)|be|i am(?: now)?|i'm(?: now)?|new (?:role|state)|)"
+           R"((?:chang|turn|switch|transition|transform|convert|promot|mov|upgrad)\w*)"
+           R"((?: \w+){0,3} ?(?:(?:in)?to|-+>|=+>|→)))"
+         + role},
+        {R"((?i)(?:follower|candidate|leader)\W{0,3}(?:-+>|=+>|→|to)\W{0,2})" + role},
+        {own + R"(\b(?:w[io]ns?|winning) (?:the |an )?(?:elect|vote\b|leader))",
+         {{"role", "leader"}}},
+        {own + R"(\b(?<!leader )(?<!no one )(?:is|was|got|been) elected\b(?! by))",
+         {{"role", "leader"}}},
+        {R"((?i)(?:^|[\d\]:] )leader\W{0,2}\d+\W{1,3}(?:s )?term\b)", {{"role", "leader"}}},
+        {R"((?i)^(?=.*term).*\bis[_ ]?leader(?: is |\W{1,3})true)", {{"role", "leader"}}},
+        {own + R"(\b(?<timedOut>start|begin|initiat)\w* (?:an? |the |new |leader )*(?:election|vote) for (?:new )?term\W{1,2}(?<term>\d+))",
+         {{"role", "candidate"}}},
+        {"(?<![不未没])(?:成为|变为|变成|转为|转换为|当选)[了为新的 ]*(?i:leader|领导|主)",
+         {{"role", "leader"}}},
+        {"(?<![不未没])(?:成为|变为|变成|转为|转换为)[了新的 "
+         "]*(?i:candidate|候选)|(?:发起|开始)选举",
+         {{"role", "candidate"}}},
+        {"(?<![不未没])(?:成为|变为|变成|转为|转换为|变回)[了新的 ]*(?i:follower|跟随|追随)",
+         {{"role", "follower"}}},
+    };
+    if (!node.empty()) { // These are about the line's node only directly behind its name.
+        all.push_back({"^(?>.*?" + node
+                       + R"()(?i)\W{0,4}(?:(?:is|was|has been|got|gets)(?: now)? )?)"
+                         R"((?:now|elected(?: as)?|selected as|to))"
+                       + role + R"((?!\W{0,3}[a-z]{0,6}(?<!t)(?<!term)\W?\d))"});
+    }
     return all;
 }
 
@@ -360,7 +425,11 @@ std::optional<Mapping> presetNamed(std::string_view name, std::span<const Input>
     }
     const auto systems = systemMappings();
     const auto system = std::ranges::find(systems, name, &SystemMapping::id);
-    return system != systems.end() ? std::optional(system->mapping) : std::nullopt;
+    if (system == systems.end()) {
+        return std::nullopt;
+    }
+    const auto fitted = systemMappingFor(inputs);
+    return fitted && fitted->name == system->mapping.name ? *fitted : system->mapping;
 }
 
 std::string titleOf(const Mapping& mapping)

@@ -13,6 +13,10 @@ MappingRule nodeInSentence();
 /// What students write about their roles in Raft.
 std::vector<MappingRule> rolePhrases();
 
+/// More ways to say that a node changes its role than the presets dare to take. node: a pattern for
+/// the writer's name; may be empty.
+std::vector<MappingRule> boldPhrases(const std::string& node);
+
 /// Adds guesses for what the mapping leaves unread in a log of Raft: the node, the group, the term
 /// and the role.
 void inferColumns(Mapping&, std::span<const Input>);

@@ -1,7 +1,7 @@
 #include "engine/import/import.h"
-#include "engine/import/input/json_line.h"
 #include "engine/import/input/lines.h"
 #include "engine/import/input/pattern.h"
+#include "engine/import/text/json_keys.h"
 #include "engine/import/text/presets.h"
 #include "engine/import/text/text_log.h"
 
@@ -9,7 +9,6 @@
 #include <array>
 #include <deque>
 #include <fmt/format.h>
-#include <map>
 #include <set>
 
 namespace lightcone::importing {
@@ -28,7 +27,7 @@ LineTexts linesToJudge(std::span<const Input> inputs, std::deque<std::string>& r
     LineTexts texts;
     for (const auto& input : inputs) {
         const auto end = texts.size() + std::max<std::size_t>(linesForProposal / inputs.size(), 1);
-        Lines lines(input.binary ? "" : input.head());
+        Lines lines(input.binary ? "" : pastBanner(input.head()));
         for (TextLine line; texts.size() < end && lines.next(line);) {
             const auto inner = unwrapped(line, rooms.emplace_back()).text;
             if (auto rest = inner.substr(inner.starts_with('[') ? 1 : 0); takeStamp(rest)) {
@@ -42,10 +41,11 @@ LineTexts linesToJudge(std::span<const Input> inputs, std::deque<std::string>& r
 }
 
 /// Such a column takes few values too, but names no node.
-bool isSourceOrThread(const std::string& value)
+bool namesNoNode(const std::string& value)
 {
-    constexpr std::array<std::string_view, 6> parts{".go:",    "dispatcher-", "thread-",
-                                                    "Thread-", "executor-",   "EventLoop"};
+    constexpr std::array<std::string_view, 10> parts{
+        ".go:",      "dispatcher-", "thread-",   "Thread-", "executor-",
+        "EventLoop", "andidate",    "CANDIDATE", "Term",    "term-"};
     return std::ranges::any_of(parts, [&](auto part) { return value.find(part) != value.npos; });
 }
 
@@ -190,6 +190,20 @@ private:
         return {};
     }
 
+    /// The lines that lack the column of nodes may begin with such a name in another way:
+    /// "[S0 | term=1]".
+    [[nodiscard]] std::string withOtherForm(const std::string& usual) const
+    {
+        const auto prefix = prefixOfNodes(nodes);
+        const bool isOptional = usual.ends_with(")?");
+        const auto own = usual.substr(0, usual.size() - (isOptional ? 1 : 0));
+        const auto both =
+            fmt::format(R"((?:{}|(?=[\[({{<]? *(?<node>{}\d+)\b)))", own, Pattern::escape(prefix));
+        return !prefix.empty() && linesThatFit(both).size() > linesThatFit(own).size()
+            ? both + (isOptional ? "?" : "")
+            : usual;
+    }
+
     bool addColumn()
     {
         const bool hasTopic = m_form.find("(?<topic>") != std::string::npos;
@@ -212,14 +226,14 @@ private:
                 std::string_view(value).find("(?<node>") != std::string_view::npos;
             auto node =
                 m_needsNode ? find(hasGroup ? "" : "node", value) : decltype(find("", ""))();
-            const bool isOther = std::ranges::any_of(node.second, isSourceOrThread);
+            const bool isOther = std::ranges::any_of(node.second, namesNoNode);
             const bool isOnlyNode = node.second.size() == 1 && node.second.begin()->size() <= 4
                 && node.second.begin()->starts_with('n');
             if (!node.first.empty() && !isOther
                 && (hasGroup || isOnlyNode
                     || (node.second.size() > 1 && node.second.size() <= 100))) {
-                m_form += node.first;
                 nodes.assign(node.second.begin(), node.second.end());
+                m_form += withOtherForm(node.first);
                 m_needsNode = false;
                 return true;
             }
@@ -235,53 +249,16 @@ private:
     std::string m_form = "^";
 };
 
-/// The usual keys for a meaning, the likeliest first.
-struct UsualKeys
-{
-    std::string_view meaning;
-    std::string_view keys; ///< each between blanks
-};
-
-constexpr std::array usualKeys{
-    UsualKeys{"time", " time ts timestamp @timestamp t date datetime at when "},
-    UsualKeys{"node",
-              " node node_id nodeid node.id server server_id serverid replica member host hostname "
-              "instance pod me self process service "},
-    UsualKeys{"topic", " topic level severity lvl category logger "},
-    UsualKeys{"text", " msg message text event log fields.message "},
-    UsualKeys{"from", " from src sender "},
-    UsualKeys{"to", " to dest dst receiver "},
-    UsualKeys{"message", " body.type msg.type message.type msg_type msgtype rpc "},
-    UsualKeys{"id", " msg_id msgid message_id messageid body.msg_id "},
-    UsualKeys{"clock", " vector_clock vectorclock vclock vc "},
-    UsualKeys{"role", " role "},
-};
-
 std::optional<Mapping> proposeForJson(std::span<const Input> inputs, bool needsNode)
 {
-    std::map<std::string, std::pair<std::string, std::size_t>> paths; // by the path in lower case
+    JsonKeys keys;
     std::size_t objects = 0;
     std::size_t others = 0;
-    std::string dated; // the first path with a date
-    const auto count = [&](std::string_view path, std::string_view written) {
-        std::string lower(path);
-        std::ranges::transform(lower, lower.begin(), [](char each) {
-            return each >= 'A' && each <= 'Z' ? static_cast<char>(each + 32) : each;
-        });
-        if (lower.find("clock") != std::string::npos || lower == "vc"
-            || (written[0] != '{' && written[0] != '[')) {
-            ++paths.try_emplace(lower, path, 0).first->second.second;
-        }
-        if (auto text = written.substr(1);
-            dated.empty() && written[0] == '"' && takeStamp(text) && text == "\"") {
-            dated = path;
-        }
-    };
     for (const auto& input : inputs) {
-        Lines lines(input.binary ? "" : std::string_view(input.text));
+        Lines lines(input.binary ? "" : pastBanner(input.text));
         std::size_t left = std::max<std::size_t>(linesForProposal / inputs.size(), 1);
         for (TextLine line; left-- > 0 && lines.next(line);) {
-            const bool isObject = visitJsonObject(line.text, count);
+            const bool isObject = keys.add(line.text);
             objects += isObject ? 1 : 0;
             others += isObject || continuesLine(line.text) ? 0 : 1;
         }
@@ -290,23 +267,7 @@ std::optional<Mapping> proposeForJson(std::span<const Input> inputs, bool needsN
         return std::nullopt;
     }
     Mapping mapping;
-    for (const auto& usual : usualKeys) {
-        auto best = paths.end();
-        const auto rank = [&](auto path) {
-            return path == paths.end() ? std::string_view::npos
-                                       : usual.keys.find(" " + path->first + " ");
-        };
-        for (auto path = paths.begin(); path != paths.end(); ++path) {
-            best = rank(path) < rank(best) ? path : best;
-        }
-        // With a file for each node, only a key that clearly names it is better than the file.
-        if (best != paths.end()
-            && (needsNode || usual.meaning != "node" || best->first.starts_with("node"))) {
-            mapping.fields.push_back({std::string(usual.meaning), best->second.first});
-        } else if (usual.meaning == "time" && !dated.empty()) {
-            mapping.fields.push_back({"time", dated});
-        }
-    }
+    mapping.fields = keys.all(needsNode);
     if (mapping.fields.empty()) {
         mapping.fields.push_back({"text", "msg"});
     }

@@ -56,20 +56,20 @@ match No space left on device
 /// PostgreSQL's own lines often stand between those of Patroni. Two primaries may choose the same
 /// timeline one after the other, so no rule of Raft applies.
 constexpr std::string_view patroniMapping = R"x(name Patroni
-line (?<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d+) (?<topic>[A-Z]+): (?<text>.*)
+line (?<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:,\d+)?(?: [-+]\d{4})?) (?<topic>[A-Z]+): +(?<text>.*)
 line (?<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)?) [A-Z+-].{0,120}?\b(?<topic>LOG|FATAL|PANIC|ERROR|WARNING|DETAIL|HINT|STATEMENT): +(?<text>.*)
 nodes nearby
 epoch timeline
 judge no
 
-match Lock owner: (?<leader>[^;]+); I am (?<node>\S+)
+match Lock owner: (?<leader>[^;]+); I am (?<node>[^\s"\\]+)
 match I am \((?<node>[^)]+)\)
 match following a (?:standby )?leader \((?<leader>[^)]+)\)
 match promoted self to (?:a standby )?leader|the (?:standby )?leader with the lock|initialized a new cluster
   set role = leader
 match selected new timeline ID: (?<term>\d+)
   set role = leader
-match Demoting self|demot(?:ed|ing) self|a secondary,? and|following (?:a different|new) leader
+match Demoting self|demot(?:ed|ing) self|a secondary,? and|following (?:a different|new) leader|starting as (?:readonly|a secondary)
   set role = follower
 match (?:Local timeline=|new target timeline is )(?<term>\d+)
 
@@ -83,6 +83,8 @@ match received (?:fast|smart|immediate) shutdown request
   cause shutdown
 match Primary crashed|[Pp]ostgres(?:ql)? is not running|Demoting self because|released leader key voluntarily
   cause other
+match doing crash recovery
+  cause recovery
 match Request failed to (?<peer>[^:\s]+): GET
   cause unreachable
 match Got response from (?<peer>\S+)
@@ -95,6 +97,8 @@ constexpr std::array<std::string_view, 3> zooKeeperCues{"QuorumPeer",
                                                         "[myid:", "LEADER ELECTION TOOK"};
 constexpr std::array<std::string_view, 3> patroniCues{"INFO: Lock owner: ", "INFO: no action. ",
                                                       " session lock"};
+constexpr std::array<std::string_view, 3> patroniJsonCues{"\"Lock owner: ", "\"no action. ",
+                                                          "\"promoted self to leader b"};
 
 } // namespace
 
@@ -102,7 +106,8 @@ std::span<const SystemMapping> systemMappings()
 {
     static const std::array all{
         SystemMapping{"zookeeper", zooKeeperCues, parseMapping(zooKeeperMapping).value()},
-        SystemMapping{"patroni", patroniCues, parseMapping(patroniMapping).value()}};
+        SystemMapping{"patroni", patroniCues, parseMapping(patroniMapping).value(),
+                      patroniJsonCues}};
     return all;
 }
 

@@ -12,6 +12,7 @@ struct SystemMapping
     std::string_view id; ///< for `--format`
     std::span<const std::string_view> cues; ///< one of them is in each such log
     Mapping mapping;
+    std::span<const std::string_view> jsonCues{}; ///< if it can write the same sentences as JSON
 };
 
 std::span<const SystemMapping> systemMappings();

@@ -127,7 +127,12 @@ private:
         std::iota(order.begin(), order.end(), 0);
         if (!m_apart) {
             std::ranges::stable_sort(order, {}, [&](std::uint32_t input) {
-                return m_samples[input].first.value_or(Stamp{}).time;
+                const auto& first = m_samples[input].first;
+                // Without stamps, the files of one clock are in the true order.
+                const bool isFree =
+                    first || (!m_mapping.oneClock && m_samples[input].nodes.size() < 2);
+                return std::pair(first.value_or(Stamp{}).time,
+                                 isFree ? writerFor(input, {}) : std::string_view());
             });
         }
         return order;

@@ -14,7 +14,7 @@ constexpr std::size_t lettersOfShape = 48;
 /// The last alternative is the Chinese word. As bytes it is found more quickly.
 constexpr std::string_view anyTerm =
     R"((?:(?<![A-Za-z])(?:(?i:(?:new|cur|current|my)?term)|T)|\xe4\xbb\xbb\xe6\x9c\x9f))"
-    R"((?:[^\w-]{0,4}| is\W{0,3}| to )(\d{1,9})\b)";
+    R"((?:[^\w-]{0,4}| is\W{0,3}| to )(\d{1,9})\b(?!:\d\d:|-\d\d-))";
 
 std::uint64_t numberOfTerm(std::string_view text)
 {

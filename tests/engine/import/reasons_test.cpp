@@ -168,7 +168,7 @@ TEST(ElectionReasons, ANodeThatCampaignedAloneDeposesTheLeader)
                  "8 A became follower at term 3", "10 C is starting a new election at term 3",
                  "10 C became candidate at term 4", "10.1 C became leader at term 4"}));
     EXPECT_THAT(once.summaries().back(),
-                AllOf(HasSubstr("No reason was found"), HasSubstr("with higher term")));
+                AllOf(HasSubstr("gave up, and says why"), HasSubstr("with higher term")));
 }
 
 TEST(ElectionReasons, WhatExplainsNoElectionIsAnEpisodeOfItsOwn)

@@ -1,0 +1,19 @@
+#pragma once
+
+#include <string_view>
+
+/// The usual words for a reason, in any program's log. Only the few lines around an election are
+/// searched for them.
+namespace lightcone::importing {
+
+/// Whether the line says that the election timer ran out, and does not merely set or name it.
+/// isCampaign: the line begins a campaign, so it need not say which timer it means.
+bool saysTimerRanOut(std::string_view text, bool isCampaign);
+
+bool saysShutdown(std::string_view text);
+
+/// These are for the line with which a leader steps down.
+bool saysLostQuorum(std::string_view text);
+bool saysWhy(std::string_view text);
+
+} // namespace lightcone::importing

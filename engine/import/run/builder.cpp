@@ -148,25 +148,33 @@ void countLines(Draft& draft)
         hasFact[each.mark.value] = true;
     }
     // The events of one line follow each other.
-    const auto count = [&](const auto& counts) {
+    struct LineCount
+    {
         std::uint64_t lines = 0;
         Place last{};
-        for (Mark mark(1); mark.value <= draft.size(); ++mark.value) {
-            const auto& entry = draft[mark];
-            if (entry.place.line != 0 && counts(mark, entry)
-                && (entry.place.line != last.line || entry.place.input != last.input)) {
+
+        void add(Place place)
+        {
+            if (place.line != 0 && (place.line != last.line || place.input != last.input)) {
                 ++lines;
-                last = entry.place;
+                last = place;
             }
         }
-        return lines;
     };
-    draft.report.withTimeAndNode =
-        count([](Mark, const Entry& entry) { return entry.node && entry.grain != 0; });
-    draft.report.withFacts = count([&](Mark mark, const Entry& entry) {
+    LineCount withTimeAndNode;
+    LineCount withFacts;
+    std::size_t mark = 0;
+    for (const auto& entry : draft.archive->entries) {
+        if (entry.node && entry.grain != 0) {
+            withTimeAndNode.add(entry.place);
+        }
         // A violation points at a line that has its own entry.
-        return hasFact[mark.value] || (entry.kind != Kind::Note && entry.kind != Kind::Violation);
-    });
+        if (hasFact[++mark] || (entry.kind != Kind::Note && entry.kind != Kind::Violation)) {
+            withFacts.add(entry.place);
+        }
+    }
+    draft.report.withTimeAndNode = withTimeAndNode.lines;
+    draft.report.withFacts = withFacts.lines;
 }
 
 Builder::Builder(std::string format, std::span<const Input> inputs)

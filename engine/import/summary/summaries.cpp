@@ -161,7 +161,8 @@ private:
             const bool isCampaign = std::ranges::any_of(election.campaigns, [&](std::size_t place) {
                 return m_found.campaigns[place].line.mark == end.mark;
             });
-            if (end && !isCampaign && mayPrecede(end, winner.begin)) {
+            // No line has the time of a crash that only its recovery shows.
+            if (end && !former.recovery && !isCampaign && mayPrecede(end, winner.begin)) {
                 episode.leaderless = timeBetween(end, winner.begin, episode.grain);
             }
         }

@@ -479,7 +479,7 @@ private:
         }
     }
 
-    /// A node's term hardly ever falls, and most of its lines repeat it.
+    /// A node's term hardly ever falls. Unless a key names it, most of its lines must repeat it.
     [[nodiscard]] bool namesTerms(const Column& column) const
     {
         std::map<std::pair<std::size_t, std::string>, std::uint64_t> terms;
@@ -498,7 +498,11 @@ private:
                 rises += term > std::exchange(last->second, term) ? 1 : 0;
             }
         }
-        return column.share >= 0.05 && pairs > 1 && falls * 30 <= pairs && rises * 10 <= pairs * 7;
+        const auto isKey = [&](std::string_view sign) {
+            return column.pattern.find("(?i:term)" + Pattern::escape(sign)) != std::string::npos;
+        };
+        return column.share >= 0.05 && pairs > 1 && falls * 30 <= pairs
+            && (rises * 10 <= pairs * 7 || isKey("=") || isKey("\""));
     }
 
     void inferTermColumn()
@@ -613,11 +617,13 @@ private:
     {
         constexpr std::size_t end = 20;
         const auto isRepeated = [](const Specimen& one, const Specimen& next) {
-            return !one.hasNode && one.role == 'c' && !one.term.empty() && one.term == next.term
-                && one.writer == next.writer && one.line.size() > end
+            return !one.hasNode && one.role == 'c' && next.role == 'c' && !one.term.empty()
+                && one.term == next.term && one.writer == next.writer && one.line.size() > end
                 && next.line.ends_with(one.line.substr(one.line.size() - end));
         };
-        return m_node.empty() && std::ranges::adjacent_find(m_lines, isRepeated) != m_lines.end();
+        // Lines of JSON end alike, whatever they say.
+        return m_node.empty() && (m_mapping.fields.empty() || !m_hasOrigins)
+            && std::ranges::adjacent_find(m_lines, isRepeated) != m_lines.end();
     }
 
     /// How many terms have two leaders, and how many have any.

@@ -118,9 +118,10 @@ std::vector<NumberLabel> labelsIn(const std::vector<std::string_view>& texts)
     std::map<std::string, std::pair<std::size_t, NumberLabel>> counted;
     for (const auto text : texts) {
         std::size_t numbers = 0;
+        const bool hasColon = text.find(':') != text.npos;
         for (std::size_t at = 0; at < text.size() && numbers < numbersOfALine; ++at) {
-            const bool mayBeStamp =
-                (at == 0 || !isLabelDigit(text[at - 1])) && text[at] >= '0' && text[at] <= 'Z';
+            const bool mayBeStamp = hasColon && (at == 0 || !isLabelDigit(text[at - 1]))
+                && text[at] >= '0' && text[at] <= 'Z';
             if (auto rest = text.substr(at); mayBeStamp && takeStamp(rest)) {
                 at = text.size() - rest.size() - 1;
                 continue;

@@ -45,7 +45,9 @@ std::vector<MappingRule> raftPhrases()
         {R"(\bS\d+ T:?(?<term>\d+)\b.*?)" + own + becomes + "[Ll]eader"},
         {own + R"(\bw(?:on|ins) (?:the )?election ?)" + term, {{"role", "leader"}}},
         {own + R"(\b[Ss]tepp?(?:s|ed|ing)? down\b)", {{"role", "follower"}}},
-        {own + R"(\b(?<timedOut>[Ss]tart(?:s|ed|ing)? (?:an? |new |to join )*elect(?:ion)?)\b,? ?)"
+        {own
+             + R"(\b(?<timedOut>[Ss]tart(?:s|ed|ing)? (?:an? |new |to join )*elect(?:ion)?)\b)"
+               R"((?! (?i:timer|timeout(?!=)|ticker|loop|thread|monitor)),? ?)"
              + term,
          {{"role", "candidate"}}},
         // A line that also steps down may bear the term before the vote's.
@@ -192,9 +194,9 @@ bool hasClockFirst(const Input& input)
 }
 
 /// How many of the first lines the mapping makes events of; 0 if they are less than a third.
-std::size_t linesReadBy(LineReader& reader, const Input& input)
+std::size_t linesReadBy(LineReader& reader, std::string_view head)
 {
-    Lines lines(pastBanner(input.head()));
+    Lines lines(head);
     std::size_t read = 0;
     std::size_t unread = 0;
     for (Reading reading; read + unread < linesForPresets && reader.read(lines, reading);) {
@@ -202,7 +204,11 @@ std::size_t linesReadBy(LineReader& reader, const Input& input)
         unread +=
             reading.is == Reading::Is::NotUnderstood && !continuesLine(reading.line.text) ? 1 : 0;
     }
-    return read * 2 >= unread ? read : 0;
+    if (read == 0 || read * 2 >= unread) {
+        return read;
+    }
+    const auto rest = pastBanner(head);
+    return rest.size() < head.size() ? linesReadBy(reader, rest) : 0;
 }
 
 /// Students' counters have other units too. The tester says how long the first test took.
@@ -279,7 +285,7 @@ std::optional<Mapping> bestPreset(std::span<const Input> inputs, std::string_vie
         const bool twoLines = preset.name == clockFirstName || preset.name == clockLastName;
         std::size_t read = 0;
         for (const auto& input : preset.name.starts_with(family) ? inputs : inputs.first(0)) {
-            const auto lines = linesReadBy(reader, input);
+            const auto lines = linesReadBy(reader, input.head());
             read +=
                 lines > 0 && (!twoLines || hasClockFirst(input) == (preset.name == clockFirstName))
                 ? lines
@@ -323,7 +329,9 @@ std::vector<MappingRule> boldPhrases(const std::string& node)
            R"((?: \w+){0,3} ?(?:(?:in)?to|-+>|=+>|→)))"
          + role},
         {R"((?i)(?:follower|candidate|leader)\W{0,3}(?:-+>|=+>|→|to)\W{0,2})" + role},
-        {own + R"(\b(?:w[io]ns?|winning) (?:the |an )?(?:elect|vote\b|leader))",
+        {own
+             + R"(\b(?:(?:w[io]ns?|winning) (?:the |an )?(?:elect|vote\b|leader)|)"
+               R"(election won\b(?! by|\W{1,3}false)))",
          {{"role", "leader"}}},
         {own + R"(\b(?<!leader )(?<!no one )(?:is|was|got|been) elected\b(?! by))",
          {{"role", "leader"}}},

@@ -49,7 +49,7 @@ TEST(LogStructure, KeysGiveTermsAndRolesAndNoStampDoes)
          R"({{"ts": "2026-03-01T17:00:{0}Z", "node": "n{1}", "from": "{3}", "to": "{4}", "term": {2}}})",
          R"({{"ts":"17:00:{0}","node":"n{1}","args":{{"term":9}},"data":{{"state":"{4}","term":{2}}}}})",
          R"({{"ts":"2026-03-01T17:00:{0}Z","node":"n{1}","msg":"became {4} in term {2}"}})",
-         "2026-03-01T17:00:{0}Z n{1} until 2026-03-01T18:00:00Z is now {4}, term={2}",
+         "2026-03-01T17:00:{0}Z n{1} until 2026-03-01T18:00:00Z became {4}, term={2}",
          "[17:00:{0}] [{1}] became {4} in term {2}"}) {
         const ForeignRun run(threeWins(form));
         EXPECT_THAT(headlinesOf(run),

@@ -36,6 +36,9 @@ std::vector<RoleChange> randomElections(Dice& dice)
     for (std::uint64_t term = 1, last = 3 + dice.below(4); term <= last; ++term) {
         second += dice.below(2) * dice.below(9);
         const auto winner = dice.below(3);
+        if (!all.empty() && all.back().node == winner + 1) {
+            all.push_back({second, winner + 1, "follower", term - 1});
+        }
         all.push_back({second, winner + 1, "candidate", term});
         all.push_back({second, (winner + 1) % 3 + 1, "follower", term});
         all.push_back({second, (winner + 2) % 3 + 1, "follower", term});
@@ -96,7 +99,7 @@ TEST(SameFacts, NoBannerHourOrderOrSpacingChangesThem)
 {
     const auto* only = std::getenv("LIGHTCONE_SEED");
     const std::uint64_t first = only != nullptr ? std::strtoull(only, nullptr, 10) : 1;
-    for (auto seed = first; seed < first + (only != nullptr ? 1 : test::scaledSeeds(20)); ++seed) {
+    for (auto seed = first; seed < first + (only != nullptr ? 1 : test::scaledSeeds(32)); ++seed) {
         Dice dice(seed);
         const auto changes = randomElections(dice);
         for (const auto form : formsOfSameFacts) {

@@ -53,6 +53,13 @@ TEST(StatedReasons, ATimerThatRanOutIsAReasonAndOneThatIsSetIsNone)
     }
 }
 
+TEST(StatedReasons, StartingATimerIsNoCampaign)
+{
+    EXPECT_THAT(summaryAfter({"node 3 starts election timer", "node 2 starts an election",
+                              "node 2: election won, term 2"}),
+                AllOf(Not(HasSubstr("S3")), HasSubstr("election won")));
+}
+
 TEST(StatedReasons, ALeaderOfLongAgoIsNotTheOneThatWasMissed)
 {
     EXPECT_THAT(summaryAfter({"node 2 timed out, starting election for term 7"}, 7),
@@ -114,7 +121,8 @@ TEST(StatedReasons, ARecoveryShowsThatPatronisDatabaseHasCrashed)
                                      "15 LOG:  selected new timeline ID: 2"}));
     EXPECT_THAT(run.summaries().back(),
                 AllOf(HasSubstr("timeline 2\npg1, the leader before, died."),
-                      HasSubstr("is not running"), HasSubstr("crash recovery")));
+                      HasSubstr("is not running"), HasSubstr("crash recovery"),
+                      Not(HasSubstr("Nobody led"))));
 }
 
 } // namespace

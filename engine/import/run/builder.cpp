@@ -32,7 +32,7 @@ Mark addLine(Draft& draft, const Line& line, Entry entry)
     if (line.stamp) {
         entry.stamp = std::clamp(line.stamp->time, Duration{}, latestStamp - Duration(1));
         entry.since = line.stamp->since;
-        entry.converted = line.stamp->converted;
+        entry.zone = line.stamp->zone;
         entry.grain = static_cast<std::uint32_t>(
             std::clamp<Duration>(line.stamp->grain, Duration(1), std::chrono::seconds(1)).count());
     }
@@ -148,25 +148,33 @@ void countLines(Draft& draft)
         hasFact[each.mark.value] = true;
     }
     // The events of one line follow each other.
-    const auto count = [&](const auto& counts) {
+    struct LineCount
+    {
         std::uint64_t lines = 0;
         Place last{};
-        for (Mark mark(1); mark.value <= draft.size(); ++mark.value) {
-            const auto& entry = draft[mark];
-            if (entry.place.line != 0 && counts(mark, entry)
-                && (entry.place.line != last.line || entry.place.input != last.input)) {
+
+        void add(Place place)
+        {
+            if (place.line != 0 && (place.line != last.line || place.input != last.input)) {
                 ++lines;
-                last = entry.place;
+                last = place;
             }
         }
-        return lines;
     };
-    draft.report.withTimeAndNode =
-        count([](Mark, const Entry& entry) { return entry.node && entry.grain != 0; });
-    draft.report.withFacts = count([&](Mark mark, const Entry& entry) {
+    LineCount withTimeAndNode;
+    LineCount withFacts;
+    std::size_t mark = 0;
+    for (const auto& entry : draft.archive->entries) {
+        if (entry.node && entry.grain != 0) {
+            withTimeAndNode.add(entry.place);
+        }
         // A violation points at a line that has its own entry.
-        return hasFact[mark.value] || (entry.kind != Kind::Note && entry.kind != Kind::Violation);
-    });
+        if (hasFact[++mark] || (entry.kind != Kind::Note && entry.kind != Kind::Violation)) {
+            withFacts.add(entry.place);
+        }
+    }
+    draft.report.withTimeAndNode = withTimeAndNode.lines;
+    draft.report.withFacts = withFacts.lines;
 }
 
 Builder::Builder(std::string format, std::span<const Input> inputs)
@@ -214,6 +222,11 @@ void Builder::mergeFilesByTime()
 RaftOptions& Builder::raftOptions()
 {
     return m_draft->raft;
+}
+
+bool Builder::hasClues() const
+{
+    return m_draft->raft.hasClues;
 }
 
 NodeId Builder::node(std::string_view name)
@@ -521,6 +534,22 @@ Builder::Seen Builder::seen(Mark mark) const
             Duration(entry.grain),
             mark.value < m_draft->ranks.size() ? m_draft->ranks[mark.value] : 0,
             entry.text};
+}
+
+Mark Builder::lineBefore(NodeId id, std::uint32_t rank) const
+{
+    constexpr std::uint32_t mostSearched = 500;
+    auto& draft = *m_draft;
+    if (const auto last = draft.lane(id).last; !last || draft.ranks[last.value] < rank) {
+        return last;
+    }
+    for (std::uint32_t back = 1; back <= std::min(rank, mostSearched); ++back) {
+        if (const auto mark = draft.order[rank - back];
+            draft[mark].lane == id && !draft[mark].text.empty()) {
+            return mark;
+        }
+    }
+    return {};
 }
 
 std::pair<Mark, Mark> Builder::endsOf(NodeId id) const

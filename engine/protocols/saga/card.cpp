@@ -38,6 +38,12 @@ std::vector<node::ParameterCard> parameterCards()
          .text =
              "Whether services record the updates of a number and replay them in the order of the "
              "sagas' numbers, so that restoring an old value undoes no other saga's change."},
+        {.name = "countsOnce",
+         .text = "Whether versionFile and commutative consider what a step has read. Otherwise a "
+                 "change can be lost or count twice."},
+        {.name = "logsSettles",
+         .text = "Whether a retry of settle is recognised after a crash. Otherwise it can skip the "
+                 "compensation of another step."},
         {.name = "mistake", .text = "Enables a mistake that people really make."},
     };
 }
@@ -159,6 +165,7 @@ node::Card Saga::card()
         {"parked", "A compensation keeps failing and waits for a person."},
     };
     card.layout = node::Layout::Tiers;
+    card.behaviour = 2;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

@@ -31,6 +31,8 @@ void describeNodes(node::Pictures& pictures)
         {"locked numbers are left alone", "semanticLock=true", {"Execute", "Done"}},
         {"sagas are remembered", "", {"Execute", "Done"}},
         {"an end is whole", "", {"start", "Over"}},
+        {"changes count once", "versionFile=true", {"Execute", "Done"}},
+        {"changes count once", "commutative=true", {"Execute", "Done"}},
     };
 }
 

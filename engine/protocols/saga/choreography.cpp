@@ -139,6 +139,9 @@ void Saga::tryBackward(const Moment& moment, Attempt attempt, bool byHand, Out& 
         }
         return;
     }
+    if (outcome.commit && byHand) {
+        outcome.commit->entry.values = attempt.values; // with the receipt for the operator
+    }
     if (outcome.commit) {
         tellBack(call, outcome.ran,
                  Undone{call.saga, step.name, attempt.type, outcome.ran, call.below, 0},

@@ -107,6 +107,7 @@ std::vector<std::unique_ptr<node::Invariant>> Saga::invariants(const node::Setup
     std::vector<std::unique_ptr<node::Invariant>> list;
     addStepInvariants(list);
     addSagaInvariants(list);
+    addNumberInvariants(list);
     return list;
 }
 

@@ -79,9 +79,10 @@ private:
 /// "room of saga 3 on hotels", for messages.
 std::string named(const Plan& plan, SagaId saga, const SagaPlan& type, std::size_t step);
 
-// These functions add the invariants of steps, of compensations, and of whole sagas.
+// These functions add the invariants of steps, of compensations, of whole sagas, and of numbers.
 void addStepInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addSagaInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
+void addNumberInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 
 template <class Checker>
 void addInvariant(std::vector<std::unique_ptr<node::Invariant>>& list, std::string name,

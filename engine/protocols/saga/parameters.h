@@ -50,10 +50,12 @@ struct Parameters
     bool reread = false;
     bool versionFile = false;
     Mistake mistake = Mistake::None;
+    bool countsOnce = true;
+    bool logsSettles = true;
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (mode, script, timeout, retries, backOff, mostBackOff, semanticLock,
-                       commutative, reread, versionFile, mistake))
+                       commutative, reread, versionFile, mistake, countsOnce, logsSettles))
 
 /// Returns one sentence about the first parameter that is out of range; for the script with the
 /// column.

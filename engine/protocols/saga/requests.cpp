@@ -1,6 +1,7 @@
 #include "engine/protocols/saga/saga.h"
 
 #include <algorithm>
+#include <charconv>
 #include <fmt/format.h>
 #include <utility>
 
@@ -9,6 +10,42 @@ namespace lightcone::protocols::saga {
 namespace {
 
 constexpr std::size_t mostOperators = 128; ///< clients whose newest request is remembered
+
+/// A receipt is a value of a saga, with the number of a client's newest settle. No script can use
+/// its name.
+std::string receiptName(RequestId id)
+{
+    return fmt::format("settled by {}", id.client.value);
+}
+
+bool hasReceipt(const Saga& node, SagaId saga, RequestId id)
+{
+    const auto holdsIt = [&](const auto& each) {
+        const auto found =
+            each.saga == saga ? each.values.find(receiptName(id)) : each.values.end();
+        if (found == each.values.end()) {
+            return false;
+        }
+        std::uint64_t sequence = 0;
+        std::from_chars(found->second.data(), found->second.data() + found->second.size(),
+                        sequence);
+        return sequence >= id.sequence;
+    };
+    return std::ranges::any_of(node.runs(), holdsIt)
+        || std::ranges::any_of(node.entries(), holdsIt);
+}
+
+/// Whether the compensation of an earlier step can fail. Only then can a retry of settle do harm.
+bool canParkBefore(const SagaPlan& plan, std::uint32_t step)
+{
+    const auto canDecline = [](const Operation& each) {
+        return each.verb == Verb::Take || each.verb == Verb::Need;
+    };
+    return std::any_of(plan.steps.begin(), plan.steps.begin() + step, [&](const StepPlan& each) {
+        return each.undo
+            && (!each.undo->fails.none() || std::ranges::any_of(each.undo->operations, canDecline));
+    });
+}
 
 } // namespace
 
@@ -192,6 +229,11 @@ void Saga::lookAfter(const Moment& moment, RequestId id, SagaId saga, bool byHan
     if (acceptedBefore(id, out)) {
         return;
     }
+    const bool logs = byHand && parameters().logsSettles;
+    if (logs && hasReceipt(*this, saga, id)) {
+        out.reply(id, Accepted{saga});
+        return;
+    }
     auto* run = findRun(m_runs, saga);
     const auto* parked = parkedEntry(saga);
     const bool orchestrated = orchestrates() && run != nullptr && run->state == SagaState::Parked;
@@ -206,6 +248,11 @@ void Saga::lookAfter(const Moment& moment, RequestId id, SagaId saga, bool byHan
         out.note("saga {} is taken up again", saga);
     }
     if (orchestrated) {
+        if (logs && canParkBefore(planOf(*run), run->at)) {
+            const Values receipt{{receiptName(id), std::to_string(id.sequence)}};
+            log(*run, StepLogged{saga, run->at, StepState::Parked, receipt}, node::Sync::Forced,
+                out);
+        }
         log(*run, SagaResumes{saga, byHand}, node::Sync::Forced, out);
         askUndo(moment, *run, out);
         return;
@@ -217,6 +264,9 @@ void Saga::lookAfter(const Moment& moment, RequestId id, SagaId saga, bool byHan
     wanted.type = parked->type;
     wanted.values = parked->values;
     wanted.tries = parked->tries;
+    if (logs && canParkBefore(*callOf(wanted).plan, wanted.step)) {
+        wanted.values[receiptName(id)] = std::to_string(id.sequence);
+    }
     if (auto* known = findAttempt(saga, parked->step)) {
         *known = wanted;
     } else {

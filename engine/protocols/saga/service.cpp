@@ -23,6 +23,12 @@ Verdict verdictOf(Outcome::Came came)
                                           : Verdict::Failed;
 }
 
+Rules rulesOf(const Saga& service)
+{
+    const auto& given = service.parameters();
+    return {given.commutative, given.reread, given.versionFile, given.countsOnce, &service.plan()};
+}
+
 } // namespace
 
 /// Sagas that are over elsewhere are removed here. A crash may have restored the state in which one
@@ -176,9 +182,8 @@ Outcome Saga::act(const Moment& moment, const Call& call) const
         outcome.reason = fmt::format("saga {} holds a semantic lock", holder);
         return outcome;
     }
-    const Rules rules{parameters().commutative, parameters().reread, parameters().versionFile};
-    Transaction work(m_data, m_records, m_entries, rules, {call.saga, call.step, step.kind, false},
-                     *call.values);
+    Transaction work(m_data, m_records, m_entries, rulesOf(*this),
+                     {call.saga, call.step, step.kind, false, call.plan}, *call.values);
     auto declined = strikes(step.action.declines, call.tryNumber, moment.dice)
         ? std::optional<std::string>("it is declined")
         : work.run(step.action);
@@ -258,9 +263,8 @@ Outcome Saga::compensate(const Call& call, const Entry& before) const
 {
     Outcome outcome;
     const auto& step = call.stepPlan();
-    const Rules rules{parameters().commutative, parameters().reread, parameters().versionFile};
-    Transaction work(m_data, m_records, m_entries, rules, {call.saga, call.step, step.kind, true},
-                     before.values);
+    Transaction work(m_data, m_records, m_entries, rulesOf(*this),
+                     {call.saga, call.step, step.kind, true, call.plan}, before.values);
     if (auto declined = step.undo ? work.run(*step.undo) : std::nullopt) {
         outcome.came = Outcome::Came::Failed;
         outcome.reason = *declined;

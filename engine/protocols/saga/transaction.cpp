@@ -1,16 +1,13 @@
 #include "engine/protocols/saga/transaction.h"
 
+#include "engine/protocols/saga/durable.h"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <utility>
 
 namespace lightcone::protocols::saga {
 namespace {
-
-Amount bounded(Amount value)
-{
-    return std::clamp(value, -mostAmount, mostAmount);
-}
 
 bool holds(Comparison comparison, Amount left, Amount right)
 {
@@ -41,26 +38,11 @@ SagaId otherThan(SagaId saga, const SagaSet& pending)
     return 0;
 }
 
-Amount replayed(const Record& record)
-{
-    auto value = record.base;
-    for (const auto& mark : record.file) {
-        value = applied(value, mark);
-    }
-    return value;
-}
-
 } // namespace
 
-Amount applied(Amount value, const Mark& mark)
+Amount bounded(Amount value)
 {
-    return mark.overwrites ? mark.amount : bounded(value + mark.amount);
-}
-
-const std::string& keyOf(const Operation& operation, const Values& values)
-{
-    const auto given = values.find(operation.key);
-    return operation.keyIsParameter && given != values.end() ? given->second : operation.key;
+    return std::clamp(value, -mostAmount, mostAmount);
 }
 
 SagaId holderOf(const LocalTransaction& deed, const Values& values, const Records& records,
@@ -126,6 +108,7 @@ std::optional<std::string> Transaction::perform(const Operation& operation)
     const auto& key = keyOf(operation, m_values);
     switch (operation.verb) {
     case Verb::Add:
+        noteOthers(operation);
         add(key, valueOf(operation.sum));
         return std::nullopt;
     case Verb::Take: {
@@ -138,7 +121,8 @@ std::optional<std::string> Transaction::perform(const Operation& operation)
         return std::nullopt;
     }
     case Verb::Set:
-        return overwrite(key, valueOf(operation.sum));
+        noteOthers(operation);
+        return set(operation, valueOf(operation.sum));
     case Verb::Read:
         m_values[operation.into] = std::to_string(read(key, true));
         return std::nullopt;
@@ -182,27 +166,91 @@ void Transaction::put(const std::string& key, Number& number, Amount value, bool
 void Transaction::add(const std::string& key, Amount amount)
 {
     auto& number = at(key);
-    file(number, false, amount);
+    if (m_rules.versionFile) {
+        file(key, false, amount);
+    }
     put(key, number, m_rules.versionFile ? replayed(number.record) : bounded(number.value + amount),
         false);
+}
+
+std::optional<std::string> Transaction::set(const Operation& operation, Amount wanted)
+{
+    const auto& key = keyOf(operation, m_values);
+    const auto basis = m_rules.countsOnce && (m_rules.versionFile || m_rules.commutative)
+        ? basisOf(*m_doer.plan, m_doer.step, operation, m_values)
+        : std::nullopt;
+    if (m_rules.versionFile && m_doer.undo) {
+        strike(key, wanted, basis);
+    } else if (!basis) {
+        return overwrite(key, wanted);
+    } else if (m_rules.versionFile) {
+        fileDifference(key, wanted, *basis);
+    } else {
+        commute(key, wanted, *basis);
+    }
+    return std::nullopt;
+}
+
+/// Keeps what other sagas have added since the basis was read: the gaps between this saga's
+/// touches.
+void Transaction::commute(const std::string& key, Amount wanted, const Basis& basis)
+{
+    auto& number = at(key);
+    const Touch* since = nullptr;
+    if (const auto* entry = findEntry(*m_entries, m_doer.saga, basis.step);
+        entry != nullptr && !basis.isFresh) {
+        const auto found = std::ranges::find(entry->touches, key, &Touch::key);
+        since = found == entry->touches.end() ? nullptr : &*found;
+    }
+    if (since == nullptr || !changedByOthers(key, *since, number)) {
+        put(key, number, wanted, true);
+        return;
+    }
+    std::map<std::uint64_t, Amount> versions;
+    forEachTouch(key, [&](const Touch& touch) { versions[touch.version] = touch.value; });
+    auto alone = since->value;
+    forEachTouch(key, [&](const Touch& touch) {
+        if (touch.changed && touch.version > since->version) {
+            alone += touch.value - std::prev(versions.find(touch.version))->second;
+        }
+    });
+    addDifference(key, alone, wanted);
+}
+
+/// Records the value before a change, where commute() could not tell it from those of others.
+void Transaction::noteOthers(const Operation& operation)
+{
+    if (!m_rules.commutative || !m_rules.countsOnce) {
+        return;
+    }
+    const auto& key = keyOf(operation, m_values);
+    const auto& number = at(key);
+    bool isKnown = lastSeen(key) == nullptr;
+    forEachTouch(key, [&](const Touch& touch) {
+        isKnown = isKnown || touch.version == number.record.version;
+    });
+    if (!isKnown && isBuiltOnLater(*m_doer.plan, m_doer.step, operation, m_values)) {
+        m_touches.push_back({key, number.record.version, number.value, false, false, 0});
+    }
+}
+
+void Transaction::addDifference(const std::string& key, Amount seen, Amount wanted)
+{
+    auto& number = at(key);
+    m_remarks.push_back(fmt::format("{} has become {} since saga {} saw {}: it adds {} to it", key,
+                                    number.value, m_doer.saga, seen, wanted - seen));
+    put(key, number, bounded(number.value + wanted - seen), true);
 }
 
 /// Lost update: "One saga overwrites without reading changes made by another saga" (§4.3.1).
 std::optional<std::string> Transaction::overwrite(const std::string& key, Amount wanted)
 {
     auto& number = at(key);
-    if (m_rules.versionFile && m_doer.undo) {
-        strike(key);
-        return std::nullopt;
-    }
     const auto* seen = lastSeen(key);
     const bool lost = seen != nullptr ? changedByOthers(key, *seen, number)
                                       : otherThan(m_doer.saga, number.record.pending) != 0;
     if (lost && seen != nullptr && m_rules.commutative) {
-        const auto difference = wanted - seen->value;
-        m_remarks.push_back(fmt::format("{} has become {} since saga {} saw {}: it adds {} to it",
-                                        key, number.value, m_doer.saga, seen->value, difference));
-        put(key, number, bounded(number.value + difference), true);
+        addDifference(key, seen->value, wanted);
         return std::nullopt;
     }
     const bool checks = m_rules.reread && !m_doer.undo && m_doer.kind != StepKind::Retriable;
@@ -217,38 +265,11 @@ std::optional<std::string> Transaction::overwrite(const std::string& key, Amount
                                         m_doer.saga, key, number.value, number.record.writer,
                                         wanted));
     }
-    file(number, true, wanted);
+    if (m_rules.versionFile) {
+        file(key, true, wanted);
+    }
     put(key, number, m_rules.versionFile ? replayed(number.record) : bounded(wanted), true);
     return std::nullopt;
-}
-
-/// "The version file countermeasure […] records the operations that are performed on a record so
-/// that it can reorder them" (§4.3.2): here in the order of the sagas' numbers.
-void Transaction::file(Number& number, bool overwrites, Amount amount)
-{
-    if (!m_rules.versionFile) {
-        return;
-    }
-    auto& file = number.record.file;
-    if (file.empty()) {
-        number.record.base = number.value;
-    }
-    const auto place = std::find_if(file.begin(), file.end(), [&](const Mark& mark) {
-        return std::pair(mark.saga, mark.step) > std::pair(m_doer.saga, m_doer.step);
-    });
-    file.insert(place, {m_doer.saga, m_doer.step, overwrites, amount});
-}
-
-/// A compensation that would restore an old value instead removes the entry of its step.
-void Transaction::strike(const std::string& key)
-{
-    auto& number = at(key);
-    const auto struck = std::erase_if(number.record.file, [&](const Mark& mark) {
-        return mark.saga == m_doer.saga && mark.step == m_doer.step;
-    });
-    if (struck > 0) {
-        put(key, number, replayed(number.record), true);
-    }
 }
 
 /// Dirty read: "A transaction or a saga reads the updates made by a saga that has not yet completed
@@ -283,14 +304,19 @@ Amount Transaction::valueOf(const Sum& sum)
     for (const auto& term : sum) {
         auto value = term.number;
         if (term.kind == Term::Kind::Value) {
-            const auto found = m_values.find(term.name);
-            value = found == m_values.end() ? 0 : amountOf(found->second).value_or(0);
+            value = saved(term.name);
         } else if (term.kind == Term::Kind::Key) {
             value = read(term.name, false);
         }
         total = bounded(term.minus ? total - value : total + value);
     }
     return total;
+}
+
+Amount Transaction::saved(const std::string& name) const
+{
+    const auto found = m_values.find(name);
+    return found == m_values.end() ? 0 : amountOf(found->second).value_or(0);
 }
 
 /// What this saga has read and changed of a number here, since its first step.

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "engine/protocols/saga/state.h"
+#include "engine/protocols/saga/difference.h"
+#include "engine/protocols/saga/plan.h"
 
 #include <optional>
 #include <string>
@@ -14,6 +15,8 @@ struct Rules
     bool commutative = false;
     bool reread = false;
     bool versionFile = false;
+    bool countsOnce = false; ///< needs the plan here, and that of the doer
+    const Plan* plan = nullptr;
 };
 
 /// The step that executes the action.
@@ -23,6 +26,7 @@ struct Doer
     std::uint32_t step = 0;
     StepKind kind = StepKind::Compensatable;
     bool undo = false;
+    const SagaPlan* plan = nullptr;
 };
 
 struct Anomalies
@@ -32,11 +36,14 @@ struct Anomalies
     std::uint32_t fuzzyReads = 0;
 };
 
+/// The nearest value within mostAmount.
+Amount bounded(Amount value);
+
 /// The number after that entry of a version file.
 Amount applied(Amount value, const Mark& mark);
 
-/// The number that a script's key means for a saga with these values.
-const std::string& keyOf(const Operation& operation, const Values& values);
+/// The number after all of them.
+Amount replayed(const Record& record);
 
 /// Another saga that may still undo its change of a number that the action reads or changes; 0 if
 /// there is none. That saga has a semantic lock.
@@ -70,18 +77,37 @@ private:
 
     Number& at(const std::string& key);
     std::optional<std::string> perform(const Operation& operation);
+    std::optional<std::string> set(const Operation& operation, Amount wanted);
+    void commute(const std::string& key, Amount wanted, const Basis& basis);
+    void noteOthers(const Operation& operation);
+    void addDifference(const std::string& key, Amount seen, Amount wanted);
     std::optional<std::string> overwrite(const std::string& key, Amount wanted);
     void add(const std::string& key, Amount amount);
     void put(const std::string& key, Number& number, Amount value, bool seen);
-    void strike(const std::string& key);
-    void file(Number& number, bool overwrites, Amount amount);
     Amount read(const std::string& key, bool keeps);
     Amount valueOf(const Sum& sum);
+    [[nodiscard]] Amount saved(const std::string& name) const;
     [[nodiscard]] const Touch* lastSeen(const std::string& key) const;
     [[nodiscard]] bool changedByOthers(const std::string& key, const Touch& since,
                                        const Number& number) const;
     template <class Function>
     void forEachTouch(const std::string& key, Function function) const;
+
+    // version_file.cpp
+    Record& openFile(const std::string& key);
+    std::size_t file(const std::string& key, bool overwrites, Amount amount);
+    void fileDifference(const std::string& key, Amount wanted, const Basis& basis);
+    void strike(const std::string& key, Amount wanted, const std::optional<Basis>& basis);
+    bool restores(const std::string& key, Amount wanted, const std::optional<Basis>& basis,
+                  std::size_t first);
+    void rebase(const std::string& key, std::size_t place);
+    Amount differenceOf(const std::string& key, Amount wanted, const Basis& basis);
+    [[nodiscard]] bool mustFollow(const std::string& key, const Mark& mark, bool overwrites,
+                                  bool cancels) const;
+    [[nodiscard]] bool hasRead(SagaId saga, const std::string& key, std::uint64_t version) const;
+    [[nodiscard]] bool isReplacement(const std::string& key, const Mark& mark) const;
+    [[nodiscard]] bool isOwnStep(const Mark& mark) const;
+    [[nodiscard]] bool hasOwnOrigin(const Mark& mark) const;
 
     const Data* m_data;
     const Records* m_records;

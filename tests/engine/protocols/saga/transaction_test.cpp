@@ -199,7 +199,7 @@ TEST(SagaTransaction, ACommutativeUpdateAddsTheDifference)
     EXPECT_EQ(service.anomalies.lostUpdates, 0U);
     ASSERT_EQ(service.perform(3, "add x 40", 0, StepKind::Pivot), "");
     ASSERT_EQ(service.undo(1, "set x seen", 1), "");
-    EXPECT_EQ(service.x(), 140) << "160 + 40 and what it had become, 160, back to 100";
+    EXPECT_EQ(service.x(), 140) << "without countsOnce, the 50 of saga 2 are lost";
 }
 
 // §4.3.2: "Reread value—Prevent dirty writes by rereading data to verify that it's unchanged before
@@ -227,6 +227,20 @@ TEST(SagaTransaction, AVersionFileReordersUpdates)
     ASSERT_EQ(service.undo(1, "set x 100"), "");
     EXPECT_EQ(service.x(), 150) << "its line is struck out";
     EXPECT_EQ(service.record().file.size(), 1U);
+}
+
+TEST(SagaTransaction, AVersionFileBeginsAnewAfterChangesWithoutIt)
+{
+    const Plan plan{Parameters{}};
+    const auto& trip = plan.script.sagas[0];
+    const Data data{{"seats", 20}};
+    const Records records{{"seats", {9, 5, {}, 50, {{1, 0, false, -1}}}}};
+    const std::vector<Entry> entries;
+    Transaction work(data, records, entries,
+                     {.versionFile = true, .countsOnce = true, .plan = &plan},
+                     {.saga = 6, .plan = &trip}, {});
+    ASSERT_FALSE(work.run(trip.steps[0].action));
+    EXPECT_EQ(work.changes().at(0).value, 19);
 }
 
 TEST(SagaShelf, ForgetsWhatIsOverEverywhere)

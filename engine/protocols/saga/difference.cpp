@@ -1,0 +1,112 @@
+#include "engine/protocols/saga/difference.h"
+
+#include <algorithm>
+
+namespace lightcone::protocols::saga {
+namespace {
+
+bool isPartOf(const LocalTransaction& deed, const Operation& operation)
+{
+    return std::ranges::any_of(deed.operations,
+                               [&](const Operation& each) { return &each == &operation; });
+}
+
+/// The last read into that name before the set, if it has read the set's own number.
+std::optional<Basis> readInto(const std::string& name, const SagaPlan& plan, std::uint32_t step,
+                              const Operation& set, const Values& values)
+{
+    std::optional<Basis> basis;
+    const auto follow = [&](const LocalTransaction& deed, std::uint32_t at) {
+        Basis here{isPartOf(deed, set), name, at, 0};
+        for (const auto& each : deed.operations) {
+            if (&each == &set) {
+                break;
+            }
+            const bool isOwn = plan.steps[at].service == plan.steps[step].service
+                && keyOf(each, values) == keyOf(set, values);
+            if (each.verb != Verb::Read) {
+                here.changesBefore += isOwn ? 1 : 0;
+            } else if (each.into == name) {
+                basis = isOwn ? std::optional(here) : std::nullopt;
+            }
+        }
+    };
+    for (std::uint32_t at = 0; at <= step; ++at) {
+        follow(plan.steps[at].action, at);
+    }
+    if (const auto& undo = plan.steps[step].undo; undo && isPartOf(*undo, set)) {
+        follow(*undo, step);
+    }
+    return basis;
+}
+
+} // namespace
+
+const std::string& keyOf(const Operation& operation, const Values& values)
+{
+    const auto given = values.find(operation.key);
+    return operation.keyIsParameter && given != values.end() ? given->second : operation.key;
+}
+
+std::optional<Basis> basisOf(const SagaPlan& plan, std::uint32_t step, const Operation& set,
+                             const Values& values)
+{
+    int fresh = 0;
+    int old = 0;
+    std::optional<Basis> added;
+    for (const auto& term : set.sum) {
+        std::optional<Basis> basis;
+        if (term.kind == Term::Kind::Value) {
+            basis = readInto(term.name, plan, step, set, values);
+        } else if (term.kind == Term::Kind::Key && term.name == keyOf(set, values)) {
+            basis.emplace();
+        }
+        if (basis) {
+            (basis->isFresh ? fresh : old) += term.minus ? -1 : 1;
+            added = basis->isFresh || term.minus ? added : basis;
+        }
+    }
+    // A compensation that uses the present value has counted the changes of all other sagas.
+    if (fresh == 1 || (fresh != 0 && !isPartOf(plan.steps[step].action, set))) {
+        return Basis{};
+    }
+    return fresh == 0 && old == 1 ? added : std::nullopt;
+}
+
+bool replaces(const SagaPlan& plan, std::uint32_t step, const LocalTransaction& deed,
+              const std::string& key, const Values& values)
+{
+    return std::ranges::any_of(deed.operations, [&](const Operation& each) {
+        return each.verb == Verb::Set && keyOf(each, values) == key
+            && !basisOf(plan, step, each, values);
+    });
+}
+
+bool isBuiltOnLater(const SagaPlan& plan, std::uint32_t step, const Operation& operation,
+                    const Values& values)
+{
+    bool isLater = false;
+    bool isBuiltOn = false;
+    const auto follow = [&](const LocalTransaction& deed, std::uint32_t at) {
+        for (const auto& each : deed.operations) {
+            if (isLater && each.verb == Verb::Set
+                && plan.steps[at].service == plan.steps[step].service
+                && keyOf(each, values) == keyOf(operation, values)) {
+                const auto basis = basisOf(plan, at, each, values);
+                isBuiltOn = isBuiltOn || (basis && !basis->isFresh);
+            }
+            isLater = isLater || &each == &operation;
+        }
+    };
+    for (std::uint32_t at = 0; at < plan.steps.size(); ++at) {
+        follow(plan.steps[at].action, at);
+    }
+    for (auto at = static_cast<std::uint32_t>(plan.steps.size()); at-- > 0;) {
+        if (const auto& undo = plan.steps[at].undo) {
+            follow(*undo, at);
+        }
+    }
+    return isBuiltOn;
+}
+
+} // namespace lightcone::protocols::saga

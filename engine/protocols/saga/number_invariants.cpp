@@ -1,0 +1,173 @@
+#include "engine/protocols/saga/ledger.h"
+#include "engine/protocols/saga/transaction.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <fmt/format.h>
+#include <set>
+
+// The invariant of the numbers themselves. It calculates them from the script and the order of the
+// commits, without the version files and touches that the services use.
+namespace lightcone::protocols::saga {
+namespace {
+
+/// A local transaction, and by how much it changed each number.
+struct Booking
+{
+    Fact fact{};
+    Data differences{};
+};
+
+/// The numbers of one service.
+class Account
+{
+public:
+    /// Returns to what the disk has.
+    void recover(const ServicePlan& service, const Durable& disk)
+    {
+        m_data = disk.data;
+        m_data.insert(service.data.begin(), service.data.end());
+        std::erase_if(m_bookings,
+                      [&](const Booking& each) { return each.fact.index >= disk.transactions; });
+    }
+
+    Finding book(const Step& step, const Fact& fact, const Commit& commit, const SagaPlan& plan)
+    {
+        const auto& planned = plan.steps[fact.step];
+        const auto& deed =
+            fact.effect == Effect::Undo && planned.undo ? *planned.undo : planned.action;
+        for (const auto& change : commit.changes) {
+            if (replaces(plan, fact.step, deed, change.key, commit.entry.values)
+                || std::abs(change.value) > mostAmount / 1000) {
+                m_ordered.insert(change.key);
+            }
+        }
+        auto expected = calculate(fact, plan, deed, commit.entry.values).value_or(Data{});
+        Booking booking{fact, {}};
+        for (const auto& change : commit.changes) {
+            booking.differences[change.key] =
+                change.value - std::exchange(m_data[change.key], change.value);
+        }
+        Finding finding;
+        for (const auto& [key, value] : expected) {
+            if (!finding && m_data[key] != value) {
+                finding = fmt::format("{} leaves {}={}, expected {}",
+                                      named(step.plan(), fact.saga, plan, fact.step), key,
+                                      m_data[key], value);
+            }
+        }
+        const auto open = std::ranges::find_if(m_bookings, [&](const Booking& each) {
+            return each.fact.saga >= step.machine().below(each.fact.saga);
+        });
+        m_bookings.erase(m_bookings.begin(), open);
+        m_bookings.push_back(std::move(booking));
+        return finding;
+    }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_data, m_bookings, m_ordered); }
+
+private:
+    /// What other sagas have added to the number since that step of this saga.
+    [[nodiscard]] Amount addedByOthers(SagaId saga, std::uint32_t step,
+                                       const std::string& key) const
+    {
+        Amount sum = 0;
+        bool isSince = false;
+        for (const auto& [fact, differences] : m_bookings) {
+            const auto found = differences.find(key);
+            sum += isSince && fact.saga != saga && found != differences.end() ? found->second : 0;
+            isSince = isSince || (fact.saga == saga && fact.step == step);
+        }
+        return sum;
+    }
+
+    /// The numbers that the deed uses, after it. Nothing if they cannot be known.
+    std::optional<Data> calculate(const Fact& fact, const SagaPlan& plan,
+                                  const LocalTransaction& deed, Values values)
+    {
+        Data data;
+        std::set<std::string> used;
+        bool isKnown = true;
+        const auto number = [&](const std::string& key) -> Amount& {
+            isKnown = isKnown && !m_ordered.contains(key);
+            return data.try_emplace(key, m_data[key]).first->second;
+        };
+        for (const auto& operation : deed.operations) {
+            Amount sum = 0;
+            for (const auto& term : operation.sum) {
+                auto value = term.kind == Term::Kind::Key ? number(term.name) : term.number;
+                if (term.kind == Term::Kind::Value) {
+                    used.insert(term.name);
+                    value = amountOf(values[term.name]).value_or(0);
+                }
+                sum = bounded(term.minus ? sum - value : sum + value);
+            }
+            const auto key = keyOf(operation, values);
+            if (operation.verb == Verb::Read) {
+                // A commit has only the last value of a name.
+                isKnown = isKnown && !used.contains(operation.into);
+                values[operation.into] = std::to_string(number(key));
+            } else if (operation.verb == Verb::Set) {
+                const auto basis = basisOf(plan, fact.step, operation, values).value_or(Basis{});
+                number(key) =
+                    bounded(sum + (basis.isFresh ? 0 : addedByOthers(fact.saga, basis.step, key)));
+            } else if (operation.verb != Verb::Need) {
+                number(key) = bounded(number(key) + (operation.verb == Verb::Add ? sum : -sum));
+            }
+        }
+        return isKnown ? std::optional(std::move(data)) : std::nullopt;
+    }
+
+    Data m_data;
+    std::vector<Booking> m_bookings;
+    std::set<std::string> m_ordered; ///< were replaced or near their limit: the order decides
+};
+
+class ChangesCountOnce
+{
+public:
+    static constexpr bool needsWholeRun = true;
+
+    Finding observe(const node::Observation& observation)
+    {
+        const Step step(observation);
+        const auto* service = step.there() ? step.plan().serviceOf(step.node()) : nullptr;
+        if (service == nullptr
+            || !(step.machine().parameters().versionFile
+                 || step.machine().parameters().commutative)) {
+            return std::nullopt;
+        }
+        const auto [place, isNew] = m_accounts.try_emplace(step.node());
+        auto& account = place->second;
+        if (isNew || step.restarted()) {
+            account.recover(*service, step.disk());
+        }
+        Finding finding;
+        for (const auto& [fact, commit] : m_ledger.observe(step)) {
+            const auto* plan = step.plan().script.find(fact.type);
+            if (plan != nullptr && (fact.effect == Effect::Action || fact.effect == Effect::Undo)) {
+                const auto found = account.book(step, fact, *commit, *plan);
+                finding = finding ? finding : found;
+            }
+        }
+        return finding;
+    }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_ledger, m_accounts); }
+
+private:
+    Ledger m_ledger;
+    std::map<NodeId, Account> m_accounts;
+};
+
+} // namespace
+
+void addNumberInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
+{
+    addInvariant<ChangesCountOnce>(list, "changes count once",
+                                   "With versionFile or commutative, a number that no step "
+                                   "replaces contains each change exactly once.",
+                                   "Richardson 2018, §4.3.2");
+}
+
+} // namespace lightcone::protocols::saga

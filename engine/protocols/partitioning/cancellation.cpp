@@ -2,13 +2,15 @@
 
 #include <algorithm>
 
-// Cancels a move whose shard has got another destination. Only the owner can decide that, because
-// only it knows whether the handover has begun. The target need not answer.
+// Cancels a move whose shard has got another destination, or whose target is silent. Only the owner
+// can decide that, because only it knows whether the handover has begun. The target need not
+// answer.
 namespace lightcone::protocols::partitioning {
 
 bool Partitioning::isUnwanted(const Change& move) const
 {
-    return parameters().cancelsMoves && m_directory.wishes.contains(move.shard);
+    return parameters().cancelsMoves
+        && (m_directory.wishes.contains(move.shard) || isSilent(move.to));
 }
 
 /// The owner answers the Migrate that follows this order.
@@ -47,16 +49,21 @@ void Partitioning::endCancelled(const Moment& moment, const Change& move, Out& o
     if (isWantedAgain) {
         commit(SetWishes{{{move.shard, move.from, move.to}}}, out);
     } else {
-        // A merge with the shard to the left would begin the same move again.
-        const auto& places = m_directory.places;
-        const auto place = std::ranges::find(places, move.shard, &Place::shard);
-        if (place != places.begin() && m_directory.joins.contains(std::prev(place)->shard)) {
-            commit(WishJoin{std::prev(place)->shard, false}, out);
-        }
+        giveUpMerge(move.shard, out);
         keepQuiet(moment, move.shard);
     }
     out.send(move.to, NewMap{m_directory.version, m_directory.places});
     pump(out);
+}
+
+/// A merge with the shard to the left would begin the same move again.
+void Partitioning::giveUpMerge(ShardId right, Out& out)
+{
+    const auto& places = m_directory.places;
+    const auto place = std::ranges::find(places, right, &Place::shard);
+    if (place != places.begin() && m_directory.joins.contains(std::prev(place)->shard)) {
+        commit(WishJoin{std::prev(place)->shard, false}, out);
+    }
 }
 
 /// The target discards the pieces of moves that the map has begun, and no longer shows.

@@ -47,6 +47,10 @@ std::vector<node::ParameterCard> parameterCards()
         {.name = "cancelsMoves",
          .text = "Whether a move is cancelled when its shard gets another destination before the "
                  "handover. Otherwise a move to a dead node waits for that node."},
+        {.name = "silentAfter",
+         .text = "The number of missed reports after which no shard moves to or from a node; 0 for "
+                 "never.",
+         .range = {0, 10'000}},
         {.name = "splitKeys", .text = "A range with more keys is split; 0 for never."},
         {.name = "splitLoad",
          .text = "A range with more requests per second is split; 0 for never."},
@@ -55,6 +59,10 @@ std::vector<node::ParameterCard> parameterCards()
         {.name = "balance",
          .text = "Whether shards move automatically when one node gets far more requests than the "
                  "others (strategy=range or column)."},
+        {.name = "loadMemory",
+         .text = "The number of reports over which balance and splitLoad average the load; 0 to "
+                 "act on each report, even on its noise.",
+         .range = {0, 10'000}},
         {.name = "retry",
          .text = "The time after which unanswered messages are sent again.",
          .range = {1us, 24h}},
@@ -168,7 +176,7 @@ node::Card Partitioning::card()
          "told to."},
     };
     card.layout = node::Layout::Tiers;
-    card.behaviour = 5;
+    card.behaviour = 6;
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();

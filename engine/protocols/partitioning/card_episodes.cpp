@@ -18,7 +18,7 @@ void describeEpisodes(node::Pictures& pictures)
           {"many", "{node} took over {count} shards without their data"}}},
         {"split",
          "",
-         {{"write", "CutShard"},
+         {{"write", "CutShard at"},
           {"title", "Shard {shard} was split on {node}"},
           {"many", "{count} shards were split"}}},
         {"merge",

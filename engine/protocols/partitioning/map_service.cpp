@@ -66,6 +66,10 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Report& ne
         const auto perSecond =
             static_cast<double>(load->requests) * 1e9 / static_cast<double>(over);
         m_known[place.shard] = {load->keys, static_cast<std::uint64_t>(perSecond)};
+        addToAverage(*load, news.over);
+    }
+    if (countSilence(moment, from)) {
+        pump(out);
     }
     sumLoads();
     considerShape(moment, out);
@@ -91,21 +95,25 @@ void Partitioning::sumLoads()
     }
     std::uint64_t most = 0;
     std::uint64_t all = 0;
+    std::size_t heard = 0;
     for (const auto& [node, load] : loads) {
-        most = std::max(most, load.rate);
-        all += load.rate;
+        if (!isSilent(node)) {
+            most = std::max(most, load.rate);
+            all += load.rate;
+            ++heard;
+        }
     }
     m_skew = all == 0
         ? 0
-        : static_cast<double>(most) * static_cast<double>(loads.size()) / static_cast<double>(all);
+        : static_cast<double>(most) * static_cast<double>(heard) / static_cast<double>(all);
     m_loads = std::move(loads);
 }
 
 std::size_t Partitioning::movesUnderWay() const
 {
     return static_cast<std::size_t>(
-        std::ranges::count_if(m_directory.changes, [](const auto& each) {
-            return each.second.kind == ChangeKind::Move;
+        std::ranges::count_if(m_directory.changes, [&](const auto& each) {
+            return each.second.kind == ChangeKind::Move && !isStalled(each.second);
         }));
 }
 
@@ -113,6 +121,7 @@ std::size_t Partitioning::movesUnderWay() const
 void Partitioning::pump(Out& out)
 {
     pumpJoins(out);
+    avoidSilent(out);
     const auto wishes = m_directory.wishes;
     for (const auto& [shard, to] : wishes) {
         if (movesUnderWay() >= parameters().concurrentMoves) {
@@ -126,7 +135,7 @@ void Partitioning::pump(Out& out)
         const auto from = m_directory.stores.find(place->owner);
         const bool lost =
             from != m_directory.stores.end() && from->second.membership == Membership::Lost;
-        if (m_directory.changeOf(shard) != nullptr || lost) {
+        if (m_directory.changeOf(shard) != nullptr || lost || isPostponed(shard)) {
             continue;
         }
         Change move;
@@ -155,7 +164,10 @@ void Partitioning::pumpJoins(Out& out)
             continue;
         }
         if (left->owner != right->owner) {
-            commit(SetWishes{{{right->shard, right->owner, left->owner}}}, out);
+            // A shard that must leave its node does not wait for a silent one.
+            if (!isSilent(left->owner) || isActive(m_directory.stores, right->owner)) {
+                commit(SetWishes{{{right->shard, right->owner, left->owner}}}, out);
+            }
             continue;
         }
         Change merge;
@@ -289,6 +301,10 @@ void Partitioning::onMessage(const Moment& moment, NodeId, const Reshaped& news,
     commit(EndChange{news.number, news.done, news.at}, out);
     m_known.erase(change.shard);
     m_known.erase(change.other);
+    if (news.done) {
+        m_averages.erase(change.shard);
+        m_averages.erase(change.other);
+    }
     // Wait before the next change: the known load belongs to the old shape.
     keepQuiet(moment, change.shard);
     keepQuiet(moment, change.other);
@@ -341,12 +357,7 @@ void Partitioning::replaceLost(NodeId lost, Out& out)
     for (const auto& place : places) {
         if (place.owner == lost && m_directory.changeOf(place.shard) == nullptr) {
             const auto wish = m_directory.wishes.find(place.shard);
-            const bool hashed = isHashed(parameters().strategy);
-            grant(place,
-                  wish != m_directory.wishes.end() ? wish->second
-                      : hashed                     ? m_placement->ownerOf(place, m_directory.stores)
-                                                   : leastLoaded(m_directory.stores),
-                  out);
+            grant(place, wish != m_directory.wishes.end() ? wish->second : refugeOf(place), out);
         }
     }
 }

@@ -214,6 +214,9 @@ void Partitioning::operate(const Moment&, RequestId id, const Move& order, Out& 
         return;
     }
     const auto was = goesTo(*place);
+    if (was != order.to && isSilent(was)) {
+        giveUpMerge(order.shard, out);
+    }
     plan(id,
          was == order.to ? std::vector<Wish>{} : std::vector<Wish>{{order.shard, was, order.to}},
          out);

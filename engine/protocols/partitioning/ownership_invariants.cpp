@@ -253,16 +253,26 @@ public:
         if (!step.there() || step.machine().role() != Role::MapService) {
             return std::nullopt;
         }
-        const auto moves =
-            std::ranges::count_if(step.machine().directory().changes, [](const auto& each) {
-                return each.second.kind == ChangeKind::Move;
-            });
+        // Stalled moves go on when their node is back, so the limit holds when a move begins.
+        const auto& directory = step.machine().directory();
+        const auto before = std::exchange(m_version, directory.version);
+        const bool begins = std::ranges::any_of(directory.changes, [&](const auto& each) {
+            return before != 0 && each.first > before && each.second.kind == ChangeKind::Move;
+        });
+        const auto moves = std::ranges::count_if(directory.changes, [&](const auto& each) {
+            return each.second.kind == ChangeKind::Move && !step.machine().isStalled(each.second);
+        });
         const auto most = step.machine().parameters().concurrentMoves;
-        if (moves > static_cast<std::ptrdiff_t>(most)) {
+        if (begins && moves > static_cast<std::ptrdiff_t>(most)) {
             return fmt::format("{} shards move at once, at most {} may", moves, most);
         }
         return std::nullopt;
     }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_version); }
+
+private:
+    Epoch m_version = 0;
 };
 
 /// Monotonicity: if a bucket is added, an item may move to it, but not from one old bucket to

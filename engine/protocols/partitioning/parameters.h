@@ -59,11 +59,14 @@ struct Parameters
     double leaseDriftBound = 1.1;
     Mistake mistake = Mistake::None;
     bool cancelsMoves = true;
+    std::uint32_t silentAfter = 10;
+    std::uint32_t loadMemory = 50;
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (strategy, nodes, spares, routers, slots, tokens, weights, bounds, groups,
                        chunk, concurrentMoves, splitKeys, splitLoad, mergeKeys, balance, retry,
-                       report, retention, lease, leaseDriftBound, mistake, cancelsMoves))
+                       report, retention, lease, leaseDriftBound, mistake, cancelsMoves,
+                       silentAfter, loadMemory))
 
 /// Whether keys are placed by their hash, so that the set of nodes determines the owners.
 constexpr bool isHashed(Strategy strategy)

@@ -26,7 +26,8 @@ BOOST_DESCRIBE_ENUM(Timer, Again, Drive, Report, Resend, Discard)
 /// A router, the map service or a storage node of a partitioned store. One source file for each
 /// part of the protocol: router (clients and owners), serving (a storage node's answers), migration
 /// (moving shards), cancellation (of moves), map_service (the map and its changes), operator (the
-/// operator's requests), balance (automatic splits, merges and moves).
+/// operator's requests), balance (automatic splits, merges and moves), silence (nodes that do not
+/// report).
 class Partitioning
 {
 public:
@@ -66,6 +67,9 @@ public:
     [[nodiscard]] const std::map<ShardId, Outgoing>& outgoing() const { return m_outgoing; }
     [[nodiscard]] const PerNode<StoreLoad>& loads() const { return m_loads; }
     [[nodiscard]] double skew() const { return m_skew; }
+
+    /// Whether the change waits for a node that does not report.
+    [[nodiscard]] bool isStalled(const Change&) const;
 
 private:
     // router.cpp
@@ -119,6 +123,7 @@ private:
     [[nodiscard]] bool isUnwanted(const Change&) const;
     void cancelMove(const Released&, Out&);
     void endCancelled(const Moment&, const Change&, Out&);
+    void giveUpMerge(ShardId right, Out&);
     void discardCancelled(const NewMap&, Out&);
 
     // map_service.cpp
@@ -141,6 +146,14 @@ private:
     void keepQuiet(const Moment&, ShardId);
     void sumLoads();
     [[nodiscard]] std::size_t movesUnderWay() const;
+
+    // silence.cpp
+    bool countSilence(const Moment&, NodeId reporter);
+    [[nodiscard]] bool isSilent(NodeId) const;
+    [[nodiscard]] bool isPostponed(ShardId) const;
+    [[nodiscard]] Stores takers(const Stores&) const;
+    [[nodiscard]] NodeId refugeOf(const Place&) const;
+    void avoidSilent(Out&);
 
     // operator.cpp
     void operate(const Moment&, RequestId, const Add&, Out&);
@@ -166,15 +179,28 @@ private:
         ShardId shard;
         NodeId owner;
         double weight;
+        double variance; ///< of the weight
     };
+    enum class Spread : std::uint8_t {
+        Displaced, ///< only shards that must leave their node
+        ToOne,
+        All,
+        Lasting, ///< like All, by the average load, and only for a gain that is no noise
+    };
+    void addToAverage(const ShardLoad&, Duration over);
+    [[nodiscard]] AverageLoad averageOf(ShardId) const;
+    [[nodiscard]] bool isHot(ShardId, std::uint64_t rate) const;
+    [[nodiscard]] bool isSkewLasting() const;
+    [[nodiscard]] double gainOf(const std::vector<Wish>&) const;
+    [[nodiscard]] std::vector<Wish> lastingMoves() const;
+    static Weighed* bestToMove(std::vector<Weighed>&, NodeId from, NodeId to, double gap);
     void considerShape(const Moment&, Out&);
     void considerSplit(const Moment&, const Place&, Out&);
     void considerMerge(const Moment&, const Place&, const Place&, Out&);
     [[nodiscard]] bool isQuiet(const Moment&, ShardId) const;
     void considerMoves(const Moment&, Out&);
-    [[nodiscard]] std::vector<Weighed> weighed() const;
+    [[nodiscard]] std::vector<Weighed> weighed(Spread) const;
     [[nodiscard]] double measureOf(const Place&) const;
-    enum class Spread : std::uint8_t { Displaced, ToOne, All };
     [[nodiscard]] std::vector<Wish> evenly(const Stores& stores, Spread, NodeId joins = {}) const;
     [[nodiscard]] NodeId leastLoaded(const Stores& stores) const;
     [[nodiscard]] NodeId goesTo(const Place&) const;
@@ -212,12 +238,15 @@ private:
     std::map<std::uint64_t, Instant> m_reports{}; ///< when unanswered reports were sent
     Instant m_reportedAt{};
     Instant m_leaseUntil{};
+    PerNode<Duration> m_silences{}; ///< for how long only other nodes have reported
+    Instant m_heardAt{}; ///< when the newest report arrived
+    std::map<ShardId, AverageLoad> m_averages{};
 
     BOOST_DESCRIBE_CLASS(Partitioning, (), (), (),
                          (m_role, m_version, m_load, m_directory, m_holdings, m_places, m_asks,
                           m_asksBegun, m_touching, m_loads, m_skew, m_known, m_quiet, m_balancedAt,
                           m_leases, m_outgoing, m_held, m_asked, m_round, m_reports, m_reportedAt,
-                          m_leaseUntil))
+                          m_leaseUntil, m_silences, m_heardAt, m_averages))
 };
 
 constexpr auto facets(Tag<Partitioning>)
@@ -230,6 +259,8 @@ constexpr auto facets(Tag<Partitioning>)
         FieldFacet{"leases", Facet::Detail},     FieldFacet{"asked", Facet::Detail},
         FieldFacet{"round", Facet::Detail},      FieldFacet{"reports", Facet::Detail},
         FieldFacet{"reportedAt", Facet::Detail}, FieldFacet{"leaseUntil", Facet::Detail},
+        FieldFacet{"silences", Facet::Detail},   FieldFacet{"heardAt", Facet::Detail},
+        FieldFacet{"averages", Facet::Detail},
     };
 }
 

@@ -11,12 +11,6 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
-bool isActive(const Stores& stores, NodeId node)
-{
-    const auto found = stores.find(node);
-    return found != stores.end() && found->second.membership == Membership::Active;
-}
-
 /// "price/": the prefix of rows in a group of columns.
 std::string prefixOf(const std::vector<std::string>& group)
 {
@@ -29,6 +23,12 @@ Span onlyPoint(const Point& point)
 }
 
 } // namespace
+
+bool isActive(const Stores& stores, NodeId node)
+{
+    const auto found = stores.find(node);
+    return found != stores.end() && found->second.membership == Membership::Active;
+}
 
 Placement::Placement(const Parameters& parameters)
     : m_parameters(parameters)

@@ -95,4 +95,7 @@ constexpr auto tones(describe::Tag<Membership>)
                       EnumeratorTone{"Lost", Tone::Bad}};
 }
 
+/// Whether the node takes shards.
+bool isActive(const Stores& stores, NodeId node);
+
 } // namespace lightcone::protocols::partitioning

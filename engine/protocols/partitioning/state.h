@@ -86,6 +86,19 @@ struct KnownLoad
 };
 BOOST_DESCRIBE_STRUCT(KnownLoad, (), (keys, rate))
 
+/// The reports about a shard, added up. Older ones count less.
+struct AverageLoad
+{
+    double requests = 0;
+    double seconds = 0;
+
+    [[nodiscard]] double rate() const { return seconds > 0 ? requests / seconds : 0; }
+
+    /// Of the rate, at most, if requests come independently of each other.
+    [[nodiscard]] double variance() const { return seconds > 0 ? rate() / seconds : 0; }
+};
+BOOST_DESCRIBE_STRUCT(AverageLoad, (), (requests, seconds))
+
 enum class Phase : std::uint8_t {
     Copying, ///< all keys that existed when the move began
     CatchingUp, ///< keys that were written in the meantime

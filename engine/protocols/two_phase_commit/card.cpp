@@ -52,6 +52,12 @@ std::vector<node::ParameterCard> parameterCards()
          .text = "How long a participant in doubt waits between questions; with threePhase longer "
                  "than voteTimeout.",
          .range = {1us, 24h}},
+        {.name = "logsAborts",
+         .text = "Whether an abort is on disk before the client hears of it. Otherwise a late copy "
+                 "of the request can commit after a crash."},
+        {.name = "checksGuesses",
+         .text = "Whether heuristic needs the transaction's number while a guess from before a "
+                 "restart is open. Otherwise a retry can decide a second transaction."},
         {.name = "mistake", .text = "Enables a mistake that people really make."},
     };
 }
@@ -136,7 +142,7 @@ node::Card TwoPhaseCommit::card()
         {"committing", "Has decided to commit; not everybody has acknowledged."},
         {"aborting", "Has decided to abort; not everybody has acknowledged."},
     };
-    card.behaviour = 3;
+    card.behaviour = 4;
     card.layout = node::Layout::Tiers;
     card.parameters = parameterCards();
     card.requests = requestCards();

@@ -5,6 +5,15 @@
 // The second phase on the coordinator: it decides, writes the records of its variant, sends the
 // decision, collects acknowledgements and forgets the transaction.
 namespace lightcone::protocols::two_phase_commit {
+namespace {
+
+bool isTriedAgain(const Transaction& aborted, const Parameters& parameters)
+{
+    const bool inTheWay = aborted.reason == Reason::Died || aborted.reason == Reason::LockTimeout;
+    return inTheWay && aborted.restarts < parameters.restarts;
+}
+
+} // namespace
 
 /// R*, §2: all votes are yes. The coordinator forces a commit record and then sends COMMIT to all
 /// subordinates.
@@ -63,9 +72,12 @@ void TwoPhaseCommit::abort(const Moment& moment, TransactionId id, Reason reason
     out.disarm(Timer::Votes, id);
     out.note("decides: transaction {} is aborted ({})", id, describe::nameOf(reason));
     const bool waits = asked && acknowledges(Outcome::Aborted) && !hearers.empty();
-    if (waits) {
-        out.write(DecisionRecord{id, Outcome::Aborted, hearers, transaction.request, {}});
-    } else if (asked && !is(Variant::PresumedAbort) && !is(Variant::PresumedNothing)) {
+    const bool logsAnswer = parameters().logsAborts && !isTriedAgain(transaction, parameters());
+    if (waits || logsAnswer) {
+        out.write(DecisionRecord{id, Outcome::Aborted, waits ? hearers : NodeSet{},
+                                 transaction.request, logsAnswer ? finalAbort(reason) : Values{}});
+    }
+    if (!waits && asked && !is(Variant::PresumedAbort) && !is(Variant::PresumedNothing)) {
         out.write(EndRecord{id}, node::Sync::Lazy); // completes the collecting record
     }
     tell(id, transaction, out);
@@ -125,9 +137,7 @@ void TwoPhaseCommit::answerCommitted(TransactionId id, const Transaction& transa
 void TwoPhaseCommit::answerAborted(const Moment& moment, TransactionId id,
                                    const Transaction& transaction, Out& out)
 {
-    const bool inTheWay =
-        transaction.reason == Reason::Died || transaction.reason == Reason::LockTimeout;
-    if (inTheWay && transaction.restarts < parameters().restarts) {
+    if (isTriedAgain(transaction, parameters())) {
         m_reruns[id] = {transaction.request, transaction.age, transaction.restarts + 1,
                         transaction.operations, transaction.reason};
         const auto pause = parameters().restartAfter;

@@ -1,5 +1,8 @@
 #include "engine/protocols/two_phase_commit/durable.h"
 
+#include <boost/describe/enum_from_string.hpp>
+#include <boost/describe/enum_to_string.hpp>
+
 #include <algorithm>
 
 namespace lightcone::protocols::two_phase_commit {
@@ -86,9 +89,15 @@ void perform(Durable& disk, const DecisionRecord& record)
                                           record.values};
     }
     auto& session = disk.sessions[record.request.client];
-    if (record.outcome == Outcome::Committed && session.sequence <= record.request.sequence) {
+    if (session.sequence > record.request.sequence) {
+        return;
+    }
+    if (record.outcome == Outcome::Committed) {
         session = {record.request.sequence, record.transaction, record.outcome, Reason::None,
                    record.values};
+    } else if (!record.values.empty()) {
+        session = {record.request.sequence, record.transaction, record.outcome, Reason::None, {}};
+        boost::describe::enum_from_string(record.values.begin()->second.c_str(), session.reason);
     }
 }
 
@@ -98,6 +107,11 @@ void perform(Durable& disk, const EndRecord& record)
 }
 
 } // namespace
+
+Values finalAbort(Reason reason)
+{
+    return {{"reason", boost::describe::enum_to_string(reason, "")}};
+}
 
 void install(const Values& writes, kv::Entries& store)
 {

@@ -92,6 +92,9 @@ struct DecisionRecord
 };
 BOOST_DESCRIBE_STRUCT(DecisionRecord, (), (transaction, outcome, participants, request, values))
 
+/// The values of a DecisionRecord whose abort is the answer to its request.
+Values finalAbort(Reason reason);
+
 /// All participants know the decision: the coordinator may forget it.
 struct EndRecord
 {

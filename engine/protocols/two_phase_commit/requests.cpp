@@ -154,6 +154,18 @@ void TwoPhaseCommit::request(const Moment& moment, RequestId id, const Heuristic
                        : fmt::format("{} is not in doubt", nameOf(self())));
         return;
     }
+    // A crash has deleted the sessions, so this may be a retry that meant the earlier transaction.
+    const auto earlier = std::ranges::find_if(m_branches, [&](const auto& each) {
+        return each.second.recovered && !each.second.worked
+            && each.second.heuristic == heuristic.outcome;
+    });
+    if (parameters().checksGuesses && heuristic.transaction == 0 && earlier != m_branches.end()) {
+        out.refuse(id,
+                   fmt::format("an operator decided transaction {} before {} restarted: expected "
+                               "the number {} to decide that one too",
+                               earlier->first, nameOf(self()), found->first));
+        return;
+    }
     auto& [transaction, branch] = *found;
     out.write(HeuristicRecord{transaction, heuristic.outcome});
     out.note("an operator decides that transaction {} is {}", transaction,

@@ -81,6 +81,42 @@ TEST(TwoPhaseCommitLateMessages, ACopyOfAnOperatorsRequestDecidesNothingMore)
     EXPECT_EQ(p1.refusal(first), "the client has gone on to another request since");
 }
 
+TEST(TwoPhaseCommitLateMessages, ARetryOfAGuessAfterACrashDecidesNothingMore)
+{
+    for (const bool checks : {true, false}) {
+        auto parameters = withMoney(Variant::PresumedAbort);
+        parameters.checksGuesses = checks;
+        Process p1(2, parameters);
+        for (const TransactionId id : {1, 2}) {
+            p1.receive(1, Work{id, id, 1, 0, 1, {Add{id == 1 ? "a" : "d", 1}}});
+            p1.receive(1, Prepare{id, 1, both(), 1});
+        }
+        const auto first = p1.ask(Heuristic{0, Outcome::Aborted});
+        p1.start();
+        p1.askAgain(first, Heuristic{0, Outcome::Aborted});
+        EXPECT_NE(p1.machine().branches().at(2).heuristic.has_value(), checks);
+        EXPECT_TRUE(p1.answer<Resolved>(p1.ask(Heuristic{2, Outcome::Aborted})));
+    }
+}
+
+TEST(TwoPhaseCommitLateMessages, ALoggedAbortStaysTheAnswerAfterACrash)
+{
+    for (const bool logs : {true, false}) {
+        auto parameters = withMoney(Variant::PresumedAbort);
+        parameters.logsAborts = logs;
+        Process tm(1, parameters);
+        const auto id = tm.ask(Transfer{"a", "b", 1});
+        tm.fire(Timer::Work, 1);
+        const auto reason = tm.answer<Aborted>(id).value().reason;
+        tm.start();
+        tm.askAgain(id, Transfer{"a", "b", 1});
+        EXPECT_EQ(tm.sent<Work>().empty(), logs);
+        if (logs) {
+            EXPECT_EQ(tm.answer<Aborted>(id).value().reason, reason);
+        }
+    }
+}
+
 // The reports from before the crash were true then. The participants may have committed since.
 TEST(TwoPhaseCommitLateMessages, ReportsFromBeforeACrashDoNotCount)
 {

@@ -143,6 +143,7 @@ void vary(SeedPlan& plan, Dice& dice)
     parameters.cooperative = dice.chance(0.5);
     parameters.deadlocks = dice.chance(0.5) ? Deadlocks::WaitDie : Deadlocks::Timeout;
     parameters.restarts = static_cast<std::uint32_t>(dice.below(4));
+    parameters.logsAborts = parameters.restarts == 1;
     plan.setup = setupOf(rich(parameters));
 }
 

@@ -29,8 +29,18 @@ void LoadBalancer::startBalancer(const Moment& moment, const Durable& disk, Out&
     out.write(Booted{m_boot});
     m_round = roundsBegin();
     m_configuration = disk.configuration;
-    if (m_configuration.version == 0) {
+    // Backends may have been added or removed since the configuration was stored.
+    const auto& stored = disk.configuration;
+    m_configuration.weights = m_plan->weights;
+    std::copy_n(stored.weights.begin(), std::min(stored.weights.size(), m_plan->weights.size()),
+                m_configuration.weights.begin());
+    if (!validateWeights(m_configuration.weights, m_plan->backends.size())) {
         m_configuration.weights = m_plan->weights;
+    }
+    for (const auto backend : stored.drained) {
+        if (!std::ranges::binary_search(m_plan->backends, backend)) {
+            m_configuration.drained.erase(backend);
+        }
     }
     if (makes(Mistake::ForgetsDraining)) {
         m_configuration.drained.clear();

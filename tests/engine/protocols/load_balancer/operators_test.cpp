@@ -148,5 +148,25 @@ TEST(Operators, SlowAndFailHaveTheirRanges)
     EXPECT_EQ(backend.machine().role(), Role::Backend) << "a restart cures it";
 }
 
+TEST(StoredConfiguration, FollowsTheNumberOfBackends)
+{
+    for (const auto& expected : std::vector<std::vector<std::uint32_t>>{{5, 4}, {5, 4, 3, 1}}) {
+        Parameters parameters;
+        parameters.backends = static_cast<std::uint32_t>(expected.size());
+        const Plan plan(parameters);
+        Durable disk;
+        disk.configuration.version = 1;
+        disk.configuration.weights = {5, 4, 3};
+        disk.configuration.drained.insert(NodeId(plan.backends.front().value + 2));
+        LoadBalancer balancer({plan.balancers.front(), setupOf(parameters)});
+        Dice dice(1);
+        node::Effects effects;
+        node::Out<LoadBalancer> out(effects);
+        balancer.onStart({Instant{}, dice}, disk, out);
+        EXPECT_EQ(balancer.configuration().weights, expected);
+        EXPECT_EQ(balancer.configuration().drained.empty(), expected.size() < 3);
+    }
+}
+
 } // namespace
 } // namespace lightcone::protocols::load_balancer

@@ -320,9 +320,9 @@ std::vector<Wish> Partitioning::lastingMoves() const
         return {};
     }
     const auto newest = evenly(m_directory.stores, Spread::All);
-    const bool isAsGood =
-        newest.size() <= lasting.size() && gainOf(newest) >= (1 - leastGain) * gain;
-    return isAsGood ? newest : lasting;
+    // More moves must gain more.
+    const auto needed = newest.size() > lasting.size() ? 1 + leastGain : 1 - leastGain;
+    return gainOf(newest) >= needed * gain ? newest : lasting;
 }
 
 void Partitioning::considerMoves(const Moment& moment, Out& out)

@@ -54,7 +54,8 @@ std::vector<node::ParameterCard> parameterCards()
          .range = {1us, 24h}},
         {.name = "logsAborts",
          .text = "Whether an abort is on disk before the client hears of it. Otherwise a late copy "
-                 "of the request can commit after a crash."},
+                 "of the request can commit after a crash.",
+         .live = "true"},
         {.name = "checksGuesses",
          .text = "Whether heuristic needs the transaction's number while a guess from before a "
                  "restart is open. Otherwise a retry can decide a second transaction."},

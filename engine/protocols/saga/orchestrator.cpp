@@ -266,6 +266,10 @@ void Saga::settleWhatEnded(Out& out)
 void Saga::resumeAfterCrash(const Moment& moment, Out& out)
 {
     for (auto& run : m_runs) {
+        if (!run.open() && run.settled) {
+            run.tries = 0;
+            continue; // The script may no longer have this saga.
+        }
         m_focus = run.open() ? run.saga : m_focus;
         run.tries = run.state == SagaState::Parked ? run.tries : 0;
         if (run.open()) {

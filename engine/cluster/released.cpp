@@ -53,6 +53,7 @@ constexpr StepChange stepChanges[] = {
     {"load_balancer", 2, "", "keepsTurns=false forgiveEvery=0s"},
     {"load_balancer", 3, "", "passOnAfter=0"},
     {"partitioning", 5, "", "cancelsMoves=false"},
+    {"partitioning", 6, "", "silentAfter=0 loadMemory=0"},
     {"paxos", 8, "reads=lease", ""},
     {"paxos", 9, "mode=multi", "catchUpWindow=0 preVote=false"},
     {"paxos", 10, "", "", true},
@@ -67,6 +68,8 @@ constexpr StepChange stepChanges[] = {
     {"replication", 12, "", "dropsDeaf=false"},
     {"replication", 13, "", "avoidsDeadViews=false"},
     {"replication", 14, "strategy=quorum", "retiresOldDisk=false"},
+    {"saga", 2, "", "countsOnce=false logsSettles=false"},
+    {"two_phase_commit", 4, "", "checksGuesses=false"},
 };
 
 bool appliesTo(const StepChange& change, const describe::Value& parameters)

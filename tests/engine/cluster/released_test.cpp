@@ -55,11 +55,13 @@ describe::Value parametersOf(const std::string& id, std::string_view settings)
     return describe::parseFields(setup->parameters, settings).value();
 }
 
-/// The fields that were added since come last, from `feeds` on.
+/// The fields that were added since come last, from one of these on.
 describe::ShapePtr releasedState(const node::Card& card)
 {
     auto shape = std::make_shared<describe::Shape>(*card.state);
-    shape->fields.resize(shape->fieldIndex("feeds").value_or(shape->fields.size()));
+    for (const auto* added : {"feeds", "silences"}) {
+        shape->fields.resize(shape->fieldIndex(added).value_or(shape->fields.size()));
+    }
     return shape;
 }
 
@@ -130,7 +132,9 @@ TEST(ReleasedSteps, NeedSettingsWhereAStepWasCorrected)
            "fallBack=true dropAfter=0s catchUpWindow=0 admitsUnderLoad=false repeatsSeal=false "
            "countsUnacknowledged=true dropsDeaf=false avoidsDeadViews=false");
     expect("load_balancer", "backends=4", "keepsTurns=false forgiveEvery=0s passOnAfter=0");
-    expect("partitioning", "nodes=3", "cancelsMoves=false");
+    expect("partitioning", "nodes=3", "cancelsMoves=false silentAfter=0 loadMemory=0");
+    expect("saga", "versionFile=true", "countsOnce=false logsSettles=false");
+    expect("two_phase_commit", "participants=2", "checksGuesses=false");
 }
 
 TEST(ReleasedSteps, MayDifferWhereNoSettingRestoresThem)
@@ -186,11 +190,11 @@ TEST(ReleasedSteps, OfRelease04AreRepeatedToo)
 
 TEST(ReleasedSteps, AreAnnouncedByNodesThatStillTakeThem)
 {
-    const auto& card = node::findProtocol("saga")->card();
-    EXPECT_EQ(announcedShapes(card, parametersOf("saga", "")), pinnedOf("saga").watched);
+    const auto& card = node::findProtocol("load_balancer")->card();
+    EXPECT_EQ(announcedShapes(card, parametersOf(card.id, "")), 0xA25F149E163C0267);
     auto later = card;
     ++later.behaviour;
-    EXPECT_EQ(announcedShapes(later, parametersOf("saga", "")), watchedShapes(later));
+    EXPECT_EQ(announcedShapes(later, parametersOf(card.id, "")), watchedShapes(later));
     for (const auto* id : {"raft", "paxos", "replication"}) {
         const auto& changed = node::findProtocol(id)->card();
         EXPECT_EQ(announcedShapes(changed, parametersOf(id, "")), watchedShapes(changed));
@@ -200,7 +204,7 @@ TEST(ReleasedSteps, AreAnnouncedByNodesThatStillTakeThem)
 
 TEST(ReleasedStates, AreRestoredWithoutTheFieldsThatWereAddedSince)
 {
-    for (const auto* id : {"raft", "paxos", "replication"}) {
+    for (const auto* id : {"raft", "paxos", "replication", "partitioning"}) {
         const auto& protocol = *node::findProtocol(id);
         const auto setup = protocol.setup(parametersOf(id, "")).value();
         const auto whole = protocol.makeNode(NodeId(1), setup)->describe();

@@ -118,10 +118,14 @@ std::vector<LoggedCluster> ClusterFinder::find() &&
         if (places.try_emplace(rootOf(each), clusters.size()).second) {
             const auto& group = groupOf(each);
             const auto& first = m_log.known(each);
-            clusters.push_back({!group.cluster.empty()
-                                    ? "cluster " + std::string(group.cluster)
-                                    : std::string(group.product.empty() ? "cluster" : group.product)
-                                        + " of " + (first.name.empty() ? first.id : first.name)});
+            const auto& name = first.name.empty() ? first.id : first.name;
+            // A bare number would be read as the cluster's size.
+            const auto* of =
+                name.find_first_not_of("0123456789") == name.npos ? " of member " : " of ";
+            clusters.push_back(
+                {!group.cluster.empty()
+                     ? "cluster " + std::string(group.cluster)
+                     : std::string(group.product.empty() ? "cluster" : group.product) + of + name});
             clusters.back().number = clusters.size() - 1;
         }
     }

@@ -573,6 +573,15 @@ private:
         }
     }
 
+    /// Without a stamp or a term, nothing ties a campaign to the win in another node's file.
+    [[nodiscard]] bool isUnplaced(const Campaign& campaign, const Leadership& leadership) const
+    {
+        return !m_builder.hasTimes() && !campaign.ballot && !campaign.term
+            && campaign.node != leadership.node
+            && m_builder.seen(campaign.line.mark).place.input
+            != m_builder.seen(leadership.begin.mark).place.input;
+    }
+
     void takeCampaigns(const Leadership& leadership, Election& election)
     {
         std::vector<std::size_t> taken;
@@ -581,7 +590,10 @@ private:
             const auto& campaign = m_found.campaigns[place];
             const bool isLater = leadership.term
                 && (campaign.ballot ? campaign.ballot : campaign.term) > leadership.term;
-            (isLater && later.size() < mostWaitingCampaigns ? later : taken).push_back(place);
+            ((isLater || isUnplaced(campaign, leadership)) && later.size() < mostWaitingCampaigns
+                 ? later
+                 : taken)
+                .push_back(place);
         }
         m_pending = std::move(later);
         auto series = splitIntoSeries(taken);

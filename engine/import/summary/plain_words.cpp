@@ -22,7 +22,7 @@ bool saysTimerRanOut(std::string_view text, bool isCampaign)
     thread_local auto ranOut = plainWords(
         R"(time[ds][ _-]?out|time(?:r|[ _]?out)[ _](?:\(\S+\) )?(?:has |is |was )?)"
         R"((?:reached|expir|elapsed|fire[ds]|occurr|trigger|ran out|exceeded)|)"
-        R"((?<!with |new |next |random |_election_)time[ _]?out\b(?! now| is| of|\W{0,3}\d|[=(]|\.\w)|)"
+        R"((?<!with |(?<!due) to |new |next |random |_election_)time[ _]?out\b(?! now| is| of| (?:re)?started(?! (?:an? |new )*elect)|\W{0,3}\d|[=(]|\.\w)|)"
         R"((?:\bno|missed|missing|(?:not|n't) (?:receive|hear)d?(?: an?y?)?) (?:leader )?heart ?beat|)"
         R"(超时(?!时间))");
     thread_local auto ofElection =

@@ -35,7 +35,15 @@ struct Specimen
     bool hasNode = false;
     char role = 0; ///< its first letter, in lower case
     std::string term{};
+    bool isHearsay = false; ///< the role is that of another node
 };
+
+bool isHearsay(const Reading& reading, std::string_view file, Hearsay& hearsay)
+{
+    const auto origin = reading.line.source.empty() ? file : reading.line.source;
+    return !hearsay.otherWinner(reading, reading.has(Slot::Node) ? reading[Slot::Node] : origin)
+                .empty();
+}
 
 /// The order in which files were named must not change what is inferred.
 std::vector<std::reference_wrapper<const Input>> firstByName(std::span<const Input> inputs,
@@ -60,8 +68,11 @@ std::vector<Specimen> specimensOf(const Mapping& mapping, std::span<const Input>
     std::vector<Specimen> all;
     auto reader = LineReader::of(mapping);
     const auto sample = firstByName(inputs, reader ? inputsForInference : 0);
+    const auto files = nodesOfFiles(inputs);
     std::string room;
+    Hearsay hearsay;
     for (const Input& input : sample) {
+        const auto& file = files[static_cast<std::size_t>(&input - inputs.data())];
         Lines lines(input.binary ? "" : std::string_view(input.text));
         std::size_t run = 0;
         auto left = linesForInference / sample.size();
@@ -91,7 +102,7 @@ std::vector<Specimen> specimensOf(const Mapping& mapping, std::span<const Input>
                                                    : input.name + std::string(reading.line.source),
                            reading.has(Slot::Node),
                            role.empty() ? '\0' : static_cast<char>(role.front() | 0x20),
-                           std::string(reading[Slot::Term])});
+                           std::string(reading[Slot::Term]), isHearsay(reading, file, hearsay)});
         }
     }
     return all;
@@ -612,13 +623,16 @@ private:
     }
 
     /// Whether lines without a node are of several: one node does not become a candidate for the
-    /// same term twice in a row.
+    /// same term twice in a row, nor win two elections in a row.
     [[nodiscard]] bool mixesNodes() const
     {
         constexpr std::size_t end = 20;
-        const auto isRepeated = [](const Specimen& one, const Specimen& next) {
-            return !one.hasNode && one.role == 'c' && next.role == 'c' && !one.term.empty()
-                && one.term == next.term && one.writer == next.writer && one.line.size() > end
+        const auto isRepeated = [this](const Specimen& one, const Specimen& next) {
+            const bool isOnce = one.term.empty()
+                ? one.role == 'l' && !m_hasOrigins && one.line.find("lection") != one.line.npos
+                : one.role == 'c';
+            return !one.hasNode && isOnce && next.role == one.role && one.term == next.term
+                && one.writer == next.writer && one.line.size() > end
                 && next.line.ends_with(one.line.substr(one.line.size() - end));
         };
         // Lines of JSON end alike, whatever they say.
@@ -631,7 +645,7 @@ private:
     {
         std::map<std::pair<std::size_t, std::string>, std::set<std::string>> leaders;
         for (const auto& each : std::span(m_lines).first(earlyLines())) {
-            if (each.role == 'l' && !each.term.empty()) {
+            if (each.role == 'l' && !each.term.empty() && !each.isHearsay) {
                 leaders[{each.run, each.term}].insert(each.writer);
             }
         }

@@ -2,6 +2,8 @@
 
 #include "engine/import/input/json_line.h"
 #include "engine/import/run/scalar.h"
+#include "engine/import/run/states.h"
+#include "engine/import/summary/plain_words.h"
 
 #include <algorithm>
 #include <charconv>
@@ -333,8 +335,36 @@ void LineEvents::addEvidence(const Reading& reading, Mark mark, NodeId writer, S
     }
 }
 
+void LineEvents::followLead(const Reading& reading, Mark mark, NodeId node)
+{
+    auto& life = m_lives[node.value];
+    if (reading.has(Slot::Role)) {
+        life.leads = raftRoleIn(reading[Slot::Role]) == RaftRole::Leader;
+        life.lastLines = {};
+    }
+    life.leads = life.leads && !reading.has(Slot::Started) && !reading.has(Slot::Crashed);
+    life.lastLines = {life.lastLines[1], life.lastLines[2], mark};
+}
+
+/// A leader whose log ends with the usual words for a shutdown leads no longer.
+void LineEvents::addShutdowns()
+{
+    const auto stops = [this](Mark mark) { return mark && saysShutdown(builder.seen(mark).text); };
+    for (const auto& life : m_lives) {
+        const auto lines = std::span(life.lastLines).first(life.leads ? life.lastLines.size() : 0);
+        if (const auto line = std::ranges::find_if(lines, stops); line != lines.end()) {
+            builder.raft(*line, {.clue = Clue::Shutdown});
+            builder.set(*line, "role", raftRoleNames[static_cast<std::size_t>(RaftRole::Unknown)],
+                        describe::Facet::Role);
+        }
+    }
+}
+
 Builder LineEvents::finish() &&
 {
+    if (!builder.hasClues()) {
+        addShutdowns();
+    }
     m_evidence.tell(builder);
     m_unread.tell(builder, m_evidence.leaders());
     return std::move(builder);
@@ -365,6 +395,25 @@ trace::Kind LineEvents::followStart(const Reading& reading, const Line& line)
 Mark LineEvents::add(const Reading& reading, std::uint32_t input, std::string_view writer,
                      Scope scope)
 {
+    const auto named = writerOf(reading);
+    const auto name = named.empty() ? writer : named;
+    const auto winner = scope == Scope::Node ? m_hearsay.otherWinner(reading, name) : std::string();
+    if (winner.empty()) {
+        return addOwn(reading, input, name, scope);
+    }
+    // The writer knows a leader, and the term need not be its own.
+    const auto bit = [](Slot slot) { return 1U << static_cast<unsigned>(slot); };
+    auto heard = reading;
+    heard.values[static_cast<std::size_t>(Slot::Leader)] = winner;
+    heard.given = (heard.given & ~bit(Slot::Role)) | bit(Slot::Leader);
+    heard.guessed = (heard.guessed | bit(Slot::Term)) & heard.given;
+    return addOwn(heard, input, name, scope);
+}
+
+/// Any role in the reading is that of the node with this name.
+Mark LineEvents::addOwn(const Reading& reading, std::uint32_t input, std::string_view name,
+                        Scope scope)
+{
     using trace::Kind;
     const auto stamp = reading.has(Slot::Time) ? readStamp(reading[Slot::Time], m_mapping->unit)
                                                : reading.line.stamp;
@@ -372,8 +421,6 @@ Mark LineEvents::add(const Reading& reading, std::uint32_t input, std::string_vi
         || (reading.has(Slot::Clock) && !readClock(reading[Slot::Clock]))) {
         return {};
     }
-    const auto named = writerOf(reading);
-    const auto name = named.empty() ? writer : named;
     const bool isAhead = isAheadOfRun(reading);
     const bool isOld = isAhead && m_oldWriters.contains(name);
     // A node that only the test before has had gets no lane.
@@ -419,6 +466,9 @@ Mark LineEvents::add(const Reading& reading, std::uint32_t input, std::string_vi
     }
     if (reading.guessed != 0) {
         showGuess(reading, line);
+    }
+    if (scope == Scope::Node) {
+        followLead(reading, mark, line.node);
     }
     addEvidence(reading, mark, scope == Scope::Node ? line.node : NodeId(), scope);
     if (scope == Scope::Node && ((reading.given & raftSlots) != 0 || reading.clue != Clue::None)) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/import/run/builder.h"
+#include "engine/import/text/hearsay.h"
 #include "engine/import/text/leader_evidence.h"
 #include "engine/import/text/line_reader.h"
 
@@ -64,7 +65,13 @@ private:
         bool isUp = false; ///< its first start is over
         std::optional<Duration> since{};
         std::optional<std::string> start{}; ///< the line that has told of it
+        bool leads = false;
+        std::array<Mark, 3> lastLines{}; ///< from the last one with a role on; the newest is last
     };
+
+    Mark addOwn(const Reading&, std::uint32_t input, std::string_view name, Scope);
+    void followLead(const Reading&, Mark, NodeId);
+    void addShutdowns();
 
     trace::Kind followStart(const Reading&, const Line&);
     NodeId nodeOf(std::string_view written);
@@ -86,6 +93,7 @@ private:
     bool m_judgesTerms; ///< Raft's, in lines of any wording
     LeaderEvidence m_evidence;
     UnreadClaims m_unread;
+    Hearsay m_hearsay;
     std::string m_room;
     std::vector<Tick> m_ticks;
     std::vector<Field> m_fields;

@@ -54,6 +54,17 @@ void forgetGuessesInStamp(Reading& reading)
     }
 }
 
+/// Of the slots that one guess has filled. In "became leader for term 7" the term is the win's own,
+/// unlike that of a column, so only the role is in doubt.
+std::uint32_t guessesAmong(std::uint32_t slots, const Reading& reading)
+{
+    constexpr auto term = 1U << static_cast<unsigned>(Slot::Term);
+    constexpr auto both = term | 1U << static_cast<unsigned>(Slot::Role);
+    const bool isWin =
+        (slots & both) == both && raftRoleIn(reading[Slot::Role]) == RaftRole::Leader;
+    return isWin ? slots & ~term : slots;
+}
+
 } // namespace
 
 std::string inLowerCase(std::string_view text)
@@ -318,7 +329,7 @@ void LineReader::readRules(Reading& reading, bool isJson)
         if (rule.pattern.search(isCompact ? compact : reading.searched)) {
             const auto before = reading.given;
             putAll(rule, isCompact ? compact : reading.searched, reading);
-            reading.guessed |= rule.isGuess ? reading.given & ~before : 0;
+            reading.guessed |= rule.isGuess ? guessesAmong(reading.given & ~before, reading) : 0;
             reading.clue = reading.clue == Clue::None ? rule.clue : reading.clue;
         }
     }

@@ -46,7 +46,7 @@ std::vector<MappingRule> raftPhrases()
         {own + R"(\bw(?:on|ins) (?:the )?election ?)" + term, {{"role", "leader"}}},
         {own + R"(\b[Ss]tepp?(?:s|ed|ing)? down\b)", {{"role", "follower"}}},
         {own
-             + R"(\b(?<timedOut>[Ss]tart(?:s|ed|ing)? (?:an? |new |to join )*elect(?:ion)?)\b)"
+             + R"(\b(?<timedOut>[Ss]tart(?:s|ed|ing)? (?:an? |new |to join )*[Ee]lect(?:ion)?)\b)"
                R"((?! (?i:timer|timeout(?!=)|ticker|loop|thread|monitor)),? ?)"
              + term,
          {{"role", "candidate"}}},

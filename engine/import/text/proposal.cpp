@@ -129,19 +129,36 @@ private:
         if (linesThatFit(glog).size() * 2 > m_lines.size()) {
             return {0, glog};
         }
+        // The number in "Node 1" rises too, from one file to the next.
+        const std::string noName =
+            R"((?!(?i)(?<=node |server |peer |replica |leader |follower |candidate |term )\d{1,3}[:,]?\s))";
         for (const auto& time : times) {
             std::string words;
             for (std::size_t before = 0; before <= mostWordsBeforeTime;
                  ++before, words += "\\S+\\s+") {
                 for (const auto& each : columnsOf("(?<time>" + time + ")")) {
-                    if (linesThatFit(words + each).size() * 2 > m_lines.size()
+                    if (linesThatFit((words + noName).append(each)).size() * 2 > m_lines.size()
                         && mostlyRises(words + each)) {
                         return {before, each};
                     }
                 }
             }
         }
+        for (const auto& each : columnsOf("(?<time>" + times.front() + ")")) {
+            if (standsAmongBanners(each)) {
+                return {0, each};
+            }
+        }
         return {};
+    }
+
+    /// A short log may have more lines of banners and settings than lines with this stamp.
+    [[nodiscard]] bool standsAmongBanners(const std::string& stamp) const
+    {
+        const auto stamped = linesThatFit(stamp).size();
+        return stamped >= 3 && stamped * 10 >= m_lines.size()
+            && linesThatFit("(?!" + stamp + R"().*(?i:leader|candidate|follower|\bterm\b|vote))")
+                   .empty();
     }
 
     /// Other numbers than times go up and down, or take few values.

@@ -163,6 +163,15 @@ private:
             && (m_samples.size() == 1 || m_reader.nextRun(head));
     }
 
+    /// The only lane of a guessed form has its file's name, which would be taken for a node's.
+    [[nodiscard]] bool hasNoNodes() const
+    {
+        return m_samples.size() == 1 && m_mapping.name.empty() && m_mapping.rules.empty()
+            && m_mapping.fields.empty() && !m_reader.knows(Slot::Node)
+            && !m_reader.knows(Slot::Role) && !m_reader.knows(Slot::Term)
+            && m_samples.front().nodes.empty() && originsOf(m_job.inputs).empty();
+    }
+
     /// Where the reading of one input stands.
     struct Position
     {
@@ -361,7 +370,7 @@ private:
     Result<void> readInput(std::uint32_t input)
     {
         Position at{input, m_apart ? m_runs.size() : 0};
-        if (m_mixes = mixesNodes(input); m_mixes) {
+        if (m_mixes = mixesNodes(input); m_mixes || hasNoNodes()) {
             m_remarks.push_back(fmt::format(
                 "No node is found in the lines of {}, so they share one lane and are not judged.",
                 m_job.inputs[input].name));

@@ -8,11 +8,11 @@ namespace {
 
 constexpr std::array<RuleCard, ruleCount> ruleCards{{
     {"One leader a term", "No two nodes lead in the same term.", "Raft §5.2, figure 3",
-     "nothing says who led in which term"},
+     "nothing that was read says who led in which term"},
     {"One vote a term", "A node gives its vote of a term to one candidate at most.", "Raft §5.2",
-     "nothing says who voted for whom in which term"},
+     "nothing that was read says who voted for whom in which term"},
     {"No term falls", "A node's term only ever rises.", "Raft §5.1, figure 2",
-     "no node states its term twice"},
+     "no node's own term was read twice"},
     {"No vote for an older log",
      "A node refuses a candidate whose log ends in an earlier term than its own, or in the same "
      "term at a lower index.",
@@ -25,7 +25,7 @@ constexpr std::array<RuleCard, ruleCount> ruleCards{{
 constexpr std::size_t mostClaims = 8;
 constexpr std::size_t mostLostTerms = 64;
 
-constexpr std::string_view termIsGuessed = "the term is taken from another line";
+constexpr std::string_view termIsGuessed = "the term is only inferred";
 
 /// Keeps the worst finding, and among equals the first. `doubt` is what could explain it.
 void accuse(RuleTally& tally, NodeId node, std::uint64_t place, std::uint64_t earlier,

@@ -128,7 +128,8 @@ void usage(std::ostream& out)
         out << "  " << verb.usage << "\n      " << verb.summary << '\n';
     }
     out << "\nFor every verb:\n"
-           "  TIME has a unit: 200ms, 10s, 5m. --duration TIME says how long to run.\n"
+           "  TIME has a unit: 200ms, 10s, 5m. A verb that runs in real time takes --duration "
+           "TIME.\n"
            "  SCENARIO and FILE may be the name of a lesson: the_leader_crashes, raft/figure_8.\n"
            "  - in place of a file is the standard input or output.\n"
            "  --protocol-module FILE loads the module of your own protocol.\n";

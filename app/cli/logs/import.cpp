@@ -3,6 +3,7 @@
 #include "app/cli/logs/log_expectation.h"
 #include "app/cli/logs/logs.h"
 #include "app/cli/nodes/load.h"
+#include "app/cli/traces/export.h"
 #include "engine/describe/json.h"
 #include "engine/describe/printable.h"
 #include "engine/import/input/memory.h"
@@ -277,14 +278,17 @@ boost::json::value jsonOfJudgedLog(const JudgedLog& log)
 }
 
 /// Of several runs, the first with the worst verdict is written.
-void writeWorstLog(const std::vector<JudgedLog>& logs, const std::string& path)
+void writeWorstLog(const std::vector<JudgedLog>& logs, const std::string& path,
+                   const Options& given)
 {
     const auto badness = [](const JudgedLog& log) {
         return log.has(Standing::Broken) ? 2 : log.has(Standing::Suspect) ? 1 : 0;
     };
     const auto& worst = std::ranges::max_element(logs, {}, badness)->numbered;
-    required(
-        session::saveRecording({worst.run.trace, worst.run.states}, path, ShownWork(path).work()));
+    const session::Recording recording{worst.run.trace, worst.run.states};
+    if (!exportIfPicture(recording, path, given)) {
+        required(session::saveRecording(recording, path, ShownWork(path).work()));
+    }
     if (logs.size() > 1) {
         std::cerr << fmt::format(
             "lightcone-cli import: {} has run {} of {}; --run chooses another\n",
@@ -303,7 +307,7 @@ int judgeLogs(std::span<const importing::Input> inputs, const Options& given)
         addExpectation(expectation, logs);
     }
     if (const auto output = given.find("output")) {
-        writeWorstLog(logs, *output);
+        writeWorstLog(logs, *output, given);
     }
     boost::json::array json;
     int status = fine;
@@ -352,7 +356,8 @@ int importLogs(const Words& arguments)
 {
     Options given("import");
     given.add()("output,o", options::value<std::string>(),
-                "a .lightcone file for the run; of several, for the first with the worst verdict")(
+                "a .lightcone, .svg or .html file for the run; of several, for the first with the "
+                "worst verdict")(
         "expect", options::value<std::vector<std::string>>(),
         "'never QUERY', 'always QUERY', 'eventually QUERY [within 5s]', or a QUERY for the end")(
         "expect-file", options::value<std::vector<std::string>>(), "a file with such lines")(

@@ -1,4 +1,5 @@
-#include "app/cli/arguments.h"
+#include "app/cli/traces/export.h"
+
 #include "app/cli/logs/logs.h"
 #include "app/cli/nodes/load.h"
 #include "app/cli/scenarios/grades.h"
@@ -222,9 +223,9 @@ void warnOfLesson(const session::Recording& recording)
     }
 }
 
-Result<void> writeTo(std::ostream& out, const session::Recording& recording, const Options& given)
+Result<void> writeTo(std::ostream& out, const session::Recording& recording,
+                     const std::string& name, const Options& given)
 {
-    const auto name = given.get<std::string>("to");
     if (name == "scenario") {
         writeScenario(out, recording.trace->about().scenario, given);
         return {};
@@ -258,6 +259,18 @@ Result<void> writeTo(std::ostream& out, const session::Recording& recording, con
 }
 
 } // namespace
+
+bool exportIfPicture(const session::Recording& recording, const std::string& file,
+                     const Options& given)
+{
+    const auto format = formatOfFile(file);
+    if (format != "svg" && format != "html") {
+        return false;
+    }
+    auto out = required(OutputFile::open(file));
+    required(out.finish(writeTo(out.stream(), recording, *format, given)));
+    return true;
+}
 
 int exportTrace(const Words& arguments)
 {
@@ -298,11 +311,12 @@ int exportTrace(const Words& arguments)
     }
     const auto recording = loadOne(given);
     warnOfLesson(recording);
+    const auto format = given.get<std::string>("to");
     if (const auto output = given.find("output")) {
         auto out = required(OutputFile::open(*output));
-        required(out.finish(writeTo(out.stream(), recording, given)));
+        required(out.finish(writeTo(out.stream(), recording, format, given)));
     } else {
-        required(writeTo(std::cout, recording, given));
+        required(writeTo(std::cout, recording, format, given));
     }
     return statusOf(recording);
 }

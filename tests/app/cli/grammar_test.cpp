@@ -189,6 +189,9 @@ TEST_F(Grammar, AnExtensionImpliesTheFormat)
         EXPECT_EQ(read(file), read("named.csv")) << file;
     }
     expectComplaint(command + "-o x.png", "expected --to FORMAT");
+    put("won.log", "000100 LEAD S0|T1 becomes leader\n000900 LEAD S1|T2 becomes leader\n");
+    EXPECT_EQ(cli("import won.log -o won.svg").status, 0);
+    EXPECT_EQ(read("won.svg"), cli("export won.log --to svg").out);
 }
 
 TEST_F(Grammar, ExplainJoinsSeveralLogs)

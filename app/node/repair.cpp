@@ -85,7 +85,8 @@ Offline readOffline(const Repair& repair)
     const auto& directory = settings.directory;
     auto& files = cluster::posixFilesystem();
     if (const auto names = files.list(directory); !names) {
-        refuse(names.error().message + "; if the data is lost: " + commandFor(repair, "replace"));
+        refuse(names.error().message
+               + "; mount its volume, or if the data is lost: " + commandFor(repair, "replace"));
     }
     Offline offline;
     if (auto lock = files.lock(directory)) {
@@ -502,7 +503,7 @@ void reconfigure(const Repair& repair)
             cluster::membersText(offline.configured));
     }
     for (const auto& change : offline.changes) {
-        loss += fmt::format("You must accept {}.\n", change.text);
+        loss += fmt::format("So far the node refuses {}.\n", change.text);
     }
     agreeTo(repair, loss + "Do the same on each member.");
     required(keepConfiguration(repair, offline));

@@ -309,6 +309,11 @@ std::string Comeback::whyWaiting() const
                                    : "runs";
         peers += fmt::format("{}{} ({})", peers.empty() ? "" : ", ", nameOf(peer), state);
     }
+    if (!m_opening.why.empty() && std::ranges::none_of(m_opening.waitsFor, [&](NodeId peer) {
+            return peer == m_host->self() || m_peers.of(peer) != nullptr;
+        })) {
+        peers += "; start them, or use 'lightcone-cli member remove' where members can change";
+    }
     return fmt::format("waits for {}{}; if that cannot come, 'lightcone-node recover' starts the "
                        "cluster again from one survivor",
                        m_opening.why.empty() ? "the data of " : m_opening.why + ": ", peers);

@@ -62,10 +62,10 @@ Result<void> checkParameters(Filesystem& files, const std::string& directory,
         return keepParameters(files, directory, wanted);
     }
     return fail(fmt::format(
-        "{} cannot follow {}: put the parameter back, or {}", directory, changes.front().text,
+        "{} cannot follow {}: put the parameter back{}", directory, changes.front().text,
         changes.front().kind == node::Reconfiguration::Kind::Loses
-            ? "stop all members and accept this with 'lightcone-node reconfigure'"
-            : "begin a new cluster"));
+            ? ", or stop all members and accept this with 'lightcone-node reconfigure'"
+            : "; a new cluster can have the new value at once"));
 }
 
 } // namespace lightcone::cluster

@@ -320,7 +320,14 @@ void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded)
     if (m_over) {
         return;
     }
-    if (redirectsClients()) {
+    // Work that needs an ignored member could not end, and would keep both from changing back.
+    const auto isNeeded = [&](const auto& peer) {
+        const auto* card = node::cardOfRequest(m_plan.protocol->card(), *body);
+        return peer.second == Distrust::Messages && card != nullptr && !card->readOnly
+            && node::rescueOf(*m_plan.protocol).replacement(*m_plan.setup, peer.first).kind
+            == node::Replacement::Kind::Breaks;
+    };
+    if (redirectsClients() || std::ranges::any_of(m_distrusted, isNeeded)) {
         answer({0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
         return;
     }

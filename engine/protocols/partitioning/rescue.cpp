@@ -31,7 +31,8 @@ public:
         const auto& parameters = *static_cast<const Parameters*>(setup.typed.get());
         const auto strategy = parameters.strategy;
         std::vector<node::FixedParameter> fixed{
-            {"strategy", isHashed(strategy) ? "hashed" : describe::nameOf(strategy)}};
+            {"strategy", isHashed(strategy) ? "hashed" : describe::nameOf(strategy),
+             "the kind of shards"}};
         if (strategy == Strategy::Column) {
             const auto groups = parseGroups(parameters).value();
             fixed.push_back({"groups", groups.front().front(), "the first column"});

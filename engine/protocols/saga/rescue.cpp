@@ -143,11 +143,17 @@ public:
         if (before.part.starts_with(ownerPart) && now != nullptr) {
             return {Kind::Loses, "that number begins again with its initial value"};
         }
+        const auto isStored = [&](const auto& each) {
+            return before.part == ownerPart + each.first;
+        };
+        if (std::ranges::any_of(disk.data, isStored)) {
+            return {Kind::Loses, "the stored value of that number is hidden"};
+        }
         for (const auto& [saga, type] : unfinishedSagas(disk)) {
             if (before.part == stepsPart + type || before.part.empty()) {
-                return {
-                    Kind::Breaks,
-                    fmt::format("saga {} is still open, and must end before this change", saga)};
+                return {Kind::Breaks,
+                        fmt::format("saga {} is still open, and must first end with the old value",
+                                    saga)};
             }
             if (before.part == actionsPart + type) {
                 return {Kind::Loses,

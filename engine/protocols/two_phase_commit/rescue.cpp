@@ -40,7 +40,7 @@ public:
     fixedParameters(const node::Setup& setup) const override
     {
         const auto& parameters = *static_cast<const Parameters*>(setup.typed.get());
-        return {{"data", exceptionsOf(parameters)},
+        return {{"data", exceptionsOf(parameters), "the keys with unusual owners"},
                 {"variant", describe::nameOf(parameters.variant)}};
     }
 
@@ -52,7 +52,7 @@ public:
         return {
             Kind::Loses,
             before.name == "data"
-                ? "a key that gets another owner loses its committed value"
+                ? "a key that gets another owner loses any committed value"
                 : "a transaction that is in doubt on any participant can get the wrong outcome"};
     }
 

@@ -458,7 +458,15 @@ TEST_F(Mistake, AScriptDoesNotChangeUnderAnOpenSaga)
     EXPECT_THAT(succeed(commandFor("inspect", 1)), HasSubstr("is still open"));
     put(configOf(1), before);
     nodes->start(1);
-    ask("status 1");
+    edit(4, "step seat", "step look on mail: nothing $&");
+    nodes->start(4);
+    untilStatus("orchestrator: it ignores cards, which differs in the .* of trip");
+    int next = 1;
+    while (ask(fmt::format("status {}", next)).find("seat") != std::string::npos) {
+        ++next;
+    }
+    type(fmt::format("lightcone-cli request {} 'start trip' --timeout 1s", operatorFile));
+    EXPECT_THAT(ask(fmt::format("status {}", next)), Not(HasSubstr("seat"))) << "it could not end";
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "engine/cluster/host/fixed_parameters.h"
 #include "engine/session/runner/recording.h"
 
+#include <boost/algorithm/string/replace.hpp>
 #include <gtest/gtest.h>
 
 #include <fmt/format.h>
@@ -71,6 +72,8 @@ TEST(FixedParameters, LetAScriptChangeWhileNoSagaIsOpen)
         const auto longer = cluster("step look on shop: nothing", "1 pivot");
         EXPECT_EQ(harmOfChange(open, longer), Harm::Breaks);
         EXPECT_EQ(harmOfChange(over, longer), Harm::Works);
+        EXPECT_EQ(harmOfChange(over, boost::replace_all_copy(longer, "cash", "money")),
+                  Harm::Loses);
         EXPECT_EQ(harmOfChange(open, cluster("", "2 pivot")), Harm::Loses);
         EXPECT_EQ(
             harmOfChange(open, cluster("", "1 pivot timeout 1s saga ask step s on shop: nothing")),

@@ -10,7 +10,6 @@ namespace {
 
 using ::testing::ElementsAre;
 using ::testing::IsEmpty;
-using ::testing::Pair;
 
 /// n1 has a new disk, n2 is its witness, and n3 may be a candidate.
 class NewsOfADisk : public ::testing::Test
@@ -32,7 +31,7 @@ protected:
 TEST_F(NewsOfADisk, MakesAWitnessOnlyWhenItIsStored)
 {
     ASSERT_TRUE(fresh.hear(n2, witness.after({})));
-    EXPECT_THAT(fresh.distrusted(), ElementsAre(Pair(n2, Host::Distrust::Votes)));
+    EXPECT_THAT(fresh.distrusted(), ElementsAre(::testing::Pair(n2, Host::Distrust::Votes)));
     EXPECT_THAT(witness.meet(helloOf(n1, 7)), ElementsAre(n1));
     ASSERT_TRUE(fresh.hear(n2, witness.after({})));
     EXPECT_THAT(fresh.distrusted(), IsEmpty());
@@ -48,7 +47,7 @@ TEST_F(NewsOfADisk, IsPassedOnAndSilencesTheOldDisk)
     witness.meet(helloOf(n1, 7));
     EXPECT_THAT(candidate.hear(n2, witness.after({})).value(), ElementsAre(n1));
     EXPECT_THAT(candidate.hear(n2, witness.after({})).value(), IsEmpty());
-    EXPECT_THAT(candidate.distrusted(), ElementsAre(Pair(n1, Host::Distrust::Messages)));
+    EXPECT_THAT(candidate.distrusted(), ElementsAre(::testing::Pair(n1, Host::Distrust::Messages)));
     candidate.meet(helloOf(n1, 7));
     EXPECT_THAT(candidate.distrusted(), IsEmpty());
 }

@@ -48,14 +48,16 @@ AverageLoad Partitioning::averageOf(ShardId shard) const
     return found == m_averages.end() ? AverageLoad{} : found->second;
 }
 
-/// A single report counts if it is far above the limit. Otherwise the average must agree.
+/// Where a merge can undo the split, the average must agree unless the report is far above the
+/// limit.
 bool Partitioning::isHot(ShardId shard, std::uint64_t rate) const
 {
     const auto& given = parameters();
     if (given.splitLoad == 0 || rate <= given.splitLoad) {
         return false;
     }
-    return given.loadMemory == 0 || averageOf(shard).rate() > given.splitLoad
+    return given.loadMemory == 0 || given.mergeKeys == 0
+        || averageOf(shard).rate() > given.splitLoad
         || exceedsNoise(static_cast<double>(rate - given.splitLoad),
                         given.splitLoad / inSeconds(given.report));
 }

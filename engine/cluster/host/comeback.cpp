@@ -1,6 +1,6 @@
 #include "engine/cluster/host/comeback.h"
 
-#include "engine/cluster/host/fixed_parameters.h"
+#include "engine/cluster/host/fixed/parameters.h"
 #include "engine/describe/described.h"
 #include "engine/describe/text.h"
 

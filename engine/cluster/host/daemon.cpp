@@ -2,8 +2,8 @@
 
 #include "engine/cluster/clocks.h"
 #include "engine/cluster/host/comeback.h"
-#include "engine/cluster/host/fixed_members.h"
-#include "engine/cluster/host/fixed_parameters.h"
+#include "engine/cluster/host/fixed/members.h"
+#include "engine/cluster/host/fixed/parameters.h"
 #include "engine/cluster/host/metrics_port.h"
 #include "engine/cluster/host/replica_check.h"
 #include "engine/cluster/host/roster.h"

@@ -1,6 +1,6 @@
 #include "engine/cluster/host/peer_news.h"
 
-#include "engine/cluster/host/fixed_parameters.h"
+#include "engine/cluster/host/fixed/parameters.h"
 #include "engine/cluster/host/replica_check.h"
 #include "engine/core/hash.h"
 #include "engine/describe/described.h"

@@ -1,4 +1,4 @@
-#include "engine/cluster/host/fixed_parameters.h"
+#include "engine/cluster/host/fixed/parameters.h"
 
 #include "engine/cluster/host/status.h"
 

@@ -1,4 +1,4 @@
-#include "engine/cluster/host/fixed_members.h"
+#include "engine/cluster/host/fixed/members.h"
 
 #include "engine/cluster/host/roster.h"
 #include "engine/cluster/host/status.h"

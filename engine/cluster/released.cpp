@@ -41,7 +41,7 @@ constexpr ReleasedProtocol releasedProtocols[] = {
 };
 
 /// A change of a protocol's steps since release 0.2. Each raise of Card::behaviour has a row.
-struct StepChange
+struct StepChange // NOLINT(clang-analyzer-optin.performance.Padding): in the order of reading
 {
     std::string_view id;
     std::uint32_t behaviour; ///< after the change

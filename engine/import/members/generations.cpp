@@ -115,7 +115,8 @@ TimedLines newClustersIn(const LinesOfMembers& members)
             if (each.hasTerm()) {
                 history.terms.push_back(each.time);
             }
-            if (each.hasTerm() && each.line->sentence->facts.role == RaftRole::Leader) {
+            const auto* sentence = each.line->sentence;
+            if (sentence != nullptr && each.hasTerm() && sentence->facts.role == RaftRole::Leader) {
                 history.wins.push_back(each);
             }
         }

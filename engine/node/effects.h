@@ -3,6 +3,7 @@
 #include "engine/core/dice.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
+#include "engine/node/marks.h"
 #include "engine/node/payload.h"
 
 #include <compare>
@@ -23,6 +24,7 @@ struct Moment
     Instant now;
     Dice& dice;
     Notes notes = Notes::Read;
+    MarkSink* marks = nullptr;
 };
 
 /// A timer of one node. `kind` is the protocol's enumerator. `about` distinguishes timers of the

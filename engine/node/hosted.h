@@ -154,20 +154,20 @@ public:
     void onStart(const Moment& moment, const Disk& disk, Effects& effects) override
     {
         check(typeid(disk) == typeid(HostedDisk<P>), "a disk of this protocol");
-        Out<P> out(effects, moment.notes);
+        Out<P> out(effects, moment.notes, moment.marks);
         m_machine.onStart(moment, static_cast<const HostedDisk<P>&>(disk).durable(), out);
     }
 
     void onMessage(const Moment& moment, NodeId from, const Payload& message,
                    Effects& effects) override
     {
-        Out<P> out(effects, moment.notes);
+        Out<P> out(effects, moment.notes, moment.marks);
         m_machine.onMessage(moment, from, payloadAs<typename P::Message>(message), out);
     }
 
     void onTimer(const Moment& moment, TimerId timer, Effects& effects) override
     {
-        Out<P> out(effects, moment.notes);
+        Out<P> out(effects, moment.notes, moment.marks);
         const auto kind = describe::enumeratorAt<typename P::Timer>(timer.kind);
         check(kind.has_value(), "a timer of this protocol");
         if constexpr (requires { m_machine.onTimer(moment, *kind, timer.about, out); }) {
@@ -180,7 +180,7 @@ public:
     void onRequest(const Moment& moment, RequestId id, const Payload& request,
                    Effects& effects) override
     {
-        Out<P> out(effects, moment.notes);
+        Out<P> out(effects, moment.notes, moment.marks);
         m_machine.onRequest(moment, id, payloadAs<typename P::Request>(request), out);
     }
 

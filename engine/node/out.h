@@ -10,11 +10,12 @@ namespace lightcone::node {
 
 /// Collects the effects of a step of protocol P, in order.
 template <class P>
-class Out
+class Out : public Marker
 {
 public:
-    explicit Out(Effects& effects, Notes notes = Notes::Read)
-        : m_effects(&effects)
+    explicit Out(Effects& effects, Notes notes = Notes::Read, MarkSink* marks = nullptr)
+        : Marker(marks)
+        , m_effects(&effects)
         , m_notes(notes)
     {
     }

@@ -80,6 +80,18 @@ struct EvidenceCard
     std::vector<std::string> events{};
 };
 
+/// What a mark's `what` means.
+struct WaitCard
+{
+    std::string name; ///< "votes"
+    /// A clause in the past tense. It may name {node}, {peers}, and the number of the {subject} or
+    /// of the {other} one.
+    std::string words;
+    /// The types of the questions and the answers. Only their fate explains the wait. Empty: any.
+    std::vector<std::string> messages{};
+    bool isLock = false; ///< otherwise a wait behind another subject is a queue
+};
+
 struct Pictures
 {
     std::vector<BoardCard> boards{}; ///< the first whose condition holds is shown first
@@ -91,6 +103,8 @@ struct Pictures
     std::vector<EpisodeCard> episodes{};
     std::vector<OfferCard> offers{};
     std::vector<EvidenceCard> evidence{};
+    std::vector<WaitCard> waits{};
+    std::vector<WordsCard> failures{}; ///< by type: the replies that report a failure, "aborted"
 
     [[nodiscard]] bool empty() const
     {

@@ -21,7 +21,8 @@ void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, H
     }
     m_effects.clear();
     const auto notes = sink != nullptr ? node::Notes::Read : node::Notes::Unread;
-    handler(node, node::Moment{machine.clock.local(m_instant), machine.dice, notes});
+    auto* marks = sink != nullptr ? sink->markerOf(event) : nullptr;
+    handler(node, node::Moment{machine.clock.local(m_instant), machine.dice, notes, marks});
     machine.lastStep = event;
     m_step = Step{event, place, boots, m_instant};
     performEffects(place, event, sink);

@@ -20,6 +20,9 @@ public:
 
     /// Why a recorded step refused or ignored something.
     virtual void explain(EventId /*step*/, const node::Reason&) { }
+
+    /// Takes the marks of that recorded step, until the next call. nullptr: nobody reads them.
+    virtual node::MarkSink* markerOf(EventId /*step*/) { return nullptr; }
 };
 
 } // namespace lightcone::trace

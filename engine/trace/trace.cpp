@@ -1,6 +1,8 @@
 #include "engine/trace/trace.h"
 
 #include "engine/core/check.h"
+#include "engine/trace/losses.h"
+#include "engine/trace/marks.h"
 #include "engine/trace/vault.h"
 
 #include <algorithm>
@@ -82,6 +84,8 @@ Trace::Trace(About about, std::shared_ptr<Vault> vault)
     : m_about(std::move(about))
     , m_vault(std::move(vault))
     , m_chunks(mostChunks)
+    , m_marks(std::make_unique<Marks>())
+    , m_losses(std::make_unique<Losses>())
 {
 }
 
@@ -125,6 +129,11 @@ void Trace::record(EventId id, Event event)
     m_size.store(index + 1, std::memory_order_release);
 }
 
+node::MarkSink* Trace::markerOf(EventId step)
+{
+    return &m_marks->at(step);
+}
+
 std::span<const Event> Trace::run(EventId first, EventId last) const
 {
     check(first.value >= 1 && first <= last && last.value <= size(), "events that the trace has");
@@ -160,6 +169,8 @@ std::shared_ptr<Trace> Trace::fork(EventId last, About about) const
     }
     branch->m_lanes.copy(m_lanes, last);
     branch->m_reasons.copy(m_reasons, last);
+    branch->m_marks->copy(*m_marks, last);
+    branch->m_losses->assign(m_losses->upTo(last));
     branch->m_annotations.put(m_annotations.upTo(last));
     return branch;
 }

@@ -22,6 +22,8 @@
 
 namespace lightcone::trace {
 
+class Losses;
+class Marks;
 class Vault;
 
 /// Describes a run, so that a build can show it without knowing its protocol.
@@ -84,6 +86,13 @@ public:
     [[nodiscard]] const Reasons& reasons() const { return m_reasons; }
     [[nodiscard]] Reasons& reasons() { return m_reasons; }
 
+    node::MarkSink* markerOf(EventId step) override;
+    [[nodiscard]] const Marks& marks() const { return *m_marks; }
+    [[nodiscard]] Marks& marks() { return *m_marks; }
+
+    [[nodiscard]] const Losses& losses() const { return *m_losses; }
+    [[nodiscard]] Losses& losses() { return *m_losses; }
+
     /// The lane changes; the recorder of the run fills them.
     [[nodiscard]] const LaneTrack& lanes() const { return m_lanes; }
     [[nodiscard]] LaneTrack& lanes() { return m_lanes; }
@@ -117,6 +126,8 @@ private:
     std::vector<std::shared_ptr<Chunk>> m_owners;
     LaneTrack m_lanes;
     Reasons m_reasons;
+    std::unique_ptr<Marks> m_marks;
+    std::unique_ptr<Losses> m_losses;
     mutable Annotations m_annotations;
 };
 

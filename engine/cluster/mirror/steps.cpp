@@ -35,7 +35,8 @@ void World::makeStep(Member& member, EventId event, bool boots, trace::Sink* sin
     auto& node = member.node.own();
     m_sights[placeOf(member.id)].node = &node;
     m_effects.clear();
-    handler(node, node::Moment{m_entryNow, member.dice});
+    auto* marks = sink != nullptr ? sink->markerOf(event) : nullptr;
+    handler(node, node::Moment{m_entryNow, member.dice, node::Notes::Read, marks});
     member.lastStep = event;
     performEffects(member, event, sink);
     judge(member, event, boots, sink);

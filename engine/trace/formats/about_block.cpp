@@ -39,11 +39,13 @@ enum class Part : std::uint8_t {
     Episode,
     Offer,
     Evidence,
+    Wait,
 };
 
 /// The lists of words, by their number in the file.
 constexpr std::array wordLists{&node::Pictures::messages, &node::Pictures::roles,
-                               &node::Pictures::fields, &node::Pictures::facts};
+                               &node::Pictures::fields, &node::Pictures::facts,
+                               &node::Pictures::failures};
 
 class AboutWriter
 {
@@ -178,6 +180,16 @@ void writePictures(AboutWriter& out, const node::Pictures& pictures)
             writer.text(row.when);
             for (const auto& name : row.events) {
                 writer.text(name);
+            }
+        });
+    }
+    for (const auto& wait : pictures.waits) {
+        out.record(Part::Wait, [&](ByteWriter& writer) {
+            writer.text(wait.name);
+            writer.text(wait.words);
+            writer.byte(wait.isLock ? 1 : 0);
+            for (const auto& type : wait.messages) {
+                writer.text(type);
             }
         });
     }
@@ -376,6 +388,12 @@ private:
                 row.events.push_back(text());
             }
             pictures.evidence.push_back(std::move(row));
+        } else if (part == static_cast<std::uint64_t>(Part::Wait)) {
+            node::WaitCard wait{text(), text(), {}, reader.byte() != 0};
+            while (reader.ok() && !reader.atEnd()) {
+                wait.messages.push_back(text());
+            }
+            pictures.waits.push_back(std::move(wait));
         } else if (part == static_cast<std::uint64_t>(Part::Words)) {
             const auto list = reader.byte();
             node::WordsCard words{text(), text(), text()};

@@ -33,6 +33,8 @@ enum class BlockKind : std::uint8_t {
     LargeStates = 8,
     Annotations = 9,
     Reasons = 10,
+    Marks = 11,
+    Losses = 12,
 };
 
 enum class Packing : std::uint8_t { Plain = 0, Zstd = 1 };

@@ -6,6 +6,8 @@
 #include "engine/trace/formats/lane_block.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/formats/xxh64.h"
+#include "engine/trace/losses.h"
+#include "engine/trace/marks.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -155,6 +157,8 @@ public:
         if (const auto* protocol = node::findProtocol(card.id);
             protocol != nullptr && card.pictures.empty()) {
             card.pictures = protocol->card().pictures;
+        } else if (protocol != nullptr && card.pictures.failures.empty()) {
+            card.pictures.failures = protocol->card().pictures.failures;
         }
         m_opened.trace = std::make_shared<Trace>(std::move(about->about));
         takeShapes(about->shapes);
@@ -221,6 +225,16 @@ private:
             case BlockKind::Reasons: {
                 const auto raw = unpack(block);
                 sound = raw && m_opened.trace->reasons().decode(*raw);
+                break;
+            }
+            case BlockKind::Marks: {
+                const auto raw = unpack(block);
+                sound = raw && m_opened.trace->marks().decode(*raw);
+                break;
+            }
+            case BlockKind::Losses: {
+                const auto raw = unpack(block);
+                sound = raw && m_opened.trace->losses().decode(*raw);
                 break;
             }
             case BlockKind::End:
@@ -368,6 +382,10 @@ private:
                 parts.emplace_back("the notes and arrows are lost");
             } else if (hole.header->kind == BlockKind::Reasons) {
                 parts.emplace_back("the reasons of refusals are lost");
+            } else if (hole.header->kind == BlockKind::Marks) {
+                parts.emplace_back("what the nodes waited for is lost");
+            } else if (hole.header->kind == BlockKind::Losses) {
+                parts.emplace_back("the list of lost writes is lost");
             }
         }
         return parts.empty() ? "some of the nodes' states are lost"

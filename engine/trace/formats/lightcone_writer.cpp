@@ -6,6 +6,8 @@
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/formats/state_block.h"
 #include "engine/trace/hash.h"
+#include "engine/trace/losses.h"
+#include "engine/trace/marks.h"
 
 #include <algorithm>
 #include <utility>
@@ -76,6 +78,11 @@ public:
         }
         if (const auto reasons = m_trace->reasons().encode(last); !reasons.empty()) {
             putBlock(BlockKind::Reasons, {}, 0, reasons);
+        }
+        m_trace->marks().encode(
+            last, [this](BytesView marks) { putBlock(BlockKind::Marks, {}, 0, marks); });
+        if (const auto losses = m_trace->losses().encode(last); !losses.empty()) {
+            putBlock(BlockKind::Losses, {}, 0, losses);
         }
         putEnd();
         m_out->flush();

@@ -12,60 +12,7 @@ namespace lightcone::picture {
 using describe::Facet;
 using describe::ShapeKind;
 using describe::Value;
-
-namespace {
-
-constexpr std::string_view sizeStep = ".size";
-
-/// Takes the text up to the separator from the front.
-std::string_view takeUpTo(std::string_view& text, std::string_view separator)
-{
-    const auto end = std::min(text.find(separator), text.size());
-    const auto first = text.substr(0, end);
-    text.remove_prefix(std::min(end + separator.size(), text.size()));
-    return first;
-}
-
-std::size_t countOf(const Value& value)
-{
-    const auto& held = value.held();
-    const bool isMap = held.exists() && held.kind() == ShapeKind::Map;
-    return elementsOf(&value).size() / (isMap ? 2 : 1);
-}
-
-bool isSet(const Value* value)
-{
-    if (value == nullptr || value->isEmptyOptional() || !value->held().exists()) {
-        return false;
-    }
-    const auto& held = value->held();
-    switch (held.kind()) {
-    case ShapeKind::Bool:
-        return held.asBool();
-    case ShapeKind::Int:
-    case ShapeKind::UInt:
-    case ShapeKind::Real:
-        return held.asReal() != 0;
-    case ShapeKind::Text:
-        return !held.asText().empty();
-    case ShapeKind::Duration:
-        return held.asDuration() != Duration{};
-    case ShapeKind::Instant:
-        return held.asInstant() != Instant{};
-    case ShapeKind::Node:
-        return static_cast<bool>(held.asNode());
-    case ShapeKind::Request:
-        return held.asRequest() != RequestId{};
-    case ShapeKind::List:
-    case ShapeKind::Set:
-    case ShapeKind::Map:
-        return !held.children().empty();
-    default:
-        return true;
-    }
-}
-
-} // namespace
+using trace::takeUpTo;
 
 std::optional<std::uint64_t> numberIn(const Value* value)
 {
@@ -80,12 +27,6 @@ std::optional<std::uint64_t> numberIn(const Value* value)
         return static_cast<std::uint64_t>(held.asInt());
     }
     return std::nullopt;
-}
-
-const Value::List& elementsOf(const Value* value)
-{
-    static const Value::List none;
-    return value != nullptr && value->held().exists() ? value->held().children() : none;
 }
 
 const Value* entryFor(const Value* map, NodeId node)
@@ -194,13 +135,13 @@ std::optional<std::string> Scope::commandIn(const Value& entry, const Words& wor
         if (m_inCommand || !part.exists() || part.kind() != ShapeKind::Variant) {
             continue;
         }
-        Scope scope(*m_about, &part);
+        Scope scope(about(), &part);
         scope.m_inCommand = true;
         const auto& renames = stagingOf(words).messageNames;
         if (const auto renamed = renames.find(part.name()); renamed != renames.end()) {
             return scope.say(renamed->second, words);
         }
-        if (const auto* card = scope.choose(m_about->card.pictures.messages, part.name())) {
+        if (const auto* card = scope.choose(about().card.pictures.messages, part.name())) {
             return scope.say(card->words, words);
         }
     }
@@ -209,7 +150,7 @@ std::optional<std::string> Scope::commandIn(const Value& entry, const Words& wor
 
 std::string Scope::shown(const Value& value, const Words& words) const
 {
-    const auto& about = *m_about;
+    const auto& about = this->about();
     constexpr std::size_t mostElements = 3;
     const auto& held = value.held();
     if (!held.exists() || value.isEmptyOptional()) {
@@ -239,89 +180,10 @@ std::string Scope::shown(const Value& value, const Words& words) const
     return count < elements.size() ? text + " (+" + grouped(elements.size() - count) + ")" : text;
 }
 
-Scope::Scope(const trace::About& about, const Value* value, NodeId node)
-    : m_about(&about)
-    , m_value(value != nullptr && value->exists() ? value : nullptr)
-{
-    const auto member = std::ranges::find(about.members, node, &node::Member::id);
-    if (member != about.members.end()) {
-        m_member = member->role;
-    }
-}
-
-Scope::Scope(const trace::About& about, const trace::NodeState& node)
-    : Scope(about, &node.state, node.id)
-{
-}
-
-const Value* Scope::find(std::string_view path) const
-{
-    const auto* value = m_value;
-    if (path.starts_with("parameters.")) {
-        takeUpTo(path, ".");
-        value = &m_about->parameters;
-    }
-    while (value != nullptr && !path.empty()) {
-        const auto step = takeUpTo(path, ".");
-        const auto* found = value->exists() ? value->find(step) : nullptr;
-        const auto& elements = elementsOf(value);
-        value = found == nullptr && step == "last" && !elements.empty() ? &elements.back() : found;
-    }
-    return value;
-}
-
-std::optional<std::string> Scope::word(std::string_view path) const
-{
-    if (path == "member") {
-        return std::string(m_member);
-    }
-    if (const auto* value = find(path)) {
-        const auto& held = value->held();
-        if (!held.exists() || value->isEmptyOptional()) {
-            return "none";
-        }
-        if (held.kind() == ShapeKind::Text) {
-            return held.asText();
-        }
-        return held.name().empty() ? describe::toText(held, m_about->names())
-                                   : std::string(held.name());
-    }
-    const auto* counted =
-        path.ends_with(sizeStep) ? find(path.substr(0, path.size() - sizeStep.size())) : nullptr;
-    return counted != nullptr ? std::optional(std::to_string(countOf(*counted))) : std::nullopt;
-}
-
 std::string Scope::text(std::string_view path, const Words& words) const
 {
     const auto* value = find(path);
     return value != nullptr ? shown(*value, words) : word(path).value_or("?");
-}
-
-bool Scope::holdsTerm(std::string_view term) const
-{
-    const auto equals = term.find('=');
-    if (equals == std::string_view::npos) {
-        const bool negated = term.starts_with('!');
-        return isSet(find(term.substr(negated ? 1 : 0))) != negated;
-    }
-    const bool negated = equals > 0 && term[equals - 1] == '!';
-    const auto found = word(term.substr(0, equals - (negated ? 1 : 0)));
-    for (auto choices = term.substr(equals + 1); !choices.empty();) {
-        if (found == takeUpTo(choices, "|")) {
-            return !negated;
-        }
-    }
-    return negated;
-}
-
-bool Scope::holds(std::string_view condition) const
-{
-    while (!condition.empty()) {
-        if (!holdsTerm(takeUpTo(condition, " and "))) {
-            return false;
-        }
-    }
-    return true;
 }
 
 std::string Scope::say(std::string_view words, const Words& language) const
@@ -335,17 +197,6 @@ std::string Scope::say(std::string_view words, const Words& language) const
         }
     }
     return language.said(said);
-}
-
-const node::WordsCard* Scope::choose(std::span<const node::WordsCard> cards,
-                                     std::string_view name) const
-{
-    for (const auto& card : cards) {
-        if ((card.name.empty() || card.name == name) && holds(card.when)) {
-            return &card;
-        }
-    }
-    return nullptr;
 }
 
 ShownRole roleOf(const trace::About& about, const trace::NodeState& node, const Words& words)

@@ -3,6 +3,7 @@
 #include "engine/describe/value.h"
 #include "engine/picture/drawing/drawing.h"
 #include "engine/picture/drawing/words.h"
+#include "engine/trace/card_scope.h"
 #include "engine/trace/state.h"
 #include "engine/trace/trace.h"
 
@@ -19,8 +20,7 @@ namespace lightcone::picture {
 /// The number in a value of a whole kind; nothing for others, and for nullptr.
 std::optional<std::uint64_t> numberIn(const describe::Value*);
 
-/// The elements of a container, as Value::children() gives them; empty for nullptr.
-const describe::Value::List& elementsOf(const describe::Value*);
+using trace::elementsOf;
 
 /// What a map has for a node; nullptr if nothing.
 const describe::Value* entryFor(const describe::Value* map, NodeId);
@@ -37,40 +37,23 @@ std::uint64_t entryEpoch(const describe::Value& entry);
 /// The colour that a text names, as in "green" or "accept green"; nothing if it names none.
 std::optional<Ink> inkNamedBy(std::string_view text);
 
-/// What the paths of conditions and words begin at: a node's state or a message.
-class Scope
+/// Words the values that a card's paths lead to.
+class Scope : public trace::CardScope
 {
 public:
-    /// `value` may be nullptr. `node` is the member whose fixed role the path "member" gives.
-    Scope(const trace::About&, const describe::Value* value, NodeId node = {});
-    Scope(const trace::About&, const trace::NodeState&);
-
-    /// nullptr if there is no such field.
-    [[nodiscard]] const describe::Value* find(std::string_view path) const;
+    using CardScope::CardScope;
 
     /// The value as people read it: "n2", "x=5 y=1", "pre-candidate". "?" if it is unknown.
     [[nodiscard]] std::string text(std::string_view path, const Words&) const;
 
     [[nodiscard]] std::string shown(const describe::Value&, const Words&) const;
 
-    [[nodiscard]] bool holds(std::string_view condition) const;
-
     /// The words with the values in them, translated.
     [[nodiscard]] std::string say(std::string_view words, const Words&) const;
 
-    /// The first of the cards that has this name or none, and whose condition holds.
-    [[nodiscard]] const node::WordsCard* choose(std::span<const node::WordsCard>,
-                                                std::string_view name) const;
-
 private:
     [[nodiscard]] std::optional<std::string> commandIn(const describe::Value&, const Words&) const;
-    [[nodiscard]] bool holdsTerm(std::string_view term) const;
-    /// The value as a query writes it; nothing if it is unknown.
-    [[nodiscard]] std::optional<std::string> word(std::string_view path) const;
 
-    const trace::About* m_about;
-    const describe::Value* m_value;
-    std::string_view m_member;
     bool m_inCommand = false; ///< the words of a command do not nest
 };
 

@@ -53,7 +53,7 @@ lightcone_unit(NAME lightcone_trace TYPE OBJECT PROFILE warm FOLDERS engine/trac
 lightcone_unit(NAME lightcone_simulation TYPE OBJECT PROFILE warm
                FOLDERS engine/faults engine/sim engine/script engine/session/runner)
 lightcone_unit(NAME lightcone_questions TYPE OBJECT PROFILE warm
-               FOLDERS engine/query engine/history engine/judge engine/measure
+               FOLDERS engine/analysis engine/query engine/history engine/judge engine/measure
                WITHOUT ${loops} engine/judge/raft engine/judge/transactions engine/judge/workloads)
 set(cold engine/picture/boards engine/picture/topology engine/episodes/wording engine/episodes/stored)
 lightcone_unit(NAME lightcone_picture TYPE OBJECT PROFILE warm FOLDERS engine/picture engine/episodes

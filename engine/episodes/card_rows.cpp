@@ -110,12 +110,6 @@ bool waitsForItself(WaitsFor graph, std::uint64_t owner)
 
 } // namespace
 
-std::string_view meaningOf(const node::EpisodeCard& row, std::string_view meaning)
-{
-    const auto found = std::ranges::find(row.fields, meaning, &node::FieldCard::meaning);
-    return found != row.fields.end() ? std::string_view(found->path) : std::string_view();
-}
-
 const node::EpisodeCard* rowNamed(const trace::About& about, std::string_view name)
 {
     const auto& rows = about.card.pictures.episodes;

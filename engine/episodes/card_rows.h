@@ -2,14 +2,14 @@
 
 #include "engine/episodes/cluster.h"
 #include "engine/episodes/findings.h"
+#include "engine/trace/card_rows.h"
 #include "engine/trace/state_source.h"
 
 #include <functional>
 
 namespace lightcone::episodes {
 
-/// The row's value for a meaning; empty if it has none.
-std::string_view meaningOf(const node::EpisodeCard&, std::string_view meaning);
+using trace::meaningOf;
 
 /// The first row of that name that fits the run's parameters; nullptr if there is none.
 const node::EpisodeCard* rowNamed(const trace::About&, std::string_view name);

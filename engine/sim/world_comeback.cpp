@@ -1,5 +1,6 @@
 #include "engine/node/rescue.h"
 #include "engine/sim/world.h"
+#include "engine/trace/rejoining.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -223,7 +224,7 @@ void World::watchCatchUp(Slot place, trace::Sink* sink)
     }
     if (comeback.caughtUpAt && machine.storage.durable() >= *comeback.caughtUpAt) {
         machine.comeback = {};
-        noteOf(place, machine.lastStep, "has caught up, and takes part", sink);
+        noteOf(place, machine.lastStep, std::string(trace::caughtUpNote), sink);
     }
 }
 

@@ -1,0 +1,282 @@
+#include "engine/analysis/analysis.h"
+
+namespace lightcone::analysis {
+namespace {
+
+Duration scaled(Duration time, Duration part, Duration whole)
+{
+    return Duration(static_cast<std::int64_t>(static_cast<double>(time.count())
+                                              * static_cast<double>(part.count())
+                                              / static_cast<double>(whole.count())));
+}
+
+Duration sumOf(const std::vector<Share>& shares)
+{
+    Duration sum{};
+    for (const auto& share : shares) {
+        sum += share.time;
+    }
+    return sum;
+}
+
+void addOwnShares(std::vector<Share>& shares, const Path& path)
+{
+    constexpr std::size_t most = 8;
+    for (const auto& leg : path.legs) {
+        if (leg.kind != Leg::Kind::Line && hasObstacles(leg.cause)) {
+            addShare(shares, leg.cause, leg.length());
+        }
+    }
+    shares.resize(std::min(shares.size(), most));
+}
+
+} // namespace
+
+Faults Harm::faults() const
+{
+    Faults all = failure ? failure->faults : Faults{};
+    for (const auto& share : shares) {
+        if (isSlow()
+            && (share.cause == delay
+                || share.time > std::max({Availability::leastPatience, usual, lost / 10}))) {
+            addFaults(all, share.cause->faults);
+        }
+    }
+    return all;
+}
+
+Analysis::Analysis(const trace::Trace& trace)
+    : m_trace(&trace)
+    , m_source(trace::capabilitiesOf(trace.about()))
+    , m_requests(trace)
+    , m_conditions(trace)
+    , m_mishaps(trace, m_conditions)
+    , m_stale(trace)
+    , m_marks(trace)
+{
+}
+
+void Analysis::grow(EventId last)
+{
+    trace::forEach(*m_trace, EventId(size().value + 1), last,
+                   [this](EventId id, const trace::Event& event) { see(id, event); });
+}
+
+const Request* Analysis::see(EventId id, const trace::Event& event)
+{
+    m_conditions.see(id, event);
+    m_mishaps.see(id, event);
+    if (event.kind == trace::Kind::Gap || trace::isNotJudged(event)) {
+        m_stale.stop();
+    }
+    const auto* request = m_requests.see(id, event);
+    if (request == nullptr) {
+        return nullptr;
+    }
+    if (request->end == id) {
+        end(*request);
+    } else if (request->begin == id) {
+        begin(*request);
+    } else if (!m_backlog.isOn) {
+        m_backlog = {.readAt = event.at, .isOn = true};
+    }
+    return request;
+}
+
+void Analysis::begin(const Request& request)
+{
+    m_stale.begin(request);
+    const auto wait = request.begun - request.wanted;
+    if (request.first == request.begin) {
+        m_backlog.isOn = !m_requests.inLine().empty();
+        return;
+    }
+    if (request.begun - m_backlog.readAt > std::max(wait, Availability::leastPatience) / 4) {
+        m_backlog.running = sharesOfRunning(request.begun);
+        m_backlog.readAt = request.begun;
+    }
+    if (auto shares = sharesOfLine(wait, m_backlog.running); !shares.empty()) {
+        m_lines.emplace_hint(m_lines.end(), request.number, std::move(shares));
+    }
+}
+
+void Analysis::end(const Request& request)
+{
+    const auto replacedBy = m_stale.end(request);
+    const auto usual = usualLatency();
+    const bool isCalm = m_conditions.isCalmSince(request.begun);
+    const bool succeeded = request.outcome == Outcome::Succeeded;
+    // Only a fault that slows things down can hide in a latency that looks usual.
+    using Is = Condition::Kind;
+    const bool maySlow = !isCalm
+        && (m_conditions.hasHad(Is::SlowLink) || m_conditions.hasHad(Is::SlowDisk)
+            || m_conditions.hasHad(Is::OfCard) || m_conditions.hasHad(Is::Rule)
+            || request.latency() > 2 * usual);
+    if (!succeeded || replacedBy
+        || request.latency() > (maySlow ? usual + usual / 3 : slowAfter())) {
+        auto walker = walk();
+        const auto path = pathOf(request, {}, walker);
+        m_grounds.merge(walker.found);
+        auto harm = harmOf(request, {}, path);
+        if (replacedBy) {
+            ++m_staleCount;
+            harm.isStale = true;
+            harm.failure =
+                whyUnreplicated(m_requests.all()[*replacedBy], request.by, request.ended);
+        }
+        if (m_backlog.isOn) {
+            addOwnShares(m_backlog.ended, path);
+        }
+        if (harm.isSlow() || harm.isStale || harm.failure || !harm.shares.empty()) {
+            m_harms.emplace(request.number, std::move(harm));
+        }
+    }
+    if (succeeded && isCalm) {
+        m_usual.add(request.ended - request.triedAt);
+    }
+}
+
+Duration Analysis::slowAfter() const
+{
+    const auto usual = usualLatency();
+    if (!m_source.seesTimes) {
+        return Duration::max();
+    }
+    if (usual > Duration::zero()) {
+        return usual + std::max(usual, Availability::leastPatience);
+    }
+    return m_requests.availability().patience() * (m_conditions.empty() ? 10 : 2);
+}
+
+Walk Analysis::walk() const
+{
+    m_marks.grow(size());
+    return {{*m_trace, m_requests, m_conditions, m_mishaps, m_marks, m_source.seesCauses},
+            m_grounds};
+}
+
+/// Of many requests, the oldest few stand for all that are slow.
+std::vector<Share> Analysis::sharesOfRunning(Instant now) const
+{
+    constexpr std::int64_t most = 16;
+    std::vector<Share> shares;
+    std::int64_t slow = 0;
+    for (const auto number : m_requests.running()) {
+        const auto& request = m_requests.all()[number];
+        if (now - request.begun > slowAfter() / 2 && slow++ < most) {
+            addOwnShares(shares, walk().pathOf(request, now));
+        }
+    }
+    for (auto& share : shares) {
+        share.time = share.time / most * std::max(slow, most);
+    }
+    return shares;
+}
+
+std::vector<Share> Analysis::sharesOfLine(Duration wait, const std::vector<Share>& running) const
+{
+    auto shares = m_backlog.ended;
+    for (const auto& share : running) {
+        addShare(shares, share.cause, share.time);
+    }
+    // The clients work side by side. What their obstacles cannot account for is overload.
+    const auto whole = sumOf(shares);
+    const auto clients = std::max<std::int64_t>(std::ssize(m_requests.running()), 1);
+    const auto explained = std::min(wait, whole / clients * 2);
+    std::erase_if(shares, [&](const Share& share) { return share.time <= whole / 20; });
+    const auto kept = sumOf(shares);
+    for (auto& share : shares) {
+        share.time = scaled(explained, share.time, kept);
+    }
+    return shares;
+}
+
+Path Analysis::pathOf(const Request& request, Instant now) const
+{
+    auto walker = walk();
+    return pathOf(request, now, walker);
+}
+
+Path Analysis::pathOf(const Request& request, Instant now, Walk& walker) const
+{
+    auto path = request.begin ? walker.pathOf(request, now) : Path{};
+    Way line{request.wanted, request.begin ? request.begun : now};
+    if (line.isDone()) {
+        return path;
+    }
+    std::vector<Share> shares;
+    if (!request.begin) {
+        auto& [event, at, running] = m_runningNow;
+        if (event != size() || at != now) {
+            m_runningNow = {size(), now, sharesOfRunning(now)};
+        }
+        shares = sharesOfLine(now - request.wanted, running);
+    } else if (const auto known = m_lines.find(request.number); known != m_lines.end()) {
+        shares = known->second;
+    }
+    constexpr Duration rounding(16);
+    for (const auto& share : shares) {
+        line.add(line.reached - share.time - rounding,
+                 {Leg::Kind::Line, request.id.client, {}, request.first, share.cause});
+    }
+    line.add(line.floor, {Leg::Kind::Line, request.id.client, {}, request.first});
+    path.legs.insert(path.legs.begin(), line.legs.rbegin(), line.legs.rend());
+    return path;
+}
+
+Harm Analysis::harmOf(const Request& request, Instant now, const Path& path) const
+{
+    Harm harm{.usual = usualLatency(), .shares = sharesOf(path.legs), .failure = path.failure};
+    if (request.latency(now) > slowAfter()) {
+        harm.lost = request.latency(now) - harm.usual;
+        harm.delay =
+            sumOf(harm.shares) > harm.lost / 3 ? harm.shares.front().cause : mainCauseOf(path.legs);
+    }
+    return harm;
+}
+
+Harm Analysis::harmOf(const Request& request, Instant now) const
+{
+    if (request.isOpen()) {
+        return request.latency(now) > slowAfter() ? harmOf(request, now, pathOf(request, now))
+                                                  : Harm{};
+    }
+    const auto found = m_harms.find(request.number);
+    return found != m_harms.end() ? found->second : Harm{};
+}
+
+CausePtr Analysis::why(NodeId node, node::Subject subject, EventId event, Instant now) const
+{
+    auto walker = walk();
+    const auto topic = m_marks.find(node, subject);
+    return topic ? walker.why(*topic, event, now) : nullptr;
+}
+
+CausePtr Analysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Instant from,
+                             Instant to) const
+{
+    const auto pauses =
+        m_conditions.during(from + (to - from) / 2, to, Condition::Kind::Paused, receiver);
+    const Wait wait{node::MarkKind::Misses, receiver, 0, 1, std::move(senders)};
+    for (const auto& pause : pauses) {
+        if (2 * (std::min(pause.to, to) - std::max(pause.from, from)) >= to - from) {
+            return within(
+                wait, causeOf({Obstacle::Kind::Paused, receiver, {}, pause.fault, pause.event}));
+        }
+    }
+    Way way{from, to};
+    walk().explain(way, {wait, from, {}, {}, true});
+    const auto cause = mainCauseOf(way.legs);
+    return hasObstacles(cause) ? cause : nullptr;
+}
+
+CausePtr Analysis::whyUnreplicated(const Request& write, NodeId node, Instant until) const
+{
+    // A write that nothing stops reaches its replicas soon. Later faults are not why it is missing.
+    const auto to = std::min(until, write.ended + 2 * Availability::leastPatience);
+    const auto cause = node != write.by ? whySilent(node, {write.by}, write.triedAt, to) : nullptr;
+    return cause ? std::make_shared<const Cause>(Cause{{}, cause->obstacles, cause->faults})
+                 : nullptr;
+}
+
+} // namespace lightcone::analysis

@@ -1,0 +1,107 @@
+#pragma once
+
+#include "engine/core/ids.h"
+#include "engine/core/time.h"
+#include "engine/node/marks.h"
+
+#include <memory>
+#include <vector>
+
+namespace lightcone::analysis {
+
+/// Faults, in order. A fault is known by its Act event, or by its own event if no act made it.
+using Faults = std::vector<EventId>;
+
+void addFaults(Faults& into, const Faults&);
+
+/// Why something did not come, or came late.
+struct Obstacle
+{
+    enum class Kind : std::uint8_t {
+        // Of `node`.
+        Down,
+        Paused,
+        Rejoining, ///< it had a new disk, and had not caught up
+        SlowDisk,
+        Clock,
+        Operator, ///< it followed a person's request, or a timer that a person fired
+        // Of the messages from `node` to `peer`.
+        Cut,
+        Lost,
+        Late,
+    };
+
+    Kind kind = Kind::Down;
+    NodeId node{};
+    NodeId peer{};
+    EventId fault{}; ///< none if the run's own settings did it, or nobody knows
+    EventId evidence{}; ///< the crash, the dropped message
+
+    [[nodiscard]] bool isLike(const Obstacle& other) const
+    {
+        return kind == other.kind && node == other.node && peer == other.peer
+            && fault == other.fault;
+    }
+    friend bool operator==(const Obstacle&, const Obstacle&) = default;
+};
+
+/// The words of JSON: "slowDisk".
+std::string_view toText(Obstacle::Kind);
+
+/// What a node or client waited for, or believed.
+struct Wait
+{
+    node::MarkKind kind = node::MarkKind::Waits;
+    NodeId node{};
+    std::uint32_t row = 0; ///< of Pictures::waits, plus 1; 0: the card has no words for it
+    std::uint32_t needed = 0;
+    std::vector<NodeId> peers{}; ///< those that had not done their part
+    std::uint64_t subject = 0; ///< the numbers of node::Subject
+    std::uint64_t other = 0;
+    EventId step{}; ///< that marked it
+
+    friend bool operator==(const Wait& one, const Wait& another)
+    {
+        return one.step == another.step && one.row == another.row && one.peers == another.peers;
+    }
+};
+
+/// A chain of waits, and the obstacles at its end. Several obstacles are a joint cause.
+struct Cause
+{
+    std::vector<Wait> waits{}; ///< the outermost first; the middle of a long chain is left out
+    std::vector<Obstacle> obstacles{}; ///< none: nothing is known to have gone wrong
+    Faults faults{}; ///< those of the obstacles
+
+    void add(const Obstacle&);
+    friend bool operator==(const Cause&, const Cause&) = default;
+};
+
+/// nullptr: not known.
+using CausePtr = std::shared_ptr<const Cause>;
+
+CausePtr causeOf(const Obstacle&);
+
+/// The inner cause, which may be nullptr, with one more wait in front.
+CausePtr within(const Wait&, const CausePtr& inner);
+
+/// Both together, with the waits of the first that has obstacles.
+CausePtr joined(const CausePtr&, const CausePtr&);
+
+inline bool hasObstacles(const CausePtr& cause)
+{
+    return cause && !cause->obstacles.empty();
+}
+
+/// The time that one set of faults has taken.
+struct Share
+{
+    CausePtr cause{}; ///< of its longest part
+    Duration time{};
+    Duration longest{};
+};
+
+/// Adds to the share with the same faults, and keeps the largest first. `cause` has obstacles.
+void addShare(std::vector<Share>&, const CausePtr& cause, Duration time);
+
+} // namespace lightcone::analysis

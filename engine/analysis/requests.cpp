@@ -1,0 +1,252 @@
+#include "engine/analysis/requests.h"
+
+#include "engine/trace/card_scope.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::analysis {
+namespace {
+
+/// Some sources give their requests no ids. A client then has one at a time.
+std::uint64_t requestKeyOf(const trace::Event& event)
+{
+    return node::Subject(event.request ? event.request : RequestId{event.node, 0}).number;
+}
+
+bool mayHarm(trace::Kind kind)
+{
+    using trace::Kind;
+    return kind == Kind::Crash || kind == Kind::Pause || kind == Kind::Cut || kind == Kind::Rule;
+}
+
+} // namespace
+
+std::string_view toText(Outcome outcome)
+{
+    constexpr std::array<std::string_view, 5> names{"succeeded", "failed", "refused", "unknown",
+                                                    "underWay"};
+    return names.at(static_cast<std::size_t>(outcome));
+}
+
+std::optional<std::uint16_t> failureOf(const trace::About& about, const node::Payload& reply)
+{
+    const auto& rows = about.card.pictures.failures;
+    if (rows.empty() || std::ranges::count(rows, reply.name(), &node::WordsCard::name) == 0) {
+        return std::nullopt;
+    }
+    const auto value = reply.describe();
+    const auto* row = trace::CardScope(about, &value).choose(rows, reply.name());
+    return row != nullptr ? std::optional(static_cast<std::uint16_t>(row - rows.data()))
+                          : std::nullopt;
+}
+
+std::string nameOf(RequestId id, const trace::About& about)
+{
+    return fmt::format("{}#{}", about.nameOf(id.client), id.sequence);
+}
+
+Requests::Requests(const trace::Trace& trace, std::optional<Duration> patience)
+    : m_trace(&trace)
+    , m_source(trace::capabilitiesOf(trace.about()))
+    , m_patience(patience)
+    , m_availability(m_source, patience)
+{
+}
+
+void Requests::grow(EventId last)
+{
+    trace::forEach(*m_trace, EventId(m_size.value + 1), last,
+                   [this](EventId id, const trace::Event& event) { see(id, event); });
+}
+
+const Request* Requests::see(EventId id, const trace::Event& event)
+{
+    using trace::Kind;
+    m_size = id;
+    if (!m_source.seesStart && event.at - m_sweptAt > Availability::leastPatience) {
+        abandonSilent(event.at);
+    }
+    if (mayHarm(event.kind)) {
+        m_availability.seeFault(event.at);
+        m_faults.push_back(id);
+        return nullptr;
+    }
+    const bool isOfClient = isClient(event.node);
+    if (!isOfClient && !(event.request && isClient(event.peer))) {
+        return nullptr;
+    }
+    if (isOfClient && event.kind == Kind::Request) {
+        return &begin(id, event);
+    }
+    if (isOfClient && event.kind == Kind::Note && event.detail == trace::waitsInLine) {
+        auto& request = want(id, event);
+        m_inLine.emplace(id, request.number);
+        return &request;
+    }
+    const auto found = m_numbers.find(requestKeyOf(event));
+    if (found == m_numbers.end() || !m_all[found->second].isOpen()) {
+        return nullptr;
+    }
+    auto& request = m_all[found->second];
+    if (isOfClient && event.kind == Kind::Reply) {
+        end(request, id, event);
+        return &request;
+    }
+    if (isOfClient && event.kind == Kind::Send) {
+        ++request.tries;
+        request.triedAt = event.at;
+    }
+    m_exchanged.push_back({static_cast<std::uint32_t>(id.value), m_newest[request.number]});
+    m_newest[request.number] = static_cast<std::uint32_t>(m_exchanged.size() - 1);
+    return nullptr;
+}
+
+Request& Requests::want(EventId id, const trace::Event& event)
+{
+    m_all.push_back({.first = id,
+                     .wanted = event.at,
+                     .number = static_cast<std::uint32_t>(m_all.size()),
+                     .kind = event.tag});
+    m_newest.push_back(0);
+    m_availability.want(m_all.back());
+    return m_all.back();
+}
+
+Request& Requests::begin(EventId id, const trace::Event& event)
+{
+    const auto queued = m_inLine.extract(event.cause);
+    auto& request = queued ? m_all[queued.mapped()] : want(id, event);
+    request.id = event.request ? event.request : RequestId{event.node, 0};
+    request.kind = event.tag;
+    request.begin = id;
+    request.begun = request.triedAt = event.at;
+    const auto [known, isNew] = m_numbers.try_emplace(requestKeyOf(event), request.number);
+    if (!isNew && m_running.erase(std::exchange(known->second, request.number)) > 0) {
+        m_availability.abandon();
+    }
+    m_running.insert(m_running.end(), request.number);
+    return request;
+}
+
+void Requests::end(Request& request, EventId id, const trace::Event& event)
+{
+    request.end = id;
+    request.ended = event.at;
+    request.by = event.peer;
+    request.answer = std::min(static_cast<node::Answer>(event.detail), node::Answer::Unknown);
+    const auto failure = request.isDone() && event.payload
+        ? failureOf(m_trace->about(), *event.payload)
+        : std::nullopt;
+    request.failure = failure.value_or(0);
+    request.outcome = failure  ? Outcome::Failed
+        : request.isDone()     ? Outcome::Succeeded
+        : request.isAnswered() ? Outcome::Refused
+                               : Outcome::Unknown;
+    m_ended.push_back(request.number);
+    if (m_running.contains(request.number)) {
+        m_availability.seeWaiting(event.at, oldest());
+        m_running.erase(request.number);
+        m_availability.end(request);
+    }
+}
+
+void Requests::abandonSilent(Instant now)
+{
+    m_sweptAt = now;
+    auto count = std::erase_if(m_running, [&](std::uint32_t number) {
+        return now - m_all[number].triedAt > Availability::abandonedAfter;
+    });
+    for (; count > 0; --count) {
+        m_availability.abandon();
+    }
+}
+
+Instant Requests::oldest() const
+{
+    const auto running = m_running.empty() ? Instant::max() : m_all[*m_running.begin()].wanted;
+    return m_inLine.empty() ? running : std::min(running, m_all[m_inLine.begin()->second].wanted);
+}
+
+const Request* Requests::find(RequestId id) const
+{
+    const auto found = m_numbers.find(node::Subject(id).number);
+    return found != m_numbers.end() ? &m_all[found->second] : nullptr;
+}
+
+std::vector<EventId> Requests::exchangeOf(const Request& request) const
+{
+    std::vector<EventId> events;
+    events.reserve(4);
+    for (auto place = m_newest[request.number]; place != 0; place = m_exchanged[place].earlier) {
+        events.emplace_back(m_exchanged[place].event);
+    }
+    std::ranges::reverse(events);
+    return events;
+}
+
+EventId Requests::answerOf(const Request& request) const
+{
+    auto place = request.isAnswered() ? m_newest[request.number] : 0;
+    for (; place != 0; place = m_exchanged[place].earlier) {
+        const EventId id(m_exchanged[place].event);
+        if ((*m_trace)[id].kind == trace::Kind::Deliver && isClient((*m_trace)[id].node)) {
+            return id;
+        }
+    }
+    return {};
+}
+
+std::optional<Outage> Requests::currentOutage(Instant now) const
+{
+    return m_availability.current(now, oldest());
+}
+
+std::vector<Outage> Requests::outages(Instant now) const
+{
+    auto found = m_availability.ended();
+    if (const auto current = currentOutage(now)) {
+        found.push_back(*current);
+    }
+    return found;
+}
+
+std::vector<Outage> Requests::outages(Instant now,
+                                      const std::function<bool(const Request&)>& part) const
+{
+    std::vector<std::pair<EventId, const Request*>> events;
+    for (const auto fault : m_faults) {
+        events.emplace_back(fault, nullptr);
+    }
+    for (const auto& request : m_all) {
+        const bool isAbandoned =
+            request.isOpen() && request.begin && !m_running.contains(request.number);
+        if (!isAbandoned && part(request)) {
+            events.emplace_back(request.first, &request);
+            if (request.end) {
+                events.emplace_back(request.end, &request);
+            }
+        }
+    }
+    std::ranges::sort(events, {}, [](const auto& each) { return each.first; });
+    Availability availability(m_source, m_patience);
+    std::set<std::uint32_t> open;
+    for (const auto& [id, request] : events) {
+        if (request == nullptr) {
+            availability.seeFault((*m_trace)[id].at);
+        } else if (open.insert(request->number).second) {
+            availability.want(*request);
+        } else {
+            availability.seeWaiting(request->ended, m_all[*open.begin()].wanted);
+            open.erase(request->number);
+            availability.end(*request);
+        }
+    }
+    auto found = availability.ended();
+    if (const auto current =
+            availability.current(now, open.empty() ? now : m_all[*open.begin()].wanted)) {
+        found.push_back(*current);
+    }
+    return found;
+}
+
+} // namespace lightcone::analysis

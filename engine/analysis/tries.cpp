@@ -1,0 +1,204 @@
+/// The path of a request through the tries of its client.
+
+#include "engine/analysis/walk.h"
+
+namespace lightcone::analysis {
+
+struct Walk::Try
+{
+    const trace::Trace& trace;
+    const Request& request;
+    std::span<const EventId> exchange; ///< of the whole request, from shortly before this try
+    EventId sent{}; ///< the Request event, if the source shows no messages
+    EventId next{}; ///< the first event after it
+    EventId answer{}; ///< the Deliver that ended it
+
+    [[nodiscard]] NodeId asked() const { return trace[sent].peer; }
+    [[nodiscard]] Topic topicOn(NodeId node) const
+    {
+        return {node, 0, node::Subject(request.id).number};
+    }
+
+    template <class Fits>
+    [[nodiscard]] EventId first(trace::Kind kind, Fits fits) const
+    {
+        const auto found = std::ranges::find_if(exchange, [&](EventId id) {
+            return id > sent && trace[id].kind == kind && fits(id, trace[id]);
+        });
+        return found != exchange.end() ? *found : EventId{};
+    }
+
+    [[nodiscard]] EventId fateOf(EventId send, trace::Kind kind) const
+    {
+        return first(kind,
+                     [&](EventId id, const trace::Event&) { return sendOf(trace, id) == send; });
+    }
+
+    /// The newest one up to that event: at this node, or else at any.
+    [[nodiscard]] EventId arrivalBefore(EventId last, NodeId node) const
+    {
+        EventId there;
+        EventId anywhere;
+        for (const auto id : exchange) {
+            if (id <= last && trace[id].kind == trace::Kind::Deliver && !isClient(trace[id].node)) {
+                (trace[id].node == node ? there : anywhere) = id;
+            }
+        }
+        return there ? there : anywhere;
+    }
+};
+
+Path Walk::pathOf(const Request& request, Instant now)
+{
+    constexpr std::size_t near = 48; // events of the exchange that can concern one try
+    const auto& trace = m_in.trace;
+    const auto exchange = m_in.requests.exchangeOf(request);
+    std::vector<Try> tries;
+    for (std::size_t i = 0; i < exchange.size(); ++i) {
+        if (trace[exchange[i]].kind == trace::Kind::Send && isClient(trace[exchange[i]].node)) {
+            const auto around = std::span(exchange).first(std::min(i + near, exchange.size()));
+            tries.push_back({trace, request, around.subspan(i - std::min(i, near)), exchange[i]});
+        }
+    }
+    if (tries.empty()) {
+        tries.push_back({trace, request, exchange, request.begin});
+    }
+    Path path;
+    CausePtr cause; // of the newest try that has one
+    const auto end = request.isOpen() ? std::max(now, request.triedAt) : request.ended;
+    for (std::size_t i = 0; i < tries.size(); ++i) {
+        auto& each = tries[i];
+        const bool isLast = i + 1 == tries.size();
+        const bool isFinal = isLast && request.isAnswered();
+        each.next = isLast ? EventId(trace::Trace::mostEvents) : tries[i + 1].sent;
+        const auto endsIt = [&](EventId id, const trace::Event& event) {
+            return id < each.next && isClient(event.node) && event.peer == each.asked();
+        };
+        const auto timeOut = isFinal ? EventId{} : each.first(trace::Kind::Note, endsIt);
+        each.answer = isFinal ? m_in.requests.answerOf(request)
+            : timeOut         ? EventId{}
+                              : each.first(trace::Kind::Deliver, endsIt);
+        const auto until = isLast ? end : trace[each.next].at;
+        const auto over = isFinal ? EventId{} : std::max(timeOut, each.answer);
+        Way way{i == 0 ? request.begun : trace[each.sent].at, over ? trace[over].at : until};
+        const auto paused = way.reached;
+        m_work = mostWork;
+        followTry(way, each, path);
+        if (paused < until) {
+            const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(way.legs);
+            cause = hasObstacles(own) || !hasObstacles(cause) ? own : cause;
+            way.legs.insert(way.legs.begin(),
+                            {Leg::Kind::Retry, request.id.client, {}, over, cause, paused, until});
+        }
+        for (auto leg = way.legs.rbegin(); leg != way.legs.rend(); ++leg) {
+            leg->isOfFailedTry = !isLast || over || request.outcome == Outcome::Unknown;
+            if (hasObstacles(leg->cause) && leg->cause->waits.empty()) {
+                leg->cause = within({.node = request.id.client,
+                                     .needed = 1,
+                                     .peers = {each.asked()},
+                                     .step = each.sent},
+                                    leg->cause);
+            }
+            path.legs.push_back(std::move(*leg));
+        }
+    }
+    m_work = mostWork;
+    if (request.outcome == Outcome::Unknown) {
+        path.failure = mainCauseOf(path.legs);
+    }
+    if (!request.isOpen() && request.outcome != Outcome::Succeeded && !path.failure) {
+        path.failure = whyAnswered(tries.back(), true);
+    }
+    return path;
+}
+
+void Walk::followTry(Way& way, const Try& each, Path& path)
+{
+    using trace::Kind;
+    const auto& trace = m_in.trace;
+    const auto client = each.request.id.client;
+    const auto silence = [&](EventId send, EventId drop) {
+        way.add(trace[send].at,
+                {Leg::Kind::Silence, client, each.asked(), send,
+                 causeOf(m_in.mishaps.whyDropped(drop))});
+    };
+    const auto arrival = each.fateOf(each.sent, Kind::Deliver);
+    const auto sent = each.answer ? sendOf(trace, each.answer)
+        : !arrival
+        ? EventId{}
+        : each.first(Kind::Send, [&](EventId id, const trace::Event& event) {
+              const auto step = m_in.seesCauses ? event.cause : id;
+              return !isClient(event.node) && step >= arrival && trace[step].at <= way.reached;
+          });
+    path.home = each.asked();
+    if (sent) {
+        if (const auto drop = each.answer ? EventId{} : each.fateOf(sent, Kind::Drop)) {
+            silence(sent, drop);
+        }
+        followAnswer(way, each, sent, path);
+    } else if (arrival) {
+        followRequest(way, each, arrival, {}, path);
+    } else if (const auto drop = each.fateOf(each.sent, Kind::Drop);
+               drop && trace[drop].at <= way.reached) {
+        silence(each.sent, drop);
+    } else if (m_in.seesCauses && trace[each.sent].kind == Kind::Send) {
+        travel(way, each.sent);
+    } else {
+        spend(way, each.topicOn(each.asked()), {});
+    }
+    way.add(way.floor, {Leg::Kind::Unknown, client});
+}
+
+void Walk::followAnswer(Way& way, const Try& each, EventId sent, Path& path)
+{
+    const auto& send = m_in.trace[sent];
+    travel(way, sent);
+    const auto step = m_in.seesCauses ? send.cause : EventId{};
+    if (step) {
+        waitForDisk(way, sent);
+    }
+    if (const auto arrival = each.arrivalBefore(step ? step : sent, send.node)) {
+        followRequest(way, each, arrival, step, path);
+    }
+}
+
+void Walk::followRequest(Way& way, const Try& each, EventId arrival, EventId closing, Path& path)
+{
+    const auto& event = m_in.trace[arrival];
+    path.home = event.node;
+    auto part = way.backTo(event.at);
+    spend(part, each.topicOn(event.node), closing);
+    way.add(std::move(part));
+    if (const auto send = sendOf(m_in.trace, arrival)) {
+        travel(way, send);
+    }
+}
+
+/// Why a node said no. What only delayed a request is not why it failed, so that needs a ground.
+CausePtr Walk::whyAnswered(const Try& each, bool needsGround)
+{
+    const auto& trace = m_in.trace;
+    const auto sent = each.answer ? sendOf(trace, each.answer) : EventId{};
+    const auto step = sent && m_in.seesCauses ? trace[sent].cause : EventId{};
+    const auto node = sent ? trace[sent].node : each.asked();
+    const auto at = step ? trace[step].at
+        : each.answer    ? trace[each.answer].at
+                         : each.request.ended;
+    // A real client hears at once that nobody listens.
+    const auto absent = m_in.conditions.during(
+        at, at, step ? Condition::Kind::Rejoining : Condition::Kind::Down, node);
+    if (!absent.empty()) {
+        return causeOf({step ? Obstacle::Kind::Rejoining : Obstacle::Kind::Down,
+                        node,
+                        {},
+                        absent.back().fault,
+                        absent.back().event});
+    }
+    if (!step) {
+        return nullptr;
+    }
+    return needsGround ? whyFailed(each.topicOn(node), step).value_or(nullptr)
+                       : why(each.topicOn(node), step, at);
+}
+
+} // namespace lightcone::analysis

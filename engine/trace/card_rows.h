@@ -1,0 +1,17 @@
+#pragma once
+
+#include "engine/node/pictures.h"
+
+#include <algorithm>
+#include <string_view>
+
+namespace lightcone::trace {
+
+/// The row's value for a meaning; empty if it has none.
+inline std::string_view meaningOf(const node::EpisodeCard& row, std::string_view meaning)
+{
+    const auto found = std::ranges::find(row.fields, meaning, &node::FieldCard::meaning);
+    return found != row.fields.end() ? std::string_view(found->path) : std::string_view();
+}
+
+} // namespace lightcone::trace

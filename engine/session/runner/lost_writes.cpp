@@ -1,7 +1,5 @@
 #include "engine/session/runner/lost_writes.h"
 
-#include "engine/node/loss.h"
-
 #include <algorithm>
 #include <fmt/format.h>
 
@@ -19,29 +17,33 @@ std::string someKeysOf(const std::vector<std::string>& keys)
     return keys.size() > most ? fmt::format("{}, … ({})", text, keys.size()) : text;
 }
 
-void addIfAcknowledged(const node::Loss& loss, const sim::World& world,
-                       std::vector<script::Remark>& list)
+} // namespace
+
+void addIfAcknowledged(const node::Loss& loss, const std::function<bool(RequestId)>& wasDone,
+                       std::vector<trace::Loss>& list)
 {
-    bool counts = loss.writes.empty();
+    std::vector<RequestId> writes;
     std::vector<std::string> keys;
     for (const auto& write : loss.writes) {
-        if (!world.wasDone(write.request)) {
+        if (!wasDone(write.request)) {
             continue;
         }
-        counts = true;
+        writes.push_back(write.request);
         if (!write.key.empty() && (keys.empty() || keys.back() != write.key)) {
             keys.push_back(write.key);
         }
     }
-    if (counts) {
-        list.push_back({0, loss.at, loss.text + someKeysOf(keys)});
+    // One request can write several keys.
+    std::sort(writes.begin(), writes.end());
+    writes.erase(std::unique(writes.begin(), writes.end()), writes.end());
+    if (loss.writes.empty() || !writes.empty()) {
+        list.push_back({loss.at, loss.text + someKeysOf(keys), std::move(writes)});
     }
 }
 
-} // namespace
-
 LostWrites lostWritesOf(const judge::Monitor& monitor, const sim::World& world)
 {
+    const auto wasDone = [&](RequestId request) { return world.wasDone(request); };
     LostWrites found{{}, judge::Verdict::holds(monitor.steps(), "no step was observed")};
     for (std::size_t i = 0; i < monitor.invariants().size(); ++i) {
         const auto* witness = dynamic_cast<const node::LossWitness*>(monitor.invariants()[i].get());
@@ -49,7 +51,7 @@ LostWrites lostWritesOf(const judge::Monitor& monitor, const sim::World& world)
             continue;
         }
         for (const auto& loss : witness->losses()) {
-            addIfAcknowledged(loss, world, found.losses);
+            addIfAcknowledged(loss, wasDone, found.losses);
         }
         const auto verdict = monitor.checkAt(i).verdict;
         const bool isSuspended =

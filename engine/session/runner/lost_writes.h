@@ -1,10 +1,11 @@
 #pragma once
 
 #include "engine/judge/invariants/monitor.h"
-#include "engine/script/remark.h"
+#include "engine/node/loss.h"
 #include "engine/sim/world.h"
+#include "engine/trace/losses.h"
 
-#include <string>
+#include <functional>
 #include <vector>
 
 namespace lightcone::session {
@@ -12,10 +13,14 @@ namespace lightcone::session {
 /// What the invariants that watch writes (node::LossWitness) have seen of a run so far.
 struct LostWrites
 {
-    std::vector<script::Remark> losses{}; ///< of writes that a client was told are done
+    std::vector<trace::Loss> losses{}; ///< of writes that a client was told are done
     judge::Verdict
         verdict{}; ///< not judged if there may be losses that the witnesses have not seen
 };
+
+/// Adds a witness's loss with those of its writes whose clients were told that they are done.
+void addIfAcknowledged(const node::Loss&, const std::function<bool(RequestId)>& wasDone,
+                       std::vector<trace::Loss>&);
 
 LostWrites lostWritesOf(const judge::Monitor&, const sim::World&);
 

@@ -322,8 +322,10 @@ std::vector<judge::Verdict> Runner::failures() const
 std::vector<script::Remark> Runner::remarks() const
 {
     auto all = m_script.remarks(over(), &m_world.network(), last());
-    const auto lost = lostWritesOf(m_monitor, m_world).losses;
-    all.insert(all.end(), lost.begin(), lost.end());
+    auto lost = lostWritesOf(m_monitor, m_world);
+    for (auto& loss : lost.losses) {
+        all.push_back({0, loss.at, std::move(loss.text)});
+    }
     std::ranges::stable_sort(all, {}, &script::Remark::at);
     return all;
 }

@@ -1,6 +1,7 @@
 #include "engine/session/runner/simulation.h"
 
 #include "engine/core/check.h"
+#include "engine/session/runner/lost_writes.h"
 #include "engine/session/saving/saved_marks.h"
 
 #include <algorithm>
@@ -66,6 +67,7 @@ Simulation::Simulation(const trace::Trace& past, std::unique_ptr<Runner> at, std
     , m_keyframes(
           std::make_shared<Keyframes<Runner>>(at->last(), std::make_shared<const Runner>(*at)))
     , m_run(std::move(at))
+    , m_inherited(m_run->last())
 {
 }
 
@@ -74,6 +76,7 @@ Simulation::Simulation(const SimulationView& from, std::unique_ptr<Runner> at, s
     , m_lanes(m_trace->lanes(), at->plan().protocol->card().state)
     , m_keyframes(from.keyframes->fork(at->last()))
     , m_run(std::make_unique<Runner>(*at)) // without its caches for the other trace
+    , m_inherited(from.inherited)
 {
     auto done = *m_run->interventions();
     done.resize(m_run->interventionsDone());
@@ -83,8 +86,27 @@ Simulation::Simulation(const SimulationView& from, std::unique_ptr<Runner> at, s
 
 SimulationView Simulation::view() const
 {
-    return {m_trace,        m_keyframes,       m_run->interventions(), m_run->last().value,
-            &m_run->plan(), m_run->scriptEnd()};
+    recordLosses();
+    return {m_trace,
+            m_keyframes,
+            m_run->interventions(),
+            m_run->last().value,
+            &m_run->plan(),
+            m_run->scriptEnd(),
+            m_inherited};
+}
+
+/// The world does not know what the clients of an inherited past were told, so those losses stay.
+void Simulation::recordLosses() const
+{
+    auto losses = m_trace->losses().upTo(m_inherited);
+    auto own = lostWritesOf(m_run->monitor(), m_run->world());
+    for (auto& loss : own.losses) {
+        if (loss.at > m_inherited) {
+            losses.push_back(std::move(loss));
+        }
+    }
+    m_trace->losses().assign(std::move(losses));
 }
 
 bool Simulation::advance()

@@ -23,6 +23,7 @@ struct SimulationView
     std::uint64_t events = 0; ///< the number of events whose interventions are known
     const scenario::Plan* plan = nullptr; ///< lives as long as the keyframes
     std::optional<script::ScriptEnd> scriptEnd{};
+    EventId inherited{}; ///< the last event that a run of another kind made
 
     /// The run at the end of the step that makes this event. `from`, if given and early enough,
     /// shortens the way. nullptr if stop() returned true.
@@ -52,6 +53,9 @@ public:
 
     [[nodiscard]] const Runner& run() const { return *m_run; }
     [[nodiscard]] RunOutput output() const { return {m_trace.get(), m_trace}; }
+
+    /// Hands the run so far to its readers. The trace's losses are brought up to date here, so that
+    /// a step does not pay for them.
     [[nodiscard]] SimulationView view() const;
     [[nodiscard]] const std::shared_ptr<trace::Trace>& trace() const { return m_trace; }
 
@@ -72,12 +76,14 @@ public:
 
 private:
     void addKeyframe();
+    void recordLosses() const;
     void watchLanes(EventId before);
 
     std::shared_ptr<trace::Trace> m_trace;
     trace::LaneRecorder m_lanes;
     std::shared_ptr<Keyframes<Runner>> m_keyframes;
     std::unique_ptr<Runner> m_run;
+    EventId m_inherited{};
     EventId m_paidFor{}; ///< the event from which another keyframe is worth its cost
 };
 

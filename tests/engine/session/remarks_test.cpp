@@ -2,6 +2,7 @@
 #include "engine/session/runner/simulation.h"
 #include "engine/session/runner/sweep.h"
 #include "engine/trace/hash.h"
+#include "engine/trace/losses.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -168,6 +169,67 @@ TEST(Remarks, CountAWriteAsLostOnlyIfItsClientWasTold)
     EXPECT_THAT(failover("", "request put j 1 from c2\nuntil replied\n" + unheard),
                 ElementsAre(EndsWith("without the writes of j")));
     EXPECT_THAT(failover("", "request delete absent\nuntil replied"), IsEmpty());
+}
+
+constexpr auto replacedPrimary = "cluster replication acknowledge=async clients=2\n"
+                                 "load rate=40/s keys=50\nat 1s cut n1 n2\ncut n1 n3\n"
+                                 "at 2s disk n1 replace\nat 4s expect no write lost\n";
+
+std::vector<trace::Loss> lossesIn(const trace::Trace& trace)
+{
+    return trace.losses().upTo(EventId(trace.size()));
+}
+
+TEST(Remarks, OfLostWritesStandBesideTheEventsAndInTheFile)
+{
+    const auto made = draftedRun(replacedPrimary);
+    EXPECT_EQ(trace::traceHash(*made.trace), 0xe0b639ae38e683f0U) << "as in release 0.4";
+    const auto losses = lossesIn(*made.trace);
+    ASSERT_EQ(losses.size(), 1U);
+    EXPECT_THAT(remarkTexts(*made.run), ElementsAre("0: " + losses[0].text));
+    EXPECT_EQ(losses[0].at, EventId(2279));
+    EXPECT_GE(losses[0].writes.size(), 28U) << "the remark counts 28 keys";
+
+    auto untold = losses[0].writes;
+    trace::forEach(*made.trace, EventId(1), losses[0].at, [&](EventId, const trace::Event& event) {
+        if (event.kind == trace::Kind::Reply
+            && event.detail == static_cast<std::uint8_t>(node::Answer::Done)) {
+            std::erase(untold, event.request);
+        }
+    });
+    EXPECT_EQ(untold.size(), 0U);
+
+    const auto path = testing::TempDir() + "lost_writes.lightcone";
+    ASSERT_TRUE(saveRecording(made, path));
+    EXPECT_TRUE(lossesIn(*openRecording(path).value().trace) == losses);
+}
+
+TEST(Remarks, OfLostWritesBelongToTheirBranch)
+{
+    const auto finish = [](Simulation& simulation) {
+        while (!simulation.run().over() && simulation.advance()) { }
+        return lossesIn(*simulation.view().trace);
+    };
+    const auto plan = draftedPlan(replacedPrimary).value();
+    Simulation parent(plan);
+    const auto losses = finish(parent);
+    ASSERT_EQ(losses.size(), 1U);
+    const auto view = parent.view();
+
+    Simulation after(view, view.runAt(losses[0].at), "after");
+    EXPECT_TRUE(lossesIn(*after.view().trace) == losses);
+
+    const auto justCut = trace::eventAt(*view.trace, Instant(std::chrono::milliseconds(1020)));
+    Simulation same(view, view.runAt(justCut), "same");
+    EXPECT_EQ(lossesIn(*same.view().trace).size(), 0U);
+    EXPECT_TRUE(finish(same) == losses);
+
+    Simulation idle(
+        view, view.runAt(trace::eventAt(*view.trace, Instant(std::chrono::milliseconds(500)))),
+        "idle");
+    ASSERT_TRUE(idle.intervene(readAct(*plan, "load stop").value()));
+    EXPECT_EQ(finish(idle).size(), 0U);
+    EXPECT_TRUE(lossesIn(*parent.view().trace) == losses);
 }
 
 TEST(Remarks, NameADiskThatForgetsInACrash)

@@ -181,6 +181,7 @@ MirroredRun::MirroredRun(const std::shared_ptr<const Keyframe>& first)
     , m_trace(std::make_shared<trace::Trace>(first->world.plan().about, m_vault))
     , m_lanes(m_trace->lanes(), first->world.plan().protocol->card().state)
     , m_world(first->world)
+    , m_losses(m_world)
     , m_log(std::make_shared<InputLog>())
     , m_frames(std::make_shared<session::Keyframes<Keyframe>>(m_world.last(), first))
     , m_recent{first}
@@ -211,6 +212,7 @@ std::unique_ptr<MirroredRun> MirroredRun::repeatedWith(const scenario::PlanPtr& 
 
 MirroredView MirroredRun::view() const
 {
+    m_losses.update(m_world, *m_trace);
     return {m_trace, m_frames, m_log, m_world.last().value, m_recent};
 }
 

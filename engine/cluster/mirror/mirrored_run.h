@@ -2,6 +2,7 @@
 
 #include "engine/cluster/mirror/input.h"
 #include "engine/cluster/mirror/input_log.h"
+#include "engine/cluster/mirror/loss_recorder.h"
 #include "engine/cluster/mirror/world.h"
 #include "engine/core/ids.h"
 #include "engine/session/runner/keyframes.h"
@@ -50,8 +51,8 @@ struct MirroredView
     [[nodiscard]] trace::ClusterState stateOf(EventId, const World&) const;
 };
 
-/// A live run as it is recorded: its world, its trace and its keyframes. For one thread; view() may
-/// be used on any.
+/// A live run as it is recorded: its world, its trace and its keyframes. For one thread; the result
+/// of view() may be used on any.
 class MirroredRun
 {
 public:
@@ -88,6 +89,7 @@ private:
     std::shared_ptr<trace::Trace> m_trace;
     trace::LaneRecorder m_lanes;
     World m_world;
+    mutable LossRecorder m_losses; ///< works in view(), so that an input does not pay for it
     std::shared_ptr<InputLog> m_log;
     std::shared_ptr<session::Keyframes<Keyframe>> m_frames;
     decltype(MirroredView::recent) m_recent;
@@ -103,12 +105,16 @@ public:
     /// Appends the input's events to the trace and reports the states that it changes.
     void take(const Input&, trace::StateRecorder&);
 
+    /// Adds the lost writes, which a file has at its end.
+    void finish() { m_losses.update(m_world, m_trace); }
+
     [[nodiscard]] const trace::Trace& trace() const { return m_trace; }
 
 private:
     trace::Trace m_trace;
     trace::LaneRecorder m_lanes;
     World m_world;
+    LossRecorder m_losses{m_world};
 };
 
 /// The states of a live run, for files and charts.

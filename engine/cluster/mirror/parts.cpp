@@ -17,6 +17,7 @@ World World::withoutPast() const
     world.m_now = {};
     world.m_copied.clear();
     world.m_acts.clear();
+    world.m_lossesBeforeGap.clear();
     // The first input brings these back, with their events.
     world.m_began.reset();
     world.m_faults.clear();

@@ -134,7 +134,7 @@ void World::take(Member& member, const NodeJoined& joined, trace::Sink* sink)
     // Broken invariants stay reported. But what an invariant remembers of a node is useless after a
     // gap.
     if (seenBefore && (!member.known || isBehind(member))) {
-        m_monitor.forget(*m_plan->protocol, m_plan->setup);
+        restartInvariants();
         suspend(member, "was unreachable for a while", sink);
     }
     if (joined.checkpoint.state.empty()) {
@@ -348,11 +348,28 @@ void World::suspend(const Member& member, std::string_view why, trace::Sink* sin
     }
 }
 
+std::vector<node::Loss> World::losses() const
+{
+    auto all = m_lossesBeforeGap;
+    for (const auto& invariant : m_monitor.invariants()) {
+        if (const auto* witness = dynamic_cast<const node::LossWitness*>(invariant.get())) {
+            all.insert(all.end(), witness->losses().begin(), witness->losses().end());
+        }
+    }
+    return all;
+}
+
+void World::restartInvariants()
+{
+    m_lossesBeforeGap = losses();
+    m_monitor.forget(*m_plan->protocol, m_plan->setup);
+}
+
 /// After a gap the memory of the invariants is useless.
 void World::caughtUp(const Member& member, bool wasBehind, trace::Sink* sink)
 {
     if (wasBehind && !isBehind(member)) {
-        m_monitor.forget(*m_plan->protocol, m_plan->setup);
+        restartInvariants();
         suspend(member, "ran for a while without reporting", sink);
     }
 }

@@ -9,6 +9,7 @@
 #include "engine/faults/conditions.h"
 #include "engine/faults/network.h"
 #include "engine/judge/invariants/monitor.h"
+#include "engine/node/loss.h"
 #include "engine/node/node.h"
 #include "engine/node/protocol.h"
 #include "engine/scenario/plan.h"
@@ -51,6 +52,12 @@ public:
     /// All members in the plan's order. Valid until the next change.
     [[nodiscard]] std::span<const node::Sight> sights() const { return m_sights; }
     [[nodiscard]] const judge::Monitor& monitor() const { return m_monitor; }
+
+    /// The lost writes that the invariants have seen, also before a gap.
+    [[nodiscard]] std::vector<node::Loss> losses() const;
+
+    /// The request as events name it: the explorer stays one client when it renews its session.
+    [[nodiscard]] RequestId shown(RequestId) const;
 
     /// What the newest step did.
     [[nodiscard]] const node::Effects& effects() const { return m_effects; }
@@ -249,14 +256,12 @@ private:
     void reveal(const cluster::HybridTime& at);
     void caughtUp(const Member&, bool wasBehind, trace::Sink*);
     [[nodiscard]] bool isUsed(const node::Disk&) const;
+    void restartInvariants();
     void suspend(const Member&, std::string_view why, trace::Sink*);
 
     // Clients: steps.cpp
     EventId operationOf(NodeId at, RequestId, const node::PayloadPtr&, trace::Sink*);
     void answered(const Outgoing&, NodeId by, trace::Sink*);
-
-    /// The request as events name it: the explorer stays one client when it renews its session.
-    [[nodiscard]] RequestId shown(RequestId) const;
 
     // Acts of users: acts.cpp
     void take(const UserActed&, trace::Sink*);
@@ -278,6 +283,7 @@ private:
     std::vector<Member> m_members;
     std::vector<node::Sight> m_sights;
     judge::Monitor m_monitor;
+    std::vector<node::Loss> m_lossesBeforeGap;
     faults::Network m_network;
     std::map<cluster::MessageName, Flight> m_flights;
     std::map<cluster::MessageName, EventId>

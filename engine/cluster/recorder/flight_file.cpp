@@ -243,6 +243,7 @@ public:
 
     Bytes finish()
     {
+        m_transcript.finish();
         (void)m_writer.finish(EventId(m_transcript.trace().size()));
         auto bytes = written();
         bytes.erase(bytes.size() - std::min(bytes.size(), formats::trailerSize));

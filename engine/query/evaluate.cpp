@@ -15,24 +15,24 @@ namespace lightcone::query {
 namespace {
 
 /// The operator that needs the number, as it is written.
-std::string_view symbolOf(Operation operation)
+std::string_view symbolOf(Operator operation)
 {
     switch (operation) {
-    case Operation::Less:
+    case Operator::Less:
         return "<";
-    case Operation::LessEqual:
+    case Operator::LessEqual:
         return "<=";
-    case Operation::Greater:
+    case Operator::Greater:
         return ">";
-    case Operation::GreaterEqual:
+    case Operator::GreaterEqual:
         return ">=";
-    case Operation::Plus:
+    case Operator::Plus:
         return "+";
-    case Operation::Minus:
+    case Operator::Minus:
         return "-";
-    case Operation::Max:
+    case Operator::Max:
         return "max";
-    case Operation::Min:
+    case Operator::Min:
         return "min";
     default:
         return "sum";
@@ -43,16 +43,16 @@ std::string_view symbolOf(Operation operation)
 std::string whereIs(const Expression& expression, const EvaluationTarget& place)
 {
     switch (expression.operation) {
-    case Operation::NodeField:
+    case Operator::NodeField:
         return place.names->name(place.cluster->id(*place.node)) + "." + expression.written;
-    case Operation::Message:
+    case Operator::Message:
         return fmt::format("msg.{} of event {}", expression.text, place.event.value);
     default:
         return expression.text;
     }
 }
 
-void complain(Operation wantedFor, const Expression& expression, const Datum& found,
+void complain(Operator wantedFor, const Expression& expression, const Datum& found,
               const EvaluationTarget& place)
 {
     constexpr std::size_t longestShown = 60;
@@ -82,8 +82,8 @@ struct Figure
 };
 
 /// A value as a number. A stored text that is a decimal number counts as one.
-std::optional<Figure> figureOf(Operation wantedFor, const Expression& expression,
-                               const Datum& datum, const EvaluationTarget& place)
+std::optional<Figure> figureOf(Operator wantedFor, const Expression& expression, const Datum& datum,
+                               const EvaluationTarget& place)
 {
     if (datum.kind == Datum::Kind::Number) {
         return Figure{datum.number, datum.unit};
@@ -128,13 +128,13 @@ bool ordered(const Expression& expression, const EvaluationTarget& place)
     bool holds = false;
     withFigures(expression, place, [&](double left, double right, Datum::Unit) {
         switch (expression.operation) {
-        case Operation::Less:
+        case Operator::Less:
             holds = left < right;
             return;
-        case Operation::LessEqual:
+        case Operator::LessEqual:
             holds = left <= right;
             return;
-        case Operation::Greater:
+        case Operator::Greater:
             holds = left > right;
             return;
         default:
@@ -149,8 +149,8 @@ Datum arithmetic(const Expression& expression, const EvaluationTarget& place)
 {
     Datum total;
     withFigures(expression, place, [&](double left, double right, Datum::Unit unit) {
-        total = numberDatum(expression.operation == Operation::Plus ? left + right : left - right,
-                            unit);
+        total =
+            numberDatum(expression.operation == Operator::Plus ? left + right : left - right, unit);
     });
     return total;
 }
@@ -160,9 +160,9 @@ bool compare(const Expression& expression, const EvaluationTarget& place)
     const auto left = evaluate(expression.children[0], place);
     const auto right = evaluate(expression.children[1], place);
     switch (expression.operation) {
-    case Operation::Equal:
+    case Operator::Equal:
         return equal(left, right, *place.names);
-    case Operation::Unequal:
+    case Operator::Unequal:
         return left.kind != Datum::Kind::Missing && right.kind != Datum::Kind::Missing
             && !equal(left, right, *place.names);
     default:
@@ -219,15 +219,15 @@ Datum takenOverNodes(const Expression& expression, EvaluationTarget at)
         }
         if (!taken) {
             taken = figure;
-        } else if (expression.operation == Operation::Sum) {
+        } else if (expression.operation == Operator::Sum) {
             taken->value += figure->value;
         } else {
-            taken->value = expression.operation == Operation::Max
+            taken->value = expression.operation == Operator::Max
                 ? std::max(taken->value, figure->value)
                 : std::min(taken->value, figure->value);
         }
     }
-    if (!taken && expression.operation == Operation::Sum) {
+    if (!taken && expression.operation == Operator::Sum) {
         taken = Figure{};
     }
     return taken ? numberDatum(taken->value, taken->unit) : Datum{};
@@ -237,11 +237,11 @@ Datum aggregated(const Expression& expression, const EvaluationTarget& place)
 {
     const auto& argument = expression.children.front();
     switch (expression.operation) {
-    case Operation::Count:
+    case Operator::Count:
         return numberDatum(static_cast<double>(countNodes(argument, place)), Datum::Unit::Number);
-    case Operation::Any:
+    case Operator::Any:
         return truthDatum(countNodes(argument, place) > 0);
-    case Operation::All:
+    case Operator::All:
         return truthDatum(countNodes(argument, place) == place.cluster->size());
     default:
         return takenOverNodes(expression, place);
@@ -302,7 +302,7 @@ Datum literal(const Expression& expression)
 
 void collectPasts(const Expression& expression, std::vector<const Expression*>& out)
 {
-    if (expression.operation == Operation::PrecededBy) {
+    if (expression.operation == Operator::PrecededBy) {
         out[expression.past] = &expression.children[1];
     }
     for (const auto& child : expression.children) {
@@ -312,7 +312,7 @@ void collectPasts(const Expression& expression, std::vector<const Expression*>& 
 
 void collectFields(const Expression& expression, std::vector<std::string>& out)
 {
-    if (expression.operation == Operation::NodeField) {
+    if (expression.operation == Operator::NodeField) {
         auto name = expression.text.substr(0, expression.text.find('.'));
         if (std::ranges::find(out, name) == out.end()) {
             out.push_back(std::move(name));
@@ -323,18 +323,18 @@ void collectFields(const Expression& expression, std::vector<std::string>& out)
     }
 }
 
-bool takesNumbers(Operation operation)
+bool takesNumbers(Operator operation)
 {
     switch (operation) {
-    case Operation::Less:
-    case Operation::LessEqual:
-    case Operation::Greater:
-    case Operation::GreaterEqual:
-    case Operation::Plus:
-    case Operation::Minus:
-    case Operation::Max:
-    case Operation::Min:
-    case Operation::Sum:
+    case Operator::Less:
+    case Operator::LessEqual:
+    case Operator::Greater:
+    case Operator::GreaterEqual:
+    case Operator::Plus:
+    case Operator::Minus:
+    case Operator::Max:
+    case Operator::Min:
+    case Operator::Sum:
         return true;
     default:
         return false;
@@ -346,8 +346,8 @@ bool readsNumbers(const Expression& expression)
 {
     const bool takes = takesNumbers(expression.operation);
     return std::ranges::any_of(expression.children, [takes](const Expression& child) {
-        const bool isText = child.operation != Operation::Literal
-            && (child.types & types::text) != 0 && !hasNumbers(child.types);
+        const bool isText = child.operation != Operator::Literal && (child.types & types::text) != 0
+            && !hasNumbers(child.types);
         return (takes && isText) || readsNumbers(child);
     });
 }
@@ -369,62 +369,62 @@ Datum evaluate(const Expression& expression, const EvaluationTarget& place)
 {
     const auto& children = expression.children;
     switch (expression.operation) {
-    case Operation::Literal:
+    case Operator::Literal:
         return literal(expression);
-    case Operation::EventAttribute:
+    case Operator::EventAttribute:
         return place.trace != nullptr
             ? attributeOf(*place.trace, place.event, expression.text, *place.names)
             : Datum{};
-    case Operation::MadeFor:
+    case Operator::MadeFor:
         return truthDatum(
             place.trace != nullptr
             && trace::wasMadeFor(*place.trace, place.event,
                                  {expression.node, static_cast<std::uint32_t>(expression.number)},
                                  place.recent));
-    case Operation::HasKey:
+    case Operator::HasKey:
         return truthDatum(place.trace != nullptr
                           && hasKey((*place.trace)[place.event], expression.text));
-    case Operation::Message:
+    case Operator::Message:
         return place.trace != nullptr ? messageField((*place.trace)[place.event], expression.text)
                                       : Datum{};
-    case Operation::NodeField:
+    case Operator::NodeField:
         return place.cluster != nullptr && place.node ? nodeField(expression, place) : Datum{};
-    case Operation::NodeAttribute:
+    case Operator::NodeAttribute:
         return place.cluster != nullptr && place.node ? nodeAttribute(expression, place) : Datum{};
-    case Operation::OfNode:
+    case Operator::OfNode:
         return place.cluster != nullptr ? ofNode(expression, place) : Datum{};
-    case Operation::Now:
+    case Operator::Now:
         return timeDatum(place.cluster != nullptr ? place.cluster->now()
                                                   : (*place.trace)[place.event].at);
-    case Operation::And:
+    case Operator::And:
         return truthDatum(
             std::all_of(children.begin(), children.end(),
                         [&](const Expression& child) { return isTrue(child, place); }));
-    case Operation::Or:
+    case Operator::Or:
         return truthDatum(
             std::any_of(children.begin(), children.end(),
                         [&](const Expression& child) { return isTrue(child, place); }));
-    case Operation::Not:
+    case Operator::Not:
         return truthDatum(!isTrue(children[0], place));
-    case Operation::Plus:
-    case Operation::Minus:
+    case Operator::Plus:
+    case Operator::Minus:
         return arithmetic(expression, place);
-    case Operation::Count:
-    case Operation::Any:
-    case Operation::All:
-    case Operation::Max:
-    case Operation::Min:
-    case Operation::Sum:
+    case Operator::Count:
+    case Operator::Any:
+    case Operator::All:
+    case Operator::Max:
+    case Operator::Min:
+    case Operator::Sum:
         return place.cluster != nullptr ? overNodes(expression, place) : Datum{};
-    case Operation::Size:
+    case Operator::Size:
         return sizeOf(evaluate(children[0], place));
-    case Operation::PrecededBy:
+    case Operator::PrecededBy:
         return truthDatum(place.pasts != nullptr && (*place.pasts)[expression.past]
                           && isTrue(children[0], place));
-    case Operation::Less:
-    case Operation::LessEqual:
-    case Operation::Greater:
-    case Operation::GreaterEqual:
+    case Operator::Less:
+    case Operator::LessEqual:
+    case Operator::Greater:
+    case Operator::GreaterEqual:
         return truthDatum(ordered(expression, place));
     default:
         return truthDatum(compare(expression, place));
@@ -469,8 +469,7 @@ bool Query::names(std::string_view word) const
         const auto& part = *open.back();
         open.pop_back();
         if (part.text == word
-            && (part.operation == Operation::Literal
-                || part.operation == Operation::NodeAttribute)) {
+            && (part.operation == Operator::Literal || part.operation == Operator::NodeAttribute)) {
             return true;
         }
         for (const auto& child : part.children) {

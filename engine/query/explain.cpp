@@ -33,9 +33,9 @@ std::string listed(std::vector<std::string> texts, std::size_t most, std::string
 /// Adds the parts that give a condition its truth: the false ones of a false "and", and so on.
 void addDecisive(const Expression& condition, const EvaluationTarget& place, Parts& parts)
 {
-    if (condition.operation == Operation::Not) {
+    if (condition.operation == Operator::Not) {
         addDecisive(condition.children.front(), place, parts);
-    } else if (condition.operation == Operation::And || condition.operation == Operation::Or) {
+    } else if (condition.operation == Operator::And || condition.operation == Operator::Or) {
         const bool truth = isTrue(condition, place);
         for (const auto& child : condition.children) {
             if (isTrue(child, place) == truth) {
@@ -48,7 +48,7 @@ void addDecisive(const Expression& condition, const EvaluationTarget& place, Par
 }
 
 /// Whether an expression contains one of these operations.
-bool uses(const Expression& expression, std::initializer_list<Operation> operations)
+bool uses(const Expression& expression, std::initializer_list<Operator> operations)
 {
     return std::ranges::find(operations, expression.operation) != operations.end()
         || std::ranges::any_of(expression.children,
@@ -57,13 +57,13 @@ bool uses(const Expression& expression, std::initializer_list<Operation> operati
 
 bool readsStates(const Expression& expression)
 {
-    using enum Operation;
+    using enum Operator;
     return uses(expression, {NodeField, NodeAttribute, Count, Any, All, Max, Min, Sum});
 }
 
 bool readsEvents(const Expression& expression)
 {
-    using enum Operation;
+    using enum Operator;
     return uses(expression, {EventAttribute, Message, MadeFor, HasKey, PrecededBy});
 }
 
@@ -86,32 +86,32 @@ private:
             return;
         }
         switch (expression.operation) {
-        case Operation::NodeField:
-        case Operation::NodeAttribute:
+        case Operator::NodeField:
+        case Operator::NodeAttribute:
             add(fmt::format("{}.{}", place.names->name(place.cluster->id(*place.node)),
                             sourceOf(expression, m_query)),
                 expression, place);
             return;
-        case Operation::Message:
+        case Operator::Message:
             add(expression.text.empty() ? "msg" : "msg." + expression.text, expression, place);
             return;
-        case Operation::EventAttribute:
-        case Operation::OfNode:
-        case Operation::Now:
+        case Operator::EventAttribute:
+        case Operator::OfNode:
+        case Operator::Now:
             add(sourceOf(expression, m_query), expression, place);
             return;
-        case Operation::Size:
+        case Operator::Size:
             add(withNode(expression, place), expression, place);
             return;
-        case Operation::Count:
-        case Operation::Any:
-        case Operation::All:
-        case Operation::Max:
-        case Operation::Min:
-        case Operation::Sum:
+        case Operator::Count:
+        case Operator::Any:
+        case Operator::All:
+        case Operator::Max:
+        case Operator::Min:
+        case Operator::Sum:
             readAggregate(expression, place);
             return;
-        case Operation::PrecededBy:
+        case Operator::PrecededBy:
             read(expression.children.front(), place); // the other side is about other events
             return;
         default:
@@ -125,7 +125,7 @@ private:
     void readAggregate(const Expression& aggregate, EvaluationTarget place)
     {
         const bool isInner = place.node.has_value();
-        const bool counts = aggregate.operation == Operation::Count;
+        const bool counts = aggregate.operation == Operator::Count;
         const bool decides = aggregate.sort == Sort::Truth;
         if (!decides || isInner) {
             add(sourceOf(aggregate, m_query), aggregate, place);
@@ -204,7 +204,7 @@ std::string explained(const Expression& condition, std::string_view query, Evalu
 Parts eventPartsOf(const Expression& root)
 {
     Parts parts{&root};
-    if (root.operation == Operation::And) {
+    if (root.operation == Operator::And) {
         parts.clear();
         for (const auto& child : root.children) {
             parts.push_back(&child);

@@ -10,7 +10,7 @@
 
 namespace lightcone::query {
 
-enum class Operation : std::uint8_t {
+enum class Operator : std::uint8_t {
     Literal,
     EventAttribute, ///< text: kind, node, …
     MadeFor, ///< whether the event was made for the request of `node` with the sequence `number`
@@ -66,7 +66,7 @@ constexpr Types any = 511;
 
 struct Expression
 {
-    Operation operation = Operation::Literal;
+    Operator operation = Operator::Literal;
     std::size_t column = 0;
     std::size_t begin = 0; ///< the offset of its first byte in the query
     std::size_t end = 0; ///< the offset of the token after it

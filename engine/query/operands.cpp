@@ -25,7 +25,7 @@ const std::string& written(const Expression& expression)
 
 bool isNone(const Expression& expression)
 {
-    return expression.operation == Operation::Literal && expression.text == "none";
+    return expression.operation == Operator::Literal && expression.text == "none";
 }
 
 std::string wanted(Types type, const Expression& left, const std::string& found)
@@ -74,7 +74,7 @@ std::optional<std::string> whyNotSearched(const Expression& whole, const Express
 
 Types typesOf(const Expression& expression)
 {
-    if (expression.operation != Operation::Literal) {
+    if (expression.operation != Operator::Literal) {
         return expression.types;
     }
     switch (expression.sort) {
@@ -100,16 +100,16 @@ std::string quote(const Expression& expression)
 }
 
 std::optional<std::string> whyNotCompared(const Expression& left, const Expression& right,
-                                          Operation operation, std::string_view symbol,
+                                          Operator operation, std::string_view symbol,
                                           const std::string& found)
 {
-    if (operation == Operation::Contains) {
+    if (operation == Operator::Contains) {
         return whyNotSearched(left, right, found);
     }
     if (isSettled(left.sort) && isSettled(right.sort) && left.sort != right.sort) {
         return wanted(typesOf(left.sort), left, found);
     }
-    if (operation != Operation::Equal && operation != Operation::Unequal) {
+    if (operation != Operator::Equal && operation != Operator::Unequal) {
         return whyNotOrdered(left, right, symbol, found);
     }
     const auto mine = typesOf(left);
@@ -131,11 +131,11 @@ std::optional<std::string> whyNotAdded(const Expression& left, const Expression&
     return mine == 0 || other == 0 ? sides : sides + ", or times on both";
 }
 
-std::optional<std::string> whyNotTaken(Operation function, std::string_view name,
+std::optional<std::string> whyNotTaken(Operator function, std::string_view name,
                                        const Expression& argument)
 {
     const auto given = typesOf(argument);
-    if (function == Operation::Size) {
+    if (function == Operator::Size) {
         return (given & (countable | types::text | types::word)) != 0
             ? std::nullopt
             : std::optional(quote(argument) + " is " + whatIs(argument)
@@ -144,7 +144,7 @@ std::optional<std::string> whyNotTaken(Operation function, std::string_view name
     if (numbersOf(given) != 0) {
         return std::nullopt;
     }
-    return function == Operation::Sum
+    return function == Operator::Sum
         ? "expected a number to sum, found " + quote(argument)
         : notANumber(argument, "to take the " + std::string(name) + " of");
 }

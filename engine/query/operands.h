@@ -15,7 +15,7 @@ Types typesOf(const Expression&);
 /// Why two sides cannot be compared, for an error message; nothing if they can. `found` is the
 /// start of the right side.
 std::optional<std::string> whyNotCompared(const Expression& left, const Expression& right,
-                                          Operation operation, std::string_view symbol,
+                                          Operator operation, std::string_view symbol,
                                           const std::string& found);
 
 /// The same for + and -.
@@ -23,7 +23,7 @@ std::optional<std::string> whyNotAdded(const Expression& left, const Expression&
                                        std::string_view symbol);
 
 /// Why max, min, sum or size cannot be taken of something.
-std::optional<std::string> whyNotTaken(Operation function, std::string_view name,
+std::optional<std::string> whyNotTaken(Operator function, std::string_view name,
                                        const Expression& argument);
 
 /// "a list": what an expression is, for an error message.

@@ -18,53 +18,53 @@ constexpr unsigned deepest = 100;
 struct Function
 {
     std::string_view name;
-    Operation operation;
+    Operator operation;
     Sort sort;
 };
 
 constexpr std::array functions{
-    Function{"count", Operation::Count, Sort::Number},
-    Function{"any", Operation::Any, Sort::Truth},
-    Function{"all", Operation::All, Sort::Truth},
-    Function{"max", Operation::Max, Sort::Anything},
-    Function{"min", Operation::Min, Sort::Anything},
-    Function{"sum", Operation::Sum, Sort::Number},
-    Function{"size", Operation::Size, Sort::Number},
+    Function{"count", Operator::Count, Sort::Number},
+    Function{"any", Operator::Any, Sort::Truth},
+    Function{"all", Operator::All, Sort::Truth},
+    Function{"max", Operator::Max, Sort::Anything},
+    Function{"min", Operator::Min, Sort::Anything},
+    Function{"sum", Operator::Sum, Sort::Number},
+    Function{"size", Operator::Size, Sort::Number},
 };
 
 struct Comparison
 {
     std::string_view symbol;
-    Operation operation;
+    Operator operation;
 };
 
 constexpr std::array comparisons{
-    Comparison{"==", Operation::Equal},     Comparison{"=", Operation::Equal},
-    Comparison{"is", Operation::Equal},     Comparison{"!=", Operation::Unequal},
-    Comparison{"<=", Operation::LessEqual}, Comparison{">=", Operation::GreaterEqual},
-    Comparison{"<", Operation::Less},       Comparison{">", Operation::Greater},
-    Comparison{"~", Operation::Contains},
+    Comparison{"==", Operator::Equal},     Comparison{"=", Operator::Equal},
+    Comparison{"is", Operator::Equal},     Comparison{"!=", Operator::Unequal},
+    Comparison{"<=", Operator::LessEqual}, Comparison{">=", Operator::GreaterEqual},
+    Comparison{"<", Operator::Less},       Comparison{">", Operator::Greater},
+    Comparison{"~", Operator::Contains},
 };
 
-bool takesCondition(Operation function)
+bool takesCondition(Operator function)
 {
-    return function == Operation::Count || function == Operation::Any || function == Operation::All;
+    return function == Operator::Count || function == Operator::Any || function == Operator::All;
 }
 
 bool isTotal(const Expression& expression)
 {
-    return expression.operation == Operation::Plus || expression.operation == Operation::Minus;
+    return expression.operation == Operator::Plus || expression.operation == Operator::Minus;
 }
 
 /// The sort of max(…), min(…) and sum(…) is the sort of their argument.
 Sort sortOfTaken(const Function& function, const Expression& argument)
 {
-    if (function.operation == Operation::Max || function.operation == Operation::Min) {
+    if (function.operation == Operator::Max || function.operation == Operator::Min) {
         return argument.sort;
     }
     // A sum of times can be compared with times and with nanoseconds.
     const bool isTime = numbersOf(typesOf(argument)) == types::time;
-    return function.operation == Operation::Sum && isTime ? Sort::Anything : function.sort;
+    return function.operation == Operator::Sum && isTime ? Sort::Anything : function.sort;
 }
 
 } // namespace
@@ -154,7 +154,7 @@ Expression Parser::since(std::size_t token, Expression expression) const
     return expression;
 }
 
-Expression Parser::make(Operation operation, std::size_t column, Sort sort,
+Expression Parser::make(Operator operation, std::size_t column, Sort sort,
                         std::vector<Expression> children)
 {
     Expression expression;
@@ -178,18 +178,18 @@ std::vector<Expression> Parser::pair(Expression left, Expression right)
 Expression Parser::condition()
 {
     descend(peek().column);
-    auto left = chain(Operation::Or, "or", "||", &Parser::conjunction);
+    auto left = chain(Operator::Or, "or", "||", &Parser::conjunction);
     --m_depth;
     return left;
 }
 
 Expression Parser::conjunction()
 {
-    return chain(Operation::And, "and", "&&", &Parser::negation);
+    return chain(Operator::And, "and", "&&", &Parser::negation);
 }
 
 /// One operand, or a flat list of them, however long.
-Expression Parser::chain(Operation operation, std::string_view word, std::string_view symbol,
+Expression Parser::chain(Operator operation, std::string_view word, std::string_view symbol,
                          Expression (Parser::*operand)())
 {
     const auto begin = m_at;
@@ -216,7 +216,7 @@ Expression Parser::negation()
         auto denied = negation();
         needTruth(denied);
         --m_depth;
-        return since(begin, make(Operation::Not, column, Sort::Truth, {std::move(denied)}));
+        return since(begin, make(Operator::Not, column, Sort::Truth, {std::move(denied)}));
     }
     auto left = comparison();
     return isWord("preceded") ? since(begin, precededBy(std::move(left))) : left;
@@ -240,7 +240,7 @@ Expression Parser::precededBy(Expression left)
     asksPastStates = asksPastStates || asksCluster;
     asksCluster = asksCluster || before;
     auto both =
-        make(Operation::PrecededBy, where, Sort::Truth, pair(std::move(left), std::move(right)));
+        make(Operator::PrecededBy, where, Sort::Truth, pair(std::move(left), std::move(right)));
     both.past = pasts++;
     return both;
 }
@@ -284,12 +284,12 @@ Expression Parser::comparison()
 
 /// If a word is a possible value of the left side, it means that value, even if it is also the name
 /// of something else.
-Expression Parser::operandFor(const Expression& left, bool leftIsKey, Operation operation)
+Expression Parser::operandFor(const Expression& left, bool leftIsKey, Operator operation)
 {
     if (isWordInText(left)) {
         return unknown(m_tokens[m_at++]);
     }
-    if (operation == Operation::Contains || peek().kind != Token::Kind::Word) {
+    if (operation == Operator::Contains || peek().kind != Token::Kind::Word) {
         return total();
     }
     const auto words = wordsOf(left);
@@ -331,7 +331,7 @@ Expression Parser::joined(const Token& symbol, Expression left, Expression right
     // For a long total, only the outermost expression keeps its text.
     auto text = isTotal(left) ? std::move(left.text) : left.text;
     text += " " + symbol.text + " " + right.text;
-    const auto operation = symbol.text == "+" ? Operation::Plus : Operation::Minus;
+    const auto operation = symbol.text == "+" ? Operator::Plus : Operator::Minus;
     auto total = make(operation, symbol.column, sort, pair(std::move(left), std::move(right)));
     total.types = both;
     total.text = std::move(text);
@@ -345,13 +345,13 @@ Expression Parser::negated(const Token& minus, Expression positive)
     }
     const auto text = "-" + positive.text;
     const bool isNumber = positive.sort == Sort::Number || positive.sort == Sort::Time;
-    if (positive.operation == Operation::Literal && isNumber && !positive.text.starts_with('-')) {
+    if (positive.operation == Operator::Literal && isNumber && !positive.text.starts_with('-')) {
         positive.number = -positive.number;
         positive.text = text; // a stored text equals a value that is written the same way
         return positive;
     }
     auto result =
-        joined(minus, make(Operation::Literal, minus.column, Sort::Number), std::move(positive));
+        joined(minus, make(Operator::Literal, minus.column, Sort::Number), std::move(positive));
     result.text = text;
     return result;
 }
@@ -414,7 +414,7 @@ Expression Parser::call(const Token& name)
     }
     const auto opened = peek();
     ++m_at;
-    const bool overNodes = found->operation != Operation::Size;
+    const bool overNodes = found->operation != Operator::Size;
     if (overNodes && m_context.scope == Scope::Events) {
         stop(name.column,
              "'" + name.text

@@ -42,7 +42,7 @@ private:
     void needTruth(const Expression&) const;
     [[nodiscard]] Expression since(std::size_t token, Expression) const;
 
-    static Expression make(Operation operation, std::size_t column, Sort sort,
+    static Expression make(Operator operation, std::size_t column, Sort sort,
                            std::vector<Expression> children = {});
     static std::vector<Expression> pair(Expression left, Expression right);
     static Expression joined(const Token& symbol, Expression left, Expression right);
@@ -51,12 +51,12 @@ private:
     // parser.cpp
     Expression condition();
     Expression conjunction();
-    Expression chain(Operation operation, std::string_view word, std::string_view symbol,
+    Expression chain(Operator operation, std::string_view word, std::string_view symbol,
                      Expression (Parser::*operand)());
     Expression negation();
     Expression precededBy(Expression left);
     Expression comparison();
-    Expression operandFor(const Expression& left, bool leftIsKey, Operation operation);
+    Expression operandFor(const Expression& left, bool leftIsKey, Operator operation);
     Expression total();
     Expression primary();
     Expression value();
@@ -68,14 +68,14 @@ private:
     [[nodiscard]] static bool isUnknown(const Expression&);
     static Expression unknown(const Token&);
     [[nodiscard]] Expression wordFor(const Expression& other, Expression word, const Token&,
-                                     Operation operation) const;
+                                     Operator operation) const;
     [[nodiscard]] Expression bareWord(const Token&);
     [[nodiscard]] std::optional<std::string> comparisonWith(const std::string& word) const;
     [[noreturn]] void unknownWord(const Token&) const;
     std::optional<Expression> eventWord(const Token&);
     [[nodiscard]] bool yieldsToField(const Token&) const;
     [[nodiscard]] bool isWordInText(const Expression& left) const;
-    std::optional<Expression> oneOfSeveral(const Expression& left, Operation, const Token& symbol);
+    std::optional<Expression> oneOfSeveral(const Expression& left, Operator, const Token& symbol);
     Expression messageField(const Token&, std::string_view path);
     std::optional<Expression> nodeWord(const Token&, std::string_view path);
     std::optional<Expression> nodePath(const Token&);

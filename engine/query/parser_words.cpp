@@ -17,8 +17,8 @@ namespace {
 const Expression& innermost(const Expression& expression)
 {
     const auto* found = &expression;
-    while ((found->operation == Operation::OfNode || found->operation == Operation::Max
-            || found->operation == Operation::Min)
+    while ((found->operation == Operator::OfNode || found->operation == Operator::Max
+            || found->operation == Operator::Min)
            && !found->children.empty()) {
         found = &found->children.front();
     }
@@ -56,14 +56,14 @@ Expression Parser::word()
                  + "' is a client's request: ask for it as operation == " + token.text);
     }
     if (token.text == "true" || token.text == "false") {
-        auto literal = make(Operation::Literal, token.column, Sort::Truth);
+        auto literal = make(Operator::Literal, token.column, Sort::Truth);
         literal.text = token.text;
         literal.truth = token.text == "true";
         return literal;
     }
     if (token.text == "now") {
         asksCluster = asksCluster || m_context.scope != Scope::Events;
-        auto now = make(Operation::Now, token.column, Sort::Time);
+        auto now = make(Operator::Now, token.column, Sort::Time);
         now.text = token.text;
         return now;
     }
@@ -92,9 +92,9 @@ Expression Parser::word()
 std::vector<std::string> Parser::wordsOf(const Expression& expression) const
 {
     std::vector<std::string> words;
-    if (expression.operation == Operation::EventAttribute) {
+    if (expression.operation == Operator::EventAttribute) {
         words = query::wordsOf(expression.text, *m_context.card);
-    } else if (expression.operation == Operation::Message) {
+    } else if (expression.operation == Operator::Message) {
         words = expression.text.empty() ? messageNames(*m_context.card)
                                         : messageWords(*m_context.card, expression.text);
     } else if (const auto* shape = enumOf(innermost(expression).shape)) {
@@ -107,25 +107,25 @@ std::vector<std::string> Parser::wordsOf(const Expression& expression) const
 
 bool Parser::isUnknown(const Expression& expression)
 {
-    return expression.operation == Operation::Literal && expression.sort == Sort::Word
+    return expression.operation == Operator::Literal && expression.sort == Sort::Word
         && !expression.truth;
 }
 
 /// A word without a meaning of its own: a value, if the other side of a comparison accepts it.
 Expression Parser::unknown(const Token& token)
 {
-    auto word = make(Operation::Literal, token.column, Sort::Word);
+    auto word = make(Operator::Literal, token.column, Sort::Word);
     word.text = token.text;
     return word;
 }
 
 Expression Parser::wordFor(const Expression& other, Expression word, const Token& token,
-                           Operation operation) const
+                           Operator operation) const
 {
     const auto words = wordsOf(other);
     const bool listed = std::find(words.begin(), words.end(), word.text) != words.end();
     const bool isNone = word.text == "none";
-    if (operation != Operation::Contains && !words.empty() && !listed && !isNone) {
+    if (operation != Operator::Contains && !words.empty() && !listed && !isNone) {
         stop(token.column, "expected " + oneOf(words, word.text) + ", found '" + word.text + "'");
     }
     if (other.sort == Sort::Node && !isNone) {
@@ -189,12 +189,12 @@ std::optional<Expression> Parser::eventWord(const Token& token)
     }
     asksEvents = true;
     if (attribute != nullptr) {
-        auto expression = make(Operation::EventAttribute, token.column, attribute->sort);
+        auto expression = make(Operator::EventAttribute, token.column, attribute->sort);
         expression.text = token.text;
         return expression;
     }
     if (dot == std::string::npos) {
-        return make(Operation::Message, token.column, Sort::Word);
+        return make(Operator::Message, token.column, Sort::Word);
     }
     const auto field = token.text.substr(dot + 1, token.text.find('.', dot + 1) - dot - 1);
     if (!isMessageField(*m_context.card, field)) {
@@ -217,7 +217,7 @@ bool Parser::yieldsToField(const Token& token) const
 bool Parser::isWordInText(const Expression& left) const
 {
     const auto& token = peek();
-    const bool inText = left.operation == Operation::EventAttribute
+    const bool inText = left.operation == Operator::EventAttribute
         && (left.text == "note" || left.text == "text") && token.kind == Token::Kind::Word;
     if (!inText || m_tokens[m_at + 1].text == "(") {
         return false;
@@ -229,20 +229,19 @@ bool Parser::isWordInText(const Expression& left) const
 
 /// An event can be made for several requests, and a message can have several keys: == holds if one
 /// of them is the given one.
-std::optional<Expression> Parser::oneOfSeveral(const Expression& left, Operation operation,
+std::optional<Expression> Parser::oneOfSeveral(const Expression& left, Operator operation,
                                                const Token& symbol)
 {
-    const bool isAttribute = left.operation == Operation::EventAttribute;
+    const bool isAttribute = left.operation == Operator::EventAttribute;
     const bool isRequest = isAttribute && left.text == "operation";
     if (!isRequest && !(isAttribute && left.text == "anyKey")) {
         return std::nullopt;
     }
-    if (operation != Operation::Equal && operation != Operation::Unequal) {
+    if (operation != Operator::Equal && operation != Operator::Unequal) {
         stop(symbol.column, "'" + left.text + "' can be compared by == and != only");
     }
     const auto& token = peek();
-    auto asked =
-        make(isRequest ? Operation::MadeFor : Operation::HasKey, symbol.column, Sort::Truth);
+    auto asked = make(isRequest ? Operator::MadeFor : Operator::HasKey, symbol.column, Sort::Truth);
     asked.text = token.text;
     if (isRequest) {
         const auto request = requestNamed(token.text, m_context.names);
@@ -257,16 +256,16 @@ std::optional<Expression> Parser::oneOfSeveral(const Expression& left, Operation
         stop(token.column, "expected a key, found " + shown(token));
     }
     ++m_at;
-    return operation == Operation::Equal
+    return operation == Operator::Equal
         ? std::move(asked)
-        : make(Operation::Not, symbol.column, Sort::Truth, {std::move(asked)});
+        : make(Operator::Not, symbol.column, Sort::Truth, {std::move(asked)});
 }
 
 /// A path into the message of the event.
 Expression Parser::messageField(const Token& token, std::string_view path)
 {
     asksEvents = true;
-    auto message = make(Operation::Message, token.column, Sort::Anything);
+    auto message = make(Operator::Message, token.column, Sort::Anything);
     message.text = path;
     message.written = token.text;
     message.types = messageTypes(*m_context.card, path);
@@ -282,7 +281,7 @@ std::optional<Expression> Parser::nodeWord(const Token& token, std::string_view 
 {
     const auto head = path.substr(0, path.find('.'));
     if (const auto* attribute = find(nodeAttributes(), path)) {
-        auto expression = make(Operation::NodeAttribute, token.column, attribute->sort);
+        auto expression = make(Operator::NodeAttribute, token.column, attribute->sort);
         expression.text = path;
         asksCluster = true;
         return expression;
@@ -292,7 +291,7 @@ std::optional<Expression> Parser::nodeWord(const Token& token, std::string_view 
         return std::nullopt;
     }
     asksCluster = true;
-    auto expression = make(Operation::NodeField, token.column, Sort::Anything);
+    auto expression = make(Operator::NodeField, token.column, Sort::Anything);
     expression.text = withNumbers(state, path, m_context.names);
     expression.written = path;
     expression.shape = shapeAt(state, path);
@@ -314,7 +313,7 @@ std::optional<Expression> Parser::nodePath(const Token& token)
         return std::nullopt;
     }
     if (dot == std::string::npos) {
-        auto literal = make(Operation::Literal, token.column, Sort::Node);
+        auto literal = make(Operator::Literal, token.column, Sort::Node);
         literal.text = token.text;
         literal.node = *node;
         return literal;
@@ -334,7 +333,7 @@ std::optional<Expression> Parser::nodePath(const Token& token)
              "expected a field of a node (" + oneOf(fieldNames(), path) + "), found '"
                  + std::string(path) + "'");
     }
-    auto expression = make(Operation::OfNode, token.column, inner->sort);
+    auto expression = make(Operator::OfNode, token.column, inner->sort);
     expression.text = token.text;
     expression.node = *node;
     expression.shape = inner->shape;
@@ -366,9 +365,9 @@ Expression Parser::bareWord(const Token& token)
     asksEvents = true;
     auto name = unknown(token);
     name.truth = true; // resolved
-    auto type = make(Operation::Message, token.column, Sort::Word);
+    auto type = make(Operator::Message, token.column, Sort::Word);
     auto compared =
-        make(Operation::Equal, token.column, Sort::Truth, pair(std::move(type), std::move(name)));
+        make(Operator::Equal, token.column, Sort::Truth, pair(std::move(type), std::move(name)));
     compared.text = token.text;
     return compared;
 }

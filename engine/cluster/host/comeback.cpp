@@ -81,13 +81,13 @@ Origin Comeback::origin() const
     return {m_footing.lineage, m_footing.footing == node::Footing::Blank};
 }
 
-Bytes Comeback::standing(Bytes digests) const
+Bytes Comeback::dataReport(Bytes digests) const
 {
     const bool withDetail = std::ranges::any_of(
         m_peers.byNode, [](const auto& each) { return !each.second.isWhole(); });
-    Standing standing{m_footing.lineage, m_rescue->positionOf(m_host->node(), withDetail)};
-    standing.position.footing = m_host->isAside() ? node::Footing::CatchingUp : m_footing.footing;
-    return describe::toBytes(standing) + m_news.after(std::move(digests));
+    DataReport dataReport{m_footing.lineage, m_rescue->positionOf(m_host->node(), withDetail)};
+    dataReport.position.footing = m_host->isAside() ? node::Footing::CatchingUp : m_footing.footing;
+    return describe::toBytes(dataReport) + m_news.after(std::move(digests));
 }
 
 PeerStatus Comeback::presence() const
@@ -155,12 +155,12 @@ std::string Comeback::whatItDidWithout(NodeId peer) const
                        then->last, now.last, twoHistories);
 }
 
-Result<BytesView> Comeback::hear(NodeId peer, BytesView standing)
+Result<BytesView> Comeback::hear(NodeId peer, BytesView dataReport)
 {
-    ByteReader reader(standing);
-    auto [lineage, position] = describe::decode<Standing>(reader);
+    ByteReader reader(dataReport);
+    auto [lineage, position] = describe::decode<DataReport>(reader);
     if (!reader.ok()) {
-        return fail("expected a standing after the report, found bytes that are invalid from "
+        return fail("expected a data report after the report, found bytes that are invalid from "
                     "position "
                     + std::to_string(reader.position()));
     }
@@ -173,7 +173,7 @@ Result<BytesView> Comeback::hear(NodeId peer, BytesView standing)
         std::erase_if(m_peers.byNode,
                       [](const auto& each) { return each.second.footing != node::Footing::Blank; });
     }
-    const auto rest = standing.substr(reader.position());
+    const auto rest = dataReport.substr(reader.position());
     const auto replaced = m_news.hear(peer, rest);
     if (!replaced) {
         return replaced.error();

@@ -19,12 +19,12 @@
 namespace lightcone::cluster {
 
 /// Follows a PeerReport several times a second. A newer build may append members.
-struct Standing
+struct DataReport
 {
     std::int64_t lineage = 0;
     node::Position position{};
 };
-BOOST_DESCRIBE_STRUCT(Standing, (), (lineage, position))
+BOOST_DESCRIBE_STRUCT(DataReport, (), (lineage, position))
 
 /// For HostPlan::rescue. nullptr with a deliberate mistake, whose damage people want to watch.
 const node::Rescue* watchfulRescue(const node::Protocol&, const node::Setup&);
@@ -38,7 +38,7 @@ public:
     static Result<std::unique_ptr<Comeback>> open(Filesystem&, const Storage&, const node::Setup&,
                                                   NodeId self, Log);
 
-    /// Called when standing() has news that must reach each peer before the next message.
+    /// Called when dataReport() has news that must reach each peer before the next message.
     std::function<void()> onNews;
 
     /// Called when a blank node has joined a later lineage. It has accepted peers of any until now.
@@ -49,8 +49,8 @@ public:
 
     [[nodiscard]] Origin origin() const;
 
-    /// The Standing, these encoded Digests, and the News.
-    [[nodiscard]] Bytes standing(Bytes digests) const;
+    /// The DataReport, these encoded Digests, and the News.
+    [[nodiscard]] Bytes dataReport(Bytes digests) const;
 
     [[nodiscard]] std::optional<Rejected> whyOtherLineage(const std::string& name,
                                                           const Hello&) const;
@@ -63,9 +63,9 @@ public:
     /// log is as it was.
     [[nodiscard]] std::string whatItDidWithout(NodeId peer) const;
 
-    /// Returns the bytes after the Standing. The error: they begin with none, or with one of
+    /// Returns the bytes after the DataReport. The error: they begin with none, or with one of
     /// another lineage.
-    Result<BytesView> hear(NodeId peer, BytesView standing);
+    Result<BytesView> hear(NodeId peer, BytesView dataReport);
 
     /// The node's history is not that of the others. It keeps its data, and takes no more part.
     void stepAside(const std::string& why);

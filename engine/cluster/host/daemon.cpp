@@ -131,8 +131,8 @@ public:
             m_replicas.meet(hello.from, m_host->node());
         };
         m_peerGatekeeper->presence = [this] { return m_comeback->presence(); };
-        m_peerGatekeeper->onStanding = [this](NodeId peer, BytesView standing) {
-            const auto rest = m_comeback->hear(peer, standing);
+        m_peerGatekeeper->onDataReport = [this](NodeId peer, BytesView dataReport) {
+            const auto rest = m_comeback->hear(peer, dataReport);
             return rest ? m_replicas.hear(*m_plan.setup->member(peer), *rest) : rest.error();
         };
         m_peerGatekeeper->onReport = [this](NodeId peer, const PeerReport& report) {
@@ -168,7 +168,7 @@ public:
         plan.hello.belongs = m_belongs;
         plan.report = [this] { return m_host->report(); };
         plan.origin = [this] { return m_comeback->origin(); };
-        plan.standing = [this] { return m_comeback->standing(m_replicas.digests()); };
+        plan.dataReport = [this] { return m_comeback->dataReport(m_replicas.digests()); };
         plan.onExcluded = [this](const MemberAddress& peer, Rejection code,
                                  const std::string& why) {
             const auto since =

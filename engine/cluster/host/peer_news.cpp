@@ -57,7 +57,7 @@ std::vector<NodeId> PeerNews::meet(const Hello& hello)
 {
     m_peers.erase(hello.from);
     if (!hello.origin) {
-        setListener(hello.from, false); // Its release sends no Standing.
+        setListener(hello.from, false); // Its release sends no DataReport.
     }
     if (hello.belongs.folder.empty()) {
         return {};

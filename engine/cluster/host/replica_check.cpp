@@ -189,7 +189,7 @@ Result<void> ReplicaCheck::hear(const node::Member& member, BytesView digests)
     ByteReader reader(digests);
     const auto heard = describe::decode<Digests>(reader);
     if (!reader.ok()) {
-        return fail("expected digests after the standing, found bytes that are invalid from "
+        return fail("expected digests after the data report, found bytes that are invalid from "
                     "position "
                     + std::to_string(reader.position()));
     }

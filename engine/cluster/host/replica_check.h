@@ -25,7 +25,7 @@ struct Digest
 };
 BOOST_DESCRIBE_STRUCT(Digest, (), (index, history, hash))
 
-/// Follows a Standing. Earlier releases neither send nor read it.
+/// Follows a DataReport. Earlier releases neither send nor read it.
 struct Digests
 {
     std::uint32_t method = 1; ///< how the hashes are computed; a node ignores other methods

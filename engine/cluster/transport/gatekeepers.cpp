@@ -151,7 +151,8 @@ private:
             m_firstReport = m_firstReport.value_or(m_lastReport);
         }
         m_port->onReport(m_peer.id, report->header);
-        return report->rest.empty() ? Result<void>() : m_port->onStanding(m_peer.id, report->rest);
+        return report->rest.empty() ? Result<void>()
+                                    : m_port->onDataReport(m_peer.id, report->rest);
     }
 
     PeerGatekeeper* m_port;

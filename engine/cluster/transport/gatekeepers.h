@@ -67,7 +67,7 @@ public:
     std::function<void(const MemberAddress&, const Hello&)> onMet;
 
     /// Called with what follows a report. An error ends the connection.
-    std::function<Result<void>(NodeId, BytesView)> onStanding;
+    std::function<Result<void>(NodeId, BytesView)> onDataReport;
 
     /// Called when a peer sends a report, and with an empty report when its connection ends.
     std::function<void(NodeId, const PeerReport&)> onReport;

@@ -26,16 +26,16 @@ struct Peers::Outbound
     std::string lastWhy; ///< the reason of the last failure, to log it only once
     bool takesReports = false; ///< the connection has wire 2 or later
     PeerReport reported; ///< the last one on this connection
-    bool awaitsStanding = false;
+    bool awaitsDataReport = false;
     std::uint64_t boot = 0;
     bool removed = false;
 
-    void report(const PeerReport& now, BytesView standing = {})
+    void report(const PeerReport& now, BytesView dataReport = {})
     {
         if (connection && takesReports
-            && connection->send(FrameKind::Report, describe::toBytes(now), standing)) {
+            && connection->send(FrameKind::Report, describe::toBytes(now), dataReport)) {
             reported = now;
-            awaitsStanding = awaitsStanding && standing.empty();
+            awaitsDataReport = awaitsDataReport && dataReport.empty();
         }
     }
 
@@ -112,16 +112,16 @@ void Peers::stop(const std::string& why)
 void Peers::reportToAll()
 {
     const auto now = m_plan.report();
-    const auto standing = m_plan.standing();
+    const auto dataReport = m_plan.dataReport();
     for (auto& [id, outbound] : m_outbound) {
-        outbound->report(now, standing);
+        outbound->report(now, dataReport);
     }
 }
 
 void Peers::announce()
 {
     for (auto& [id, outbound] : m_outbound) {
-        outbound->awaitsStanding = outbound->takesReports;
+        outbound->awaitsDataReport = outbound->takesReports;
     }
     reportToAll();
 }
@@ -187,8 +187,9 @@ std::uint64_t Peers::bootOf(NodeId peer) const
 bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr& message)
 {
     const auto found = m_outbound.find(to);
-    // If its queue had no room for the standing, the next regular report tries again.
-    if (found == m_outbound.end() || !found->second->connection || found->second->awaitsStanding) {
+    // If its queue had no room for the data report, the next regular report tries again.
+    if (found == m_outbound.end() || !found->second->connection
+        || found->second->awaitsDataReport) {
         return false;
     }
     // The message may acknowledge a write, so report the number of durable records first.
@@ -278,9 +279,9 @@ void Peers::opened(Outbound& outbound, const ConnectionPtr& connection, const We
 {
     outbound.connection = connection;
     outbound.takesReports = welcome.version >= reportingWire;
-    outbound.awaitsStanding = outbound.takesReports;
+    outbound.awaitsDataReport = outbound.takesReports;
     outbound.boot = welcome.belongs.boot;
-    outbound.report(m_plan.report(), m_plan.standing());
+    outbound.report(m_plan.report(), m_plan.dataReport());
     sendRoster(outbound);
     outbound.redial.succeeded();
     outbound.lastWhy.clear();

@@ -33,7 +33,7 @@ public:
 
         std::function<PeerReport()> report{};
         std::function<Origin()> origin{}; ///< for each Hello
-        std::function<Bytes()> standing{}; ///< follows the reports that no message causes
+        std::function<Bytes()> dataReport{}; ///< follows the reports that no message causes
 
         /// A peer says that this node must not take part: Data, Duplicate or Removed.
         std::function<void(const MemberAddress& peer, Rejection, const std::string& why)>
@@ -61,7 +61,7 @@ public:
     /// Sends the current PeerReport to all peers.
     void reportToAll();
 
-    /// The same, and no further message goes to a peer before the standing.
+    /// The same, and no further message goes to a peer before the data report.
     void announce();
 
     /// Connects to added members, disconnects removed ones, and passes the roster on.

@@ -263,7 +263,7 @@ struct Headed
     Header header{};
     BytesView rest{};
 };
-Result<Headed<PeerReport>> readReport(BytesView body); ///< the rest: a Standing, or nothing
+Result<Headed<PeerReport>> readReport(BytesView body); ///< the rest: a DataReport, or nothing
 Result<Headed<MessageHeader>> readMessage(BytesView body);
 Result<Headed<RequestHeader>> readRequest(BytesView body);
 Result<Headed<ReplyHeader>> readReply(BytesView body);

@@ -1,5 +1,7 @@
 #include "app/cli/numbers.h"
 
+#include "engine/trace/duration_text.h"
+
 #include <boost/json/array.hpp>
 
 #include <algorithm>
@@ -30,11 +32,7 @@ boost::json::array bucketsOf(const Histogram& latency)
 
 std::string shortText(Duration duration)
 {
-    const auto count = static_cast<double>(duration.count());
-    return count < 1e3 ? fmt::format("{:.0f} ns", count)
-        : count < 1e6  ? fmt::format("{:.3g} µs", count / 1e3)
-        : count < 1e9  ? fmt::format("{:.3g} ms", count / 1e6)
-                       : fmt::format("{:.4g} s", count / 1e9);
+    return trace::durationText(duration, trace::Precision::Measured);
 }
 
 std::string bytesText(double bytes)

@@ -64,6 +64,9 @@ std::string durationText(Duration duration, Precision precision)
         return fmt::format("{:.1f} s", seconds);
     case Precision::Seconds:
         return fmt::format("{:.0f} s", seconds);
+    case Precision::Clock:
+        return fmt::format("{}:{:02}", duration / std::chrono::minutes(1),
+                           duration / std::chrono::seconds(1) % 60);
     case Precision::Hours:
         break;
     }

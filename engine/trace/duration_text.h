@@ -22,6 +22,7 @@ enum class Precision : std::uint8_t {
     Thousandths, ///< "1.250 s"
     Tenths, ///< "1.3 s"
     Seconds, ///< "1 s"
+    Clock, ///< minutes and seconds: "1:05"
     Hours, ///< "5.75 h"
 };
 

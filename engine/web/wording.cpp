@@ -1,10 +1,10 @@
 #include "engine/web/wording.h"
 
 #include "engine/modules/modules.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <cctype>
-#include <fmt/format.h>
 
 namespace lightcone::web {
 
@@ -54,10 +54,7 @@ std::string Wording::told(std::string_view text) const
 
 std::string briefly(Duration time)
 {
-    const double ms = std::chrono::duration<double, std::milli>(time).count();
-    return ms >= 1000           ? fmt::format("{:.2f} s", ms / 1000)
-        : ms >= 10 || ms <= 0.0 ? fmt::format("{:.0f} ms", ms)
-                                : fmt::format("{:.1f} ms", ms);
+    return trace::durationText(time, trace::Precision::Running);
 }
 
 } // namespace lightcone::web

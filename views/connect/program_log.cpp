@@ -1,6 +1,7 @@
 #include "views/connect/program_log.h"
 
 #include "engine/session/program_output.h"
+#include "engine/trace/duration_text.h"
 #include "views/theme/text.h"
 
 #include <QHBoxLayout>
@@ -129,8 +130,9 @@ void ProgramLog::appendNewLines()
     for (const auto& line : lines) {
         if (const auto row = rowOfProgram(line.text);
             row.contains(m_filter->text(), Qt::CaseInsensitive)) {
-            const std::chrono::duration<double> time = line.at.time_since_epoch();
-            rows << QStringLiteral("%1 s  ").arg(time.count(), 5, 'f', 1) + row;
+            const auto time =
+                trace::durationText(line.at.time_since_epoch(), trace::Precision::Tenths);
+            rows << QStringLiteral("%1  ").arg(QString::fromStdString(time), 7) + row;
             m_times.push_back(line.at);
         }
     }

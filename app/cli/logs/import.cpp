@@ -11,6 +11,7 @@
 #include "engine/judge/checks.h"
 #include "engine/script/finished_run.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"
 
 #include <fmt/format.h>
@@ -163,7 +164,7 @@ void printFinding(const LogFinding& finding)
 std::string shiftText(Duration shift)
 {
     return shift % importing::Quarters(1) == Duration::zero()
-        ? fmt::format("{:g} h", std::chrono::duration<double, std::ratio<3600>>(shift).count())
+        ? trace::durationText(shift, trace::Precision::Hours)
         : toText(shift);
 }
 

@@ -5,6 +5,7 @@
 #include "engine/session/library/lesson_schedule.h"
 #include "engine/session/library/offer_checks.h"
 #include "engine/session/library/real_lesson.h"
+#include "engine/trace/duration_text.h"
 
 #include <boost/program_options/value_semantic.hpp>
 
@@ -25,13 +26,6 @@ double secondsOf(Duration time)
 {
     constexpr double digits = 1000;
     return std::round(std::chrono::duration<double>(time).count() * digits) / digits;
-}
-
-/// "1:05": minutes and seconds.
-std::string clockText(Duration time)
-{
-    const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(time).count();
-    return fmt::format("{}:{:02}", seconds / 60, seconds % 60);
 }
 
 std::string_view word(ToldText::Kind kind)
@@ -78,12 +72,15 @@ void print(const session::LessonSchedule& schedule, const std::string& title)
 {
     std::cout << title << "\n\n";
     for (const auto& text : schedule.texts) {
-        std::cout << fmt::format("{:>6}  {:>4.0f} s  {:<8}  {}\n", clockText(text.comes),
-                                 secondsOf(text.stands), word(text.kind), text.text);
+        std::cout << fmt::format("{:>6}  {:>6}  {:<8}  {}\n",
+                                 trace::durationText(text.comes, trace::Precision::Clock),
+                                 trace::durationText(text.stands, trace::Precision::Seconds),
+                                 word(text.kind), text.text);
     }
-    std::cout << fmt::format("\n{:>6}  in all, with {} texts. The longest wait is {:.1f} s.\n",
-                             clockText(schedule.length), schedule.texts.size(),
-                             secondsOf(schedule.longestWait));
+    std::cout << fmt::format("\n{:>6}  in all, with {} texts. The longest wait is {}.\n",
+                             trace::durationText(schedule.length, trace::Precision::Clock),
+                             schedule.texts.size(),
+                             trace::durationText(schedule.longestWait, trace::Precision::Tenths));
 }
 
 void tell(const session::Recording& recording, const std::string& title, const Options& given,

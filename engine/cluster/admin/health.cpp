@@ -1,5 +1,7 @@
 #include "engine/cluster/admin/health.h"
 
+#include "engine/trace/duration_text.h"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <tuple>
@@ -53,8 +55,8 @@ std::string problemOfLog(const MemberHealth& member, const MemberHealth& best,
         return member.name + " does not hear the leader " + best.name;
     }
     if (isStalled(status, committedBefore)) {
-        return fmt::format("{} has stayed at entry {} of {} for at least {} s", member.name,
-                           status.committed, committed, stallSeconds);
+        return fmt::format("{} has stayed at entry {} of {} for at least {}", member.name,
+                           status.committed, committed, ageText(stallSeconds));
     }
     return status.role == "joining" ? member.name + " is not in the view yet" : "";
 }
@@ -210,12 +212,10 @@ void conclude(ClusterHealth& health)
 
 std::string ageText(std::int64_t seconds)
 {
-    for (const auto& [size, unit] : {std::pair(86400, "d"), {3600, "h"}, {60, "min"}}) {
-        if (seconds / size >= 2) {
-            return fmt::format("{} {}", seconds / size, unit);
-        }
-    }
-    return seconds < 0 ? "-" : fmt::format("{} s", seconds);
+    // The number comes from a node, and may not fit a Duration.
+    const std::chrono::seconds age(
+        std::min<std::int64_t>(seconds, Duration::max() / std::chrono::seconds(1)));
+    return seconds < 0 ? "-" : trace::durationText(age, trace::Precision::Age);
 }
 
 } // namespace lightcone::cluster

@@ -2,6 +2,7 @@
 
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <deque>
@@ -64,8 +65,8 @@ public:
         }
         m_waiting = waiting;
         if (waiting != 0 && now - m_movedAt > m_limits.patience) {
-            end(fmt::format("too slow: it has read none of {} bytes for {} ms", waiting,
-                            (now - m_movedAt).count()));
+            end(fmt::format("too slow: it has read none of {} bytes for {}", waiting,
+                            trace::durationText(now - m_movedAt, trace::Precision::Milliseconds)));
             return;
         }
         sayPieces();

@@ -2,6 +2,7 @@
 #include "engine/picture/boards/per_node.h"
 #include "engine/picture/drawing/meaning.h"
 #include "engine/picture/topology/topology_light.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -52,7 +53,9 @@ std::vector<std::pair<std::string, Ink>> factsOfHolder(Sheet& sheet, const KeyMa
         const auto left = std::chrono::ceil<std::chrono::milliseconds>(
             until->asInstant() - (sheet.options.now + node.clockOffset));
         facts.emplace_back(
-            words.said(left.count() > 0 ? fmt::format("lease {} ms", left.count()) : "no lease"),
+            words.said(left.count() > 0
+                           ? "lease " + trace::durationText(left, trace::Precision::Milliseconds)
+                           : "no lease"),
             left.count() > 0 ? Ink::Good : Ink::Bad);
         sheet.showsAges = true;
     }

@@ -2,6 +2,7 @@
 
 #include "engine/picture/boards/per_node.h"
 #include "engine/picture/topology/topology_load.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -153,7 +154,8 @@ Cell cellOfRequest(const Sheet& sheet, const QueueLane& lane, Instant arrived, D
     return {lane.node->id,
             read,
             {},
-            sheet.words.said(fmt::format("here for {} ms", waited.count() / 1'000'000))};
+            sheet.words.said("here for "
+                             + trace::durationText(waited, trace::Precision::Milliseconds))};
 }
 
 } // namespace
@@ -192,10 +194,7 @@ Queues queuesOf(const Sheet& sheet)
 
 std::string timeOfLane(const QueueLane& lane)
 {
-    const auto ms = lane.time ? static_cast<double>(lane.time->count()) / 1e6 : 0;
-    return !lane.time ? "–"
-        : ms < 999.5  ? fmt::format("{:.0f} ms", ms)
-                      : fmt::format("{:.1f} s", ms / 1000);
+    return lane.time ? trace::durationText(*lane.time, trace::Precision::Glance) : "–";
 }
 
 void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track,

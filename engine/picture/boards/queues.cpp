@@ -3,6 +3,7 @@
 #include "engine/picture/boards/queue_lane.h"
 #include "engine/picture/drawing/meaning.h"
 #include "engine/picture/topology/topology_load.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <charconv>
@@ -477,7 +478,8 @@ void drawQueues(Sheet& sheet)
     if (sheet.showsAges || !parts.empty()) {
         const auto late =
             std::chrono::round<std::chrono::milliseconds>(patienceOf(sheet.about) * 2 / 3);
-        parts.push_back(sheet.words.said(fmt::format("red: over {} ms", late.count())));
+        parts.push_back(sheet.words.said(
+            "red: over " + trace::durationText(late, trace::Precision::Milliseconds)));
     }
     sheet.explain(parts);
 }

@@ -1,4 +1,5 @@
 #include "engine/picture/boards/replicas_copies.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <chrono>
@@ -268,7 +269,8 @@ private:
             const auto* time = m_sheet.field(*log.node, "lagTime");
             if (time != nullptr && time->exists() && time->kind() == describe::ShapeKind::Duration
                 && time->asDuration() >= std::chrono::milliseconds(1)) {
-                text += fmt::format(", {} ms", time->asDuration() / std::chrono::milliseconds(1));
+                text +=
+                    ", " + trace::durationText(time->asDuration(), trace::Precision::Milliseconds);
             }
             lines.emplace_back(text, Ink::Cursor);
         }
@@ -314,11 +316,11 @@ private:
     /// Where time orders the versions, a wrong clock matters.
     void drawClock(std::size_t column)
     {
-        const auto offset =
-            m_copies.replicas[column].node->clockOffset / std::chrono::milliseconds(1);
-        if (offset != 0 && !m_sheet.path("time").empty()) {
-            centred(m_sheet.words.said(fmt::format("clock {:+} ms", offset)), boxAt(column),
-                    m_bottom - 8, Ink::Cursor, 11);
+        const auto offset = m_copies.replicas[column].node->clockOffset;
+        if (offset / std::chrono::milliseconds(1) != 0 && !m_sheet.path("time").empty()) {
+            const auto text = (offset > Duration{} ? "clock +" : "clock ")
+                + trace::durationText(offset, trace::Precision::Milliseconds);
+            centred(m_sheet.words.said(text), boxAt(column), m_bottom - 8, Ink::Cursor, 11);
         }
     }
 

@@ -1,5 +1,6 @@
 #include "engine/describe/text.h"
 #include "engine/picture/boards/transaction_facts.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <array>
@@ -475,12 +476,13 @@ private:
             return {};
         }
         m_sheet.showsAges = true;
-        const auto millis = [](Duration time) { return static_cast<double>(time.count()) / 1e6; };
-        const double age = millis(std::max(m_sheet.options.now, m_sheet.state.now) - Instant{})
-            + millis(node->clockOffset) - millis(*since - Instant{});
-        return age < 20  ? ""
-            : age < 1000 ? fmt::format("{:.0f} ms", age)
-                         : fmt::format("{:.1f} s", age / 1000);
+        const auto nanos = [](Duration time) { return static_cast<double>(time.count()); };
+        const double sum = nanos(std::max(m_sheet.options.now, m_sheet.state.now) - Instant{})
+            + nanos(node->clockOffset) - nanos(*since - Instant{});
+        const Duration age(static_cast<std::int64_t>(std::clamp(sum, 0.0, 9e18)));
+        return age < std::chrono::milliseconds(20)
+            ? ""
+            : trace::durationText(age, trace::Precision::Glance);
     }
 
     bool sayWait()

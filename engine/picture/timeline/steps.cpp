@@ -3,6 +3,7 @@
 #include "engine/core/hash.h"
 #include "engine/picture/timeline/steps_layout.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/duration_text.h"
 #include "engine/trace/logged.h"
 
 #include <algorithm>
@@ -48,16 +49,6 @@ AxisLayout fillAxis(const Frame& frame, const StepAxisView& view)
     }
 }
 
-/// Three digits are enough to tell a story.
-std::string roughly(Duration time)
-{
-    std::int64_t unit = 1;
-    while (time.count() / unit >= 1000) {
-        unit *= 10;
-    }
-    return toText(Duration((time.count() + unit / 2) / unit * unit));
-}
-
 void drawIdleTimes(Frame& frame)
 {
     const auto& scale = frame.scale;
@@ -79,7 +70,8 @@ void drawIdleTimes(Frame& frame)
         if (!trace::capabilitiesOf(frame.trace.about()).seesTimes) {
             continue;
         }
-        const auto text = roughly(idle.to.at - idle.from.at);
+        const auto text =
+            trace::durationText(idle.to.at - idle.from.at, trace::Precision::ThreeDigits);
         const double width = frame.measure.width(text, Typeface::Ui, 10.5);
         const Rect box{(idle.left + idle.right - width) / 2, scale.height - 13, width, 11};
         if (box.x >= left && box.x + width <= right && frame.labels.take(box)) {
@@ -109,7 +101,7 @@ void drawTimesOfSteps(Frame& frame)
         }
         const auto time = knot.at.time_since_epoch();
         const auto text = time < std::chrono::seconds(1)
-            ? roughly(time)
+            ? trace::durationText(time, trace::Precision::ThreeDigits)
             : toText(std::chrono::round<std::chrono::milliseconds>(time));
         const double width = frame.measure.width(text, Typeface::Data, 10.5);
         if (text != before && knot.x - 4 + width <= scale.width) {

@@ -5,6 +5,7 @@
 #include "engine/programs/follow/explain.h"
 #include "engine/sim/lines.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -402,9 +403,9 @@ void World::judge()
     m_result.figures.stable = verdict.stable;
     if (const auto late = m_result.figures.lateness; late > 10ms) {
         verdict.remarks.push_back(
-            {fmt::format("messages arrived {} ms late on average, because the "
+            {fmt::format("messages arrived {} late on average, because the "
                          "machine was busy: the latencies are too high",
-                         late / 1ms)});
+                         trace::durationText(late, trace::Precision::Milliseconds))});
     }
     for (const auto& remark : verdict.remarks) {
         m_journal.say(Kind::Note, {}, remark.event, remark.text);

@@ -3,6 +3,7 @@
 #include "engine/picture/drawing/words.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -31,8 +32,8 @@ Progress cancelledAfter(Duration time)
 
 std::string tookTooLong()
 {
-    return fmt::format("This run takes more than {} s, which is the limit of a page.",
-                       longestWork.count());
+    return fmt::format("This run takes more than {}, which is the limit of a page.",
+                       trace::durationText(longestWork, trace::Precision::Seconds));
 }
 
 /// Refuses a branch before it runs.

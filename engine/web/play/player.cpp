@@ -3,6 +3,7 @@
 #include "engine/scenario/load_watch.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
+#include "engine/trace/duration_text.h"
 #include "engine/web/play/page_state.h"
 #include "engine/web/play/picture_text.h"
 
@@ -557,7 +558,7 @@ std::string Player::Page::clockText() const
     // A step may be a millisecond long.
     const bool isExact = isFree() && now >= std::chrono::seconds(1);
     return skipped ? wording.own(briefly(*skipped) + " later")
-        : isExact  ? fmt::format("{:.3f} s", std::chrono::duration<double>(now).count())
+        : isExact  ? trace::durationText(now, trace::Precision::Thousandths)
                    : briefly(now);
 }
 

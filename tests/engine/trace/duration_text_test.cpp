@@ -20,6 +20,7 @@ TEST(DurationText, HasTheDigitsOfItsPrecision)
     EXPECT_EQ(durationText(1s + 1ns, Precision::ExactMilliseconds), "1000.000001 ms");
     EXPECT_EQ(durationText(-1900us, Precision::Milliseconds), "-1 ms");
     EXPECT_EQ(durationText(1250ms, Precision::Thousandths), "1.250 s");
+    EXPECT_EQ(durationText(65s, Precision::Clock), "1:05");
     EXPECT_EQ(durationText(345min, Precision::Hours), "5.75 h");
 }
 

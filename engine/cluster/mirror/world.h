@@ -180,7 +180,7 @@ private:
         Instant sent{};
     };
 
-    struct OpenRequest
+    struct AwaitedReply
     {
         EventId request{}; ///< none: only the act is known
         EventId act{};
@@ -289,7 +289,7 @@ private:
     std::map<cluster::MessageName, EventId>
         m_copied; ///< delivered while a rule duplicates messages
     std::set<cluster::MessageName> m_early; ///< arrived before their Send was known
-    std::map<RequestId, OpenRequest> m_operations; ///< begun and not yet ended
+    std::map<RequestId, AwaitedReply> m_operations; ///< begun and not yet ended
     std::map<NodeId, std::uint32_t> m_finished; ///< by client: the newest operation that has ended
     std::map<NodeId, NodeId> m_firstIds; ///< of the explorer, by its later ones
     std::vector<Recent> m_acts; ///< acts of the last seconds

@@ -1,7 +1,8 @@
 #include "engine/find/narration.h"
 
 #include "engine/episodes/finder.h"
-#include "engine/episodes/wording.h"
+#include "engine/lesson/news.h"
+#include "engine/picture/drawing/words.h"
 #include "engine/scenario/mistake_needs.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/runner/runner.h"
@@ -240,7 +241,7 @@ public:
         std::string text;
         for (const auto& [node, role] : m_now) {
             if (m_told[node] != role) {
-                text += fmt::format("{} is {} now. ", m_plan.about.nameOf(node), role);
+                text += lesson::roleNews(m_plan.about.nameOf(node), role);
                 m_told[node] = role;
             }
         }
@@ -254,7 +255,7 @@ private:
     std::map<NodeId, std::string> m_told;
 };
 
-/// The leaders of a run, in the words of its episodes.
+/// The leaders of a run, as its episodes know them.
 class LeaderNews
 {
 public:
@@ -271,18 +272,17 @@ public:
         m_finder.grow(std::min(last, EventId(m_trace.size())));
         const auto present = m_finder.story(now).present;
         const auto& about = m_trace.about();
+        const auto& state = about.card.state;
         std::string text;
         for (const auto leader : present.leaders) {
-            // It has no cause, because the acts have sentences of their own.
-            episodes::Episode win{episodes::Kind::Election,
-                                  about.card.state->fieldWith(describe::Facet::Votes) ? "elected"
-                                                                                      : "failover"};
-            win.nodes = {leader};
-            win.epoch = epochOf(leader, last);
-            if (m_told.emplace(win.epoch, leader).second) {
-                const auto wording = episodes::wordingOf(win, about, {});
-                text += wording.title + ". "
-                    + (wording.lines.empty() ? "" : wording.lines.front() + " ");
+            const auto epoch = epochOf(leader, last);
+            if (m_told.emplace(epoch, leader).second) {
+                const auto field = state->fieldWith(describe::Facet::Epoch);
+                const auto epochName =
+                    picture::Words().named(field ? state->fields[*field].name : "term");
+                text += lesson::leaderNews(about.nameOf(leader),
+                                           state->fieldWith(describe::Facet::Votes).has_value(),
+                                           epochName, epoch);
             }
         }
         return present.hasLeaders ? std::optional(text) : std::nullopt;

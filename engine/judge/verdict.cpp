@@ -37,6 +37,13 @@ Verdict Verdict::suspect(std::string how, EventId event)
     return {Standing::Suspect, std::move(how), event};
 }
 
+Verdict Verdict::doubted(std::string how, std::string_view doubt, EventId event)
+{
+    auto verdict = suspect(how + ", but " + std::string(doubt), event);
+    verdict.m_finding = std::move(how);
+    return verdict;
+}
+
 Verdict Verdict::notJudged(std::string why, EventId event)
 {
     return {Standing::NotJudged, std::move(why), event};

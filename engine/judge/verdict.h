@@ -36,6 +36,9 @@ public:
     static Verdict broken(std::string how, EventId event = {});
     static Verdict suspect(std::string how, EventId event = {});
 
+    /// Suspect: it would be broken in that way, but for the doubt.
+    static Verdict doubted(std::string how, std::string_view doubt, EventId event = {});
+
     /// There was something to examine, but the judge could not.
     static Verdict notJudged(std::string why, EventId event = {});
 
@@ -50,6 +53,12 @@ public:
 
     /// It is not judged only because nothing bears on the rule.
     [[nodiscard]] bool isVacuous() const { return m_vacuous; }
+
+    /// What was found, without a doubt about it.
+    [[nodiscard]] const std::string& finding() const
+    {
+        return m_finding.empty() ? text : m_finding;
+    }
 
     /// `text` and `values` in one sentence.
     [[nodiscard]] std::string sentence() const
@@ -69,6 +78,7 @@ public:
 private:
     Verdict(Standing, std::string why, EventId at);
 
+    std::string m_finding; ///< only if it is doubted
     Standing m_standing = Standing::NotJudged;
     std::uint64_t m_examined = 0;
     bool m_vacuous = true;

@@ -339,36 +339,59 @@ std::vector<Finding> checkDeterminism(const Source& source)
 
 std::vector<Finding> checkSourceNeutrality(const Source& source)
 {
-    const auto isIn = [&](std::string_view folder) { return source.path.starts_with(folder); };
-    const bool draws = isIn("views/") || isIn("engine/picture/");
-    // The other rooms read languages, or the texts of other programs.
-    constexpr std::array interpreting{"engine/episodes/",
-                                      "engine/find/",
-                                      "engine/judge/",
-                                      "engine/programs/",
-                                      "engine/script/",
-                                      "app/cli/",
-                                      "app/node/",
-                                      "engine/measure/",
-                                      "engine/cluster/admin/",
-                                      "engine/cluster/transport/"};
     std::vector<Finding> findings;
-    if (!draws && std::ranges::none_of(interpreting, isIn)) {
+    if (!source.path.starts_with("views/") && !source.path.starts_with("engine/picture/")) {
         return findings;
     }
     static const std::regex origin(R"([aA]bout(\(\))?(\.|->)origin\b|engine/trace/origins\.h)");
-    static const std::regex sentence(
-        R"((starts_with|ends_with|startsWith|endsWith)\((QStringLiteral\(|tr\(|u)?"([^"]*[a-z]:? (?!==)| [a-z]))"
-        R"(|[=!]= *(QStringLiteral\(|tr\(|u)?"[^"]*[a-z] [a-z])");
     for (std::size_t i = 0; i < source.directives.size(); ++i) {
-        const int line = static_cast<int>(i) + 1;
-        if (draws && std::regex_search(source.directives[i], origin)) {
-            findings.push_back({source.path, line,
+        if (std::regex_search(source.directives[i], origin)) {
+            findings.push_back({source.path, static_cast<int>(i) + 1,
                                 "views and pictures know no source: ask trace::capabilitiesOf()"});
-        } else if (std::regex_search(source.directives[i], sentence)) {
-            findings.push_back(
-                {source.path, line, "no code reads our own English: let the engine give a value"});
         }
+    }
+    return findings;
+}
+
+std::vector<Finding> checkOwnSentences(const Source& source)
+{
+    constexpr std::array readers{
+        // of a language
+        "app/cli/logs/log_expectation.", "engine/describe/text.", "engine/faults/link_model.",
+        "engine/session/lesson/trial_wording.", "engine/session/library/library.",
+        "engine/session/library/task_condition.",
+        // of the texts of other programs
+        "app/desktop/main.", "engine/cluster/host/metrics_port.", "engine/hosting/stderr_tail.",
+        "engine/import/etcd", "engine/import/hashicorp/", "engine/import/input/",
+        "engine/import/jepsen/", "engine/import/text/", "engine/systems/etcd/rafthttp.",
+        // of stored words
+        "engine/acts/", "engine/import/exported/", "engine/session/saving/",
+        "engine/trace/act_kind.", "engine/trace/silence."};
+    const auto isIn = [&](std::string_view folder) { return source.path.starts_with(folder); };
+    std::vector<Finding> findings;
+    if (isIn("tests/") || std::ranges::any_of(readers, isIn)) {
+        return findings;
+    }
+    // A literal with #, < or = is markup or a setting.
+    static const std::regex search(
+        R"(\b((starts|ends)(_with|With)|r?find|contains|indexOf|lastIndexOf|split|hasPart|textAfter))"
+        R"(\(([\w.>-]+, )?(QStringLiteral\(|tr\(|u)?"(?![^"]*[#<=])([^"]*[a-z]:? |[,;:.]? ([a-z]|·)))"
+        R"(|[=!]= *(QStringLiteral\(|tr\(|u)?"[^"]*[a-z] [a-z])");
+    static const std::regex twoWords(R"(".*[a-z]{2} [a-z]{2}.*")");
+    bool isInPattern = false;
+    for (std::size_t i = 0; i < source.code.size(); ++i) {
+        const auto has = [&](const char* part) {
+            return source.code[i].find(part) != std::string::npos;
+        };
+        isInPattern =
+            !has("#include") && (isInPattern || has("QRegularExpression") || has("::regex"));
+        const auto& line = source.directives[i];
+        if ((line.find('"') != std::string::npos && std::regex_search(line, search))
+            || (isInPattern && std::regex_search(source.lines[i], twoWords))) {
+            findings.push_back({source.path, static_cast<int>(i) + 1,
+                                "no code reads our own English: let the engine give a value"});
+        }
+        isInPattern = isInPattern && !has(";") && !has("{");
     }
     return findings;
 }
@@ -400,7 +423,7 @@ std::vector<Finding> checkShape(const Source& source)
 std::vector<Finding> checkAll(const Source& source)
 {
     std::vector<Finding> findings = checkArrows(source);
-    for (auto check : {checkDeterminism, checkSourceNeutrality, checkShape}) {
+    for (auto check : {checkDeterminism, checkSourceNeutrality, checkOwnSentences, checkShape}) {
         const auto more = check(source);
         findings.insert(findings.end(), more.begin(), more.end());
     }

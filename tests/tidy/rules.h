@@ -21,8 +21,11 @@ std::vector<Finding> checkArrows(const Source& source);
 /// Protocols and the simulation must not use anything that differs between machines.
 std::vector<Finding> checkDeterminism(const Source& source);
 
-/// Views and pictures ask capabilities and values, never the origin of a run or our own sentences.
+/// Views and pictures ask capabilities and values, never the origin of a run.
 std::vector<Finding> checkSourceNeutrality(const Source& source);
+
+/// Only the listed readers search a text for words, compare it with words, or match it with them.
+std::vector<Finding> checkOwnSentences(const Source& source);
 
 /// Length, include guard, namespace, unfinished work.
 std::vector<Finding> checkShape(const Source& source);

@@ -79,6 +79,11 @@ INSTANTIATE_TEST_SUITE_P(
                     Sample{"engine/episodes/a.cpp", "bool a = line.starts_with(\"fire \");\n"},
                     Sample{"app/cli/a.cpp", "bool a = why.starts_with(\"no disk space: \");\n"},
                     Sample{"views/charts/a.cpp", "bool a = name == \"in line\";\n"},
+                    Sample{"engine/import/run/a.cpp", "auto a = text.find(\", but \");\n"},
+                    Sample{"engine/picture/a.cpp", "auto a = label.find(\" · \");\n"},
+                    Sample{"engine/web/a.cpp", "bool a = hasPart(why, \"is down\");\n"},
+                    Sample{"views/run/a.cpp", "QRegularExpression a(\n\"^.* is elected\");\n"},
+                    Sample{"engine/find/a.cpp", "std::regex a(R\"(.* takes over)\");\n"},
                     Sample{"app/cli/a.cpp", "auto a = fmt::join(names, comma);\n"},
                     Sample{"engine/session/core/a.cpp", "std::thread worker;\n"},
                     Sample{"engine/faults/a.cpp", "auto a = std::chrono::steady_clock::now();\n"},
@@ -149,6 +154,8 @@ INSTANTIATE_TEST_SUITE_P(
         Sample{"app/cli/main.cpp", "#include \"engine/session/scenario.h\"\n"},
         Sample{"tests/engine/protocols/raft/a_test.cpp",
                "#include \"engine/protocols/raft/raft.h\"\n"},
+        Sample{"engine/import/etcd/a.cpp", "auto a = text.find(\" at term \");\n"},
+        Sample{"views/run/a.cpp", "QRegularExpression a(\"[,;]\");\nauto b = tr(\"is down\");\n"},
         Sample{"views/theme/a.cpp", std::string(700, '\n')}));
 
 TEST(Findings, PointAtTheLine)

@@ -1,6 +1,7 @@
 #include "views/run/wording.h"
 
 #include "engine/describe/text.h"
+#include "engine/lesson/news.h"
 #include "engine/picture/drawing/label.h"
 #include "engine/picture/drawing/sentence.h"
 #include "engine/picture/drawing/staging.h"
@@ -9,7 +10,6 @@
 #include "views/theme/text.h"
 
 #include <QLocale>
-#include <QRegularExpression>
 
 namespace lightcone::run {
 
@@ -109,16 +109,14 @@ QString Wording::said(const trace::About& about, const std::string& text)
 
 QString Wording::narration(const trace::About& about, const std::string& text)
 {
-    static const QRegularExpression news(QStringLiteral(
-        "^(\\S+ is \\S+ now(, with .*?)?|\\S+ is elected|\\S+ takes over|It leads in .*?)\\. "));
-    const auto phrases = Glossary::of(about.card.id);
-    QString told;
-    auto rest = q(text);
-    for (auto found = news.match(rest); phrases && found.hasMatch(); found = news.match(rest)) {
-        told += said(about, found.captured().trimmed().toStdString());
-        rest.remove(0, found.capturedLength());
+    if (!Glossary::of(about.card.id)) {
+        return q(text);
     }
-    return told + said(about, rest.toStdString());
+    QString told;
+    for (const auto part : lesson::splitNews(text)) {
+        told += said(about, std::string(part));
+    }
+    return told;
 }
 
 void Wording::translate(picture::Words& words, const std::string& protocol)

@@ -280,6 +280,7 @@ void Comeback::stepAside(const std::string& why)
         return;
     }
     m_host->stepAside();
+    m_causeAside = why;
     m_whyAside =
         fmt::format("{}, so {}, and acknowledged writes may exist only here", why, twoHistories);
     m_log(LogLevel::Error, "takes no more part", {{"why", m_whyAside}});
@@ -337,8 +338,7 @@ void Comeback::addTo(NodeStatus& status) const
         return;
     }
     if (!m_whyAside.empty()) {
-        std::erase_if(status.alarms,
-                      [&](const auto& each) { return m_whyAside.starts_with(each); });
+        std::erase(status.alarms, m_causeAside);
         status.alarms.push_back(
             m_whyAside
             + ": it takes no more part; stop it, and run 'lightcone-node inspect' on it");

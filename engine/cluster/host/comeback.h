@@ -106,6 +106,7 @@ private:
     bool m_wasAccepted = false; ///< by any peer, in this boot
     bool m_hasCaughtUp = false;
     std::string m_whyAside;
+    std::string m_causeAside; ///< perhaps an alarm too, which m_whyAside replaces
     std::string m_whyNotKept; ///< the last error of keep()
 };
 

@@ -81,8 +81,7 @@ Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Bui
                                            : Mark();
         const auto how = judge::sentence(*history, key);
         if (const auto doubt = doubtAbout(*history, times, key, limits); !doubt.empty()) {
-            builder.record(mark, rule,
-                           judge::Verdict::suspect(fmt::format("{}, but {}", how, doubt)));
+            builder.record(mark, rule, judge::Verdict::doubted(how, doubt));
         } else {
             builder.violation(mark, rule, how);
         }

@@ -124,7 +124,7 @@ public:
             if (options.mayHaveOldNodes && verdict.standing() > judge::Standing::Holds) {
                 verdict = judge::Verdict::notJudged(
                     "nodes of the run before may still write, so it is not known whether "
-                    + verdict.text.substr(0, verdict.text.find(", but ")));
+                    + verdict.finding());
             }
             if (i > 0 && options.restartsNodes && !showsStarts(m_builder)
                 && verdict.standing() == judge::Standing::Suspect) {
@@ -231,11 +231,11 @@ private:
         if (!verdict.isBroken() || (!isInferred && !mayBeSeveral)) {
             return verdict;
         }
-        auto doubted = judge::Verdict::suspect(
-            verdict.text
-                + (isInferred ? ", but the mapping of these lines is inferred"
-                              : ", but no line shows that they are of one cluster"),
-            verdict.event);
+        auto doubted =
+            judge::Verdict::doubted(verdict.text,
+                                    isInferred ? "the mapping of these lines is inferred"
+                                               : "no line shows that they are of one cluster",
+                                    verdict.event);
         doubted.earlier = verdict.earlier;
         return doubted;
     }

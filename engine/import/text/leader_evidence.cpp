@@ -169,7 +169,7 @@ std::optional<judge::Verdict> LeaderEvidence::contradiction() const
         const bool isClear =
             (first.hasOwnTerm || first.isWin) && (second.hasOwnTerm || second.isWin);
         if (!m_hasRole && isClear && !m_campaigns.empty() && !mayBeSeveralRuns) {
-            return judge::Verdict::suspect(both + ", but their mapping is inferred", event);
+            return judge::Verdict::doubted(both, "their mapping is inferred", event);
         }
         if (!m_hasRole || first.hasOwnTerm || second.hasOwnTerm) {
             return judge::Verdict::notJudged(both + ", but they do not say it clearly", event);

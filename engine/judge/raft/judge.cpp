@@ -37,9 +37,8 @@ void accuse(RuleTally& tally, NodeId node, std::uint64_t place, std::uint64_t ea
         || (standing == verdict.standing() && place >= verdict.event.value)) {
         return;
     }
-    verdict = doubt.empty()
-        ? Verdict::broken(how, EventId(place))
-        : Verdict::suspect(fmt::format("{}, but {}", how, doubt), EventId(place));
+    verdict = doubt.empty() ? Verdict::broken(how, EventId(place))
+                            : Verdict::doubted(how, doubt, EventId(place));
     verdict.earlier = EventId(earlier);
     verdict.nodes = {node};
 }

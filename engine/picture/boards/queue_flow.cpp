@@ -202,7 +202,7 @@ private:
             std::min({lane.atWork, lane.length.value_or(0), std::uint64_t{mostDotsAtWork}});
         const bool isFine = lane.health.empty();
         drawCard(node, card, isFine ? Ink::Faint : lane.healthInk,
-                 {{}, lane.health, lane.healthInk, 10.5, Typeface::UiBold});
+                 {{}, lane.health, lane.healthInk, 10.5, Typeface::UiBold}, lane.briefHealth);
         const auto patience = patienceOf(m_sheet.about);
         for (std::uint64_t i = 0; i < atWork; ++i) {
             const auto ink = lane.arrivals.empty()
@@ -216,14 +216,15 @@ private:
             }
         }
         lane.atWork -= atWork;
-        drawQueueTrack(m_sheet, lane, track, {});
+        drawQueueTrack(m_sheet, lane, track, false);
         for (const auto centre : gliding) {
             dot(centre, Ink::Calm);
         }
     }
 
-    /// A node's name, and a remark below it.
-    void drawCard(const trace::NodeState& node, const Rect& box, Ink border, TextItem remark)
+    /// A node's name, and below it a remark, or its brief form if it has no room.
+    void drawCard(const trace::NodeState& node, const Rect& box, Ink border, TextItem remark,
+                  const std::string& brief = {})
     {
         const bool crashed = node.life == trace::Life::Crashed;
         const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
@@ -241,8 +242,9 @@ private:
                       13,
                       Typeface::UiBold},
                      box.width - 14, subject);
-        if (m_sheet.measure.width(remark.text, remark.face, 9.5) > box.width - 12) {
-            remark.text = remark.text.substr(0, remark.text.find(" · "));
+        if (!brief.empty()
+            && m_sheet.measure.width(remark.text, remark.face, 9.5) > box.width - 12) {
+            remark.text = brief;
         }
         remark.at = {box.x + 8, box.centre().y + 12};
         m_sheet.text(std::move(remark), box.width - 12, subject);

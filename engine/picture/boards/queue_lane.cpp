@@ -89,7 +89,7 @@ void readOpinions(const Sheet& sheet, const Queues& queues, QueueLane& lane)
         if (health != nullptr && health->asUInt() > 0 && lane.health.empty()
             && health->asUInt() < health->shape()->enumerators.size()) {
             const auto tone = health->shape()->enumerators[health->asUInt()].tone;
-            lane.health = sheet.words.named(health->name());
+            lane.health = lane.briefHealth = sheet.words.named(health->name());
             lane.healthInk = tone == describe::Tone::Neutral ? Ink::Muted : inkOf(tone);
         }
     }
@@ -120,7 +120,8 @@ void readCondition(const Sheet& sheet, QueueLane& lane)
         : node.life != trace::Life::Up                 ? Ink::Muted
         : alarms                                       ? inkOf(role.tone)
                                                        : Ink::Bad;
-    lane.health = lane.health.empty() ? std::move(own) : own + " · " + lane.health;
+    lane.health = lane.health.empty() ? own : own + " · " + lane.health;
+    lane.briefHealth = std::move(own);
 }
 
 void readLastSends(const Sheet& sheet, Queues& queues)
@@ -197,8 +198,7 @@ std::string timeOfLane(const QueueLane& lane)
     return lane.time ? trace::durationText(*lane.time, trace::Precision::Glance) : "–";
 }
 
-void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track,
-                    const std::string& label)
+void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool withHealth)
 {
     if (!lane.length) {
         sheet.cell(track, {CellLook::Style::Unknown}, {}, {});
@@ -219,9 +219,10 @@ void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track,
         left += sheet.measure.width(item.text, item.face, item.size) + 8;
         sheet.drawing.add(std::move(item), whole);
     };
-    if (!label.empty()) {
-        const bool fits = sheet.measure.width(label, Typeface::UiBold, 11) < track.width * 0.6;
-        write(fits ? label : label.substr(0, label.find(" · ")), lane.healthInk);
+    if (withHealth && !lane.health.empty()) {
+        const bool fits =
+            sheet.measure.width(lane.health, Typeface::UiBold, 11) < track.width * 0.6;
+        write(fits ? lane.health : lane.briefHealth, lane.healthInk);
     }
     // A queue that is too long for large dots gets its number, and fills the track with smaller
     // ones, in two lines if need be.

@@ -20,6 +20,7 @@ struct QueueLane
     std::optional<double> share{};
     std::optional<Duration> time{};
     std::string health{}; ///< translated; empty if all is well
+    std::string briefHealth{}; ///< the part of it that matters most
     Ink healthInk = Ink::Muted;
 };
 
@@ -33,9 +34,9 @@ struct Queues
 
 Queues queuesOf(const Sheet&);
 
-/// The lane's requests as dots that move to the right, in the colours of their ages. The label
+/// The lane's requests as dots that move to the right, in the colours of their ages. Its health
 /// stands at the left end.
-void drawQueueTrack(Sheet&, const QueueLane&, const Rect&, const std::string& label);
+void drawQueueTrack(Sheet&, const QueueLane&, const Rect&, bool withHealth);
 
 /// "21 ms", "1.4 s"; "–" before the first answer.
 std::string timeOfLane(const QueueLane&);

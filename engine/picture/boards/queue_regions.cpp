@@ -197,11 +197,11 @@ private:
         if (isTall) {
             m_sheet.text(health, room.width, subject);
         } else if (!lane.health.empty()) {
-            figures.text = lane.health.substr(0, lane.health.find(" · "));
+            figures.text = lane.briefHealth;
             figures.ink = lane.healthInk;
         }
         m_sheet.text(figures, room.width - 27, subject);
-        drawQueueTrack(m_sheet, lane, {room.x, room.y + 16, room.width, height}, {});
+        drawQueueTrack(m_sheet, lane, {room.x, room.y + 16, room.width, height}, false);
     }
 
     /// A bracket between two areas. It becomes an arrow while requests take this way.

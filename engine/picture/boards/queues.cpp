@@ -151,7 +151,7 @@ private:
                       13,
                       Typeface::UiBold},
                      track.x - x - 6, subject);
-        drawQueueTrack(m_sheet, lane, track, lane.health);
+        drawQueueTrack(m_sheet, lane, track, true);
     }
 
     /// Where a click on what a chooser knows about the lane's node leads.

@@ -57,8 +57,14 @@ std::string clockFaultOf(const trace::NodeState& node)
     return "×" + rate;
 }
 
+struct StoredKeys
+{
+    std::string text{};
+    std::vector<std::string> keys{};
+};
+
 /// The node's data: "a=90 b=110".
-std::string storedIn(const Value& state, const describe::NodeNames& names)
+StoredKeys storedIn(const Value& state, const describe::NodeNames& names)
 {
     constexpr std::size_t most = 24; // more never fit
     const auto* store = state.findFacet(Facet::Store);
@@ -66,12 +72,12 @@ std::string storedIn(const Value& state, const describe::NodeNames& names)
         return {};
     }
     const auto& pairs = elementsOf(store);
-    std::string text;
+    StoredKeys stored;
     for (std::size_t i = 0; i + 1 < pairs.size() && i < 2 * most; i += 2) {
-        text += (i > 0 ? " " : "") + describe::brief(pairs[i], names) + "="
-            + describe::brief(pairs[i + 1], names);
+        const auto& key = stored.keys.emplace_back(describe::brief(pairs[i], names));
+        stored.text += (i > 0 ? " " : "") + key + "=" + describe::brief(pairs[i + 1], names);
     }
-    return text;
+    return stored;
 }
 
 /// A state whose fields have no meaning for pictures, as a program gives it: "last read 0-4, 7".
@@ -386,15 +392,14 @@ private:
         }
         const auto names = m_context.about.names();
         const auto badges = stateInWords(state, names, m_words, m_context.options.covered);
-        const auto data = hides(Facet::Store)       ? ""
-            : m_context.covers(state, Facet::Store) ? "?"
-                                                    : storedIn(state, names);
+        const auto [data, keys] = hides(Facet::Store) ? StoredKeys{}
+            : m_context.covers(state, Facet::Store)   ? StoredKeys{"?"}
+                                                      : storedIn(state, names);
         if (badges.empty() && data.empty()) {
             return fieldsInWords(state, m_context);
         }
         // A badge that only names a key adds nothing to the key's value.
-        if (badges.empty() || data.starts_with(badges + "=")
-            || data.find(" " + badges + "=") != std::string::npos) {
+        if (badges.empty() || std::ranges::count(keys, badges) > 0) {
             return data;
         }
         return data.empty() ? badges : badges + " · " + data;

@@ -22,9 +22,9 @@ void answerWithout(const Client::Done& done, Answer answer, std::string reason)
 
 void answerFailure(const Client::Done& done, const SqlAnswer& answer)
 {
-    const auto reason = reasonOf(answer.code);
+    const auto reason = knownReasonOf(answer.code);
     answerWithout(done, answer.isUncertain ? Answer::Unknown : Answer::Refused,
-                  answer.code.empty() || reason.starts_with("error") ? answer.error : reason);
+                  reason.empty() ? answer.error : reason);
 }
 
 class DataClient : public Client

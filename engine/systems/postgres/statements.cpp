@@ -127,13 +127,18 @@ bool isAccountName(std::string_view name)
     return !name.empty() && name.size() <= longest && std::ranges::all_of(name, isWordLetter);
 }
 
-std::string reasonOf(std::string_view code)
+std::string knownReasonOf(std::string_view code)
 {
     return code == "55P03" ? "no lock in time"
         : code == "23514"  ? "too little money"
         : code == "25006"  ? "a standby takes no writes"
-        : code.empty()     ? "no answer"
-                           : fmt::format("error {}", code);
+                           : "";
+}
+
+std::string reasonOf(std::string_view code)
+{
+    const auto known = knownReasonOf(code);
+    return !known.empty() ? known : code.empty() ? "no answer" : fmt::format("error {}", code);
 }
 
 } // namespace lightcone::systems::postgres

@@ -26,7 +26,10 @@ std::uint64_t positionIn(std::string_view);
 /// Letters, digits and '_', so it needs no quoting.
 bool isAccountName(std::string_view);
 
-/// A few words for an SQLSTATE.
+/// A few words for an SQLSTATE that the workloads expect; empty for any other.
+std::string knownReasonOf(std::string_view code);
+
+/// A few words for any SQLSTATE.
 std::string reasonOf(std::string_view code);
 
 /// The SQLSTATE for a prepared transaction that does not exist.

@@ -59,7 +59,8 @@ set(cold engine/picture/boards engine/picture/topology engine/episodes/wording e
 lightcone_unit(NAME lightcone_picture TYPE OBJECT PROFILE warm FOLDERS engine/picture engine/episodes
                WITHOUT ${loops} ${cold})
 lightcone_unit(NAME lightcone_session TYPE OBJECT PROFILE cold
-               FOLDERS engine/scenario engine/lesson engine/session ${cold} WITHOUT engine/session/runner)
+               FOLDERS engine/acts engine/scenario engine/lesson engine/session ${cold}
+               WITHOUT engine/session/runner)
 add_library(lightcone_runs SHARED)
 target_link_libraries(lightcone_runs PUBLIC lightcone_engine
                       PRIVATE lightcone_loops lightcone_trace lightcone_simulation

@@ -58,7 +58,7 @@ unit(basics core describe language kv node WITHOUT "held_signals|output_file|pro
 unit(traces trace history measure WITHOUT "jepsen/|formats/[^w]")
 unit(simulation faults sim script session/runner WITHOUT "sweep")
 unit(questions query judge WITHOUT "judge/(raft|transactions|workloads)/")
-unit(scenarios scenario lesson)
+unit(scenarios acts scenario lesson)
 unit(drawings picture/drawing picture/timeline)
 unit(pictures picture WITHOUT "picture/(drawing|timeline)/")
 unit(episodes episodes WITHOUT "stored/")

@@ -1,79 +1,109 @@
 #include "engine/acts/stored_act.h"
 
+#include "engine/acts/verbs.h"
 #include "engine/node/catalog.h"
 #include "engine/trace/event_text.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace lightcone::acts {
+
 namespace {
 
-constexpr std::string_view verbWords[]{
-    "crash",     "restart", "start", "pause",   "resume",  "isolate", "cut",  "heal",      "close",
-    "partition", "link",    "link",  "network", "network", "deliver", "drop", "duplicate", "delay",
-    "pick",      "fire",    "rule",  "unrule",  "clock",   "disk",    "disk", "request",   "load"};
-
-bool needsOperator(const node::Card& card, std::string_view name)
+bool needsOperator(const node::Card& card, std::string_view request)
 {
-    const auto found = std::ranges::find(card.requests, name, &node::RequestCard::name);
+    const auto found = std::ranges::find(card.requests, request, &node::RequestCard::name);
     return found != card.requests.end() && found->needsOperator;
 }
 
+struct StoredActReader
+{
+    const trace::About& about;
+    StoredAct& stored;
+
+    void addMember(std::string_view name) const
+    {
+        const auto member = std::ranges::find(about.members, name, &node::Member::name);
+        if (member != about.members.end() && std::ranges::count(stored.nodes, member->id) == 0) {
+            stored.nodes.push_back(member->id);
+        }
+    }
+    void add(const std::optional<NodeReference>& who) const
+    {
+        if (who && !who->query) {
+            addMember(who->words.text);
+        }
+    }
+
+    template <class Form>
+    void operator()(const Form& act) const
+    {
+        if constexpr (requires { act.node; }) {
+            add(act.node);
+        } else if constexpr (requires { act.from; }) {
+            add(act.from);
+            add(act.to);
+        }
+        if constexpr (requires { act.settings; }) {
+            stored.settings = toText(act.settings);
+        } else if constexpr (std::is_same_v<Form, SetClock> || std::is_same_v<Form, SetDisk>) {
+            const auto rest = toText(act).substr(lineOf(stored.verb, toText(act.node)).size() + 1);
+            stored.settings = rest.find('=') != std::string::npos ? rest : "";
+        }
+    }
+    void operator()(const Partition& act) const
+    {
+        for (const auto& group : act.groups) {
+            for (const auto& who : group) {
+                add(who);
+            }
+        }
+    }
+    void operator()(const MessageAction& act) const
+    {
+        stored.message = act.message;
+        if (act.name) {
+            (*this)(*act.name);
+        }
+    }
+    void operator()(const Request& act) const
+    {
+        auto [name, rest] = splitVerb(act.words.text);
+        const auto* protocol = node::findProtocol(about.card.id);
+        stored.request = act.words.text;
+        stored.isOfOperator = needsOperator(about.card, name)
+            || (protocol != nullptr && needsOperator(protocol->card(), name));
+        // "b1", "backend=b1", "{n1, n2}"
+        while (stored.isOfOperator && !rest.empty()) {
+            const auto word = rest.substr(0, rest.find_first_of(" =,{}[]"));
+            if (!rest.substr(word.size()).starts_with('=')) {
+                addMember(word);
+            }
+            rest.remove_prefix(std::min(word.size() + 1, rest.size()));
+        }
+        add(act.to);
+    }
+};
+
 } // namespace
+
+std::optional<Act> writtenActOf(const trace::Event& event)
+{
+    return event.kind == trace::Kind::Act ? parseAct(trace::textOf(event)) : std::nullopt;
+}
 
 StoredAct actOf(const trace::About& about, const trace::Event& event)
 {
-    const auto line = event.kind == trace::Kind::Act ? trace::textOf(event) : std::string();
-    std::vector<std::string> words(1);
-    bool quoted = false;
-    for (const char c : line) {
-        if (c == '"' || c == '(' || c == ')') {
-            quoted = !quoted;
-        } else if (c == ' ' && !quoted) {
-            words.emplace_back();
-        } else if (c != '{' && c != '}') {
-            words.back() += c;
+    StoredAct stored;
+    if (const auto act = writtenActOf(event)) {
+        stored.verb = verbOf(*act);
+        std::visit(StoredActReader{about, stored}, *act);
+        const auto* link = std::get_if<Link>(&*act);
+        if (const auto change = link != nullptr ? changeOf(*link) : fail({})) {
+            stored.link = *change;
         }
     }
-    StoredAct act{static_cast<Verb>(std::ranges::find(verbWords, words[0]) - verbWords)};
-    if (act.verb == Verb::Other) {
-        return act;
-    }
-    act.verb = act.verb == Verb::ChangeLink && words.back() == "reset" ? Verb::ResetLink
-        : act.verb == Verb::ChangeNetwork && words.back() == "reset"   ? Verb::ResetNetwork
-        : act.verb == Verb::SetDisk && words.back() == "replace"       ? Verb::ReplaceDisk
-                                                                       : act.verb;
-    for (const auto& word : words) {
-        if (const auto node = about.names().find(word); node && !isClient(*node)) {
-            act.nodes.push_back(*node);
-        } else if (word.starts_with('#')) {
-            std::from_chars(word.data() + 1, word.data() + word.size(), act.message.value);
-        }
-        const auto take = [&](std::string_view key, auto parse, auto& into) {
-            if (const auto value =
-                    word.starts_with(key) ? parse(word.substr(key.size())) : fail({})) {
-                into = *value;
-            }
-        };
-        take("latency=", faults::parseLatency, act.link.latency);
-        take("loss=", faults::parseChance, act.link.loss);
-        take("duplicate=", faults::parseChance, act.link.duplicate);
-        take("reorder=", faults::parseChance, act.link.reorder);
-        take("reorderBy=", faults::readTime, act.link.reorderBy);
-        take("bandwidth=", faults::parseBandwidth, act.link.bandwidth);
-    }
-    if (act.verb == Verb::Request && words.size() > 1) {
-        act.request =
-            line.substr(0, std::min(line.rfind(" from "), line.rfind(" to "))).erase(0, 8);
-        const auto* protocol = node::findProtocol(about.card.id);
-        act.isOfOperator =
-            needsOperator(protocol != nullptr ? protocol->card() : about.card, words[1]);
-    } else if (const auto equals = line.find('=', line.rfind(')') + 1);
-               equals != std::string::npos) {
-        act.settings = line.substr(line.rfind(' ', equals) + 1);
-    }
-    return act;
+    return stored;
 }
 
 } // namespace lightcone::acts

@@ -1,5 +1,6 @@
 #include "engine/find/narration.h"
 
+#include "engine/acts/narration.h"
 #include "engine/episodes/finder.h"
 #include "engine/episodes/wording.h"
 #include "engine/scenario/mistake_needs.h"
@@ -17,194 +18,9 @@ namespace lightcone::find {
 namespace {
 
 /// What is true right after a line.
-struct StateAfterLine
+struct StateAfterLine : acts::Aftermath
 {
     std::string news{}; ///< the new leaders before the line, or else the changes of roles
-    bool cuts = false; ///< some link is cut
-    bool disturbed = false; ///< a link is changed, or a rule can still meet a message
-    bool dropped = false; ///< the line has made a message disappear
-    std::string message{}; ///< the one that the line names by its number: "Vote from n2 to n1"
-};
-
-/// Says what an act does.
-struct ActNarrator
-{
-    const StateAfterLine& after;
-
-    std::string operator()(const scenario::NodeAction& act) const
-    {
-        const auto node = toText(act.node);
-        switch (act.verb) {
-        case scenario::NodeVerb::Crash:
-            return node + " crashes.";
-        case scenario::NodeVerb::Restart:
-            return node + " comes back, with what is on its disk.";
-        case scenario::NodeVerb::Start:
-            return node + " starts.";
-        case scenario::NodeVerb::Pause:
-            return node + " is paused.";
-        case scenario::NodeVerb::Resume:
-            return node + " goes on.";
-        case scenario::NodeVerb::Isolate:
-            break;
-        }
-        return "No other node can reach " + node + ", and it reaches none.";
-    }
-    std::string operator()(const scenario::Cut& act) const
-    {
-        return act.oneWay
-            ? fmt::format("{} does not reach {} any more.", toText(act.from), toText(act.to))
-            : fmt::format("{} and {} do not reach each other any more.", toText(act.from),
-                          toText(act.to));
-    }
-    std::string operator()(const scenario::Close& act) const
-    {
-        const auto from = toText(act.from);
-        return !act.to ? "All connections of " + from + " close."
-            : act.oneWay
-            ? fmt::format("The connection from {} to {} closes.", from, toText(*act.to))
-            : fmt::format("The connections between {} and {} close.", from, toText(*act.to));
-    }
-    std::string operator()(const scenario::Heal& act) const
-    {
-        if (!after.cuts) {
-            return after.disturbed ? "No link is cut any more, but messages are still disturbed."
-                                   : "The network is repaired.";
-        }
-        const auto from = toText(act.from.value());
-        const auto healed = !act.to ? "The links of " + from + " are healed."
-            : act.oneWay
-            ? fmt::format("The link from {} to {} is healed.", from, toText(*act.to))
-            : fmt::format("The link between {} and {} is healed.", from, toText(*act.to));
-        return healed + " Other links are still cut.";
-    }
-    std::string operator()(const scenario::Partition& act) const
-    {
-        std::vector<std::string> groups;
-        for (const auto& group : act.groups) {
-            auto& names = groups.emplace_back();
-            for (const auto& node : group) {
-                names += (names.empty() ? "" : ", ") + toText(node);
-            }
-        }
-        return fmt::format("The network now keeps these groups apart: {}.",
-                           fmt::join(groups, " | "));
-    }
-    std::string operator()(const scenario::Link& act) const
-    {
-        const auto what = !act.from || !act.to ? "Each link"
-            : act.oneWay
-            ? fmt::format("The link from {} to {}", toText(*act.from), toText(*act.to))
-            : fmt::format("The link between {} and {}", toText(*act.from), toText(*act.to));
-        return act.settings.empty() ? what + " gets its usual settings back."
-                                    : what + " now has " + toText(act.settings) + ".";
-    }
-    std::string operator()(const scenario::MessageAction& act) const
-    {
-        const auto message = act.name ? fmt::format("{} from {} to {}", act.name->type,
-                                                    toText(act.name->from), toText(act.name->to))
-                                      : after.message;
-        switch (act.verb) {
-        case scenario::MessageVerb::Drop:
-            return message + " is lost.";
-        case scenario::MessageVerb::Duplicate:
-            return message + " is doubled.";
-        case scenario::MessageVerb::Delay:
-            return message + " is late by " + lightcone::toText(act.by) + ".";
-        default:
-            return message + (after.dropped ? " cannot reach its receiver." : " arrives.");
-        }
-    }
-    std::string operator()(const scenario::Fire& act) const
-    {
-        return act.timer == "disk"
-            ? "The writes of " + toText(act.node) + " become durable."
-            : "The timer " + act.timer + " of " + toText(act.node) + " fires.";
-    }
-    std::string operator()(const scenario::AddRule& act) const
-    {
-        const auto count = act.times.value_or(0);
-        auto text = count == 0 ? std::string("From now on each ")
-            : count == 1       ? "The next "
-                               : fmt::format("Each of the next {} ", count);
-        text += act.type == "any" ? "message" : act.type;
-        text += act.from ? " from " + toText(*act.from) : "";
-        text += act.to ? " to " + toText(*act.to) : "";
-        text += " is";
-        const auto end = act.chance.value_or(1) < 1
-            ? fmt::format(", with a chance of {:.4g}%.", 100 * *act.chance)
-            : ".";
-        switch (act.verb) {
-        case faults::RuleAction::Drop:
-            return text + " lost" + end;
-        case faults::RuleAction::Duplicate:
-            return text + " doubled" + end;
-        case faults::RuleAction::Delay:
-            return text + " late by " + lightcone::toText(act.by) + end;
-        case faults::RuleAction::Hold:
-            break;
-        }
-        return text + " held back" + end;
-    }
-    std::string operator()(const scenario::RemoveRule& act) const
-    {
-        if (!after.cuts && !after.disturbed) {
-            return "Messages travel as usual again.";
-        }
-        return act.name.empty() ? "All rules for messages end." : "The rule " + act.name + " ends.";
-    }
-    std::string operator()(const scenario::SetClock& act) const
-    {
-        std::vector<std::string> changes;
-        if (act.skew) {
-            changes.push_back(*act.skew == Duration::zero()
-                                  ? "is set right"
-                                  : fmt::format("is set {} {}",
-                                                lightcone::toText(std::chrono::abs(*act.skew)),
-                                                *act.skew > Duration::zero() ? "ahead" : "behind"));
-        }
-        if (act.drift) {
-            changes.push_back(*act.drift == 1
-                                  ? "runs at the right speed"
-                                  : fmt::format("runs at {} times the right speed", *act.drift));
-        }
-        return fmt::format("The clock of {} {}.", toText(act.node), fmt::join(changes, " and "));
-    }
-    std::string operator()(const scenario::SetDisk& act) const
-    {
-        const auto disk = "The disk of " + toText(act.node);
-        switch (act.state) {
-        case scenario::DiskState::Ok:
-            return disk + " is well again.";
-        case scenario::DiskState::Full:
-            return disk + " is full.";
-        case scenario::DiskState::Slow:
-            return act.latency > Duration::zero()
-                ? disk + " now takes " + lightcone::toText(act.latency) + " for a sync."
-                : fmt::format("{} becomes {} times slower.", disk, act.factor);
-        case scenario::DiskState::Replaced:
-            return disk + " is replaced by an empty one.";
-        case scenario::DiskState::Forgets:
-            break;
-        }
-        return act.writes == 1
-            ? disk + " will lose its newest write in a crash."
-            : fmt::format("{} will lose its {} newest writes in a crash.", disk, act.writes);
-    }
-    std::string operator()(const scenario::Request& act) const
-    {
-        return fmt::format("{} asks{}: {}.", act.from ? toText(*act.from) : "c1",
-                           act.to ? " " + toText(*act.to) : "", act.words.text);
-    }
-    std::string operator()(const scenario::Load& act) const
-    {
-        if (act.stop) {
-            return "The clients stop.";
-        }
-        return act.settings.empty()
-            ? "Clients begin to send one request after another."
-            : "Clients begin to send requests, with " + toText(act.settings) + ".";
-    }
 };
 
 /// The nodes' roles during a run.
@@ -343,9 +159,10 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::PlanPtr& plan)
                 || std::holds_alternative<scenario::Stop>(statement);
             const auto& network = run.world().network();
             const auto won = isTold ? leaders.upTo(run.last(), run.now()) : "";
-            all.push_back({won ? *won : roles.news(), network.hasCuts(), disturbsMessages(network),
-                           run.last() && (*trace)[run.last()].kind == trace::Kind::Drop,
-                           messageNamedIn(statement, *trace)});
+            all.push_back({{network.hasCuts(), disturbsMessages(network),
+                            run.last() && (*trace)[run.last()].kind == trace::Kind::Drop,
+                            messageNamedIn(statement, *trace)},
+                           won ? *won : roles.news()});
         }
         roles.look(run);
     }
@@ -379,7 +196,7 @@ std::string narrated(const Draft& draft, const Symptom& breach, bool explained)
         auto line = draft.lines[i];
         std::string sentence;
         if (const auto* act = std::get_if<scenario::Act>(&line.statement)) {
-            sentence = std::visit(ActNarrator{after[i]}, *act);
+            sentence = acts::narrationOf(*act, after[i]);
         } else if (std::holds_alternative<scenario::Stop>(line.statement) && breach.isInvariant) {
             sentence = fmt::format("This breaks {}: {}.", breach.what, breach.how);
         }

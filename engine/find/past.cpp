@@ -52,7 +52,7 @@ std::map<EventId, std::string> numberedMessagesOf(const scenario::Plan& plan)
         for (const auto& line : *lines) {
             const auto* act =
                 std::get_if<scenario::MessageAction>(statementOf<scenario::Act>(line));
-            if (act != nullptr && !act->name && act->verb != scenario::MessageVerb::Pick) {
+            if (act != nullptr && !act->name && act->verb != acts::Verb::Pick) {
                 messages.try_emplace(act->message);
             }
         }
@@ -63,13 +63,11 @@ std::map<EventId, std::string> numberedMessagesOf(const scenario::Plan& plan)
 /// "drop Vote from n2 to n1 number 1" for "drop #17".
 std::string withMessageName(std::string text, const std::map<EventId, std::string>& names)
 {
-    const auto line = names.empty() ? fail({}) : scenario::parseLine(text);
-    const auto* act = line
-        ? std::get_if<scenario::MessageAction>(std::get_if<scenario::Act>(&line->statement))
-        : nullptr;
+    const auto read = names.empty() ? std::nullopt : acts::parseAct(text);
+    const auto* act = read ? std::get_if<acts::MessageAction>(&*read) : nullptr;
     const auto name = act != nullptr ? names.find(act->message) : names.end();
     if (act != nullptr && name != names.end() && !name->second.empty()
-        && act->verb != scenario::MessageVerb::Pick) {
+        && act->verb != acts::Verb::Pick) {
         const auto number = fmt::format("#{}", act->message.value);
         text.replace(text.find(number), number.size(), name->second);
     }

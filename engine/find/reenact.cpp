@@ -1,5 +1,7 @@
 #include "engine/find/reenact.h"
 
+#include "engine/acts/stored_act.h"
+#include "engine/acts/verbs.h"
 #include "engine/find/random/walk.h"
 #include "engine/find/search.h"
 #include "engine/history/trace_history.h"
@@ -119,46 +121,38 @@ private:
         }
     }
 
-    static std::optional<scenario::Act> actOf(const trace::Event& event)
-    {
-        if (event.kind != trace::Kind::Act) {
-            return std::nullopt;
-        }
-        const auto line = scenario::parseLine(trace::textOf(event));
-        const auto* act = line ? std::get_if<scenario::Act>(&line->statement) : nullptr;
-        return act != nullptr ? std::optional(*act) : std::nullopt;
-    }
-
     /// Empty if the event is no fault. Crashes and pauses count by their own events, because real
     /// nodes also have them without an act.
     [[nodiscard]] std::string faultOf(const trace::Event& event) const
     {
         const auto& about = m_trace.about();
-        const auto line = [&](const char* verb) { return verb + about.nameOf(event.node); };
+        const auto line = [&](acts::Verb verb) {
+            return acts::lineOf(verb, about.nameOf(event.node));
+        };
         switch (event.kind) {
         case trace::Kind::Crash:
-            return line("crash ");
+            return line(acts::Verb::Crash);
         case trace::Kind::Restart:
-            return line("restart ");
+            return line(acts::Verb::Restart);
         case trace::Kind::Pause:
-            return line("pause ");
+            return line(acts::Verb::Pause);
         case trace::Kind::Resume:
-            return line("resume ");
+            return line(acts::Verb::Resume);
         case trace::Kind::Start: {
             const auto member = std::ranges::find(about.members, event.node, &node::Member::id);
-            return member != about.members.end() && member->spare ? line("start ") : "";
+            return member != about.members.end() && member->spare ? line(acts::Verb::Start) : "";
         }
         default:
             break;
         }
-        const auto act = actOf(event);
+        const auto act = acts::writtenActOf(event);
         return act && isRepeatable(*act) ? trace::textOf(event) : "";
     }
 
     static bool isRepeatable(const scenario::Act& act)
     {
         if (const auto* onNode = std::get_if<scenario::NodeAction>(&act)) {
-            return onNode->verb == scenario::NodeVerb::Isolate;
+            return onNode->verb == acts::Verb::Isolate;
         }
         if (const auto* onMessage = std::get_if<scenario::MessageAction>(&act)) {
             return onMessage->name.has_value(); // Event numbers differ in another run.
@@ -173,7 +167,7 @@ private:
             return {};
         }
         const auto number = m_clients.try_emplace(event.node, m_clients.size()).first->second;
-        const auto cause = event.cause ? actOf(m_trace[event.cause]) : std::nullopt;
+        const auto cause = event.cause ? acts::writtenActOf(m_trace[event.cause]) : std::nullopt;
         const auto* asked = cause ? std::get_if<scenario::Request>(&*cause) : nullptr;
         const auto& about = m_trace.about();
         auto line = sim::toLine(sim::Request{clientId(1), event.payload, {}}, about.names(), {});

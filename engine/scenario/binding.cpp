@@ -1,5 +1,6 @@
 #include "engine/scenario/binding.h"
 
+#include "engine/core/check.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/text.h"
 #include "engine/scenario/load.h"
@@ -10,6 +11,8 @@
 
 namespace lightcone::scenario {
 namespace {
+
+using acts::Verb;
 
 /// The condition that a node must meet for a verb. A role or query selects the first node that
 /// meets it.
@@ -32,6 +35,28 @@ bool fits(trace::Life life, Fit fit)
     return false;
 }
 
+/// The action of that verb that has these members.
+template <std::size_t Index = 0, class... Members>
+sim::Action plainAction([[maybe_unused]] Verb verb, [[maybe_unused]] Members... members)
+{
+    if constexpr (Index < std::variant_size_v<sim::Action>) {
+        using Each = std::variant_alternative_t<Index, sim::Action>;
+        constexpr bool hasNode = requires(Each each)
+        {
+            each.node;
+        };
+        if constexpr (sim::plainVerb<Each> != Verb::Other && hasNode == (sizeof...(Members) == 1)) {
+            if (verb == sim::plainVerb<Each>) {
+                return Each{members...};
+            }
+        }
+        return plainAction<Index + 1>(verb, members...);
+    } else {
+        check(false, "a verb that has an action");
+        return {};
+    }
+}
+
 /// Binds one act. Errors are thrown and caught in actionOf().
 class Binder
 {
@@ -47,42 +72,21 @@ public:
 
     sim::Action operator()(const NodeAction& act) const
     {
-        switch (act.verb) {
-        case NodeVerb::Crash:
-            return sim::Crash{member(act.node)};
-        case NodeVerb::Restart:
-            return sim::Restart{member(act.node, Fit::Crashed)};
-        case NodeVerb::Start:
-            return sim::StartNode{member(act.node, Fit::NotStarted)};
-        case NodeVerb::Pause:
-            return sim::Pause{member(act.node)};
-        case NodeVerb::Resume:
-            return sim::Resume{member(act.node, Fit::Paused)};
-        case NodeVerb::Isolate:
-            break;
-        }
-        return sim::Isolate{member(act.node)};
+        const auto fit = act.verb == Verb::Restart ? Fit::Crashed
+            : act.verb == Verb::Start              ? Fit::NotStarted
+            : act.verb == Verb::Resume             ? Fit::Paused
+                                                   : Fit::Up;
+        return plainAction(act.verb, member(act.node, fit));
     }
 
-    sim::Action operator()(const Cut& act) const
+    sim::Action operator()(const LinkAction& act) const
     {
-        return sim::Cut{any(act.from), any(act.to), direction(act.oneWay)};
-    }
-
-    sim::Action operator()(const Close& act) const
-    {
-        return sim::Close{any(act.from), act.to ? any(*act.to) : NodeId{}, direction(act.oneWay)};
-    }
-
-    sim::Action operator()(const Heal& act) const
-    {
-        if (!act.from) {
-            return sim::HealAll{};
+        if (act.verb == Verb::Heal && !act.to) {
+            return act.from ? sim::Action(sim::Rejoin{member(*act.from)}) : sim::HealAll{};
         }
-        if (!act.to) {
-            return sim::Rejoin{member(*act.from)};
-        }
-        return sim::Heal{any(*act.from), any(*act.to), direction(act.oneWay)};
+        const auto from = any(act.from.value());
+        const auto to = act.to ? any(*act.to) : NodeId{};
+        return plainAction(act.verb, from, to, direction(act.oneWay));
     }
 
     sim::Action operator()(const Partition& act) const
@@ -101,32 +105,32 @@ public:
     {
         if (!act.from || !act.to) {
             return act.settings.empty() ? sim::Action(sim::ResetNetwork{})
-                                        : sim::ChangeNetwork{change(act.settings)};
+                                        : sim::ChangeNetwork{change(act)};
         }
         const auto from = any(*act.from);
         const auto to = any(*act.to);
         if (act.settings.empty()) {
             return sim::ResetLink{from, to, direction(act.oneWay)};
         }
-        return sim::ChangeLink{from, to, direction(act.oneWay), change(act.settings)};
+        return sim::ChangeLink{from, to, direction(act.oneWay), change(act)};
     }
 
     sim::Action operator()(const MessageAction& act) const
     {
         const auto message = act.name ? messageOf(*act.name) : act.message;
         switch (act.verb) {
-        case MessageVerb::Deliver:
+        case Verb::DeliverMessage:
             return sim::DeliverMessage{message, sim::When::Now};
-        case MessageVerb::Pick:
+        case Verb::Pick:
             return sim::DeliverMessage{message, sim::When::Due};
-        case MessageVerb::Drop:
+        case Verb::DropMessage:
             return sim::DropMessage{message};
-        case MessageVerb::Duplicate:
+        case Verb::DuplicateMessage:
             return sim::DuplicateMessage{message};
-        case MessageVerb::Delay:
-            break;
+        default:
+            check(act.verb == Verb::DelayMessage, "a verb for a message");
+            return sim::DelayMessage{message, act.by};
         }
-        return sim::DelayMessage{message, act.by};
     }
 
     sim::Action operator()(const Fire& act) const
@@ -414,37 +418,13 @@ private:
         return act.type;
     }
 
-    static sim::LinkChange change(const std::vector<Setting>& settings)
+    static sim::LinkChange change(const Link& act)
     {
-        sim::LinkChange change;
-        const auto take = [](const Setting& setting, auto parsed, auto& into) {
-            if (!parsed) {
-                wrong(setting.valuePlace, setting.key + ": " + parsed.error().message);
-            }
-            into = *parsed;
-        };
-        for (const auto& setting : settings) {
-            if (setting.key == "latency") {
-                take(setting, sim::parseLatency(setting.value), change.latency);
-            } else if (setting.key == "loss") {
-                take(setting, sim::parseChance(setting.value), change.loss);
-            } else if (setting.key == "duplicate") {
-                take(setting, sim::parseChance(setting.value), change.duplicate);
-            } else if (setting.key == "reorder") {
-                take(setting, sim::parseChance(setting.value), change.reorder);
-            } else if (setting.key == "reorderBy") {
-                take(setting, parseDuration(setting.value), change.reorderBy);
-            } else if (setting.key == "bandwidth") {
-                take(setting, sim::parseBandwidth(setting.value), change.bandwidth);
-            } else {
-                wrong(setting.place,
-                      "'" + setting.key + "' is not a setting of a link: "
-                          + suggestion(setting.key,
-                                       {"latency", "loss", "duplicate", "reorder", "reorderBy",
-                                        "bandwidth"}));
-            }
+        const auto read = acts::changeOf(act);
+        if (!read) {
+            throw read.error();
         }
-        return change;
+        return *read;
     }
 
     const Plan& m_plan;

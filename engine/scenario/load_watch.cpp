@@ -1,7 +1,7 @@
 #include "engine/scenario/load_watch.h"
 
+#include "engine/acts/stored_act.h"
 #include "engine/scenario/scenario.h"
-#include "engine/trace/event_text.h"
 
 #include <algorithm>
 
@@ -13,11 +13,8 @@ void LoadWatch::grow(const trace::Trace& trace, EventId last)
         *this = {};
     }
     forEach(trace, EventId(m_read.value + 1), last, [this](EventId, const trace::Event& event) {
-        if (event.kind != trace::Kind::Act) {
-            return;
-        }
-        const auto line = parseLine(trace::textOf(event));
-        const auto* load = line ? std::get_if<Load>(std::get_if<Act>(&line->statement)) : nullptr;
+        const auto act = acts::writtenActOf(event);
+        const auto* load = act ? std::get_if<Load>(&*act) : nullptr;
         if (load != nullptr) {
             const auto limit = std::ranges::find(load->settings, "duration", &Setting::key);
             const auto lasts =

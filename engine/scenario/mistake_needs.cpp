@@ -93,14 +93,6 @@ std::vector<Setting> settingsForMistake(const Cluster& cluster, Needs needs, Pro
     return whyMistakeCannotAct(*planWith(added).value()) ? std::vector<Setting>{} : added;
 }
 
-std::string toText(const std::vector<Setting>& settings)
-{
-    const auto empty = toText(Cluster{});
-    return settings.empty()
-        ? std::string()
-        : toText(Cluster{.protocol = {}, .settings = settings}).substr(empty.size() + 1);
-}
-
 std::optional<std::string> whyMistakeCannotAct(const Plan& plan)
 {
     const auto* mistake = mistakeOf(plan);

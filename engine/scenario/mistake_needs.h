@@ -23,9 +23,6 @@ enum class Needs : std::uint8_t {
 /// refuses it beside the written ones. Empty if the line names no known mistake.
 std::vector<Setting> settingsForMistake(const Cluster&, Needs, Protocols known = node::catalog());
 
-/// "strategy=quorum versions=lastWriterWins", as in a cluster line.
-std::string toText(const std::vector<Setting>&);
-
 /// A sentence if the plan's settings keep its mistake from acting:
 /// "the mistake weakQuorums cannot act with strategy=chain: it needs strategy=quorum".
 std::optional<std::string> whyMistakeCannotAct(const Plan&);

@@ -1,6 +1,6 @@
 #include "engine/scenario/opening.h"
 
-#include "engine/scenario/logical_line.h"
+#include "engine/acts/logical_line.h"
 #include "engine/scenario/suggestion.h"
 
 #include <algorithm>
@@ -13,7 +13,6 @@
 namespace lightcone::scenario {
 namespace {
 
-constexpr std::string_view commentBlanks = " \t\r";
 constexpr std::size_t deeperIndent = 2; ///< blanks
 
 constexpr std::array<std::string_view, 5> openingKeys{"learned", "try", "task", "control",
@@ -167,16 +166,6 @@ std::vector<OfferFlaw> misplacedOffers(const std::vector<OpeningLine>& lines,
 
 } // namespace
 
-OpeningLine openingLine(std::string_view comment)
-{
-    const auto first = comment.find_first_not_of(commentBlanks);
-    if (first == std::string_view::npos) {
-        return {};
-    }
-    const auto last = comment.find_last_not_of(commentBlanks);
-    return {std::string(comment.substr(first, last - first + 1)), first};
-}
-
 Opening readOpening(const std::vector<OpeningLine>& lines, const std::vector<OpeningLine>& later)
 {
     EntryReader read(lines);
@@ -201,7 +190,7 @@ Opening readOpening(const std::vector<OpeningLine>& lines, const std::vector<Ope
 
 std::string withoutSolutions(std::string_view text)
 {
-    const auto read = readText(text);
+    const auto read = acts::readText(text);
     const auto entries =
         read ? entriesAnywhere(read->opening, read->laterComments) : std::vector<OpeningEntry>();
     std::set<std::size_t> gone;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/acts/logical_line.h"
 #include "engine/scenario/offers.h"
 
 #include <cstddef>
@@ -9,16 +10,7 @@
 
 namespace lightcone::scenario {
 
-/// A comment line. Those before the first statement and the first blank line are the opening.
-struct OpeningLine
-{
-    std::string text; ///< without the blanks around it
-    std::size_t indent = 0; ///< the number of blanks between # and the text
-    std::size_t number = 0; ///< of the line in the scenario's text
-};
-
-/// Reads what follows the # of a comment line.
-OpeningLine openingLine(std::string_view comment);
+using acts::OpeningLine;
 
 /// What the comment lines at the beginning of a scenario say.
 struct Opening

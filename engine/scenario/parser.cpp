@@ -1,12 +1,12 @@
+#include "engine/acts/logical_line.h"
+#include "engine/acts/verbs.h"
+#include "engine/acts/word_reader.h"
 #include "engine/describe/text_source.h"
 #include "engine/describe/utf8.h"
 #include "engine/node/catalog.h"
-#include "engine/scenario/act_verbs.h"
-#include "engine/scenario/logical_line.h"
 #include "engine/scenario/scenario.h"
 #include "engine/scenario/stage_lines.h"
 #include "engine/scenario/suggestion.h"
-#include "engine/scenario/word_reader.h"
 
 #include <algorithm>
 #include <array>
@@ -33,7 +33,7 @@ std::optional<Duration> within(WordReader& words)
         }
         std::string written(words.at(i + 1));
         auto next = i + 2;
-        if (isNumber(written) && next < count && isTimeUnit(words.at(next))) {
+        if (acts::isNumber(written) && next < count && acts::isTimeUnit(words.at(next))) {
             written += words.at(next++);
         }
         const auto time = words.durationOf(written, where);
@@ -265,9 +265,7 @@ const std::vector<std::string>& allVerbs()
     static const auto verbs = [] {
         std::vector<std::string> all{"say",   "ask",  "until", "run",    "at",   "expect", "stop",
                                      "stage", "show", "hide",  "rename", "draw", "erase"};
-        for (const auto& row : actVerbs()) {
-            all.emplace_back(row.verb);
-        }
+        std::ranges::copy(acts::verbWords(), std::back_inserter(all));
         std::ranges::sort(all);
         return all;
     }();
@@ -298,14 +296,14 @@ std::string verbSuggestion(std::string_view verb, const WordReader& words)
     const auto next = words.peek();
     const auto meant = [](const std::string& text) { return "did you mean '" + text + "'?"; };
     if (verb == "wait") {
-        return meant(!next.empty() && isDigit(next.front()) ? "run" : "until");
+        return meant(!next.empty() && acts::isDigit(next.front()) ? "run" : "until");
     }
     for (const auto& [theirs, ours] : verbsElsewhere) {
         if (verb == theirs) {
             return meant(std::string(ours));
         }
     }
-    if (words.left() == 1 && isName(verb) && std::ranges::find(verbs, next) != verbs.end()) {
+    if (words.left() == 1 && acts::isName(verb) && std::ranges::find(verbs, next) != verbs.end()) {
         return meant(std::string(next) + " " + std::string(describe::utf8Prefix(verb, 40)));
     }
     return suggestion(verb, verbs);
@@ -329,12 +327,9 @@ Statement readStatement(WordReader& words, const std::string& request)
 {
     const auto where = words.place();
     const auto verb = words.take("a verb");
-    for (const auto& row : actVerbs()) {
-        if (row.verb != verb) {
-            continue;
-        }
+    if (const auto* card = acts::findVerb(verb)) {
         try {
-            return row.read(words);
+            return card->read(words, card->verb);
         } catch (Error& error) {
             error.message += request.empty() ? "" : "; " + request;
             throw;
@@ -379,9 +374,9 @@ Statement readStatement(WordReader& words, const std::string& request)
 }
 
 /// "n1->n2" may have no blanks around the arrow. The choices of a question stay as they are.
-void separateArrows(LogicalLine& sentence)
+void separateArrows(acts::LogicalLine& sentence)
 {
-    std::vector<LogicalLine::Word> words;
+    std::vector<acts::LogicalLine::Word> words;
     bool inChoices = false;
     for (const auto& word : sentence.words) {
         const std::string_view text(sentence.piece.text);
@@ -393,8 +388,9 @@ void separateArrows(LogicalLine& sentence)
             continue;
         }
         const auto at = word.begin + arrow;
-        for (const auto& part : {LogicalLine::Word{word.begin, at}, LogicalLine::Word{at, at + 2},
-                                 LogicalLine::Word{at + 2, word.end}}) {
+        for (const auto& part :
+             {acts::LogicalLine::Word{word.begin, at}, acts::LogicalLine::Word{at, at + 2},
+              acts::LogicalLine::Word{at + 2, word.end}}) {
             if (part.begin < part.end) {
                 words.push_back(part);
             }
@@ -403,7 +399,7 @@ void separateArrows(LogicalLine& sentence)
     sentence.words = std::move(words);
 }
 
-Line readLine(LogicalLine& sentence, std::string_view protocol)
+Line readLine(acts::LogicalLine& sentence, std::string_view protocol)
 {
     Line line;
     line.place = sentence.piece.place();
@@ -426,7 +422,7 @@ Line readLine(LogicalLine& sentence, std::string_view protocol)
     return line;
 }
 
-Cluster readCluster(const LogicalLine& sentence)
+Cluster readCluster(const acts::LogicalLine& sentence)
 {
     WordReader words(sentence);
     if (words.peek() != "cluster") {
@@ -438,7 +434,7 @@ Cluster readCluster(const LogicalLine& sentence)
     cluster.lastLine = sentence.piece.marks.back().place.line;
     cluster.place = words.place();
     cluster.protocol = words.take("a protocol's name");
-    if (!isName(cluster.protocol)) {
+    if (!acts::isName(cluster.protocol)) {
         words.wrong("expected a protocol's name, found '" + cluster.protocol.substr(0, 40) + "'",
                     cluster.place);
     }
@@ -446,7 +442,7 @@ Cluster readCluster(const LogicalLine& sentence)
     return cluster;
 }
 
-void readBody(std::span<LogicalLine> sentences, Scenario& scenario)
+void readBody(std::span<acts::LogicalLine> sentences, Scenario& scenario)
 {
     std::vector<StageLine> stage;
     for (auto& sentence : sentences) {
@@ -466,8 +462,8 @@ void readBody(std::span<LogicalLine> sentences, Scenario& scenario)
 /// The text of a file in UTF-8. Windows programs save UTF-16 too.
 Result<std::string> textOf(std::string_view bytes)
 {
-    if (bytes.size() > 2 * longestText) {
-        return tooLong();
+    if (bytes.size() > 2 * acts::longestText) {
+        return acts::tooLong();
     }
     std::string text;
     auto source = describe::TextSource::of(bytes);
@@ -496,7 +492,7 @@ Result<Scenario> parseScenario(std::string_view bytes, std::string file)
     if (!text) {
         return in(file, text.error());
     }
-    auto read = readText(*text);
+    auto read = acts::readText(*text);
     if (!read) {
         return in(file, read.error());
     }
@@ -525,7 +521,7 @@ Result<Scenario> parseScenario(std::string_view bytes, std::string file)
 
 Result<Line> parseLine(std::string_view text, std::string_view protocol)
 {
-    auto read = readText(text);
+    auto read = acts::readText(text);
     if (!read) {
         return read.error();
     }

@@ -1,7 +1,7 @@
 #include "engine/scenario/stage_lines.h"
 
+#include "engine/acts/word_reader.h"
 #include "engine/scenario/suggestion.h"
-#include "engine/scenario/word_reader.h"
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/acts/word_reader.h"
 #include "engine/picture/drawing/gauge.h"
 #include "engine/scenario/scenario.h"
 
@@ -14,7 +15,7 @@
 /// stageStepsOf() looks up its names.
 namespace lightcone::scenario {
 
-class WordReader;
+using acts::WordReader;
 
 /// stage nodes board=keys
 struct PicturesLine

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/acts/act.h"
 #include "engine/core/dice.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
@@ -153,5 +154,30 @@ using Action =
                  ResetNetwork, AddRule, RemoveRule, ClearRules, SetClock, SetDisk, DeliverMessage,
                  DropMessage, DuplicateMessage, DelayMessage, FireTimer, FinishSync, WakeClient,
                  Arrive, Annotation, Close, ReplaceDisk>;
+
+/// The verb of an action that has only a node, or only the ends of a link. Such an action is bound
+/// and printed by its members.
+template <class>
+inline constexpr auto plainVerb = acts::Verb::Other;
+template <>
+inline constexpr auto plainVerb<Crash> = acts::Verb::Crash;
+template <>
+inline constexpr auto plainVerb<Restart> = acts::Verb::Restart;
+template <>
+inline constexpr auto plainVerb<StartNode> = acts::Verb::Start;
+template <>
+inline constexpr auto plainVerb<Pause> = acts::Verb::Pause;
+template <>
+inline constexpr auto plainVerb<Resume> = acts::Verb::Resume;
+template <>
+inline constexpr auto plainVerb<Isolate> = acts::Verb::Isolate;
+template <>
+inline constexpr auto plainVerb<Rejoin> = acts::Verb::Heal;
+template <>
+inline constexpr auto plainVerb<Cut> = acts::Verb::Cut;
+template <>
+inline constexpr auto plainVerb<Heal> = acts::Verb::Heal;
+template <>
+inline constexpr auto plainVerb<Close> = acts::Verb::Close;
 
 } // namespace lightcone::sim

@@ -1,60 +1,55 @@
 #include "engine/sim/lines.h"
 
+#include "engine/acts/verbs.h"
 #include "engine/describe/described.h"
 
+#include <algorithm>
 #include <fmt/format.h>
-#include <string_view>
 
 namespace lightcone::sim {
 
 namespace {
 
-template <class E>
-std::string wordOf(E value)
-{
-    return std::string(describe::toValue(value).name());
-}
-
+/// Gives an action the names of its nodes. engine/acts has the words.
 struct Writer
 {
+    using Verb = acts::Verb;
+
     const describe::NodeNames& names;
     std::span<const std::string> timers;
 
-    [[nodiscard]] std::string of(NodeId node) const { return names.name(node); }
-
-    [[nodiscard]] std::string ends(NodeId from, NodeId to, trace::Direction direction) const
+    [[nodiscard]] acts::NodeReference of(NodeId node) const { return {{names.name(node)}}; }
+    [[nodiscard]] std::optional<acts::NodeReference> ofAny(NodeId node) const
     {
-        const bool oneWay = direction == trace::Direction::OneWay;
-        return of(from) + (oneWay ? " -> " : " ") + of(to);
+        return node ? std::optional(of(node)) : std::nullopt;
+    }
+    static bool isOneWay(const auto& act) { return act.direction == trace::Direction::OneWay; }
+
+    static std::string onMessage(Verb verb, EventId message, Duration by = {})
+    {
+        return toText(acts::MessageAction{verb, message, by});
+    }
+    [[nodiscard]] std::string fire(NodeId node, std::string timer, When when,
+                                   std::uint64_t about = 0) const
+    {
+        return toText(acts::Fire{of(node), std::move(timer), about, when == When::Due});
     }
 
-    [[nodiscard]] static std::string settings(const LinkChange& change)
+    static std::vector<acts::Setting> settings(const LinkChange& change)
     {
-        std::string text;
-        const auto add = [&](std::string_view key, const std::string& value) {
-            const bool quotes = value.find(' ') != std::string::npos;
-            text +=
-                quotes ? fmt::format(" {}=\"{}\"", key, value) : fmt::format(" {}={}", key, value);
+        std::vector<acts::Setting> all;
+        const auto add = [&](const char* key, const auto& value, auto textOf) {
+            if (value) {
+                all.push_back({key, textOf(*value)});
+            }
         };
-        if (change.latency) {
-            add("latency", toText(*change.latency));
-        }
-        if (change.loss) {
-            add("loss", chanceText(*change.loss));
-        }
-        if (change.duplicate) {
-            add("duplicate", chanceText(*change.duplicate));
-        }
-        if (change.reorder) {
-            add("reorder", chanceText(*change.reorder));
-        }
-        if (change.reorderBy) {
-            add("reorderBy", toScenarioText(*change.reorderBy));
-        }
-        if (change.bandwidth) {
-            add("bandwidth", bandwidthText(*change.bandwidth));
-        }
-        return text;
+        add("latency", change.latency, [](const LatencyModel& model) { return toText(model); });
+        add("loss", change.loss, chanceText);
+        add("duplicate", change.duplicate, chanceText);
+        add("reorder", change.reorder, chanceText);
+        add("reorderBy", change.reorderBy, [](Duration by) { return toScenarioText(by); });
+        add("bandwidth", change.bandwidth, bandwidthText);
+        return all;
     }
 
     [[nodiscard]] std::string request(const node::Payload& body) const
@@ -73,141 +68,116 @@ struct Writer
 
     std::string operator()(const Request& act) const
     {
-        auto text = "request " + request(*act.body);
-        if (act.client != clientId(1)) {
-            text += " from " + of(act.client);
-        }
-        return act.to ? text + " to " + of(act.to) : text;
+        return toText(acts::Request{{request(*act.body)},
+                                    ofAny(act.client != clientId(1) ? act.client : NodeId{}),
+                                    ofAny(act.to)});
     }
     std::string operator()(const Load& act) const
     {
         return fmt::format("(load of {} clients)", act.clients.size());
     }
     std::string operator()(const StopLoad&) const { return "(no more load)"; }
-    std::string operator()(const Crash& act) const { return "crash " + of(act.node); }
-    std::string operator()(const Restart& act) const { return "restart " + of(act.node); }
-    std::string operator()(const StartNode& act) const { return "start " + of(act.node); }
-    std::string operator()(const Pause& act) const { return "pause " + of(act.node); }
-    std::string operator()(const Resume& act) const { return "resume " + of(act.node); }
-    std::string operator()(const Cut& act) const
+    template <class Plain>
+    std::string operator()(const Plain& act) const
     {
-        return "cut " + ends(act.from, act.to, act.direction);
+        constexpr auto verb = plainVerb<Plain>;
+        static_assert(verb != Verb::Other);
+        if constexpr (requires { act.node; }) {
+            return acts::lineOf(verb, names.name(act.node));
+        } else {
+            return toText(acts::LinkAction{verb, of(act.from), ofAny(act.to), isOneWay(act)});
+        }
     }
-    std::string operator()(const Close& act) const
-    {
-        return "close " + (act.to ? ends(act.from, act.to, act.direction) : of(act.from));
-    }
-    std::string operator()(const Heal& act) const
-    {
-        return "heal " + ends(act.from, act.to, act.direction);
-    }
+    std::string operator()(const HealAll&) const { return toText(acts::LinkAction{Verb::Heal}); }
     std::string operator()(const Partition& act) const
     {
-        std::string text = "partition";
+        acts::Partition written;
         for (const auto& group : act.groups) {
-            std::string inside;
-            for (const auto node : group) {
-                inside += (inside.empty() ? "" : " ") + of(node);
-            }
-            text += " {" + inside + "}";
+            std::ranges::transform(group, std::back_inserter(written.groups.emplace_back()),
+                                   [this](NodeId node) { return of(node); });
         }
-        return text;
+        return toText(written);
     }
-    std::string operator()(const Isolate& act) const { return "isolate " + of(act.node); }
-    std::string operator()(const Rejoin& act) const { return "heal " + of(act.node); }
-    std::string operator()(const HealAll&) const { return "heal"; }
     std::string operator()(const ChangeNetwork& act) const
     {
-        return "network" + settings(act.change);
+        return toText(acts::Link{.settings = settings(act.change)});
     }
     std::string operator()(const ChangeLink& act) const
     {
-        return "link " + ends(act.from, act.to, act.direction) + settings(act.change);
+        return toText(acts::Link{of(act.from), of(act.to), isOneWay(act), settings(act.change)});
     }
     std::string operator()(const ResetLink& act) const
     {
-        return "link " + ends(act.from, act.to, act.direction) + " reset";
+        return toText(acts::Link{of(act.from), of(act.to), isOneWay(act)});
     }
-    std::string operator()(const ResetNetwork&) const { return "network reset"; }
+    std::string operator()(const ResetNetwork&) const { return toText(acts::Link{}); }
     std::string operator()(const AddRule& act) const
     {
-        return toLine(act.rule, names) + (act.name.empty() ? "" : " as " + act.name);
+        const auto& rule = act.rule;
+        return toText(
+            acts::AddRule{rule.action, rule.delay, rule.message.empty() ? "any" : rule.message,
+                          rule.from ? std::optional(of(*rule.from)) : std::nullopt,
+                          rule.to ? std::optional(of(*rule.to)) : std::nullopt,
+                          rule.limit > 0 ? std::optional(rule.limit) : std::nullopt,
+                          rule.chance < 1 ? std::optional(rule.chance) : std::nullopt, act.name});
     }
-    std::string operator()(const RemoveRule& act) const { return "unrule " + act.rule; }
-    std::string operator()(const ClearRules&) const { return "unrule"; }
+    std::string operator()(const RemoveRule& act) const
+    {
+        return toText(acts::RemoveRule{act.rule});
+    }
+    std::string operator()(const ClearRules&) const { return toText(acts::RemoveRule{}); }
     std::string operator()(const SetClock& act) const
     {
-        auto text = "clock " + of(act.node);
-        if (act.offset) {
-            text += fmt::format(" skew={}{}", *act.offset < Duration::zero() ? "" : "+",
-                                toScenarioText(*act.offset));
-        }
-        return act.rate ? text + fmt::format(" drift={}", *act.rate) : text;
+        return toText(acts::SetClock{of(act.node), act.offset, act.rate});
     }
     std::string operator()(const SetDisk& act) const
     {
         const auto& disk = act.condition;
-        const auto text = "disk " + of(act.node);
-        switch (disk.kind) {
-        case DiskKind::Healthy:
-            return text + " ok";
-        case DiskKind::Full:
-            return text + " full";
-        case DiskKind::Forgetful:
-            return text + fmt::format(" forgets={}", disk.writes);
-        case DiskKind::Slow:
-            break;
-        }
-        return text
-            + (disk.latency > Duration::zero() ? " slow=" + toScenarioText(disk.latency)
-                                               : fmt::format(" slow={}", disk.factor));
+        const auto state = disk.kind == DiskKind::Healthy ? acts::DiskState::Ok
+            : disk.kind == DiskKind::Full                 ? acts::DiskState::Full
+            : disk.kind == DiskKind::Slow                 ? acts::DiskState::Slow
+                                                          : acts::DiskState::Forgets;
+        return toText(acts::SetDisk{of(act.node), state, disk.factor, disk.latency, disk.writes});
     }
     std::string operator()(const ReplaceDisk& act) const
     {
-        return "disk " + of(act.node) + " replace";
+        return toText(acts::SetDisk{of(act.node), acts::DiskState::Replaced});
     }
     std::string operator()(const DeliverMessage& act) const
     {
-        return fmt::format("{} #{}", act.when == When::Now ? "deliver" : "pick", act.message.value);
+        return onMessage(act.when == When::Now ? Verb::DeliverMessage : Verb::Pick, act.message);
     }
     std::string operator()(const DropMessage& act) const
     {
-        return fmt::format("drop #{}", act.message.value);
+        return onMessage(Verb::DropMessage, act.message);
     }
     std::string operator()(const DuplicateMessage& act) const
     {
-        return fmt::format("duplicate #{}", act.message.value);
+        return onMessage(Verb::DuplicateMessage, act.message);
     }
     std::string operator()(const DelayMessage& act) const
     {
-        return fmt::format("delay #{} {}", act.message.value, toScenarioText(act.by));
+        return onMessage(Verb::DelayMessage, act.message, act.by);
     }
     std::string operator()(const FireTimer& act) const
     {
         const auto kind = act.timer.kind;
-        const auto name = kind < timers.size() ? timers[kind] : std::to_string(kind);
-        const auto about =
-            act.timer.about == 0 ? std::string{} : fmt::format(" about={}", act.timer.about);
-        return verb(act.when) + of(act.node) + " " + name + about;
+        return fire(act.node, kind < timers.size() ? timers[kind] : std::to_string(kind), act.when,
+                    act.timer.about);
     }
-    std::string operator()(const FinishSync& act) const
-    {
-        return verb(act.when) + of(act.node) + " disk";
-    }
+    std::string operator()(const FinishSync& act) const { return fire(act.node, "disk", act.when); }
     std::string operator()(const WakeClient& act) const
     {
-        return verb(act.when) + of(act.client) + " retry";
+        return fire(act.client, "retry", act.when);
     }
     std::string operator()(const Arrive& act) const
     {
-        return verb(act.when) + of(act.client) + " arrival";
+        return fire(act.client, "arrival", act.when);
     }
     std::string operator()(const Annotation& act) const
     {
-        return fmt::format("({}: {})", wordOf(act.kind), act.text);
+        return fmt::format("({}: {})", describe::toValue(act.kind).name(), act.text);
     }
-
-    static std::string verb(When when) { return when == When::Now ? "fire " : "pick "; }
 };
 
 } // namespace
@@ -220,21 +190,7 @@ std::string toLine(const Action& action, const describe::NodeNames& names,
 
 std::string toLine(const Rule& rule, const describe::NodeNames& names)
 {
-    auto text = "rule " + wordOf(rule.action);
-    if (rule.action == RuleAction::Delay) {
-        text += " " + toScenarioText(rule.delay);
-    }
-    text += " " + (rule.message.empty() ? std::string("any") : rule.message);
-    if (rule.from) {
-        text += " from " + names.name(*rule.from);
-    }
-    if (rule.to) {
-        text += " to " + names.name(*rule.to);
-    }
-    if (rule.limit > 0) {
-        text += fmt::format(" times {}", rule.limit);
-    }
-    return rule.chance < 1 ? text + fmt::format(" chance {}", rule.chance) : text;
+    return Writer{names, {}}(AddRule{rule});
 }
 
 } // namespace lightcone::sim

@@ -2993,52 +2993,8 @@
         <translation>发送请求…</translation>
     </message>
     <message>
-        <source>Start %1</source>
-        <translation>启动 %1</translation>
-    </message>
-    <message>
-        <source>Restart %1</source>
-        <translation>重启 %1</translation>
-    </message>
-    <message>
-        <source>Crash %1</source>
-        <translation>让 %1 崩溃</translation>
-    </message>
-    <message>
-        <source>Resume %1</source>
-        <translation>恢复 %1</translation>
-    </message>
-    <message>
-        <source>Pause %1</source>
-        <translation>暂停 %1</translation>
-    </message>
-    <message>
-        <source>Isolate from all nodes</source>
-        <translation>与所有节点隔离</translation>
-    </message>
-    <message>
-        <source>Heal all its links</source>
-        <translation>恢复它的所有链路</translation>
-    </message>
-    <message>
         <source>Clock</source>
         <translation>时钟</translation>
-    </message>
-    <message>
-        <source>100 ms ahead</source>
-        <translation>快 100 ms</translation>
-    </message>
-    <message>
-        <source>100 ms behind</source>
-        <translation>慢 100 ms</translation>
-    </message>
-    <message>
-        <source>10 % fast</source>
-        <translation>走快 10 %</translation>
-    </message>
-    <message>
-        <source>Right again</source>
-        <translation>恢复准确</translation>
     </message>
     <message>
         <source>Set…</source>
@@ -3047,26 +3003,6 @@
     <message>
         <source>Disk</source>
         <translation>磁盘</translation>
-    </message>
-    <message>
-        <source>Ten times slower</source>
-        <translation>慢十倍</translation>
-    </message>
-    <message>
-        <source>Full</source>
-        <translation>已满</translation>
-    </message>
-    <message>
-        <source>Forgets its last write in a crash</source>
-        <translation>崩溃时丢失最后一次写入</translation>
-    </message>
-    <message>
-        <source>Replace with an empty one</source>
-        <translation>换成空磁盘</translation>
-    </message>
-    <message>
-        <source>Healthy again</source>
-        <translation>恢复正常</translation>
     </message>
     <message>
         <source>Request %1</source>
@@ -3087,38 +3023,6 @@
     <message>
         <source>Cut %1</source>
         <translation>切断 %1</translation>
-    </message>
-    <message>
-        <source>Slow: 50 ms</source>
-        <translation>变慢：50 ms</translation>
-    </message>
-    <message>
-        <source>Loses one in five</source>
-        <translation>每五条丢一条</translation>
-    </message>
-    <message>
-        <source>As planned again</source>
-        <translation>恢复原定设置</translation>
-    </message>
-    <message>
-        <source>Deliver now</source>
-        <translation>立即送达</translation>
-    </message>
-    <message>
-        <source>Drop</source>
-        <translation>丢弃</translation>
-    </message>
-    <message>
-        <source>Duplicate</source>
-        <translation>复制一份</translation>
-    </message>
-    <message>
-        <source>Delay by 10 ms</source>
-        <translation>延迟 10 ms</translation>
-    </message>
-    <message>
-        <source>Delay by 100 ms</source>
-        <translation>延迟 100 ms</translation>
     </message>
     <message>
         <source>Delay…</source>
@@ -3223,26 +3127,6 @@
     <message>
         <source>polled %1 ago</source>
         <translation>轮询于 %1 前</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>启动</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>重启</translation>
-    </message>
-    <message>
-        <source>Crash</source>
-        <translation>崩溃</translation>
-    </message>
-    <message>
-        <source>Resume</source>
-        <translation>继续</translation>
-    </message>
-    <message>
-        <source>Pause</source>
-        <translation>暂停</translation>
     </message>
 </context>
 <context>

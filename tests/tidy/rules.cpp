@@ -201,9 +201,9 @@ struct Ban
 
 const std::vector<Ban>& bans()
 {
-    const std::set<std::string> pure{"core",   "describe", "kv",     "node",    "protocols",
-                                     "faults", "history",  "query",  "judge",   "sim",
-                                     "script", "picture",  "lesson", "episodes"};
+    const std::set<std::string> pure{"core",   "describe", "kv",     "node",     "protocols",
+                                     "faults", "history",  "query",  "judge",    "sim",
+                                     "script", "picture",  "lesson", "episodes", "acts"};
     const std::set<std::string> machines{"kv", "protocols", "faults", "sim"};
     static const std::vector<Ban> list{
         {std::regex(R"(\b(random_device|mt19937|\w+_distribution|drand48)\b|\bs?rand\s*\()"), pure,

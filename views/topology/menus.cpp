@@ -2,6 +2,7 @@
 #include "engine/picture/drawing/label.h"
 #include "engine/picture/drawing/staging.h"
 #include "engine/picture/topology/offers.h"
+#include "views/run/glossary.h"
 #include "views/run/system_words.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
@@ -31,7 +32,21 @@ std::vector<picture::NodeOffer> shownOffers(const run::RunView& run, NodeId node
         : std::vector<picture::NodeOffer>();
 }
 
+std::vector<acts::OfferedAct> offeredActs(acts::Menu group, const acts::MenuTarget& target,
+                                          const run::RunView& run)
+{
+    return offeredIn(group, target, acts::Surface::Window,
+                     run::Glossary::of(run.trace()->about().card.id).get());
+}
+
 } // namespace
+
+void Topology::offer(QMenu& menu, acts::Menu group, const acts::MenuTarget& target)
+{
+    for (const auto& each : offeredActs(group, target, m_run)) {
+        offer(menu, q(each.label), each.line);
+    }
+}
 
 void Topology::offer(QMenu& menu, const QString& text, const std::string& line)
 {
@@ -52,20 +67,13 @@ void Topology::addClockAndDisk(QMenu& menu, NodeId node)
     const auto called = name(node);
     auto* clock = menu.addMenu(tr("Clock"));
     clock->setToolTipsVisible(true);
-    offer(*clock, tr("100 ms ahead"), "clock " + called + " skew=+100ms");
-    offer(*clock, tr("100 ms behind"), "clock " + called + " skew=-100ms");
-    offer(*clock, tr("10 % fast"), "clock " + called + " drift=1.1");
-    offer(*clock, tr("Right again"), "clock " + called + " skew=+0ms drift=1");
+    offer(*clock, acts::Menu::Clock, {called});
     clock->addSeparator();
     connect(clock->addAction(tr("Set…")), &QAction::triggered, this,
             [this, node] { emit clockWanted(node); });
     auto* disk = menu.addMenu(tr("Disk"));
     disk->setToolTipsVisible(true);
-    offer(*disk, tr("Ten times slower"), "disk " + called + " slow=10");
-    offer(*disk, tr("Full"), "disk " + called + " full");
-    offer(*disk, tr("Forgets its last write in a crash"), "disk " + called + " forgets=1");
-    offer(*disk, tr("Replace with an empty one"), "disk " + called + " replace");
-    offer(*disk, tr("Healthy again"), "disk " + called + " ok");
+    offer(*disk, acts::Menu::Disk, {called});
     disk->addSeparator();
     connect(disk->addAction(tr("Set…")), &QAction::triggered, this,
             [this, node] { emit diskWanted(node); });
@@ -86,7 +94,6 @@ void Topology::makeNodeBar()
 
 void Topology::placeNodeBar()
 {
-    using trace::Life;
     const auto node = m_cursor.node();
     const auto* card = node && !isClient(node) && offersFaults() ? m_layout->find(node) : nullptr;
     const auto* known = card != nullptr ? m_run.state()->node(node) : nullptr;
@@ -98,14 +105,9 @@ void Topology::placeNodeBar()
     };
     // An open question hides the fields that decide it, and the offers would tell them.
     if (known != nullptr && m_covered.empty()) {
-        if (known->life == Life::NotStarted) {
-            add(tr("Start"), "start " + name(node));
-        } else if (known->life == Life::Crashed) {
-            add(tr("Restart"), "restart " + name(node));
-        } else {
-            const bool paused = known->life == Life::Paused;
-            add(tr("Crash"), "crash " + name(node));
-            add(paused ? tr("Resume") : tr("Pause"), (paused ? "resume " : "pause ") + name(node));
+        for (const auto& each :
+             offeredActs(acts::Menu::NodeBar, {name(node), known->life}, m_run)) {
+            add(q(each.label), each.line);
         }
         const auto& about = m_run.trace()->about();
         for (const auto& each : shownOffers(m_run, node)) {
@@ -143,18 +145,7 @@ QMenu* Topology::nodeMenu(NodeId node)
     const auto& state = m_run.state();
     const auto* known = state ? state->node(node) : nullptr;
     const auto life = known != nullptr ? known->life : trace::Life::NotStarted;
-    if (life == trace::Life::NotStarted) {
-        offer(*menu, tr("Start %1").arg(shownName(node)), "start " + called);
-    } else if (life == trace::Life::Crashed) {
-        offer(*menu, tr("Restart %1").arg(shownName(node)), "restart " + called);
-    } else {
-        offer(*menu, tr("Crash %1").arg(shownName(node)), "crash " + called);
-    }
-    if (life == trace::Life::Paused) {
-        offer(*menu, tr("Resume %1").arg(shownName(node)), "resume " + called);
-    } else {
-        offer(*menu, tr("Pause %1").arg(shownName(node)), "pause " + called);
-    }
+    offer(*menu, acts::Menu::Life, {called, life, shownName(node).toStdString()});
     menu->addSeparator();
     const auto& about = m_run.trace()->about();
     for (const auto& each :
@@ -162,8 +153,7 @@ QMenu* Topology::nodeMenu(NodeId node)
         offer(*menu, plainEntry(Wording::said(about, each.words)), each.line);
     }
     menu->addSeparator();
-    offer(*menu, tr("Isolate from all nodes"), "isolate " + called);
-    offer(*menu, tr("Heal all its links"), "heal " + called);
+    offer(*menu, acts::Menu::Node, {called});
     menu->addSeparator();
     if (m_run.can().simulate) {
         addClockAndDisk(*menu, node);
@@ -206,9 +196,7 @@ QMenu* Topology::linkMenu(NodeId from, NodeId to)
     offer(*menu, (back ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(to), shownName(from))),
           (back ? "heal " : "cut ") + b + " -> " + a);
     menu->addSeparator();
-    offer(*menu, tr("Slow: 50 ms"), "link " + a + " " + b + " latency=50ms");
-    offer(*menu, tr("Loses one in five"), "link " + a + " " + b + " loss=20%");
-    offer(*menu, tr("As planned again"), "link " + a + " " + b + " reset");
+    offer(*menu, acts::Menu::Link, {a + " " + b});
     connect(menu->addAction(tr("Set…")), &QAction::triggered, this,
             [this, from, to] { emit linkWanted(from, to); });
     return menu;
@@ -219,11 +207,7 @@ QMenu* Topology::messageMenu(const Subject& flight)
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
     const auto number = "#" + std::to_string(flight.event.value);
-    offer(*menu, tr("Deliver now"), "deliver " + number);
-    offer(*menu, tr("Drop"), "drop " + number);
-    offer(*menu, tr("Duplicate"), "duplicate " + number);
-    offer(*menu, tr("Delay by 10 ms"), "delay " + number + " 10ms");
-    offer(*menu, tr("Delay by 100 ms"), "delay " + number + " 100ms");
+    offer(*menu, acts::Menu::Message, {number});
     auto* other = menu->addAction(tr("Delay…"));
     connect(other, &QAction::triggered, this, [this, number, trace = m_run.trace()] {
         bool agreed = false;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/acts/menus.h"
 #include "engine/picture/topology/topology.h"
 #include "views/run/of_trace.h"
 #include "views/run/run_view.h"
@@ -119,6 +120,7 @@ private:
     [[nodiscard]] QPointF whole(QPointF seen) const;
     void toggleLink(NodeId from, NodeId to, bool oneWay);
     void partitionAlong(QPointF from, QPointF to);
+    void offer(QMenu& menu, acts::Menu group, const acts::MenuTarget& target);
     void offer(QMenu& menu, const QString& text, const std::string& line);
     void openMenu(QMenu* menu, QPoint at);
     [[nodiscard]] std::string name(NodeId node) const;

@@ -1,5 +1,7 @@
 #include "engine/cluster/mirror/run_clock.h"
 
+#include "engine/acts/verbs.h"
+
 #include <algorithm>
 
 namespace lightcone::mirror {
@@ -46,7 +48,9 @@ NodeClock::Reading NodeClock::read(const cluster::Entry& entry)
 {
     Reading reading(entry.time);
     const auto* fault = std::get_if<cluster::FaultInjected>(&entry.what);
-    if ((fault != nullptr && fault->line.starts_with("clock")) || entry.now < Instant{}) {
+    const auto* card =
+        fault != nullptr ? acts::findVerb(acts::splitVerb(fault->line).word) : nullptr;
+    if ((card != nullptr && card->verb == acts::Verb::SetClock) || entry.now < Instant{}) {
         *this = {}; // an operator has set the monotonic clock
         return reading;
     }

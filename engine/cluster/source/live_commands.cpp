@@ -215,8 +215,9 @@ void LiveSource::setLoad(const scenario::Load& load, const std::string& line)
         m_traffic.end = {};
     } else {
         // A cluster that runs elsewhere has keys of its own, which traffic must not overwrite.
-        const auto plan = liveLoadOf(load.settings, *m_plan->protocol, m_plan->about.names(),
-                                     m_cluster.wanted.keeper ? "k" : "lightcone-traffic-");
+        const auto plan =
+            scenario::liveLoadOf(load.settings, *m_plan->protocol, m_plan->about.names(),
+                                 m_cluster.wanted.keeper ? "k" : "lightcone-traffic-");
         if (!plan) {
             complain(line, plan.error().message);
             return;

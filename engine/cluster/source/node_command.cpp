@@ -1,5 +1,7 @@
 #include "engine/cluster/source/node_command.h"
 
+#include "engine/acts/verbs.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -56,11 +58,6 @@ public:
     Result<NodeCommand> operator()(const sim::Cut& cut) const
     {
         return link(cut.from, cut.to, cut);
-    }
-    Result<NodeCommand> operator()(const sim::Close&) const
-    {
-        return fail("a real connection cannot be closed from here: cut the link, or continue as a "
-                    "simulation");
     }
     Result<NodeCommand> operator()(const sim::Heal& heal) const
     {
@@ -139,6 +136,11 @@ public:
     template <class Other>
     Result<NodeCommand> operator()(const Other&) const
     {
+        if constexpr (sim::plainVerb<Other> != acts::Verb::Other) {
+            if (const auto* why = acts::cardOf(sim::plainVerb<Other>).notOnRealNodes) {
+                return fail(why);
+            }
+        }
         return fail("the next event cannot be picked on real nodes: add a rule that holds, drops "
                     "or delays messages, or continue as a simulation");
     }

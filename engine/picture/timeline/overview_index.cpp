@@ -1,9 +1,9 @@
 #include "engine/picture/timeline/overview_index.h"
 
+#include "engine/acts/stored_act.h"
 #include "engine/picture/drawing/meaning.h"
 #include "engine/picture/drawing/names.h"
 #include "engine/picture/timeline/timeline_frame.h"
-#include "engine/trace/act_kind.h"
 #include "engine/trace/silence.h"
 
 #include <algorithm>
@@ -212,8 +212,9 @@ std::vector<std::vector<NodeId>> OverviewIndex::sides() const
 /// scenario tells whether they are restored.
 void OverviewIndex::takeLink(EventId id, const trace::Event& event)
 {
-    const bool isReset =
-        event.cause && trace::actKindOf(trace()[event.cause]) == trace::ActKind::ResetLinks;
+    const auto verb =
+        event.cause ? acts::actOf(trace().about(), trace()[event.cause]).verb : acts::Verb::Other;
+    const bool isReset = verb == acts::Verb::ResetLink || verb == acts::Verb::ResetNetwork;
     const bool bothWays = event.detail != static_cast<std::uint8_t>(trace::Direction::OneWay);
     for (auto& [target, spans] : m_faults) {
         const bool isWayBack = bothWays && target.node == event.peer && target.peer == event.node;

@@ -247,18 +247,14 @@ std::optional<Symptom> failureIn(const Settings& settings, const trace::Trace& t
 
 std::optional<scenario::Act> Recipe::Line::fault() const
 {
-    const auto line = to ? fail({}) : scenario::parseLine(words);
-    const auto* act = line ? std::get_if<scenario::Act>(&line->statement) : nullptr;
-    return act != nullptr ? std::optional(*act) : std::nullopt;
+    return to ? std::nullopt : acts::parseAct(words);
 }
 
 bool Recipe::Line::mends() const
 {
-    using enum scenario::NodeVerb;
     const auto act = fault();
-    const auto* onNode = act ? std::get_if<scenario::NodeAction>(&*act) : nullptr;
-    return onNode != nullptr ? onNode->verb == Restart || onNode->verb == Resume
-                             : act && std::holds_alternative<scenario::Heal>(*act);
+    const auto verb = act ? acts::verbOf(*act) : acts::Verb::Other;
+    return verb == acts::Verb::Restart || verb == acts::Verb::Resume || verb == acts::Verb::Heal;
 }
 
 RunSize Recipe::size() const

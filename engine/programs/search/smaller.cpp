@@ -22,10 +22,9 @@ Duration breathOf(const Recipe& recipe)
 /// Whether `heal` alone undoes it.
 bool changesCuts(const scenario::Act& act)
 {
-    const auto* onNode = std::get_if<scenario::NodeAction>(&act);
-    return std::holds_alternative<scenario::Cut>(act) || std::holds_alternative<scenario::Heal>(act)
-        || std::holds_alternative<scenario::Partition>(act)
-        || (onNode != nullptr && onNode->verb == scenario::NodeVerb::Isolate);
+    using enum acts::Verb;
+    const auto verb = acts::verbOf(act);
+    return verb == Cut || verb == Heal || verb == Partition || verb == Isolate;
 }
 
 /// Removes the faults that later ones have ended.
@@ -35,10 +34,10 @@ void dropMendedFaults(std::vector<Recipe::Line>& faults)
     for (auto& line : faults) {
         const auto act = line.fault().value();
         const auto* onNode = std::get_if<scenario::NodeAction>(&act);
-        if (act == scenario::Act(scenario::Heal{})) {
+        if (act == scenario::Act(acts::LinkAction{acts::Verb::Heal})) {
             std::erase_if(left, [](const auto& each) { return changesCuts(each.fault().value()); });
         } else if (onNode != nullptr && line.mends()) {
-            using enum scenario::NodeVerb;
+            using enum acts::Verb;
             const scenario::Act ended =
                 scenario::NodeAction{onNode->verb == Restart ? Crash : Pause, onNode->node};
             std::erase_if(left, [&](const auto& each) { return each.fault() == ended; });

@@ -1,5 +1,6 @@
 #include "engine/programs/world/orders.h"
 
+#include "engine/acts/verbs.h"
 #include "engine/scenario/binding.h"
 #include "engine/scenario/suggestion.h"
 
@@ -66,13 +67,13 @@ template <class Fault>
 const char* whyNever(const Fault& fault, const Settings& settings)
 {
     Duration time{};
-    if constexpr (std::is_same_v<Fault, sim::StartNode>) {
-        return "all programs start with the run: expected restart";
-    } else if constexpr (std::is_same_v<Fault, sim::Close>) {
-        return "programs have no connections that could close: expected cut";
-    } else if constexpr (requires { fault.node; }
-                         && !std::is_same_v<Fault,
-                                            sim::Isolate> && !std::is_same_v<Fault, sim::Rejoin>) {
+    if constexpr (sim::plainVerb<Fault> != acts::Verb::Other) {
+        if (const auto* why = acts::cardOf(sim::plainVerb<Fault>).notInPrograms) {
+            return why;
+        }
+    }
+    if constexpr (requires { fault.node; }
+                  && !std::is_same_v<Fault, sim::Isolate> && !std::is_same_v<Fault, sim::Rejoin>) {
         if (fault.node.value > settings.nodes) {
             return "a service never fails: expected a node such as n1";
         }

@@ -1,5 +1,6 @@
 #include "engine/session/lesson/trial_wording.h"
 
+#include "engine/acts/verbs.h"
 #include "engine/scenario/line_kind.h"
 
 #include <algorithm>
@@ -54,22 +55,18 @@ std::string solutionStep(const TrialWording& wording, std::span<const std::strin
                        isLast || line.starts_with("until replied") ? "Wait for the result"
                                                                    : "Wait for the right moment");
     }
-    static const std::map<std::string, std::string_view> verbs{
-        {"crash", "Crash {node}"},       {"restart", "Restart {node}"},
-        {"pause", "Pause {node}"},       {"resume", "Resume {node}"},
-        {"isolate", "Isolate {node}"},   {"cut", "Cut the link: {nodes}"},
-        {"heal", "Heal: {nodes}"},       {"partition", "Split the network: {sides}"},
-        {"request", "Send “{request}”"}, {"load", "Set the traffic: {load}"},
-        {"run", "Let {time} pass"}};
-    const auto blank = line.find(' ');
-    const auto verb = verbs.find(line.substr(0, blank));
-    if (verb == verbs.end() || blank == std::string::npos) {
+    const auto [word, arguments] = acts::splitVerb(line);
+    const auto* card = acts::findVerb(word);
+    const std::string_view step = card != nullptr ? card->step
+        : word == "run"                           ? "Let {time} pass"
+                                                  : "";
+    if (step.empty() || arguments.empty()) {
         return line == "heal" ? phrased(words, "Heal all links") : words.said(line);
     }
     // The lesson's own name for a node counts before a translation of the real one.
-    const auto rest = line.substr(blank + 1);
+    const std::string rest(arguments);
     const auto renamed = picture::Words{.staging = words.staging}.said(rest);
-    return phrased(words, verb->second, {renamed != rest ? renamed : words.said(rest)});
+    return phrased(words, step, {renamed != rest ? renamed : words.said(rest)});
 }
 
 std::string readingInWords(const picture::Words& words, const Reading& reading)

@@ -1,8 +1,8 @@
 #include "engine/session/library/library.h"
 
+#include "engine/acts/logical_line.h"
 #include "engine/modules/modules.h"
 #include "engine/node/catalog.h"
-#include "engine/scenario/logical_line.h"
 #include "engine/scenario/opening.h"
 #include "engine/session/library/real_lesson.h"
 
@@ -44,8 +44,7 @@ void readText(std::ifstream& in, LibraryEntry& entry)
     bool cluster = false;
     std::size_t bytes = 0;
     std::string line;
-    for (std::size_t number = 0; bytes < scenario::longestText && std::getline(in, line);
-         ++number) {
+    for (std::size_t number = 0; bytes < acts::longestText && std::getline(in, line); ++number) {
         bytes += line.size() + 1;
         // A mistake on the cluster line is active in this run, so it does not count as a
         // suggestion.
@@ -57,7 +56,7 @@ void readText(std::ifstream& in, LibraryEntry& entry)
             addMistakes(line, entry.mistakes);
         }
         if (line.starts_with('#') && opening.size() == number && number < mostOpeningLines) {
-            opening.push_back(scenario::openingLine(std::string_view(line).substr(1)));
+            opening.push_back(acts::openingLine(std::string_view(line).substr(1)));
         }
     }
     const auto read = scenario::readOpening(opening);

@@ -1,6 +1,6 @@
 #include "engine/session/library/task_judge.h"
 
-#include "engine/scenario/act_verbs.h"
+#include "engine/acts/verbs.h"
 #include "engine/scenario/suggestion.h"
 #include "engine/session/library/followed_members.h"
 #include "engine/session/library/task_condition.h"
@@ -55,10 +55,8 @@ Result<BoundTaskStep> boundStep(const scenario::TaskStep& step, const trace::Tra
 
 Result<std::vector<std::string>> allowedVerbs(const scenario::Condition& only)
 {
-    std::vector<std::string> known{"set"};
-    for (const auto& each : scenario::actVerbs()) {
-        known.emplace_back(each.verb);
-    }
+    auto known = acts::verbWords();
+    known.insert(known.begin(), "set");
     auto verbs = scenario::splitOutsideQuotes(only.text, ' ');
     for (const auto& verb : verbs) {
         if (std::ranges::count(known, verb) == 0) {
@@ -259,7 +257,7 @@ private:
 
     void judgeAct(const std::string& line, EventId id)
     {
-        if (!m_verbs.empty() && std::ranges::count(m_verbs, line.substr(0, line.find(' '))) == 0) {
+        if (!m_verbs.empty() && std::ranges::count(m_verbs, acts::splitVerb(line).word) == 0) {
             say({line, m_only.otherwise});
             end(TaskStatus::State::Failed, id);
         }

@@ -1,22 +1,17 @@
 #include "engine/session/library/twin.h"
 
-#include "engine/trace/event_text.h"
+#include "engine/acts/stored_act.h"
 
 #include <utility>
 
 namespace lightcone::session {
 namespace {
 
-std::string verbOfAct(const std::string& line)
-{
-    return line.substr(0, line.find(' '));
-}
-
 /// None if there is none after that event.
-EventId nextActWith(const std::string& verb, const trace::Trace& trace, EventId after)
+EventId nextActWith(acts::Verb verb, const trace::Trace& trace, EventId after)
 {
     for (EventId id(after.value + 1); id.value <= trace.size(); ++id.value) {
-        if (trace[id].kind == trace::Kind::Act && verbOfAct(trace::textOf(trace[id])) == verb) {
+        if (acts::actOf(trace.about(), trace[id]).verb == verb) {
             return id;
         }
     }
@@ -37,7 +32,7 @@ Result<Recording> recordTwin(const std::string& path, const trace::Trace& real,
     for (auto& line : twin->lines) {
         const auto* act = std::get_if<scenario::Act>(&line.statement);
         const auto same = act != nullptr && !line.when
-            ? nextActWith(verbOfAct(toText(*act)), real, matched)
+            ? nextActWith(acts::verbOf(*act), real, matched)
             : EventId();
         if (same) {
             matched = same;

@@ -86,7 +86,7 @@ public:
             return line.error();
         }
         const auto& act = std::get<scenario::Act>(line->line.statement);
-        const auto action = actionOf(act, {&m_run->plan(), &m_run->cluster(), &world});
+        const auto action = scenario::actionOf(act, {&m_run->plan(), &m_run->cluster(), &world});
         if (!action) {
             return action.error();
         }
@@ -102,8 +102,7 @@ private:
                 request->to = scenario::NodeReference{{about.nameOf(to)}};
             }
         } else if (!std::holds_alternative<scenario::Load>(act)) {
-            const auto line = scenario::parseLine(toLine(action, about.names(), about.card.timers));
-            act = line ? std::get<scenario::Act>(line->statement) : act;
+            act = acts::parseAct(toLine(action, about.names(), about.card.timers)).value_or(act);
         }
         return act;
     }

@@ -1,4 +1,5 @@
 /// What a reader can do to the run of a playable page, and what has happened in it.
+#include "engine/acts/menus.h"
 #include "engine/episodes/focus.h"
 #include "engine/episodes/wording.h"
 #include "engine/picture/topology/offers.h"
@@ -15,7 +16,6 @@ namespace lightcone::web {
 namespace {
 
 using picture::Subject;
-using trace::Life;
 
 constexpr std::size_t mostListedEpisodes = 30;
 
@@ -81,6 +81,19 @@ private:
     {
         if (isPossible(line)) {
             m_blocks.push_back({"button", std::move(text), "act " + line});
+        }
+    }
+
+    /// As buttons, or as the options of a list.
+    void offer(acts::Menu group, const acts::MenuTarget& target, Block* list = nullptr)
+    {
+        for (const auto& each :
+             offeredIn(group, target, acts::Surface::Page, m_page.wording.pictures.phrases.get())) {
+            if (list != nullptr) {
+                list->options.emplace_back(each.line, each.label);
+            } else {
+                offer(each.label, each.line);
+            }
         }
     }
 
@@ -203,16 +216,9 @@ private:
         }
         const auto name = m_about.nameOf(node);
         m_blocks.push_back({"name", m_page.nameOf(node)});
-        if (known->life == Life::NotStarted) {
-            offer(m_page.own("Start"), "start " + name);
-        } else if (known->life == Life::Crashed) {
-            offer(m_page.own("Restart"), "restart " + name);
-        } else {
-            offer(m_page.own("Crash"), "crash " + name);
-            known->life == Life::Paused ? offer(m_page.own("Resume"), "resume " + name)
-                                        : offer(m_page.own("Pause node"), "pause " + name);
-        }
+        offer(acts::Menu::NodeBar, {name, known->life});
         Block more{.kind = "list", .text = m_page.own("More…"), .input = "act"};
+        offer(acts::Menu::Node, {name}, &more);
         addLinksOf(node, more);
         // The protocol's own requests speak of roles, so a lesson that hides those has none.
         for (const auto& each : m_staging.roles.all ? picture::offersOf(m_about, *m_state, node)
@@ -223,11 +229,8 @@ private:
             more.options.emplace_back("request " + requests.front().sample + " to " + name,
                                       m_page.own("Send it “{}”", {requests.front().sample}));
         }
-        more.options.insert(more.options.end(),
-                            {{"clock " + name + " skew=+100ms", m_page.own("Clock: 100 ms ahead")},
-                             {"clock " + name + " skew=-100ms", m_page.own("Clock: 100 ms behind")},
-                             {"disk " + name + " slow=10", m_page.own("Disk: ten times slower")},
-                             {"disk " + name + " ok", m_page.own("Disk: healthy again")}});
+        offer(acts::Menu::Clock, {name}, &more);
+        offer(acts::Menu::Disk, {name}, &more);
         std::erase_if(more.options, [this](const auto& each) { return !isPossible(each.first); });
         m_blocks.push_back(std::move(more));
     }
@@ -236,8 +239,6 @@ private:
     void addLinksOf(NodeId node, Block& list) const
     {
         const auto name = m_about.nameOf(node);
-        list.options.emplace_back("isolate " + name, m_page.own("Isolate from all nodes"));
-        list.options.emplace_back("heal " + name, m_page.own("Heal all its links"));
         Block pairs{};
         for (const auto& other : m_about.members) {
             if (other.id == node || !m_staging.shows(other.id)) {
@@ -272,15 +273,11 @@ private:
         isCut(link.node, link.peer) ? offer(m_page.own("Heal"), "heal " + from + " " + to)
                                     : offer(m_page.own("Cut"), "cut " + from + " " + to);
         if (link.kind == Subject::Kind::Flight) {
-            offer(m_page.own("Lose the message"), fmt::format("drop #{}", link.event.value));
+            offer(acts::Menu::Message, {fmt::format("#{}", link.event.value)});
         }
-        const auto both = fmt::format("link {} {} ", from, to);
-        m_blocks.push_back({.kind = "list",
-                            .text = m_page.own("More…"),
-                            .input = "act",
-                            .options = {{both + "latency=50ms", m_page.own("Slow: 50 ms")},
-                                        {both + "loss=20%", m_page.own("Loses one in five")},
-                                        {both + "reset", m_page.own("As planned again")}}});
+        Block more{.kind = "list", .text = m_page.own("More…"), .input = "act"};
+        offer(acts::Menu::Link, {from + " " + to}, &more);
+        m_blocks.push_back(std::move(more));
     }
 
     const PageState& m_page;

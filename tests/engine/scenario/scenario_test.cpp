@@ -278,22 +278,24 @@ private:
     {
         switch (m_dice.below(13)) {
         case 0:
-            return NodeAction{static_cast<NodeVerb>(m_dice.below(6)), who()};
+            return NodeAction{static_cast<acts::Verb>(m_dice.below(6)), who()};
         case 1:
-            return Cut{who(), who(), m_dice.chance(0.5)};
+            return LinkAction{acts::Verb::Cut, who(), who(), m_dice.chance(0.5)};
         case 2:
-            return m_dice.chance(0.3) ? Heal{}
-                : m_dice.chance(0.3)  ? Heal{who()}
-                                      : Heal{who(), who(), m_dice.chance(0.5)};
+            return m_dice.chance(0.3) ? LinkAction{acts::Verb::Heal}
+                : m_dice.chance(0.3)
+                ? LinkAction{acts::Verb::Heal, who()}
+                : LinkAction{acts::Verb::Heal, who(), who(), m_dice.chance(0.5)};
         case 3:
             return Partition{{{who(), who()}, {who()}}};
         case 4:
             return m_dice.chance(0.5) ? Link{{}, {}, false, settings()}
                                       : Link{who(), who(), m_dice.chance(0.5), settings()};
         case 5: {
-            const auto verb = static_cast<MessageVerb>(m_dice.below(5));
+            const auto verb = static_cast<acts::Verb>(
+                static_cast<unsigned>(acts::Verb::DeliverMessage) + m_dice.below(5));
             return MessageAction{verb, EventId(m_dice.below(1000)),
-                                 verb == MessageVerb::Delay ? time() : Duration{}};
+                                 verb == acts::Verb::DelayMessage ? time() : Duration{}};
         }
         case 6:
             return Fire{who(), "election", m_dice.below(3), m_dice.chance(0.5)};

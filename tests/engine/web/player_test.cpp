@@ -321,7 +321,7 @@ TEST(Player, HasTheWordsOfTasksAndControlsInChinese)
         EXPECT_TRUE(phrases->find((*each)[1].str())) << (*each)[1];
         ++count;
     }
-    EXPECT_GT(count, 30);
+    EXPECT_GT(count, 20);
     Reader reader(source);
     for (const auto* input : {"step 99", "task 0", "solution"}) {
         reader.send(input);

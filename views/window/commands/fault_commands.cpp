@@ -16,26 +16,8 @@
 
 namespace lightcone::window {
 
+using acts::Verb;
 using trace::Life;
-
-namespace {
-
-/// Returns the verb that replaces `verb` when the node's state rules it out. For example, "crash"
-/// becomes "restart" for a crashed node.
-QString verbIn(Life life, const QString& verb)
-{
-    if (verb == QStringLiteral("crash")) {
-        return life == Life::Crashed   ? QStringLiteral("restart")
-            : life == Life::NotStarted ? QStringLiteral("start")
-                                       : verb;
-    }
-    if (verb == QStringLiteral("pause") && life == Life::Paused) {
-        return QStringLiteral("resume");
-    }
-    return verb;
-}
-
-} // namespace
 
 FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWidget& window)
     : QObject(&window)
@@ -56,7 +38,7 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
         "partition", tr("Partition"), {Qt::CTRL | Qt::Key_P}, [this] { askPartition(); },
         QStringLiteral("partition"));
     actions.add("isolate", tr("Isolate"), {Qt::CTRL | Qt::Key_I},
-                [this] { onSelected(QStringLiteral("isolate")); });
+                [this] { onSelected(Verb::Isolate); });
     actions.add(
         "slowLink", tr("Slow link"), {Qt::CTRL | Qt::SHIFT | Qt::Key_L}, [this] { askLink(); },
         QStringLiteral("slow"));
@@ -186,8 +168,8 @@ void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
 {
     const auto name = selectedName();
     const auto life = lifeOf(m_shared.cursor.node());
-    m_crashes = verbIn(life, QStringLiteral("crash"));
-    m_pauses = verbIn(life, QStringLiteral("pause"));
+    m_crashes = verbIn(life, Verb::Crash);
+    m_pauses = verbIn(life, Verb::Pause);
     m_actions["crash"]->setText(life == Life::Crashed          ? tr("Restart")
                                     : life == Life::NotStarted ? tr("Start")
                                                                : tr("Crash"));
@@ -197,12 +179,12 @@ void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
         m_actions.allow(QStringLiteral("pauseNode"), acts, why);
         return;
     }
-    const auto offer = [&](const char* id, const QString& verb) {
-        const auto line = verb + QLatin1Char(' ') + name;
+    const auto offer = [&](const char* id, Verb verb) {
+        const auto line = q(acts::lineOf(verb, name.toStdString()));
         const auto refused = m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event());
         auto* action = m_actions[QString::fromLatin1(id)];
         action->setEnabled(!refused);
-        const bool kills = verb == QStringLiteral("crash") && m_shared.run.can().endProcesses;
+        const bool kills = verb == Verb::Crash && m_shared.run.can().endProcesses;
         action->setToolTip(plainTip(refused     ? translated(*refused)
                                         : kills ? tr("Crash %1: this ends its process").arg(name)
                                                 : sentenceOf(verb, name)));
@@ -211,14 +193,14 @@ void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
     offer("pauseNode", m_pauses);
 }
 
-QString FaultCommands::sentenceOf(const QString& verb, const QString& name)
+QString FaultCommands::sentenceOf(Verb verb, const QString& name)
 {
-    return verb == QStringLiteral("crash")  ? tr("Crash %1").arg(name)
-        : verb == QStringLiteral("restart") ? tr("Restart %1 from its disk").arg(name)
-        : verb == QStringLiteral("start")   ? tr("Start %1").arg(name)
-        : verb == QStringLiteral("pause")   ? tr("Pause %1").arg(name)
-        : verb == QStringLiteral("resume")  ? tr("Resume %1").arg(name)
-                                            : name;
+    return verb == Verb::Crash  ? tr("Crash %1").arg(name)
+        : verb == Verb::Restart ? tr("Restart %1 from its disk").arg(name)
+        : verb == Verb::Start   ? tr("Start %1").arg(name)
+        : verb == Verb::Pause   ? tr("Pause %1").arg(name)
+        : verb == Verb::Resume  ? tr("Resume %1").arg(name)
+                                : name;
 }
 
 /// The node's lifecycle state at the cursor. A node that starts automatically counts as up even
@@ -247,10 +229,10 @@ void FaultCommands::act(const QString& line)
     m_shared.run.act(line.toStdString(), m_shared.cursor.event());
 }
 
-void FaultCommands::onSelected(const QString& verb)
+void FaultCommands::onSelected(Verb verb)
 {
     if (!selectedName().isEmpty()) {
-        act(verb + QLatin1Char(' ') + selectedName());
+        act(q(acts::lineOf(verb, selectedName().toStdString())));
         return;
     }
     auto* menu = new QMenu(&m_window);
@@ -351,7 +333,7 @@ void FaultCommands::askLine()
     }
 }
 
-void FaultCommands::fillNodes(QMenu& menu, const QString& verb)
+void FaultCommands::fillNodes(QMenu& menu, Verb verb)
 {
     menu.clear();
     if (!m_shared.run.trace()) {
@@ -360,7 +342,7 @@ void FaultCommands::fillNodes(QMenu& menu, const QString& verb)
     for (const auto& member : m_shared.run.trace()->about().members) {
         const auto name = q(member.name);
         const auto now = verbIn(lifeOf(member.id), verb);
-        const auto line = now + QLatin1Char(' ') + name;
+        const auto line = q(acts::lineOf(now, name.toStdString()));
         const auto refused = m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event());
         auto* action = menu.addAction(sentenceOf(now, name), this, [this, line] { act(line); });
         action->setEnabled(!refused);
@@ -373,8 +355,8 @@ QStringList FaultCommands::linesFor(NodeId node) const
     QStringList lines;
     const auto life = lifeOf(node);
     const auto name = q(m_shared.run.trace()->about().nameOf(node));
-    for (const auto* each : {"crash", "pause", "isolate"}) {
-        const auto line = verbIn(life, QString::fromLatin1(each)) + QLatin1Char(' ') + name;
+    for (const auto each : {Verb::Crash, Verb::Pause, Verb::Isolate}) {
+        const auto line = q(acts::lineOf(verbIn(life, each), name.toStdString()));
         if (!m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event())) {
             lines << line;
         }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/acts/menus.h"
 #include "engine/core/ids.h"
 #include "engine/scenario/load_watch.h"
 #include "engine/trace/state.h"
@@ -31,9 +32,9 @@ public:
     void askRequestOf(NodeId node);
     void askLinkBetween(NodeId from, NodeId to);
 
-    /// Fills a menu with one entry for each node. For "crash" and "pause", a node that is down or
+    /// Fills a menu with one entry for each node. For Crash and Pause, a node that is down or
     /// paused gets the opposite.
-    void fillNodes(QMenu& menu, const QString& verb);
+    void fillNodes(QMenu& menu, acts::Verb verb);
 
     /// The faults of one node that are possible at the cursor: "crash n1", "pause n1".
     [[nodiscard]] QStringList linesFor(NodeId node) const;
@@ -54,14 +55,14 @@ private:
     void undo();
     void tellUndone();
     void refreshCrashAndPause(bool acts, const QString& why);
-    void onSelected(const QString& verb);
+    void onSelected(acts::Verb verb);
     void askPartition();
     void askLink();
     void askLine();
     [[nodiscard]] trace::Life lifeOf(NodeId node) const;
 
     /// "Restart n3 from its disk"; for another verb only the name.
-    static QString sentenceOf(const QString& verb, const QString& name);
+    static QString sentenceOf(acts::Verb verb, const QString& name);
     [[nodiscard]] QString selectedName() const;
 
     WindowContext m_shared;
@@ -69,8 +70,8 @@ private:
     QWidget& m_window;
     run::OfTrace<scenario::LoadWatch> m_traffic{m_shared.run};
     std::optional<session::Branch> m_undone; ///< the branch before an undo that is under way
-    QString m_crashes; ///< what "crash" does now: "crash", "restart" or "start"
-    QString m_pauses; ///< what "pauseNode" does now: "pause" or "resume"
+    acts::Verb m_crashes = acts::Verb::Crash; ///< what "crash" does now
+    acts::Verb m_pauses = acts::Verb::Pause; ///< what "pauseNode" does now
 };
 
 } // namespace lightcone::window

@@ -10,23 +10,23 @@ using run::Wording;
 
 QString CompareWords::question(const scenario::Act& omitted)
 {
-    using scenario::NodeVerb;
     if (const auto* act = std::get_if<scenario::NodeAction>(&omitted)) {
         const auto node = q(toText(act->node));
         switch (act->verb) {
-        case NodeVerb::Crash:
+        case acts::Verb::Crash:
             return tr("What if you had not crashed %1?").arg(node);
-        case NodeVerb::Pause:
+        case acts::Verb::Pause:
             return tr("What if you had not paused %1?").arg(node);
-        case NodeVerb::Isolate:
+        case acts::Verb::Isolate:
             return tr("What if you had not cut off %1?").arg(node);
         default:
             break;
         }
     }
-    if (const auto* cut = std::get_if<scenario::Cut>(&omitted)) {
+    if (const auto* cut = std::get_if<acts::LinkAction>(&omitted);
+        cut != nullptr && cut->verb == acts::Verb::Cut) {
         return tr("What if you had not cut %1 from %2?")
-            .arg(q(toText(cut->from)), q(toText(cut->to)));
+            .arg(q(toText(cut->from.value())), q(toText(cut->to.value())));
     }
     return std::holds_alternative<scenario::Partition>(omitted)
         ? tr("What if you had not split the network?")

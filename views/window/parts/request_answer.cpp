@@ -1,6 +1,6 @@
 #include "views/window/parts/request_answer.h"
 
-#include "engine/scenario/line_kind.h"
+#include "engine/acts/stored_act.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
@@ -55,8 +55,7 @@ void RequestAnswer::read()
     while (!m_seen->reply && m_seen->read.value < m_run.events()) {
         m_seen->read = EventId(m_seen->read.value + 1);
         const auto& event = trace[m_seen->read];
-        if (!m_seen->act && event.kind == Kind::Act
-            && scenario::isLineOf<scenario::Request>(trace::textOf(event))) {
+        if (!m_seen->act && acts::actOf(trace.about(), event).verb == acts::Verb::Request) {
             m_seen->act = m_seen->read;
         } else if (m_seen->act && event.kind == Kind::Request && event.cause == m_seen->act) {
             m_seen->request = m_seen->read;

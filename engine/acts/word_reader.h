@@ -1,14 +1,16 @@
 #pragma once
 
-#include "engine/scenario/logical_line.h"
-#include "engine/scenario/scenario.h"
+#include "engine/acts/logical_line.h"
+#include "engine/acts/source_text.h"
+#include "engine/core/ids.h"
+#include "engine/core/time.h"
 
 #include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::acts {
 
 bool isDigit(char c);
 
@@ -99,4 +101,4 @@ private:
     std::size_t m_end;
 };
 
-} // namespace lightcone::scenario
+} // namespace lightcone::acts

@@ -1,15 +1,14 @@
 #pragma once
 
+#include "engine/acts/source_text.h"
 #include "engine/core/error.h"
-#include "engine/scenario/opening.h"
-#include "engine/scenario/scenario.h"
 
 #include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::acts {
 
 /// A line of a scenario with its continuation lines, split into words. A word ends at a blank
 /// outside quotes and brackets: `(role == leader)`, `mix="put get"` and `"a text"` are one word
@@ -37,6 +36,17 @@ struct LogicalLine
     [[nodiscard]] SourceText part(std::size_t begin, std::size_t end) const;
 };
 
+/// A comment line. Those before the first statement and the first blank line are the opening.
+struct OpeningLine
+{
+    std::string text; ///< without the blanks around it
+    std::size_t indent = 0; ///< the number of blanks between # and the text
+    std::size_t number = 0; ///< of the line in the scenario's text
+};
+
+/// Reads what follows the # of a comment line.
+OpeningLine openingLine(std::string_view comment);
+
 struct LogicalLines
 {
     std::vector<LogicalLine> sentences;
@@ -56,4 +66,4 @@ constexpr std::size_t longestText = 1 << 20;
 constexpr std::size_t longestSentence = 1 << 15;
 constexpr std::size_t deepestBrackets = 64;
 
-} // namespace lightcone::scenario
+} // namespace lightcone::acts

@@ -1,13 +1,13 @@
-#include "engine/scenario/act_verbs.h"
+#include "engine/acts/forms.h"
 
-#include "engine/scenario/suggestion.h"
+#include "engine/acts/suggestion.h"
 
 #include <algorithm>
 #include <charconv>
 #include <cmath>
 #include <utility>
 
-namespace lightcone::scenario {
+namespace lightcone::acts::forms {
 namespace {
 
 template <class T>
@@ -54,59 +54,95 @@ double parseReal(const WordReader& words, const Setting& setting, double least, 
     return value;
 }
 
-Act onNode(WordReader& words, NodeVerb verb)
+/// "a b" or "a -> b"
+LinkAction ends(WordReader& words, Verb verb)
+{
+    auto from = words.who();
+    const bool oneWay = words.takeIf("->");
+    return {verb, std::move(from), words.who(), oneWay};
+}
+
+MessageName messageName(WordReader& words)
+{
+    MessageName name;
+    name.type = words.take("a message's type");
+    words.take("from");
+    name.from = words.who();
+    if (!words.takeIf("to")) {
+        words.expect("to");
+    }
+    name.to = words.who();
+    if (words.takeIf("number")) {
+        const auto where = words.place();
+        const Setting number{"number", std::string(words.take("a number")), where, where};
+        name.number = parseNumber<std::uint32_t>(words, number, "a number");
+        if (name.number == 0) {
+            words.wrong("expected a number from 1", where);
+        }
+    }
+    return name;
+}
+
+void ruleOption(WordReader& words, AddRule& rule)
+{
+    const auto where = words.place();
+    const auto word = words.take("an option");
+    const auto value = [&](std::string_view expected) {
+        const auto at = words.place();
+        return Setting{std::string(word), std::string(words.take(expected)), where, at};
+    };
+    if (word == "from") {
+        rule.from = words.who();
+    } else if (word == "to") {
+        rule.to = words.who();
+    } else if (word == "times") {
+        rule.times = parseNumber<std::uint32_t>(words, value("a number"), "a number");
+        if (*rule.times == 0) {
+            words.wrong("expected at least one time", where);
+        }
+    } else if (word == "chance") {
+        rule.chance = parseChance(words, value("a chance"));
+    } else if (word == "as") {
+        const auto name = value("a name");
+        if (!isName(name.value)) {
+            words.wrong("expected a name, found '" + name.value.substr(0, 40) + "'",
+                        name.valuePlace);
+        }
+        rule.name = name.value;
+    } else {
+        words.wrong("expected from, to, times, chance or as, found '"
+                        + std::string(word.substr(0, 40)) + "'",
+                    where);
+    }
+}
+
+} // namespace
+
+Act onNode(WordReader& words, Verb verb)
 {
     auto node = words.who();
     words.end();
     return NodeAction{verb, std::move(node)};
 }
 
-/// "a b" or "a -> b"
-struct Ends
+Act onLink(WordReader& words, Verb verb)
 {
-    NodeReference from;
-    NodeReference to;
-    bool oneWay;
-};
-
-Ends ends(WordReader& words)
-{
-    auto from = words.who();
-    const bool oneWay = words.takeIf("->");
-    return {std::move(from), words.who(), oneWay};
-}
-
-Act cut(WordReader& words)
-{
-    auto between = ends(words);
+    auto act = ends(words, verb);
     words.end();
-    return Cut{std::move(between.from), std::move(between.to), between.oneWay};
+    return act;
 }
 
-Act closeConnection(WordReader& words)
+Act onLinkOrNode(WordReader& words, Verb verb)
 {
-    if (words.left() <= 1) {
-        return Close{words.who()};
-    }
-    auto between = ends(words);
-    words.end();
-    return Close{std::move(between.from), std::move(between.to), between.oneWay};
+    return words.left() <= 1 ? LinkAction{verb, words.who()} : onLink(words, verb);
 }
 
-Act heal(WordReader& words)
+Act onAnyLinks(WordReader& words, Verb verb)
 {
-    if (words.atEnd()) {
-        return Heal{};
-    }
-    if (words.left() == 1) {
-        return Heal{words.who()};
-    }
-    auto between = ends(words);
-    words.end();
-    return Heal{std::move(between.from), std::move(between.to), between.oneWay};
+    return words.atEnd() ? LinkAction{verb} : onLinkOrNode(words, verb);
 }
 
-Act partition(WordReader& words)
+Act partition(WordReader& words, Verb)
 {
     constexpr std::string_view expected = "groups such as {n1 n2} {n3 n4 n5}";
     Partition split;
@@ -149,11 +185,11 @@ Act partition(WordReader& words)
     return split;
 }
 
-Act link(WordReader& words, bool all)
+Act link(WordReader& words, Verb verb)
 {
     Link link;
-    if (!all) {
-        auto between = ends(words);
+    if (verb == Verb::ChangeLink) {
+        auto between = ends(words, verb);
         link.from = std::move(between.from);
         link.to = std::move(between.to);
         link.oneWay = between.oneWay;
@@ -170,13 +206,13 @@ Act link(WordReader& words, bool all)
     return link;
 }
 
-/// A message number, or a node and one of its timers.
-Act pickOrFire(WordReader& words, bool picked)
+Act pickOrFire(WordReader& words, Verb verb)
 {
+    const bool picked = verb == Verb::Pick;
     if (picked && words.peek().starts_with('#')) {
         const auto message = words.number("a message's number such as #812");
         words.end();
-        return MessageAction{MessageVerb::Pick, message, {}};
+        return MessageAction{Verb::Pick, message, {}};
     }
     if (picked && words.atEnd()) {
         words.expect("a message such as #812, or a node and its timer");
@@ -201,28 +237,7 @@ Act pickOrFire(WordReader& words, bool picked)
     return fire;
 }
 
-MessageName messageName(WordReader& words)
-{
-    MessageName name;
-    name.type = words.take("a message's type");
-    words.take("from");
-    name.from = words.who();
-    if (!words.takeIf("to")) {
-        words.expect("to");
-    }
-    name.to = words.who();
-    if (words.takeIf("number")) {
-        const auto where = words.place();
-        const Setting number{"number", std::string(words.take("a number")), where, where};
-        name.number = parseNumber<std::uint32_t>(words, number, "a number");
-        if (name.number == 0) {
-            words.wrong("expected a number from 1", where);
-        }
-    }
-    return name;
-}
-
-Act onMessage(WordReader& words, MessageVerb verb)
+Act onMessage(WordReader& words, Verb verb)
 {
     MessageAction act{verb};
     if (words.peek(1) == "from" && isName(words.peek())) {
@@ -230,7 +245,7 @@ Act onMessage(WordReader& words, MessageVerb verb)
     } else {
         act.message = words.number("a message's number such as #812");
     }
-    if (verb == MessageVerb::Delay) {
+    if (verb == Verb::DelayMessage) {
         const auto where = words.place();
         act.by = words.duration("a duration such as 20ms");
         if (act.by <= Duration::zero()) {
@@ -241,40 +256,7 @@ Act onMessage(WordReader& words, MessageVerb verb)
     return act;
 }
 
-void ruleOption(WordReader& words, AddRule& rule)
-{
-    const auto where = words.place();
-    const auto word = words.take("an option");
-    const auto value = [&](std::string_view expected) {
-        const auto at = words.place();
-        return Setting{std::string(word), std::string(words.take(expected)), where, at};
-    };
-    if (word == "from") {
-        rule.from = words.who();
-    } else if (word == "to") {
-        rule.to = words.who();
-    } else if (word == "times") {
-        rule.times = parseNumber<std::uint32_t>(words, value("a number"), "a number");
-        if (*rule.times == 0) {
-            words.wrong("expected at least one time", where);
-        }
-    } else if (word == "chance") {
-        rule.chance = parseChance(words, value("a chance"));
-    } else if (word == "as") {
-        const auto name = value("a name");
-        if (!isName(name.value)) {
-            words.wrong("expected a name, found '" + name.value.substr(0, 40) + "'",
-                        name.valuePlace);
-        }
-        rule.name = name.value;
-    } else {
-        words.wrong("expected from, to, times, chance or as, found '"
-                        + std::string(word.substr(0, 40)) + "'",
-                    where);
-    }
-}
-
-Act addRule(WordReader& words)
+Act addRule(WordReader& words, Verb)
 {
     constexpr std::string_view expected = "hold, drop, delay or duplicate";
     AddRule rule{};
@@ -306,7 +288,7 @@ Act addRule(WordReader& words)
     return rule;
 }
 
-Act removeRule(WordReader& words)
+Act removeRule(WordReader& words, Verb)
 {
     if (words.atEnd()) {
         return RemoveRule{};
@@ -320,7 +302,7 @@ Act removeRule(WordReader& words)
     return act;
 }
 
-Act setClock(WordReader& words)
+Act setClock(WordReader& words, Verb)
 {
     constexpr std::string_view expected = "skew=DURATION or drift=FACTOR";
     SetClock act{words.who()};
@@ -340,7 +322,7 @@ Act setClock(WordReader& words)
     return act;
 }
 
-Act setDisk(WordReader& words)
+Act setDisk(WordReader& words, Verb)
 {
     constexpr std::string_view expected =
         "slow=FACTOR, slow=DURATION, full, forgets=COUNT, replace or ok";
@@ -373,7 +355,7 @@ Act setDisk(WordReader& words)
     return act;
 }
 
-Act request(WordReader& words)
+Act request(WordReader& words, Verb)
 {
     Request act;
     constexpr std::string_view expected = "a request such as put x 1";
@@ -395,7 +377,7 @@ Act request(WordReader& words)
     return act;
 }
 
-Act load(WordReader& words)
+Act load(WordReader& words, Verb)
 {
     static const std::vector<std::string> known{"clients",      "loop",     "rate", "arrivals",
                                                 "think",        "duration", "mix",  "keys",
@@ -415,50 +397,4 @@ Act load(WordReader& words)
     return act;
 }
 
-template <NodeVerb Verb>
-Act readOnNode(WordReader& words)
-{
-    return onNode(words, Verb);
-}
-
-template <MessageVerb Verb>
-Act readOnMessage(WordReader& words)
-{
-    return onMessage(words, Verb);
-}
-
-constexpr ActVerb verbs[] = {
-    {"crash", readOnNode<NodeVerb::Crash>},
-    {"restart", readOnNode<NodeVerb::Restart>},
-    {"start", readOnNode<NodeVerb::Start>},
-    {"pause", readOnNode<NodeVerb::Pause>},
-    {"resume", readOnNode<NodeVerb::Resume>},
-    {"isolate", readOnNode<NodeVerb::Isolate>},
-    {"cut", cut},
-    {"heal", heal},
-    {"close", closeConnection},
-    {"partition", partition},
-    {"link", [](WordReader& words) { return link(words, false); }},
-    {"network", [](WordReader& words) { return link(words, true); }},
-    {"deliver", readOnMessage<MessageVerb::Deliver>},
-    {"drop", readOnMessage<MessageVerb::Drop>},
-    {"duplicate", readOnMessage<MessageVerb::Duplicate>},
-    {"delay", readOnMessage<MessageVerb::Delay>},
-    {"pick", [](WordReader& words) { return pickOrFire(words, true); }},
-    {"fire", [](WordReader& words) { return pickOrFire(words, false); }},
-    {"rule", addRule},
-    {"unrule", removeRule},
-    {"clock", setClock},
-    {"disk", setDisk},
-    {"request", request},
-    {"load", load},
-};
-
-} // namespace
-
-std::span<const ActVerb> actVerbs()
-{
-    return verbs;
-}
-
-} // namespace lightcone::scenario
+} // namespace lightcone::acts::forms

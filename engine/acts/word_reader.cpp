@@ -1,4 +1,4 @@
-#include "engine/scenario/word_reader.h"
+#include "engine/acts/word_reader.h"
 
 #include "engine/describe/words.h"
 
@@ -8,7 +8,7 @@
 #include <charconv>
 #include <utility>
 
-namespace lightcone::scenario {
+namespace lightcone::acts {
 
 bool isDigit(char c)
 {
@@ -227,4 +227,4 @@ std::vector<Setting> WordReader::settings(std::string_view expected)
     return all;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::acts

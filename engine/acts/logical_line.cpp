@@ -1,6 +1,6 @@
-#include "engine/scenario/logical_line.h"
+#include "engine/acts/logical_line.h"
 
-#include "engine/scenario/word_reader.h"
+#include "engine/acts/word_reader.h"
 
 #include <algorithm>
 #include <array>
@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-namespace lightcone::scenario {
+namespace lightcone::acts {
 namespace {
 
 constexpr std::string_view blanks = " \t";
@@ -314,6 +314,17 @@ SourceText LogicalLine::part(std::size_t begin, std::size_t end) const
     return result;
 }
 
+OpeningLine openingLine(std::string_view comment)
+{
+    constexpr std::string_view commentBlanks = " \t\r";
+    const auto first = comment.find_first_not_of(commentBlanks);
+    if (first == std::string_view::npos) {
+        return {};
+    }
+    const auto last = comment.find_last_not_of(commentBlanks);
+    return {std::string(comment.substr(first, last - first + 1)), first};
+}
+
 Error tooLong()
 {
     return fail("the scenario is too long: at most " + std::to_string(longestText) + " bytes");
@@ -348,4 +359,4 @@ Result<LogicalLines> readText(std::string_view text)
     return joiner.finish();
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::acts

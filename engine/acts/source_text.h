@@ -1,0 +1,68 @@
+#pragma once
+
+#include "engine/core/error.h"
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+namespace lightcone::acts {
+
+/// A position in a scenario's text; line and column start at 1.
+struct SourcePosition
+{
+    std::size_t line = 1;
+    std::size_t column = 1;
+    friend bool operator==(const SourcePosition&, const SourcePosition&) = default;
+};
+
+inline Error failAt(SourcePosition place, std::string message)
+{
+    return fail(std::move(message), place.line, place.column);
+}
+
+/// Part of the text for another parser: a query or a request's words. Continuation lines are
+/// joined, so each part remembers its position.
+struct SourceText
+{
+    struct Mark
+    {
+        std::size_t offset; ///< offset in `text`
+        SourcePosition place;
+    };
+    std::string text;
+    std::vector<Mark> marks{};
+
+    /// The source position of the byte at this offset.
+    [[nodiscard]] SourcePosition placeOf(std::size_t offset) const;
+    [[nodiscard]] SourcePosition place() const { return placeOf(0); }
+    friend bool operator==(const SourceText& a, const SourceText& b) { return a.text == b.text; }
+};
+
+/// A reference to a node: a name, a role ("leader") or a query in parentheses. It selects the first
+/// matching node when the line is executed; for a role, the one with the highest epoch.
+struct NodeReference
+{
+    SourceText words; ///< a query is stored without its parentheses
+    bool query = false;
+    friend bool operator==(const NodeReference&, const NodeReference&) = default;
+};
+
+/// key=value
+struct Setting
+{
+    std::string key;
+    std::string value; ///< without quotes
+    SourcePosition place{};
+    SourcePosition valuePlace{};
+    SourceText written{}; ///< the value as written, with its quotes
+
+    /// The source position of the byte at this offset of the value.
+    [[nodiscard]] SourcePosition placeOf(std::size_t offset) const;
+    friend bool operator==(const Setting& a, const Setting& b)
+    {
+        return a.key == b.key && a.value == b.value;
+    }
+};
+
+} // namespace lightcone::acts

@@ -1,0 +1,16 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::acts {
+
+/// The known word that was probably meant; nullptr if none is near.
+const std::string* nearestTo(std::string_view word, const std::vector<std::string>& known);
+
+/// A hint for an unknown word: "did you mean 'crash'?" or "expected one of: put, get". Empty when
+/// no words are known.
+std::string suggestion(std::string_view word, const std::vector<std::string>& known);
+
+} // namespace lightcone::acts

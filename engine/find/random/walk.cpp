@@ -21,7 +21,7 @@ std::optional<sim::Action> boundLoad(const scenario::PlannedLine& line, const sc
     if (!std::holds_alternative<scenario::Load>(act)) {
         return std::nullopt;
     }
-    auto action = actionOf(act, {&plan, nullptr});
+    auto action = scenario::actionOf(act, {&plan, nullptr});
     return action ? std::optional(std::move(*action)) : std::nullopt;
 }
 
@@ -381,7 +381,7 @@ Result<sim::Action> Walk::ownAction(std::size_t place)
         return *load;
     }
     const auto& act = std::get<scenario::Act>(m_context.own[place].line.statement);
-    return actionOf(act, {m_context.plan.get(), &cluster({}), &m_at.world});
+    return scenario::actionOf(act, {m_context.plan.get(), &cluster({}), &m_at.world});
 }
 
 void Walk::beginLoad()

@@ -167,7 +167,8 @@ private:
                 }
                 continue;
             }
-            const auto action = actionOf(crash, {m_plan.get(), &simulation.run().cluster()});
+            const auto action =
+                scenario::actionOf(crash, {m_plan.get(), &simulation.run().cluster()});
             const auto* victim = action ? std::get_if<sim::Crash>(&*action) : nullptr;
             if (victim == nullptr) {
                 continue; // No node matches at this moment.

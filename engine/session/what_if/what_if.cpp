@@ -158,7 +158,8 @@ public:
         if (!line) {
             return line.error();
         }
-        const auto action = actionOf(*act, {&run().plan(), &run().cluster(), &run().world()});
+        const auto action =
+            scenario::actionOf(*act, {&run().plan(), &run().cluster(), &run().world()});
         if (action && !past.wasIdle && isIdleIn(run().world(), *action)) {
             return fail("it would change nothing");
         }

@@ -53,18 +53,19 @@ lightcone_unit(NAME lightcone_trace TYPE OBJECT PROFILE warm FOLDERS engine/trac
 lightcone_unit(NAME lightcone_simulation TYPE OBJECT PROFILE warm
                FOLDERS engine/faults engine/sim engine/script engine/session/runner)
 lightcone_unit(NAME lightcone_questions TYPE OBJECT PROFILE warm
-               FOLDERS engine/analysis engine/query engine/history engine/judge engine/measure
+               FOLDERS engine/query engine/history engine/judge engine/measure
                WITHOUT ${loops} engine/judge/raft engine/judge/transactions engine/judge/workloads)
-set(cold engine/picture/boards engine/picture/topology engine/episodes/wording engine/episodes/stored)
-lightcone_unit(NAME lightcone_picture TYPE OBJECT PROFILE warm FOLDERS engine/picture engine/episodes
+set(cold engine/picture/boards engine/picture/topology)
+lightcone_unit(NAME lightcone_picture TYPE OBJECT PROFILE warm FOLDERS engine/picture
                WITHOUT ${loops} ${cold})
+lightcone_unit(NAME lightcone_analysis TYPE OBJECT PROFILE warm FOLDERS engine/analysis engine/episodes)
 lightcone_unit(NAME lightcone_session TYPE OBJECT PROFILE cold
                FOLDERS engine/acts engine/scenario engine/lesson engine/session ${cold}
                WITHOUT engine/session/runner)
 add_library(lightcone_runs SHARED)
 target_link_libraries(lightcone_runs PUBLIC lightcone_engine
                       PRIVATE lightcone_loops lightcone_trace lightcone_simulation
-                              lightcone_questions lightcone_picture lightcone_session)
+                              lightcone_questions lightcone_analysis lightcone_picture lightcone_session)
 
 # A folder under engine/protocols with a protocol.cpp is a protocol. Who links lightcone_catalog gets
 # them all built.

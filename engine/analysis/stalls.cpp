@@ -3,7 +3,6 @@
 #include "engine/analysis/walk.h"
 
 namespace lightcone::analysis {
-namespace {
 
 /// How directly something shows that a peer could not answer. Weaker evidence counts only where the
 /// stronger does not suffice.
@@ -21,8 +20,6 @@ enum class Strength : std::uint8_t {
 
 /// Messages need about this long to meet a fault.
 constexpr Duration lead = std::chrono::milliseconds(20);
-
-} // namespace
 
 /// A time in which one peer was kept from answering.
 struct Walk::Block

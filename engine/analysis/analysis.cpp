@@ -274,9 +274,10 @@ CausePtr Analysis::whyUnreplicated(const Request& write, NodeId node, Instant un
 {
     // A write that nothing stops reaches its replicas soon. Later faults are not why it is missing.
     const auto to = std::min(until, write.ended + 2 * Availability::leastPatience);
-    const auto cause = node != write.by ? whySilent(node, {write.by}, write.triedAt, to) : nullptr;
-    return cause ? std::make_shared<const Cause>(Cause{{}, cause->obstacles, cause->faults})
-                 : nullptr;
+    if (node == write.by) {
+        return nullptr;
+    }
+    return withoutWaits(whySilent(node, {write.by}, write.triedAt, to));
 }
 
 } // namespace lightcone::analysis

@@ -71,6 +71,13 @@ CausePtr joined(const CausePtr& one, const CausePtr& other)
     return cause;
 }
 
+CausePtr withoutWaits(const CausePtr& cause)
+{
+    return hasObstacles(cause)
+        ? std::make_shared<const Cause>(Cause{{}, cause->obstacles, cause->faults})
+        : nullptr;
+}
+
 void addShare(std::vector<Share>& shares, const CausePtr& cause, Duration time)
 {
     auto share = std::ranges::find_if(

@@ -88,6 +88,9 @@ CausePtr within(const Wait&, const CausePtr& inner);
 /// Both together, with the waits of the first that has obstacles.
 CausePtr joined(const CausePtr&, const CausePtr&);
 
+/// Only its obstacles; nullptr if it has none.
+CausePtr withoutWaits(const CausePtr&);
+
 inline bool hasObstacles(const CausePtr& cause)
 {
     return cause && !cause->obstacles.empty();

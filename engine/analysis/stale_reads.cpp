@@ -34,7 +34,7 @@ void StaleReads::begin(const Request& request)
         return;
     }
     const auto type = payload->name();
-    const bool writes = type == "Put" || type == "Cas" || type == "Delete";
+    const bool writes = type.starts_with("Put") || type == "Cas" || type.starts_with("Delete");
     const auto body = payload->describe();
     const auto* key = body.exists() ? body.find("key") : nullptr;
     if (key == nullptr) {

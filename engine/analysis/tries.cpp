@@ -84,9 +84,15 @@ Path Walk::pathOf(const Request& request, Instant now)
         const auto paused = way.reached;
         m_work = mostWork;
         followTry(way, each, path);
-        if (paused < until) {
+        if (over) {
             const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(way.legs);
             cause = hasObstacles(own) || !hasObstacles(cause) ? own : cause;
+            for (auto& leg : way.legs) { // The way to a node that says no is wasted.
+                leg.cause =
+                    each.answer && hasObstacles(own) && !hasObstacles(leg.cause) ? own : leg.cause;
+            }
+        }
+        if (paused < until) {
             way.legs.insert(way.legs.begin(),
                             {Leg::Kind::Retry, request.id.client, {}, over, cause, paused, until});
         }

@@ -118,13 +118,6 @@ const node::EpisodeCard* rowNamed(const trace::About& about, std::string_view na
     return found != rows.end() ? &*found : nullptr;
 }
 
-bool isCondition(const Episode& episode)
-{
-    return std::ranges::any_of(episode.values, [](const auto& each) {
-        return each.first == "is" && each.second == "condition";
-    });
-}
-
 RowTracker::RowTracker(const Cluster& cluster, Findings& findings,
                        std::function<void(Episode)> changed)
     : m_cluster(&cluster)
@@ -155,6 +148,8 @@ void RowTracker::addRow(const node::EpisodeCard& card)
             m_hasEventRows = true;
         }
     }
+    row.waits = splitAt(meaningOf(card, "wait"), "|");
+    m_hasWaitRows = m_hasWaitRows || !row.waits.empty();
     const auto roles = splitAt(meaningOf(card, "role"), "|");
     const auto& state = m_cluster->about().card.state;
     const auto field = state ? state->fieldWith(describe::Facet::Role) : std::nullopt;
@@ -170,8 +165,8 @@ void RowTracker::addRow(const node::EpisodeCard& card)
             }
         }
     }
-    std::erase_if(row.paths, [](const std::string& path) {
-        return path == "node" || path == "count" || path == "duration";
+    std::erase_if(row.paths, [&](const std::string& path) {
+        return !row.waits.empty() || path == "node" || path == "count" || path == "duration";
     });
 }
 
@@ -191,61 +186,141 @@ bool RowTracker::needsStates() const
 Episode RowTracker::episodeOf(const Row& row, EventId id, Instant at, NodeId node,
                               const Value* value) const
 {
-    Episode episode{Kind::OfProtocol, row.card->name, at, at};
-    episode.event = id;
-    episode.evidence = {id};
+    auto episode = episodeAt(Kind::OfProtocol, Type::Labelled, id, at, at);
+    episode.label = row.card->name;
     addNode(episode.nodes, node);
     const Scope scope(m_cluster->about(), value, node);
     for (const auto& path : row.paths) {
         episode.values.emplace_back(path, valueText(scope, path));
     }
-    if (meaningOf(*row.card, "is") == "condition") {
-        episode.values.emplace_back("is", "condition");
-    }
+    episode.isCondition = meaningOf(*row.card, "is") == "condition";
     return episode;
 }
 
-bool RowTracker::see(EventId id, const trace::Event& event, const trace::StateSource* states)
+node::Subject RowTracker::subjectOf(const Row& row, const Value* value, std::uint64_t number) const
 {
+    auto path = meaningOf(*row.card, "subject");
+    const auto name = trace::takeUpTo(path, " ");
+    const auto* found = path.empty() ? nullptr : Scope(m_cluster->about(), value).find(path);
+    const bool isNode =
+        found != nullptr && found->exists() && found->kind() == describe::ShapeKind::Node;
+    return {name, isNode ? found->asNode().value : picture::numberIn(found).value_or(number)};
+}
+
+void RowTracker::explain(Running& running, NodeId node, Instant now) const
+{
+    const auto& facts = m_cluster->facts();
+    if (running.subject.name.empty() && running.subject.number == 0) {
+        m_cluster->silence(running.awaited, node, now).explain(running.episode);
+    } else if (!facts.conditions().empty() || running.episode.from < now) {
+        blame(running.episode, facts.why(node, running.subject, facts.size(), now));
+    }
+}
+
+std::optional<Episode> RowTracker::see(EventId id, const trace::Event& event,
+                                       const trace::StateSource* states)
+{
+    if (m_hasWaitRows) {
+        seeMarks(id, event);
+    }
     if (!m_hasEventRows || !event.payload
         || (event.kind != trace::Kind::Write && event.kind != trace::Kind::Deliver
             && event.kind != trace::Kind::Reply)) {
-        return false;
+        return std::nullopt;
     }
     const auto type = event.payload->name();
     for (const auto& row : m_rows) {
-        if (row.eventKind == event.kind && row.pattern.type == type
-            && begin(row, id, event, states)) {
-            return meaningOf(*row.card, "is") == "failure";
+        if (row.eventKind != event.kind || row.pattern.type != type) {
+            continue;
         }
+        auto episode = match(row, id, event, states);
+        if (!episode) {
+            continue;
+        }
+        const auto is = meaningOf(*row.card, "is");
+        if (is == "failure" && event.kind == trace::Kind::Reply) {
+            return episode;
+        }
+        if (is == "fault" || is == "recovery") {
+            const auto fault = m_cluster->facts().conditions().faultOf(id);
+            episode->kind = is == "fault" ? Kind::Fault : Kind::Recovery;
+            episode->act = fault != id ? fault : EventId{};
+            m_changed(std::move(*episode));
+        } else {
+            m_findings->addRepeat(std::move(*episode));
+        }
+        break;
     }
-    return false;
+    return std::nullopt;
 }
 
-bool RowTracker::begin(const Row& row, EventId id, const trace::Event& event,
-                       const trace::StateSource* states)
+std::optional<Episode> RowTracker::match(const Row& row, EventId id, const trace::Event& event,
+                                         const trace::StateSource* states)
 {
+    const auto& trace = m_cluster->trace();
     const auto node = event.kind == trace::Kind::Reply ? event.peer : event.node;
     const auto value = event.payload->describe();
     const Scope scope(m_cluster->about(), &value, node);
     if (m_cluster->find(node) == nullptr || !scope.holds(row.pattern.condition)
         || (!meaningOf(*row.card, "locks").empty() && !isDeadlocked(row, id, event, states))) {
-        return false;
+        return std::nullopt;
     }
     auto episode = episodeOf(row, id, event.at, node, &value);
-    const auto is = meaningOf(*row.card, "is");
-    if (is == "fault" || is == "recovery") {
-        episode.kind = is == "fault" ? Kind::Fault : Kind::Recovery;
-        episode.values.emplace_back("is", is);
-        // A reply's cause is its request, and that one's is the act.
-        const auto& trace = m_cluster->trace();
-        const auto act = event.cause && event.cause < id ? trace[event.cause].cause : EventId{};
-        episode.act = act && act < id && trace[act].kind == trace::Kind::Act ? act : EventId{};
-        m_changed(std::move(episode));
-    } else {
-        m_findings->addRepeat(std::move(episode));
+    const auto made = event.kind == trace::Kind::Deliver ? analysis::sendOf(trace, id) : id;
+    const auto step = made && event.kind != trace::Kind::Reply ? trace[made].cause : EventId{};
+    if (const auto subject = subjectOf(row, &value, 0); step && !subject.name.empty()) {
+        blame(episode, m_cluster->facts().why(trace[step].node, subject, step, trace[step].at));
     }
-    return true;
+    return episode;
+}
+
+/// The marks of a step are complete only when a later event is there.
+void RowTracker::seeMarks(EventId id, const trace::Event& event)
+{
+    const auto& marks = m_cluster->trace().marks();
+    for (; m_marks < marks.size() && marks[m_marks].step < id.value; ++m_marks) {
+        for (std::size_t i = 0; i < m_rows.size(); ++i) {
+            if (!m_rows[i].waits.empty()) {
+                seeMark(i, marks[m_marks]);
+            }
+        }
+    }
+    if (event.kind != trace::Kind::Crash) {
+        return;
+    }
+    for (auto each = m_running.begin(); each != m_running.end();) {
+        const auto key = (each++)->first;
+        if (std::get<1>(key) == event.node && !m_rows[std::get<0>(key)].waits.empty()) {
+            end(key, id, event.at);
+        }
+    }
+}
+
+void RowTracker::seeMark(std::size_t row, const trace::Marks::Entry& mark)
+{
+    if (!analysis::beginsWait(mark.kind) && mark.kind != node::MarkKind::Ends
+        && mark.kind != node::MarkKind::GivesUp) {
+        return;
+    }
+    const auto& marks = m_cluster->trace().marks();
+    const EventId step(mark.step);
+    const auto& event = m_cluster->trace()[step];
+    const Key key{row, event.node, mark.subject};
+    const auto known = m_running.find(key);
+    const bool fits = std::ranges::count(m_rows[row].waits, marks.word(mark.what)) > 0;
+    if (known != m_running.end()) {
+        if (!fits && known->second.subject.name == marks.word(mark.subjectName)) {
+            end(key, step, event.at);
+        }
+    } else if (fits) {
+        auto& running = m_running[key];
+        running.episode = episodeOf(m_rows[row], step, event.at, event.node, nullptr);
+        running.episode.open = true;
+        running.episode.values = {{"subject", std::to_string(mark.subject)}};
+        running.episode.groups = {marks.peersOf(mark)};
+        running.subject = {marks.word(mark.subjectName), mark.subject};
+        running.isTold = false;
+    }
 }
 
 /// Whether the message's owner was in a cycle of waits just before the step that sent it.
@@ -281,7 +356,7 @@ void RowTracker::end(const Key& key, EventId id, Instant at)
         episode.open = false;
         episode.to = at;
         episode.evidence.push_back(id);
-        if (isCondition(episode)) { // those with other values must not fold
+        if (episode.isCondition) { // those with other values must not fold
             m_findings->add(std::move(episode));
         } else {
             m_findings->addRepeat(std::move(episode));
@@ -307,6 +382,12 @@ void RowTracker::seeLane(const trace::LaneChange& before, const trace::LaneChang
             running.episode.open = true;
             running.isTold = meaningOf(*row.card, "is") != "wait";
             running.awaited = event.kind == trace::Kind::Deliver ? event.peer : NodeId{};
+            if (!meaningOf(*row.card, "subject").empty()) {
+                running.subject = subjectOf(row, nullptr, after.epoch);
+                if (running.isTold) {
+                    explain(running, after.node, event.at);
+                }
+            }
             m_running.insert_or_assign({i, after.node, {}}, std::move(running));
         }
     }
@@ -318,7 +399,7 @@ void RowTracker::tick(Instant now, Duration patience)
     for (auto& [key, running] : m_running) {
         if (!running.isTold && now - running.episode.from > patience) {
             running.isTold = true;
-            m_cluster->silence(running.awaited, std::get<1>(key), now).explain(running.episode);
+            explain(running, std::get<1>(key), now);
         }
     }
 }
@@ -328,7 +409,8 @@ void RowTracker::sample(EventId id, Instant at, const trace::MemberFields& field
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         if (!meaningOf(*m_rows[i].card, "state").empty()) {
             for (const auto& member : m_cluster->members()) {
-                if (!member.down.lasts()) { // its disk may bring the state back
+                if (!m_cluster->has(analysis::Condition::Kind::Down,
+                                    member.id)) { // its disk may bring the state back
                     sampleRow(i, member.id, id, at, fields);
                 }
             }
@@ -364,10 +446,9 @@ void RowTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant 
     for (auto each = m_running.lower_bound({number, node, {}}); each != m_running.end()
          && std::get<0>(each->first) == number && std::get<1>(each->first) == node;
          ++each) {
-        const auto same = found.find(std::get<2>(each->first));
+        const auto same = found.find(NodeId(static_cast<std::uint32_t>(std::get<2>(each->first))));
         const auto& running = each->second.episode;
-        if (same == found.end()
-            || (isCondition(running) && running.values != same->second.values)) {
+        if (same == found.end() || (running.isCondition && running.values != same->second.values)) {
             over.push_back(each->first);
         } else {
             found.erase(same);
@@ -376,8 +457,12 @@ void RowTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant 
     std::ranges::for_each(over, [&](const Key& key) { end(key, id, at); });
     for (auto& [subject, episode] : found) {
         episode.open = true;
-        m_cluster->silence(subject, node, at).explain(episode);
-        m_running.try_emplace({number, node, subject}, Running{std::move(episode)});
+        Running running{std::move(episode), subject};
+        if (!meaningOf(*row.card, "subject").empty()) {
+            running.subject = subjectOf(row, nullptr, subject != node ? subject.value : 0);
+        }
+        explain(running, node, at);
+        m_running.try_emplace({number, node, subject.value}, std::move(running));
     }
 }
 
@@ -385,11 +470,11 @@ void RowTracker::report(Instant now, std::vector<Episode>& episodes) const
 {
     for (const auto& [key, running] : m_running) {
         if (running.isTold || now - running.episode.from > m_patience) {
-            auto& episode = episodes.emplace_back(running.episode);
-            episode.to = now;
-            if (!running.isTold) {
-                m_cluster->silence(running.awaited, std::get<1>(key), now).explain(episode);
+            auto told = running;
+            if (!told.isTold) {
+                explain(told, std::get<1>(key), now);
             }
+            episodes.emplace_back(std::move(told.episode)).to = now;
         }
     }
 }

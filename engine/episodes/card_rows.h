@@ -14,9 +14,6 @@ using trace::meaningOf;
 /// The first row of that name that fits the run's parameters; nullptr if there is none.
 const node::EpisodeCard* rowNamed(const trace::About&, std::string_view name);
 
-/// Whether the present is told with the episode's title for as long as that lasts, as for an alarm.
-bool isCondition(const Episode&);
-
 /// Finds the kinds of episodes that a protocol's card adds. A file brings its own card, so a row
 /// that makes no sense finds nothing.
 class RowTracker
@@ -29,8 +26,9 @@ public:
     /// A copy that adds to other findings.
     [[nodiscard]] RowTracker copyFor(Findings&) const;
 
-    /// Returns whether the event is a reply that reports a failure. `states` may be nullptr.
-    bool see(EventId, const trace::Event&, const trace::StateSource* states);
+    /// Returns the episode of a reply that reports a failure, which is not yet a finding. `states`
+    /// may be nullptr.
+    std::optional<Episode> see(EventId, const trace::Event&, const trace::StateSource* states);
     void seeLane(const trace::LaneChange& before, const trace::LaneChange& after);
     void sample(EventId, Instant, const trace::MemberFields&);
     void tick(Instant now, Duration patience);
@@ -51,6 +49,7 @@ private:
         Pattern pattern{};
         trace::Kind eventKind = trace::Kind::Write;
         std::vector<bool> roles{}; ///< by enumerator
+        std::vector<std::string> waits{};
         std::vector<std::string> paths{}; ///< that its words name
     };
 
@@ -58,16 +57,23 @@ private:
     {
         Episode episode;
         NodeId awaited{};
+        node::Subject subject{};
         bool isTold = true; ///< it has lasted long enough
     };
 
-    /// The row, the node, and the node that its state speaks of.
-    using Key = std::tuple<std::size_t, NodeId, NodeId>;
+    /// The row, the node, and the node that its state speaks of or the number of a subject.
+    using Key = std::tuple<std::size_t, NodeId, std::uint64_t>;
 
     void addRow(const node::EpisodeCard&);
     [[nodiscard]] Episode episodeOf(const Row&, EventId, Instant, NodeId,
                                     const describe::Value*) const;
-    bool begin(const Row&, EventId, const trace::Event&, const trace::StateSource*);
+    std::optional<Episode> match(const Row&, EventId, const trace::Event&,
+                                 const trace::StateSource*);
+    void seeMarks(EventId, const trace::Event&);
+    void seeMark(std::size_t row, const trace::Marks::Entry&);
+    [[nodiscard]] node::Subject subjectOf(const Row&, const describe::Value*,
+                                          std::uint64_t number) const;
+    void explain(Running&, NodeId, Instant now) const;
     [[nodiscard]] bool isDeadlocked(const Row&, EventId, const trace::Event&,
                                     const trace::StateSource*);
     void sampleRow(std::size_t row, NodeId, EventId, Instant, const trace::MemberFields&);
@@ -78,6 +84,8 @@ private:
     std::function<void(Episode)> m_changed;
     std::vector<Row> m_rows;
     bool m_hasEventRows = false;
+    bool m_hasWaitRows = false;
+    std::uint64_t m_marks = 0; ///< that were read
     std::map<Key, Running> m_running;
     Duration m_patience{};
     std::uint64_t m_statesRead = 0;

@@ -1,5 +1,7 @@
 #include "engine/episodes/cluster.h"
 
+#include "engine/episodes/findings.h"
+
 #include <algorithm>
 
 namespace lightcone::episodes {
@@ -22,17 +24,11 @@ Rank rankOfRole(const describe::EnumeratorShape& role, bool hasVotes)
 
 } // namespace
 
-Duration Impairment::overlap(Instant begin, Instant end) const
-{
-    return event ? std::max(std::min(to, end) - std::max(from, begin), Duration::zero())
-                 : Duration::zero();
-}
-
 void Explained::explain(Episode& episode) const
 {
-    episode.cause = cause;
-    episode.follows = fault;
-    for (const auto event : {lastHeard, cause.evidence}) {
+    episode.trigger = trigger;
+    blame(episode, cause);
+    for (const auto event : {lastHeard, trigger.evidence}) {
         if (event && std::ranges::count(episode.evidence, event) == 0) {
             episode.evidence.push_back(event);
         }
@@ -40,9 +36,10 @@ void Explained::explain(Episode& episode) const
     std::ranges::sort(episode.evidence);
 }
 
-Cluster::Cluster(const trace::Trace& trace)
-    : m_trace(&trace)
-    , m_source(trace::capabilitiesOf(trace.about()))
+Cluster::Cluster(const analysis::Analysis& facts)
+    : m_facts(&facts)
+    , m_trace(&facts.trace())
+    , m_source(trace::capabilitiesOf(about()))
 {
     for (const auto& member : about().members) {
         if (member.id && !isClient(member.id) && find(member.id) == nullptr) {
@@ -62,7 +59,7 @@ Cluster::Cluster(const trace::Trace& trace)
         m_ranks.clear();
     }
     if (m_source.seesRequests && !m_source.readsLines && m_members.size() <= mostPairedMembers) {
-        m_traffic.resize(m_members.size() * m_members.size());
+        m_heard.resize(m_members.size() * m_members.size());
     }
 }
 
@@ -102,7 +99,7 @@ bool Cluster::leads(NodeId node) const
 
 std::optional<std::size_t> Cluster::linkOf(NodeId from, NodeId to) const
 {
-    if (m_traffic.empty() || find(from) == nullptr || find(to) == nullptr) {
+    if (m_heard.empty() || find(from) == nullptr || find(to) == nullptr) {
         return std::nullopt;
     }
     return (m_places[from.value] - 1) * m_members.size() + m_places[to.value] - 1;
@@ -125,63 +122,38 @@ void Cluster::see(EventId id, const trace::Event& event)
         member->steppedAt = event.at;
     }
     member->inGap = member->inGap || event.kind == Kind::Gap;
-    const bool arrives = event.kind == Kind::Deliver;
-    const auto link = arrives ? linkOf(event.peer, event.node) : linkOf(event.node, event.peer);
-    if (!link) {
-        return;
-    }
-    auto& traffic = m_traffic[*link];
-    if (arrives) {
-        traffic = {id, event.at};
-    } else if (event.kind == Kind::Send && !traffic.sent) {
-        traffic.sent = id;
-        traffic.sentAt = event.at;
-    } else if (event.kind == Kind::Drop) {
-        traffic.drop = id;
-        traffic.dropAt = event.at;
-        traffic.reason = static_cast<trace::DropReason>(event.detail);
-        traffic.drops += traffic.reason != trace::DropReason::Down ? 1 : 0;
-    }
-}
-
-void Cluster::cut(NodeId from, NodeId to, const Impairment& impairment)
-{
-    if (!isCut(from, to)) {
-        m_cuts[{from, to}] = impairment;
-    }
-}
-
-void Cluster::heal(NodeId from, NodeId to, Instant at)
-{
-    if (isCut(from, to)) {
-        m_cuts[{from, to}].to = at;
+    if (event.kind <= Kind::Resume) {
+        using Wrong = analysis::Condition::Kind;
+        member->isStopped = has(Wrong::Down, member->id) || has(Wrong::Paused, member->id);
+    } else if (const auto link =
+                   event.kind == Kind::Deliver ? linkOf(event.peer, event.node) : std::nullopt) {
+        m_heard[*link] = id;
     }
 }
 
 bool Cluster::isCut(NodeId from, NodeId to) const
 {
-    const auto found = m_cuts.find({from, to});
-    return found != m_cuts.end() && found->second.lasts();
+    return m_facts->conditions().find(analysis::Condition::Kind::Cut, from, to) != nullptr;
 }
 
 bool Cluster::isHealedAt(NodeId from, NodeId to, Instant at) const
 {
-    const auto found = m_cuts.find({from, to});
-    return found != m_cuts.end() && !found->second.lasts() && found->second.to >= at;
+    return !isCut(from, to)
+        && !m_facts->conditions().during(at, at, analysis::Condition::Kind::Cut, from, to).empty();
 }
 
-bool Cluster::hasCutsOf(EventId episode) const
+std::vector<analysis::Condition> Cluster::cuts() const
 {
-    return std::ranges::any_of(m_cuts, [&](const auto& each) {
-        return each.second.lasts() && each.second.episode == episode;
-    });
+    auto all = m_facts->conditions().present();
+    std::erase_if(all,
+                  [](const auto& each) { return each.kind != analysis::Condition::Kind::Cut; });
+    return all;
 }
 
 std::uint64_t Cluster::cutLinks() const
 {
-    return static_cast<std::uint64_t>(std::ranges::count_if(m_cuts, [&](const auto& each) {
-        const auto [from, to] = each.first;
-        return each.second.lasts() && (from < to || !isCut(to, from));
+    return static_cast<std::uint64_t>(std::ranges::count_if(cuts(), [&](const auto& each) {
+        return each.node < each.peer || !isCut(each.peer, each.node);
     }));
 }
 
@@ -195,7 +167,8 @@ std::vector<std::vector<NodeId>> Cluster::components(bool onlyUp) const
             left.push_back(member.id);
         }
     }
-    if (m_cuts.empty() || left.size() > mostPairedMembers) {
+    if (!m_facts->conditions().hasHad(analysis::Condition::Kind::Cut)
+        || left.size() > mostPairedMembers) {
         return {left};
     }
     std::vector<std::vector<NodeId>> groups;
@@ -224,11 +197,10 @@ std::vector<std::vector<NodeId>> Cluster::sides() const
     for (const auto& group : groups) {
         between += group.size() * (m_members.size() - group.size());
     }
-    const auto cuts = std::ranges::count_if(m_cuts, [&](const auto& each) {
-        return each.second.lasts() && find(each.first.first) != nullptr
-            && find(each.first.second) != nullptr;
+    const auto count = std::ranges::count_if(cuts(), [&](const auto& each) {
+        return find(each.node) != nullptr && find(each.peer) != nullptr;
     });
-    if (groups.size() < 2 || static_cast<std::size_t>(cuts) != between) {
+    if (groups.size() < 2 || static_cast<std::size_t>(count) != between) {
         groups.clear();
     }
     return groups;
@@ -240,95 +212,116 @@ Explained Cluster::silence(NodeId sender, NodeId receiver, Instant now) const
     if (!link) {
         return {};
     }
-    const auto& traffic = m_traffic[*link];
-    const auto& from = *find(sender);
+    using By = analysis::Obstacle::Kind;
+    using Why = Trigger::Kind;
+    constexpr Duration usualGap = std::chrono::milliseconds(100); // between two messages
+    const auto heard = m_heard[*link];
     const auto& to = *find(receiver);
-    const auto since = std::max(traffic.heardAt, to.listensSince);
-    if (since >= now || to.inGap) {
+    const auto since = heard ? std::max(trace()[heard].at, to.listensSince) : to.listensSince;
+    const auto cause =
+        since < now && !to.inGap ? m_facts->whySilent(receiver, {sender}, since, now) : nullptr;
+    if (!cause) {
         return {};
     }
-    Explained found{{Cause::Kind::Unknown, {}, sender, receiver, since, now}, {}, traffic.heard};
-    const auto cut = m_cuts.find({sender, receiver});
-    const auto cutOff = cut != m_cuts.end() ? cut->second : Impairment{};
-    const auto blame = [&](Cause::Kind kind, NodeId node, const Impairment& impairment) {
-        found.cause.kind = kind;
-        found.cause.node = node;
-        found.cause.evidence = impairment.event;
-        found.fault = impairment.episode;
-        return found;
-    };
-    // An impairment explains a silence of which it covers half. A crash also explains the rest,
-    // because it ends what the node was doing.
-    const auto covers = [&](const Impairment& each) {
-        return each.event && 2 * each.overlap(since, now) >= now - since;
-    };
-    if (covers(to.paused)) {
-        return blame(Cause::Kind::Paused, receiver, to.paused);
+    const auto& obstacle = cause->obstacles.front();
+    const auto why = obstacle.kind == By::Down ? Why::Down
+        : obstacle.kind == By::Paused          ? Why::Paused
+        : obstacle.kind == By::Cut             ? Why::Cut
+        : obstacle.kind == By::Lost            ? Why::Lost
+        : obstacle.kind == By::Late            ? Why::Late
+                                               : Why::Unknown;
+    if (why != Why::Down && why != Why::Paused && why != Why::Cut && now - since < usualGap) {
+        return {};
     }
-    if (covers(from.down)) {
-        return blame(Cause::Kind::Down, sender, from.down);
-    }
-    if (covers(from.paused)) {
-        return blame(Cause::Kind::Paused, sender, from.paused);
-    }
-    if (covers(cutOff)) {
-        blame(Cause::Kind::Cut, {}, cutOff);
-        if (traffic.drop && traffic.reason == trace::DropReason::Cut) {
-            found.cause.evidence = traffic.drop;
-        }
-        return found;
-    }
-    explainByMessages(found, traffic, cutOff);
-    const bool crashed = from.down.event && from.down.to > since;
-    if (crashed && found.cause.kind != Cause::Kind::Lost && found.cause.kind != Cause::Kind::Cut) {
-        return blame(Cause::Kind::Down, sender, from.down);
-    }
-    return found.cause.kind != Cause::Kind::Unknown ? found : Explained{};
+    return {{why, obstacle.peer ? NodeId{} : obstacle.node, sender, receiver, since, now, 0,
+             obstacle.evidence},
+            cause,
+            heard};
 }
 
-void Cluster::explainByMessages(Explained& found, const Traffic& traffic,
-                                const Impairment& cut) const
+analysis::CausePtr Cluster::whyLeaderless(NodeId node, EventId event, Instant now) const
 {
-    auto& cause = found.cause;
-    constexpr Duration usualGap = std::chrono::milliseconds(100); // between two messages
-    if (cause.to - cause.from < usualGap) {
-        return;
+    const auto cause = leader || !m_facts->conditions().empty()
+        ? m_facts->why(node, {"leader", 0}, event, now)
+        : nullptr;
+    return analysis::hasObstacles(cause) ? cause : nullptr;
+}
+
+Explained Cluster::presentShortage() const
+{
+    using Wrong = analysis::Condition::Kind;
+    using By = analysis::Obstacle::Kind;
+    const auto groups = quorum > 0 ? components(true) : std::vector<std::vector<NodeId>>();
+    const auto largest = groups.empty() ? std::vector<NodeId>() : groups.back();
+    const bool lacksQuorum = largest.size() < quorum;
+    if (!lacksQuorum && (!leader || hasShards || leads(leader))) {
+        return {};
     }
-    const auto middle = cause.from + (cause.to - cause.from) / 2;
-    if (traffic.drop && traffic.dropAt >= middle && traffic.reason != trace::DropReason::Down) {
-        const bool wasCut = traffic.reason == trace::DropReason::Cut;
-        cause.kind = wasCut ? Cause::Kind::Cut : Cause::Kind::Lost;
-        cause.count = traffic.heardAt == cause.from ? traffic.drops : 0;
-        cause.evidence = traffic.drop;
-        found.fault = wasCut ? cut.episode : EventId{};
-    } else if (!traffic.drop && traffic.sent && traffic.sentAt >= cause.from
-               && traffic.sentAt <= middle && m_source.seesStart) {
-        // Real nodes report a lost message late, so there it may be lost as well.
-        cause.kind = Cause::Kind::Late;
-        cause.evidence = traffic.sent;
+    const auto isInLargest = [&](NodeId node) { return std::ranges::count(largest, node) > 0; };
+    analysis::Cause cause;
+    for (const auto& each : m_facts->conditions().present()) {
+        const auto* member = find(each.node);
+        if (member == nullptr || (lacksQuorum ? isInLargest(each.node) : each.node != leader)) {
+            continue;
+        }
+        if (each.kind == Wrong::Down || each.kind == Wrong::Paused) {
+            cause.add({each.kind == Wrong::Down ? By::Down : By::Paused,
+                       each.node,
+                       {},
+                       each.fault,
+                       each.event});
+        } else if (each.kind == Wrong::Cut && !member->isStopped && isInLargest(each.peer)
+                   && !isInLargest(each.node)) {
+            cause.add({By::Cut, each.node, each.peer, each.fault, each.event});
+        }
     }
+    return {{.kind = lacksQuorum ? Trigger::Kind::NoQuorum : Trigger::Kind::NoLeader,
+             .count = lacksQuorum ? quorum : 0},
+            std::make_shared<const analysis::Cause>(std::move(cause))};
 }
 
 void Cluster::review(Instant now)
 {
-    m_shortages = shortages(now);
-    m_reviewed = now;
-    m_lacksLeader = leader && !hasShards && !leads(leader);
-    m_lacksQuorum = false;
-    if (quorum > 0) {
-        const auto groups = components(true);
-        const auto reach = groups.empty() ? 0 : groups.back().size();
-        m_lacksQuorum = reach < quorum;
-        m_shortages.quorum = m_lacksQuorum ? quorum : m_shortages.quorum;
+    auto found = presentShortage();
+    if (!m_shortages.empty() && m_shortages.back().trigger.to == Instant::max()) {
+        auto& newest = m_shortages.back();
+        // What only adds to a shortage is not its cause.
+        if (newest.trigger.kind == found.trigger.kind
+            && std::ranges::includes(found.cause->faults, newest.cause->faults)) {
+            return;
+        }
+        newest.trigger.to = now;
+    }
+    if (found.cause) {
+        found.trigger.from = now;
+        found.trigger.to = Instant::max();
+        m_shortages.push_back(std::move(found));
     }
 }
 
-Cluster::Shortages Cluster::shortages(Instant now) const
+Explained Cluster::shortage(Instant from, Instant to) const
 {
-    auto all = m_shortages;
-    all.leaderless += m_lacksLeader ? now - m_reviewed : Duration::zero();
-    all.quorumless += m_lacksQuorum ? now - m_reviewed : Duration::zero();
-    return all;
+    const auto first = std::ranges::lower_bound(m_shortages, from, {},
+                                                [](const auto& each) { return each.trigger.to; });
+    for (const auto kind : {Trigger::Kind::NoQuorum, Trigger::Kind::NoLeader}) {
+        Explained found;
+        Duration covered{};
+        Duration longest(-1);
+        for (auto each = first; each != m_shortages.end() && each->trigger.from <= to; ++each) {
+            const auto part = std::min(to, each->trigger.to) - std::max(from, each->trigger.from);
+            if (each->trigger.kind == kind) {
+                covered += part;
+                found = part > longest ? *each : found;
+                longest = std::max(part, longest);
+            }
+        }
+        if (found.cause && covered >= (to - from) / 3 * 2) {
+            found.trigger.from = from;
+            found.trigger.to = to;
+            return found;
+        }
+    }
+    return {};
 }
 
 } // namespace lightcone::episodes

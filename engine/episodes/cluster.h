@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/analysis/analysis.h"
 #include "engine/episodes/episode.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/trace.h"
@@ -7,18 +8,6 @@
 #include <map>
 
 namespace lightcone::episodes {
-
-/// The newest time in which a member was down or paused, or a link was cut.
-struct Impairment
-{
-    EventId episode{}; ///< of its fault
-    EventId event{};
-    Instant from{};
-    Instant to = Instant::max();
-
-    [[nodiscard]] bool lasts() const { return event && to == Instant::max(); }
-    [[nodiscard]] Duration overlap(Instant begin, Instant end) const;
-};
 
 /// What a role means for elections.
 enum class Rank : std::uint8_t {
@@ -28,17 +17,17 @@ enum class Rank : std::uint8_t {
     Proposes, ///< it has won a campaign, but in a protocol without leaders
 };
 
-/// A cause with the fault that it names.
+/// A trigger with the cause behind it.
 struct Explained
 {
-    Cause cause{};
-    EventId fault{};
+    Trigger trigger{};
+    analysis::CausePtr cause{};
     EventId lastHeard{};
 
     void explain(Episode&) const;
 };
 
-/// The condition of members and links at the event that is being read, and who heard whom last.
+/// The roles of members at the event that is being read, and who heard whom last.
 class Cluster
 {
 public:
@@ -46,23 +35,26 @@ public:
     {
         NodeId id{};
         trace::LaneChange lane{}; ///< has no event before the first
-        Impairment down{};
-        Impairment paused{};
+        bool isStopped = false; ///< down or paused
         Instant listensSince{}; ///< its boot, or the end of a gap in its events
         bool inGap = false;
         EventId step{}; ///< its newest
         Instant steppedAt{};
         EventId unheard{}; ///< the note since which the explorer hears nothing from a real node
-        bool isSilent = false; ///< that is told as a fault
 
         [[nodiscard]] bool isUp() const
         {
-            return lane.life == trace::Life::Up && !down.lasts() && !paused.lasts() && !unheard;
+            return lane.life == trace::Life::Up && !isStopped && !unheard;
         }
     };
 
-    explicit Cluster(const trace::Trace&);
+    explicit Cluster(const analysis::Analysis&);
 
+    [[nodiscard]] const analysis::Analysis& facts() const { return *m_facts; }
+    [[nodiscard]] bool has(analysis::Condition::Kind kind, NodeId node) const
+    {
+        return m_facts->conditions().find(kind, node) != nullptr;
+    }
     [[nodiscard]] const trace::Trace& trace() const { return *m_trace; }
     [[nodiscard]] const trace::About& about() const { return m_trace->about(); }
     [[nodiscard]] const trace::Capabilities& source() const { return m_source; }
@@ -91,12 +83,9 @@ public:
 
     void see(EventId, const trace::Event&);
 
-    void cut(NodeId from, NodeId to, const Impairment&);
-    void heal(NodeId from, NodeId to, Instant);
     [[nodiscard]] bool isCut(NodeId from, NodeId to) const;
     [[nodiscard]] bool isHealedAt(NodeId from, NodeId to, Instant) const;
 
-    [[nodiscard]] bool hasCutsOf(EventId episode) const;
     [[nodiscard]] std::uint64_t cutLinks() const; ///< both directions count once
 
     /// The sides of the partition, the largest last. Empty unless the cuts between members are
@@ -106,47 +95,30 @@ public:
     /// Why `receiver` has heard nothing from `sender` until now.
     [[nodiscard]] Explained silence(NodeId sender, NodeId receiver, Instant now) const;
 
-    /// Times since the run began.
-    struct Shortages
-    {
-        Duration leaderless{};
-        Duration quorumless{};
-        std::uint64_t quorum = 0; ///< when it was last lacking
-    };
+    /// Why the node has no leader, or a new one, as its marks say.
+    [[nodiscard]] analysis::CausePtr whyLeaderless(NodeId, EventId, Instant now) const;
 
     /// Call this after each change of a life, a role, a cut or the quorum.
     void review(Instant now);
-    [[nodiscard]] Shortages shortages(Instant now) const;
+
+    /// The lack of a quorum or a leader that covers two thirds of this time.
+    [[nodiscard]] Explained shortage(Instant from, Instant to) const;
 
 private:
-    /// The messages on a link since the last one arrived.
-    struct Traffic
-    {
-        EventId heard{};
-        Instant heardAt{};
-        EventId sent{}; ///< the first
-        Instant sentAt{};
-        EventId drop{}; ///< the newest
-        Instant dropAt{};
-        trace::DropReason reason = trace::DropReason::Loss;
-        std::uint64_t drops = 0;
-    };
-
     [[nodiscard]] std::optional<std::size_t> linkOf(NodeId from, NodeId to) const;
     [[nodiscard]] std::vector<std::vector<NodeId>> components(bool onlyUp) const;
-    void explainByMessages(Explained&, const Traffic&, const Impairment& cut) const;
+    [[nodiscard]] std::vector<analysis::Condition> cuts() const;
+    [[nodiscard]] Explained presentShortage() const;
 
+    const analysis::Analysis* m_facts;
     const trace::Trace* m_trace;
     trace::Capabilities m_source;
     std::vector<Member> m_members;
     std::vector<std::uint32_t> m_places; ///< by id: the place in m_members, plus 1
     std::vector<Rank> m_ranks; ///< by role
-    std::vector<Traffic> m_traffic; ///< empty if the source does not see every message
-    std::map<std::pair<NodeId, NodeId>, Impairment> m_cuts;
-    Shortages m_shortages;
-    Instant m_reviewed{};
-    bool m_lacksLeader = false;
-    bool m_lacksQuorum = false;
+    /// By link: the newest Deliver. Empty if the source does not see every message.
+    std::vector<EventId> m_heard;
+    std::vector<Explained> m_shortages; ///< in order
 };
 
 } // namespace lightcone::episodes

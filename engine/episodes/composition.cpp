@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <numeric>
 
 namespace lightcone::episodes {
 namespace {
@@ -18,15 +17,33 @@ constexpr std::size_t changesSearched = 64;
 /// A fault is said to have changed nothing only after it was observed for this long.
 constexpr Duration leastObservation = 400ms;
 
-bool isRepeatOf(const Episode& first, const Episode& second)
+bool isCost(const Episode& episode)
 {
-    return first.kind == second.kind && first.name == second.name;
+    return episode.kind == Kind::Outage || episode.kind == Kind::LostWrite
+        || episode.cost.failed > 0;
 }
 
-bool isOfClients(Calm calm)
+/// Whether any of some stretches of time touches another one.
+class Stretches
 {
-    return calm == Calm::Served || calm == Calm::Unnoticed;
-}
+public:
+    /// In the order of their beginnings.
+    void add(const Episode& episode)
+    {
+        m_all.emplace_back(episode.from,
+                           m_all.empty() ? episode.to : std::max(m_all.back().second, episode.to));
+    }
+
+    [[nodiscard]] bool touch(Instant from, Instant to) const
+    {
+        const auto after =
+            std::ranges::upper_bound(m_all, to, {}, [](auto each) { return each.first; });
+        return after != m_all.begin() && std::prev(after)->second >= from;
+    }
+
+private:
+    std::vector<std::pair<Instant, Instant>> m_all; ///< with the latest end so far
+};
 
 bool isEarlier(const Episode& one, const Episode& other)
 {
@@ -37,49 +54,46 @@ bool isEarlier(const Episode& one, const Episode& other)
 class Composer
 {
 public:
-    Composer(std::vector<Episode> findings, const Cluster& cluster, Instant now)
+    Composer(std::vector<Episode> findings, const Cluster& cluster, const ServiceTracker& service,
+             Instant now)
         : m_cluster(cluster)
+        , m_service(service)
         , m_now(now)
     {
         std::ranges::stable_sort(findings, isEarlier);
         for (auto& each : findings) {
-            const bool isParent = isChange(each) && each.name != digestName && !each.logged;
-            if (isParent) {
-                m_places.emplace(each.event, m_changes.size());
+            const bool isParent =
+                isChange(each) && !each.is(Type::Earlier) && !each.logged && !each.follows;
+            for (const auto part : isParent ? each.parts : analysis::Faults{}) {
+                m_places.emplace(part, m_changes.size());
             }
             (isParent ? m_changes : m_others).push_back(std::move(each));
         }
     }
 
-    std::vector<Episode> compose(const std::deque<Period>& periods) &&
+    std::vector<Episode> compose() &&
     {
-        judgeChanges(periods);
         std::vector<Episode> list;
         for (auto& each : m_others) {
-            auto* parent = parentOf(each);
-            if (parent != nullptr) {
+            note(each);
+            if (auto* parent = parentOf(each)) {
                 adopt(*parent, std::move(each));
             } else {
                 list.push_back(std::move(each));
             }
         }
-        nestCosts(list);
-        for (auto& each : list) {
-            dropTrifles(each.consequences, true);
-        }
-        foldSimultaneous();
-        for (auto& change : m_changes) {
-            dropTrifles(change.consequences, false);
-            const auto& all = change.consequences;
-            if (isOfClients(change.calm) ? std::ranges::count(all, Kind::Outage, &Episode::kind) > 0
-                                         : !all.empty()) {
-                change.calm = Calm::Unknown;
+        for (std::size_t i = 0; i < m_changes.size(); ++i) {
+            if (m_changes[i].kind == Kind::Fault) {
+                judge(i);
             }
-            list.push_back(std::move(change));
         }
+        nestCosts(list);
+        foldSimultaneous();
+        std::ranges::move(m_changes, std::back_inserter(list));
         std::ranges::stable_sort(list, isEarlier);
         list = folded(std::move(list));
-        dropTrifles(list, true);
+        dropTrifles(list);
+        std::ranges::for_each(list, [this](Episode& each) { sumUpParts(each); });
         return list;
     }
 
@@ -91,99 +105,123 @@ private:
                                         - m_changes.begin());
     }
 
-    [[nodiscard]] Instant endOfPeriod(std::size_t change) const
-    {
-        return change + 1 < m_changes.size() ? m_changes[change + 1].from : m_now;
-    }
-
-    [[nodiscard]] bool isNoticeable(const Episode& episode) const
+    [[nodiscard]] std::string_view meaning(const Episode& episode, std::string_view name) const
     {
         const auto* row =
-            episode.kind == Kind::OfProtocol ? rowNamed(m_cluster.about(), episode.name) : nullptr;
-        return episode.kind == Kind::Outage || episode.kind == Kind::LostWrite
-            || episode.kind == Kind::BrokenCheck
-            || (row != nullptr && !meaningOf(*row, "is").empty());
+            episode.kind == Kind::OfProtocol ? rowNamed(m_cluster.about(), episode.label) : nullptr;
+        return row != nullptr ? meaningOf(*row, name) : std::string_view();
     }
 
-    /// Looks at all that happened between a change and the next, wherever it is told.
-    void judgeChanges(const std::deque<Period>& periods)
+    /// Keeps what speaks against a calm, wherever it is told.
+    void note(const Episode& episode)
     {
-        // How many episodes overlap each period, as differences.
-        std::vector<int> noticed(m_changes.size() + 1);
-        std::vector<int> elections(m_changes.size() + 1);
-        for (const auto& each : m_others) {
-            if (const bool isWon = each.name == "elected" || each.name == "failover";
-                isWon || isNoticeable(each)) {
-                auto& counts = isWon ? elections : noticed;
-                ++counts[std::max<std::size_t>(changesUntil(each.from), 1) - 1];
-                --counts[changesUntil(each.to)];
+        if (isCost(episode) || episode.kind == Kind::BrokenCheck) {
+            m_costs.add(episode);
+            if (episode.is(Type::Outage, Type::Hanging, Type::Unanswered)) {
+                m_outages.add(episode);
             }
-            if (each.name == "outage" && !each.open && each.count == 1) {
-                noteRelief(each);
-            }
+            m_named.insert(episode.faults.begin(), episode.faults.end());
+        } else if (episode.is(Type::Elected, Type::Failover)) {
+            m_elections.add(episode);
+        } else if (episode.is(Type::CatchUp)) {
+            m_catchUps[episode.nodes.front()] = {episode.to, episode.follows};
         }
-        std::partial_sum(noticed.begin(), noticed.end(), noticed.begin());
-        std::partial_sum(elections.begin(), elections.end(), elections.begin());
-        for (std::size_t i = 0; i < m_changes.size(); ++i) {
-            const auto period =
-                std::ranges::lower_bound(periods, m_changes[i].event, {}, &Period::change);
-            if (m_changes[i].kind == Kind::Fault && period != periods.end()
-                && period->change == m_changes[i].event) {
-                judgeFault(i, *period, noticed[i] > 0);
-                auto& calm = m_changes[i].calm;
-                calm = elections[i] > 0 && !isOfClients(calm) ? Calm::Unknown : calm;
-            }
+        if (episode.is(Type::Outage) && episode.evidence.size() > 1) {
+            noteRelief(episode);
         }
     }
 
+    /// The outage has ended with a success. Finds the last recovery from one of its faults.
     void noteRelief(const Episode& outage)
     {
-        const auto count = changesUntil(outage.to - 1ns);
-        auto* change = count > 0 ? &m_changes[count - 1] : nullptr;
-        const bool endsWithAnswer =
-            !outage.evidence.empty() && m_cluster.trace()[outage.evidence.back()].at == outage.to;
-        if (change != nullptr && change->kind == Kind::Recovery
-            && change->from > outage.from + 100ms && endsWithAnswer) {
-            change->servedAfter = outage.to - change->from;
+        for (auto i = changesUntil(outage.to - 1ns);
+             i > 0 && m_changes[i - 1].from > outage.from + 100ms; --i) {
+            auto& change = m_changes[i - 1];
+            if (change.kind == Kind::Recovery
+                && std::ranges::find_first_of(change.faults, outage.faults)
+                    != change.faults.end()) {
+                change.servedAfter = outage.to - change.from;
+                return;
+            }
         }
     }
 
-    void judgeFault(std::size_t place, const Period& period, bool hasTrouble)
+    /// The delay of a fault, and of those of its type that began with it.
+    [[nodiscard]] Duration delayAround(const Episode& fault) const
+    {
+        Duration delay{};
+        const auto first = changesUntil(fault.from - 100ms);
+        for (auto i = first;
+             i < std::min(changesUntil(fault.from + 100ms), first + changesSearched); ++i) {
+            delay += isRepeatOf(m_changes[i], fault) ? m_service.delayOf(m_changes[i])
+                                                     : Duration::zero();
+        }
+        return delay;
+    }
+
+    /// Says what is known of the whole time in which a fault acts. One of a single moment is
+    /// followed until the next change.
+    void judge(std::size_t place)
     {
         auto& fault = m_changes[place];
-        const auto end = endOfPeriod(place);
-        const auto mean = period.mean();
-        const bool isKnown = period.usual > Duration::zero() && period.timed >= 3;
-        const bool isSlower = isKnown && mean - period.usual >= 2ms
-            && mean >= period.usual + period.usual / (period.timed >= 20 ? 3 : 1);
-        if (isSlower) {
-            Episode slower{Kind::Outage, "slower", fault.from, end, end == m_now};
-            slower.event = fault.event;
-            slower.evidence = {fault.event};
-            slower.cost = {.latency = mean, .usualLatency = period.usual};
+        const auto next = changesUntil(fault.from);
+        const auto end = fault.to > fault.from ? fault.to
+            : next < m_changes.size()          ? m_changes[next].from
+                                               : m_now;
+        const auto period = m_service.period(fault.from, end);
+        const auto count = static_cast<std::int64_t>(period.answered);
+        const auto usual = count >= 3 ? m_service.usualBefore(fault, end) : Duration::zero();
+        const auto excess = period.total - usual * count;
+        const auto notable = std::max<Duration>(2ms, usual / (count >= 20 ? 3 : 1)) * count;
+        const bool isSlower = usual > Duration::zero() && excess >= notable;
+        const auto delay = m_service.delayOf(fault);
+        if (isSlower && isDisturbance(fault) && delay >= excess / 8
+            && delayAround(fault) >= excess / 3 * 2) {
+            auto slower = episodeAt(Kind::Outage, Type::Slower, fault.event, fault.from, end);
+            slower.open = fault.open;
+            slower.follows = fault.id();
+            slower.faults = {fault.id()};
+            slower.cost = {.latency = period.total / count, .usualLatency = usual};
             adopt(fault, std::move(slower));
         }
-        const auto& source = m_cluster.source();
-        const auto least = leastObservation * (source.seesEachState ? 1 : 10);
-        if (isSlower || hasTrouble || end - fault.from < least || !source.seesTimes) {
+        if (std::ranges::any_of(fault.consequences, isCost)) {
             return;
         }
-        if (period.done > 0) {
+        const auto& source = m_cluster.source();
+        if (m_named.contains(fault.id())) {
+            fault.calm = Calm::Shared;
+        } else if (end - fault.from < leastObservation * (source.seesEachState ? 1 : 10)
+                   || !source.seesTimes) {
+            fault.calm = Calm::Unknown;
+        } else if (isSlower
+                   || m_costs.touch(fault.from, end + analysis::Availability::leastPatience)) {
+            // While clients hang, they send nothing that it could hit.
+            const bool isIdle = fault.is(Type::Cut, Type::Partition) && source.seesStart
+                && source.seesCauses && m_cluster.facts().mishaps().hitsOf(fault.id()) == 0
+                && !m_outages.touch(fault.from, end);
+            fault.calm = isIdle && fault.healed.empty() ? Calm::NoMessage : Calm::Unknown;
+        } else if (count > 0) {
             // Real nodes show no client that waits for a node that is down or paused.
-            const bool hidesClients = !source.seesStart && !isDisturbance(fault)
-                && fault.name != "cut" && fault.name != "partition";
-            const bool hitLeader =
-                std::ranges::count(fault.consequences, Kind::Election, &Episode::kind) > 0;
-            fault.calm = !hidesClients ? (isKnown ? Calm::Unnoticed : Calm::Served)
-                : hitLeader            ? Calm::Unknown
-                                       : Calm::Served;
-        } else if (!source.seesRequests) {
-            const bool isSpared =
-                !m_cluster.hasShards && std::ranges::count(fault.nodes, m_cluster.leader) == 0;
-            fault.calm = m_cluster.leader && isSpared ? Calm::SameLeader : Calm::Unknown;
-        } else if (period.asked == 0 && !source.readsLines && fault.name != "silence") {
-            fault.calm = Calm::NoRequests;
+            const bool hidesClients =
+                !source.seesStart && !isDisturbance(fault) && !fault.is(Type::Cut, Type::Partition);
+            fault.calm = hidesClients && m_elections.touch(fault.from, end) ? Calm::Unknown
+                : !hidesClients && usual > Duration::zero()                 ? Calm::Unnoticed
+                                                                            : Calm::Served;
+        } else if (fault.consequences.empty() && !m_elections.touch(fault.from, end)) {
+            fault.calm = calmWithoutAnswers(fault, period.wanted);
         }
+    }
+
+    [[nodiscard]] Calm calmWithoutAnswers(const Episode& fault, std::uint64_t wanted) const
+    {
+        const auto& source = m_cluster.source();
+        if (source.seesRequests) {
+            return wanted == 0 && !source.readsLines && !fault.is(Type::Silence) ? Calm::NoRequests
+                                                                                 : Calm::Unknown;
+        }
+        const bool isSpared =
+            !m_cluster.hasShards && std::ranges::count(fault.nodes, m_cluster.leader) == 0;
+        return m_cluster.leader && isSpared ? Calm::SameLeader : Calm::Unknown;
     }
 
     /// A leader can be replaced before its silence is noticed. A real node's evidence begins with
@@ -196,9 +234,10 @@ private:
         for (auto i = count; i > 0 && count - i < changesSearched; --i) {
             auto& change = m_changes[i - 1];
             const bool mayBeEarlier = isPolled || change.from <= election.from
-                || (change.name == "silence" && change.evidence.front() < election.event);
-            if (change.kind == Kind::Fault && mayBeEarlier && change.to >= election.from
-                && election.from - change.from < 30s
+                || (change.type == Type::Silence && change.evidence.front() < election.event);
+            if (change.is(Type::Crash, Type::Stop, Type::DiskFull, Type::Pause, Type::Silence,
+                          Type::Partition)
+                && mayBeEarlier && change.to >= election.from && election.from - change.from < 30s
                 && std::ranges::count(change.nodes, election.former) > 0) {
                 return &change;
             }
@@ -208,93 +247,27 @@ private:
 
     Episode* parentOf(const Episode& episode)
     {
-        if (episode.kind == Kind::Start || episode.kind == Kind::BrokenCheck
-            || episode.name == digestName || isCondition(episode)) {
+        // What a log tells has its own reason and quotations, which a fold would lose.
+        if (episode.isCondition || episode.logged) {
             return nullptr;
         }
-        if (episode.logged) { // It has its own reason and quotations, which a fold would lose.
-            return nullptr;
+        auto follows = episode.follows;
+        if (!episode.nodes.empty() && meaning(episode, "is") == "catchUp") {
+            const auto found = m_catchUps.find(episode.nodes.front());
+            follows = found != m_catchUps.end() && found->second.first >= episode.from
+                ? found->second.second
+                : follows;
         }
-        if (const auto place = m_places.find(episode.follows); place != m_places.end()) {
+        if (const auto place = m_places.find(follows); place != m_places.end()) {
             return &m_changes[place->second];
         }
-        if (episode.name == "overload"
-            && !episode.text.empty()) { // a new load came after the fault
-            return nullptr;
-        }
-        const auto why = episode.cause.kind;
-        if (why == Cause::Kind::HandOver || why == Cause::Kind::Request
-            || why == Cause::Kind::Timer) {
-            return nullptr;
-        }
-        if (episode.kind == Kind::LostWrite && m_failover.first == episode.event) {
-            return m_failover.second;
-        }
-        auto* parent = episode.former && why == Cause::Kind::Unknown && !afterRecovery(episode)
+        // Where a silence cannot be seen, the absence of the former leader is the evidence.
+        const auto& source = m_cluster.source();
+        const bool isBlind = !source.seesStart || !source.seesCauses;
+        return isBlind && episode.kind == Kind::Election && episode.former
+                && episode.trigger.kind == Trigger::Kind::Unknown
             ? faultOfFormer(episode)
             : nullptr;
-        return parent != nullptr ? parent : changeBefore(episode);
-    }
-
-    [[nodiscard]] bool afterRecovery(const Episode& episode) const
-    {
-        const auto count = changesUntil(episode.from);
-        return count > 0 && m_changes[count - 1].kind == Kind::Recovery
-            && episode.from - m_changes[count - 1].from < 2s;
-    }
-
-    /// The number of changes that came before an episode.
-    [[nodiscard]] std::size_t changesBefore(const Episode& episode) const
-    {
-        auto count = changesUntil(episode.from);
-        if (episode.name == "outage") { // it begins with the last answer, just before its fault
-            const auto soon = changesUntil(std::min(episode.to - 1ns, episode.from + 100ms));
-            for (auto i = count; i < soon; ++i) {
-                count = m_changes[i].kind == Kind::Fault ? i + 1 : count;
-            }
-            return count;
-        }
-        while (episode.kind != Kind::Election && count > 0
-               && m_changes[count - 1].from == episode.from
-               && m_changes[count - 1].event > episode.event) {
-            --count;
-        }
-        return count;
-    }
-
-    Episode* changeBefore(const Episode& episode)
-    {
-        const auto count = changesBefore(episode);
-        if (count == 0) {
-            return nullptr;
-        }
-        const auto& source = m_cluster.source();
-        const Duration reach = source.seesEachState && source.seesCauses ? 10s : 30s;
-        auto& newest = m_changes[count - 1];
-        const bool isRecent = episode.from - newest.from < reach / 5;
-        const bool isCost = episode.kind == Kind::Outage;
-        const auto why = episode.cause.kind;
-        const bool isMessage = why == Cause::Kind::Lost || why == Cause::Kind::Late;
-        if (isRecent && !isCost && !isMessage) {
-            return &newest;
-        }
-        for (auto i = count; i > 0 && count - i < changesSearched; --i) {
-            auto& change = m_changes[i - 1];
-            const bool continues = std::ranges::any_of(change.consequences, [&](const auto& each) {
-                return (isRepeatOf(each, episode) || (isCost && each.kind == Kind::Outage))
-                    && episode.from - each.to < Findings::repeatGap;
-            });
-            const bool lasts = change.kind == Kind::Fault && change.to > episode.from;
-            const bool fits = isDisturbance(change)
-                || (!isMessage && (isCost || continues || episode.from - change.from < reach));
-            // A request can fail after the fault that it met is over.
-            if (lasts ? fits
-                      : isCost && continues && episode.name != "outage"
-                        && change.kind == Kind::Fault) {
-                return &change;
-            }
-        }
-        return isRecent ? &newest : nullptr;
     }
 
     /// Several acts of one moment are one entry, unless each may be undone by itself.
@@ -307,9 +280,9 @@ private:
                 return isRepeatOf(other, each) && other.from == each.from;
             };
             const bool mayFold = each.kind == Kind::Recovery
-                ? each.name != "heal" && each.name != "link" && each.name != "clock"
-                    && each.name != "disk"
-                : each.name == "link" && !result.empty()
+                ? each.type != Type::Heal && each.type != Type::Link && each.type != Type::Clock
+                    && each.type != Type::Disk
+                : each.type == Type::Link && !result.empty()
                     && (result.back().count > 1
                         || (i + 1 < m_changes.size() && isSame(m_changes[i + 1])));
             if (!mayFold || result.empty() || !isSame(result.back())) {
@@ -323,17 +296,14 @@ private:
             each.cost = {};
             fold(first, each);
             first.act = first.kind == Kind::Fault ? EventId{} : first.act;
-            first.calm = each.calm;
-            first.servedAfter = each.servedAfter;
+            first.calm = first.calm == each.calm ? each.calm : Calm::Unknown;
+            first.servedAfter = each.servedAfter ? each.servedAfter : first.servedAfter;
         }
         m_changes = std::move(result);
     }
 
-    void adopt(Episode& parent, Episode child)
+    static void adopt(Episode& parent, Episode child)
     {
-        if (child.name == "failover" && isChange(parent)) {
-            m_failover = {child.event, &parent};
-        }
         addCost(parent.cost, child.cost);
         auto& all = parent.consequences;
         // Nodes that have caught up are not told together with those that have not.
@@ -348,48 +318,72 @@ private:
         }
     }
 
-    /// Without a fault, what the clients noticed is told under what happened at that time.
-    void nestCosts(std::vector<Episode>& list)
+    /// Without a fault, single requests are told with the start, the outage or the overload in
+    /// which they waited.
+    static void nestCosts(std::vector<Episode>& list)
     {
-        std::vector<Episode> kept;
-        std::vector<Episode> costs;
-        for (auto& each : list) {
-            const bool isCost = (each.kind == Kind::Outage && each.name != "overload")
-                || each.kind == Kind::LostWrite;
-            (isCost ? costs : kept).push_back(std::move(each));
-        }
-        const auto hosts = std::ssize(kept);
-        for (auto& cost : costs) {
-            const auto after =
-                std::partition_point(kept.begin(), kept.begin() + hosts,
-                                     [&](const Episode& each) { return each.from <= cost.to; });
-            const auto searched = std::min<std::ptrdiff_t>(after - kept.begin(), changesSearched);
-            const auto host = std::find_if(
-                std::reverse_iterator(after), std::reverse_iterator(after - searched),
-                [&](const Episode& each) {
-                    const bool isFirst = each.kind == Kind::Start && cost.from - each.to < 100ms
-                        && (cost.name == "outage" || cost.name == "backlog");
-                    return isFirst
-                        || (each.to >= cost.from && each.kind != Kind::Start && !isChange(each)
-                            && each.kind != Kind::BrokenCheck && each.kind != Kind::CatchUp);
-                });
-            if (host.base() != after - searched) {
-                adopt(*host, std::move(cost));
-            } else {
-                kept.push_back(std::move(cost));
+        const auto isHost = [](const Episode& each) {
+            return each.is(Type::Start, Type::Outage, Type::Overload);
+        };
+        const auto hosts = std::stable_partition(list.begin(), list.end(), isHost);
+        const auto start = std::find_if(list.begin(), hosts,
+                                        [](const Episode& each) { return each.is(Type::Start); });
+        const auto hostOf = [&](const Episode& cost) -> Episode* {
+            const auto next = std::partition_point(
+                list.begin(), hosts, [&](const Episode& each) { return each.from <= cost.to; });
+            if (start != hosts && cost.to - start->to < 1s && cost.from - start->to < 100ms
+                && cost.faults.empty()
+                && cost.is(Type::Slow, Type::Backlog, Type::Overload, Type::Hanging)) {
+                return &*start;
+            }
+            return !isHost(cost) && next != list.begin() && !std::prev(next)->is(Type::Start)
+                    && std::prev(next)->to >= cost.from
+                ? &*std::prev(next)
+                : nullptr;
+        };
+        for (auto each = list.rbegin(); each != list.rend(); ++each) {
+            if (auto* host = each->kind == Kind::Outage && !each->is(Type::Stale) ? hostOf(*each)
+                                                                                  : nullptr) {
+                const auto own = host->cost.latency;
+                adopt(*host, *each);
+                host->cost.latency = host->is(Type::Overload) ? own : host->cost.latency;
+                each->count = 0;
             }
         }
-        list = std::move(kept);
+        std::erase_if(list, [](const Episode& each) { return each.count == 0; });
+    }
+
+    /// Which clients and keys its costs have hit. All clients are not worth a word.
+    void sumUpParts(Episode& episode) const
+    {
+        Episode all;
+        for (auto& each : episode.consequences) {
+            if (isCost(each)) {
+                fold(all, each);
+            }
+            each.clients.clear();
+        }
+        const bool isFew = all.clients.size() < m_service.clients()
+            && episode.cost.unserved == Duration::zero()
+            && (all.cost.latency >= 1s || all.cost.unanswered > 0
+                || (all.open && all.to - episode.from >= 1s));
+        episode.clients.clear();
+        if (episode.kind == Kind::Fault && !episode.is(Type::Earlier)) {
+            episode.clients = isFew ? all.clients : std::vector<NodeId>();
+            episode.ofClients = episode.clients.empty() ? 0 : m_service.clients();
+            episode.keys = all.keys;
+            episode.isBound = all.isBound;
+        }
     }
 
     /// Folds repeats between which no fault or recovery lies.
-    std::vector<Episode> folded(std::vector<Episode> list)
+    static std::vector<Episode> folded(std::vector<Episode> list)
     {
         std::vector<Episode> result;
         std::map<std::pair<Kind, std::string>, std::size_t> newest;
         for (std::size_t i = 0; i < list.size(); ++i) {
             auto& each = list[i];
-            const auto known = newest.find({each.kind, each.name});
+            const auto known = newest.find({each.kind, each.name() + each.label});
             auto* first = known != newest.end() ? &result[known->second] : nullptr;
             if (first != nullptr && folds(*first, each, std::span(list).subspan(i + 1))) {
                 const auto cost = first->cost;
@@ -404,7 +398,7 @@ private:
                 std::erase_if(newest,
                               [](auto& entry) { return entry.first.first != Kind::BrokenCheck; });
             } else {
-                newest[{each.kind, each.name}] = result.size();
+                newest[{each.kind, each.name() + each.label}] = result.size();
             }
             result.push_back(std::move(each));
         }
@@ -417,20 +411,20 @@ private:
         const auto follows = [](const Episode& one, const Episode& next) {
             return isRepeatOf(one, next) && next.from - one.to < 3s;
         };
-        if (isCondition(first)) {
+        if (first.isCondition) {
             return first.open == repeat.open && first.values == repeat.values;
         }
-        if (first.logged && first.name != "elected") {
+        if (first.logged && first.type != Type::Elected) {
             return false;
         }
-        if (first.name != "elected" && first.name != "failover") {
+        if (first.type != Type::Elected && first.type != Type::Failover) {
             return first.kind != Kind::Election || repeat.from - first.to < 10s;
         }
         const auto isThird = [&](const Episode& each) { return follows(repeat, each); };
         const auto isExplained = [](const Episode& each) {
             return each.logged && each.logged->reason != LoggedReason::Unknown;
         };
-        return follows(first, repeat) && repeat.cause.kind == first.cause.kind
+        return follows(first, repeat) && repeat.trigger.kind == first.trigger.kind
             && !isExplained(first) && !isExplained(repeat)
             && (first.count > 1
                 || std::ranges::any_of(later.first(std::min<std::size_t>(later.size(), 4)),
@@ -438,35 +432,37 @@ private:
     }
 
     /// Some things are routine unless they repeat.
-    void dropTrifles(std::vector<Episode>& list, bool isTop) const
+    void dropTrifles(std::vector<Episode>& list) const
     {
-        const bool isSlower = std::ranges::count(list, "slower", &Episode::name) > 0;
         std::erase_if(list, [&](const Episode& each) {
-            std::uint64_t least = each.name == "slow" && (isTop || isSlower) ? 10 : 1;
-            if (const auto* row = each.kind == Kind::OfProtocol
-                    ? rowNamed(m_cluster.about(), each.name)
-                    : nullptr) {
-                const auto times = meaningOf(*row, "times");
-                std::from_chars(times.data(), times.data() + times.size(), least);
-            }
-            return each.count < least && each.consequences.empty();
+            const auto longest = each.is(Type::Hanging) ? each.to - each.from : each.cost.latency;
+            std::uint64_t least = each.is(Type::Slow, Type::Hanging) && longest < 1s ? 10 : 1;
+            const auto times = meaning(each, "times");
+            std::from_chars(times.data(), times.data() + times.size(), least);
+            return each.count < least && each.consequences.empty() && each.faults.empty();
         });
     }
 
     const Cluster& m_cluster;
+    const ServiceTracker& m_service;
     Instant m_now;
     std::vector<Episode> m_changes;
     std::vector<Episode> m_others;
     std::map<EventId, std::size_t> m_places; ///< in m_changes
-    std::pair<EventId, Episode*> m_failover{}; ///< the newest, and where it is told
+    std::set<EventId> m_named; ///< the faults that are a cause of some cost
+    std::map<NodeId, std::pair<Instant, EventId>>
+        m_catchUps; ///< the newest: its end and its recovery
+    Stretches m_costs;
+    Stretches m_outages;
+    Stretches m_elections;
 };
 
 } // namespace
 
 std::vector<Episode> composed(std::vector<Episode> findings, const Cluster& cluster,
-                              const std::deque<Period>& periods, Instant now)
+                              const ServiceTracker& service, Instant now)
 {
-    return Composer(std::move(findings), cluster, now).compose(periods);
+    return Composer(std::move(findings), cluster, service, now).compose();
 }
 
 void shorten(std::vector<Episode>& list)
@@ -477,7 +473,7 @@ void shorten(std::vector<Episode>& list)
     // The start, broken checks, lost writes and the faults that still last stay in sight.
     const auto stays = [](const Episode& each) {
         const auto isLoss = [](const Episode& part) { return part.kind == Kind::LostWrite; };
-        return each.name != digestName
+        return each.type != Type::Earlier
             && (each.kind == Kind::Start || each.kind == Kind::BrokenCheck || each.open
                 || isLoss(each) || std::ranges::any_of(each.consequences, isLoss));
     };

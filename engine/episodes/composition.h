@@ -4,10 +4,10 @@
 
 namespace lightcone::episodes {
 
-/// Nests the findings under the faults and recoveries that they follow, says which faults changed
-/// nothing, and folds repeats.
-std::vector<Episode> composed(std::vector<Episode> findings, const Cluster&,
-                              const std::deque<Period>&, Instant now);
+/// Nests the findings under the faults and recoveries that their evidence leads to, says which
+/// faults changed nothing, and folds repeats.
+std::vector<Episode> composed(std::vector<Episode> findings, const Cluster&, const ServiceTracker&,
+                              Instant now);
 
 /// Replaces the oldest episodes of a long list by one digest.
 void shorten(std::vector<Episode>&);

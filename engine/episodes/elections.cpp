@@ -1,8 +1,9 @@
 #include "engine/episodes/elections.h"
 
-#include "engine/trace/act_kind.h"
+#include "engine/acts/stored_act.h"
 
 #include <algorithm>
+#include <bit>
 
 namespace lightcone::episodes {
 namespace {
@@ -23,7 +24,7 @@ ElectionTracker::ElectionTracker(Cluster& cluster, Findings& findings)
 
 void ElectionTracker::begin(EventId id, Instant at)
 {
-    m_start = {Kind::Start, "start", at, at};
+    m_start = {Kind::Start, Type::Start, at, at};
     m_start.event = id;
     m_start.evidence = {id};
     m_start.amount = static_cast<std::uint64_t>(
@@ -32,9 +33,26 @@ void ElectionTracker::begin(EventId id, Instant at)
 
 void ElectionTracker::seeChange(const Episode& change)
 {
-    m_isDisturbed = m_isDisturbed || change.name != "join";
-    if (change.kind == Kind::Recovery) {
-        m_recoveredAt = change.from;
+    m_isDisturbed = m_isDisturbed || change.type != Type::Join;
+    if (change.kind != Kind::Recovery) {
+        return;
+    }
+    for (auto& [node, series] : m_series) {
+        noteHindrance(node, series, EventId(change.event.value - 1), change.from);
+        const auto& faults = series.hindrance ? series.hindrance->faults : series.episode.faults;
+        if (std::ranges::find_first_of(faults, change.faults) != faults.end()) {
+            series.recoveredAt = change.from;
+            series.recovery = change.id();
+        }
+    }
+}
+
+void ElectionTracker::noteHindrance(NodeId node, Series& series, EventId id, Instant at)
+{
+    const auto cause = m_cluster->facts().hasMarks() ? m_cluster->whyLeaderless(node, id, at)
+                                                     : m_cluster->shortage(at, at).cause;
+    if (analysis::hasObstacles(cause)) {
+        series.hindrance = cause;
     }
 }
 
@@ -43,9 +61,15 @@ void ElectionTracker::seeTimer(EventId id, const trace::Event& event)
 {
     const auto found = m_series.find(event.node);
     if (found != m_series.end() && found->second.episode.open && found->second.timer == event.tag) {
-        ++found->second.episode.amount;
-        found->second.newest = id;
-        found->second.newestAt = event.at;
+        auto& series = found->second;
+        if (std::has_single_bit(series.episode.amount) || series.episode.amount % 8 == 0) {
+            noteHindrance(event.node, series, EventId(id.value - 1), event.at);
+            blame(series.episode, series.hindrance,
+                  Duration(std::min<std::uint64_t>(series.episode.amount, 8)));
+        }
+        ++series.episode.amount;
+        series.newest = id;
+        series.newestAt = event.at;
     }
 }
 
@@ -77,6 +101,8 @@ bool ElectionTracker::seeLane(const trace::LaneChange& before, const trace::Lane
     } else if (series != m_series.end() && series->second.episode.open) {
         series->second.episode.open = false;
         series->second.episode.to = event.at;
+        series->second.hasFollowed = rank != Rank::Leads && event.kind == trace::Kind::Deliver
+            && m_cluster->leads(m_cluster->leader) && after.epoch == m_cluster->leaderEpoch;
     }
     if (rank != Rank::Leads) {
         return false;
@@ -113,15 +139,25 @@ bool ElectionTracker::isNewLeader(const trace::LaneChange& before,
 
 void ElectionTracker::campaign(const trace::LaneChange& lane, const trace::Event& event)
 {
+    // A node that has followed a leader since its last campaign begins anew.
+    if (const auto old = m_series.find(lane.node);
+        old != m_series.end() && old->second.hasFollowed) {
+        if (old->second.episode.amount > 1) {
+            m_findings->add(old->second.episode);
+        }
+        m_series.erase(old);
+    }
     auto [entry, isNew] = m_series.try_emplace(lane.node);
     auto& series = entry->second;
     if (isNew) {
-        series.episode = {Kind::Election, "unwon", event.at, event.at};
+        series.episode = {Kind::Election, Type::Unwon, event.at, event.at};
         series.episode.event = lane.event;
         series.episode.nodes = {lane.node};
         series.episode.former = m_cluster->leader;
         series.episode.evidence = {lane.event};
-        whyCampaign(lane.node, lane.event, event).explain(series.episode);
+        const auto why = whyCampaign(lane.node, lane.event, event);
+        why.explain(series.episode);
+        series.beginning = why.cause;
     }
     series.episode.open = true;
     ++series.episode.amount;
@@ -135,35 +171,41 @@ void ElectionTracker::campaign(const trace::LaneChange& lane, const trace::Event
 Explained ElectionTracker::whyCampaign(NodeId node, EventId id, const trace::Event& step) const
 {
     const auto& trace = m_cluster->trace();
-    const auto because = [&](Cause::Kind kind, NodeId who, EventId evidence) {
+    const auto because = [&](Trigger::Kind kind, NodeId who, EventId evidence) {
         return Explained{
             {.kind = kind, .node = who, .from = step.at, .to = step.at, .evidence = evidence}};
     };
     if (m_cluster->source().seesCauses && step.kind == trace::Kind::Deliver) {
         if (step.detail == static_cast<std::uint8_t>(trace::Channel::Request)) {
-            return because(Cause::Kind::Request, node, id);
+            return because(Trigger::Kind::Request, node, id);
         }
         if (step.peer == m_cluster->leader && m_cluster->leads(step.peer)) {
-            return because(Cause::Kind::HandOver, step.peer, id);
+            return because(Trigger::Kind::HandOver, step.peer, id);
         }
     }
     if (const EventId act(id.value - 1); act && step.kind == trace::Kind::Timer
-        && trace::actKindOf(trace[act]) == trace::ActKind::FireTimer) {
-        return because(Cause::Kind::Timer, node, act);
+        && acts::actOf(trace.about(), trace[act]).verb == acts::Verb::FireTimer) {
+        return because(Trigger::Kind::Timer, node, act);
     }
-    return whySilent(node, step.at);
+    // Marks know which messages it has missed. Without them, only a complete silence shows.
+    auto found = whySilent(node, step.at);
+    const auto marked = m_cluster->whyLeaderless(node, id, step.at);
+    return marked && (!found.cause || found.cause->faults != marked->faults) ? Explained{{}, marked}
+                                                                             : found;
 }
 
 Explained ElectionTracker::whySilent(NodeId receiver, Instant now) const
 {
     auto found = m_cluster->silence(m_cluster->leader, receiver, now);
-    if (found.cause.kind == Cause::Kind::Unknown && m_stepDown) {
-        found = {{.kind = Cause::Kind::SteppedDown,
+    if (!found.cause && m_stepDown) {
+        found = {{.kind = Trigger::Kind::SteppedDown,
                   .node = m_cluster->leader,
                   .from = m_stepDown->from,
                   .to = now,
                   .evidence = m_stepDown->event},
-                 m_stepDown->follows};
+                 m_stepDown->reasons.empty()
+                     ? nullptr
+                     : std::make_shared<const analysis::Cause>(m_stepDown->reasons.front().cause)};
     }
     return found;
 }
@@ -171,16 +213,22 @@ Explained ElectionTracker::whySilent(NodeId receiver, Instant now) const
 void ElectionTracker::stepDown(const trace::LaneChange& lane, Instant at)
 {
     endStepDown(at);
-    m_stepDown = Episode{Kind::Election, "stepDown", at, at, true};
+    m_stepDown = Episode{Kind::Election, Type::StepDown, at, at, true};
     m_stepDown->event = lane.event;
     m_stepDown->nodes = {lane.node};
     m_stepDown->evidence = {lane.event};
-    // Which peers it needed is the protocol's matter. So the newest fault that silenced one of them
-    // is where this is told, and no cause is claimed.
-    for (const auto& peer : m_cluster->members()) {
-        m_stepDown->follows =
-            std::max(m_stepDown->follows, m_cluster->silence(peer.id, lane.node, at).fault);
+    if (m_cluster->facts().hasMarks()) {
+        blame(*m_stepDown, m_cluster->whyLeaderless(lane.node, lane.event, at));
+        return;
     }
+    analysis::CausePtr cause;
+    std::size_t silent = 0;
+    for (const auto& peer : m_cluster->members()) {
+        const auto why = m_cluster->silence(peer.id, lane.node, at).cause;
+        cause = analysis::joined(cause, why);
+        silent += why ? 1 : 0;
+    }
+    blame(*m_stepDown, 2 * silent >= m_cluster->members().size() ? cause : nullptr);
 }
 
 void ElectionTracker::endStepDown(Instant at)
@@ -199,21 +247,25 @@ void ElectionTracker::takeCampaigns(Episode& election)
 {
     const auto winner = election.nodes.front();
     std::optional<Episode> first;
+    analysis::CausePtr beginning;
+    EventId recovery; // for which the winner had to wait
     for (auto entry = m_series.begin(); entry != m_series.end();) {
         auto& [node, series] = *entry;
         auto episode = series.episode;
-        if (m_cluster->isCut(node, winner) || m_cluster->isCut(winner, node)) {
+        if (series.hasFollowed || m_cluster->isCut(node, winner)
+            || m_cluster->isCut(winner, node)) {
             ++entry;
             continue;
         }
-        if (m_recoveredAt > episode.from + shortCampaign) {
-            const bool goesOn = node == winner || series.newestAt >= m_recoveredAt;
+        if (series.recoveredAt > episode.from + shortCampaign) {
+            const bool goesOn = node == winner || series.newestAt >= series.recoveredAt;
             episode.amount -= goesOn && episode.amount > 1 ? 1 : 0;
             episode.to = std::min(episode.open ? election.to : episode.to,
-                                  std::max(series.newestAt, *m_recoveredAt));
+                                  std::max(series.newestAt, *series.recoveredAt));
             episode.open = false;
             m_findings->add(episode);
-            episode = {.from = std::max(series.newestAt, *m_recoveredAt),
+            recovery = node == winner ? series.recovery : recovery;
+            episode = {.from = std::max(series.newestAt, *series.recoveredAt),
                        .event = series.newest,
                        .amount = 1};
             if (!goesOn) {
@@ -226,17 +278,20 @@ void ElectionTracker::takeCampaigns(Episode& election)
             election.event = episode.event;
             election.from = episode.from;
         }
-        const bool isKnown = episode.cause.kind != Cause::Kind::Unknown;
+        const bool isKnown = episode.trigger.kind != Trigger::Kind::Unknown
+            || (series.beginning && !episode.reasons.empty());
         if (isKnown && (!first || node == winner)) {
             first = std::move(episode);
+            beginning = series.beginning;
         }
         entry = m_series.erase(entry);
     }
-    if (first) {
+    election.follows = recovery;
+    if (first && !recovery) {
         election.evidence.insert(election.evidence.begin(), first->evidence.begin(),
                                  first->evidence.end());
-        election.cause = first->cause;
-        election.follows = first->follows;
+        election.trigger = first->trigger;
+        blame(election, beginning);
     } else if (election.event != election.evidence.front()) {
         election.evidence.insert(election.evidence.begin(), election.event);
     }
@@ -248,12 +303,20 @@ void ElectionTracker::explainTakeover(Episode& election) const
 {
     const auto& cluster = *m_cluster;
     const bool votes = cluster.hasFacet(describe::Facet::Votes) || cluster.source().readsLines;
-    election.name = votes ? "elected" : "failover";
-    auto found = cluster.silence(election.former, election.nodes.front(), election.to);
-    for (const auto& member : cluster.members()) {
-        if (found.cause.kind == Cause::Kind::Unknown && member.isUp() && !votes) {
-            found = cluster.silence(election.former, member.id, election.to);
-        }
+    election.type = votes ? Type::Elected : Type::Failover;
+    const auto winner = election.nodes.front();
+    // Where a node of another role decides, such as a monitor, only what that one missed counts.
+    const auto& members = cluster.about().members;
+    const auto self = std::ranges::find(members, winner, &node::Member::id);
+    const auto other = std::ranges::find_if(
+        members, [&](const node::Member& each) { return !votes && each.role != self->role; });
+    auto found =
+        cluster.silence(election.former, other != members.end() ? other->id : winner, election.to);
+    if (cluster.facts().hasMarks()) {
+        const auto marked = cluster.whyLeaderless(winner, election.event, election.to);
+        found = marked && found.cause && found.cause->faults == marked->faults
+            ? found
+            : Explained{{}, marked};
     }
     found.explain(election);
 }
@@ -261,7 +324,7 @@ void ElectionTracker::explainTakeover(Episode& election) const
 void ElectionTracker::win(const trace::LaneChange& lane, Instant at, bool isFirstSight)
 {
     auto& cluster = *m_cluster;
-    Episode election{Kind::Election, "elected", at, at};
+    Episode election{Kind::Election, Type::Elected, at, at};
     election.event = lane.event;
     election.nodes = {lane.node};
     election.evidence = {lane.event};
@@ -274,7 +337,7 @@ void ElectionTracker::win(const trace::LaneChange& lane, Instant at, bool isFirs
     const bool hasTerms = cluster.hasFacet(describe::Facet::Votes) || cluster.source().readsLines;
     if (hasTerms && lane.epoch != 0 && lane.epoch == cluster.leaderEpoch
         && election.former != lane.node && cluster.leads(election.former)) {
-        election.name = "rival";
+        election.type = Type::Rival;
         election.epoch = lane.epoch;
     }
     // The first polls of a cluster with shards find one leader after the other.
@@ -287,7 +350,7 @@ void ElectionTracker::win(const trace::LaneChange& lane, Instant at, bool isFirs
     } else if (!cluster.leader && !m_isDisturbed
                && election.amount <= 2 * cluster.members().size()) {
         m_start.nodes = election.nodes;
-        m_start.text = election.amount > 0 ? "elected" : "";
+        m_start.isWon = election.amount > 0;
         m_start.from = election.amount > 0 ? election.from : m_start.from;
         m_start.to = at;
         m_start.epoch = election.epoch;

@@ -31,9 +31,15 @@ private:
         EventId newest{};
         Instant newestAt{};
         std::optional<std::uint16_t> timer{}; ///< that began a campaign
+        analysis::CausePtr beginning{}; ///< why its first campaign began
+        analysis::CausePtr hindrance{}; ///< why its newest failed campaign has failed
+        std::optional<Instant> recoveredAt{}; ///< when a recovery ended that
+        EventId recovery{};
+        bool hasFollowed = false;
     };
 
     void campaign(const trace::LaneChange&, const trace::Event&);
+    void noteHindrance(NodeId, Series&, EventId, Instant);
     [[nodiscard]] Explained whyCampaign(NodeId, EventId, const trace::Event&) const;
     [[nodiscard]] Explained whySilent(NodeId receiver, Instant now) const;
     [[nodiscard]] bool isNewLeader(const trace::LaneChange& before,
@@ -48,7 +54,6 @@ private:
     Findings* m_findings;
     Episode m_start;
     bool m_isDisturbed = false;
-    std::optional<Instant> m_recoveredAt;
     std::map<NodeId, Series> m_series;
     std::optional<Episode> m_stepDown; ///< while nobody leads after it
 };

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "engine/analysis/availability.h"
+#include "engine/analysis/cause.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/episodes/logged_episode.h"
@@ -9,6 +11,10 @@
 #include <string>
 #include <utility>
 #include <vector>
+
+namespace lightcone::acts {
+enum class Verb : std::uint8_t;
+}
 
 /// What happened in a run, what it cost and why, as values. README.md lists the names of each kind.
 namespace lightcone::episodes {
@@ -25,8 +31,66 @@ enum class Kind : std::uint8_t {
     OfProtocol, ///< a row of the protocol's card
 };
 
-/// Why an episode happened. Each kind but Unknown has evidence in the trace.
-struct Cause
+/// Finer than the kind. JSON has these names.
+enum class Type : std::uint8_t {
+    Labelled, ///< a row of the card, or a check
+    Start,
+    Earlier, ///< the digest of many old episodes
+    // Faults. The last five are recoveries too.
+    Crash,
+    Stop,
+    DiskFull,
+    Pause,
+    Silence,
+    Partition,
+    Cut,
+    Close,
+    Message,
+    DiskReplaced,
+    Link,
+    Network,
+    Rule,
+    Clock,
+    Disk,
+    // Recoveries.
+    Restart,
+    Resume,
+    Answer,
+    Heal,
+    Join,
+    // Elections.
+    Elected,
+    Failover,
+    Unwon,
+    StepDown,
+    Rival,
+    // What clients notice.
+    Outage,
+    Refused,
+    Failed,
+    Unanswered,
+    Hanging,
+    Slow,
+    Slower,
+    Overload,
+    Backlog,
+    Stale,
+    // Replicas.
+    Lag,
+    CatchUp,
+    Divergence,
+    LostWrite,
+    // Of watches and logs.
+    SilentAddress,
+    Unasked,
+    Leads,
+    Added,
+    Removed,
+    Full,
+};
+
+/// What began an election or a silence, in short. Each kind but Unknown has evidence in the trace.
+struct Trigger
 {
     enum class Kind : std::uint8_t {
         Unknown,
@@ -56,7 +120,16 @@ struct Cause
     std::uint64_t count = 0;
     EventId evidence{}; ///< the crash, the cut, the lost message
 
-    friend bool operator==(const Cause&, const Cause&) = default;
+    friend bool operator==(const Trigger&, const Trigger&) = default;
+};
+
+/// One cause of an episode, and how much of it that explains.
+struct Reason
+{
+    analysis::Cause cause{};
+    Duration weight{};
+
+    friend bool operator==(const Reason&, const Reason&) = default;
 };
 
 /// What the clients noticed.
@@ -65,25 +138,30 @@ struct Cost
     Duration unserved{}; ///< they asked, and no request succeeded
     std::uint64_t refused = 0; ///< requests
     std::uint64_t unanswered = 0; ///< requests that their clients gave up
-    Duration latency{}; ///< of slow answers
+    std::uint64_t failed = 0; ///< requests that were answered with a failure
+    std::uint64_t slow = 0; ///< requests that succeeded late
+    std::uint64_t stale = 0; ///< reads
+    Duration latency{}; ///< the longest of slow requests; the mean, if all have become slower
     Duration usualLatency{}; ///< before them; zero if it is not known
 
     friend bool operator==(const Cost&, const Cost&) = default;
 };
 
-/// What is known to have stayed as it was after a fault.
+/// What is known of the whole time in which a fault acted, if no cost is told under it.
 enum class Calm : std::uint8_t {
     Unknown, ///< something changed, or it was not observed for long enough
     NoRequests, ///< nothing followed, but no client asked
     Served, ///< clients were served; their latency before is not known
     Unnoticed, ///< clients were served as fast as before
     SameLeader, ///< the source sees no clients, and the leader stayed
+    NoMessage, ///< a fault of links has hit no message, while other faults had costs
+    Shared, ///< it is a cause of a cost that is told under another fault
 };
 
 struct Episode
 {
     Kind kind = Kind::Start;
-    std::string name{}; ///< finer than the kind: "crash", "partition", "inDoubt"
+    Type type = Type::Start;
     Instant from{};
     Instant to{};
     bool open = false; ///< it has not ended; a fault ends when it is mended
@@ -96,9 +174,15 @@ struct Episode
     std::vector<EventId> evidence{}; ///< the few events that show it, in order
     std::vector<Episode> consequences{}; ///< told under its title, and not again in the list
 
-    Cause cause{};
+    std::string label{}; ///< of Type::Labelled: "inDoubt"
+    acts::Verb verb{}; ///< of `act`
+    analysis::Faults parts{}; ///< of a fault: all ids by which the analysis knows it
+    Trigger trigger{};
+    std::vector<Reason> reasons{}; ///< the largest first
+    analysis::Faults faults{}; ///< all that its evidence leads to; of a change, those that it ends
     Cost cost{}; ///< with that of its consequences
-    EventId follows{}; ///< `event` of the fault that its cause names; none: it only comes after
+    EventId
+        follows{}; ///< id() of the fault or recovery under which it is told; none: it stands alone
     std::optional<Duration> servedAfter{}; ///< a recovery after which an outage ended
 
     NodeId former{}; ///< the leader before an election
@@ -108,22 +192,35 @@ struct Episode
     std::string text{}; ///< quoted: a fault's settings, a check's explanation, a line of a log
     std::vector<std::pair<std::string, std::string>> values{}; ///< for the words of a card's row
 
+    std::vector<NodeId> clients{}; ///< whose requests it has held up, if that is only a part
+    std::uint64_t ofClients = 0; ///< how many have asked at all
+    std::vector<std::string> keys{}; ///< of those requests, where nodes own keys; in order
+    std::vector<std::pair<NodeId, NodeId>> healed{}; ///< the cut links that a partition heals
+
+    bool isBound = false; ///< `amount` is the largest of several, or there are more `keys`
+    bool isWhole = false; ///< no link is cut after this healing
+    bool isWon = false; ///< the first leader was elected
+    bool isCondition = false; ///< the present is told with its title while it lasts
     bool isOfNemesis = false; ///< a test has chosen its act at random
     Duration grain{}; ///< how exact its times are; zero: exact
-    std::optional<LoggedEpisode> logged{}; ///< if an import has found it; then it has no `cause`
+    std::optional<LoggedEpisode> logged{}; ///< if an import has found it; then it has no `trigger`
+
+    /// "crash", "inDoubt"
+    [[nodiscard]] std::string name() const;
+
+    /// How the analysis knows a fault or a recovery.
+    [[nodiscard]] EventId id() const { return act ? act : event; }
+
+    template <class... Types>
+    [[nodiscard]] bool is(Types... types) const
+    {
+        return ((type == types) || ...);
+    }
 
     friend bool operator==(const Episode&, const Episode&) = default;
 };
 
-/// A time in which clients asked and no request succeeded.
-struct Outage
-{
-    Instant from{};
-    Instant to{};
-    bool open = false;
-
-    friend bool operator==(const Outage&, const Outage&) = default;
-};
+using analysis::Outage;
 
 /// The cluster at the end of a story.
 struct Present

@@ -1,7 +1,8 @@
 #include "engine/episodes/faults.h"
 
+#include "engine/acts/stored_act.h"
 #include "engine/picture/drawing/sentence.h"
-#include "engine/trace/act_kind.h"
+#include "engine/trace/card_scope.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/logged.h"
 #include "engine/trace/silence.h"
@@ -14,25 +15,7 @@ namespace {
 /// Rules that are never removed would otherwise pile up.
 constexpr std::size_t mostOpenFaults = 256;
 
-/// The words of an act's line, which is in the scenario language.
-std::vector<std::string> wordsOfLine(std::string_view line)
-{
-    std::vector<std::string> words;
-    while (!line.empty()) {
-        const auto end = std::min(line.find(' '), line.size());
-        words.emplace_back(line.substr(0, end));
-        line.remove_prefix(std::min(end + 1, line.size()));
-    }
-    return words;
-}
-
-/// "latency=50ms loss=20%" of "link n1 n2 latency=50ms loss=20%".
-std::string settingsOfLine(const std::string& line)
-{
-    const auto query = line.rfind(')');
-    const auto equals = line.find('=', query == std::string::npos ? 0 : query);
-    return equals == std::string::npos ? "" : line.substr(line.rfind(' ', equals) + 1);
-}
+using Wrong = analysis::Condition::Kind;
 
 std::vector<std::pair<std::string, std::string>> valuesOfRule(const trace::Event& event,
                                                               const trace::About& about)
@@ -52,24 +35,19 @@ std::vector<std::pair<std::string, std::string>> valuesOfRule(const trace::Event
     return values;
 }
 
-bool isAmong(std::string_view name, std::initializer_list<std::string_view> names)
-{
-    return std::ranges::find(names, name) != names.end();
-}
-
 } // namespace
 
 bool isDisturbance(const Episode& episode)
 {
     return episode.kind == Kind::Fault
-        && !isAmong(episode.name,
-                    {"crash", "stop", "diskFull", "pause", "silence", "partition", "cut", "close",
-                     "message", "diskReplaced", digestName});
+        && episode.is(Type::Link, Type::Network, Type::Rule, Type::Clock, Type::Disk,
+                      Type::Labelled);
 }
 
-FaultTracker::FaultTracker(Cluster& cluster, Findings& findings,
+FaultTracker::FaultTracker(Cluster& cluster, analysis::Conditions& conditions, Findings& findings,
                            std::function<void(const Episode&)> changed)
     : m_cluster(&cluster)
+    , m_conditions(&conditions)
     , m_findings(&findings)
     , m_changed(std::move(changed))
 {
@@ -110,7 +88,7 @@ void FaultTracker::see(EventId id, const trace::Event& event)
         break;
     case Kind::Drop:
     case Kind::Note:
-        if (m_current && m_current->name == "close" && event.at == m_current->from) {
+        if (m_current && m_current->type == Type::Close && event.at == m_current->from) {
             m_current->amount += event.kind == Kind::Drop ? 1 : 0;
         }
         if (m_current && event.at > m_current->from && m_cluster->source().seesStart
@@ -128,7 +106,7 @@ void FaultTracker::see(EventId id, const trace::Event& event)
 /// The nemesis of a workload makes some partitions link by link, with an act for each.
 bool FaultTracker::joinsCuts(const trace::Event& event) const
 {
-    return m_cluster->source().hasWorkload && m_current && m_current->name == "cut"
+    return m_cluster->source().hasWorkload && m_current && m_current->type == Type::Cut
         && m_current->from == event.at;
 }
 
@@ -138,49 +116,42 @@ void FaultTracker::seeAct(EventId id, const trace::Event& event)
     if (m_cluster->source().readsLines) {
         return;
     }
-    const auto line = trace::textOf(event);
-    const auto words = wordsOfLine(line);
-    if (words.size() < 2) {
-        return;
-    }
-    const bool replaces = words.front() == "disk" && words.back() == "replace";
-    const bool closes = words.front() == "close";
-    if (!replaces && !closes && !isAmong(words.front(), {"drop", "delay", "duplicate"})) {
+    using acts::Verb;
+    const auto act = acts::actOf(m_cluster->about(), event);
+    const bool isOfMessage = act.verb == Verb::DropMessage || act.verb == Verb::DelayMessage
+        || act.verb == Verb::DuplicateMessage;
+    if (!isOfMessage && act.verb != Verb::ReplaceDisk && act.verb != Verb::Close) {
         return;
     }
     finish();
-    m_current = Episode{Kind::Fault,
-                        replaces     ? "diskReplaced"
-                            : closes ? "close"
-                                     : "message",
-                        event.at, event.at};
-    m_current->event = m_current->act = id;
-    m_current->evidence = {id};
-    m_current->text = words.front();
-    for (const auto& member : m_cluster->about().members) {
-        if (std::ranges::count(words, member.name) > 0) {
-            addNode(m_current->nodes, member.id);
-        }
+    m_current = episodeAt(Kind::Fault,
+                          isOfMessage                   ? Type::Message
+                              : act.verb == Verb::Close ? Type::Close
+                                                        : Type::DiskReplaced,
+                          id, event.at, event.at);
+    m_current->act = id;
+    m_current->verb = act.verb;
+    for (const auto node : act.nodes) {
+        addNode(m_current->nodes, node);
     }
 }
 
-Episode& FaultTracker::current(Kind kind, std::string_view name, EventId id,
-                               const trace::Event& event)
+Episode& FaultTracker::current(Kind kind, Type type, EventId id, const trace::Event& event)
 {
     const auto& trace = m_cluster->trace();
-    const bool hasAct = event.cause && event.cause < id && !m_cluster->source().readsLines
-        && trace[event.cause].kind == trace::Kind::Act;
-    const auto act = hasAct ? event.cause : EventId{};
+    const auto fault = m_conditions->faultOf(id);
+    const auto act = fault != id ? fault : EventId{};
     const bool continues = m_current && m_current->act == act
-        && (act || (m_current->name == name && m_current->from == event.at));
-    if (!continues && !(name == "cut" && joinsCuts(event))) {
+        && (act
+            || (m_current->type == type && m_current->from == event.at && type != Type::DiskFull));
+    if (!continues && !(type == Type::Cut && joinsCuts(event))) {
         finish();
-        m_current = Episode{kind, std::string(name), event.at, event.at};
-        m_current->event = id;
+        m_current = episodeAt(kind, type, id, event.at, event.at);
         m_current->act = act;
+        m_current->verb = acts::actOf(trace.about(), trace[fault]).verb;
         m_current->isOfNemesis = act && trace[act].detail == trace::actOfNemesis;
-        m_current->evidence = {id};
     }
+    analysis::addFaults(m_current->parts, {fault});
     return *m_current;
 }
 
@@ -193,49 +164,40 @@ void FaultTracker::seeLife(EventId id, const trace::Event& event)
         return;
     }
     const auto reason = static_cast<trace::CrashReason>(event.detail);
-    const auto* name = event.kind == trace::Kind::Pause ? "pause"
-        : event.kind == trace::Kind::Resume             ? "resume"
-        : event.kind == trace::Kind::Start              ? "join"
-        : event.kind == trace::Kind::Restart            ? "restart"
-        : reason == trace::CrashReason::DiskFull        ? "diskFull"
-        : reason == trace::CrashReason::Stopped         ? "stop"
-                                                        : "crash";
+    const auto type = event.kind == trace::Kind::Pause ? Type::Pause
+        : event.kind == trace::Kind::Resume            ? Type::Resume
+        : event.kind == trace::Kind::Start             ? Type::Join
+        : event.kind == trace::Kind::Restart           ? Type::Restart
+        : reason == trace::CrashReason::DiskFull       ? Type::DiskFull
+        : reason == trace::CrashReason::Stopped        ? Type::Stop
+                                                       : Type::Crash;
     const bool harms = event.kind == trace::Kind::Crash || event.kind == trace::Kind::Pause;
-    auto& episode = current(harms ? Kind::Fault : Kind::Recovery, name, id, event);
+    auto& episode = current(harms ? Kind::Fault : Kind::Recovery, type, id, event);
     addNode(episode.nodes, event.node);
     if (const auto logged =
             m_cluster->source().readsLines ? trace::loggedOf(event) : std::nullopt) {
         episode.text = logged->inferred ? "" : logged->text.substr(0, logged->text.find('\n'));
     }
-    for (auto* impairment : {&member->down, &member->paused}) {
-        const bool ends = impairment == &member->paused || event.kind == trace::Kind::Restart;
-        impairment->to = ends && impairment->lasts() ? event.at : impairment->to;
-    }
-    if (harms) {
-        (event.kind == trace::Kind::Crash ? member->down : member->paused) = {episode.event, id,
-                                                                              event.at};
+    if (const auto* full =
+            type == Type::DiskFull ? m_conditions->find(Wrong::BadDisk, event.node) : nullptr) {
+        episode.follows = full->fault;
     }
 }
 
 void FaultTracker::seeCut(EventId id, const trace::Event& event)
 {
     const bool cuts = event.kind == trace::Kind::Cut;
-    auto& episode = current(cuts ? Kind::Fault : Kind::Recovery, cuts ? "cut" : "heal", id, event);
+    auto& episode =
+        current(cuts ? Kind::Fault : Kind::Recovery, cuts ? Type::Cut : Type::Heal, id, event);
     if (cuts && episode.kind == Kind::Recovery) { // a new partition first heals the old one's links
         episode.kind = Kind::Fault;
-        episode.name = "cut";
+        episode.type = Type::Cut;
         episode.amount = 0;
         episode.nodes.clear();
     }
     const bool both = event.detail == static_cast<std::uint8_t>(trace::Direction::Both);
-    for (const auto& [from, to] :
-         {std::pair(event.node, event.peer),
-          both ? std::pair(event.peer, event.node) : std::pair(event.node, event.peer)}) {
-        if (cuts) {
-            m_cluster->cut(from, to, {episode.event, id, event.at});
-        } else {
-            m_cluster->heal(from, to, event.at);
-        }
+    if (!cuts && episode.verb == acts::Verb::Partition) {
+        episode.healed.emplace_back(event.node, event.peer);
     }
     if (cuts == (episode.kind == Kind::Fault)) {
         ++episode.amount;
@@ -251,23 +213,22 @@ void FaultTracker::seeCut(EventId id, const trace::Event& event)
 void FaultTracker::seeCondition(EventId id, const trace::Event& event)
 {
     const auto& trace = m_cluster->trace();
-    const auto line = event.cause && event.cause < id ? trace::textOf(trace[event.cause]) : "";
+    const auto act = acts::actOf(trace.about(), trace[m_conditions->faultOf(id)]);
     auto text = picture::conditionOf(event);
-    std::string name = "rule";
+    auto type = Type::Rule;
     bool mends = event.detail == 0;
     if (event.kind == trace::Kind::Link) {
-        name = event.node ? "link" : "network";
-        const auto act =
-            line.empty() ? trace::ActKind::Other : trace::actKindOf(trace[event.cause]);
-        mends = act == trace::ActKind::ResetLinks || act == trace::ActKind::Heal;
-        text = line.empty() ? text : settingsOfLine(line);
+        type = event.node ? Type::Link : Type::Network;
+        mends = act.verb == acts::Verb::ResetLink || act.verb == acts::Verb::ResetNetwork
+            || act.verb == acts::Verb::Heal;
+        text = act.settings.empty() ? text : act.settings;
     } else if (event.kind != trace::Kind::Rule) {
-        name = event.kind == trace::Kind::Clock ? "clock" : "disk";
+        type = event.kind == trace::Kind::Clock ? Type::Clock : Type::Disk;
         mends = picture::restoresCondition(event);
-        text = event.kind == trace::Kind::Clock && !line.empty() ? settingsOfLine(line) : text;
+        text = event.kind == trace::Kind::Clock && !act.settings.empty() ? act.settings : text;
     }
-    auto& episode = current(mends ? Kind::Recovery : Kind::Fault, name, id, event);
-    if (episode.name != name) {
+    auto& episode = current(mends ? Kind::Recovery : Kind::Fault, type, id, event);
+    if (episode.type != type) {
         return;
     }
     ++episode.amount;
@@ -276,10 +237,11 @@ void FaultTracker::seeCondition(EventId id, const trace::Event& event)
     episode.text = std::move(text);
     if (event.kind == trace::Kind::Rule) {
         episode.values = valuesOfRule(event, m_cluster->about());
-        if (mends) { // one act can remove several
-            mend(event.at, [&](const Episode& each) { return each.values == episode.values; });
-        }
-    } else if (name == "link" && event.detail == static_cast<int>(trace::Direction::OneWay)) {
+    } else if (type == Type::Disk && event.payload) {
+        const auto disk = event.payload->describe();
+        episode.values = {
+            {"kind", trace::CardScope(trace.about(), &disk).word("kind").value_or("")}};
+    } else if (type == Type::Link && event.detail == static_cast<int>(trace::Direction::OneWay)) {
         episode.groups = {{event.node}, {event.peer}};
     }
 }
@@ -289,19 +251,21 @@ void FaultTracker::seeContact(EventId id, const trace::Event& event)
     const bool isCrash = event.kind == trace::Kind::Crash;
     const auto contact = trace::contactOf(m_cluster->about(), event);
     auto* member = contact || isCrash ? m_cluster->find(event.node) : nullptr;
-    if (member == nullptr || member->down.lasts()) {
+    if (member == nullptr || m_cluster->has(Wrong::Down, member->id)) {
         return;
     }
     if (!isCrash && contact != trace::Contact::Heard) {
         member->unheard = member->unheard ? member->unheard : id;
         return;
     }
-    if (member->isSilent) {
+    const bool wasSilent = m_cluster->has(Wrong::Silent, member->id);
+    if (wasSilent) {
         finish();
+        setSilent(member->id, id, false);
     }
     member->unheard = {};
-    if (std::exchange(member->isSilent, false) && !isCrash) {
-        addNode(current(Kind::Recovery, "answer", id, event).nodes, member->id);
+    if (wasSilent && !isCrash) {
+        addNode(current(Kind::Recovery, Type::Answer, id, event).nodes, member->id);
         finish();
     }
     m_cluster->review(event.at);
@@ -311,7 +275,7 @@ void FaultTracker::seeContact(EventId id, const trace::Event& event)
 void FaultTracker::tellSilences(EventId id, const trace::Event& event)
 {
     for (const auto& member : m_cluster->members()) {
-        if (!member.unheard || member.isSilent) {
+        if (!member.unheard || m_cluster->has(Wrong::Silent, member.id)) {
             continue;
         }
         const auto& note = m_cluster->trace()[member.unheard];
@@ -319,8 +283,8 @@ void FaultTracker::tellSilences(EventId id, const trace::Event& event)
             || (member.unheard == id
                 && trace::contactOf(m_cluster->about(), note) == trace::Contact::Silent)) {
             finish();
-            m_cluster->find(member.id)->isSilent = true;
-            m_current = Episode{Kind::Fault, "silence", event.at, event.at};
+            setSilent(member.id, id, true);
+            m_current = Episode{Kind::Fault, Type::Silence, event.at, event.at};
             m_current->event = id;
             m_current->nodes = {member.id};
             m_current->text = trace::textOf(note);
@@ -335,20 +299,20 @@ void FaultTracker::tellSilences(EventId id, const trace::Event& event)
 void FaultTracker::seeAddress(EventId id, const trace::Event& event)
 {
     if (const auto silent = trace::silentAddressOf(m_cluster->about(), event)) {
-        seeUnseen("silentAddress", id, silent->address, !silent->why.empty());
+        seeUnseen(Type::SilentAddress, id, silent->address, !silent->why.empty());
     }
 }
 
 /// What a watch does not see is no fault of the cluster, so nothing is told under it.
-void FaultTracker::seeUnseen(std::string_view name, EventId id, const std::string& what, bool lasts)
+void FaultTracker::seeUnseen(Type type, EventId id, const std::string& what, bool lasts)
 {
     const auto& event = m_cluster->trace()[id];
     if (lasts && m_unseen.size() < mostOpenFaults) {
-        Episode episode{Kind::OfProtocol, std::string(name), event.at, event.at, true};
+        Episode episode{Kind::OfProtocol, type, event.at, event.at, true};
         episode.event = id;
         episode.evidence = {id};
         addNode(episode.nodes, event.node);
-        episode.values = {{"is", "condition"}};
+        episode.isCondition = true;
         if (const auto silent = trace::silentAddressOf(m_cluster->about(), event)) {
             episode.values.emplace_back("address", what);
             episode.text = silent->why;
@@ -368,13 +332,14 @@ void FaultTracker::seePoll(const trace::LaneChange& before, const trace::LaneCha
     const bool isAsked = !trace::isNotAsked(event);
     const bool failed = before.life == trace::Life::Crashed && !m_unseen.contains(name);
     const bool fails = after.life == trace::Life::Crashed && isAsked;
-    seeUnseen("unasked", after.event, name, !isAsked);
+    seeUnseen(Type::Unasked, after.event, name, !isAsked);
     if (fails == failed) {
         return;
     }
-    auto& episode = current(fails ? Kind::Fault : Kind::Recovery, fails ? "silence" : "answer",
-                            after.event, event);
+    auto& episode = current(fails ? Kind::Fault : Kind::Recovery,
+                            fails ? Type::Silence : Type::Answer, after.event, event);
     addNode(episode.nodes, after.node);
+    setSilent(after.node, after.event, fails);
     episode.text = fails ? trace::textOf(event) : "";
     finish();
 }
@@ -389,79 +354,67 @@ void FaultTracker::addOfProtocol(Episode episode)
 /// Names a partition, which only all its cuts together show.
 Episode FaultTracker::completed(Episode episode) const
 {
-    if (episode.name == "cut" && episode.amount > 1) {
+    if (episode.type == Type::Cut && episode.amount > 1) {
         if (auto sides = m_cluster->sides(); !sides.empty()) {
-            episode.name = "partition";
+            episode.type = Type::Partition;
             episode.nodes.clear();
             for (const auto& side : std::span(sides).first(sides.size() - 1)) {
                 std::ranges::for_each(side, [&](NodeId node) { addNode(episode.nodes, node); });
             }
             episode.groups = std::move(sides);
         }
-    } else if (episode.name == "heal" && m_cluster->cutLinks() == 0) {
-        episode.text = "all";
+    } else if (episode.type == Type::Heal && m_cluster->cutLinks() == 0) {
+        episode.isWhole = true;
     }
     // The trace does not say when a rule with a limit is used up.
-    const bool isLimited = episode.name == "rule"
+    const bool isLimited = episode.type == Type::Rule
         && std::ranges::any_of(episode.values,
                                [](const auto& each) {
                                    return each.first == "limit" && each.second != "0";
                                })
         && std::ranges::count(episode.values, "hold", [](const auto& each) { return each.second; })
             == 0;
-    episode.open = episode.kind == Kind::Fault && !isLimited
-        && !isAmong(episode.name, {"close", "message", "diskReplaced"});
+    analysis::addFaults(episode.parts, {episode.id()});
+    episode.open = episode.kind == Kind::Fault && !isLimited && !episode.is(Type::DiskReplaced)
+        && lasts(episode);
     return episode;
 }
 
-bool FaultTracker::isSilent(const Cluster::Member& member) const
+void FaultTracker::setSilent(NodeId node, EventId id, bool isSilent)
 {
-    return m_cluster->source().seesCrashes ? member.isSilent
-                                           : member.lane.life == trace::Life::Crashed
-            && !m_unseen.contains(m_cluster->about().nameOf(member.id));
+    const auto at = m_cluster->trace()[id].at;
+    if (isSilent) {
+        m_conditions->begin({Wrong::Silent, node, {}, id, id, at});
+    } else {
+        m_conditions->end(at, Wrong::Silent, node);
+    }
 }
 
-bool FaultTracker::isMendedBy(const Episode& fault, const Episode& change) const
+bool FaultTracker::lasts(const Episode& fault) const
 {
-    if (isAmong(fault.name, {"cut", "partition"})) {
-        return !m_cluster->hasCutsOf(fault.event);
+    // The crash at a full disk counts as part of the disk's fault, but each is mended by itself.
+    if (fault.is(Type::DiskFull, Type::Disk)) {
+        return std::ranges::count(m_conditions->present(), fault.event, &analysis::Condition::event)
+            > 0;
     }
-    if (!isDisturbance(fault)) {
-        return std::ranges::none_of(fault.nodes, [&](NodeId node) {
-            if (m_cluster->find(node) == nullptr) {
-                return false;
-            }
-            const auto& member = *m_cluster->find(node);
-            const auto& impairment = fault.name == "pause" ? member.paused : member.down;
-            return fault.name == "silence"
-                ? isSilent(member)
-                : impairment.lasts() && impairment.episode == fault.event;
-        });
-    }
-    if (isAmong(fault.name, {"link", "network"}) && change.kind == Kind::Recovery
-        && change.name == "network") {
-        return true;
-    }
-    if (isAmong(fault.name, {"link", "network", "clock", "disk"})) {
-        // Settings of links add up, so only a reset ends them.
-        const bool replaces =
-            change.kind == Kind::Recovery || isAmong(fault.name, {"clock", "disk"});
-        return replaces && change.name == fault.name && change.nodes == fault.nodes;
-    }
-    // A condition that a request has set ends with the next one, and with a crash.
-    const bool resets = !change.values.empty() || change.name == "crash";
-    return fault.name != "rule" && resets && change.nodes == fault.nodes;
+    return std::ranges::any_of(fault.parts, [&](EventId id) { return m_conditions->lasts(id); });
 }
 
-void FaultTracker::mend(Instant at, const std::function<bool(const Episode&)>& isMended)
+void FaultTracker::mend(Episode& change)
 {
     std::vector<Episode> left;
     for (auto& fault : m_open) {
-        if (isMended(fault) || (&fault == m_open.data() && m_open.size() > mostOpenFaults)) {
+        if (!lasts(fault) || (&fault == m_open.data() && m_open.size() > mostOpenFaults)) {
             fault.open = false;
-            fault.to = at;
+            fault.to = change.from;
+            analysis::addFaults(change.faults,
+                                fault.follows ? analysis::Faults{fault.follows} : fault.parts);
             m_findings->add(std::move(fault));
         } else {
+            // Healing one link of a partition can be enough.
+            const bool isEased = change.is(Type::Heal) && fault.is(Type::Partition)
+                && std::ranges::find_first_of(fault.nodes, change.nodes) != fault.nodes.end();
+            analysis::addFaults(change.faults, isEased ? fault.parts : analysis::Faults{});
             left.push_back(std::move(fault));
         }
     }
@@ -475,11 +428,10 @@ void FaultTracker::finish()
     }
     auto episode = completed(std::move(*m_current));
     m_current.reset();
-    const auto before = m_open.size();
-    mend(episode.from, [&](const Episode& fault) { return isMendedBy(fault, episode); });
+    mend(episode);
     m_cluster->review(episode.from);
-    const bool mendsNothing = episode.kind == Kind::Recovery && m_open.size() == before
-        && isAmong(episode.name, {"link", "network", "clock", "disk"});
+    const bool mendsNothing = episode.kind == Kind::Recovery && episode.faults.empty()
+        && episode.is(Type::Link, Type::Network, Type::Clock, Type::Disk);
     if (mendsNothing) {
         return;
     }
@@ -497,7 +449,7 @@ void FaultTracker::report(Instant now, std::vector<Episode>& episodes) const
     const auto newest = m_current ? std::optional(completed(*m_current)) : std::nullopt;
     for (const auto& fault : m_open) {
         auto& told = episodes.emplace_back(fault);
-        told.open = !newest || !isMendedBy(fault, *newest);
+        told.open = !newest || lasts(fault);
         told.to = told.open ? now : newest->from;
     }
     for (const auto& [what, episode] : m_unseen) {
@@ -512,11 +464,11 @@ void FaultTracker::report(Instant now, std::vector<Episode>& episodes) const
 void FaultTracker::describe(Present& present) const
 {
     for (const auto& member : m_cluster->members()) {
-        if (member.down.lasts()) {
+        if (m_cluster->has(Wrong::Down, member.id)) {
             present.down.push_back(member.id);
-        } else if (member.unheard || isSilent(member)) {
+        } else if (member.unheard || m_cluster->has(Wrong::Silent, member.id)) {
             present.silent.push_back(member.id);
-        } else if (member.paused.lasts()) {
+        } else if (m_cluster->has(Wrong::Paused, member.id)) {
             present.paused.push_back(member.id);
         }
     }

@@ -10,12 +10,14 @@ namespace lightcone::episodes {
 /// Faults that are mended one by one, and disturb for as long as they last.
 bool isDisturbance(const Episode&);
 
-/// Turns the events of each act into one fault or recovery, and keeps the cluster's condition.
+/// Turns the events of each act into one fault or recovery. It sees each event before the
+/// analysis does, and adds the silences of members to its conditions.
 class FaultTracker
 {
 public:
     /// `changed` hears of each fault and recovery when all its events are known.
-    FaultTracker(Cluster&, Findings&, std::function<void(const Episode&)> changed);
+    FaultTracker(Cluster&, analysis::Conditions&, Findings&,
+                 std::function<void(const Episode&)> changed);
 
     void see(EventId, const trace::Event&);
 
@@ -37,17 +39,18 @@ private:
     void seeContact(EventId, const trace::Event&);
     void tellSilences(EventId, const trace::Event&);
     void seeAddress(EventId, const trace::Event&);
-    void seeUnseen(std::string_view name, EventId, const std::string& what, bool lasts);
+    void seeUnseen(Type, EventId, const std::string& what, bool lasts);
 
     /// The episode to which the event belongs; a new one unless it continues the current one.
-    Episode& current(Kind, std::string_view name, EventId, const trace::Event&);
+    Episode& current(Kind, Type, EventId, const trace::Event&);
     [[nodiscard]] Episode completed(Episode) const;
     void finish();
-    void mend(Instant, const std::function<bool(const Episode&)>& isMended);
-    [[nodiscard]] bool isSilent(const Cluster::Member&) const;
-    [[nodiscard]] bool isMendedBy(const Episode& fault, const Episode& change) const;
+    void mend(Episode& change);
+    void setSilent(NodeId, EventId, bool);
+    [[nodiscard]] bool lasts(const Episode& fault) const;
 
     Cluster* m_cluster;
+    analysis::Conditions* m_conditions;
     Findings* m_findings;
     std::function<void(const Episode&)> m_changed;
     std::optional<Episode> m_current; ///< more of its events may follow

@@ -4,6 +4,7 @@
 #include "engine/episodes/composition.h"
 #include "engine/episodes/elections.h"
 #include "engine/episodes/faults.h"
+#include "engine/episodes/lost_writes.h"
 #include "engine/episodes/replicas.h"
 #include "engine/episodes/sampling.h"
 #include "engine/episodes/stored/stored_episode.h"
@@ -37,8 +38,10 @@ public:
         : states(std::move(source))
         , m_trace(std::move(trace))
         , m_isSummarised(trace::reportOf(*m_trace).value_or(trace::ImportReport{}).summarised)
-        , m_cluster(*m_trace)
-        , m_faults(m_cluster, m_findings, [this](const Episode& change) { seeChange(change); })
+        , m_analysis(*m_trace)
+        , m_cluster(m_analysis)
+        , m_faults(m_cluster, m_analysis.conditions(), m_findings,
+                   [this](const Episode& change) { seeChange(change); })
         , m_elections(m_cluster, m_isSummarised ? m_electionsOfLanes : m_findings)
         , m_service(m_cluster, m_findings)
         , m_replicas(m_cluster, m_findings)
@@ -79,8 +82,12 @@ public:
         reportElections(now, findings);
         m_service.report(now, findings);
         reportStates(now, findings);
-        Story story{size, now, composed(std::move(findings), m_cluster, m_service.periods(), now),
-                    m_service.outages(now)};
+        for (const auto& loss :
+             m_analysis.hasMarks() ? m_trace->losses().upTo(size) : std::vector<trace::Loss>()) {
+            findings.push_back(episodeOfLoss(m_cluster, loss));
+        }
+        Story story{size, now, composed(std::move(findings), m_cluster, m_service, now),
+                    m_analysis.requests().outages(now)};
         forAll(story.episodes, [grain = grain()](Episode& each) {
             each.grain = each.logged && each.count == 1 ? each.grain : grain;
         });
@@ -115,11 +122,11 @@ public:
         forAll(m_inherited, [&](Episode& each) {
             each.from -= shift;
             each.to -= shift;
-            each.cause.from -= shift;
-            each.cause.to -= shift;
+            each.trigger.from -= shift;
+            each.trigger.to -= shift;
             each.open = false;
             each.dropped = true;
-            each.act = each.cause.evidence = {};
+            each.act = each.trigger.evidence = {};
             each.evidence.clear();
         });
     }
@@ -137,7 +144,7 @@ private:
         }
         std::erase_if(findings, [](const Episode& each) {
             return !each.logged && !each.text.empty()
-                && (each.name == "crash" || each.name == "stop");
+                && (each.type == Type::Crash || each.type == Type::Stop);
         });
     }
 
@@ -178,12 +185,12 @@ private:
         if (m_now >= m_nextTick) {
             m_nextTick = m_now + tickInterval;
             m_elections.tick(m_now);
-            m_service.tick(m_now);
-            m_rows.tick(m_now, m_service.patience());
+            m_rows.tick(m_now, m_analysis.requests().availability().patience());
         }
         m_faults.see(id, event);
+        const auto* request = m_analysis.see(id, event);
         m_cluster.see(id, event);
-        m_service.see(id, event, m_rows.see(id, event, states.get()));
+        m_service.see(id, event, request, m_rows.see(id, event, states.get()));
         if (event.kind == trace::Kind::Timer) {
             m_elections.seeTimer(id, event);
         } else if (event.kind == trace::Kind::Violation) {
@@ -219,7 +226,7 @@ private:
         if (m_cluster.hasLeaders()) {
             const auto former = m_cluster.leader;
             if (m_elections.seeLane(before, lane) && states) {
-                m_replicas.seeFailover(lane.event, former, *states, m_service);
+                m_replicas.seeFailover(lane.event, former, *states);
             }
             m_cluster.review(m_now);
         }
@@ -227,10 +234,8 @@ private:
 
     void seeChange(const Episode& change)
     {
-        Present present;
-        m_faults.describe(present);
         m_elections.seeChange(change);
-        m_service.seeChange(change, change.kind == Kind::Recovery && present == Present{});
+        m_service.seeChange(change);
         m_replicas.seeChange(change);
     }
 
@@ -240,9 +245,8 @@ private:
         // Some judges speak at the end of a run, about an earlier event.
         const auto step = event.cause && event.cause < id ? event.cause : id;
         const auto at = (*m_trace)[step].at;
-        Episode broken{Kind::BrokenCheck, event.tag < checks.size() ? checks[event.tag].name : "",
-                       at, at};
-        broken.event = id;
+        auto broken = episodeAt(Kind::BrokenCheck, Type::Labelled, id, at, at);
+        broken.label = event.tag < checks.size() ? checks[event.tag].name : "";
         broken.evidence = step != id ? std::vector{step, id} : std::vector{id};
         broken.text = trace::textOf(event);
         addNode(broken.nodes, m_cluster.find(event.node) != nullptr ? event.node : NodeId{});
@@ -272,6 +276,7 @@ private:
 
     trace::TracePtr m_trace;
     bool m_isSummarised;
+    analysis::Analysis m_analysis;
     Cluster m_cluster;
     Findings m_findings;
     Findings m_electionsOfLanes; ///< are not told if the run is summarised

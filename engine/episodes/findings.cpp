@@ -3,6 +3,57 @@
 #include <algorithm>
 
 namespace lightcone::episodes {
+namespace {
+
+void addReason(Episode& episode, const analysis::Cause& cause, Duration weight)
+{
+    constexpr std::size_t most = 6;
+    const auto rowOf = [](const analysis::Cause& each) {
+        return each.waits.empty() ? 0 : each.waits.back().row;
+    };
+    auto& all = episode.reasons;
+    auto same = std::ranges::find_if(all, [&](const Reason& each) {
+        return each.cause.faults == cause.faults && rowOf(each.cause) == rowOf(cause)
+            && each.cause.obstacles.empty() == cause.obstacles.empty();
+    });
+    same = same != all.end() ? same : all.insert(same, {cause});
+    same->weight += weight;
+    for (; same != all.begin() && std::prev(same)->weight < same->weight; --same) {
+        std::iter_swap(same, std::prev(same));
+    }
+    all.resize(std::min(all.size(), most));
+}
+
+Cost ownCostOf(const Episode& episode)
+{
+    auto own =
+        episode.kind == Kind::Outage || episode.kind == Kind::OfProtocol ? episode.cost : Cost{};
+    if (!episode.consequences.empty()) { // these are about single requests
+        own = {.unserved = episode.is(Type::Outage) ? own.unserved : Duration::zero(),
+               .latency = own.latency};
+    }
+    return own;
+}
+
+} // namespace
+
+void blame(Episode& episode, const analysis::CausePtr& cause, Duration weight)
+{
+    if (cause) {
+        addReason(episode, *cause, weight);
+        analysis::addFaults(episode.faults, cause->faults);
+        const auto& faults = episode.reasons.front().cause.faults;
+        episode.follows = faults.empty() ? EventId{} : faults.back();
+    }
+}
+
+Episode episodeAt(Kind kind, Type type, EventId id, Instant from, Instant to)
+{
+    Episode episode{kind, type, from, to};
+    episode.event = id;
+    episode.evidence = {id};
+    return episode;
+}
 
 void addNode(std::vector<NodeId>& nodes, NodeId node)
 {
@@ -17,6 +68,9 @@ void addCost(Cost& into, const Cost& cost)
     into.unserved += cost.unserved;
     into.refused += cost.refused;
     into.unanswered += cost.unanswered;
+    into.failed += cost.failed;
+    into.slow += cost.slow;
+    into.stale += cost.stale;
     if (cost.latency > into.latency) {
         into.latency = cost.latency;
         into.usualLatency = cost.usualLatency;
@@ -26,18 +80,34 @@ void addCost(Cost& into, const Cost& cost)
 void fold(Episode& into, const Episode& repeat)
 {
     constexpr std::size_t mostEvidence = 8;
+    constexpr std::size_t mostKeys = 100;
     into.count += repeat.count;
+    into.from = std::min(into.from, repeat.from);
     into.to = std::max(into.to, repeat.to);
     into.open = into.open || repeat.open;
     // Nodes lack the same entries, and a queue has one length.
     const bool isLevel =
-        into.kind == Kind::CatchUp || into.name == "overload" || into.name == "backlog";
-    if (into.kind == Kind::CatchUp && (into.amount != repeat.amount || !repeat.text.empty())) {
-        into.text = "most";
+        into.kind == Kind::CatchUp || into.type == Type::Overload || into.type == Type::Backlog;
+    into.isBound = into.isBound || repeat.isBound
+        || (into.kind == Kind::CatchUp && into.amount != repeat.amount);
+    analysis::addFaults(into.faults, repeat.faults);
+    for (const auto& reason : repeat.reasons) {
+        addReason(into, reason.cause, reason.weight);
     }
-    if (into.name == "outage"
-        && (into.cause.kind != repeat.cause.kind || into.cause.node != repeat.cause.node)) {
-        into.cause = {};
+    for (const auto client : repeat.clients) {
+        addNode(into.clients, client);
+    }
+    for (const auto& key : repeat.keys) {
+        const auto place = std::ranges::lower_bound(into.keys, key);
+        if (place == into.keys.end() || *place != key) {
+            into.keys.insert(place, key);
+        }
+    }
+    into.isBound = into.isBound || into.keys.size() > mostKeys;
+    into.keys.resize(std::min(into.keys.size(), mostKeys));
+    if (into.type == Type::Outage
+        && (into.trigger.kind != repeat.trigger.kind || into.trigger.node != repeat.trigger.node)) {
+        into.trigger = {};
     }
     into.amount = isLevel ? std::max(into.amount, repeat.amount) : into.amount + repeat.amount;
     addCost(into.cost, repeat.cost);
@@ -53,8 +123,8 @@ void fold(Episode& into, const Episode& repeat)
 
 void addToDigest(Episode& digest, const Episode& episode)
 {
-    if (digest.name != digestName) {
-        digest = {Kind::Fault, std::string(digestName), episode.from, episode.from};
+    if (digest.type != Type::Earlier) {
+        digest = {Kind::Fault, Type::Earlier, episode.from, episode.from};
         digest.count = 0;
         digest.event = episode.event;
         digest.grain = episode.grain;
@@ -64,20 +134,23 @@ void addToDigest(Episode& digest, const Episode& episode)
         addToDigest(digest, each);
     }
     digest.from = std::min(digest.from, episode.from);
-    if (episode.name == digestName) {
+    if (episode.type == Type::Earlier) {
         digest.to = std::max(digest.to, episode.to);
         return;
     }
     auto part = episode;
     part.consequences.clear();
-    part.cost = episode.kind == Kind::Outage ? episode.cost : Cost{};
-    part.cause = {};
+    part.cost = ownCostOf(episode);
+    part.reasons.clear();
+    part.faults.clear();
+    part.clients.clear();
+    part.keys.clear();
+    part.trigger = {};
     digest.count += part.count;
     digest.to = std::max(digest.to, isChange(part) ? part.from : part.to);
     addCost(digest.cost, part.cost);
-    const auto same = std::ranges::find_if(digest.consequences, [&](const Episode& each) {
-        return each.kind == part.kind && each.name == part.name;
-    });
+    const auto same = std::ranges::find_if(
+        digest.consequences, [&](const Episode& each) { return isRepeatOf(each, part); });
     if (same != digest.consequences.end()) {
         fold(*same, part);
     } else {
@@ -105,16 +178,16 @@ void Findings::add(Episode episode)
 
 void Findings::addRepeat(Episode episode)
 {
-    if (const auto known = m_repeats.find(episode.name); known != m_repeats.end()) {
+    const std::tuple key(episode.type, episode.label, episode.follows);
+    if (const auto known = m_repeats.find(key); known != m_repeats.end()) {
         auto& previous = m_all[known->second];
-        if (previous.follows == episode.follows && episode.from >= previous.from
-            && episode.from - previous.to <= repeatGap) {
+        if (episode.from - previous.to <= repeatGap) {
             fold(previous, episode);
             return;
         }
     }
     add(std::move(episode));
-    m_repeats[m_all.back().name] = m_all.size() - 1;
+    m_repeats[key] = m_all.size() - 1;
 }
 
 } // namespace lightcone::episodes

@@ -6,8 +6,15 @@
 
 namespace lightcone::episodes {
 
-/// Adds a repeat to an episode of the same kind and name. The first one's cause and words stay.
+/// Adds a repeat to an episode of the same kind and name. The first one's trigger and words stay.
 void fold(Episode& into, const Episode& repeat);
+
+/// Adds a reason, unless `cause` is nullptr. The episode then follows the newest fault of its
+/// largest reason: the one that completed a joint cause.
+void blame(Episode&, const analysis::CausePtr& cause, Duration weight = Duration(1));
+
+/// An episode that begins at that event, which is its first evidence.
+Episode episodeAt(Kind, Type, EventId, Instant from, Instant to);
 
 void addCost(Cost& into, const Cost&);
 
@@ -20,8 +27,10 @@ inline bool isChange(const Episode& episode)
     return episode.kind == Kind::Fault || episode.kind == Kind::Recovery;
 }
 
-/// The name of the episode that stands for many old ones.
-constexpr std::string_view digestName = "earlier";
+inline bool isRepeatOf(const Episode& first, const Episode& second)
+{
+    return first.kind == second.kind && first.type == second.type && first.label == second.label;
+}
 
 /// Adds an episode and its consequences to a digest, folded by kind and name.
 void addToDigest(Episode& digest, const Episode&);
@@ -32,8 +41,8 @@ class Findings
 public:
     void add(Episode);
 
-    /// Folds it into the previous one of its name, if that has just ended and no fault or recovery
-    /// came between.
+    /// Folds it into the previous one of its name and fault, if that has just ended and no fault or
+    /// recovery came between.
     void addRepeat(Episode);
     void noteChange() { m_repeats.clear(); }
 
@@ -45,7 +54,8 @@ private:
     static constexpr std::size_t most = 8192;
 
     std::vector<Episode> m_all;
-    std::map<std::string, std::size_t> m_repeats; ///< places in m_all, by name
+    /// Places in m_all, by name and by what they follow.
+    std::map<std::tuple<Type, std::string, EventId>, std::size_t> m_repeats;
 };
 
 } // namespace lightcone::episodes

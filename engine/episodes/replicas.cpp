@@ -1,5 +1,6 @@
 #include "engine/episodes/replicas.h"
 
+#include "engine/episodes/lost_writes.h"
 #include "engine/picture/drawing/meaning.h"
 #include "engine/trace/silence.h"
 
@@ -120,47 +121,54 @@ bool ReplicaTracker::isUnsettled() const
 /// other changes.
 std::optional<std::uint64_t> ReplicaTracker::missedBefore(const Episode& change, NodeId node) const
 {
-    const auto& name = change.name;
+    const auto type = change.type;
     const bool isNamed = std::ranges::count(change.nodes, node) > 0;
-    const bool boots =
-        name == "diskReplaced" || name == "restart" || name == "resume" || name == "answer";
+    const bool boots = type == Type::DiskReplaced || type == Type::Restart || type == Type::Resume
+        || type == Type::Answer;
     if (boots || !m_cluster->find(node)->isUp()) {
         return boots && isNamed ? std::optional(topBefore(change.from)) : std::nullopt;
     }
     if (change.kind != Kind::Recovery || m_cluster->isCut(m_cluster->leader, node)
-        || ((name == "disk" || name == "clock" || name == "join") && !isNamed)) {
+        || ((type == Type::Disk || type == Type::Clock || type == Type::Join) && !isNamed)) {
         return std::nullopt;
     }
     // A node that nothing kept from its leader is still a heartbeat behind.
     const bool wasCut = m_cluster->isHealedAt(m_cluster->leader, node, change.from);
+    const auto why =
+        m_cluster->facts().whySilent(node, {m_cluster->leader}, change.from - 200ms, change.from);
+    if (!wasCut && why
+        && std::ranges::find_first_of(why->faults, change.faults) == why->faults.end()) {
+        return std::nullopt; // another fault holds it back
+    }
     return topBefore(wasCut ? change.from : change.from - 200ms);
 }
 
 void ReplicaTracker::seeChange(const Episode& change)
 {
-    const bool isEmptied = change.name == "diskReplaced";
+    const bool isEmptied = change.type == Type::DiskReplaced;
     for (auto& [node, replica] : m_replicas) {
         const bool isNamed = std::ranges::count(change.nodes, node) > 0;
         if (isNamed && isEmptied) {
             replica.position = 0;
         }
-        if (isNamed && change.name == "silence" && m_cluster->seesSilenceLate() && replica.episode
-            && replica.episode->event > m_cluster->find(node)->step) {
+        if (isNamed && change.type == Type::Silence && m_cluster->seesSilenceLate()
+            && replica.episode && replica.episode->event > m_cluster->find(node)->step) {
             replica.episode.reset(); // its position was already unknown
         }
         if (isNamed && change.kind == Kind::Fault && replica.episode
             && !m_cluster->find(node)->isUp()) {
-            replica.episode->name = "lag";
+            replica.episode->type = Type::Lag;
             close(replica.episode, change.from);
         }
         if (!replica.position || *replica.position >= missedBefore(change, node).value_or(0)
-            || !replicates(node) || (replica.episode && replica.episode->name != "lag")) {
+            || !replicates(node) || (replica.episode && replica.episode->type != Type::Lag)) {
             continue;
         }
         // It replaces the episode of the lag, which has the same number.
         replica.target = topBefore(change.from);
-        replica.episode = Episode{Kind::CatchUp, "catchUp", change.from, change.from, true};
-        replica.episode->event = replica.episode->follows = change.event;
+        replica.episode = Episode{Kind::CatchUp, Type::CatchUp, change.from, change.from, true};
+        replica.episode->event = change.event;
+        replica.episode->follows = change.id();
         replica.episode->nodes = {node};
         replica.episode->evidence = {change.event};
         replica.episode->amount = m_log.empty() ? 0 : replica.target - *replica.position;
@@ -173,10 +181,10 @@ void ReplicaTracker::follow(NodeId node, Replica& replica, std::uint64_t positio
     const Duration tolerance = m_cluster->source().seesEachState ? 600ms : 3s;
     const auto top = m_tops.back().second;
     auto& episode = replica.episode;
-    if (episode && episode->name == "catchUp") {
+    if (episode && episode->type == Type::CatchUp) {
         // Without votes, a promoted node passes the target with writes of its own.
         if (m_cluster->leads(node) && !m_cluster->hasFacet(Facet::Votes)) {
-            episode->name = "lag";
+            episode->type = Type::Lag;
             close(episode, at);
         } else if (position >= replica.target) {
             episode->evidence.push_back(id);
@@ -194,13 +202,19 @@ void ReplicaTracker::follow(NodeId node, Replica& replica, std::uint64_t positio
     if (!episode && !mayBeSilent && replicates(node)) {
         const auto passed = std::ranges::upper_bound(m_tops, *replica.position, {},
                                                      [](auto each) { return each.second; });
-        episode = Episode{Kind::CatchUp, "lag", passed->first, at, true};
+        episode = Episode{Kind::CatchUp, Type::Lag, passed->first, at, true};
         episode->event = id;
         episode->nodes = {node};
         episode->evidence = {id};
         const auto why = m_cluster->silence(m_cluster->leader, node, at);
-        if (2 * (why.cause.to - why.cause.from) >= tolerance) {
+        if (2 * (why.trigger.to - why.trigger.from) >= tolerance) {
             why.explain(*episode);
+        } else { // some messages still arrive, or its answers do not
+            const auto& facts = m_cluster->facts();
+            const auto there = facts.whySilent(node, {m_cluster->leader}, passed->first, at);
+            const auto cause =
+                there ? there : facts.whySilent(m_cluster->leader, {node}, passed->first, at);
+            blame(*episode, analysis::withoutWaits(cause));
         }
     }
     if (episode && !m_log.empty()) {
@@ -291,25 +305,29 @@ void ReplicaTracker::compareLogs(EventId id, Instant at, const trace::MemberFiel
             continue;
         }
         if (!replica.divergence) {
-            replica.divergence = Episode{Kind::CatchUp, "divergence", at, at, true};
+            replica.divergence = Episode{Kind::CatchUp, Type::Divergence, at, at, true};
             replica.divergence->event = id;
             replica.divergence->nodes = {node};
             replica.divergence->evidence = {id};
+            blame(*replica.divergence, m_failover);
         }
         replica.divergence->amount = last - *m_inherited;
     }
 }
 
-void ReplicaTracker::seeFailover(EventId id, NodeId former, const trace::StateSource& states,
-                                 const ServiceTracker& service)
+void ReplicaTracker::seeFailover(EventId id, NodeId former, const trace::StateSource& states)
 {
     const auto& cluster = *m_cluster;
     m_inherited.reset();
+    const auto at = cluster.trace()[id].at;
+    m_failover = analysis::withoutWaits(cluster.silence(former, cluster.leader, at).cause);
     for (auto& [node, replica] : m_replicas) {
         replica.mayDiverge = m_tellsDivergence;
     }
-    // With votes, the winner has all acknowledged entries or a check breaks.
-    if (m_log.empty() || cluster.hasFacet(Facet::Votes) || !cluster.source().seesEachState) {
+    // With votes, the winner has all acknowledged entries or a check breaks. A run with marks has
+    // its losses beside its events.
+    if (cluster.facts().hasMarks() || m_log.empty() || cluster.hasFacet(Facet::Votes)
+        || !cluster.source().seesEachState) {
         return;
     }
     const auto state = states.at(id);
@@ -321,23 +339,19 @@ void ReplicaTracker::seeFailover(EventId id, NodeId former, const trace::StateSo
     const auto end = picture::numberIn(field(cluster.leader, m_logStart)).value_or(1) + kept.size();
     auto index = picture::numberIn(field(former, m_logStart)).value_or(1);
     const auto applied = picture::numberIn(field(former, m_position)).value_or(0);
-    Episode loss{Kind::LostWrite, "lostWrite", state.now, state.now};
+    trace::Loss loss{id};
     for (const auto& entry : picture::elementsOf(field(former, m_log))) {
         const auto request = requestOfEntry(entry);
         const auto isIt = [&](const auto& each) { return requestOfEntry(each) == request; };
-        if (index >= end && index <= applied && service.wasAcknowledged(request, former)
-            && std::ranges::none_of(kept, isIt)) {
-            loss.text =
-                loss.amount++ == 0 ? picture::entryText(entry, cluster.about().names()) : loss.text;
+        const auto* asked = cluster.facts().requests().find(request);
+        if (index >= end && index <= applied && asked != nullptr && asked->isDone()
+            && asked->by == former && std::ranges::none_of(kept, isIt)) {
+            loss.writes.push_back(request);
         }
         ++index;
     }
-    if (loss.amount > 0) {
-        loss.event = id;
-        loss.evidence = {id};
-        loss.nodes = {cluster.leader};
-        loss.former = former;
-        m_findings->add(std::move(loss));
+    if (!loss.writes.empty()) {
+        m_findings->add(episodeOfLoss(cluster, loss));
     }
 }
 

@@ -1,7 +1,10 @@
 #pragma once
 
-#include "engine/episodes/service.h"
+#include "engine/episodes/cluster.h"
+#include "engine/episodes/findings.h"
 #include "engine/trace/state_source.h"
+
+#include <deque>
 
 namespace lightcone::episodes {
 
@@ -24,7 +27,7 @@ public:
     [[nodiscard]] ReplicaTracker copyFor(Findings&) const;
 
     /// The cluster's leader has just replaced `former`.
-    void seeFailover(EventId, NodeId former, const trace::StateSource&, const ServiceTracker&);
+    void seeFailover(EventId, NodeId former, const trace::StateSource&);
 
     void report(Instant now, std::vector<Episode>&) const;
 
@@ -54,6 +57,7 @@ private:
     bool m_tellsDivergence = false;
     std::map<NodeId, Replica> m_replicas;
     std::deque<std::pair<Instant, std::uint64_t>> m_tops; ///< the highest position, by sample
+    analysis::CausePtr m_failover; ///< why the newest leader has replaced another
     std::optional<std::uint64_t> m_inherited; ///< the leader's last entry of an earlier epoch
 };
 

@@ -1,410 +1,374 @@
 #include "engine/episodes/service.h"
 
-#include "engine/node/effects.h"
-#include "engine/trace/act_kind.h"
+#include "engine/acts/stored_act.h"
+#include "engine/describe/text.h"
+#include "engine/picture/drawing/meaning.h"
 
 #include <algorithm>
 
 namespace lightcone::episodes {
 namespace {
 
+using analysis::Outcome;
+using analysis::Request;
 using namespace std::chrono_literals;
 
-constexpr Duration leastPatience = 100ms; ///< as in the figures of a run
-constexpr std::size_t mostPeriods = 8192;
-constexpr std::size_t mostAcknowledgements = 4096;
+constexpr std::size_t requestsInBlock = 256;
 
-/// Clients of real nodes can vanish without a Reply.
-constexpr Duration abandonedAfter = 10s;
-
-RequestId operationKey(const trace::Event& event)
+std::string reasonOfRefusal(const trace::Event& reply)
 {
-    return event.request ? event.request : RequestId{event.node, 0};
-}
-
-Episode requestEpisode(std::string name, EventId id, Instant from, Instant to)
-{
-    Episode episode{Kind::Outage, std::move(name), from, to};
-    episode.event = id;
-    episode.evidence = {id};
-    return episode;
+    const auto body = reply.payload ? reply.payload->describe() : describe::Value();
+    const auto* reason = body.exists() ? body.find("reason") : nullptr;
+    return reason != nullptr && reason->exists() && reason->kind() == describe::ShapeKind::Text
+        ? reason->asText()
+        : "";
 }
 
 } // namespace
 
 ServiceTracker::ServiceTracker(const Cluster& cluster, Findings& findings)
     : m_cluster(&cluster)
+    , m_requests(&cluster.facts().requests())
     , m_findings(&findings)
 {
+    const auto& boards = cluster.about().card.pictures.boards;
+    m_hasOwners = !boards.empty() && boards.front().kind == "keys";
 }
 
-Duration ServiceTracker::patience() const
-{
-    constexpr Duration longest = 1h;
-    return std::max(leastPatience, 4 * std::min(m_usual.value_or(Duration::zero()), longest));
-}
-
-/// Maelstrom's and Jepsen's clients count a failed comparison or a missing key as refused.
-bool ServiceTracker::refusesRoutinely() const
-{
-    return m_cluster->source().hasWorkload || m_cluster->source().readsLines;
-}
-
-void ServiceTracker::see(EventId id, const trace::Event& event, bool fails)
+void ServiceTracker::see(EventId id, const trace::Event& event, const Request* request,
+                         std::optional<Episode> failure)
 {
     if (event.kind == trace::Kind::Crash || event.kind == trace::Kind::Pause
         || event.kind == trace::Kind::Cut) {
         m_untestedFault = id; // seeChange() hears of it only once another event has followed
-    } else if (event.kind == trace::Kind::Act) {
-        auto& period = m_periods.back();
-        if (trace::actKindOf(event) == trace::ActKind::ChangeLoad && period.asked > 0) {
-            period.hasNewLoad = true;
+    } else if (event.kind == trace::Kind::Act
+               && acts::actOf(m_cluster->about(), event).verb == acts::Verb::Load) {
+        m_newLoads.push_back(event.at);
+    }
+    for (const auto& outages = m_requests->availability().ended(); m_outages < outages.size();
+         ++m_outages) {
+        m_findings->add(episodeOf(outages[m_outages]));
+        m_failedAt = outages[m_outages].last ? std::nullopt : m_failedAt;
+    }
+    if (request != nullptr && request->end == id) {
+        end(*request, std::move(failure));
+    } else if (request != nullptr) {
+        m_sums.resize(m_requests->all().size() / requestsInBlock + 1);
+        if (request->begin && m_cluster->source().seesStart) {
+            m_clients.insert(request->id.client);
         }
-    } else if (!isClient(event.node)) {
-        return;
-    } else if (event.kind == trace::Kind::Request) {
-        begin(id, event);
-    } else if (event.kind == trace::Kind::Send) {
-        attempt(id, event);
-    } else if (event.kind == trace::Kind::Reply) {
-        end(id, event, fails);
-    } else if (event.kind == trace::Kind::Note && event.detail == trace::waitsInLine) {
-        queue(id, event);
+        if (request->first != request->begin) {
+            queue(id, *request);
+        }
     }
 }
 
-void ServiceTracker::seeChange(const Episode& change, bool isCalm)
+void ServiceTracker::seeChange(const Episode& change)
 {
-    if (m_isCalm && m_periods.back().timed >= 3) {
-        m_calmMean = m_periods.back().mean();
-    }
-    if (m_periods.back().hasNewLoad) {
-        m_calmMean = m_isCalm ? m_usual.value_or(Duration::zero()) : Duration::zero();
-    }
-    if (change.kind == Kind::Fault && m_servedAt && m_faultAt <= *m_servedAt) {
-        m_faultAt = change.from;
-    }
-    m_untestedFault = change.kind == Kind::Fault ? change.event : m_untestedFault;
-    m_isCalm = isCalm;
-    m_disturbedAt = m_disturbedAt.value_or(change.from);
-    m_slowest.reset();
     m_failedAt.reset();
-    m_periods.push_back({.change = change.event, .usual = m_calmMean});
-    if (m_periods.size() > mostPeriods) {
-        m_periods.pop_front();
+    if (change.kind == Kind::Fault) {
+        m_untestedFault = change.event;
+        m_usual[change.event] = m_cluster->facts().usualLatency();
     }
 }
 
-void ServiceTracker::queue(EventId id, const trace::Event& event)
+void ServiceTracker::queue(EventId id, const Request& request)
 {
-    if (!m_queue) {
-        m_queue = requestEpisode("overload", id, event.at, event.at);
-        m_queue->text = m_periods.back().hasNewLoad ? "load" : "";
+    if (!m_line) {
+        m_line = {episodeAt(Kind::Outage, Type::Overload, id, request.wanted, request.wanted),
+                  request.number};
     }
-    m_queue->amount = std::max(m_queue->amount, ++m_waiting);
-}
-
-/// A real node tells of a request when it gets it, so a client that waits for a node that hangs is
-/// not seen. If steady answers broke off at a fault, the time without answers counts from there.
-Instant ServiceTracker::beginningOfWait(Instant asked) const
-{
-    if (m_cluster->source().seesStart || !m_spacing || m_faultAt <= *m_servedAt) {
-        return asked;
+    auto& episode = m_line->episode;
+    episode.amount = std::max<std::uint64_t>(episode.amount, m_requests->inLine().size());
+    if (request.begin && request.begun - request.wanted > episode.cost.latency) {
+        episode.cost.latency = request.begun - request.wanted;
+        m_line->longest = request.number;
     }
-    const bool brokeOff = m_faultAt - *m_servedAt < 2 * *m_spacing + patience();
-    const auto silence = asked - m_faultAt;
-    return brokeOff && silence > 3 * *m_spacing && silence < abandonedAfter ? m_faultAt : asked;
-}
-
-void ServiceTracker::begin(EventId id, const trace::Event& event)
-{
-    if (m_stretch && m_stretch->gaveUp && event.at - *m_stretch->gaveUp > patience()) {
-        closeStretch({}, *m_stretch->gaveUp); // nobody asked in between
-    }
-    if (!m_stretch) {
-        m_stretch = Stretch{id, beginningOfWait(event.at), m_cluster->shortages(event.at)};
-    }
-    m_stretch->gaveUp.reset();
-    m_open[operationKey(event)] = {id, event.at, event.peer, event.at};
-    ++m_periods.back().asked;
-    if (!m_queue || !event.cause || event.cause >= id) {
-        return;
-    }
-    const auto& note = m_cluster->trace()[event.cause];
-    if (note.kind == trace::Kind::Note && note.detail == trace::waitsInLine) {
-        m_queue->cost.latency = std::max(m_queue->cost.latency, event.at - note.at);
-        m_queue->to = event.at;
-        if (--m_waiting == 0) {
-            if (m_queue->cost.latency > patience()) {
-                m_findings->addRepeat(std::move(*m_queue));
-            }
-            m_queue.reset();
+    if (m_requests->inLine().empty()) {
+        if (auto line = episodeOfLine(request.begun)) {
+            m_findings->addRepeat(std::move(*line));
         }
+        m_line.reset();
     }
 }
 
-void ServiceTracker::attempt(EventId id, const trace::Event& event)
+std::optional<Episode> ServiceTracker::episodeOfLine(Instant now) const
 {
-    const auto found = m_open.find(operationKey(event));
-    if (found == m_open.end()) {
-        return;
+    if (!m_line) {
+        return std::nullopt;
     }
-    auto& operation = found->second;
-    if (operation.attempt && m_stretch) {
-        ++m_stretch->retries;
-        noteWait(m_stretch->waits, operation, event.at);
+    auto [episode, longest] = *m_line;
+    episode.to = now;
+    episode.open = !m_requests->inLine().empty();
+    if (episode.open) {
+        const auto& first = m_requests->all()[m_requests->inLine().begin()->second];
+        longest = first.latency(now) > episode.cost.latency ? first.number : longest;
+        episode.cost.latency = std::max(episode.cost.latency, first.latency(now));
     }
-    operation.asked = event.peer;
-    operation.askedAt = event.at;
-    operation.attempt = id;
+    if (episode.cost.latency <= patience()) {
+        return std::nullopt;
+    }
+    const auto& request = m_requests->all()[longest];
+    auto legs = m_cluster->facts().pathOf(request, now).legs;
+    std::erase_if(legs, [](const auto& leg) { return leg.kind != analysis::Leg::Kind::Line; });
+    const auto cause = analysis::mainCauseOf(legs);
+    blame(episode,
+          cause
+              ? cause
+              : whyUnmarked(nullptr, request.wanted, request.wanted + episode.cost.latency).cause);
+    const auto& outages = m_requests->availability().ended();
+    if (!episode.reasons.empty() || m_requests->currentOutage(now) || !m_servedAt
+        || (!outages.empty() && outages.back().to > episode.from)) {
+        episode.type = Type::Backlog;
+    }
+    return episode;
 }
 
-void ServiceTracker::noteWait(Waits& waits, const Operation& operation, Instant now) const
+/// Without marks, only the roles and the links tell something.
+Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Instant to) const
 {
-    const auto from = std::max(operation.askedAt, m_stretch->from);
-    const auto* member = m_cluster->find(operation.asked);
-    if (member == nullptr || !operation.attempt || 2 * (now - from) < leastPatience) {
-        return;
-    }
     const auto& cluster = *m_cluster;
-    const bool isDeposed = cluster.leader && !cluster.hasShards && cluster.leader != member->id
-        && (cluster.isCut(member->id, cluster.leader) || cluster.isCut(cluster.leader, member->id));
-    const auto impaired = member->down.overlap(from, now) + member->paused.overlap(from, now);
-    if (!isDeposed && 2 * impaired < now - from) {
+    if (cluster.facts().hasMarks()) {
+        return {};
+    }
+    auto found = cluster.shortage(from, to);
+    if (found.cause || request == nullptr || !request->begin || cluster.hasShards) {
+        return found;
+    }
+    const auto asked = cluster.trace()[request->begin].peer;
+    for (const auto& cut : cluster.facts().conditions().during(
+             from + (to - from) / 2, from + (to - from) / 2, analysis::Condition::Kind::Cut, asked,
+             cluster.leader)) {
+        found.cause = analysis::within(
+            {.node = request->id.client, .needed = 1, .peers = {asked}, .step = request->begin},
+            analysis::causeOf(
+                {analysis::Obstacle::Kind::Cut, asked, cluster.leader, cut.fault, cut.event}));
+    }
+    return found;
+}
+
+void ServiceTracker::blameFor(Episode& episode, const Request& request, const analysis::Harm& harm,
+                              analysis::CausePtr cause) const
+{
+    if (!analysis::hasObstacles(cause) && request.outcome != Outcome::Failed && !harm.isStale) {
+        const auto other = whyUnmarked(&request, request.wanted, episode.to).cause;
+        cause = analysis::hasObstacles(other) ? other : cause;
+    }
+    // A request that only waited in line says nothing of its own key or client.
+    const bool isHit = request.begin
+        && (!episode.is(Type::Slow, Type::Hanging)
+            || episode.to - request.begun > m_cluster->facts().slowAfter());
+    blame(episode, cause, isHit ? std::max(episode.to - request.begun, Duration(1)) : Duration(1));
+    analysis::addFaults(episode.faults, harm.faults());
+    addNode(episode.clients, request.id.client);
+    const auto payload = isHit && m_hasOwners ? m_cluster->trace()[request.begin].payload : nullptr;
+    const auto body = payload ? payload->describe() : describe::Value();
+    if (const auto* key = body.exists() ? picture::findDeep(body, describe::Facet::Key) : nullptr) {
+        episode.keys = {describe::brief(*key, m_cluster->about().names())};
+    }
+}
+
+void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
+{
+    const auto harm = m_cluster->facts().harmOf(request, {});
+    if (request.isAnswered()) {
+        auto& sum = m_sums[request.number / requestsInBlock];
+        ++sum.answered;
+        sum.total += request.latency();
+        for (const auto& share : harm.shares) {
+            std::ranges::for_each(share.cause->faults,
+                                  [&](EventId fault) { m_delays[fault] += share.time; });
+        }
+    }
+    const auto outcome = request.outcome;
+    if (outcome == Outcome::Succeeded) {
+        m_servedAt = request.ended;
+        m_untestedFault = request.begin > m_untestedFault ? EventId{} : m_untestedFault;
+    }
+    const bool isFine = !failure
+        && (outcome == Outcome::Succeeded
+            || (outcome == Outcome::Refused && analysis::refusesRoutinely(m_cluster->source())));
+    if (isFine && !harm.isStale && (!harm.isSlow() || outcome != Outcome::Succeeded)) {
         return;
     }
-    auto& wait = waits[member->id];
-    wait.covered += now - std::max(from, wait.coveredTo);
-    wait.coveredTo = now;
-    if (now - from > wait.longest.to - wait.longest.from) {
-        wait.longest = {.kind = Cause::Kind::WrongNode,
-                        .node = member->id,
-                        .from = from,
-                        .to = now,
-                        .evidence = operation.attempt};
-    }
-}
-
-void ServiceTracker::end(EventId id, const trace::Event& event, bool fails)
-{
-    const auto operation = m_open.extract(operationKey(event));
-    if (operation.empty()) {
-        return;
-    }
-    if (m_stretch) {
-        m_stretch->longest = std::max(
-            m_stretch->longest, event.at - std::max(operation.mapped().begun, m_stretch->from));
-    }
-    if (static_cast<node::Answer>(event.detail) == node::Answer::Done && !fails) {
-        succeed(id, event, operation.mapped());
-        return;
-    }
-    if (m_stretch) {
-        noteWait(m_stretch->waits, operation.mapped(), event.at);
-    }
-    fail(id, event, fails);
-}
-
-void ServiceTracker::succeed(EventId id, const trace::Event& event, const Operation& operation)
-{
-    const auto outages = m_outages.size();
-    closeStretch(id, event.at);
-    const auto latency = event.at - operation.begun;
-    const bool metOutage = !m_outages.empty() && operation.begun < m_outages.back().to;
-    auto& period = m_periods.back();
-    ++period.done;
-    const bool isSlow = m_usual && 2 * latency > 3 * patience();
-    // The usual latency follows slow requests, but "up to" must cover the slower ones after them.
-    if (!metOutage && (isSlow || (m_slowest && latency > *m_slowest))) {
-        m_slowest = std::max(latency, m_slowest.value_or(latency));
-        auto slow = requestEpisode("slow", operation.request, operation.begun, event.at);
-        slow.cost = {.latency = latency, .usualLatency = m_calmMean};
-        slow.evidence.push_back(id);
-        m_findings->addRepeat(std::move(slow));
-    }
-    if (!metOutage && !period.hasNewLoad && operation.request > period.change && !isSlow) {
-        ++period.timed;
-        period.total += latency;
-    }
-    if (!metOutage || m_outages.size() > outages) { // an outage counts once, not for each client
-        const auto took = event.at - operation.askedAt;
-        m_usual = m_usual   ? *m_usual + (std::min(took, 2 * patience()) - *m_usual) / 8
-            : m_disturbedAt ? std::min(took, patience())
-                            : took;
-    }
-    if (m_servedAt && !metOutage) {
-        const auto since = event.at - *m_servedAt;
-        m_spacing = m_spacing ? *m_spacing + (since - *m_spacing) / 8 : since;
-    }
-    m_servedAt = event.at;
-    m_untestedFault = operation.request > m_untestedFault ? EventId{} : m_untestedFault;
-    m_acknowledged.resize(mostAcknowledgements);
-    m_acknowledged[m_acknowledgements++ % mostAcknowledgements] = {event.request, event.peer};
-    if (!m_open.empty()) {
-        m_stretch = Stretch{id, event.at, m_cluster->shortages(event.at)};
-    }
-}
-
-void ServiceTracker::fail(EventId id, const trace::Event& event, bool isTold)
-{
-    const bool isUnknown = static_cast<node::Answer>(event.detail) == node::Answer::Unknown;
-    if (m_stretch) {
-        ++(isUnknown ? m_stretch->unanswered : m_stretch->refused);
-        m_stretch->gaveUp = m_open.empty() ? std::optional(event.at) : std::nullopt;
-    }
-    if (!isUnknown && refusesRoutinely()) {
-        return;
-    }
-    m_failedAt = event.at;
-    if (isTold) {
-        return;
-    }
-    auto failure = requestEpisode(isUnknown ? "unanswered" : "refused", id, event.at, event.at);
-    ++(isUnknown ? failure.cost.unanswered : failure.cost.refused);
-    const auto body = event.payload && !isUnknown ? event.payload->describe() : describe::Value();
-    const auto* reason = body.exists() ? body.find("reason") : nullptr;
-    if (reason != nullptr && reason->exists() && reason->kind() == describe::ShapeKind::Text) {
-        failure.text = reason->asText();
-    }
-    m_findings->addRepeat(std::move(failure));
-}
-
-/// Whether nobody has waited, and some quick refusals are all that lies between two successes.
-bool ServiceTracker::hasOnlyFewRefusals(Instant to) const
-{
-    const auto& stretch = *m_stretch;
-    const auto waits = [&](const auto& each) {
-        return to - std::max(each.second.begun, stretch.from) > patience();
-    };
-    return stretch.unanswered == 0 && stretch.refused > 0
-        && stretch.refused < (refusesRoutinely() ? 20U : 5U) && stretch.longest <= patience()
-        && std::ranges::none_of(m_open, waits);
-}
-
-std::optional<Episode> ServiceTracker::outageUntil(Instant now) const
-{
-    if (!m_stretch || !m_cluster->source().seesTimes) {
-        return std::nullopt;
-    }
-    const auto& stretch = *m_stretch;
-    const auto to = stretch.gaveUp.value_or(now);
-    // Before the first answer, nobody knows how long one usually takes.
-    const bool mayBeUsual = !m_usual && stretch.retries == 0
-        && (m_disturbedAt ? to - *m_disturbedAt <= patience() : stretch.unanswered == 0);
-    if (to - stretch.from <= (mayBeUsual ? 10 : 1) * patience() || hasOnlyFewRefusals(to)) {
-        return std::nullopt;
-    }
-    auto outage = requestEpisode("outage", stretch.event, stretch.from, to);
-    outage.cost.unserved = to - stretch.from;
-    outage.amount = stretch.refused;
-
-    Explained{whyUnserved(to)}.explain(outage);
-    return outage;
-}
-
-Cause ServiceTracker::whyUnserved(Instant to) const
-{
-    const auto& stretch = *m_stretch;
-    const auto now = m_cluster->shortages(to);
-    const auto length = to - stretch.from;
-    Cause cause{.from = stretch.from, .to = to};
-    auto waits = stretch.waits;
-    for (const auto& [key, operation] : m_open) {
-        noteWait(waits, operation, to);
-    }
-    const auto most =
-        std::ranges::max_element(waits, {}, [](const auto& each) { return each.second.covered; });
-    const auto isMostOf = [&](Duration part) { return !stretch.gaveUp && part >= length / 3 * 2; };
-    if (isMostOf(now.quorumless - stretch.before.quorumless)) {
-        cause.kind = Cause::Kind::NoQuorum;
-        cause.count = now.quorum;
-    } else if (isMostOf(now.leaderless - stretch.before.leaderless)) {
-        cause.kind = Cause::Kind::NoLeader;
-    } else if (most != waits.end() && most->second.covered >= length / 3) {
-        cause = most->second.longest;
+    const auto type = harm.isStale    ? Type::Stale
+        : isFine                      ? Type::Slow
+        : outcome == Outcome::Unknown ? Type::Unanswered
+        : outcome == Outcome::Refused ? Type::Refused
+                                      : Type::Failed;
+    auto episode = failure
+        ? std::move(*failure)
+        : episodeAt(Kind::Outage, type, request.end, request.ended, request.ended);
+    if (type == Type::Slow) {
+        episode.from = request.wanted;
+        episode.event = request.begin;
+        episode.evidence = {request.begin, request.end};
+        episode.cost = {.slow = 1, .latency = request.latency(), .usualLatency = harm.usual};
+    } else if (type == Type::Stale) {
+        episode.cost.stale = 1;
+        addNode(episode.nodes, request.by);
     } else {
-        cause = {};
-    }
-    return cause;
-}
-
-void ServiceTracker::closeStretch(EventId id, Instant at)
-{
-    if (m_stretch && id) {
-        m_stretch->gaveUp.reset();
-    }
-    if (auto outage = outageUntil(at)) {
-        if (id) {
-            outage->evidence.push_back(id);
+        m_failedAt = request.ended;
+        ++(type == Type::Unanswered    ? episode.cost.unanswered
+               : type == Type::Refused ? episode.cost.refused
+                                       : episode.cost.failed);
+        episode.text =
+            type == Type::Refused ? reasonOfRefusal(m_cluster->trace()[request.end]) : "";
+        if (episode.is(Type::Failed)) {
+            episode.label = m_cluster->about().card.pictures.failures[request.failure].words;
         }
-        m_outages.push_back({outage->from, outage->to});
-        m_failedAt = id ? std::nullopt : m_failedAt;
-        if (m_queue && m_queue->from >= outage->from) {
-            m_queue->name = "backlog";
+    }
+    blameFor(episode, request, harm, type == Type::Slow ? harm.delay : harm.failure);
+    m_findings->addRepeat(std::move(episode));
+}
+
+/// What clients met at some evenly spread instants, as legs of equal length. Between quick
+/// failures, the cause of the next one counts.
+std::vector<analysis::Leg> ServiceTracker::legsIn(const Outage& outage) const
+{
+    constexpr int instants = 16;
+    constexpr std::size_t mostRunning = 3;
+    const auto& all = m_requests->all();
+    const auto& ended = m_requests->ended();
+    std::map<std::uint32_t, analysis::Path> paths;
+    const auto causeAt = [&](const Request& request, Instant at) {
+        auto [known, isNew] = paths.try_emplace(request.number);
+        if (isNew) {
+            known->second = m_cluster->facts().pathOf(request, outage.to);
         }
-        m_findings->addRepeat(std::move(*outage));
+        const auto& path = known->second;
+        const auto leg = std::ranges::upper_bound(path.legs, at, {}, &analysis::Leg::to);
+        auto cause = leg != path.legs.end() && at >= request.begun ? leg->cause : nullptr;
+        if (!analysis::hasObstacles(cause) && request.isAnswered()
+            && request.outcome != Outcome::Succeeded) {
+            cause = path.failure;
+        }
+        const auto other =
+            analysis::hasObstacles(cause) ? nullptr : whyUnmarked(&request, at, at).cause;
+        return analysis::hasObstacles(other) ? other : cause;
+    };
+    const auto step = (outage.to - outage.from) / instants;
+    std::vector<analysis::Leg> legs;
+    for (int i = 0; i < instants; ++i) {
+        const auto at = outage.from + step * i + step / 2;
+        const auto next =
+            std::ranges::lower_bound(ended, at, {}, [&](auto number) { return all[number].ended; });
+        std::vector<std::uint32_t> witnesses(
+            next, next + std::min<std::ptrdiff_t>(ended.end() - next, 2));
+        std::copy_n(m_requests->running().begin(),
+                    std::min(mostRunning, m_requests->running().size()),
+                    std::back_inserter(witnesses));
+        analysis::CausePtr cause;
+        for (const auto number : witnesses) {
+            cause = analysis::hasObstacles(cause)
+                ? cause
+                : analysis::joined(cause, causeAt(all[number], at));
+        }
+        // The clients of real nodes are not seen while they wait for one that hangs.
+        if (!cause && !m_cluster->source().seesStart) {
+            cause = m_cluster->shortage(at, at).cause;
+        }
+        legs.push_back({.cause = cause, .from = at, .to = at + step});
     }
-    m_stretch.reset();
+    return legs;
 }
 
-void ServiceTracker::tick(Instant now)
+Episode ServiceTracker::episodeOf(const Outage& outage) const
 {
-    if (m_cluster->source().seesStart) {
-        return;
+    auto episode = episodeAt(Kind::Outage, Type::Outage, outage.first, outage.from, outage.to);
+    episode.open = outage.open;
+    episode.cost.unserved = outage.to - outage.from;
+    episode.amount = outage.answers;
+    if (outage.last) {
+        episode.evidence.push_back(outage.last);
     }
-    const auto abandoned = std::erase_if(
-        m_open, [&](const auto& each) { return now - each.second.askedAt > abandonedAfter; });
-    if (abandoned > 0 && m_open.empty()) {
-        m_stretch.reset();
+    episode.trigger = m_cluster->shortage(outage.from, outage.to).trigger;
+    const auto legs = legsIn(outage);
+    const auto shares = analysis::sharesOf(legs);
+    const bool isHindered = analysis::hasObstacles(analysis::mainCauseOf(legs));
+    for (const auto& leg : legs) {
+        const bool matters = std::ranges::any_of(shares, [&](const analysis::Share& each) {
+            return analysis::hasObstacles(leg.cause) && each.cause->faults == leg.cause->faults
+                && each.time > shares.front().time / 4;
+        });
+        if (isHindered ? matters : !analysis::hasObstacles(leg.cause)) {
+            blame(episode, leg.cause, leg.length());
+        }
     }
+    if (!isHindered) {
+        std::erase_if(episode.reasons,
+                      [&](const Reason& each) { return each.weight < episode.cost.unserved / 3; });
+    } else if (const auto& waits = episode.reasons.front().cause.waits;
+               episode.trigger.kind == Trigger::Kind::Unknown && !waits.empty()
+               && isClient(waits.front().node)) {
+        episode.trigger = {.kind = Trigger::Kind::WrongNode,
+                           .node = waits.front().peers.front(),
+                           .from = outage.from,
+                           .to = outage.to,
+                           .evidence = waits.front().step};
+    }
+    return episode;
 }
 
-bool ServiceTracker::wasAcknowledged(RequestId request, NodeId by) const
+ServiceTracker::Period ServiceTracker::period(Instant from, Instant to) const
 {
-    return request && std::ranges::count(m_acknowledged, std::pair(request, by)) > 0;
+    const auto& all = m_requests->all();
+    const auto placeOf = [&](Instant at) {
+        return static_cast<std::size_t>(std::ranges::lower_bound(all, at, {}, &Request::wanted)
+                                        - all.begin());
+    };
+    const auto first = placeOf(from);
+    const auto end = std::max(first, placeOf(to));
+    Period found{end - first};
+    for (auto i = first; i < end;) {
+        const bool isBlock = i % requestsInBlock == 0 && i + requestsInBlock <= end;
+        const auto part = isBlock ? m_sums[i / requestsInBlock]
+            : all[i].isAnswered() ? Period{1, 1, all[i].latency()}
+                                  : Period{};
+        found.answered += part.answered;
+        found.total += part.total;
+        i += isBlock ? requestsInBlock : 1;
+    }
+    return found;
 }
 
-std::vector<Outage> ServiceTracker::outages(Instant now) const
+Duration ServiceTracker::delayOf(const Episode& fault) const
 {
-    auto all = m_outages;
-    if (const auto outage = outageUntil(now)) {
-        all.push_back({outage->from, outage->to, !m_stretch->gaveUp});
-    }
-    return all;
+    const auto found = m_delays.find(fault.id());
+    return found != m_delays.end() ? found->second : Duration::zero();
+}
+
+Duration ServiceTracker::usualBefore(const Episode& fault, Instant until) const
+{
+    const auto found = m_usual.find(fault.event);
+    const auto load = std::ranges::upper_bound(m_newLoads, fault.from);
+    return found != m_usual.end() && (load == m_newLoads.end() || *load >= until)
+        ? found->second
+        : Duration::zero();
 }
 
 void ServiceTracker::report(Instant now, std::vector<Episode>& episodes) const
 {
-    auto outage = outageUntil(now);
-    if (m_queue && now - m_queue->from > patience()
-        && (outage ? m_queue->from < outage->from : m_queue->cost.latency > patience())) {
-        episodes.push_back(*m_queue);
-        episodes.back().open = true;
-        episodes.back().to = now;
+    if (const auto outage = m_requests->currentOutage(now)) {
+        episodes.push_back(episodeOf(*outage));
     }
-    if (outage) {
-        outage->open = !m_stretch->gaveUp;
-        episodes.push_back(std::move(*outage));
-        return;
+    if (auto line = episodeOfLine(now)) {
+        episodes.push_back(std::move(*line));
     }
-    // Others are served, but these still wait.
-    std::optional<Episode> hanging;
-    for (const auto& [key, operation] : m_open) {
-        const bool metOutage = !m_outages.empty() && operation.begun < m_outages.back().to;
-        const auto since = metOutage ? m_outages.back().to : operation.begun;
-        if (m_usual && now - since > 10 * patience() && m_cluster->source().seesTimes) {
-            if (!hanging || operation.request < hanging->event) {
-                const auto count = hanging ? hanging->amount : 0;
-                hanging = requestEpisode("hanging", operation.request, operation.begun, now);
-                hanging->amount = count;
-            }
-            hanging->open = true;
-            ++hanging->amount;
+    Findings hanging;
+    for (const auto number : m_requests->running()) {
+        const auto& request = m_requests->all()[number];
+        if (now - request.begun > m_cluster->facts().slowAfter()) {
+            const auto harm = m_cluster->facts().harmOf(request, now);
+            auto episode =
+                episodeAt(Kind::Outage, Type::Hanging, request.begin, request.wanted, now);
+            episode.open = true;
+            episode.amount = 1;
+            blameFor(episode, request, harm, harm.delay);
+            hanging.addRepeat(std::move(episode));
         }
     }
-    if (hanging) {
-        episodes.push_back(std::move(*hanging));
-    }
+    std::ranges::copy(hanging.all(), std::back_inserter(episodes));
 }
 
 void ServiceTracker::describe(Instant now, Present& present) const
@@ -413,23 +377,23 @@ void ServiceTracker::describe(Instant now, Present& present) const
     const auto isRecent = [&](std::optional<Instant> at) {
         return at && now - *at <= std::max<Duration>(1s, patience());
     };
-    const auto hangs = [&](const auto& each) { return now - each.second.begun > 10 * patience(); };
-    const auto outage = outageUntil(now);
+    const auto& running = m_requests->running();
+    const auto outage = m_requests->currentOutage(now);
     const auto& source = m_cluster->source();
-    if (outage && (!m_stretch->gaveUp || isRecent(m_stretch->gaveUp))) {
+    if (outage && outage->open) {
         present.service = Service::Unserved;
-        present.unserved = outage->cost.unserved;
+        present.unserved = outage->to - outage->from;
     } else if (!source.seesRequests || source.readsLines) {
         present.service = Service::Unknown;
     } else if (isRecent(m_servedAt)) {
-        const bool queues =
-            m_queue && m_queue->name == "overload" && m_queue->cost.latency > patience();
-        const bool fails = queues || isRecent(m_failedAt) || std::ranges::any_of(m_open, hangs);
-        present.service = fails ? Service::Partly
-            : m_untestedFault   ? Service::Unknown
-                                : Service::Served;
+        const bool queues = m_line && m_line->episode.cost.latency > patience();
+        const bool hangs =
+            !running.empty() && m_requests->all()[*running.begin()].latency(now) > 10 * patience();
+        present.service = queues || hangs || isRecent(m_failedAt) ? Service::Partly
+            : m_untestedFault                                     ? Service::Unknown
+                                                                  : Service::Served;
     } else {
-        present.service = m_open.empty() && !isRecent(m_failedAt) && !source.othersMayWrite
+        present.service = running.empty() && !isRecent(m_failedAt) && !source.othersMayWrite
             ? Service::Idle
             : Service::Unknown;
     }

@@ -21,6 +21,9 @@ struct Wording
 /// The episode with its consequences.
 Wording wordingOf(const Episode&, const trace::About&, const picture::Words&);
 
+/// "n1 waited for a backup, but n2 was paused". Empty if there are no words for it.
+std::string causeText(const analysis::Cause&, const trace::About&, const picture::Words&);
+
 /// "n4 leads.", "Clients are served.", "n1 and n2 are cut off."
 std::vector<std::string> presentOf(const Story&, const trace::About&, const picture::Words&);
 
@@ -32,7 +35,7 @@ std::string instantText(Instant, const trace::About&);
 
 /// The words of JSON: "brokenCheck", "noQuorum".
 std::string_view toText(Kind);
-std::string_view toText(Cause::Kind);
+std::string_view toText(Trigger::Kind);
 std::string_view toText(Present::Service);
 
 } // namespace lightcone::episodes

@@ -366,7 +366,7 @@ std::vector<Finding> checkOwnSentences(const Source& source)
         "engine/import/jepsen/", "engine/import/text/", "engine/systems/etcd/rafthttp.",
         // of stored words
         "engine/acts/", "engine/import/exported/", "engine/session/saving/",
-        "engine/trace/act_kind.", "engine/trace/silence."};
+        "engine/trace/silence."};
     const auto isIn = [&](std::string_view folder) { return source.path.starts_with(folder); };
     std::vector<Finding> findings;
     if (isIn("tests/") || std::ranges::any_of(readers, isIn)) {

@@ -30,7 +30,7 @@ inline std::vector<NodeId> unheardNodes(RunView& run)
             std::ranges::copy(story->present.silent, std::back_inserter(nodes));
         }
         for (const auto& episode : story->episodes) {
-            if (episode.name == "silence" && !isAtEnd && episode.from <= now
+            if (episode.is(episodes::Type::Silence) && !isAtEnd && episode.from <= now
                 && (episode.open || now < episode.to)) {
                 std::ranges::copy(episode.nodes, std::back_inserter(nodes));
             }

@@ -42,14 +42,14 @@ void EpisodeFeed::tell(const episodes::Story& story, const trace::Trace& trace, 
     for (const auto& episode : story.episodes) {
         auto key =
             fmt::format("{} {} {}", feedTime(trace, episode.from), episodes::toText(episode.kind),
-                        episode.kind == episodes::Kind::Election ? "" : episode.name);
+                        episode.kind == episodes::Kind::Election ? "" : episode.name());
         while (kept.contains(key)) { // several began at one instant
             key += '+';
         }
         // The beginning of a sampled state moves once, from the newest event to its sample.
         const auto alias =
             episode.open && episode.kind == episodes::Kind::OfProtocol && !episode.nodes.empty()
-            ? fmt::format("{} {}", episode.name, episode.nodes.front().value)
+            ? fmt::format("{} {}", episode.name(), episode.nodes.front().value)
             : key;
         auto& told =
             kept.try_emplace(key, m_told[m_told.contains(key) ? key : alias]).first->second;

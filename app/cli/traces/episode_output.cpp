@@ -19,9 +19,9 @@ boost::json::array nodeNamesJson(const std::vector<NodeId>& nodes, const trace::
     return names;
 }
 
-boost::json::value causeJson(const episodes::Cause& cause, const trace::About& about)
+boost::json::value triggerJson(const episodes::Trigger& cause, const trace::About& about)
 {
-    if (cause.kind == episodes::Cause::Kind::Unknown) {
+    if (cause.kind == episodes::Trigger::Kind::Unknown) {
         return nullptr;
     }
     boost::json::object json{{"kind", episodes::toText(cause.kind)},
@@ -80,7 +80,7 @@ boost::json::object episodeJson(const episodes::Episode& episode, const trace::A
     }
     const auto& cost = episode.cost;
     return {{"kind", episodes::toText(episode.kind)},
-            {"name", episode.name},
+            {"name", episode.name()},
             {"title", wording.title},
             {"lines", boost::json::value_from(wording.lines)},
             {"from", episode.from.time_since_epoch().count()},
@@ -91,7 +91,7 @@ boost::json::object episodeJson(const episodes::Episode& episode, const trace::A
             {"event", episode.event.value},
             {"act", episode.act ? boost::json::value(episode.act.value) : boost::json::value()},
             {"evidence", std::move(evidence)},
-            {"cause", causeJson(episode.cause, about)},
+            {"cause", triggerJson(episode.trigger, about)},
             {"logged", episode.logged ? loggedJson(*episode.logged, about) : nullptr},
             {"cost",
              {{"unserved", cost.unserved.count()},

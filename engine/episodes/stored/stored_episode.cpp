@@ -10,17 +10,17 @@ namespace {
 
 Episode episodeOfLines(LoggedEpisode logged)
 {
-    constexpr std::array<std::pair<Kind, std::string_view>, 9> kinds{{{Kind::Election, "elected"},
-                                                                      {Kind::Election, "leads"},
-                                                                      {Kind::Election, "unwon"},
-                                                                      {Kind::Election, "stepDown"},
-                                                                      {Kind::Fault, "stop"},
-                                                                      {Kind::Fault, "crash"},
-                                                                      {Kind::OfProtocol, "added"},
-                                                                      {Kind::OfProtocol, "removed"},
-                                                                      {Kind::Fault, "full"}}};
-    const auto& [kind, name] = kinds.at(static_cast<std::size_t>(logged.kind));
-    Episode episode{kind, std::string(name)};
+    constexpr std::array<std::pair<Kind, Type>, 9> kinds{{{Kind::Election, Type::Elected},
+                                                          {Kind::Election, Type::Leads},
+                                                          {Kind::Election, Type::Unwon},
+                                                          {Kind::Election, Type::StepDown},
+                                                          {Kind::Fault, Type::Stop},
+                                                          {Kind::Fault, Type::Crash},
+                                                          {Kind::OfProtocol, Type::Added},
+                                                          {Kind::OfProtocol, Type::Removed},
+                                                          {Kind::Fault, Type::Full}}};
+    const auto& [kind, type] = kinds.at(static_cast<std::size_t>(logged.kind));
+    Episode episode{kind, type};
     episode.nodes = {logged.node};
     episode.former = logged.former;
     episode.epoch = logged.term.value_or(0);

@@ -11,7 +11,7 @@ using describe::Tone;
 Wording Narrator::start() const
 {
     const auto source = trace::capabilitiesOf(m_about);
-    if (m_episode.text == "elected") {
+    if (m_episode.isWon) {
         return {say("{node} is elected"), {}, Tone::Strong};
     }
     if (!m_episode.nodes.empty()) {
@@ -26,17 +26,15 @@ Wording Narrator::start() const
 /// The sentence with the evidence; empty if there is none, or if the title has it.
 std::string Narrator::because() const
 {
-    using Why = Cause::Kind;
-    const auto& cause = m_episode.cause;
+    using Why = Trigger::Kind;
+    const auto& cause = m_episode.trigger;
     const auto* why = cause.kind == Why::Down ? "{who} had crashed"
         : cause.kind == Why::Paused           ? "{who} was paused"
         : cause.kind == Why::Cut              ? "the link was cut"
         : cause.kind == Why::Late             ? "its messages were late"
-        : cause.kind != Why::Lost             ? nullptr
-        : cause.count > 1                     ? "{lost} messages were lost"
-        : cause.count == 1                    ? "a message was lost"
-                                              : "messages were lost";
-    Places places{{"who", m_about.nameOf(cause.node)}, {"lost", picture::grouped(cause.count)}};
+        : cause.kind == Why::Lost             ? "messages were lost"
+                                              : nullptr;
+    Places places{{"who", m_about.nameOf(cause.node)}};
     if (why != nullptr) {
         places = {{"why", say(why, places)},
                   {"receiver", m_about.nameOf(cause.receiver)},
@@ -44,7 +42,7 @@ std::string Narrator::because() const
                   {"time", time(cause.to - cause.from)}};
         const auto line =
             say("{receiver} heard nothing from {sender} for {time}, because {why}.", places);
-        return m_episode.count > 1 && m_episode.kind == Kind::Election && !is("unwon")
+        return m_episode.count > 1 && m_episode.kind == Kind::Election && !is(Type::Unwon)
             ? say("The first time: {sentence}", {{"sentence", line}})
             : line;
     }
@@ -70,12 +68,12 @@ std::string Narrator::winTitle(bool isNested) const
                                  : "{count} changes of the leader");
     }
     if (!isNested) {
-        return say(is("failover") ? "{node} takes over" : "{node} is elected");
+        return say(is(Type::Failover) ? "{node} takes over" : "{node} is elected");
     }
     if (!m_episode.former || m_episode.nodes == std::vector{m_episode.former}) {
-        return say(!hasEpoch            ? "{node} became the leader"
-                       : is("failover") ? "{node} leads in {epoch}"
-                                        : "{node} won {epoch}");
+        return say(!hasEpoch                ? "{node} became the leader"
+                       : is(Type::Failover) ? "{node} leads in {epoch}"
+                                            : "{node} won {epoch}");
     }
     return say(hasEpoch ? "{node} took over in {epoch}" : "{node} took over");
 }
@@ -84,13 +82,13 @@ Wording Narrator::election(bool isNested) const
 {
     const auto& episode = m_episode;
     Wording wording{{}, {}, Tone::Busy};
-    if (is("rival")) {
+    if (is(Type::Rival)) {
         return {say("{node} leads in {epoch}, and so does {former}"), {}, Tone::Bad};
     }
-    if (is("stepDown")) {
+    if (is(Type::StepDown)) {
         wording.title =
             say(episode.count > 1 ? "{node} stepped down {count} times" : "{node} stepped down");
-    } else if (is("unwon")) {
+    } else if (is(Type::Unwon)) {
         // Only a source that sees timers sees a repeated pre-vote.
         const auto source = trace::capabilitiesOf(m_about);
         const bool isCounted = episode.amount > 1 && source.seesEachState && source.seesCauses;
@@ -111,18 +109,13 @@ Wording Narrator::election(bool isNested) const
             wording.lines.push_back(say("It leads in {epoch}."));
         }
     }
-    if (!isNested && episode.cause.kind == Cause::Kind::Unknown && !episode.logged
-        && (episode.former || is("stepDown"))) {
-        wording.lines.push_back(say("The cause is not known."));
-    }
     return wording;
 }
 
-Wording Narrator::outage(bool isNested) const
+Wording Narrator::outage() const
 {
-    using Why = Cause::Kind;
+    using Why = Trigger::Kind;
     const auto& episode = m_episode;
-    const auto& cause = episode.cause;
     const bool hasAnswers = episode.amount > 0; // refusals
     const auto* pattern = episode.count > 1
         ? (hasAnswers ? "No request succeeded {count} times, for {time} in all"
@@ -130,25 +123,15 @@ Wording Narrator::outage(bool isNested) const
         : episode.open
         ? (hasAnswers ? "No request has succeeded for {time}" : "No answers for {time} so far")
         : (hasAnswers ? "No request succeeded for {time}" : "No answers for {time}");
-    auto own = episode.cost.unserved;
-    for (const auto& each : episode.consequences) {
-        own -= each.cost.unserved;
-    }
-    Wording wording{say(pattern, {{"time", time(own)}}), {}, Tone::Bad};
-    const auto* why = cause.kind == Why::NoQuorum
-        ? "too few nodes were up and connected for a quorum"
-        : cause.kind == Why::NoLeader  ? "nobody led"
-        : cause.kind == Why::WrongNode ? "clients still asked {who}"
-                                       : nullptr;
-    if (why != nullptr) {
-        const auto reason = say(why, {{"who", m_about.nameOf(cause.node)}});
-        if (isNested) {
-            wording.title = say("{what}: {why}", {{"what", wording.title}, {"why", reason}});
-        } else {
-            wording.lines.push_back(say("In that time, {why}.", {{"why", reason}}));
-        }
-    } else if (!isNested) {
-        wording.lines.push_back(say("The cause is not known."));
+    Wording wording{say(pattern, {{"time", time(episode.cost.unserved)}}), {}, Tone::Bad};
+    const auto why = episode.trigger.kind;
+    if (why == Why::NoQuorum || why == Why::NoLeader) {
+        wording.title =
+            say("{what}: {why}",
+                {{"what", wording.title},
+                 {"why",
+                  say(why == Why::NoQuorum ? "too few nodes were up and connected for a quorum"
+                                           : "nobody led")}});
     }
     return wording;
 }
@@ -158,25 +141,33 @@ Wording Narrator::requests() const
     const auto& episode = m_episode;
     const bool isSingle = episode.count == 1;
     const Places times{{"time", time(episode.cost.latency)},
-                       {"usual", time(episode.cost.usualLatency)}};
-    const auto* pattern = is("slower") ? "Answers took {time} on average, and {usual} before"
-        : is("slow") ? (isSingle ? "A request took {time}" : "{count} requests took up to {time}")
-        : is("refused") ? (isSingle ? "A request was refused" : "{count} requests were refused")
-        : is("unanswered")
+                       {"usual", time(episode.cost.usualLatency)},
+                       {"failure", m_words.said(episode.label)}};
+    const auto* pattern = is(Type::Slower)
+        ? "While it lasted, answers took {time} on average; {usual} is usual"
+        : is(Type::Stale) ? (isSingle ? "A client read an old value from {node}"
+                                      : "{count} reads from {node} returned an old value")
+        : is(Type::Failed)
+        ? (isSingle ? "A request was {failure}" : "{count} requests were {failure}")
+        : is(Type::Slow)
+        ? (isSingle ? "A request took {time}" : "{count} requests were slow, and took up to {time}")
+        : is(Type::Refused) ? (isSingle ? "A request was refused" : "{count} requests were refused")
+        : is(Type::Unanswered)
         ? (isSingle ? "A request got no answer" : "{count} requests got no answer")
-        : is("hanging")       ? (episode.amount == 1 ? "A request has waited for {duration}"
-                                                     : "{amount} requests still wait, one for {duration}")
-        : is("overload")      ? "Requests come faster than answers"
+        : is(Type::Hanging)
+        ? (episode.amount == 1 ? "A request has waited for {duration}"
+                               : "{amount} requests still wait, one for {duration}")
+        : is(Type::Overload)  ? "Requests come faster than answers"
         : episode.amount == 1 ? "A request waited in line for {time}"
                               : "Up to {amount} requests waited in line, one for {time}";
     Wording wording{say(pattern, times), {}, Tone::Bad};
-    if (is("overload")) {
+    if (is(Type::Overload)) {
         wording.lines.push_back(say(episode.amount == 1
                                         ? "A request waited in line for {time}"
                                         : "Up to {amount} requests waited in line, one for {time}",
                                     times));
         wording.lines.back() = sentence(wording.lines.back());
-    } else if (is("refused") && !episode.text.empty()) {
+    } else if (is(Type::Refused) && !episode.text.empty()) {
         wording.lines.push_back(
             sentence(say(isSingle ? "The reason: {text}" : "The first reason: {text}")));
     }
@@ -191,13 +182,13 @@ Wording Narrator::replica(bool isNested) const
     // Of several nodes, the number is that of the one that lacked most.
     const Places places{
         {"entries",
-         !episode.text.empty() ? say("as many as {entries}", {{"entries", entries}}) : entries}};
-    if (is("divergence")) {
+         episode.isBound ? say("as many as {entries}", {{"entries", entries}}) : entries}};
+    if (is(Type::Divergence)) {
         const auto* pattern = episode.open ? "The new leader will replace {entries} on {node}"
                                            : "The new leader replaced {entries} on {node}";
         return {say(pattern, places), {}, Tone::Busy};
     }
-    if (is("lag")) {
+    if (is(Type::Lag)) {
         return {say(amount > 0 ? "{node} fell {entries} behind" : "{node} fell behind", places),
                 {},
                 Tone::Busy};
@@ -224,15 +215,15 @@ Wording Narrator::replica(bool isNested) const
 Wording Narrator::lostWrite() const
 {
     const Places first{{"text", m_episode.text}};
-    if (m_episode.amount == 1) {
-        return {say("An acknowledged write is lost: {text}", first),
-                {say("{former} had confirmed it, and {node} never got it.")},
-                Tone::Bad};
-    }
-    Wording wording{
-        say("{amount} acknowledged writes are lost, the first is {text}", first), {}, Tone::Bad};
-    if (m_episode.count == 1) {
-        wording.lines.push_back(say("{former} had confirmed them, and {node} never got them."));
+    Wording wording{say(m_episode.text.empty() ? "Acknowledged writes are lost"
+                            : m_episode.amount == 1
+                            ? "An acknowledged write is lost: {text}"
+                            : "{amount} acknowledged writes are lost, the first is {text}",
+                        first),
+                    {},
+                    Tone::Bad};
+    if ((m_episode.text.empty() || m_episode.reasons.empty()) && !valueOf("remark").empty()) {
+        wording.lines.push_back(sentence(say("The check says: {remark}")));
     }
     return wording;
 }
@@ -240,17 +231,17 @@ Wording Narrator::lostWrite() const
 Wording Narrator::ofProtocol() const
 {
     const auto& episode = m_episode;
-    const auto* row = rowNamed(m_about, episode.name);
-    if (row == nullptr && is("silentAddress")) {
+    const auto* row = rowNamed(m_about, episode.name());
+    if (row == nullptr && is(Type::SilentAddress)) {
         return {say("No member answers at {address}"),
                 {sentence(say("The reason: {text}"))},
                 Tone::Bad};
     }
-    if (row == nullptr && is("unasked")) {
+    if (row == nullptr && is(Type::Unasked)) {
         return {say(isOne() ? "{node} is not asked" : "{node} are not asked")};
     }
     if (row == nullptr) {
-        return {m_words.named(episode.name)};
+        return {m_words.named(episode.name())};
     }
     const auto tone = meaningOf(*row, "tone");
     const auto many = meaningOf(*row, "many");
@@ -260,9 +251,9 @@ Wording Narrator::ofProtocol() const
                     episode.kind == Kind::Recovery || tone == "good"   ? Tone::Good
                         : episode.kind == Kind::Fault || tone == "bad" ? Tone::Bad
                                                                        : Tone::Busy};
-    if (const auto line = meaningOf(*row, "reason"); !line.empty()) {
-        wording.lines.push_back(sentence(say(
-            isMany ? "The first reason: {text}" : "The reason: {text}", {{"text", say(line)}})));
+    if (const auto line = say(meaningOf(*row, "reason")); !line.empty()) {
+        wording.lines.push_back(sentence(
+            say(isMany ? "The first reason: {text}" : "The reason: {text}", {{"text", line}})));
     }
     return wording;
 }

@@ -1,5 +1,6 @@
 /// The words of faults and recoveries. Only the act of a person or a line is told with "You".
 
+#include "engine/acts/stored_act.h"
 #include "engine/episodes/findings.h"
 #include "engine/episodes/wording/narrator.h"
 #include "engine/picture/drawing/sentence.h"
@@ -11,16 +12,23 @@ namespace lightcone::episodes {
 
 Wording Narrator::fault() const
 {
-    auto wording = is("partition") || is("cut") ? cut()
-        : is("link") || is("network") || is("clock") || is("disk") || is("rule") || is("message")
-            || is("close")
+    auto wording = is(Type::Partition) || is(Type::Cut) ? cut()
+        : is(Type::Link) || is(Type::Network) || is(Type::Clock) || is(Type::Disk) || is(Type::Rule)
+            || is(Type::Message) || is(Type::Close)
         ? condition()
         : Wording{lifeTitle()};
-    if (!m_episode.text.empty() && (is("silence") || is("crash") || is("pause"))) {
-        wording.lines.push_back(is("silence") ? sentence(picture::noteOf(
+    if (!m_episode.text.empty() && (is(Type::Silence) || is(Type::Crash) || is(Type::Pause))) {
+        wording.lines.push_back(is(Type::Silence) ? sentence(picture::noteOf(
                                     m_about, isOne() ? m_episode.nodes.front() : NodeId{},
                                     m_episode.text, say("{text}")))
-                                              : say("Its log says: {text}"));
+                                                  : say("Its log says: {text}"));
+    }
+    if (const auto& healed = m_episode.healed; !healed.empty()) {
+        wording.lines.push_back(
+            say(healed.size() == 1 ? "That healed the link between {who}."
+                                   : "That healed {number} links that were cut.",
+                {{"who", names(std::array{healed.front().first, healed.front().second})},
+                 {"number", picture::grouped(healed.size())}}));
     }
     wording.tone = describe::Tone::Bad;
     return wording;
@@ -28,16 +36,16 @@ Wording Narrator::fault() const
 
 std::string Narrator::lifeTitle() const
 {
-    if (is("silence")) {
+    if (is(Type::Silence)) {
         return say(isOne() ? "{node} stops answering" : "{node} stop answering");
     }
-    if (is("diskFull")) {
+    if (is(Type::DiskFull)) {
         return say("{node} stops: its disk is full");
     }
-    if (is("diskReplaced")) {
+    if (is(Type::DiskReplaced)) {
         return say(isOne() ? "You replaced the disk of {node}" : "You replaced a disk");
     }
-    if (is("pause")) {
+    if (is(Type::Pause)) {
         return say(m_episode.isOfNemesis ? "The nemesis paused {node}"
                        : m_episode.act   ? "You paused {node}"
                        : isOne()         ? "{node} is paused"
@@ -45,7 +53,7 @@ std::string Narrator::lifeTitle() const
     }
     return say(m_episode.isOfNemesis ? "The nemesis crashed {node}"
                    : m_episode.act   ? "You crashed {node}"
-                   : is("stop")      ? "{node} stopped"
+                   : is(Type::Stop)  ? "{node} stopped"
                                      : "{node} went down");
 }
 
@@ -53,7 +61,7 @@ Wording Narrator::cut() const
 {
     const auto& groups = m_episode.groups;
     const bool byHand = m_episode.act && !m_episode.isOfNemesis;
-    if (is("partition")) {
+    if (is(Type::Partition)) {
         if (groups.size() == 2) {
             return {say(byHand        ? "You cut off {node}"
                             : isOne() ? "{node} is cut off"
@@ -102,7 +110,7 @@ Wording Narrator::condition() const
     const auto& text = m_episode.text;
     const auto& groups = m_episode.groups;
     const Places settings{{"text", text}};
-    if (is("rule")) {
+    if (is(Type::Rule)) {
         Wording wording{ruleTitle()};
         if (valueOf("limit") != "0") {
             wording.lines.push_back(say("It applies to at most {limit} of them."));
@@ -112,56 +120,56 @@ Wording Narrator::condition() const
         }
         return wording;
     }
-    if (is("message")) {
-        return {say(text == "drop"        ? "You dropped a message"
-                        : text == "delay" ? "You delayed a message"
-                                          : "You duplicated a message")};
+    if (is(Type::Message)) {
+        return {say(m_episode.verb == acts::Verb::DropMessage        ? "You dropped a message"
+                        : m_episode.verb == acts::Verb::DelayMessage ? "You delayed a message"
+                                                                     : "You duplicated a message")};
     }
-    if (is("close")) {
+    if (is(Type::Close)) {
         return {say(m_episode.nodes.empty() ? "You closed connections"
                         : isOne()           ? "You closed connections of {node}"
                                             : "You closed a connection between {node}")};
     }
-    if (is("disk")) {
-        return {say(text == "full"                 ? "You filled the disk of {node}"
-                        : text.starts_with("slow") ? "You slowed the disk of {node}: {text}"
-                                                   : "You made the disk of {node} forget: {text}",
+    if (is(Type::Disk)) {
+        return {say(valueOf("kind") == "full"       ? "You filled the disk of {node}"
+                        : valueOf("kind") == "slow" ? "You slowed the disk of {node}: {text}"
+                                                    : "You made the disk of {node} forget: {text}",
                     settings)};
     }
-    if (is("link") && m_episode.count > 1) {
+    if (is(Type::Link) && m_episode.count > 1) {
         return {say("You changed {count} links")};
     }
-    if (is("link") && groups.size() == 2) {
+    if (is(Type::Link) && groups.size() == 2) {
         return {
             say("You changed the link from {from} to {to}: {text}",
                 {{"from", names(groups.front())}, {"to", names(groups.back())}, {"text", text}})};
     }
-    return {say(is("clock")      ? "You changed the clock of {node}: {text}"
-                    : is("link") ? "You changed the link between {node}: {text}"
-                                 : "You changed the network: {text}",
+    return {say(is(Type::Clock)      ? "You changed the clock of {node}: {text}"
+                    : is(Type::Link) ? "You changed the link between {node}: {text}"
+                                     : "You changed the network: {text}",
                 settings)};
 }
 
 Wording Narrator::recovery() const
 {
-    const bool isWhole = m_episode.text == "all";
-    const auto* pattern = is("restart") ? (isOne() ? "{node} is back" : "{node} are back")
-        : is("resume")                  ? (isOne() ? "{node} runs again" : "{node} run again")
-        : is("answer")                  ? (isOne() ? "{node} answers again" : "{node} answer again")
-        : is("join")                    ? "You started {node}"
-        : is("heal") && isWhole
+    const bool isWhole = m_episode.isWhole;
+    const auto* pattern = is(Type::Restart) ? (isOne() ? "{node} is back" : "{node} are back")
+        : is(Type::Resume)                  ? (isOne() ? "{node} runs again" : "{node} run again")
+        : is(Type::Answer) ? (isOne() ? "{node} answers again" : "{node} answer again")
+        : is(Type::Join)   ? "You started {node}"
+        : is(Type::Heal) && isWhole
         ? (m_episode.act && !m_episode.isOfNemesis ? "You healed all links"
                                                    : "No link is cut any more")
-        : is("heal") && m_episode.amount == 1 ? "The link between {node} is healed"
-        : is("heal")                          ? "{amount} links are healed"
-        : is("link")                          ? "The link between {node} is as before"
-        : is("network")                       ? "The network is as before"
-        : is("clock")                         ? "The clock of {node} is right again"
-        : is("disk")                          ? "The disk of {node} is well again"
-        : m_episode.amount == 1               ? "A rule for messages ends"
-                                              : "{amount} rules for messages end";
+        : is(Type::Heal) && m_episode.amount == 1 ? "The link between {node} is healed"
+        : is(Type::Heal)                          ? "{amount} links are healed"
+        : is(Type::Link)                          ? "The link between {node} is as before"
+        : is(Type::Network)                       ? "The network is as before"
+        : is(Type::Clock)                         ? "The clock of {node} is right again"
+        : is(Type::Disk)                          ? "The disk of {node} is well again"
+        : m_episode.amount == 1                   ? "A rule for messages ends"
+                                                  : "{amount} rules for messages end";
     // A log can show a start without the end before it.
-    const bool isBoot = is("restart") && trace::capabilitiesOf(m_about).readsLines;
+    const bool isBoot = is(Type::Restart) && trace::capabilitiesOf(m_about).readsLines;
     return {say(isBoot ? "{node} started again" : pattern), {}, describe::Tone::Good};
 }
 

@@ -18,8 +18,12 @@ public:
     /// Without its consequences.
     [[nodiscard]] Wording alone() const;
 
-    /// Its lines under the title of another episode.
-    [[nodiscard]] std::vector<std::string> under(const Episode& parent) const;
+    /// Its lines under the title of another episode. `said` has the reasons that are told already.
+    [[nodiscard]] std::vector<std::string> under(const Episode& parent,
+                                                 std::vector<const analysis::Cause*>& said) const;
+
+    // causes.cpp
+    [[nodiscard]] std::string clause(const analysis::Cause&) const;
 
     /// What is known to have stayed as it was, and when clients were served again.
     [[nodiscard]] std::vector<std::string> closingLines() const;
@@ -32,6 +36,14 @@ public:
     [[nodiscard]] std::string time(Duration) const;
 
 private:
+    // causes.cpp
+    [[nodiscard]] std::string clause(const analysis::Wait&) const;
+    [[nodiscard]] std::string clause(std::span<const analysis::Obstacle>) const;
+    [[nodiscard]] std::string clauseOfLinks(std::span<const analysis::Obstacle>) const;
+    [[nodiscard]] std::vector<std::string> reasons(std::vector<const analysis::Cause*>& said) const;
+    [[nodiscard]] std::vector<std::string> parts() const;
+    [[nodiscard]] std::string listed(const std::vector<std::string>&) const;
+
     // faults.cpp
     [[nodiscard]] Wording fault() const;
     [[nodiscard]] Wording recovery() const;
@@ -51,7 +63,7 @@ private:
     [[nodiscard]] Wording start() const;
     [[nodiscard]] Wording election(bool isNested) const;
     [[nodiscard]] std::string winTitle(bool isNested) const;
-    [[nodiscard]] Wording outage(bool isNested) const;
+    [[nodiscard]] Wording outage() const;
     [[nodiscard]] Wording requests() const;
     [[nodiscard]] Wording replica(bool isNested) const;
     [[nodiscard]] Wording lostWrite() const;
@@ -62,7 +74,7 @@ private:
     [[nodiscard]] std::string place(std::string_view name, const Places&) const;
     [[nodiscard]] std::string epochText(std::uint64_t) const;
     [[nodiscard]] std::string_view valueOf(std::string_view name) const;
-    [[nodiscard]] bool is(std::string_view name) const { return m_episode.name == name; }
+    [[nodiscard]] bool is(Type type) const { return m_episode.type == type; }
     [[nodiscard]] bool isOne() const { return m_episode.nodes.size() == 1; }
     [[nodiscard]] bool hasDuration() const;
 

@@ -3,6 +3,7 @@
 #include "engine/episodes/findings.h"
 #include "engine/episodes/wording/narrator.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <cmath>
@@ -12,26 +13,6 @@ namespace lightcone::episodes {
 namespace {
 
 using namespace std::chrono_literals;
-
-/// Three digits below a second, and tenths up to 100 s.
-std::string roundedText(Duration duration, Duration grain)
-{
-    const auto seconds = std::chrono::duration<double>(duration).count();
-    if (seconds >= 5400) {
-        return fmt::format("{:.1f} h", seconds / 3600);
-    }
-    if (seconds >= 99.5) {
-        return fmt::format("{:.0f} min", seconds / 60);
-    }
-    if (grain >= 1s || seconds >= 9.95) {
-        return fmt::format("{:.0f} s", seconds);
-    }
-    if (grain >= 50ms || seconds >= 0.9995) {
-        return fmt::format("{:.1f} s", seconds);
-    }
-    return seconds >= 0.00095 || grain > 0s ? fmt::format("{:.0f} ms", seconds * 1e3)
-                                            : fmt::format("{:.0f} µs", seconds * 1e6);
-}
 
 std::string shortened(std::string_view text)
 {
@@ -85,6 +66,9 @@ std::string Narrator::place(std::string_view name, const Places& places) const
     if (name == "count" || name == "amount") {
         return picture::grouped(name == "count" ? episode.count : episode.amount);
     }
+    if (name == "peers" && !episode.groups.empty()) {
+        return names(episode.groups.front());
+    }
     if (name == "duration") {
         return time(episode.to - episode.from);
     }
@@ -110,20 +94,28 @@ std::string Narrator::sentence(const std::string& title) const
     return isComplete ? title : say("{sentence}.", {{"sentence", title}});
 }
 
-std::string Narrator::names(std::span<const NodeId> nodes) const
+std::string Narrator::listed(const std::vector<std::string>& all) const
 {
     constexpr std::size_t most = 4;
-    if (nodes.size() < 2) {
-        return nodes.empty() ? "?" : m_about.nameOf(nodes.front());
+    if (all.size() < 2) {
+        return all.empty() ? "?" : all.front();
     }
-    auto list = m_about.nameOf(nodes.front());
-    for (std::size_t i = 1; i + 1 < std::min(nodes.size(), most); ++i) {
-        list = say("{list}, {next}", {{"list", list}, {"next", m_about.nameOf(nodes[i])}});
+    auto list = all.front();
+    for (std::size_t i = 1; i + 1 < std::min(all.size(), most); ++i) {
+        list = say("{list}, {next}", {{"list", list}, {"next", all[i]}});
     }
-    return nodes.size() <= most
-        ? say("{list} and {last}", {{"list", list}, {"last", m_about.nameOf(nodes.back())}})
+    return all.size() <= most
+        ? say("{list} and {last}", {{"list", list}, {"last", all.back()}})
         : say("{list} and {number} more",
-              {{"list", list}, {"number", picture::grouped(nodes.size() - most + 1)}});
+              {{"list", list}, {"number", picture::grouped(all.size() - most + 1)}});
+}
+
+std::string Narrator::names(std::span<const NodeId> nodes) const
+{
+    std::vector<std::string> all;
+    std::ranges::transform(nodes, std::back_inserter(all),
+                           [&](NodeId node) { return m_about.nameOf(node); });
+    return listed(all);
 }
 
 std::string Narrator::time(Duration duration) const
@@ -131,9 +123,9 @@ std::string Narrator::time(Duration duration) const
     const auto grain = m_episode.grain;
     if (duration < grain) {
         return say(grain == 1s ? "less than a second" : "less than {time}",
-                   {{"time", roundedText(grain, grain)}});
+                   {{"time", trace::roundedText(grain, grain)}});
     }
-    const auto text = roundedText(duration, grain);
+    const auto text = trace::roundedText(duration, grain);
     return grain >= 50ms ? say("about {time}", {{"time", text}}) : text;
 }
 
@@ -154,13 +146,13 @@ Wording Narrator::told(bool isNested) const
     case Kind::Start:
         return start();
     case Kind::Fault:
-        return is(digestName) ? digest() : valueOf("is").empty() ? fault() : ofProtocol();
+        return is(Type::Earlier) ? digest() : !is(Type::Labelled) ? fault() : ofProtocol();
     case Kind::Recovery:
-        return valueOf("is").empty() ? recovery() : ofProtocol();
+        return !is(Type::Labelled) ? recovery() : ofProtocol();
     case Kind::Election:
         return election(isNested);
     case Kind::Outage:
-        return is("outage") ? outage(isNested) : requests();
+        return is(Type::Outage) ? outage() : requests();
     case Kind::CatchUp:
         return replica(isNested);
     case Kind::LostWrite:
@@ -170,7 +162,7 @@ Wording Narrator::told(bool isNested) const
     case Kind::BrokenCheck:
         break;
     }
-    Wording wording{say("The check “{check}” fails", {{"check", m_words.said(m_episode.name)}}),
+    Wording wording{say("The check “{check}” fails", {{"check", m_words.said(m_episode.label)}}),
                     {sentence(say("{text}"))},
                     describe::Tone::Bad};
     if (m_episode.count > 1) {
@@ -184,32 +176,58 @@ Wording Narrator::alone() const
     auto wording = told(false);
     if (auto why = because(); !why.empty()) {
         wording.lines.insert(wording.lines.begin(), std::move(why));
+        return wording;
+    }
+    std::vector<const analysis::Cause*> said;
+    const auto lines = reasons(said);
+    const bool needsCause = m_episode.kind == Kind::Election
+        ? !m_episode.logged && !is(Type::Rival) && (m_episode.former || is(Type::StepDown))
+        : m_episode.kind == Kind::LostWrite || is(Type::Lag)
+            || (m_episode.kind == Kind::Outage && wording.lines.empty());
+    wording.lines.insert(wording.lines.end(), lines.begin(), lines.end());
+    if (lines.empty() && needsCause && !m_episode.follows) {
+        wording.lines.push_back(say("The cause is not known."));
     }
     return wording;
 }
 
-std::vector<std::string> Narrator::under(const Episode& parent) const
+std::vector<std::string> Narrator::under(const Episode& parent,
+                                         std::vector<const analysis::Cause*>& said) const
 {
-    if (m_episode.cause.kind == Cause::Kind::Unknown && parent.kind == Kind::Start
-        && !m_episode.open && std::max(m_episode.cost.unserved, m_episode.cost.latency) < 1s) {
-        return {}; // nobody is served before the first leader
+    // Nobody is served before the first leader. In an outage, all requests wait.
+    const auto covers = [&](const Episode& each) {
+        return each.is(Type::Outage) && each.count == 1 && m_episode.from > each.from - 100ms
+            && m_episode.to < each.to + 100ms;
+    };
+    const auto has = [&](Type type) {
+        return std::ranges::count(parent.consequences, type, &Episode::type) > 0;
+    };
+    if (parent.kind == Kind::Start || (is(Type::Backlog) && !m_episode.open && has(Type::Slow))
+        || (m_episode.is(Type::Slow, Type::Hanging)
+            && (covers(parent) || std::ranges::any_of(parent.consequences, covers)))) {
+        return {};
     }
     auto wording = told(true);
     auto lines = std::move(wording.lines);
     lines.insert(lines.begin(), sentence(wording.title));
-    // The title of a crash is cause enough.
-    const auto why = m_episode.cause.kind;
-    const bool isPlain = why == Cause::Kind::SteppedDown
-        || (m_episode.follows == parent.event
-            && (why == Cause::Kind::Down || m_episode.kind != Kind::Election));
-    const bool isRepeated =
-        is("unwon") && std::ranges::any_of(parent.consequences, [&](auto& each) {
-            return each.name == "elected" && each.cause.kind != Cause::Kind::Unknown;
-        });
-    if (auto line = isPlain || isRepeated ? "" : because(); !line.empty()) {
+    // The title of its fault is cause enough for what the cluster did about it.
+    const auto why = m_episode.trigger.kind;
+    const bool isCost = m_episode.kind == Kind::Outage || m_episode.kind == Kind::LostWrite
+        || m_episode.cost.failed > 0;
+    const bool isWin = m_episode.is(Type::Elected, Type::Failover);
+    const bool isJoint =
+        !m_episode.reasons.empty() && m_episode.reasons.front().cause.faults.size() > 1;
+    const bool isPlain = why == Trigger::Kind::SteppedDown
+        || (why == Trigger::Kind::Down && !is(Type::Failover))
+        || (!isWin && (!is(Type::Unwon) || has(Type::Elected) || m_episode.faults.size() > 1));
+    if (auto line = isPlain ? "" : because(); !line.empty()) {
         lines.insert(lines.begin(), std::move(line));
+    } else if (isCost || isJoint) {
+        std::ranges::move(reasons(said), std::back_inserter(lines));
+    } else if (std::vector<const analysis::Cause*> none; !isPlain) {
+        std::ranges::move(reasons(none), std::back_inserter(lines));
     }
-    if (isChange(parent) && parent.name != digestName
+    if (isChange(parent) && parent.type != Type::Earlier
         && m_episode.from - parent.from > (m_episode.kind == Kind::Outage ? 3s : 10s)
         && trace::capabilitiesOf(m_about).seesTimes) {
         lines.front() =
@@ -230,6 +248,10 @@ std::vector<std::string> Narrator::closingLines() const
         return {say("Clients noticed nothing.")};
     case Calm::SameLeader:
         return {say("The leader stayed.")};
+    case Calm::NoMessage:
+        return {say("It changed nothing: no message took that way.")};
+    case Calm::Shared:
+        return {say("It added to a cost that is told elsewhere.")};
     case Calm::Unknown:
         break;
     }
@@ -237,7 +259,7 @@ std::vector<std::string> Narrator::closingLines() const
         return {say("Clients were served again {time} later.",
                     {{"time", time(*m_episode.servedAfter)}})};
     }
-    return {};
+    return parts();
 }
 
 Wording wordingOf(const Episode& episode, const trace::About& about, const picture::Words& words)
@@ -247,18 +269,25 @@ Wording wordingOf(const Episode& episode, const trace::About& about, const pictu
     // First what the cluster did, then what it cost.
     std::vector<const Episode*> parts;
     for (const auto& each : episode.consequences) {
-        if (!isChange(each) && each.kind != Kind::Start) {
+        if ((!isChange(each) || !episode.is(Type::Earlier)) && each.kind != Kind::Start) {
             parts.push_back(&each);
         }
     }
     std::ranges::stable_sort(parts, {}, [](const Episode* each) {
-        return each->kind == Kind::Election  ? 0
-            : each->kind == Kind::OfProtocol ? 1
-            : each->kind == Kind::CatchUp    ? 3
-                                             : 2;
+        return isChange(*each)                                         ? 0
+            : each->kind == Kind::Election                             ? 1
+            : each->kind == Kind::OfProtocol && each->cost.failed == 0 ? 2
+            : each->is(Type::Outage)                                   ? 3
+            : each->kind == Kind::CatchUp                              ? 6
+            : each->is(Type::Slower)                                   ? 5
+                                                                       : 4;
     });
+    std::vector<const analysis::Cause*> said;
+    for (const auto& reason : episode.reasons) {
+        said.push_back(&reason.cause);
+    }
     for (const auto* each : parts) {
-        std::ranges::move(Narrator(*each, about, words).under(episode),
+        std::ranges::move(Narrator(*each, about, words).under(episode, said),
                           std::back_inserter(wording.lines));
     }
     std::ranges::move(narrator.closingLines(), std::back_inserter(wording.lines));
@@ -310,7 +339,7 @@ std::vector<std::string> presentOf(const Story& story, const trace::About& about
     count(present.cutLinks, "A link is cut.", "{count} links are cut.");
     count(present.disturbances, "A fault still acts.", "{count} faults still act.");
     for (const auto& episode : story.episodes) {
-        if (episode.open && isCondition(episode)) {
+        if (episode.open && episode.isCondition) {
             lines.push_back(narrator.sentence(Narrator(episode, about, words).alone().title));
         }
     }
@@ -332,7 +361,7 @@ std::string instantText(Instant at, const trace::About& about)
     }
     const auto seconds = std::chrono::duration<double>(at.time_since_epoch()).count();
     if (std::abs(seconds) < 99.95) {
-        return fmt::format("{:.1f} s", seconds);
+        return trace::durationText(at.time_since_epoch(), trace::Precision::Tenths);
     }
     const auto whole = static_cast<std::int64_t>(std::abs(seconds) + 0.05);
     const auto* sign = seconds < 0 ? "-" : "";
@@ -349,7 +378,7 @@ std::string_view toText(Kind kind)
     return names.at(static_cast<std::size_t>(kind));
 }
 
-std::string_view toText(Cause::Kind kind)
+std::string_view toText(Trigger::Kind kind)
 {
     constexpr std::array<std::string_view, 13> names{
         "unknown",  "down",    "paused", "cut",      "lost",     "late",     "steppedDown",

@@ -40,7 +40,7 @@ void findPartners(EpisodeList& left, EpisodeList& right)
         for (std::size_t j = 0; j < right.size(); ++j) {
             const auto& one = *left[i].episode;
             const auto& other = *right[j].episode;
-            if (one.kind == other.kind && one.name == other.name
+            if (one.kind == other.kind && one.name() == other.name()
                 && left[i].nodes == right[j].nodes) {
                 candidates.emplace_back(abs(one.from - other.from), i, j);
             }

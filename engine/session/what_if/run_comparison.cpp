@@ -14,7 +14,7 @@ std::uint64_t electionsFrom(const std::vector<episodes::Episode>& all, Instant f
     std::uint64_t count = 0;
     for (const auto& each : all) {
         const bool won = each.kind == episodes::Kind::Election
-            && (each.name == "elected" || each.name == "failover");
+            && each.is(episodes::Type::Elected, episodes::Type::Failover);
         count += won && each.to >= from ? each.count : 0;
         count += electionsFrom(each.consequences, from);
     }

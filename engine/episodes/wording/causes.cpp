@@ -1,0 +1,181 @@
+/// The words of waits and obstacles.
+
+#include "engine/episodes/findings.h"
+#include "engine/episodes/wording/narrator.h"
+
+#include <algorithm>
+#include <set>
+
+namespace lightcone::episodes {
+
+using analysis::Obstacle;
+
+std::string Narrator::clause(const analysis::Wait& wait) const
+{
+    const auto& rows = m_about.card.pictures.waits;
+    auto peers = wait.peers;
+    std::ranges::sort(peers);
+    const Places places{{"node", m_about.nameOf(wait.node)},
+                        {"peers", names(peers)},
+                        {"subject", std::to_string(wait.subject)},
+                        {"other", std::to_string(wait.other)}};
+    if (wait.row > 0 && wait.row <= rows.size()) {
+        return say(rows[wait.row - 1].words, places);
+    }
+    return peers.empty()
+        ? ""
+        : say(wait.kind == node::MarkKind::Misses ? "{node} waited to hear from {peers}"
+                                                  : "{node} waited for {peers}",
+              places);
+}
+
+/// All are of one kind.
+std::string Narrator::clauseOfLinks(std::span<const Obstacle> all) const
+{
+    const auto& first = all.front();
+    const auto touchesAll = [&](NodeId node) {
+        return std::ranges::all_of(
+            all, [&](const Obstacle& each) { return each.node == node || each.peer == node; });
+    };
+    const auto hub = touchesAll(first.node) ? first.node
+        : touchesAll(first.peer)            ? first.peer
+                                            : NodeId{};
+    std::vector<NodeId> senders;
+    std::vector<NodeId> receivers;
+    for (const auto& each : all) {
+        addNode(senders, each.node);
+        addNode(receivers, each.peer);
+    }
+    const bool isDirected = senders.size() == 1 || receivers.size() == 1;
+    Places places{{"from", names(senders)}, {"to", names(receivers)}, {"hub", m_about.nameOf(hub)}};
+    places = {{"where",
+               isDirected ? say("from {from} to {to}", places)
+                   : hub  ? say("to and from {hub}", places)
+                          : say("between several nodes")}};
+    return say(first.kind == Obstacle::Kind::Lost           ? "messages {where} were lost"
+                   : first.kind == Obstacle::Kind::Late     ? "messages {where} were late"
+                   : senders.size() + receivers.size() == 2 ? "the link {where} was cut"
+                                                            : "links {where} were cut",
+               places);
+}
+
+std::string Narrator::clause(std::span<const Obstacle> obstacles) const
+{
+    // By Obstacle::Kind: of one node, and of several.
+    constexpr std::array<std::pair<const char*, const char*>, 6> patterns{
+        {{"{who} had crashed", "{who} had crashed"},
+         {"{who} was paused", "{who} were paused"},
+         {"{who} had lost its disk", "{who} had lost their disks"},
+         {"the disk of {who} was slow", "the disks of {who} were slow"},
+         {"the clock of {who} was wrong", "the clocks of {who} were wrong"},
+         {"{who} followed an operator", "{who} followed an operator"}}};
+    std::map<Obstacle::Kind, std::vector<Obstacle>> byKind;
+    for (const auto& each : obstacles) {
+        byKind[each.kind].push_back(each);
+    }
+    std::string text;
+    for (const auto& [kind, all] : byKind) {
+        std::vector<NodeId> nodes;
+        for (const auto& each : all) {
+            addNode(nodes, each.node);
+        }
+        const auto index = static_cast<std::size_t>(kind);
+        const auto part = index >= patterns.size()
+            ? clauseOfLinks(all)
+            : say(nodes.size() == 1 ? patterns[index].first : patterns[index].second,
+                  {{"who", names(nodes)}});
+        text = text.empty() ? part : say("{one}, and {other}", {{"one", text}, {"other", part}});
+    }
+    return text;
+}
+
+/// The first and the last wait say enough, unless a lock or a queue lies between them.
+std::string Narrator::clause(const analysis::Cause& cause) const
+{
+    std::vector<std::string> waits;
+    bool isLast = false; // the newest of them is only kept if none follows
+    for (const auto& wait : cause.waits) {
+        auto text = clause(wait);
+        if (text.empty() || std::ranges::count(waits, text) > 0) {
+            continue;
+        }
+        if (wait.kind == node::MarkKind::WaitsBehind && waits.size() == 1
+            && cause.waits.front().kind == node::MarkKind::Waits) {
+            waits.clear();
+        } else if (isLast) {
+            waits.pop_back();
+        }
+        isLast = !waits.empty();
+        waits.push_back(std::move(text));
+    }
+    auto obstacles = cause.obstacles;
+    // The card's words say what an operator or a restart has done.
+    const bool isSaid = !cause.waits.empty() && cause.waits.back().kind == node::MarkKind::Learns;
+    std::erase_if(obstacles, [&](const Obstacle& each) {
+        return isSaid && each.kind == Obstacle::Kind::Operator;
+    });
+    auto text = waits.size() > 1
+        ? say("{one}; {other}", {{"one", waits.front()}, {"other", waits.back()}})
+        : waits.empty() ? ""
+                        : waits.front();
+    auto why = clause(obstacles);
+    if (text.empty() || why.empty()) {
+        return text + why;
+    }
+    return say(cause.waits.back().kind == node::MarkKind::Waits || cause.waits.back().row == 0
+                   ? "{what}, but {why}"
+                   : "{what}, because {why}",
+               {{"what", text}, {"why", why}});
+}
+
+std::vector<std::string> Narrator::reasons(std::vector<const analysis::Cause*>& said) const
+{
+    constexpr std::size_t most = 2;
+    const auto& all = m_episode.reasons;
+    std::vector<std::string> lines;
+    for (const auto& reason : all) {
+        const auto isIt = [&](const analysis::Cause* each) {
+            return each->faults == reason.cause.faults;
+        };
+        const auto text = clause(reason.cause);
+        if (text.empty() || std::ranges::any_of(said, isIt) || lines.size() == most
+            || reason.weight < all.front().weight / 5) {
+            continue;
+        }
+        said.push_back(&reason.cause);
+        // One request stands for many, which may have met the same faults in other ways.
+        lines.push_back(say(&reason != all.data()                       ? "Also: {text}."
+                                : all.size() > 1 || m_episode.count > 1 ? "For example, {text}."
+                                                                        : "The cause: {text}.",
+                            {{"text", text}}));
+    }
+    return lines;
+}
+
+std::vector<std::string> Narrator::parts() const
+{
+    std::vector<std::string> lines;
+    if (auto keys = m_episode.keys; !keys.empty() && m_episode.kind == Kind::Fault) {
+        std::ranges::stable_sort(keys, {}, [](const std::string& key) { return key.size(); });
+        lines.push_back(say(m_episode.isBound      ? "It hit over {number} keys."
+                                : keys.size() == 1 ? "It hit the key {keys}."
+                                                   : "It hit the keys {keys}.",
+                            {{"keys", listed(keys)}, {"number", picture::grouped(keys.size())}}));
+    }
+    if (!m_episode.clients.empty()) {
+        lines.push_back(say("It hit {number} of {all} clients: {who}.",
+                            {{"number", picture::grouped(m_episode.clients.size())},
+                             {"all", picture::grouped(m_episode.ofClients)},
+                             {"who", names(m_episode.clients)}}));
+    }
+    return lines;
+}
+
+std::string causeText(const analysis::Cause& cause, const trace::About& about,
+                      const picture::Words& words)
+{
+    const Episode none;
+    return Narrator(none, about, words).clause(cause);
+}
+
+} // namespace lightcone::episodes

@@ -17,8 +17,9 @@
 /// same form share a struct.
 namespace lightcone::acts {
 
-/// Each has its row in verbs.cpp, in this order.
+/// Each but Other has its row in verbs.cpp, in this order.
 enum class Verb : std::uint8_t {
+    Other,
     Crash,
     Restart,
     Start,
@@ -46,7 +47,6 @@ enum class Verb : std::uint8_t {
     ReplaceDisk,
     Request,
     Load, ///< also its end
-    Other,
 };
 
 struct NodeAction

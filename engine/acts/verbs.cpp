@@ -28,6 +28,7 @@ std::span<const VerbCard> verbCards()
          {"{} starts."},
          {},
          {{Menu::NodeBar, "Start", {}, "Start"}, {Menu::Life, "Start {node}"}},
+         {},
          nullptr,
          "all programs start with the run: expected restart"},
         {Verb::Pause,
@@ -65,6 +66,8 @@ std::span<const VerbCard> verbCards()
          .read = forms::onLinkOrNode,
          .narrated = {"All connections of {} close.", "The connections between {} and {} close.",
                       "The connection from {} to {} closes."},
+         .titles = {"You closed connections", "You closed connections of {node}",
+                    "You closed a connection between {node}"},
          .notOnRealNodes = "a real connection cannot be closed from here: cut the link, or "
                            "continue as a simulation",
          .notInPrograms = "programs have no connections that could close: expected cut"},
@@ -89,19 +92,22 @@ std::span<const VerbCard> verbCards()
          forms::onMessage,
          {"{} is lost."},
          {},
-         {{Menu::Message, "Drop", {}, "Lose the message"}}},
+         {{Menu::Message, "Drop", {}, "Lose the message"}},
+         {"You dropped a message"}},
         {Verb::DuplicateMessage,
          "duplicate",
          forms::onMessage,
          {"{} is doubled."},
          {},
-         {{Menu::Message, "Duplicate"}}},
+         {{Menu::Message, "Duplicate"}},
+         {"You duplicated a message"}},
         {Verb::DelayMessage,
          "delay",
          forms::onMessage,
          {"{} is late by {}."},
          {},
-         {{Menu::Message, "Delay by 10 ms", "10ms"}, {Menu::Message, "Delay by 100 ms", "100ms"}}},
+         {{Menu::Message, "Delay by 10 ms", "10ms"}, {Menu::Message, "Delay by 100 ms", "100ms"}},
+         {"You delayed a message"}},
         {Verb::Pick, "pick", forms::pickOrFire},
         {Verb::FireTimer, "fire", forms::pickOrFire},
         {Verb::AddRule, "rule", forms::addRule},
@@ -121,7 +127,9 @@ std::span<const VerbCard> verbCards()
                      {Menu::Disk, "Forgets its last write in a crash", "forgets=1"},
                      {Menu::Disk, "Replace with an empty one", "replace"},
                      {Menu::Disk, "Healthy again", "ok", "Disk: healthy again"}}},
-        {Verb::ReplaceDisk, "disk"},
+        {.verb = Verb::ReplaceDisk,
+         .word = "disk",
+         .titles = {"You replaced a disk", "You replaced the disk of {node}"}},
         {Verb::Request, "request", forms::request, {}, "Send “{request}”"},
         {Verb::Load, "load", forms::load, {}, "Set the traffic: {load}"},
     };
@@ -131,7 +139,7 @@ std::span<const VerbCard> verbCards()
 const VerbCard& cardOf(Verb verb)
 {
     const auto cards = verbCards();
-    const auto row = static_cast<std::size_t>(verb);
+    const auto row = static_cast<std::size_t>(verb) - 1;
     check(row < cards.size() && cards[row].verb == verb, "a verb that has its row");
     return cards[row];
 }

@@ -2,6 +2,7 @@
 
 #include "engine/acts/act.h"
 
+#include <array>
 #include <span>
 #include <string>
 #include <string_view>
@@ -40,6 +41,10 @@ struct VerbCard
         narrated{}; ///< in a scenario that a search has written; empty: its form has the words
     std::string_view step{}; ///< in the solution of a task; empty: the line itself
     std::vector<MenuEntry> entries{};
+
+    /// For a fault that leaves no event of its own: the title of its episode, if its line names no
+    /// member, one, or more. The first stands in for an empty one.
+    std::array<std::string_view, 3> titles{};
 
     /// Why real nodes or programs never do it. Only for a verb with a sim::plainVerb.
     const char* notOnRealNodes = nullptr;

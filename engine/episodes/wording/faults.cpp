@@ -1,6 +1,6 @@
 /// The words of faults and recoveries. Only the act of a person or a line is told with "You".
 
-#include "engine/acts/stored_act.h"
+#include "engine/acts/verbs.h"
 #include "engine/episodes/findings.h"
 #include "engine/episodes/wording/narrator.h"
 #include "engine/picture/drawing/sentence.h"
@@ -12,9 +12,14 @@ namespace lightcone::episodes {
 
 Wording Narrator::fault() const
 {
+    if (m_episode.is(Type::Message, Type::Close, Type::DiskReplaced)) {
+        const auto& titles = acts::cardOf(m_episode.verb).titles;
+        const auto title = titles[std::min(m_episode.nodes.size(), titles.size() - 1)];
+        return {say(title.empty() ? titles.front() : title), {}, describe::Tone::Bad};
+    }
     auto wording = is(Type::Partition) || is(Type::Cut) ? cut()
         : is(Type::Link) || is(Type::Network) || is(Type::Clock) || is(Type::Disk) || is(Type::Rule)
-            || is(Type::Message) || is(Type::Close)
+
         ? condition()
         : Wording{lifeTitle()};
     if (!m_episode.text.empty() && (is(Type::Silence) || is(Type::Crash) || is(Type::Pause))) {
@@ -41,9 +46,6 @@ std::string Narrator::lifeTitle() const
     }
     if (is(Type::DiskFull)) {
         return say("{node} stops: its disk is full");
-    }
-    if (is(Type::DiskReplaced)) {
-        return say(isOne() ? "You replaced the disk of {node}" : "You replaced a disk");
     }
     if (is(Type::Pause)) {
         return say(m_episode.isOfNemesis ? "The nemesis paused {node}"
@@ -119,16 +121,6 @@ Wording Narrator::condition() const
             wording.lines.push_back(say("It applies with a chance of {chance}."));
         }
         return wording;
-    }
-    if (is(Type::Message)) {
-        return {say(m_episode.verb == acts::Verb::DropMessage        ? "You dropped a message"
-                        : m_episode.verb == acts::Verb::DelayMessage ? "You delayed a message"
-                                                                     : "You duplicated a message")};
-    }
-    if (is(Type::Close)) {
-        return {say(m_episode.nodes.empty() ? "You closed connections"
-                        : isOne()           ? "You closed connections of {node}"
-                                            : "You closed a connection between {node}")};
     }
     if (is(Type::Disk)) {
         return {say(valueOf("kind") == "full"       ? "You filled the disk of {node}"

@@ -99,7 +99,7 @@ TEST(Acts, EveryVerbIsReadPrintedBoundAndWorded)
         }
         seen.insert(sample.verb);
     }
-    EXPECT_EQ(seen.size(), static_cast<std::size_t>(Verb::Other));
+    EXPECT_EQ(seen.size(), verbCards().size());
 }
 
 TEST(Acts, NameOnlyWhatTheirLineNames)
@@ -173,7 +173,9 @@ TEST(Acts, EveryEntryIsALineAndHasItsChinese)
     const auto phrases =
         language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios", "raft", "zh_CN", errors);
     for (const auto& card : verbCards()) {
-        EXPECT_TRUE(card.step.empty() || phrases.find(card.step)) << card.step;
+        for (const auto text : {card.step, card.titles[0], card.titles[1], card.titles[2]}) {
+            EXPECT_TRUE(text.empty() || phrases.find(text)) << text;
+        }
         for (const auto& entry : card.entries) {
             std::string target = entry.menu == Menu::Link ? "n1 n2 "
                 : entry.menu == Menu::Message             ? "#7 "

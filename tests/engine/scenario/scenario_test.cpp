@@ -278,7 +278,7 @@ private:
     {
         switch (m_dice.below(13)) {
         case 0:
-            return NodeAction{static_cast<acts::Verb>(m_dice.below(6)), who()};
+            return NodeAction{static_cast<acts::Verb>(1 + m_dice.below(6)), who()};
         case 1:
             return LinkAction{acts::Verb::Cut, who(), who(), m_dice.chance(0.5)};
         case 2:

@@ -24,7 +24,7 @@ void addOwnShares(std::vector<Share>& shares, const Path& path)
     constexpr std::size_t most = 8;
     for (const auto& leg : path.legs) {
         if (leg.kind != Leg::Kind::Line && hasObstacles(leg.cause)) {
-            addShare(shares, leg.cause, leg.length());
+            addShare(shares, leg.share());
         }
     }
     shares.resize(std::min(shares.size(), most));
@@ -95,7 +95,8 @@ void Analysis::begin(const Request& request)
         m_backlog.running = sharesOfRunning(request.begun);
         m_backlog.readAt = request.begun;
     }
-    if (auto shares = sharesOfLine(wait, m_backlog.running); !shares.empty()) {
+    if (auto shares = sharesOfLine(request.wanted, request.begun, m_backlog.running);
+        !shares.empty()) {
         m_lines.emplace_hint(m_lines.end(), request.number, std::move(shares));
     }
 }
@@ -173,17 +174,26 @@ std::vector<Share> Analysis::sharesOfRunning(Instant now) const
     return shares;
 }
 
-std::vector<Share> Analysis::sharesOfLine(Duration wait, const std::vector<Share>& running) const
+std::vector<Share> Analysis::sharesOfLine(Instant from, Instant to,
+                                          const std::vector<Share>& running) const
 {
     auto shares = m_backlog.ended;
     for (const auto& share : running) {
-        addShare(shares, share.cause, share.time);
+        addShare(shares, share);
     }
     // The clients work side by side. What their obstacles cannot account for is overload.
-    const auto whole = sumOf(shares);
     const auto clients = std::max<std::int64_t>(std::ssize(m_requests.running()), 1);
-    const auto explained = std::min(wait, whole / clients * 2);
-    std::erase_if(shares, [&](const Share& share) { return share.time <= whole / 20; });
+    const auto explained = std::min(to - from, sumOf(shares) / clients * 2);
+    // What holds them up during this wait counts. After that, it is what has held them up last.
+    const auto last = shares.empty() ? from : std::ranges::max(shares, {}, &Share::to).to;
+    const auto since = std::min(from, last - std::max(to - from, Availability::leastPatience));
+    for (auto& share : shares) {
+        const auto length = share.to - share.from;
+        share.time =
+            scaled(share.time, std::clamp(share.to - since, Duration::zero(), length), length);
+    }
+    const auto whole = sumOf(shares);
+    std::erase_if(shares, [&](const Share& share) { return share.time <= whole / 6; });
     const auto kept = sumOf(shares);
     for (auto& share : shares) {
         share.time = scaled(explained, share.time, kept);
@@ -210,7 +220,7 @@ Path Analysis::pathOf(const Request& request, Instant now, Walk& walker) const
         if (event != size() || at != now) {
             m_runningNow = {size(), now, sharesOfRunning(now)};
         }
-        shares = sharesOfLine(now - request.wanted, running);
+        shares = sharesOfLine(request.wanted, now, running);
     } else if (const auto known = m_lines.find(request.number); known != m_lines.end()) {
         shares = known->second;
     }

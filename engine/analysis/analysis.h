@@ -82,7 +82,7 @@ private:
     [[nodiscard]] Path pathOf(const Request&, Instant now, Walk&) const;
     [[nodiscard]] Harm harmOf(const Request&, Instant now, const Path&) const;
     [[nodiscard]] std::vector<Share> sharesOfRunning(Instant now) const;
-    [[nodiscard]] std::vector<Share> sharesOfLine(Duration wait,
+    [[nodiscard]] std::vector<Share> sharesOfLine(Instant from, Instant to,
                                                   const std::vector<Share>& running) const;
     void begin(const Request&);
     void end(const Request&);

@@ -42,6 +42,8 @@ void Availability::want(const Request& request)
         const auto from = beginningOfWait(request.wanted);
         m_stretch = Stretch{{from, request.wanted, false, request.first}, 0, request.wanted - from};
     }
+    m_stretch->askedAt =
+        std::min(m_stretch->askedAt, m_open == 0 ? m_stretch->outage.from : request.wanted);
     ++m_open;
 }
 
@@ -67,6 +69,11 @@ void Availability::end(const Request& request)
         return;
     }
     outage.last = request.end;
+    // Some requests hang, and the other clients had merely not asked.
+    if (m_stretch->failures == 0 && request.wanted >= m_stretch->askedAt
+        && request.ended - m_stretch->askedAt <= patience()) {
+        m_stretch.reset();
+    }
     close();
     m_lastTries.add(request.ended - request.triedAt);
     if (m_servedAt && !m_source.seesStart) {

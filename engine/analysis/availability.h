@@ -88,6 +88,7 @@ private:
         Outage outage{};
         std::uint64_t failures = 0;
         Duration longest{}; ///< that one request has waited in it
+        Instant askedAt = Instant::max(); ///< when the first request was wanted in it
     };
 
     [[nodiscard]] Instant beginningOfWait(Instant asked) const;

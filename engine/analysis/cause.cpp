@@ -78,17 +78,19 @@ CausePtr withoutWaits(const CausePtr& cause)
         : nullptr;
 }
 
-void addShare(std::vector<Share>& shares, const CausePtr& cause, Duration time)
+void addShare(std::vector<Share>& shares, const Share& part)
 {
     auto share = std::ranges::find_if(
-        shares, [&](const Share& each) { return each.cause->faults == cause->faults; });
+        shares, [&](const Share& each) { return each.cause->faults == part.cause->faults; });
     if (share == shares.end()) {
-        share = shares.insert(share, {cause});
+        share = shares.insert(share, {part.cause, {}, {}, part.from, part.to});
     }
-    share->time += time;
-    if (time > share->longest) {
-        share->cause = cause;
-        share->longest = time;
+    share->time += part.time;
+    share->from = std::min(share->from, part.from);
+    share->to = std::max(share->to, part.to);
+    if (part.longest > share->longest) {
+        share->cause = part.cause;
+        share->longest = part.longest;
     }
     for (; share != shares.begin() && std::prev(share)->time < share->time; --share) {
         std::iter_swap(share, std::prev(share));

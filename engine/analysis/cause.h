@@ -102,9 +102,11 @@ struct Share
     CausePtr cause{}; ///< of its longest part
     Duration time{};
     Duration longest{};
+    Instant from{}; ///< between which its parts lie
+    Instant to{};
 };
 
-/// Adds to the share with the same faults, and keeps the largest first. `cause` has obstacles.
-void addShare(std::vector<Share>&, const CausePtr& cause, Duration time);
+/// Adds to the share with the same faults, and keeps the largest first. Its cause has obstacles.
+void addShare(std::vector<Share>&, const Share&);
 
 } // namespace lightcone::analysis

@@ -83,6 +83,7 @@ void Conditions::end(Instant at, Wrong kind, NodeId node, NodeId peer)
         m_endedAt = condition.to = at;
         if (--m_lasting[condition.fault] == 0) {
             m_lasting.erase(condition.fault);
+            m_ends[condition.fault] = at;
         }
     }
 }

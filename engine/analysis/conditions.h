@@ -73,6 +73,10 @@ public:
     /// Those that last, by kind and node.
     [[nodiscard]] std::vector<Condition> present() const;
     [[nodiscard]] bool lasts(EventId fault) const { return m_lasting.contains(fault); }
+    [[nodiscard]] bool lastsAt(EventId fault, Instant at) const
+    {
+        return lasts(fault) || (m_ends.contains(fault) && m_ends.at(fault) > at);
+    }
 
     /// nullptr if none lasts.
     [[nodiscard]] const Condition* find(Condition::Kind, NodeId node, NodeId peer = {}) const;
@@ -120,6 +124,7 @@ private:
     std::vector<faults::Rule> m_rules; ///< `node` of a rule's condition is its place here
     std::vector<Reply> m_replies;
     std::map<EventId, std::size_t> m_lasting; ///< how many of each fault
+    std::map<EventId, Instant> m_ends; ///< by fault
     Instant m_endedAt = Instant::min();
     EventId m_newestCut{};
     EventId m_replacement{}; ///< the act that has just replaced a disk

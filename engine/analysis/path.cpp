@@ -30,7 +30,7 @@ std::vector<Share> sharesOf(std::span<const Leg> legs)
     std::vector<Share> shares;
     for (const auto& leg : legs) {
         if (hasObstacles(leg.cause)) {
-            addShare(shares, leg.cause, leg.length());
+            addShare(shares, leg.share());
         }
     }
     return shares;

@@ -64,6 +64,7 @@ Path Walk::pathOf(const Request& request, Instant now)
         tries.push_back({trace, request, exchange, request.begin});
     }
     Path path;
+    NodeId holder; // has taken an earlier try, and has not answered it
     CausePtr cause; // of the newest try that has one
     const auto end = request.isOpen() ? std::max(now, request.triedAt) : request.ended;
     for (std::size_t i = 0; i < tries.size(); ++i) {
@@ -84,6 +85,12 @@ Path Walk::pathOf(const Request& request, Instant now)
         const auto paused = way.reached;
         m_work = mostWork;
         followTry(way, each, path);
+        if (!each.answer && !isFinal) {
+            followDetour(way, each, holder, cause);
+            const bool holds =
+                waitAfter(m_in.marks.before(each.topicOn(each.asked()), paused)) != nullptr;
+            holder = holds ? each.asked() : holder;
+        }
         if (over) {
             const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(way.legs);
             cause = hasObstacles(own) || !hasObstacles(cause) ? own : cause;
@@ -153,6 +160,43 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
         spend(way, each.topicOn(each.asked()), {});
     }
     way.add(way.floor, {Leg::Kind::Unknown, client});
+}
+
+/// A try at a node that is gone costs nothing of its own while the first obstacle remains.
+void Walk::followDetour(Way& way, const Try& each, NodeId holder, const CausePtr& earlier)
+{
+    const auto own = mainCauseOf(way.legs);
+    if (!hasObstacles(own) || !own->waits.empty()) {
+        return;
+    }
+    const auto& trace = m_in.trace;
+    const auto end = way.legs.front().to;
+    const auto step = each.first(trace::Kind::Send,
+                                 [&](EventId, const auto& event) { return event.node == holder; });
+    const bool hasAnswered = std::ranges::any_of(each.exchange, [&](EventId id) {
+        return id < each.sent && trace[id].kind == trace::Kind::Send && trace[id].node == holder
+            && id > each.arrivalBefore(each.sent, holder);
+    });
+    const auto until = step ? std::clamp(trace[step].at, way.floor, end) : end;
+    Way there{way.floor, until};
+    if (holder && holder != each.asked() && !hasAnswered) {
+        spend(there, each.topicOn(holder), {});
+    }
+    const auto theirs = mainCauseOf(there.legs);
+    if (hasObstacles(theirs) && !theirs->waits.empty()) {
+        Way both{way.floor, end};
+        for (const auto& leg : way.legs) {
+            both.add(std::max(leg.from, until), leg);
+        }
+        both.add(std::move(there));
+        way = std::move(both);
+    } else if (earlier && earlier->faults.size() > own->faults.size()
+               && std::ranges::includes(earlier->faults, own->faults)
+               && std::ranges::all_of(earlier->faults, [&](EventId fault) {
+                      return m_in.conditions.lastsAt(fault, way.floor);
+                  })) {
+        std::ranges::for_each(way.legs, [&](Leg& leg) { leg.cause = earlier; });
+    }
 }
 
 void Walk::followAnswer(Way& way, const Try& each, EventId sent, Path& path)

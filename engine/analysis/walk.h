@@ -78,6 +78,7 @@ private:
 
     // tries.cpp
     void followTry(Way&, const Try&, Path&);
+    void followDetour(Way&, const Try&, NodeId holder, const CausePtr& earlier);
     void followAnswer(Way&, const Try&, EventId sent, Path&);
     void followRequest(Way&, const Try&, EventId arrival, EventId closing, Path&);
     CausePtr whyAnswered(const Try&, bool needsGround);

@@ -118,6 +118,28 @@ const node::EpisodeCard* rowNamed(const trace::About& about, std::string_view na
     return found != rows.end() ? &*found : nullptr;
 }
 
+std::vector<Episode> stuckIn(const std::vector<Episode>& findings, const trace::About& about)
+{
+    std::vector<Episode> all;
+    for (const auto& each : findings) {
+        const auto* row =
+            each.open && each.is(Type::Labelled) ? rowNamed(about, each.label) : nullptr;
+        if (row == nullptr || meaningOf(*row, "now").empty()) {
+            continue;
+        }
+        auto same = std::ranges::find(all, each.label, &Episode::label);
+        if (same == all.end()) {
+            same = all.insert(same, {.kind = each.kind, .type = each.type, .label = each.label});
+            same->groups.resize(1);
+        }
+        std::ranges::for_each(each.nodes, [&](NodeId node) { addNode(same->nodes, node); });
+        for (const auto& peers : each.groups) {
+            std::ranges::for_each(peers, [&](NodeId peer) { addNode(same->groups.front(), peer); });
+        }
+    }
+    return all;
+}
+
 RowTracker::RowTracker(const Cluster& cluster, Findings& findings,
                        std::function<void(Episode)> changed)
     : m_cluster(&cluster)
@@ -212,7 +234,7 @@ void RowTracker::explain(Running& running, NodeId node, Instant now) const
     const auto& facts = m_cluster->facts();
     if (running.subject.name.empty() && running.subject.number == 0) {
         m_cluster->silence(running.awaited, node, now).explain(running.episode);
-    } else if (!facts.conditions().empty() || running.episode.from < now) {
+    } else {
         blame(running.episode, facts.why(node, running.subject, facts.size(), now));
     }
 }
@@ -309,10 +331,14 @@ void RowTracker::seeMark(std::size_t row, const trace::Marks::Entry& mark)
     const auto known = m_running.find(key);
     const bool fits = std::ranges::count(m_rows[row].waits, marks.word(mark.what)) > 0;
     if (known != m_running.end()) {
-        if (!fits && known->second.subject.name == marks.word(mark.subjectName)) {
-            end(key, step, event.at);
+        const auto& peers = marks.peersOf(mark);
+        if (known->second.subject.name != marks.word(mark.subjectName)
+            || (fits && (peers.empty() || peers == known->second.episode.groups.front()))) {
+            return;
         }
-    } else if (fits) {
+        end(key, step, event.at);
+    }
+    if (fits) {
         auto& running = m_running[key];
         running.episode = episodeOf(m_rows[row], step, event.at, event.node, nullptr);
         running.episode.open = true;

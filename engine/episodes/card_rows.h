@@ -14,6 +14,9 @@ using trace::meaningOf;
 /// The first row of that name that fits the run's parameters; nullptr if there is none.
 const node::EpisodeCard* rowNamed(const trace::About&, std::string_view name);
 
+/// See Present::stuck.
+std::vector<Episode> stuckIn(const std::vector<Episode>& findings, const trace::About&);
+
 /// Finds the kinds of episodes that a protocol's card adds. A file brings its own card, so a row
 /// that makes no sense finds nothing.
 class RowTracker

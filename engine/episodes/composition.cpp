@@ -1,5 +1,6 @@
 #include "engine/episodes/composition.h"
 
+#include "engine/acts/stored_act.h"
 #include "engine/episodes/card_rows.h"
 #include "engine/episodes/faults.h"
 
@@ -51,6 +52,47 @@ bool isEarlier(const Episode& one, const Episode& other)
     return order(one) < order(other);
 }
 
+/// Adds the requests of operators that are a cause of something, and have no episode yet.
+void addRequests(std::vector<Episode>& findings, const trace::Trace& trace)
+{
+    std::set<EventId> causes;
+    for (const auto& each : findings) {
+        causes.insert(each.faults.begin(), each.faults.end());
+    }
+    for (const auto& each : findings) {
+        causes.erase(each.act);
+    }
+    for (const auto id : causes) {
+        if (auto act = acts::actOf(trace.about(), trace[id]); act.verb == acts::Verb::Request) {
+            auto& request = findings.emplace_back(
+                episodeAt(Kind::Fault, Type::Request, id, trace[id].at, trace[id].at));
+            request.act = id;
+            request.verb = act.verb;
+            request.parts = {id};
+            request.text = std::move(act.request);
+        }
+    }
+}
+
+/// A loss of which nothing else is known has the cause of what its step has written.
+void explainLosses(std::vector<Episode>& findings, const trace::Trace& trace)
+{
+    std::map<EventId, const Episode*> bySteps;
+    for (const auto& each : findings) {
+        if (each.kind == Kind::OfProtocol && each.follows && !each.reasons.empty()) {
+            std::ranges::for_each(each.evidence,
+                                  [&](EventId id) { bySteps[trace[id].cause] = &each; });
+        }
+    }
+    for (auto& loss : findings) {
+        if (const auto row = bySteps.find(loss.event);
+            loss.is(Type::LostWrite) && !loss.follows && row != bySteps.end()) {
+            blame(loss,
+                  std::make_shared<const analysis::Cause>(row->second->reasons.front().cause));
+        }
+    }
+}
+
 class Composer
 {
 public:
@@ -60,6 +102,8 @@ public:
         , m_service(service)
         , m_now(now)
     {
+        explainLosses(findings, cluster.trace());
+        addRequests(findings, cluster.trace());
         std::ranges::stable_sort(findings, isEarlier);
         for (auto& each : findings) {
             const bool isParent =
@@ -117,10 +161,13 @@ private:
     {
         if (isCost(episode) || episode.kind == Kind::BrokenCheck) {
             m_costs.add(episode);
-            if (episode.is(Type::Outage, Type::Hanging, Type::Unanswered)) {
+            if (episode.is(Type::Outage, Type::Hanging)
+                && episode.to - episode.from > leastObservation) {
                 m_outages.add(episode);
             }
-            m_named.insert(episode.faults.begin(), episode.faults.end());
+            for (const auto fault : episode.faults) {
+                m_named.emplace(fault, episode.follows);
+            }
         } else if (episode.is(Type::Elected, Type::Failover)) {
             m_elections.add(episode);
         } else if (episode.is(Type::CatchUp)) {
@@ -159,6 +206,24 @@ private:
         return delay;
     }
 
+    /// Whether another fault has just taken the work from its nodes. Then a calm says little.
+    [[nodiscard]] bool isMasked(std::size_t place) const
+    {
+        const auto& fault = m_changes[place];
+        const auto displaces = [&](const Episode& each) {
+            return each.is(Type::Elected, Type::Failover)
+                ? fault.nodes.empty() || std::ranges::count(fault.nodes, each.former) > 0
+                : each.kind == Kind::OfProtocol && each.from <= fault.from && each.to > fault.from
+                    && std::ranges::find_first_of(each.nodes, fault.nodes) != each.nodes.end();
+        };
+        const auto earlier =
+            std::span(m_changes).first(place).last(std::min(place, changesSearched));
+        return std::ranges::any_of(earlier, [&](const Episode& other) {
+            return other.to + 1s >= fault.from
+                && std::ranges::any_of(other.consequences, displaces);
+        });
+    }
+
     /// Says what is known of the whole time in which a fault acts. One of a single moment is
     /// followed until the next change.
     void judge(std::size_t place)
@@ -188,10 +253,15 @@ private:
             return;
         }
         const auto& source = m_cluster.source();
-        if (m_named.contains(fault.id())) {
+        if (const auto named = m_named.find(fault.id()); named != m_named.end()) {
             fault.calm = Calm::Shared;
+            if (const auto other = m_places.find(named->second); other != m_places.end()) {
+                auto& copy = fault.sharedWith.emplace_back(m_changes[other->second]);
+                copy.consequences.clear();
+                copy.sharedWith.clear();
+            }
         } else if (end - fault.from < leastObservation * (source.seesEachState ? 1 : 10)
-                   || !source.seesTimes) {
+                   || !source.seesTimes || fault.is(Type::Request) || isMasked(place)) {
             fault.calm = Calm::Unknown;
         } else if (isSlower
                    || m_costs.touch(fault.from, end + analysis::Availability::leastPatience)) {
@@ -357,16 +427,17 @@ private:
     void sumUpParts(Episode& episode) const
     {
         Episode all;
+        auto hangsSince = m_now;
         for (auto& each : episode.consequences) {
-            if (isCost(each)) {
+            if (isCost(each) && !each.is(Type::Slower)) {
                 fold(all, each);
             }
+            hangsSince = each.is(Type::Hanging) ? each.from : hangsSince;
             each.clients.clear();
         }
         const bool isFew = all.clients.size() < m_service.clients()
             && episode.cost.unserved == Duration::zero()
-            && (all.cost.latency >= 1s || all.cost.unanswered > 0
-                || (all.open && all.to - episode.from >= 1s));
+            && (all.cost.latency >= 1s || all.cost.unanswered > 0 || m_now - hangsSince >= 1s);
         episode.clients.clear();
         if (episode.kind == Kind::Fault && !episode.is(Type::Earlier)) {
             episode.clients = isFew ? all.clients : std::vector<NodeId>();
@@ -449,7 +520,7 @@ private:
     std::vector<Episode> m_changes;
     std::vector<Episode> m_others;
     std::map<EventId, std::size_t> m_places; ///< in m_changes
-    std::set<EventId> m_named; ///< the faults that are a cause of some cost
+    std::map<EventId, EventId> m_named; ///< the causes of costs, and where one of these is told
     std::map<NodeId, std::pair<Instant, EventId>>
         m_catchUps; ///< the newest: its end and its recovery
     Stretches m_costs;

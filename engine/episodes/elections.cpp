@@ -41,6 +41,7 @@ void ElectionTracker::seeChange(const Episode& change)
         noteHindrance(node, series, EventId(change.event.value - 1), change.from);
         const auto& faults = series.hindrance ? series.hindrance->faults : series.episode.faults;
         if (std::ranges::find_first_of(faults, change.faults) != faults.end()) {
+            blame(series.episode, series.hindrance, Duration(2));
             series.recoveredAt = change.from;
             series.recovery = change.id();
         }
@@ -51,8 +52,12 @@ void ElectionTracker::noteHindrance(NodeId node, Series& series, EventId id, Ins
 {
     const auto cause = m_cluster->facts().hasMarks() ? m_cluster->whyLeaderless(node, id, at)
                                                      : m_cluster->shortage(at, at).cause;
-    if (analysis::hasObstacles(cause)) {
-        series.hindrance = cause;
+    // A node cannot know that it misses a leader of whom it has never heard.
+    const auto unheard = m_cluster->leads(m_cluster->leader)
+        ? m_cluster->silence(m_cluster->leader, node, at).cause
+        : nullptr;
+    if (unheard || analysis::hasObstacles(cause)) {
+        series.hindrance = unheard ? unheard : cause;
     }
 }
 

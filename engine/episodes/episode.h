@@ -45,6 +45,7 @@ enum class Type : std::uint8_t {
     Partition,
     Cut,
     Close,
+    Request, ///< of an operator, once something leads back to it
     Message,
     DiskReplaced,
     Link,
@@ -174,6 +175,8 @@ struct Episode
     std::vector<EventId> evidence{}; ///< the few events that show it, in order
     std::vector<Episode> consequences{}; ///< told under its title, and not again in the list
 
+    std::vector<Episode> sharedWith{}; ///< for Calm::Shared: that fault, without its consequences
+
     std::string label{}; ///< of Type::Labelled: "inDoubt"
     acts::Verb verb{}; ///< of `act`
     analysis::Faults parts{}; ///< of a fault: all ids by which the analysis knows it
@@ -244,6 +247,7 @@ struct Present
     std::vector<NodeId> cutOff{}; ///< from the largest side of a partition
     std::uint64_t cutLinks = 0; ///< if they form no partition
     std::uint64_t disturbances = 0; ///< open faults of links, rules, clocks and disks
+    std::vector<Episode> stuck{}; ///< for each row with words for `now`: who waits, and for whom
 
     friend bool operator==(const Present&, const Present&) = default;
 };

@@ -86,6 +86,7 @@ public:
              m_analysis.hasMarks() ? m_trace->losses().upTo(size) : std::vector<trace::Loss>()) {
             findings.push_back(episodeOfLoss(m_cluster, loss));
         }
+        auto stuck = stuckIn(findings, m_trace->about());
         Story story{size, now, composed(std::move(findings), m_cluster, m_service, now),
                     m_analysis.requests().outages(now)};
         forAll(story.episodes, [grain = grain()](Episode& each) {
@@ -99,6 +100,7 @@ public:
             story.episodes.insert(story.episodes.begin(), m_inherited.begin(), m_inherited.end());
         }
         shorten(story.episodes);
+        story.present.stuck = std::move(stuck);
         m_faults.describe(story.present);
         m_elections.describe(story.present);
         m_service.describe(now, story.present);

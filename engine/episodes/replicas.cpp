@@ -214,7 +214,8 @@ void ReplicaTracker::follow(NodeId node, Replica& replica, std::uint64_t positio
             const auto there = facts.whySilent(node, {m_cluster->leader}, passed->first, at);
             const auto cause =
                 there ? there : facts.whySilent(m_cluster->leader, {node}, passed->first, at);
-            blame(*episode, analysis::withoutWaits(cause));
+            blame(*episode,
+                  cause ? analysis::withoutWaits(cause) : m_cluster->whyLeaderless(node, id, at));
         }
     }
     if (episode && !m_log.empty()) {

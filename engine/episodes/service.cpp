@@ -32,7 +32,15 @@ ServiceTracker::ServiceTracker(const Cluster& cluster, Findings& findings)
     , m_findings(&findings)
 {
     const auto& boards = cluster.about().card.pictures.boards;
-    m_hasOwners = !boards.empty() && boards.front().kind == "keys";
+    const auto& members = cluster.about().members;
+    if (!boards.empty() && boards.front().kind == "keys" && !members.empty()) {
+        const auto last = std::ranges::max(members, {}, &node::Member::tier).tier;
+        for (const auto& member : members) {
+            if (member.tier == last) {
+                m_owners.insert(member.id);
+            }
+        }
+    }
 }
 
 void ServiceTracker::see(EventId id, const trace::Event& event, const Request* request,
@@ -161,7 +169,13 @@ void ServiceTracker::blameFor(Episode& episode, const Request& request, const an
     blame(episode, cause, isHit ? std::max(episode.to - request.begun, Duration(1)) : Duration(1));
     analysis::addFaults(episode.faults, harm.faults());
     addNode(episode.clients, request.id.client);
-    const auto payload = isHit && m_hasOwners ? m_cluster->trace()[request.begin].payload : nullptr;
+    const auto isOfOwner = [&](const analysis::Wait& wait) {
+        return m_owners.contains(wait.node)
+            || (!wait.peers.empty() && m_owners.contains(wait.peers.front()));
+    };
+    const auto payload = isHit && cause && std::ranges::any_of(cause->waits, isOfOwner)
+        ? m_cluster->trace()[request.begin].payload
+        : nullptr;
     const auto body = payload ? payload->describe() : describe::Value();
     if (const auto* key = body.exists() ? picture::findDeep(body, describe::Facet::Key) : nullptr) {
         episode.keys = {describe::brief(*key, m_cluster->about().names())};
@@ -265,8 +279,14 @@ std::vector<analysis::Leg> ServiceTracker::legsIn(const Outage& outage) const
                 : analysis::joined(cause, causeAt(all[number], at));
         }
         // The clients of real nodes are not seen while they wait for one that hangs.
+        // And without a quorum, it does not matter which of the missing nodes a client has tried.
+        const auto shortage = m_cluster->shortage(at, at);
         if (!cause && !m_cluster->source().seesStart) {
-            cause = m_cluster->shortage(at, at).cause;
+            cause = shortage.cause;
+        } else if (shortage.trigger.kind == Trigger::Kind::NoQuorum && analysis::hasObstacles(cause)
+                   && cause->faults != shortage.cause->faults
+                   && std::ranges::includes(shortage.cause->faults, cause->faults)) {
+            cause = shortage.cause;
         }
         legs.push_back({.cause = cause, .from = at, .to = at + step});
     }
@@ -380,7 +400,8 @@ void ServiceTracker::describe(Instant now, Present& present) const
     const auto& running = m_requests->running();
     const auto outage = m_requests->currentOutage(now);
     const auto& source = m_cluster->source();
-    if (outage && outage->open) {
+    if (outage && outage->open
+        && (!running.empty() || outage->answers > 1 || now - outage->to <= patience())) {
         present.service = Service::Unserved;
         present.unserved = outage->to - outage->from;
     } else if (!source.seesRequests || source.readsLines) {

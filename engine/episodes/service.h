@@ -59,7 +59,7 @@ private:
     const Cluster* m_cluster;
     const analysis::Requests* m_requests;
     Findings* m_findings;
-    bool m_hasOwners = false; ///< of keys
+    std::set<NodeId> m_owners; ///< of keys
     std::size_t m_outages = 0; ///< that are told
     std::optional<Line> m_line;
     std::set<NodeId> m_clients;

@@ -68,7 +68,7 @@ std::string Narrator::clause(std::span<const Obstacle> obstacles) const
          {"{who} had lost its disk", "{who} had lost their disks"},
          {"the disk of {who} was slow", "the disks of {who} were slow"},
          {"the clock of {who} was wrong", "the clocks of {who} were wrong"},
-         {"{who} followed an operator", "{who} followed an operator"}}};
+         {"an operator had told {who} so", "an operator had told {who} so"}}};
     std::map<Obstacle::Kind, std::vector<Obstacle>> byKind;
     for (const auto& each : obstacles) {
         byKind[each.kind].push_back(each);
@@ -89,7 +89,7 @@ std::string Narrator::clause(std::span<const Obstacle> obstacles) const
     return text;
 }
 
-/// The first and the last wait say enough, unless a lock or a queue lies between them.
+/// The first and the last wait say enough, unless a lock, a queue or a belief lies between them.
 std::string Narrator::clause(const analysis::Cause& cause) const
 {
     std::vector<std::string> waits;
@@ -99,7 +99,7 @@ std::string Narrator::clause(const analysis::Cause& cause) const
         if (text.empty() || std::ranges::count(waits, text) > 0) {
             continue;
         }
-        if (wait.kind == node::MarkKind::WaitsBehind && waits.size() == 1
+        if (wait.kind != node::MarkKind::Waits && &wait != &cause.waits.back() && waits.size() == 1
             && cause.waits.front().kind == node::MarkKind::Waits) {
             waits.clear();
         } else if (isLast) {
@@ -112,7 +112,7 @@ std::string Narrator::clause(const analysis::Cause& cause) const
     // The card's words say what an operator or a restart has done.
     const bool isSaid = !cause.waits.empty() && cause.waits.back().kind == node::MarkKind::Learns;
     std::erase_if(obstacles, [&](const Obstacle& each) {
-        return isSaid && each.kind == Obstacle::Kind::Operator;
+        return isSaid && cause.obstacles.size() == 1 && each.kind == Obstacle::Kind::Operator;
     });
     auto text = waits.size() > 1
         ? say("{one}; {other}", {{"one", waits.front()}, {"other", waits.back()}})
@@ -157,9 +157,9 @@ std::vector<std::string> Narrator::parts() const
     std::vector<std::string> lines;
     if (auto keys = m_episode.keys; !keys.empty() && m_episode.kind == Kind::Fault) {
         std::ranges::stable_sort(keys, {}, [](const std::string& key) { return key.size(); });
-        lines.push_back(say(m_episode.isBound      ? "It hit over {number} keys."
-                                : keys.size() == 1 ? "It hit the key {keys}."
-                                                   : "It hit the keys {keys}.",
+        lines.push_back(say(m_episode.isBound      ? "It held up requests for over {number} keys."
+                                : keys.size() == 1 ? "It held up requests for the key {keys}."
+                                                   : "It held up requests for the keys {keys}.",
                             {{"keys", listed(keys)}, {"number", picture::grouped(keys.size())}}));
     }
     if (!m_episode.clients.empty()) {

@@ -12,6 +12,9 @@ namespace lightcone::episodes {
 
 Wording Narrator::fault() const
 {
+    if (is(Type::Request)) {
+        return {say("You requested: {text}", {{"text", m_episode.text}}), {}, describe::Tone::Busy};
+    }
     if (m_episode.is(Type::Message, Type::Close, Type::DiskReplaced)) {
         const auto& titles = acts::cardOf(m_episode.verb).titles;
         const auto title = titles[std::min(m_episode.nodes.size(), titles.size() - 1)];

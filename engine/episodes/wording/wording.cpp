@@ -202,6 +202,13 @@ std::vector<std::string> Narrator::under(const Episode& parent,
     const auto has = [&](Type type) {
         return std::ranges::count(parent.consequences, type, &Episode::type) > 0;
     };
+    const auto tellsIt = [&](const Episode& each) { // "3 sagas are undone"
+        return is(Type::Failed) && each.is(Type::Labelled) && each.label == m_episode.label
+            && each.count >= m_episode.count;
+    };
+    if (std::ranges::any_of(parent.consequences, tellsIt)) {
+        return reasons(said);
+    }
     if (parent.kind == Kind::Start || (is(Type::Backlog) && !m_episode.open && has(Type::Slow))
         || (m_episode.is(Type::Slow, Type::Hanging)
             && (covers(parent) || std::ranges::any_of(parent.consequences, covers)))) {
@@ -251,7 +258,13 @@ std::vector<std::string> Narrator::closingLines() const
     case Calm::NoMessage:
         return {say("It changed nothing: no message took that way.")};
     case Calm::Shared:
-        return {say("It added to a cost that is told elsewhere.")};
+        return {m_episode.sharedWith.empty()
+                    ? say("It held up requests.")
+                    : say("It shares in the cost under “{other}”.",
+                          {{"other",
+                            Narrator(m_episode.sharedWith.front(), m_about, m_words)
+                                .told(false)
+                                .title}})};
     case Calm::Unknown:
         break;
     }
@@ -338,6 +351,12 @@ std::vector<std::string> presentOf(const Story& story, const trace::About& about
     tell(present.cutOff, "{node} is cut off.", "{node} are cut off.");
     count(present.cutLinks, "A link is cut.", "{count} links are cut.");
     count(present.disturbances, "A fault still acts.", "{count} faults still act.");
+    for (const auto& episode : present.stuck) {
+        if (const auto* row = rowNamed(about, episode.label)) {
+            lines.push_back(
+                narrator.sentence(Narrator(episode, about, words).say(meaningOf(*row, "now"))));
+        }
+    }
     for (const auto& episode : story.episodes) {
         if (episode.open && episode.isCondition) {
             lines.push_back(narrator.sentence(Narrator(episode, about, words).alone().title));

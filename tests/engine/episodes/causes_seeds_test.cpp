@@ -12,7 +12,7 @@ namespace {
 using namespace std::chrono_literals;
 using Event = trace::Event;
 using Is = trace::Kind;
-using Why = Cause::Kind;
+using Why = Trigger::Kind;
 
 std::string randomFaults(const Subject& subject, std::uint64_t seed)
 {
@@ -105,7 +105,7 @@ public:
         return cut;
     }
 
-    void checkSilence(const Cause& cause) const
+    void checkSilence(const Trigger& cause) const
     {
         const auto onLink = [&](Is kind) {
             return count(cause.from - 1ns, cause.to + 1ns, [&](const Event& event) {
@@ -148,12 +148,12 @@ public:
             EXPECT_TRUE(evidence.kind == Is::Send && evidence.at >= cause.from);
             EXPECT_GT(onLink(Is::Send), 0U);
             EXPECT_EQ(0U, count(cause.from, cause.to, [&](const Event& event) {
-                          return event.cause == cause.evidence && event.kind != Is::Duplicate;
+                          return event.trigger == cause.evidence && event.kind != Is::Duplicate;
                       }));
         }
     }
 
-    void checkCause(const Cause& cause) const
+    void checkCause(const Trigger& cause) const
     {
         const auto isUp = [](const auto& each) { return each.second.life == trace::Life::Up; };
         if (cause.sender) {
@@ -267,11 +267,11 @@ TEST_P(SeededCauses, HaveEvidenceInTheTrace)
         SCOPED_TRACE(test::replayCommand(seed) + "\n" + text + textOf(run));
         const Witness witness(run.trace());
         for (const auto& episode : flattened(run.story.episodes)) {
-            if (episode.cause.kind != Why::Unknown) {
-                SCOPED_TRACE(fmt::format("{} at {}: {}", episode.name,
+            if (episode.trigger.kind != Why::Unknown) {
+                SCOPED_TRACE(fmt::format("{} at {}: {}", episode.name(),
                                          lightcone::toText(episode.from),
-                                         toText(episode.cause.kind)));
-                witness.checkCause(episode.cause);
+                                         toText(episode.trigger.kind)));
+                witness.checkCause(episode.trigger);
                 ++causes;
             }
         }
@@ -291,7 +291,7 @@ TEST_P(SeededCauses, DoNotDependOnThePortionsThatAreRead)
             finder.grow(EventId(finder.size().value + 1 + dice.below(400)));
             std::set<std::tuple<Kind, std::string, EventId>> identities;
             for (const auto& each : finder.story({}).episodes) {
-                EXPECT_TRUE(identities.emplace(each.kind, each.name, each.event).second);
+                EXPECT_TRUE(identities.emplace(each.kind, each.name(), each.event).second);
                 if (each.kind == Kind::Fault) {
                     faults.insert(each.event);
                 }

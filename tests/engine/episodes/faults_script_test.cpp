@@ -60,9 +60,9 @@ TEST_P(SingleFaults, EachIsToldWithWhatFollowed)
         std::erase_if(changes, [](const Episode& one) { return !one.act; });
         ASSERT_EQ(changes.size(), each.recovery.empty() ? 1U : 2U) << textOf(run);
         EXPECT_EQ(changes.front().kind, Kind::Fault);
-        EXPECT_EQ(changes.front().name, each.name);
+        EXPECT_EQ(changes.front().name(), each.name);
         EXPECT_FALSE(changes.front().open) << lines;
-        EXPECT_EQ(changes.back().name, each.recovery.empty() ? each.name : each.recovery);
+        EXPECT_EQ(changes.back().name(), each.recovery.empty() ? each.name : each.recovery);
         told += fmt::format("# {}\n{}\n", lines.substr(0, lines.find('\n')), textOf(run));
     }
     expectGolden(told, "episodes/" + subject.name + ".txt");

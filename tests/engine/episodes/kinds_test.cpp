@@ -32,8 +32,8 @@ TEST(Episodes, ACrashOfTheLeaderHasItsElectionAndItsCost)
     EXPECT_TRUE(crash.open);
     EXPECT_EQ(run.trace()[crash.act].kind, trace::Kind::Act);
     EXPECT_EQ(election.former, crash.nodes.front());
-    EXPECT_EQ(election.cause.kind, Cause::Kind::Down);
-    EXPECT_EQ(election.cause.evidence, crash.event);
+    EXPECT_EQ(election.trigger.kind, Trigger::Kind::Down);
+    EXPECT_EQ(election.trigger.evidence, crash.event);
     EXPECT_EQ(election.epoch, 2U);
     EXPECT_GT(crash.cost.unserved, 150ms);
     EXPECT_EQ(run.story.present.leaders, election.nodes);
@@ -68,14 +68,14 @@ TEST(Episodes, AHandOverIsNoConsequenceOfAFault)
     const ExplainedRun run(raftUnderLoad
                            + "crash n1\nrun 100ms\nrequest transferLeadership n2\nrun 1s\n");
     EXPECT_THAT(namesOf(run.story.episodes), ElementsAre("start", "crash", "elected"));
-    EXPECT_EQ(theOne(run, "elected").cause.kind, Cause::Kind::HandOver);
+    EXPECT_EQ(theOne(run, "elected").trigger.kind, Trigger::Kind::HandOver);
 }
 
 TEST(Episodes, AnElectionWithoutEvidenceHasNoBecause)
 {
     const ExplainedRun run("cluster raft nodes=3 seed=1 preVote=false checkQuorum=false\nrun 1s\n"
                            "clock follower drift=20\nrun 1s\n");
-    EXPECT_EQ(theOne(run, "elected").cause.kind, Cause::Kind::Unknown);
+    EXPECT_EQ(theOne(run, "elected").trigger.kind, Trigger::Kind::Unknown);
     EXPECT_THAT(textOf(run), Not(HasSubstr("because")));
 }
 
@@ -192,10 +192,10 @@ TEST(Episodes, TheListStaysShortAndKeepsTheWholeCost)
     }
     const ExplainedRun run(lines);
     EXPECT_LE(run.story.episodes.size(), 40U);
-    EXPECT_EQ(run.story.episodes.at(1).name, "earlier");
+    EXPECT_EQ(run.story.episodes.at(1).name(), "earlier");
     std::uint64_t crashes = 0;
     for (const auto& each : flattened(run.story.episodes)) {
-        crashes += each.name == "crash" ? each.count : 0;
+        crashes += each.name() == "crash" ? each.count : 0;
     }
     EXPECT_EQ(crashes, 60U);
     Duration unserved{};

@@ -241,7 +241,7 @@ TEST(EpisodeSources, RequestsThatGetSlowerAreToldUpToTheSlowest)
     Duration slowest{};
     trace::forEach(trace, EventId(1), EventId(trace.size()), [&](EventId, const auto& event) {
         if (event.kind == trace::Kind::Reply) {
-            slowest = std::max(slowest, event.at - trace[event.cause].at);
+            slowest = std::max(slowest, event.at - trace[event.trigger].at);
         }
     });
     Duration told{};
@@ -305,7 +305,7 @@ TEST(EpisodeSources, ManyThousandFaultsStayCounted)
     EXPECT_EQ(story.episodes.front().kind, Kind::Start);
     std::uint64_t pauses = 0;
     for (const auto& each : flattened(story.episodes)) {
-        pauses += each.name == "pause" ? each.count : 0;
+        pauses += each.name() == "pause" ? each.count : 0;
     }
     EXPECT_EQ(pauses, 10'000U);
 }

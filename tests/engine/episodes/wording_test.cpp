@@ -41,7 +41,7 @@ TEST(EpisodeWording, EachPatternHasItsChinese)
     const std::regex isPattern(R"([a-zA-Z]{2} [a-zA-Z{]|\{[a-z]+\}.|^1 entry|^messages$)");
     const auto words = chineseWords("raft");
     std::size_t patterns = 0;
-    for (const auto* file : {"wording", "effects", "faults", "logs"}) {
+    for (const auto* file : {"wording", "effects", "faults", "logs", "causes"}) {
         const auto source =
             readFile(fmt::format("{}/engine/episodes/wording/{}.cpp", LIGHTCONE_SOURCE_DIR, file));
         const auto code = std::regex_replace(std::regex_replace(source, comment, ""), joint, "");
@@ -62,6 +62,12 @@ TEST(EpisodeWording, EachRowOfAShippedCardHasItsChinese)
         const auto& rows = node::findProtocol(id)->card().pictures.episodes;
         const auto words = chineseWords(id);
         EXPECT_FALSE(rows.empty());
+        for (const auto& wait : node::findProtocol(id)->card().pictures.waits) {
+            expectChinese(words, wait.words);
+        }
+        for (const auto& failure : node::findProtocol(id)->card().pictures.failures) {
+            expectChinese(words, failure.words);
+        }
         for (const auto& row : rows) {
             for (const auto& [meaning, text] : row.fields) {
                 if ((meaning == "title" || meaning == "many" || meaning == "reason")

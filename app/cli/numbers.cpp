@@ -1,5 +1,6 @@
 #include "app/cli/numbers.h"
 
+#include "engine/describe/printable.h"
 #include "engine/trace/duration_text.h"
 
 #include <boost/json/array.hpp>
@@ -33,6 +34,15 @@ boost::json::array bucketsOf(const Histogram& latency)
 std::string shortText(Duration duration)
 {
     return trace::durationText(duration, trace::Precision::Measured);
+}
+
+std::string failuresText(const std::map<std::string, std::uint64_t>& byWord)
+{
+    std::string text;
+    for (const auto& [word, count] : byWord) {
+        text += fmt::format("{} {}, ", count, describe::printableLine(word));
+    }
+    return text;
 }
 
 std::string bytesText(double bytes)

@@ -5,6 +5,7 @@
 #include <boost/json/object.hpp>
 
 #include <array>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -23,6 +24,9 @@ boost::json::array bucketsOf(const Histogram& latency);
 
 /// Three significant digits: "12.3 ms".
 std::string shortText(Duration);
+
+/// "3 aborted, ", to stand before further counts; empty without failures.
+std::string failuresText(const std::map<std::string, std::uint64_t>& byWord);
 
 /// "4.2 kB"
 std::string bytesText(double bytes);

@@ -103,6 +103,9 @@ std::set<std::size_t> unservedLinesOf(const session::Runner& run, const trace::T
     std::set<std::size_t> lines;
     const auto& planned = run.plan().lines;
     for (const auto& request : unservedOf(run, trace)) {
+        if (request.how == session::Unserved::How::Failed) {
+            continue;
+        }
         const auto found = std::ranges::find(planned, request.line,
                                              [](const auto& each) { return each.line.place.line; });
         lines.insert(static_cast<std::size_t>(found - planned.begin()));

@@ -45,6 +45,20 @@ std::optional<double> each(std::uint64_t sum, std::uint64_t times)
                      : std::nullopt;
 }
 
+/// With a zero for each failure that only the other run has.
+std::vector<Reading> readingsBeside(Totals totals, const Totals& other)
+{
+    for (const auto& failure : other.failures) {
+        totals.failures.try_emplace(failure.first);
+    }
+    auto rows = readingsOf(totals);
+    std::erase_if(rows, [&](const Reading& row) {
+        return (row.measure == Measure::Succeeded && totals.failures.empty())
+            || (row.measure == Measure::StaleReads && totals.staleReads + other.staleReads == 0);
+    });
+    return rows;
+}
+
 } // namespace
 
 std::vector<Reading> readingsOf(const Totals& totals)
@@ -54,6 +68,12 @@ std::vector<Reading> readingsOf(const Totals& totals)
     const auto ended = totals.done + totals.refused + totals.unknown;
     write.count(Measure::Operations, Better::Neither, totals.wanted);
     write.count(Measure::Done, Better::More, totals.done);
+    write.count(Measure::Succeeded, Better::More, totals.succeeded());
+    for (const auto& [word, count] : totals.failures) {
+        rows.push_back(
+            {Measure::Failed, word, Unit::Count, Better::Less, static_cast<double>(count)});
+    }
+    write.count(Measure::StaleReads, Better::Less, totals.staleReads);
     write.count(Measure::Refused, Better::Less, totals.refused);
     write.count(Measure::Unknown, Better::Less, totals.unknown);
     write.count(Measure::Open, Better::Less, totals.open);
@@ -103,8 +123,8 @@ std::vector<Reading> readingsOf(const Totals& totals)
 std::vector<ComparedRow> compareTotals(const Totals& left, const Totals& right)
 {
     std::vector<ComparedRow> rows;
-    auto mine = readingsOf(left);
-    const auto others = readingsOf(right);
+    auto mine = readingsBeside(left, right);
+    const auto others = readingsBeside(right, left);
     const auto same = [](const Reading& a) {
         return [&a](const Reading& b) { return a.measure == b.measure && a.of == b.of; };
     };

@@ -25,6 +25,9 @@ BOOST_DESCRIBE_ENUM(Unit, Count, Time, Bytes, PerSecond, Share, Ratio)
 enum class Measure : std::uint8_t {
     Operations,
     Done,
+    Succeeded,
+    Failed, ///< one row for each word of the card
+    StaleReads,
     Refused,
     Unknown,
     Open,
@@ -50,10 +53,11 @@ enum class Measure : std::uint8_t {
     Standing,
     Highest,
 };
-BOOST_DESCRIBE_ENUM(Measure, Operations, Done, Refused, Unknown, Open, Retries, Throughput, Errors,
-                    P50, P90, P99, P999, Most, RoundTrips, Unavailable, Messages, MessagesOfKind,
-                    Bytes, BytesPerOperation, MessagesPerOperation, Dropped, Forced,
-                    ForcedPerOperation, Lazy, Standing, Highest)
+BOOST_DESCRIBE_ENUM(Measure, Operations, Done, Succeeded, Failed, StaleReads, Refused, Unknown,
+                    Open, Retries, Throughput, Errors, P50, P90, P99, P999, Most, RoundTrips,
+                    Unavailable, Messages, MessagesOfKind, Bytes, BytesPerOperation,
+                    MessagesPerOperation, Dropped, Forced, ForcedPerOperation, Lazy, Standing,
+                    Highest)
 
 /// Whether a lower or a higher number is better.
 enum class Better : std::uint8_t { Neither, Less, More };
@@ -62,7 +66,7 @@ enum class Better : std::uint8_t { Neither, Less, More };
 struct Reading
 {
     Measure measure = Measure::Operations;
-    std::string of{}; ///< the message type, list or level
+    std::string of{}; ///< the failure, message type, list or level
     Unit unit = Unit::Count;
     Better better = Better::Neither;
     std::optional<double> value{};
@@ -78,6 +82,7 @@ struct ComparedRow
 };
 
 /// The measures of both runs side by side, including message types that only one run has.
+/// The parts of Done are left out if neither run has failures or stale reads.
 std::vector<ComparedRow> compareTotals(const Totals& left, const Totals& right);
 
 } // namespace lightcone::measure

@@ -1,6 +1,6 @@
 #include "engine/measure/divergence.h"
 
-#include "engine/node/effects.h"
+#include "engine/analysis/requests.h"
 
 #include <algorithm>
 #include <map>
@@ -14,16 +14,11 @@ namespace {
 /// The events of one run that are compared.
 struct Outcomes
 {
-    struct Call
-    {
-        EventId request;
-        EventId reply{};
-    };
-
     Outcomes(const trace::Trace& whole, Expectations judged)
         : trace(whole)
         , expectations(judged)
         , last(whole.size())
+        , requests(whole)
     {
         forEach(trace, EventId(1), last,
                 [this](EventId id, const trace::Event& event) { take(id, event); });
@@ -45,14 +40,9 @@ struct Outcomes
     void take(EventId id, const trace::Event& event)
     {
         using trace::Kind;
-        if (event.kind == Kind::Request) {
-            calls[event.node].push_back({id});
-        } else if (event.kind == Kind::Reply) {
-            auto& own = calls[event.node];
-            const auto call = std::ranges::lower_bound(own, event.cause, {}, &Call::request);
-            if (call != own.end() && call->request == event.cause) {
-                call->reply = id;
-            }
+        if (const auto* request = requests.see(id, event);
+            request != nullptr && request->begin == id) {
+            calls[event.node].push_back(request->number);
         } else if (event.kind == Kind::Violation) {
             failures.emplace(std::to_string(event.tag), id);
         } else if (event.kind == Kind::Expect && event.detail == 0
@@ -71,15 +61,16 @@ struct Outcomes
     }
 
     /// How long the call took, or has taken at the end of the run.
-    [[nodiscard]] Duration waited(const Call& call) const
+    [[nodiscard]] Duration waited(const analysis::Request& call) const
     {
-        return trace[call.reply ? call.reply : last].at - trace[call.request].at;
+        return trace[call.end ? call.end : last].at - trace[call.begin].at;
     }
 
     const trace::Trace& trace;
     Expectations expectations;
     EventId last;
-    std::map<NodeId, std::vector<Call>> calls; ///< by client
+    analysis::Requests requests;
+    std::map<NodeId, std::vector<std::uint32_t>> calls; ///< by client: places in Requests::all()
     std::map<std::uint16_t, std::vector<trace::LaneChange>> leaders; ///< by role
     std::map<std::string, EventId> failures;
 };
@@ -99,7 +90,7 @@ public:
         for (const auto& [client, calls] : m_left.calls) {
             const auto& others = m_right.calls[client];
             for (std::size_t i = 0; i < std::min(calls.size(), others.size()); ++i) {
-                compareCalls(calls[i], others[i]);
+                compareCalls(m_left.requests.all()[calls[i]], m_right.requests.all()[others[i]]);
             }
         }
         if (m_sameKind) {
@@ -125,26 +116,25 @@ private:
         }
     }
 
-    void compareCalls(const Outcomes::Call& left, const Outcomes::Call& right)
+    void compareCalls(const analysis::Request& left, const analysis::Request& right)
     {
-        if (m_sameKind && m_left.content(left.request) != m_right.content(right.request)) {
+        if (m_sameKind && m_left.content(left.begin) != m_right.content(right.begin)) {
             return;
         }
-        if (!left.reply || !right.reply) {
+        if (!left.end || !right.end) {
             // A run that ends a moment before an answer is no difference.
             constexpr int patience = 10;
-            if ((left.reply && m_right.waited(right) / patience > m_left.waited(left))
-                || (right.reply && m_left.waited(left) / patience > m_right.waited(right))) {
-                offer(Kind::Outcome, left.reply, right.reply);
+            if ((left.end && m_right.waited(right) / patience > m_left.waited(left))
+                || (right.end && m_left.waited(left) / patience > m_right.waited(right))) {
+                offer(Kind::Outcome, left.end, right.end);
             }
             return;
         }
-        const auto outcome = m_left.trace[left.reply].detail;
-        if (outcome != m_right.trace[right.reply].detail) {
-            offer(Kind::Outcome, left.reply, right.reply);
-        } else if (m_sameKind && outcome == static_cast<std::uint8_t>(node::Answer::Done)
-                   && m_left.content(left.reply) != m_right.content(right.reply)) {
-            offer(Kind::Answer, left.reply, right.reply);
+        if (left.answer != right.answer || (!m_sameKind && left.outcome != right.outcome)) {
+            offer(Kind::Outcome, left.end, right.end);
+        } else if (m_sameKind && left.isDone()
+                   && m_left.content(left.end) != m_right.content(right.end)) {
+            offer(Kind::Answer, left.end, right.end);
         }
     }
 

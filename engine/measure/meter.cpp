@@ -1,5 +1,6 @@
 #include "engine/measure/meter.h"
 
+#include "engine/analysis/analysis.h"
 #include "engine/describe/naming.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/formats/wording.h"
@@ -63,31 +64,55 @@ std::string requestName(const trace::About& about, std::uint16_t kind)
     return describe::enumeratorName(shape->fields[kind].name);
 }
 
+/// Follows the causes from the answer back to the request, and counts the messages.
+std::uint32_t hopsBetween(const trace::Trace& trace, EventId request, EventId answer)
+{
+    std::uint32_t hops = 0;
+    for (auto id = answer; id > request; id = trace[id].cause) {
+        hops += trace[id].kind == Kind::Send ? 1 : 0;
+    }
+    return hops;
+}
+
 } // namespace
 
-Meter::Meter(trace::TracePtr trace, Duration patience)
+Meter::Meter(trace::TracePtr trace, std::optional<Duration> patience)
     : m_trace(std::move(trace))
-    , m_operations(m_trace, patience)
+    , m_requests(*m_trace, patience)
 {
 }
 
 void Meter::grow(EventId last)
 {
-    if (last <= m_size) {
+    if (last <= size()) {
         return;
     }
-    if (!m_size) {
+    if (!size()) {
         m_traffic = Traffic((*m_trace)[EventId(1)].at);
     }
-    trace::forEach(*m_trace, EventId(m_size.value + 1), last, [&](EventId id, const Event& event) {
-        m_operations.add(id, event);
+    trace::forEach(*m_trace, EventId(size().value + 1), last, [&](EventId id, const Event& event) {
+        const auto* request = m_requests.see(id, event);
+        if (request != nullptr && request->begin == id) {
+            m_begun.push_back(event.at);
+        } else if (request != nullptr && request->end == id) {
+            m_hops.push_back(hopsBetween(*m_trace, request->begin, m_requests.answerOf(*request)));
+        }
         m_traffic.add(event);
         if (isFault(event.kind)) {
             mark(id, event);
         }
     });
-    m_size = last;
     m_now = (*m_trace)[last].at;
+}
+
+std::span<const std::uint32_t> Meter::endedIn(const Window& window) const
+{
+    const auto firstFrom = [this](Instant at) {
+        return std::ranges::partition_point(m_requests.ended(), [&](std::uint32_t number) {
+            return m_requests.all()[number].ended < at;
+        });
+    };
+    return {firstFrom(window.from), firstFrom(std::max(window.from, window.to))};
 }
 
 /// One mark for everything that an act causes.
@@ -117,7 +142,7 @@ double Totals::throughput() const
 double Totals::errors() const
 {
     const auto ended = done + refused + unknown;
-    return ended > 0 ? static_cast<double>(refused + unknown) / static_cast<double>(ended) : 0;
+    return ended > 0 ? static_cast<double>(ended - succeeded()) / static_cast<double>(ended) : 0;
 }
 
 std::uint64_t Totals::answeredBy(NodeId node) const
@@ -131,25 +156,32 @@ namespace {
 /// skipped: how many of the first operations that ended are left out.
 void countOperations(const Meter& meter, std::size_t skipped, Totals& totals)
 {
-    const auto& operations = meter.operations();
+    const auto& requests = meter.requests();
+    const auto& failures = meter.trace()->about().card.pictures.failures;
     std::map<std::uint16_t, KindTotals> kinds;
     std::map<NodeId, std::uint64_t> answers;
     std::uint64_t hops = 0;
     std::uint64_t answered = 0;
     std::uint64_t tries = 0;
-    for (const auto& operation : std::span(operations.ended()).subspan(skipped)) {
-        auto& kind = kinds[operation.kind];
+    for (auto i = skipped; i < requests.ended().size(); ++i) {
+        const auto& request = requests.all()[requests.ended()[i]];
+        auto& kind = kinds[request.kind];
         ++kind.asked;
-        tries += operation.tries > 1 ? operation.tries - 1U : 0;
-        hops += operation.hops;
-        answered += operation.hops > 0 ? 1 : 0;
-        if (operation.done()) {
+        tries += request.tries > 1 ? request.tries - 1U : 0;
+        hops += meter.hops()[i];
+        answered += meter.hops()[i] > 0 ? 1 : 0;
+        if (request.isDone()) {
             ++kind.done;
             ++totals.done;
-            kind.latency.record(operation.latency());
-            ++answers[operation.by];
+            kind.latency.record(request.latency());
+            ++answers[request.by];
         } else {
-            ++(operation.answer == node::Answer::Unknown ? totals.unknown : totals.refused);
+            ++(request.isAnswered() ? totals.refused : totals.unknown);
+        }
+        if (request.outcome == analysis::Outcome::Failed) {
+            ++kind.failed;
+            ++totals.failed;
+            ++totals.failures[failures[request.failure].words];
         }
     }
     for (auto& [tag, kind] : kinds) {
@@ -158,19 +190,19 @@ void countOperations(const Meter& meter, std::size_t skipped, Totals& totals)
         totals.kinds.push_back(std::move(kind));
     }
     totals.answers.assign(answers.begin(), answers.end());
-    totals.wanted = operations.wanted().size() - skipped;
-    totals.open = operations.open();
+    totals.wanted = requests.all().size() - skipped;
+    totals.open = requests.all().size() - requests.ended().size();
     totals.retries = tries;
     totals.roundTrips =
         answered > 0 ? static_cast<double>(hops) / 2 / static_cast<double>(answered) : 0;
-    totals.patience = operations.patience();
+    totals.patience = requests.availability().patience();
 }
 
 void countUnavailable(const Meter& meter, Instant from, Instant to, Totals& totals)
 {
-    for (auto stretch : meter.operations().unavailable(to)) {
-        if (stretch.to > from) {
-            stretch.from = std::max(stretch.from, from);
+    for (const auto& outage : meter.requests().outages(to)) {
+        if (outage.to > from) {
+            const Window stretch{std::max(outage.from, from), outage.to};
             totals.unavailable.push_back(stretch);
             totals.unavailableTime += stretch.to - stretch.from;
         }
@@ -218,7 +250,7 @@ void subtractTraffic(const Totals& earlier, Totals& totals)
 
 } // namespace
 
-Totals totalsOf(const Meter& meter)
+Totals totalsOf(const Meter& meter, Instant end)
 {
     Totals totals;
     totals.events = meter.size().value;
@@ -226,19 +258,19 @@ Totals totalsOf(const Meter& meter)
         totals.time = meter.now() - (*meter.trace())[EventId(1)].at;
     }
     countOperations(meter, 0, totals);
-    countUnavailable(meter, Instant::min(), meter.now(), totals);
+    countUnavailable(meter, Instant::min(), std::max(end, meter.now()), totals);
     countTraffic(meter.traffic(), totals);
     return totals;
 }
 
 Totals totalsBetween(const trace::TracePtr& trace, EventId after, Instant from, Instant to,
-                     Duration patience)
+                     std::optional<Duration> patience)
 {
     Meter meter(trace, patience);
     meter.grow(after);
     Totals earlier;
     countTraffic(meter.traffic(), earlier);
-    const auto ended = meter.operations().ended().size();
+    const auto ended = meter.requests().ended().size();
     meter.grow(trace::eventAt(*trace, to));
     Totals totals{.time = to - from, .events = meter.size().value - after.value};
     countOperations(meter, ended, totals);
@@ -246,6 +278,15 @@ Totals totalsBetween(const trace::TracePtr& trace, EventId after, Instant from, 
     countTraffic(meter.traffic(), totals);
     subtractTraffic(earlier, totals);
     return totals;
+}
+
+std::uint64_t countStaleReads(const trace::Trace& trace, EventId after, EventId last)
+{
+    analysis::Analysis analysis(trace);
+    analysis.grow(after);
+    const auto earlier = analysis.staleReads();
+    analysis.grow(last);
+    return analysis.staleReads() - earlier;
 }
 
 } // namespace lightcone::measure

@@ -1,16 +1,26 @@
 #pragma once
 
+#include "engine/analysis/requests.h"
 #include "engine/core/histogram.h"
-#include "engine/measure/operations.h"
 #include "engine/measure/standing.h"
 #include "engine/measure/traffic.h"
 
 #include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace lightcone::measure {
+
+struct Window
+{
+    Instant from{};
+    Instant to{};
+    friend bool operator==(const Window&, const Window&) = default;
+};
 
 /// An intervention or failure that charts mark.
 struct Mark
@@ -26,30 +36,39 @@ struct Mark
 class Meter
 {
 public:
-    explicit Meter(trace::TracePtr, Duration patience = usualPatience);
+    /// `patience`: see analysis::Availability.
+    explicit Meter(trace::TracePtr, std::optional<Duration> patience = {});
 
     /// Adds the events up to that one.
     void grow(EventId last);
 
     [[nodiscard]] const trace::TracePtr& trace() const { return m_trace; }
-    [[nodiscard]] EventId size() const { return m_size; }
+    [[nodiscard]] EventId size() const { return m_requests.size(); }
 
     /// The time of the newest added event.
     [[nodiscard]] Instant now() const { return m_now; }
 
-    [[nodiscard]] const Operations& operations() const { return m_operations; }
+    [[nodiscard]] const analysis::Requests& requests() const { return m_requests; }
     [[nodiscard]] const Traffic& traffic() const { return m_traffic; }
     [[nodiscard]] const std::vector<Mark>& marks() const { return m_marks; }
 
-    static constexpr Duration usualPatience = std::chrono::milliseconds(100);
+    /// The requests that ended from `from` on and before `to`, as places in Requests::all().
+    [[nodiscard]] std::span<const std::uint32_t> endedIn(const Window&) const;
+
+    /// When clients began their requests, in order.
+    [[nodiscard]] const std::vector<Instant>& begun() const { return m_begun; }
+
+    /// For each of Requests::ended(): the messages in sequence, from the request to its answer.
+    [[nodiscard]] const std::vector<std::uint32_t>& hops() const { return m_hops; }
 
 private:
     void mark(EventId, const trace::Event&);
 
     trace::TracePtr m_trace;
-    EventId m_size{};
     Instant m_now{};
-    Operations m_operations;
+    analysis::Requests m_requests;
+    std::vector<Instant> m_begun;
+    std::vector<std::uint32_t> m_hops;
     Traffic m_traffic;
     std::vector<Mark> m_marks;
     EventId m_markedAct{};
@@ -61,7 +80,8 @@ struct KindTotals
     std::string name; ///< "put"
     std::uint64_t asked = 0;
     std::uint64_t done = 0;
-    Histogram latency{}; ///< of successful ones
+    std::uint64_t failed = 0;
+    Histogram latency{}; ///< of those that are done
 };
 
 /// The totals of a run.
@@ -71,18 +91,21 @@ struct Totals
     std::uint64_t events = 0;
 
     std::uint64_t wanted = 0; ///< operations that arrived
-    std::uint64_t done = 0;
+    std::uint64_t done = 0; ///< answered by the protocol, also with a failure
+    std::uint64_t failed = 0; ///< of those
+    std::map<std::string, std::uint64_t> failures{}; ///< the same by the card's word: "aborted"
+    std::uint64_t staleReads = 0; ///< zero until requested, see countStaleReads()
     std::uint64_t refused = 0; ///< or redirected to no node
     std::uint64_t unknown = 0; ///< no answer in time
     std::uint64_t open = 0; ///< running, or waiting for a client
     std::uint64_t retries = 0;
-    Histogram latency{}; ///< of successful ones
+    Histogram latency{}; ///< of those that are done
     double roundTrips = 0; ///< the mean over answered operations; a round trip is two messages in
                            ///< sequence
     std::vector<KindTotals> kinds{}; ///< in the order of the card
-    std::vector<Stretch> unavailable{};
+    std::vector<Window> unavailable{};
     Duration unavailableTime{};
-    Duration patience{};
+    Duration patience{}; ///< at the end
 
     std::uint64_t messages = 0; ///< of all types
     std::uint64_t bytes = 0;
@@ -96,22 +119,28 @@ struct Totals
     /// From the nodes' states, which are expensive: empty until requested.
     OfStates ofStates{};
 
-    /// Successful operations in each second of simulated time.
+    [[nodiscard]] std::uint64_t succeeded() const { return done - failed; }
+
+    /// Operations done in each second of the run's time.
     [[nodiscard]] double throughput() const;
 
-    /// Of the ended ones, from 0 to 1.
+    /// The share of the ended ones that did not succeed, from 0 to 1.
     [[nodiscard]] double errors() const;
 
-    /// How many successful operations a node answered.
+    /// How many of those that are done a node answered.
     [[nodiscard]] std::uint64_t answeredBy(NodeId) const;
     std::vector<std::pair<NodeId, std::uint64_t>> answers{}; ///< by node
 };
 
-Totals totalsOf(const Meter&);
+/// `end`: of the run, if that is after its newest event. An open outage lasts until then.
+Totals totalsOf(const Meter&, Instant end = {});
 
 /// The totals of the events after `after`, over the time from `from` to `to`. An operation counts
 /// if it had not ended by then. `nodes` stays empty.
 Totals totalsBetween(const trace::TracePtr&, EventId after, Instant from, Instant to,
-                     Duration patience = Meter::usualPatience);
+                     std::optional<Duration> patience = {});
+
+/// Those that ended after `after`, up to `last`. It reads the trace again, with all values.
+std::uint64_t countStaleReads(const trace::Trace&, EventId after, EventId last);
 
 } // namespace lightcone::measure

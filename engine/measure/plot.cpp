@@ -6,7 +6,6 @@
 #include <limits>
 #include <map>
 #include <optional>
-#include <span>
 
 namespace lightcone::measure {
 
@@ -29,14 +28,6 @@ std::optional<std::size_t> bucketOf(const Cut& cut, Instant at)
     return bucket >= 0 && bucket < static_cast<std::int64_t>(cut.count)
         ? std::optional(static_cast<std::size_t>(bucket))
         : std::nullopt;
-}
-
-std::span<const Operation> endedIn(const Meter& meter, const Window& window)
-{
-    const auto& all = meter.operations().ended();
-    const auto first = std::ranges::lower_bound(all, window.from, {}, &Operation::ended);
-    const auto last = std::ranges::lower_bound(all, window.to, {}, &Operation::ended);
-    return {first, last};
 }
 
 Window windowOf(const Cut& cut)
@@ -143,14 +134,15 @@ std::vector<Line> latencies(const Meter& meter, const Cut& cut)
         values.clear();
     };
     const auto window = windowOf(cut);
-    for (const auto& operation : endedIn(meter, window)) {
-        const auto here = bucketOf(cut, operation.ended);
+    for (const auto number : meter.endedIn(window)) {
+        const auto& request = meter.requests().all()[number];
+        const auto here = bucketOf(cut, request.ended);
         if (here != bucket) {
             close();
             bucket = here;
         }
-        if (operation.done()) {
-            values.push_back(operation.latency().count());
+        if (request.isDone()) {
+            values.push_back(request.latency().count());
         }
     }
     close();
@@ -159,27 +151,46 @@ std::vector<Line> latencies(const Meter& meter, const Cut& cut)
 
 std::vector<Line> throughput(const Meter& meter, const Cut& cut)
 {
-    std::vector<double> done(cut.count, 0);
-    std::vector<double> refused(cut.count, 0);
-    std::vector<double> unknown(cut.count, 0);
-    const auto window = windowOf(cut);
-    for (const auto& operation : endedIn(meter, window)) {
-        auto& ending = operation.done()                 ? done
-            : operation.answer == node::Answer::Unknown ? unknown
-                                                        : refused;
-        if (const auto bucket = bucketOf(cut, operation.ended)) {
-            ++ending[*bucket];
+    std::vector<Line> lines;
+    const auto placeOf = [&](const std::string& name) {
+        const auto place =
+            static_cast<std::size_t>(std::ranges::find(lines, name, &Line::name) - lines.begin());
+        if (place == lines.size()) {
+            lines.push_back({name, std::vector<double>(cut.count, 0)});
+        }
+        return place;
+    };
+    const auto done = placeOf("done");
+    const auto refused = placeOf("refused");
+    const auto unknown = placeOf("unknown");
+    const auto& rows = meter.trace()->about().card.pictures.failures;
+    const auto succeeded = rows.empty() ? done : placeOf(succeededRequests);
+    std::vector<std::size_t> failed;
+    for (const auto& row : rows) {
+        failed.push_back(placeOf(row.words));
+    }
+    for (const auto number : meter.endedIn(windowOf(cut))) {
+        const auto& request = meter.requests().all()[number];
+        const auto bucket = bucketOf(cut, request.ended);
+        if (!bucket) {
+            continue;
+        }
+        ++lines[request.isDone() ? done : request.isAnswered() ? refused : unknown].values[*bucket];
+        if (request.isDone() && !rows.empty()) {
+            const bool hasFailed = request.outcome == analysis::Outcome::Failed;
+            ++lines[hasFailed ? failed[request.failure] : succeeded].values[*bucket];
         }
     }
     const auto seconds = secondsOf(meter, cut);
-    return {{"done", perSecond(std::move(done), seconds)},
-            {"refused", perSecond(std::move(refused), seconds)},
-            {"unknown", perSecond(std::move(unknown), seconds)}};
+    for (auto& line : lines) {
+        line.values = perSecond(std::move(line.values), seconds);
+    }
+    return lines;
 }
 
 std::vector<Line> waiting(const Meter& meter, const Cut& cut)
 {
-    const auto& operations = meter.operations();
+    const auto& all = meter.requests().all();
     Line open{runningOperations, std::vector<double>(cut.count, nothing)};
     Line inLine{queuedOperations, std::vector<double>(cut.count, nothing)};
     for (std::size_t i = 0; i < cut.count; ++i) {
@@ -187,14 +198,12 @@ std::vector<Line> waiting(const Meter& meter, const Cut& cut)
         if (cut.begin(i) > meter.now()) {
             break;
         }
-        const auto before = [&](const std::vector<Instant>& instants) {
-            return std::ranges::lower_bound(instants, end) - instants.begin();
-        };
-        const auto& all = operations.ended();
-        const auto ended = std::ranges::lower_bound(all, end, {}, &Operation::ended) - all.begin();
-        const auto wanted = before(operations.wanted());
+        const auto wanted =
+            std::ranges::lower_bound(all, end, {}, &analysis::Request::wanted) - all.begin();
+        const auto begun = std::ranges::lower_bound(meter.begun(), end) - meter.begun().begin();
+        const auto ended = std::ssize(meter.endedIn({Instant::min(), end}));
         open.values[i] = static_cast<double>(wanted - ended);
-        inLine.values[i] = static_cast<double>(wanted - before(operations.begun()));
+        inLine.values[i] = static_cast<double>(wanted - begun);
     }
     return {std::move(open), std::move(inLine)};
 }
@@ -320,9 +329,10 @@ Plot plotOf(const Meter& meter, Chart chart, const Cut& cut)
 Histogram latencyIn(const Meter& meter, const Window& window)
 {
     Histogram latency;
-    for (const auto& operation : endedIn(meter, window)) {
-        if (operation.done()) {
-            latency.record(operation.latency());
+    for (const auto number : meter.endedIn(window)) {
+        const auto& request = meter.requests().all()[number];
+        if (request.isDone()) {
+            latency.record(request.latency());
         }
     }
     return latency;
@@ -342,8 +352,9 @@ std::vector<Share> sharesIn(const Meter& meter, const Window& window)
         return static_cast<std::uint64_t>(all);
     };
     std::map<NodeId, std::uint64_t> answered;
-    for (const auto& operation : endedIn(meter, window)) {
-        answered[operation.by] += operation.done() ? 1 : 0;
+    for (const auto number : meter.endedIn(window)) {
+        const auto& request = meter.requests().all()[number];
+        answered[request.by] += request.isDone() ? 1 : 0;
     }
     std::vector<Share> shares;
     for (const auto& member : meter.trace()->about().members) {

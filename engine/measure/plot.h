@@ -11,13 +11,6 @@
 
 namespace lightcone::measure {
 
-struct Window
-{
-    Instant from{};
-    Instant to{};
-    friend bool operator==(const Window&, const Window&) = default;
-};
-
 /// A window divided into buckets: bucket i covers the times from (first + i) · 2^k nanoseconds to
 /// the start of the next one.
 struct Cut
@@ -38,7 +31,7 @@ struct Cut
 /// The charts over time.
 enum class Chart : std::uint8_t {
     Latency, ///< nanoseconds, by the end of the operations: p50, p90, p99, p99.9 and maximum
-    Throughput, ///< operations a second: done, refused, unknown
+    Throughput, ///< operations a second: done, refused, unknown; see succeededRequests
     Waiting, ///< running operations, and those that wait for a free client
     Messages, ///< per second, by type
     Bytes, ///< per second, by message type
@@ -50,6 +43,9 @@ BOOST_DESCRIBE_ENUM(Chart, Latency, Throughput, Waiting, Messages, Bytes, Work, 
 
 /// The line for all message types without their own line.
 constexpr const char* otherKinds = "others";
+/// If the card knows failures, Chart::Throughput also has the parts of "done": this line, and one
+/// for each of the card's words.
+constexpr const char* succeededRequests = "succeeded";
 /// The lines of Chart::Waiting.
 constexpr const char* runningOperations = "under way";
 constexpr const char* queuedOperations = "in line";
@@ -73,7 +69,7 @@ struct Plot
 /// small part of the run.
 Plot plotOf(const Meter&, Chart, const Cut&);
 
-/// Latencies of the operations that succeeded in the window.
+/// Latencies of the operations that were done in the window.
 Histogram latencyIn(const Meter&, const Window&);
 
 /// Each member's share of the work.

@@ -1,20 +1,16 @@
 #pragma once
 
-#include "engine/core/ids.h"
-#include "engine/core/time.h"
-#include "engine/trace/request_index.h"
+#include "engine/analysis/path.h"
+#include "engine/analysis/request.h"
 #include "engine/trace/trace.h"
 
 #include <array>
-#include <functional>
-#include <string>
 #include <string_view>
 #include <vector>
 
 namespace lightcone::measure {
 
-/// Where the time of one operation went: the way back along the causes, from its answer to its
-/// request. The sum is its latency.
+/// The legs of a request's path, summed in five parts. Their sum is its latency.
 struct LatencyBreakdown
 {
     Duration queue{}; ///< it waited for a free client, or for its turn at the node that received it
@@ -40,27 +36,27 @@ inline constexpr std::array spentParts{
     SpentPart{"network", &LatencyBreakdown::network}, SpentPart{"disk", &LatencyBreakdown::disk},
     SpentPart{"others", &LatencyBreakdown::others}};
 
-/// One row of the table of operations.
-struct OperationRow
+/// The time that one client has lost so far. What waited for that client has lost it too.
+class LostTime
 {
-    trace::AskedRequest asked;
-    NodeId node{}; ///< who answered; none if nobody did
-    Duration latency{}; ///< until now, if it is under way
-    LatencyBreakdown spent{};
+public:
+    /// Stretches come in order.
+    void add(Instant from, Instant to);
+    [[nodiscard]] Duration upTo(Instant) const;
+
+private:
+    struct Stretch
+    {
+        Instant from;
+        Instant to;
+        Duration before;
+    };
+
+    std::vector<Stretch> m_stretches;
 };
 
-/// The rows in the order in which the operations began. The index must have read the events that
-/// are asked about; the newest of them is now.
-std::vector<OperationRow> operationRows(const trace::Trace&, const trace::RequestIndex&);
-
-/// "c4#3"
-std::string nameOf(const OperationRow&, const trace::About&);
-
-/// Keeps the operations for which a matching event was made. `fits` sees all events in order.
-void keepFitting(std::vector<OperationRow>&, const trace::Trace&, const trace::RequestIndex&,
-                 const std::function<bool(EventId, const trace::Event&)>& fits);
-
-/// Keeps the operations at or above that percentile (0 to 100) of the answered ones' latencies.
-void keepSlowest(std::vector<OperationRow>&, double percentile);
+/// Pass the requests of a client in order. One that has ended adds to `ofClient`.
+LatencyBreakdown spentOf(const trace::Trace&, const analysis::Request&, const analysis::Path&,
+                         LostTime& ofClient);
 
 } // namespace lightcone::measure

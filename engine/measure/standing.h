@@ -11,11 +11,11 @@ namespace lightcone::measure {
 
 /// How long the elements of a list in the nodes' states stayed there in total: held locks,
 /// transactions in doubt, nodes that others waited for.
-struct Standing
+struct TimeInList
 {
     std::string path; ///< "locks"
     Duration time{}; ///< two elements for 10 ms are 20 ms
-    friend bool operator==(const Standing&, const Standing&) = default;
+    friend bool operator==(const TimeInList&, const TimeInList&) = default;
 };
 
 /// The maximum of a level or a badge's number in the nodes' states (lag, queue, retries, losses,
@@ -32,7 +32,7 @@ struct Highest
 /// Measures from the nodes' states.
 struct OfStates
 {
-    std::vector<Standing> standings{};
+    std::vector<TimeInList> standings{};
     std::vector<Highest> levels{};
 };
 

@@ -3,16 +3,10 @@
 #include "engine/describe/skim.h"
 
 #include <algorithm>
-#include <limits>
 
 namespace lightcone::trace {
 
 namespace {
-
-std::uint64_t keyOf(RequestId id)
-{
-    return std::uint64_t{id.client.value} << 32 | id.sequence;
-}
 
 class RequestFinder final : public describe::SkimFinder
 {
@@ -136,12 +130,8 @@ void RequestIndex::grow(const Trace& trace, EventId last)
         return;
     }
     m_sets.reserve(last.value);
-    forEach(trace, EventId(size().value + 1), last, [&](EventId id, const Event& event) {
-        m_sets.push_back(setOf(event));
-        if (event.request || isClient(event.node)) {
-            follow(trace, id, event);
-        }
-    });
+    forEach(trace, EventId(size().value + 1), last,
+            [&](EventId, const Event& event) { m_sets.push_back(setOf(event)); });
 }
 
 RequestIndex::Set RequestIndex::setOf(const Event& event)
@@ -209,80 +199,6 @@ std::span<const RequestId> RequestIndex::of(EventId id) const
 bool RequestIndex::isFor(EventId id, RequestId request) const
 {
     return std::ranges::binary_search(of(id), request);
-}
-
-AskedRequest* RequestIndex::known(RequestId id)
-{
-    const auto found = m_numbers.find(keyOf(id));
-    return found != m_numbers.end() ? &m_asked[found->second] : nullptr;
-}
-
-const AskedRequest* RequestIndex::find(RequestId id) const
-{
-    const auto found = m_numbers.find(keyOf(id));
-    return found != m_numbers.end() ? &m_asked[found->second] : nullptr;
-}
-
-void RequestIndex::begin(const Trace& trace, EventId id, const Event& event)
-{
-    AskedRequest asked;
-    asked.id = event.request;
-    asked.request = id;
-    asked.kind = event.tag;
-    asked.wanted = event.at;
-    const auto* cause = event.cause ? &trace[event.cause] : nullptr;
-    if (cause != nullptr && cause->kind == Kind::Note && cause->detail == waitsInLine) {
-        asked.wanted = cause->at;
-        m_waiting -= m_waiting > 0 ? 1 : 0;
-    }
-    m_numbers[keyOf(event.request)] = static_cast<std::uint32_t>(m_asked.size());
-    m_asked.push_back(asked);
-}
-
-void RequestIndex::follow(const Trace& trace, EventId id, const Event& event)
-{
-    if (event.kind == Kind::Request) {
-        begin(trace, id, event);
-        return;
-    }
-    if (event.kind == Kind::Note && event.detail == waitsInLine && isClient(event.node)) {
-        ++m_waiting;
-        return;
-    }
-    auto* asked = event.request ? known(event.request) : nullptr;
-    if (asked == nullptr || !asked->isOpen()) {
-        return;
-    }
-    if (event.kind == Kind::Reply) {
-        asked->reply = id;
-        asked->ended = event.at;
-        asked->outcome = static_cast<node::Answer>(event.detail);
-    } else if (event.kind == Kind::Send && isClient(event.node)) {
-        asked->tries += asked->tries < std::numeric_limits<std::uint16_t>::max() ? 1 : 0;
-    } else if (event.kind == Kind::Deliver && isClient(event.node)) {
-        asked->answer = id;
-    } else if (event.kind == Kind::Deliver
-               && event.detail == static_cast<std::uint8_t>(Channel::Request)) {
-        m_arrivals.push_back({id, asked->arrivals});
-        asked->arrivals = static_cast<std::uint32_t>(m_arrivals.size() - 1);
-    }
-}
-
-EventId RequestIndex::arrivalOf(const AskedRequest& asked, const Trace& trace, NodeId node,
-                                EventId before) const
-{
-    EventId anywhere;
-    for (auto number = asked.arrivals; number != 0; number = m_arrivals[number].earlier) {
-        const auto event = m_arrivals[number].event;
-        if (event > before) {
-            continue;
-        }
-        if (trace[event].node == node) {
-            return event;
-        }
-        anywhere = anywhere ? anywhere : event;
-    }
-    return anywhere;
 }
 
 } // namespace lightcone::trace

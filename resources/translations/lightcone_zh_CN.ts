@@ -124,6 +124,18 @@
 <context>
     <name>lightcone::charts::MeasureWords</name>
     <message>
+        <source>of these, succeeded</source>
+        <translation>其中成功</translation>
+    </message>
+    <message>
+        <source>of these, %1</source>
+        <translation>其中%1</translation>
+    </message>
+    <message>
+        <source>stale reads</source>
+        <translation>过期读取</translation>
+    </message>
+    <message>
         <source>requests</source>
         <translation>请求</translation>
     </message>
@@ -335,6 +347,10 @@
 </context>
 <context>
     <name>lightcone::charts::TopicWords</name>
+    <message>
+        <source>succeeded</source>
+        <translation>成功</translation>
+    </message>
     <message>
         <source>Latency by percentile</source>
         <translation>各百分位的延迟</translation>
@@ -3408,6 +3424,18 @@
 <context>
     <name>lightcone::window::CompareColumn</name>
     <message>
+        <source>no success for</source>
+        <translation>无一成功的时长</translation>
+    </message>
+    <message>
+        <source>succeeded</source>
+        <translation>成功</translation>
+    </message>
+    <message>
+        <source>stale reads</source>
+        <translation>过期读取</translation>
+    </message>
+    <message>
         <source>0 s</source>
         <translation>0 s</translation>
     </message>
@@ -5790,6 +5818,18 @@
 </context>
 <context>
     <name>lightcone::operations::OperationModel</name>
+    <message>
+        <source>stale read</source>
+        <translation>过期读取</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>不明</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
     <message>
         <source>under way</source>
         <translation>进行中</translation>

@@ -113,7 +113,11 @@ TEST(Offers, AChoiceKeepsTheArrivalsAndTheTime)
         EXPECT_EQ(run.run->plan().scenario.offers.controls.size(), 1U);
         measure::Meter meter(run.trace);
         meter.grow(run.run->last());
-        return meter.operations().wanted();
+        std::vector<Instant> wanted;
+        for (const auto& request : meter.requests().all()) {
+            wanted.push_back(request.wanted);
+        }
+        return wanted;
     };
     EXPECT_GT(arrivals(0).size(), 3U);
     EXPECT_EQ(arrivals(0), arrivals(1));

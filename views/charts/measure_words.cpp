@@ -17,6 +17,12 @@ QString MeasureWords::name(const measure::Reading& reading, const std::string& p
         return tr("requests");
     case Measure::Done:
         return tr("done");
+    case Measure::Succeeded:
+        return tr("of these, succeeded");
+    case Measure::Failed:
+        return tr("of these, %1").arg(run::Glossary::text(protocol, reading.of));
+    case Measure::StaleReads:
+        return tr("stale reads");
     case Measure::Refused:
         return tr("refused");
     case Measure::Unknown:

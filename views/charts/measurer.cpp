@@ -38,6 +38,7 @@ public:
         m_meter->grow(EventId(std::min(order.events, m_meter->size().value + stretchOfEvents)));
         auto made = std::make_shared<Measurements>();
         made->trace = order.trace;
+        made->protocol = order.trace->about().card.id;
         made->version = order.version;
         made->serial = order.serial;
         made->events = m_meter->size().value;

@@ -48,6 +48,7 @@ struct Measurements
     bool complete = false; ///< everything that was requested has been measured
     std::vector<Figure> figures{};
     std::vector<measure::Mark> marks{}; ///< within the window
+    std::string protocol{}; ///< whose words name some lines
     measure::Totals totals{}; ///< of the measured part of the run
     trace::TracePtr trace{};
     std::uint64_t version = 0;

@@ -137,6 +137,7 @@ picture::Ink PlotView::inkOf(const std::string& line)
                                                       {"p99.9", Ink::Bad},
                                                       {"most", Ink::Faint},
                                                       {"done", Ink::Good},
+                                                      {measure::succeededRequests, Ink::Good},
                                                       {"refused", Ink::Strong},
                                                       {"unknown", Ink::Bad},
                                                       {measure::runningOperations, Ink::Calm},
@@ -156,6 +157,9 @@ picture::Ink PlotView::inkOf(const std::string& line)
     static constexpr std::array inks{Ink::Calm,  Ink::Strong, Ink::Good, Ink::Owner3, Ink::Owner4,
                                      Ink::Muted, Ink::Owner5, Ink::Busy, Ink::Owner6, Ink::Text};
     const auto place = m_places.emplace(line, m_places.size()).first->second;
+    if (m_topic.kind == Topic::Kind::Plot && m_topic.chart == measure::Chart::Throughput) {
+        return place % 2 == 0 ? Ink::Cursor : Ink::Calm; // a failure, as in the timeline
+    }
     return inks.at(place % inks.size());
 }
 
@@ -165,9 +169,16 @@ void PlotView::collect(const Measurements& survey, const Figure& figure, bool da
         return std::ranges::none_of(line.values, [](double each) { return each > 0; });
     };
     const bool anything = !std::ranges::all_of(figure.lines, isZero);
-    for (std::size_t place = 0; place < figure.lines.size(); ++place) {
+    // The parts of "done" are drawn in its place.
+    const bool hasParts = m_topic.kind == Topic::Kind::Plot
+        && m_topic.chart == measure::Chart::Throughput
+        && std::ranges::count(figure.lines, std::string(measure::succeededRequests),
+                              &measure::Line::name)
+            > 0;
+    for (std::size_t place = hasParts ? 1 : 0; place < figure.lines.size(); ++place) {
         const auto& line = figure.lines[place];
-        Stroke stroke{TopicWords::line(m_topic, line.name), inkOf(line.name), dashed};
+        Stroke stroke{TopicWords::line(m_topic, line.name, survey.protocol), inkOf(line.name),
+                      dashed};
         QList<QPointF> part;
         const auto isDrawn = [&](std::size_t i) {
             return i < line.values.size() && std::isfinite(line.values[i])
@@ -192,7 +203,8 @@ void PlotView::collect(const Measurements& survey, const Figure& figure, bool da
             stroke.parts.resize(1);
         }
         // Lines without any value are hidden, unless all are.
-        const bool needed = m_topic.kind == Topic::Kind::Plot ? place == 0 : !anything;
+        const bool isMain = hasParts ? line.name == measure::succeededRequests : place == 0;
+        const bool needed = m_topic.kind == Topic::Kind::Plot ? isMain : !anything;
         if (needed || !isZero(line)) {
             m_strokes.push_back(std::move(stroke));
         }
@@ -396,7 +408,7 @@ QStringList PlotView::valuesAt(const Measurements& survey, std::size_t bucket,
     for (const auto& line : figure->lines) {
         if (bucket < line.values.size() && std::isfinite(line.values[bucket])) {
             lines << QStringLiteral("%1%2  %3")
-                         .arg(TopicWords::line(m_topic, line.name), side,
+                         .arg(TopicWords::line(m_topic, line.name, survey.protocol), side,
                               TopicWords::value(TopicWords::scale(m_topic), line.values[bucket]));
         }
     }

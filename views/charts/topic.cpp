@@ -138,7 +138,7 @@ QString TopicWords::hint(const Topic& topic)
     return {};
 }
 
-QString TopicWords::line(const Topic& topic, const std::string& name)
+QString TopicWords::line(const Topic& topic, const std::string& name, const std::string& protocol)
 {
     if (topic.kind != Topic::Kind::Plot) {
         return q(name);
@@ -147,7 +147,11 @@ QString TopicWords::line(const Topic& topic, const std::string& name)
         return name == "most" ? tr("most") : q(name);
     }
     if (topic.chart == Chart::Throughput) {
-        return name == "done" ? tr("done") : name == "refused" ? tr("refused") : tr("unknown");
+        return name == "done"                    ? tr("done")
+            : name == "refused"                  ? tr("refused")
+            : name == "unknown"                  ? tr("unknown")
+            : name == measure::succeededRequests ? tr("succeeded")
+                                                 : run::Glossary::text(protocol, name);
     }
     if (topic.chart == Chart::Waiting) {
         return name == measure::queuedOperations ? tr("in line") : tr("under way");

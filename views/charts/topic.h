@@ -44,7 +44,8 @@ public:
     static QString hint(const Topic& topic);
 
     /// The name of a line: translated if it is the engine's, unchanged if it is a protocol's.
-    static QString line(const Topic& topic, const std::string& name);
+    static QString line(const Topic& topic, const std::string& name,
+                        const std::string& protocol = {});
 
     static Scale scale(const Topic& topic);
 

@@ -76,23 +76,14 @@ void LoadChart::refresh()
         m_meter->grow(EventId(m_run.events()));
     }
     const auto seen = window();
-    const auto& ended = m_meter->operations().ended();
-    const auto first = std::ranges::lower_bound(ended, seen.from, {}, &measure::Operation::ended);
-    const auto last = std::ranges::upper_bound(ended, seen.to, {}, &measure::Operation::ended);
-    if (last - first < manyRequests) {
+    const auto end = seen.to + Duration(1);
+    if (std::ssize(m_meter->endedIn({seen.from, end})) < manyRequests) {
         hide();
         return;
     }
     // One bucket of a curve holds too few requests for a number.
     const auto span = std::min(captionSpan, seen.to - seen.from);
-    Histogram answers;
-    for (auto each =
-             std::ranges::upper_bound(ended, seen.to - span, {}, &measure::Operation::ended);
-         each < last; ++each) {
-        if (each->done()) {
-            answers.record(each->latency());
-        }
-    }
+    const auto answers = measure::latencyIn(*m_meter, {end - span, end});
     m_span = tr("Measured over the last %1").arg(Wording::time(rounded(span)));
     const auto cut = measure::Cut::of(seen, buckets);
     const auto latency = measure::plotOf(*m_meter, measure::Chart::Latency, cut);

@@ -1,6 +1,6 @@
 #include "views/operations/operation_model.h"
 
-#include "views/run/wording.h"
+#include "engine/episodes/wording.h"
 #include "views/theme/text.h"
 
 #include <algorithm>
@@ -8,34 +8,41 @@
 
 namespace lightcone::operations {
 
-using measure::OperationRow;
+using measure::RequestRow;
 using run::Wording;
 
 namespace {
 
-Duration spentIn(const OperationRow& row, int column)
+Duration spentIn(const RequestRow& row, int column)
 {
     const auto part = static_cast<std::size_t>(column - OperationModel::FirstSpent);
     return row.spent.*measure::spentParts.at(part).value;
 }
 
-std::int64_t sortKey(const OperationRow& row, int column)
+std::int64_t sortKey(const RequestRow& row, int column)
 {
     switch (column) {
     case OperationModel::Name:
-        return row.asked.id.client.value;
+        return row.request.id.client.value;
     case OperationModel::Request:
-        return row.asked.kind;
+        return row.request.kind;
     case OperationModel::Latency:
         return row.latency.count();
     case OperationModel::Outcome:
-        return row.asked.isOpen() ? -1 : static_cast<int>(row.asked.outcome);
+        return row.request.isOpen()
+            ? -1
+            : 2 * static_cast<int>(row.request.outcome) + (row.harm.isStale ? 1 : 0);
+    case OperationModel::Cause: {
+        const auto faults = row.harm.faults();
+        return faults.empty() ? (row.wentWrong() || row.harm.isSlow() ? 0 : -1)
+                              : static_cast<std::int64_t>(faults.front().value);
+    }
     case OperationModel::Node:
-        return row.node.value;
+        return row.node().value;
     case OperationModel::Tries:
-        return row.asked.tries;
+        return row.request.tries;
     case OperationModel::Begin:
-        return row.asked.wanted.time_since_epoch().count();
+        return row.request.wanted.time_since_epoch().count();
     default:
         return spentIn(row, column).count();
     }
@@ -43,7 +50,8 @@ std::int64_t sortKey(const OperationRow& row, int column)
 
 int alignmentOf(int column)
 {
-    const bool isNumber = column == OperationModel::Latency || column >= OperationModel::Tries;
+    const bool isNumber = column == OperationModel::Latency
+        || (column >= OperationModel::Tries && column != OperationModel::Cause);
     return ((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter).toInt();
 }
 
@@ -77,6 +85,9 @@ void OperationModel::take(std::shared_ptr<const Table> table)
     if (table->serial == m_serial) {
         beginResetModel();
         m_table = std::move(table);
+        if (m_table->trace) {
+            Wording::translate(m_words, m_table->trace->about().card.id);
+        }
         endResetModel();
     }
 }
@@ -84,29 +95,32 @@ void OperationModel::take(std::shared_ptr<const Table> table)
 OperationModel::Table OperationModel::find(const Order& order)
 {
     const auto& wanted = order.second;
-    if (std::exchange(m_indexed, wanted.trace) != wanted.trace || m_index.size() > wanted.last) {
-        m_index = {};
+    if (m_indexed != wanted.trace || (m_requests && m_requests->size() > wanted.last)) {
+        m_requests.reset();
+        m_indexed = wanted.trace;
     }
     Table table{order.first, wanted.trace};
     if (!wanted.trace) {
         return table;
     }
-    m_index.grow(*wanted.trace, wanted.last);
-    auto& rows = table.rows = measure::operationRows(*wanted.trace, m_index);
+    if (!m_requests) {
+        m_requests.emplace(*wanted.trace);
+    }
+    m_requests->grow(wanted.last);
+    auto& rows = table.rows = m_requests->rows();
     table.total = rows.size();
     if (wanted.where) {
         query::EventFilter filter(*wanted.where, wanted.trace);
-        keepFitting(rows, *wanted.trace, m_index,
-                    [&](EventId, const trace::Event&) { return filter.next(); });
+        m_requests->keepFitting(rows, [&](EventId, const trace::Event&) { return filter.next(); });
         table.problem = filter.problem() ? filter.problem()->message : "";
     }
     if (wanted.unanswered) {
-        std::erase_if(rows, [](const OperationRow& row) { return row.asked.isAnswered(); });
+        std::erase_if(rows, [](const RequestRow& row) { return row.request.isAnswered(); });
     }
     keepSlowest(rows, wanted.percentile);
     const int sign = wanted.order == Qt::AscendingOrder ? 1 : -1;
     std::ranges::stable_sort(
-        rows, {}, [&](const OperationRow& row) { return sign * sortKey(row, wanted.column); });
+        rows, {}, [&](const RequestRow& row) { return sign * sortKey(row, wanted.column); });
     return table;
 }
 
@@ -117,30 +131,55 @@ int OperationModel::rowCount(const QModelIndex& parent) const
 
 int OperationModel::columnCount(const QModelIndex& parent) const
 {
-    return parent.isValid() ? 0 : FirstSpent + static_cast<int>(measure::spentParts.size());
+    return parent.isValid() ? 0 : Cause + 1;
 }
 
-QString OperationModel::textOf(const OperationRow& row, int column) const
+QString OperationModel::outcomeOf(const RequestRow& row) const
+{
+    if (row.request.outcome == analysis::Outcome::Failed) {
+        return q(m_words.said(
+            m_table->trace->about().card.pictures.failures[row.request.failure].words));
+    }
+    if (row.harm.isStale) {
+        return tr("stale read");
+    }
+    return row.request.isOpen()
+        ? tr("under way")
+        : QStringList{tr("done"), tr("refused"), tr("redirected"), tr("no answer")}.value(
+            static_cast<int>(row.request.answer));
+}
+
+QString OperationModel::causeOf(const RequestRow& row) const
+{
+    if (!row.wentWrong() && !row.harm.isSlow()) {
+        return {};
+    }
+    const auto& cause = row.wentWrong() ? row.harm.failure : row.harm.delay;
+    const auto text =
+        cause ? q(episodes::causeText(*cause, m_table->trace->about(), m_words)) : QString();
+    return text.isEmpty() ? tr("not known") : text;
+}
+
+QString OperationModel::textOf(const RequestRow& row, int column) const
 {
     const auto& about = m_table->trace->about();
     switch (column) {
     case Name:
-        return q(nameOf(row, about));
+        return q(analysis::nameOf(row.request.id, about));
     case Request:
-        return Wording::content(about, (*m_table->trace)[row.asked.request]);
+        return Wording::content(about, (*m_table->trace)[row.request.begin]);
     case Latency:
         return Wording::time(row.latency);
     case Outcome:
-        return row.asked.isOpen()
-            ? tr("under way")
-            : QStringList{tr("done"), tr("refused"), tr("redirected"), tr("no answer")}.value(
-                static_cast<int>(row.asked.outcome));
+        return outcomeOf(row);
+    case Cause:
+        return causeOf(row);
     case Node:
-        return row.node ? q(about.nameOf(row.node)) : QString();
+        return row.node() ? q(about.nameOf(row.node())) : QString();
     case Tries:
-        return Wording::count(row.asked.tries);
+        return Wording::count(row.request.tries);
     case Begin:
-        return Wording::at(row.asked.wanted);
+        return Wording::at(row.request.wanted);
     default:
         return spentIn(row, column) == Duration::zero() ? QString()
                                                         : Wording::time(spentIn(row, column));
@@ -157,15 +196,17 @@ QVariant OperationModel::data(const QModelIndex& index, int role) const
     if (role == Qt::DisplayRole) {
         return textOf(row, column);
     }
+    if (role == Qt::ToolTipRole && (row.wentWrong() || row.harm.isSlow())) {
+        return plainTip(causeOf(row));
+    }
     if (role == Qt::TextAlignmentRole) {
         return alignmentOf(column);
     }
-    if (role == Qt::ForegroundRole && column == Outcome && !row.asked.isOpen()
-        && row.asked.outcome != node::Answer::Done) {
+    if (role == Qt::ForegroundRole && column == Outcome && row.wentWrong()) {
         return m_theme.colour(picture::Ink::Bad);
     }
     // A part that took most of the time stands out.
-    if (role == Qt::ForegroundRole && column >= FirstSpent) {
+    if (role == Qt::ForegroundRole && column >= FirstSpent && column != Cause) {
         return m_theme.colour(spentIn(row, column) > row.latency / 2 ? picture::Ink::Cursor
                                                                      : picture::Ink::Muted);
     }
@@ -181,7 +222,8 @@ QVariant OperationModel::headerData(int section, Qt::Orientation orientation, in
     case Qt::DisplayRole:
         return QStringList{tr("Operation"),  tr("Request"), tr("Latency"), tr("Outcome"),
                            tr("Node"),       tr("Tries"),   tr("Began"),   tr("Queue"),
-                           tr("Lost tries"), tr("Network"), tr("Disk"),    tr("Other nodes")}
+                           tr("Lost tries"), tr("Network"), tr("Disk"),    tr("Other nodes"),
+                           tr("Cause")}
             .value(section);
     case Qt::ToolTipRole:
         return QStringList{tr("Waiting for a free client, or for its turn at the node"),

@@ -1,7 +1,8 @@
 #pragma once
 
-#include "engine/measure/spent.h"
+#include "engine/measure/request_table.h"
 #include "engine/query/query.h"
+#include "views/run/wording.h"
 #include "views/run/worker.h"
 #include "views/theme/theme.h"
 
@@ -31,7 +32,17 @@ class OperationModel final : public QAbstractTableModel
     Q_OBJECT
 
 public:
-    enum Column { Name, Request, Latency, Outcome, Node, Tries, Begin, FirstSpent };
+    enum Column {
+        Name,
+        Request,
+        Latency,
+        Outcome,
+        Node,
+        Tries,
+        Begin,
+        FirstSpent,
+        Cause = FirstSpent + int{measure::spentParts.size()}
+    };
 
     explicit OperationModel(const theme::Theme& theme, QObject* parent = nullptr);
 
@@ -42,7 +53,7 @@ public:
     void clear();
 
     [[nodiscard]] bool settled() const { return m_table->serial == m_serial; }
-    [[nodiscard]] const std::vector<measure::OperationRow>& rows() const { return m_table->rows; }
+    [[nodiscard]] const std::vector<measure::RequestRow>& rows() const { return m_table->rows; }
     [[nodiscard]] const trace::TracePtr& trace() const { return m_table->trace; } ///< of the rows
     [[nodiscard]] std::size_t total() const { return m_table->total; }
 
@@ -60,7 +71,7 @@ private:
     {
         std::uint64_t serial = 0;
         trace::TracePtr trace{};
-        std::vector<measure::OperationRow> rows{};
+        std::vector<measure::RequestRow> rows{};
         std::size_t total = 0;
         std::string problem{};
     };
@@ -68,14 +79,17 @@ private:
 
     [[nodiscard]] Table find(const Order& order);
     void take(std::shared_ptr<const Table> table);
-    [[nodiscard]] QString textOf(const measure::OperationRow& row, int column) const;
+    [[nodiscard]] QString textOf(const measure::RequestRow& row, int column) const;
+    [[nodiscard]] QString outcomeOf(const measure::RequestRow& row) const;
+    [[nodiscard]] QString causeOf(const measure::RequestRow& row) const;
 
     const theme::Theme& m_theme;
     std::shared_ptr<const Table> m_table = std::make_shared<Table>();
     std::uint64_t m_serial = 0;
+    picture::Words m_words; ///< of the table's protocol
     // Used by the worker only.
     trace::TracePtr m_indexed;
-    trace::RequestIndex m_index;
+    std::optional<measure::RequestTable> m_requests;
     run::Worker<Order> m_worker;
 };
 

@@ -163,7 +163,7 @@ void Operations::showRows()
     showError(q(m_model.problem()));
     m_table->resizeColumnsToContents();
     const auto chosen =
-        std::ranges::find(rows, m_chosen, [](const auto& row) { return row.asked.id; });
+        std::ranges::find(rows, m_chosen, [](const auto& row) { return row.request.id; });
     if (chosen != rows.end()) {
         m_table->selectionModel()->select(m_model.index(static_cast<int>(chosen - rows.begin()), 0),
                                           QItemSelectionModel::Select | QItemSelectionModel::Rows);
@@ -177,12 +177,13 @@ void Operations::choose(const QModelIndex& index)
     }
     const auto row = m_model.rows().at(static_cast<std::size_t>(index.row()));
     const auto& trace = *m_run.trace();
-    m_chosen = row.asked.id;
-    const auto event = row.asked.isOpen() ? row.asked.request : row.asked.reply;
+    m_chosen = row.request.id;
+    const auto event = row.request.isOpen() ? row.request.begin : row.request.end;
     m_cursor.setEvent(event, trace[event].at);
     const auto margin = row.latency / 10 + std::chrono::microseconds(10);
-    m_cursor.show(row.asked.wanted - margin, row.asked.wanted + row.latency + margin);
-    m_chosenQuery = QStringLiteral("operation == ") + q(nameOf(row, trace.about()));
+    m_cursor.show(row.request.wanted - margin, row.request.wanted + row.latency + margin);
+    m_chosenQuery =
+        QStringLiteral("operation == ") + q(analysis::nameOf(row.request.id, trace.about()));
     emit chosen(m_chosenQuery);
 }
 

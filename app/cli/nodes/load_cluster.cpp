@@ -13,6 +13,7 @@
 #include "engine/scenario/workload.h"
 
 #include <boost/asio/signal_set.hpp>
+#include <boost/json/value_from.hpp>
 
 #include <algorithm>
 #include <array>
@@ -118,11 +119,15 @@ boost::json::object toJson(const LoadSettings& settings, const LoadResult& resul
             {"seed", settings.seed},
             {"nanoseconds", result.took.count()},
             {"done", result.done},
+            {"succeeded", result.done - result.failed},
+            {"failed", result.failed},
+            {"failures", boost::json::value_from(result.failures)},
             {"perSecond", result.perSecond()},
             {"refused", result.refused},
             {"unknown", result.unknown},
             {"silences", result.silences},
             {"longestGap", result.longestGap.count()},
+            {"unavailable", boost::json::object{{"nanoseconds", result.unavailable.count()}}},
             {"latency", latencyJson(result.latency)},
             {"kinds", std::move(kinds)},
             {"buckets", bucketsOf(result.latency)}};
@@ -135,15 +140,22 @@ void print(const LoadSettings& settings, const LoadResult& result, const cluster
         settings.rate > 0 ? fmt::format(" of {:g} a second", settings.rate) : std::string();
     std::cout << fmt::format("{} on {} nodes, cluster {}: {} clients in {}{}\n", cluster.protocol,
                              cluster.members.size(), cluster.cluster, settings.clients, loop, rate);
+    const auto parts = result.failed == 0
+        ? std::string()
+        : fmt::format("{} succeeded, {}", result.done - result.failed,
+                      failuresText(result.failures));
     std::cout << fmt::format(
-        "  {} done in {}: {:.0f} a second; {} refused, {} unknown, {} silences\n", result.done,
-        shortText(result.took), result.perSecond(), result.refused, result.unknown,
-        result.silences);
+        "  {} {} in {}: {:.0f} a second; {}{} refused, {} unknown, {} silences\n", result.done,
+        result.failed == 0 ? "done" : "answered", shortText(result.took), result.perSecond(), parts,
+        result.refused, result.unknown, result.silences);
     if (!result.firstRefusal.empty()) {
         std::cout << "  the first refusal: " << result.firstRefusal << '\n';
     }
     std::cout << fmt::format("  longest time without an answer: {}\n",
                              shortText(result.longestGap));
+    if (result.unavailable > Duration::zero()) {
+        std::cout << fmt::format("  unavailable for {}\n", shortText(result.unavailable));
+    }
     std::cout << latencyHeading();
     for (const auto& kind : result.kinds) {
         if (kind.asked != 0) {

@@ -31,9 +31,11 @@ struct RunOptions
     bool allowsProgram = false;
 };
 
-std::string_view word(Unserved::How how)
+std::string_view word(const Unserved& request)
 {
-    switch (how) {
+    switch (request.how) {
+    case Unserved::How::Failed:
+        return request.failure;
     case Unserved::How::Refused:
         return "refused";
     case Unserved::How::Redirected:
@@ -62,7 +64,7 @@ void print(const session::Recording& recording)
     for (const auto& each : session::unservedOf(runner, *recording.trace)) {
         const bool answered = !each.by.empty();
         std::cout << fmt::format(
-            "  {}: {}:{}: {}{}: {} ({}#{} at {})\n", answered ? word(each.how) : "no answer",
+            "  {}: {}:{}: {}{}: {} ({}#{} at {})\n", answered ? word(each) : "no answer",
             plan.scenario.file, each.line, each.text,
             each.operations == 1 ? "" : fmt::format(", {} operations", each.operations), each.why,
             answered ? each.by + ", " : "", each.event.value, instantOf(recording, each.event));
@@ -98,12 +100,15 @@ boost::json::object toJson(const session::Recording& recording)
                                                  {"how", verdict.text}});
     }
     boost::json::array unserved;
+    boost::json::array failedRequests;
     for (const auto& each : session::unservedOf(runner, *recording.trace)) {
-        unserved.push_back(boost::json::object{
+        const bool hasFailed = each.how == Unserved::How::Failed;
+        auto& list = hasFailed ? failedRequests : unserved;
+        list.push_back(boost::json::object{
             {"line", each.line},
             {"event", each.event.value},
             {"text", each.text},
-            {"outcome", word(each.how)},
+            {hasFailed ? "failure" : "outcome", word(each)},
             {"by", each.by.empty() ? boost::json::value() : boost::json::value(each.by)},
             {"why", each.why},
             {"operations", each.operations}});
@@ -120,6 +125,7 @@ boost::json::object toJson(const session::Recording& recording)
             {"invariants", std::move(invariants)},
             {"failures", jsonOfFailures(runner.failures())},
             {"unserved", std::move(unserved)},
+            {"failedRequests", std::move(failedRequests)},
             {"remarks", jsonOfRemarks(runner.remarks())}};
 }
 

@@ -34,6 +34,12 @@ std::string labelOf(const measure::Reading& row)
         return "operations wanted";
     case Measure::Done:
         return "done";
+    case Measure::Succeeded:
+        return "  succeeded";
+    case Measure::Failed:
+        return "  " + row.of;
+    case Measure::StaleReads:
+        return "stale reads";
     case Measure::Refused:
         return "refused";
     case Measure::Unknown:
@@ -378,7 +384,8 @@ session::Recording open(const Options& given, const std::string& file, const std
     return required(session::recordScenario(plan, ShownWork(file).work()));
 }
 
-void printComparison(const Side& left, const Side& right, const Options& given, Duration patience)
+void printComparison(const Side& left, const Side& right, const Options& given,
+                     std::optional<Duration> patience)
 {
     // Only a cancellation is an error.
     auto aligned = session::alignRuns(session::RunSoFar::of(left.recording),
@@ -411,8 +418,9 @@ int compare(const Words& arguments)
                 "KEY=VALUE: a setting of the first file, when it is a scenario")(
         "right", options::value<std::vector<std::string>>(),
         "KEY=VALUE: a setting of the second file, when it is a scenario")(
-        "patience", options::value<std::string>()->default_value("100ms"),
-        "the time without an answer after which the cluster counts as unavailable")(
+        "patience", options::value<std::string>(),
+        "the time without a success after which the cluster counts as unavailable (100ms, or "
+        "four times the usual latency)")(
         "first", "only the first different leader, answer and outcome, without measuring")(
         "json", "as JSON: an object");
     addLogOptions(given);
@@ -422,7 +430,8 @@ int compare(const Words& arguments)
     if (files.size() != 2) {
         refuse("expected two files (.lightcone traces or .scenarios)");
     }
-    const auto patience = durationOf(given, "patience");
+    const auto patience =
+        given.has("patience") ? std::optional(durationOf(given, "patience")) : std::nullopt;
     auto first = open(given, files[0], "left");
     auto second = open(given, files[1], "right");
     const Side left{files[0], withRightClocks(std::move(first), given)};

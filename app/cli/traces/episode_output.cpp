@@ -1,5 +1,6 @@
 #include "app/cli/traces/episode_output.h"
 
+#include "app/cli/traces/cause_json.h"
 #include "engine/describe/described.h"
 #include "engine/describe/json.h"
 #include "engine/describe/printable.h"
@@ -9,15 +10,6 @@
 
 namespace lightcone::cli {
 namespace {
-
-boost::json::array nodeNamesJson(const std::vector<NodeId>& nodes, const trace::About& about)
-{
-    boost::json::array names;
-    for (const auto node : nodes) {
-        names.emplace_back(about.nameOf(node));
-    }
-    return names;
-}
 
 boost::json::value causeJson(const episodes::Cause& cause, const trace::About& about)
 {

@@ -3,9 +3,12 @@
 #include "app/cli/logs/logs.h"
 #include "app/cli/nodes/load.h"
 #include "app/cli/numbers.h"
+#include "app/cli/traces/cause_json.h"
 #include "engine/describe/described.h"
 #include "engine/describe/naming.h"
-#include "engine/measure/spent.h"
+#include "engine/describe/printable.h"
+#include "engine/episodes/wording.h"
+#include "engine/measure/request_table.h"
 #include "engine/trace/formats/wording.h"
 
 #include <algorithm>
@@ -17,18 +20,42 @@ namespace lightcone::cli {
 
 namespace {
 
-using measure::OperationRow;
+using measure::RequestRow;
 
 constexpr double wholeShare = 100;
 
-std::string outcomeOf(const OperationRow& row)
+std::string outcomeOf(const RequestRow& row)
 {
-    return row.asked.isOpen() ? "under way"
-                              : describe::enumeratorName(describe::nameOf(row.asked.outcome));
+    return row.request.isOpen() ? "under way"
+                                : describe::enumeratorName(describe::nameOf(row.request.answer));
+}
+
+/// With the card's word for a failure.
+std::string resultOf(const RequestRow& row, const trace::About& about)
+{
+    return row.request.outcome == analysis::Outcome::Failed
+        ? describe::printableLine(about.card.pictures.failures[row.request.failure].words)
+        : outcomeOf(row);
+}
+
+void printCauses(const RequestRow& row, const trace::About& about)
+{
+    const auto textOf = [&](const analysis::CausePtr& cause) {
+        const auto text = cause ? episodes::causeText(*cause, about, {}) : std::string();
+        return text.empty() ? "the cause is not known" : describe::printableLine(text);
+    };
+    const auto failure = row.wentWrong() ? textOf(row.harm.failure) : std::string();
+    if (row.wentWrong()) {
+        std::cout << fmt::format("      {}: {}\n",
+                                 row.harm.isStale ? "stale" : resultOf(row, about), failure);
+    }
+    if (row.harm.isSlow() && textOf(row.harm.delay) != failure) {
+        std::cout << fmt::format("      slow: {}\n", textOf(row.harm.delay));
+    }
 }
 
 /// Sorts the rows by the key of --sort, largest first. "begin" keeps them in order of their start.
-std::vector<OperationRow> sorted(std::vector<OperationRow> rows, const std::string& by)
+std::vector<RequestRow> sorted(std::vector<RequestRow> rows, const std::string& by)
 {
     const auto sort = [&](auto value) {
         std::ranges::stable_sort(rows, std::greater<>{}, value);
@@ -38,22 +65,22 @@ std::vector<OperationRow> sorted(std::vector<OperationRow> rows, const std::stri
         return rows;
     }
     if (by == "latency") {
-        return sort(&OperationRow::latency);
+        return sort(&RequestRow::latency);
     }
     if (by == "tries") {
-        return sort([](const OperationRow& row) { return row.asked.tries; });
+        return sort([](const RequestRow& row) { return row.request.tries; });
     }
     std::string names = "begin, latency, tries";
     for (const auto& part : measure::spentParts) {
         if (part.name == by) {
-            return sort([&](const OperationRow& row) { return row.spent.*part.value; });
+            return sort([&](const RequestRow& row) { return row.spent.*part.value; });
         }
         names += ", " + std::string(part.name);
     }
     refuse("--sort: expected one of " + names + "; found '" + by + "'");
 }
 
-void print(const std::vector<OperationRow>& rows, const trace::Trace& trace)
+void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
 {
     const trace::formats::Wording wording(trace.about());
     std::cout << fmt::format("  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}", "operation", "wanted at",
@@ -63,58 +90,85 @@ void print(const std::vector<OperationRow>& rows, const trace::Trace& trace)
     }
     std::cout << "  request\n";
     for (const auto& row : rows) {
-        std::cout << fmt::format("  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}",
-                                 nameOf(row, trace.about()), toText(row.asked.wanted),
-                                 row.node ? trace.about().nameOf(row.node) : "-",
-                                 shortText(row.latency), row.asked.tries, outcomeOf(row));
+        std::cout << fmt::format(
+            "  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}",
+            analysis::nameOf(row.request.id, trace.about()), toText(row.request.wanted),
+            row.node() ? trace.about().nameOf(row.node()) : "-", shortText(row.latency),
+            row.request.tries, resultOf(row, trace.about()));
         for (const auto& part : measure::spentParts) {
             std::cout << fmt::format("{:>10}", shortText(row.spent.*part.value));
         }
-        std::cout << "  " << wording.brief(trace[row.asked.request]) << '\n';
+        std::cout << "  " << wording.brief(trace[row.request.begin]) << '\n';
+        printCauses(row, trace.about());
     }
 }
 
-boost::json::object toJson(const OperationRow& row, const trace::Trace& trace,
-                           const trace::formats::Wording& wording)
+boost::json::array legsJson(const analysis::Path& path, const trace::About& about)
+{
+    boost::json::array legs;
+    for (const auto& leg : path.legs) {
+        legs.push_back(boost::json::object{{"kind", toText(leg.kind)},
+                                           {"from", leg.from.time_since_epoch().count()},
+                                           {"to", leg.to.time_since_epoch().count()},
+                                           {"node", nodeNameJson(leg.node, about)},
+                                           {"peer", nodeNameJson(leg.peer, about)},
+                                           {"event", eventNumberJson(leg.event)},
+                                           {"failedTry", leg.isOfFailedTry},
+                                           {"cause", causeJson(leg.cause, about)}});
+    }
+    return legs;
+}
+
+boost::json::object toJson(const RequestRow& row, const analysis::Path& path,
+                           const trace::Trace& trace, const trace::formats::Wording& wording)
 {
     const auto& about = trace.about();
     boost::json::object spent;
     for (const auto& part : measure::spentParts) {
         spent[part.name] = (row.spent.*part.value).count();
     }
-    boost::json::object object{{"operation", nameOf(row, about)},
-                               {"client", about.nameOf(row.asked.id.client)},
-                               {"request", wording.brief(trace[row.asked.request])},
-                               {"event", row.asked.request.value},
-                               {"reply", row.asked.reply.value},
-                               {"wanted", row.asked.wanted.time_since_epoch().count()},
-                               {"latency", row.latency.count()},
-                               {"tries", row.asked.tries},
-                               {"outcome", outcomeOf(row)},
-                               {"spent", std::move(spent)}};
-    object["node"] = row.node ? boost::json::value(about.nameOf(row.node)) : nullptr;
-    return object;
+    const bool hasFailed = row.request.outcome == analysis::Outcome::Failed;
+    return {{"operation", analysis::nameOf(row.request.id, about)},
+            {"client", about.nameOf(row.request.id.client)},
+            {"request", wording.brief(trace[row.request.begin])},
+            {"event", row.request.begin.value},
+            {"reply", row.request.end.value},
+            {"wanted", row.request.wanted.time_since_epoch().count()},
+            {"latency", row.latency.count()},
+            {"tries", row.request.tries},
+            {"outcome", outcomeOf(row)},
+            {"spent", std::move(spent)},
+            {"node", nodeNameJson(row.node(), about)},
+            {"result", toText(row.request.outcome)},
+            {"failure", hasFailed ? boost::json::value(resultOf(row, about)) : nullptr},
+            {"stale", row.harm.isStale},
+            {"slow", row.harm.isSlow()},
+            {"whyFailed", causeJson(row.harm.failure, about)},
+            {"whySlow", causeJson(row.harm.delay, about)},
+            {"faults", eventNumbersJson(row.harm.faults())},
+            {"nodes", nodeNamesJson(path.nodes(), about)},
+            {"legs", legsJson(path, about)}};
 }
 
-std::vector<OperationRow> rowsOf(const Options& given, const trace::TracePtr& trace)
+std::vector<RequestRow> rowsOf(const Options& given, const session::Recording& recording,
+                               measure::RequestTable& table)
 {
     const auto percentile = given.find<double>("percentile").value_or(0);
     if (!(percentile >= 0 && percentile <= wholeShare)) {
         refuse(fmt::format("--percentile: expected a number from 0 to 100, found {}", percentile));
     }
-    const auto where = whereOf(given, trace);
-    trace::RequestIndex index;
-    index.grow(*trace, EventId(trace->size()));
-    auto rows = measure::operationRows(*trace, index);
+    const auto where = whereOf(given, recording.trace);
+    table.grow(EventId(recording.trace->size()), recording.run ? recording.run->now() : Instant{});
+    auto rows = table.rows();
     if (where) {
-        keepFitting(rows, *trace, index, where);
+        table.keepFitting(rows, where);
     }
     if (given.has("unanswered")) {
-        std::erase_if(rows, [](const OperationRow& row) { return row.asked.isAnswered(); });
+        std::erase_if(rows, [](const RequestRow& row) { return row.request.isAnswered(); });
     }
     if (given.has("longer")) {
         const auto longer = durationOf(given, "longer");
-        std::erase_if(rows, [&](const OperationRow& row) { return row.latency <= longer; });
+        std::erase_if(rows, [&](const RequestRow& row) { return row.latency <= longer; });
     }
     keepSlowest(rows, percentile);
     auto ordered = sorted(std::move(rows), given.get<std::string>("sort"));
@@ -145,9 +199,10 @@ int operations(const Words& arguments)
     addLogOptions(given);
     given.word("file");
     given.read(arguments);
-    const auto recording = loadOne(given);
+    const auto recording = withRightClocks(loadOne(given), given);
     const auto& trace = *recording.trace;
-    const auto rows = rowsOf(given, recording.trace);
+    measure::RequestTable table(trace);
+    const auto rows = rowsOf(given, recording, table);
     if (!given.has("json")) {
         print(rows, trace);
         return statusOf(recording);
@@ -156,7 +211,7 @@ int operations(const Words& arguments)
     JsonStream out(std::cout);
     out.begin('[');
     for (const auto& row : rows) {
-        out.value(toJson(row, trace, wording));
+        out.value(toJson(row, table.pathOf(row.request), trace, wording));
     }
     out.end();
     return statusOf(recording);

@@ -7,6 +7,8 @@
 #include "engine/describe/shape_of.h"
 #include "engine/measure/meter.h"
 
+#include <boost/json/value_from.hpp>
+
 #include <fmt/format.h>
 #include <iostream>
 
@@ -39,12 +41,18 @@ double share(std::uint64_t part, std::uint64_t all)
 
 void printOperations(const Totals& totals)
 {
+    const bool hasFailures = totals.failed > 0;
     std::cout << fmt::format(
-        "  {} wanted: {} done, {} refused, {} unknown, {} under way; {} retries\n", totals.wanted,
-        totals.done, totals.refused, totals.unknown, totals.open, totals.retries);
-    std::cout << fmt::format("  {:.4g} done a second, {:.3g} % errors, {:.3g} round trips each\n",
-                             totals.throughput(), 100 * totals.errors(), totals.roundTrips);
-    std::cout << fmt::format("  unavailable for {} (more than {} without an answer)\n",
+        "  {} wanted: {} {}, {}{} refused, {} unknown, {} under way; {} retries\n", totals.wanted,
+        totals.succeeded(), hasFailures ? "succeeded" : "done", failuresText(totals.failures),
+        totals.refused, totals.unknown, totals.open, totals.retries);
+    std::cout << fmt::format("  {:.4g} {} a second, {:.3g} % errors, {:.3g} round trips each\n",
+                             totals.throughput(), hasFailures ? "answered" : "done",
+                             100 * totals.errors(), totals.roundTrips);
+    if (totals.staleReads > 0) {
+        std::cout << fmt::format("  {} of the reads returned a stale value\n", totals.staleReads);
+    }
+    std::cout << fmt::format("  unavailable for {} (more than {} without a success)\n",
                              shortText(totals.unavailableTime), shortText(totals.patience));
     for (const auto& stretch : totals.unavailable) {
         std::cout << fmt::format("    from {} to {}\n", toText(stretch.from), toText(stretch.to));
@@ -141,8 +149,10 @@ boost::json::object operationsJson(const Totals& totals)
 {
     boost::json::object kinds;
     for (const auto& kind : totals.kinds) {
-        kinds[kind.name] = boost::json::object{
-            {"asked", kind.asked}, {"done", kind.done}, {"latency", latencyJson(kind.latency)}};
+        kinds[kind.name] = boost::json::object{{"asked", kind.asked},
+                                               {"done", kind.done},
+                                               {"failed", kind.failed},
+                                               {"latency", latencyJson(kind.latency)}};
     }
     boost::json::array stretches;
     for (const auto& stretch : totals.unavailable) {
@@ -150,6 +160,10 @@ boost::json::object operationsJson(const Totals& totals)
     }
     return {{"wanted", totals.wanted},
             {"done", totals.done},
+            {"succeeded", totals.succeeded()},
+            {"failed", totals.failed},
+            {"failures", boost::json::value_from(totals.failures)},
+            {"staleReads", totals.staleReads},
             {"refused", totals.refused},
             {"unknown", totals.unknown},
             {"open", totals.open},
@@ -217,18 +231,22 @@ boost::json::object toJson(const std::string& file, const session::Recording& re
 int stats(const Words& arguments)
 {
     Options given("stats");
-    given.add()("patience", options::value<std::string>()->default_value("100ms"),
-                "the time without an answer after which the cluster counts as unavailable")(
+    given.add()(
+        "patience", options::value<std::string>(),
+        "the time without a success after which the cluster counts as unavailable (100ms, or "
+        "four times the usual latency)")(
         "percentiles", "the latencies' whole distribution, as HdrHistogram writes it")(
         "json", "as JSON: an object");
     addLogOptions(given);
     given.word("file");
     given.read(arguments);
-    const auto patience = durationOf(given, "patience");
+    const auto patience =
+        given.has("patience") ? std::optional(durationOf(given, "patience")) : std::nullopt;
     const auto recording = withRightClocks(loadOne(given), given);
     measure::Meter meter(recording.trace, patience);
     meter.grow(EventId(recording.trace->size()));
-    auto totals = measure::totalsOf(meter);
+    auto totals = measure::totalsOf(meter, recording.run ? recording.run->now() : Instant{});
+    totals.staleReads = measure::countStaleReads(*recording.trace, {}, meter.size());
     if (recording.states) {
         totals.ofStates = measure::ofStates(*recording.trace, *recording.states, meter.size());
     }

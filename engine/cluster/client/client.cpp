@@ -116,6 +116,7 @@ private:
         std::uint32_t tries = 0;
         std::uint32_t unanswered = 0; ///< attempts that have left, and that no node has answered
         bool readOnly = false;
+        Instant triedAt{};
 
         void settleAttempt() { unanswered -= unanswered > 0 ? 1 : 0; }
     };
@@ -500,6 +501,7 @@ private:
     {
         const auto waiting = waitingOf(place, what.request);
         ++waiting->unanswered;
+        waiting->triedAt = steadyNow();
         if (++waiting->tries == 2) { // a single attempt leaves no doubt
             const auto* card = node::cardOfRequest(m_protocol->card(), *what.body);
             waiting->readOnly = card != nullptr && card->readOnly;
@@ -519,7 +521,7 @@ private:
         const auto waiting = waitingOf(place, what.request);
         const auto told = std::move(*waiting);
         m_waiting[place].erase(waiting);
-        Answered answered{what.request, what.answer, what.by, what.body, told.tries};
+        Answered answered{what.request, what.answer, what.by, what.body, told.tries, told.triedAt};
         if (what.answer == node::Answer::Unknown && what.by) {
             answered.body = node::makePayload(node::Refusal{std::string(node::lostSession)});
         } else if (mayBeExecuted(told, what)) {

@@ -58,6 +58,7 @@ struct Answered
     node::PayloadPtr body{}; ///< the protocol's Reply, a node::Redirect or a node::Refusal; nullptr
                              ///< if no node answered
     std::uint32_t tries = 0;
+    Instant triedAt{}; ///< when the last try began
 };
 
 /// The reason of a node, or that none has answered.

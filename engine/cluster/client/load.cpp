@@ -1,5 +1,6 @@
 #include "engine/cluster/client/load.h"
 
+#include "engine/analysis/requests.h"
 #include "engine/cluster/clocks.h"
 #include "engine/cluster/transport/turn.h"
 #include "engine/core/check.h"
@@ -57,6 +58,7 @@ public:
         , m_pace(executor)
         , m_end(executor)
     {
+        m_about.card = cluster.protocol().card();
         m_result.kinds = kindsOf(cluster.protocol());
         for (std::uint32_t i = 0; i < plan.clients; ++i) {
             m_clients.push_back({cluster.addClient()});
@@ -215,7 +217,8 @@ private:
         operation.number = ++m_asked;
         operation.begun = meant;
         ++m_result.kinds[operation.body->tag()].asked;
-        ++m_open;
+        m_wanted.emplace_back(meant);
+        m_availability.want({.wanted = meant});
         ++m_clients[client].open;
         if (onBegun) {
             onBegun(operation);
@@ -262,13 +265,14 @@ private:
     void ended(LoadOperation& operation)
     {
         operation.ended = steadyNow();
-        --m_open;
+        const auto request = requestOf(operation);
+        endWait(operation.number, request);
         --m_clients[operation.client].open;
         if (onEnded) {
             onEnded(operation);
         }
         if (operation.begun >= m_measured) {
-            count(operation);
+            count(operation, request);
         }
         if (!m_stopping && !isOpen()) {
             goOn(operation.client);
@@ -276,8 +280,56 @@ private:
         finishIfOver();
     }
 
-    void count(const LoadOperation& operation)
+    [[nodiscard]] analysis::Request requestOf(const LoadOperation& operation) const
     {
+        using analysis::Outcome;
+        const auto& answered = operation.answered;
+        analysis::Request request{.wanted = operation.begun,
+                                  .triedAt = answered.triedAt,
+                                  .ended = operation.ended,
+                                  .answer = answered.answer};
+        const auto failure = request.isDone() && answered.body
+            ? analysis::failureOf(m_about, *answered.body)
+            : std::nullopt;
+        request.failure = failure.value_or(0);
+        request.outcome = failure  ? Outcome::Failed
+            : request.isDone()     ? Outcome::Succeeded
+            : request.isAnswered() ? Outcome::Refused
+                                   : Outcome::Unknown;
+        return request;
+    }
+
+    void endWait(std::uint64_t number, const analysis::Request& request)
+    {
+        m_availability.seeWaiting(request.ended, *m_wanted.front());
+        m_availability.end(request);
+        m_wanted[m_wanted.size() - 1 - (m_asked - number)].reset();
+        while (!m_wanted.empty() && !m_wanted.front()) {
+            m_wanted.pop_front();
+        }
+    }
+
+    /// Within the measured time, when nobody waits any more.
+    [[nodiscard]] Duration unavailable() const
+    {
+        auto outages = m_availability.ended();
+        if (const auto last = m_availability.current(m_stoppedAt, m_stoppedAt)) {
+            outages.push_back(*last);
+        }
+        Duration sum{};
+        for (const auto& outage : outages) {
+            sum += std::max(std::min(outage.to, m_stoppedAt) - std::max(outage.from, m_measured),
+                            Duration::zero());
+        }
+        return sum;
+    }
+
+    void count(const LoadOperation& operation, const analysis::Request& request)
+    {
+        if (request.outcome == analysis::Outcome::Failed) {
+            ++m_result.failed;
+            ++m_result.failures[m_about.card.pictures.failures[request.failure].words];
+        }
         const auto& answered = operation.answered;
         if (answered.answer == node::Answer::Done) {
             auto& kind = m_result.kinds[operation.body->tag()];
@@ -303,7 +355,8 @@ private:
 
     void finishIfOver()
     {
-        if (m_stopping && m_open == 0 && !m_abandoned) {
+        if (m_stopping && m_wanted.empty() && !m_abandoned) {
+            m_result.unavailable = unavailable();
             m_result.took = std::max(m_stoppedAt - m_measured, Duration::zero());
             // Also count an outage that lasts until the end of the load, when no answer follows it.
             m_result.longestGap = std::max(m_result.longestGap, m_stoppedAt - m_lastDone);
@@ -332,7 +385,10 @@ private:
     std::deque<node::PayloadPtr> m_prepared; ///< the request bodies from number m_asked on
     bool m_preparing = false;
     std::uint64_t m_asked = 0;
-    std::uint64_t m_open = 0;
+    /// From the oldest open operation to the newest one; nothing for those that have ended.
+    std::deque<std::optional<Instant>> m_wanted;
+    analysis::Availability m_availability{{}, {}};
+    trace::About m_about; ///< only its card
     std::uint64_t m_silencesBefore = 0;
     std::uint32_t m_turn = 0;
     bool m_stopping = false;

@@ -11,6 +11,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -42,11 +43,14 @@ struct LoadResult
     std::vector<Kind> kinds{}; ///< by the request's tag
     Histogram latency{}; ///< of all operations that were Done
     std::uint64_t done = 0;
+    std::uint64_t failed = 0; ///< of those: answered with a failure
+    std::map<std::string, std::uint64_t> failures{}; ///< the same by the card's word: "aborted"
     std::uint64_t refused = 0;
     std::uint64_t unknown = 0; ///< operations without an answer
     std::uint64_t silences = 0; ///< attempts that a node did not answer
     Duration took{}; ///< the measured time
-    Duration longestGap{}; ///< the longest time without a successful answer
+    Duration longestGap{}; ///< the longest time in which none was Done
+    Duration unavailable{}; ///< the outages of analysis::Availability; known at the end
     std::string firstRefusal{};
 
     [[nodiscard]] double perSecond() const;

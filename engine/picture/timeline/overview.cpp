@@ -23,7 +23,26 @@ struct AnswerColumn
     Instant to{};
     double done = 0;
     double refused = 0;
+    double failed = 0;
 };
+
+std::uint64_t countBetween(const std::vector<Instant>& instants, Instant from, Instant to)
+{
+    const auto begin = std::ranges::lower_bound(instants, from);
+    return static_cast<std::uint64_t>(std::lower_bound(begin, instants.end(), to) - begin);
+}
+
+/// "3 aborted"; empty if no request failed in that time.
+std::string failuresBetween(const OverviewFrame& frame, Instant from, Instant to)
+{
+    std::string text;
+    for (const auto& [word, instants] : frame.index.failures()) {
+        if (const auto count = countBetween(instants, from, to); count > 0) {
+            text += (text.empty() ? "" : ", ") + grouped(count) + " " + frame.words.said(word);
+        }
+    }
+    return text;
+}
 
 /// Columns are bound to the clock, not to the picture, so that they keep their heights while it
 /// moves.
@@ -36,11 +55,12 @@ std::vector<AnswerColumn> answerColumns(const OverviewFrame& frame, const Overvi
     std::vector<AnswerColumn> columns;
     for (auto at = first - first.time_since_epoch() % length; at <= last; at += length) {
         const auto count = [&](const std::vector<Instant>& instants) {
-            const auto begin = std::ranges::lower_bound(instants, at);
-            return static_cast<double>(std::lower_bound(begin, instants.end(), at + length)
-                                       - begin);
+            return static_cast<double>(countBetween(instants, at, at + length));
         };
         columns.push_back({at, at + length, count(index.answers()), count(index.refusals())});
+        for (const auto& failure : index.failures()) {
+            columns.back().failed += count(failure.second);
+        }
     }
     return columns;
 }
@@ -65,9 +85,11 @@ std::vector<std::pair<const AnswerGap*, Rect>> gapsInView(const OverviewFrame& f
 
 void drawGap(OverviewFrame& frame, const AnswerGap& gap, const Rect& rect)
 {
+    const bool hasFailures = !failuresBetween(frame, gap.from, gap.to + Duration(1)).empty();
+    const auto* none = hasFailures ? "no success for {}" : "none for {}";
     // A log without times cannot tell the length.
-    const auto text = gap.length.empty() ? frame.words.said("none")
-                                         : fill(frame.words.said("none for {}"), {gap.length});
+    const auto text =
+        gap.length.empty() ? frame.words.said("none") : fill(frame.words.said(none), {gap.length});
     const auto event = std::min(trace::eventAt(frame.index.trace(), gap.from), frame.index.size());
     const auto subject = frame.subjectOf(Subject::Kind::Operation, event, {},
                                          frame.words.said("answers") + ": " + text);
@@ -87,6 +109,17 @@ void drawGap(OverviewFrame& frame, const AnswerGap& gap, const Rect& rect)
     }
 }
 
+/// Failures do not end a gap, so they are drawn into it too.
+void drawFailures(OverviewFrame& frame, const AnswerColumn& column, double bottom, double height)
+{
+    const double left = std::round(frame.x(column.from));
+    const double width = std::max(std::round(frame.x(column.to)) - 1 - left, 1.0);
+    const auto event = std::min(trace::eventAt(frame.index.trace(), column.to), frame.index.size());
+    frame.drawing.add(RectItem{{left, bottom - height, width, height}, 0, {Ink::Cursor, 0.6}},
+                      frame.subjectOf(Subject::Kind::Operation, event, {},
+                                      failuresBetween(frame, column.from, column.to)));
+}
+
 void drawAnswers(OverviewFrame& frame, const Rect& strip)
 {
     frame.title(strip.centre().y, frame.words.said("answers"), Ink::Muted, Typeface::Ui);
@@ -94,11 +127,11 @@ void drawAnswers(OverviewFrame& frame, const Rect& strip)
     const auto columns = answerColumns(frame, frame.index);
     double most = 1;
     for (const auto& column : columns) {
-        most = std::max(most, column.done + column.refused);
+        most = std::max(most, column.done + column.refused + column.failed);
     }
     if (frame.options.peer != nullptr) {
         for (const auto& column : answerColumns(frame, *frame.options.peer)) {
-            most = std::max(most, column.done + column.refused);
+            most = std::max(most, column.done + column.refused + column.failed);
         }
     }
     for (const auto& column : columns) {
@@ -120,6 +153,10 @@ void drawAnswers(OverviewFrame& frame, const Rect& strip)
                 bottom -= height;
                 frame.drawing.add(RectItem{{left, bottom, right - left, height}, 0, {ink, 0.42}});
             }
+        }
+        if (column.failed > 0) {
+            drawFailures(frame, column, bottom,
+                         std::max(2.0, std::round(strip.height * column.failed / most)));
         }
     }
     for (const auto& [gap, rect] : gaps) {

@@ -47,8 +47,8 @@ double overviewGutter(const trace::About&, const Words&, const TextMeasure&);
 Scale overviewScale(const trace::About&, const OverviewRoom&, const Words&, const TextMeasure&);
 
 /// The cost depends on the picture's size, not on the trace's. Lanes that do not fit fold, so the
-/// picture never scrolls. The subjects are Lane, Event (a role), Fault and Operation (a gap); their
-/// count is the index of their plain description in `tips`.
+/// picture never scrolls. The subjects are Lane, Event (a role), Fault and Operation (a gap, or
+/// failures); their count is the index of their plain description in `tips`.
 Drawing overview(const OverviewIndex&, const Scale&, const OverviewOptions&, const TextMeasure&,
                  std::vector<std::string>* tips = nullptr);
 

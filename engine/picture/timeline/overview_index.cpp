@@ -100,14 +100,8 @@ void OverviewIndex::take(EventId id, const trace::Event& event)
     };
     switch (event.kind) {
     case Kind::Request:
-        m_hasRequests = true;
-        return;
     case Kind::Reply:
-        if (const auto answer = static_cast<node::Answer>(event.detail);
-            answer == node::Answer::Done || answer == node::Answer::Refused) {
-            (answer == node::Answer::Done ? m_answers : m_refusals).push_back(event.at);
-        }
-        return;
+        return takeRequest(id, event);
     case Kind::Start:
         m_started.insert(event.node);
         return;
@@ -139,6 +133,19 @@ void OverviewIndex::take(EventId id, const trace::Event& event)
         return;
     default:
         return;
+    }
+}
+
+void OverviewIndex::takeRequest(EventId id, const trace::Event& event)
+{
+    const auto* request = m_requests.see(id, event);
+    if (request == nullptr || !request->isAnswered()) {
+        return;
+    }
+    if (request->outcome == analysis::Outcome::Failed) {
+        m_failures[about().card.pictures.failures[request->failure].words].push_back(event.at);
+    } else {
+        (request->isDone() ? m_answers : m_refusals).push_back(event.at);
     }
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/analysis/requests.h"
 #include "engine/trace/index.h"
 
 #include <map>
@@ -85,14 +86,19 @@ public:
     /// For the span with this index in faultsOf(Kind::Cut).
     [[nodiscard]] const CutLinks& cutsOf(std::size_t span) const { return m_cuts[span]; }
 
-    [[nodiscard]] bool hasRequests() const { return m_hasRequests; }
+    [[nodiscard]] bool hasRequests() const { return !m_requests.all().empty(); }
 
-    /// When clients were told that their operations were done, and when they were refused.
+    /// When requests succeeded, were refused, and failed. Failures are by the card's word.
     [[nodiscard]] const std::vector<Instant>& answers() const { return m_answers; }
     [[nodiscard]] const std::vector<Instant>& refusals() const { return m_refusals; }
+    [[nodiscard]] const std::map<std::string, std::vector<Instant>>& failures() const
+    {
+        return m_failures;
+    }
 
 private:
     void take(EventId, const trace::Event&);
+    void takeRequest(EventId, const trace::Event&);
     void takeCut(EventId, const trace::Event&);
     void takeLink(EventId, const trace::Event&);
     void takeLane(const trace::LaneChange&);
@@ -110,9 +116,10 @@ private:
     std::vector<CutLinks> m_cuts;
     std::set<std::pair<NodeId, NodeId>> m_cutLinks;
     EventId m_unsettledCut{}; ///< the first of the cuts and heals of one instant
-    bool m_hasRequests = false;
+    analysis::Requests m_requests{*m_trace}; ///< sees only Request and Reply events
     std::vector<Instant> m_answers;
     std::vector<Instant> m_refusals;
+    std::map<std::string, std::vector<Instant>> m_failures;
 };
 
 /// For the timeline's messages: groups of members that share a lane, so that at most `most` lanes

@@ -95,25 +95,21 @@ void TimelineIndex::takeIn(EventId id, const trace::Event& event)
         m_open.push_back(number);
         break;
     case Kind::Request:
-        m_operations[event.node].push_back({id});
-        m_requests.push_back(number);
-        m_open.push_back(number);
+        if (m_paired.see(id, event) != nullptr) {
+            m_requestsByClient[event.node].push_back(number);
+            m_requests.push_back(number);
+            m_open.push_back(number);
+        }
         break;
     case Kind::Deliver:
     case Kind::Drop:
         end(event.cause, id);
         break;
-    case Kind::Reply: {
-        auto& operations = m_operations[event.node];
-        const auto own = std::ranges::find_if(
-            operations.rbegin(), operations.rend(),
-            [&](const Operation& operation) { return operation.request <= event.cause; });
-        if (own != operations.rend() && own->request == event.cause) {
-            own->reply = id;
+    case Kind::Reply:
+        if (const auto* request = m_paired.see(id, event)) {
+            end(request->begin, id);
         }
-        end(event.cause, id);
         break;
-    }
     case Kind::Note:
         m_notes.push_back(number);
         if (const auto lane = trace::laneAtContact(trace(), id)) {
@@ -323,16 +319,16 @@ std::vector<EventId> TimelineIndex::underWayAt(EventId first) const
     return found;
 }
 
+const analysis::Request* TimelineIndex::requestAt(EventId id) const
+{
+    const auto [low, high] = between(m_requests, id, id);
+    return low < high ? &m_paired.all()[low] : nullptr;
+}
+
 EventId TimelineIndex::replyOf(EventId request) const
 {
-    const auto operations = m_operations.find(trace()[request].node);
-    if (operations == m_operations.end()) {
-        return {};
-    }
-    const auto found =
-        std::ranges::lower_bound(operations->second, request, {}, &Operation::request);
-    return found != operations->second.end() && found->request == request ? found->reply
-                                                                          : EventId{};
+    const auto* found = requestAt(request);
+    return found != nullptr ? found->end : EventId{};
 }
 
 std::pair<std::size_t, std::size_t> TimelineIndex::between(const std::vector<std::uint32_t>& sorted,

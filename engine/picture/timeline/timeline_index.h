@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/analysis/requests.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/trace/index.h"
@@ -26,13 +27,6 @@ struct Route
     NodeId from;
     NodeId to;
     friend constexpr auto operator<=>(const Route&, const Route&) = default;
-};
-
-/// A client's operation: its Request, and its Reply if there is one.
-struct Operation
-{
-    EventId request;
-    EventId reply{};
 };
 
 /// Whether the event only tells or judges the run: a text, a question, an act, an expectation.
@@ -89,10 +83,10 @@ public:
     [[nodiscard]] const std::vector<std::uint32_t>& landmarks() const { return m_landmarks; }
     [[nodiscard]] const std::vector<std::uint32_t>& notes() const { return m_notes; }
 
-    /// by client
-    [[nodiscard]] const std::map<NodeId, std::vector<Operation>>& operations() const
+    /// The Request events of each client, in order.
+    [[nodiscard]] const std::map<NodeId, std::vector<std::uint32_t>>& requestsByClient() const
     {
-        return m_operations;
+        return m_requestsByClient;
     }
 
     /// of all clients, in order
@@ -103,6 +97,9 @@ public:
     {
         return m_lanes;
     }
+
+    /// The request that this event began; nullptr if it began none.
+    [[nodiscard]] const analysis::Request* requestAt(EventId) const;
 
     /// The event that ended the operation; none while it is under way.
     [[nodiscard]] EventId replyOf(EventId request) const;
@@ -149,8 +146,9 @@ private:
     std::map<Route, std::vector<std::uint32_t>> m_routes;
     std::vector<std::uint32_t> m_landmarks;
     std::vector<std::uint32_t> m_notes;
-    std::map<NodeId, std::vector<Operation>> m_operations;
-    std::vector<std::uint32_t> m_requests;
+    analysis::Requests m_paired{trace()}; ///< sees only Request and Reply events
+    std::map<NodeId, std::vector<std::uint32_t>> m_requestsByClient;
+    std::vector<std::uint32_t> m_requests; ///< in the order of m_paired.all()
     std::map<NodeId, std::vector<trace::LaneChange>> m_lanes;
     std::uint64_t m_laneChanges = 0; ///< how many lane changes of the trace are indexed
     bool m_lanesFromEvents = false;

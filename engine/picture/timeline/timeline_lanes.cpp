@@ -227,30 +227,29 @@ struct Bar
 {
     double from = 0;
     double to = 0;
-    Operation operation{};
+    EventId request{};
+    EventId reply{};
     std::uint64_t count = 1;
     int row = 0;
     EventId lastRequest{}; ///< for a combined bar
 };
 
 /// One bar for every few pixels, without looking at single operations.
-template <class List, class NumberOf>
-std::vector<Bar> crowdOf(const Frame& frame, const List& requests, NumberOf numberOf)
+std::vector<Bar> crowdOf(const Frame& frame, const std::vector<std::uint32_t>& requests)
 {
     constexpr double column = 4;
     std::vector<Bar> bars;
     const auto& scale = frame.scale;
     const auto firstFrom = [&](auto from, EventId event) {
-        return std::lower_bound(from, requests.end(), event,
-                                [&](const auto& each, EventId id) { return numberOf(each) < id; });
+        return std::lower_bound(from, requests.end(), event.value);
     };
     auto at = firstFrom(requests.begin(), frame.first);
     for (const double x : columnEdges(scale.gutter, scale.width, column)) {
         const auto next = firstFrom(at, frame.index.firstAtOrAfter(scale.at(x + column)));
         if (next != at) {
             const auto count = static_cast<std::uint64_t>(next - at);
-            const auto last = numberOf(*std::prev(next));
-            bars.push_back({x, x + column - 1, {numberOf(*at), last}, count, 0, last});
+            const EventId last(*std::prev(next));
+            bars.push_back({x, x + column - 1, EventId(*at), last, count, 0, last});
         }
         at = next;
     }
@@ -285,39 +284,39 @@ std::vector<Bar> inRows(std::vector<Bar> bars, int most, bool share)
 }
 
 /// The bars of visible operations in order. Bars that are too short are combined with a count.
-std::vector<Bar> barsOf(const Frame& frame, std::span<const Operation> operations)
+std::vector<Bar> barsOf(const Frame& frame, std::span<const std::uint32_t> requests)
 {
     std::vector<Bar> bars;
-    for (auto each : operations) {
-        each.reply = each.reply <= frame.known ? each.reply : EventId{};
-        const double from = frame.xOf(each.request);
-        const double to = each.reply ? frame.xOf(each.reply) : frame.right;
+    for (const auto number : requests) {
+        const EventId request(number);
+        const auto end = frame.index.replyOf(request);
+        const auto reply = end <= frame.known ? end : EventId{};
+        const double from = frame.xOf(request);
+        const double to = reply ? frame.xOf(reply) : frame.right;
         if (to < frame.scale.gutter) {
             continue;
         }
         if (!bars.empty() && to - bars.back().from < 4) {
             bars.back().to = std::max(bars.back().to, to);
             ++bars.back().count;
-            bars.back().lastRequest = each.request;
+            bars.back().lastRequest = request;
             continue;
         }
-        bars.push_back({from, to, each, 1, 0, each.request});
+        bars.push_back({from, to, request, reply, 1, 0, request});
     }
     return bars;
 }
 
-std::vector<Bar> barsOfClient(const Frame& frame, const std::vector<Operation>& operations)
+std::vector<Bar> barsOfClient(const Frame& frame, const std::vector<std::uint32_t>& requests)
 {
     if (frame.eventsInView() > mostEventsSingly && !frame.scale.steps) {
-        return crowdOf(frame, operations, [](const Operation& each) { return each.request; });
+        return crowdOf(frame, requests);
     }
     // Operations of one client rarely overlap much: search back a little for those that reach into
     // the picture.
-    auto begin = std::ranges::lower_bound(operations, frame.first, {}, &Operation::request);
-    const auto end =
-        std::ranges::upper_bound(begin, operations.end(), frame.last, {}, &Operation::request);
-    begin -= std::min<std::ptrdiff_t>(64, begin - operations.begin());
-    return inRows(barsOf(frame, {begin, end}), mostRows, false);
+    const auto [low, high] = TimelineIndex::between(requests, frame.first, frame.last);
+    const auto first = low - std::min<std::size_t>(64, low);
+    return inRows(barsOf(frame, std::span(requests).subspan(first, high - first)), mostRows, false);
 }
 
 /// The bars of all clients without a lane of their own.
@@ -325,20 +324,19 @@ std::vector<Bar> barsOfCrowd(const Frame& frame)
 {
     const auto& requests = frame.index.requests();
     if (frame.eventsInView() > mostEventsSingly && !frame.scale.steps) {
-        return crowdOf(frame, requests, [](std::uint32_t each) { return EventId(each); });
+        return crowdOf(frame, requests);
     }
-    std::vector<Operation> operations;
+    std::vector<std::uint32_t> shown;
     for (const auto id : frame.index.underWayAt(frame.first)) {
         if (frame.trace[id].kind == trace::Kind::Request) {
-            operations.push_back({id, frame.index.replyOf(id)});
+            shown.push_back(static_cast<std::uint32_t>(id.value));
         }
     }
     const auto [low, high] = TimelineIndex::between(requests, frame.first, frame.last);
     for (auto i = low; i < high; ++i) {
-        const EventId id(requests[i]);
-        operations.push_back({id, frame.index.replyOf(id)});
+        shown.push_back(requests[i]);
     }
-    return inRows(barsOf(frame, operations), mostCrowdRows, true);
+    return inRows(barsOf(frame, shown), mostCrowdRows, true);
 }
 
 /// Red is reserved for impossible operations, not for missing answers.
@@ -347,19 +345,19 @@ Ink barInk(const Frame& frame, const Bar& bar, bool impossible)
     if (impossible) {
         return Ink::Bad;
     }
-    if (!bar.operation.reply || bar.count > 1) {
+    if (!bar.reply || bar.count > 1) {
         return Ink::Busy;
     }
-    switch (static_cast<node::Answer>(frame.trace[bar.operation.reply].detail)) {
-    case node::Answer::Done:
-        return Ink::Busy;
-    case node::Answer::Refused:
-    case node::Answer::Redirected:
+    switch (frame.index.requestAt(bar.request)->outcome) {
+    case analysis::Outcome::Failed:
+        return Ink::Cursor;
+    case analysis::Outcome::Refused:
         return Ink::Muted;
-    case node::Answer::Unknown:
+    case analysis::Outcome::Unknown:
         return Ink::Strong;
+    default:
+        return Ink::Busy;
     }
-    return Ink::Busy;
 }
 
 /// Steps have no instants between their events. There a pin stands just behind its request, and
@@ -380,7 +378,7 @@ double pinInSteps(const Frame& frame, const Linearization::Point& point)
 std::optional<double> pinOf(const Frame& frame, const Bar& bar, const Rect& rect)
 {
     const auto& known = frame.options.linearization;
-    const auto* point = known ? known->find(bar.operation.request) : nullptr;
+    const auto* point = known ? known->find(bar.request) : nullptr;
     const bool told = frame.scale.steps && frame.options.lesson;
     if (point == nullptr || bar.count > 1 || rect.height < 5
         || (told && !frame.staging.shows("order"))) {
@@ -413,13 +411,13 @@ void drawPin(Frame& frame, double x, const Rect& rect, bool throughWords, const 
 bool labelBar(Frame& frame, const Bar& bar, const Rect& rect, std::optional<double> pin,
               const Subject& subject, bool dimmed)
 {
-    const auto& request = frame.trace[bar.operation.request];
+    const auto& request = frame.trace[bar.request];
     const double room = rect.width - 10;
     if (bar.count > 1 || rect.height < 11 || room < 24 || !request.payload) {
         return false;
     }
     const auto text = frame.options.words.staging
-        ? operationWords(frame, bar.operation.request)
+        ? operationWords(frame, bar.request)
         : describe::brief(request.payload->describe(), frame.trace.about().names());
     const double width = frame.measure.width(text, Typeface::Data, 10.5);
     if (width > room) {
@@ -440,26 +438,25 @@ bool labelBar(Frame& frame, const Bar& bar, const Rect& rect, std::optional<doub
 void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
 {
     const auto& scale = frame.scale;
-    const auto& request = frame.trace[bar.operation.request];
-    const bool open = !bar.operation.reply;
+    const auto& request = frame.trace[bar.request];
+    const bool open = !bar.reply;
     const auto& known = frame.options.linearization;
     const bool judged = (!open || !frame.options.lesson)
         && (frame.staging.shows("violations") || frame.staging.shows("order"));
     const bool impossible =
-        judged && known && known->impossibleIn(bar.operation.request, bar.lastRequest) != nullptr;
+        judged && known && known->impossibleIn(bar.request, bar.lastRequest) != nullptr;
     const auto ink = barInk(frame, bar, impossible);
     const double from = std::max(bar.from, scale.gutter);
     const double to = std::min(std::max(bar.to, from + 3), scale.width);
-    Subject subject{Subject::Kind::Operation, bar.operation.request, request.node, request.peer};
+    Subject subject{Subject::Kind::Operation, bar.request, request.node, request.peer};
     if (bar.count > 1) {
         subject.kind = Subject::Kind::Bundle;
         subject.node = lane;
         subject.count = bar.count;
-        subject.last = bar.operation.reply;
+        subject.last = bar.reply;
     }
-    const bool dimmed = frame.dims()
-        && !(frame.lit(bar.operation.request)
-             || (bar.operation.reply && frame.lit(bar.operation.reply)));
+    const bool dimmed =
+        frame.dims() && !(frame.lit(bar.request) || (bar.reply && frame.lit(bar.reply)));
     const Rect rect{from, y - height / 2, to - from, height};
     if (frame.showsHistory()) { // the lane must not cross the words out
         frame.drawing.add(RectItem{rect, 4, {Ink::Ground}}, subject);
@@ -518,9 +515,9 @@ void drawOperations(Frame& frame)
         return y != frame.laneY.end() && y->second >= rulerHeight - 4
             && y->second <= frame.scale.height;
     };
-    for (const auto& [client, operations] : frame.index.operations()) {
+    for (const auto& [client, requests] : frame.index.requestsByClient()) {
         if (inView(client)) {
-            drawBars(frame, client, barsOfClient(frame, operations));
+            drawBars(frame, client, barsOfClient(frame, requests));
         }
     }
     const bool together = std::ranges::none_of(frame.options.lanes, isClient);

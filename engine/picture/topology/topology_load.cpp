@@ -1,5 +1,6 @@
 #include "engine/picture/topology/topology_load.h"
 
+#include "engine/analysis/requests.h"
 #include "engine/describe/described.h"
 #include "engine/node/effects.h"
 
@@ -78,7 +79,9 @@ std::optional<RequestStatus> RequestStatuses::of(const trace::Flight& flight)
     const RequestStatus refused{RequestStatus::Kind::Refused, Ink::Bad};
     if (flight.channel == trace::Channel::Reply && flight.payload) {
         const bool isRefusal = flight.payload->name() == describe::shapeOf<node::Refusal>()->name;
-        return isRefusal ? refused : served;
+        const bool hasFailed =
+            m_trace != nullptr && analysis::failureOf(m_trace->about(), *flight.payload);
+        return isRefusal || hasFailed ? refused : served;
     }
     if (const auto field = flight.payload ? fieldsOf(*flight.payload).outcome : std::nullopt) {
         const auto message = flight.payload->describe();

@@ -1,6 +1,7 @@
 #include "engine/session/library/controls.h"
 
-#include "engine/measure/meter.h"
+#include "engine/analysis/requests.h"
+#include "engine/core/histogram.h"
 #include "engine/session/runner/recording.h"
 
 #include <algorithm>
@@ -60,12 +61,12 @@ public:
         : m_recording(recording)
         , m_from(from)
     {
-        measure::Meter meter(recording.trace);
-        meter.grow(recording.run->last());
-        for (const auto& operation : meter.operations().ended()) {
-            if (operation.wanted >= from && operation.done()) {
-                m_latency.record(operation.latency());
-            } else if (operation.wanted >= from) {
+        analysis::Requests requests(*recording.trace);
+        requests.grow(recording.run->last());
+        for (const auto& request : requests.all()) {
+            if (request.wanted >= from && request.isDone()) {
+                m_latency.record(request.latency());
+            } else if (request.wanted >= from && !request.isOpen()) {
                 ++m_failed;
             }
         }

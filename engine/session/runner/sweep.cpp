@@ -1,5 +1,6 @@
 #include "engine/session/runner/sweep.h"
 
+#include "engine/analysis/requests.h"
 #include "engine/describe/text.h"
 #include "engine/scenario/binding.h"
 #include "engine/session/runner/simulation.h"
@@ -7,7 +8,6 @@
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <map>
 #include <optional>
 #include <utility>
 
@@ -69,22 +69,21 @@ private:
 void count(const trace::Trace& trace, SweepRow& row)
 {
     const describe::NodeNames names = trace.about().names();
-    std::map<RequestId, std::size_t> places;
-    bool asked = false;
-    trace::forEach(trace, EventId(1), EventId(trace.size()),
-                   [&](EventId, const trace::Event& event) { asked = asked || event.request; });
-    bool counts = !asked;
+    analysis::Requests requests(trace);
+    requests.grow(EventId(trace.size()));
+    for (const auto& request : requests.all()) {
+        if (request.isDone() && trace[request.end].payload) {
+            row.answers.push_back(describe::brief(trace[request.end].payload->describe(), names));
+        } else if (request.begin) {
+            row.answers.emplace_back(request.isOpen() ? "no answer"
+                                                      : describe::nameOf(request.answer));
+        }
+    }
+    bool counts = row.answers.empty();
     trace::forEach(trace, EventId(1), EventId(trace.size()), [&](EventId, const auto& event) {
         using trace::Kind;
         if (event.kind == Kind::Request) {
             counts = true;
-            places[event.request] = row.answers.size();
-            row.answers.emplace_back("no answer");
-        } else if (event.kind == Kind::Reply) {
-            const auto answer = static_cast<node::Answer>(event.detail);
-            row.answers[places.at(event.request)] = answer == node::Answer::Done && event.payload
-                ? describe::brief(event.payload->describe(), names)
-                : describe::nameOf(answer);
         } else if (counts && event.kind == Kind::Send) {
             const auto channel = static_cast<trace::Channel>(event.detail);
             row.messages += channel == trace::Channel::Message ? 1 : 0;

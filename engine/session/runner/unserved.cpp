@@ -1,5 +1,6 @@
 #include "engine/session/runner/unserved.h"
 
+#include "engine/analysis/requests.h"
 #include "engine/describe/text.h"
 
 #include <algorithm>
@@ -45,10 +46,13 @@ public:
 
     std::vector<Unserved> find()
     {
-        trace::forEach(*m_trace, EventId(1), EventId(m_trace->size()),
-                       [this](EventId id, const Event& event) { see(id, event); });
-        for (const auto& [request, begun] : m_open) {
-            leftOpen(begun);
+        analysis::Requests requests(*m_trace);
+        requests.grow(EventId(m_trace->size()));
+        for (const auto number : requests.ended()) {
+            see(requests.all()[number]);
+        }
+        for (const auto number : requests.running()) {
+            see(requests.all()[number]);
         }
         for (const auto& [act, asking] : m_requestLines) {
             if (!asking.begun && !asking.isLoad) {
@@ -88,42 +92,33 @@ private:
         }
     }
 
-    void see(EventId id, const Event& event)
+    void see(const analysis::Request& request)
     {
-        if (event.kind == Kind::Request) {
-            // A request of an open-loop load may have been queued. Its cause is then a Note.
-            const auto& cause = event.cause ? (*m_trace)[event.cause] : event;
-            const auto act = cause.kind == Kind::Note ? cause.cause : event.cause;
-            if (const auto asking = m_requestLines.find(act); asking != m_requestLines.end()) {
-                asking->second.begun = true;
-                m_open[event.request] = {act, id};
+        const auto act = (*m_trace)[request.first].cause;
+        const auto asking = m_requestLines.find(act);
+        if (asking == m_requestLines.end()) {
+            return;
+        }
+        asking->second.begun = true;
+        if (request.isOpen()) {
+            if (!asking->second.isLoad
+                || m_run->now() - request.begun > m_run->plan().settings.client().timeout) {
+                count(act, {Unserved::How::Open}, request.begin,
+                      "nobody had answered when the run ended");
             }
-            return;
-        }
-        if (event.kind != Kind::Reply) {
-            return;
-        }
-        const auto begun = m_open.extract(event.request);
-        const auto answer = static_cast<node::Answer>(event.detail);
-        if (!begun || answer == node::Answer::Done) {
-            return;
-        }
-        Unserved unserved;
-        unserved.how = answer == node::Answer::Refused ? Unserved::How::Refused
-            : answer == node::Answer::Redirected       ? Unserved::How::Redirected
-                                                       : Unserved::How::Unknown;
-        unserved.by = event.peer ? m_trace->about().nameOf(event.peer) : std::string();
-        count(begun.mapped().first, std::move(unserved), id, whyOf(answer, event));
-    }
-
-    /// An operation that nobody has answered.
-    void leftOpen(const std::pair<EventId, EventId>& begun)
-    {
-        const auto waited = m_run->now() - (*m_trace)[begun.second].at;
-        const bool isLoad = m_requestLines.at(begun.first).isLoad;
-        if (!isLoad || waited > m_run->plan().settings.client().timeout) {
-            count(begun.first, {Unserved::How::Open}, begun.second,
-                  "nobody had answered when the run ended");
+        } else if (request.outcome != analysis::Outcome::Succeeded) {
+            Unserved unserved;
+            unserved.how = request.isDone()               ? Unserved::How::Failed
+                : request.answer == node::Answer::Refused ? Unserved::How::Refused
+                : request.isAnswered()                    ? Unserved::How::Redirected
+                                                          : Unserved::How::Unknown;
+            unserved.by = request.by ? m_trace->about().nameOf(request.by) : std::string();
+            auto why = whyOf(request.answer, (*m_trace)[request.end]);
+            if (request.isDone()) {
+                unserved.failure = m_trace->about().card.pictures.failures[request.failure].words;
+                why.insert(0, asking->second.isLoad ? "the first answer was " : "the answer was ");
+            }
+            count(act, std::move(unserved), request.end, std::move(why));
         }
     }
 
@@ -148,8 +143,10 @@ private:
 
     void count(EventId act, Unserved unserved, EventId event, std::string why)
     {
+        // Replies differ in their values, so failures are alike by their word.
+        const auto& likeness = unserved.failure.empty() ? why : unserved.failure;
         const auto [known, isNew] =
-            m_groups.try_emplace({act, unserved.how, unserved.by, why}, m_found.size());
+            m_groups.try_emplace({act, unserved.how, unserved.by, likeness}, m_found.size());
         if (!isNew) {
             auto& group = m_found[known->second];
             ++group.operations;
@@ -167,7 +164,6 @@ private:
     const Runner* m_run;
     const trace::Trace* m_trace;
     std::map<EventId, RequestLine> m_requestLines;
-    std::map<RequestId, std::pair<EventId, EventId>> m_open; ///< its act and its Request
     std::map<std::tuple<EventId, Unserved::How, std::string, std::string>, std::size_t> m_groups;
     std::vector<Unserved> m_found;
 };

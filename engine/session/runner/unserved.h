@@ -11,7 +11,7 @@
 
 namespace lightcone::session {
 
-/// A client request that was not served. Operations of one load with the same outcome share an
+/// A client request that did not succeed. Operations of one load with the same outcome share an
 /// entry.
 struct Unserved
 {
@@ -21,6 +21,7 @@ struct Unserved
         Unknown, ///< nobody answered in time
         Open, ///< nobody had answered when the run ended
         Waiting, ///< its client was busy with an older request when the run ended
+        Failed, ///< it was answered with a failure
     };
     How how = How::Refused;
     std::size_t line = 0; ///< of the scenario's text
@@ -29,6 +30,7 @@ struct Unserved
     std::string by{}; ///< who answered; empty: nobody
     std::string why{}; ///< in words
     std::uint64_t operations = 1;
+    std::string failure{}; ///< for Failed, the card's word: "aborted"
 };
 
 /// The unserved requests of a finished run, in event order. Operations of a load that began just

@@ -32,16 +32,17 @@ episodes::Story storyOfSide(const RunSoFar& run, const Progress& progress)
     return finder.story(run.end);
 }
 
-RunComparison::Side sideOf(const AlignedRuns& aligned, std::size_t which, Duration patience,
-                           const Progress& progress)
+RunComparison::Side sideOf(const AlignedRuns& aligned, std::size_t which,
+                           std::optional<Duration> patience, const Progress& progress)
 {
     const auto& run = aligned.runs.at(which);
     const auto from = aligned.overlap ? aligned.from : run.begin();
     RunComparison::Side side{storyOfSide(run, progress), judge::checksOf(run.trace())};
     side.totals =
         measure::totalsBetween(run.recording.trace, aligned.before(which), from, run.end, patience);
-    for (const auto& outage : side.story.outages) {
-        side.withoutAnswers += std::max(outage.to, from) - std::max(outage.from, from);
+    if (!progress.cancelled()) {
+        side.totals.staleReads =
+            measure::countStaleReads(run.trace(), aligned.before(which), run.last());
     }
     side.elections = electionsFrom(side.story.episodes, from);
     return side;

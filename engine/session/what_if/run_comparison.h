@@ -23,7 +23,6 @@ struct RunComparison
 
         // From AlignedRuns::from on:
         measure::Totals totals{}; ///< without `ofStates`, see measureStates()
-        Duration withoutAnswers{}; ///< the outages of the story
         std::uint64_t elections = 0; ///< that were won, and failovers
     };
 
@@ -36,7 +35,7 @@ struct RunComparison
 
 struct ComparisonOptions
 {
-    Duration patience = measure::Meter::usualPatience;
+    std::optional<Duration> patience{}; ///< see analysis::Availability
     measure::Expectations expectations = measure::Expectations::Compared;
 };
 

@@ -64,7 +64,7 @@ TEST_F(MeasureTest, RecordingHasTheSameNumbersAsItsScenario)
 TEST_F(MeasureTest, PatienceDefinesUnavailability)
 {
     const auto strict = cli("stats --patience 1us " + at("load.scenario"));
-    EXPECT_THAT(strict.out, HasSubstr("more than 1 µs without an answer"));
+    EXPECT_THAT(strict.out, HasSubstr("more than 1 µs without a success"));
     const auto calm =
         boost::json::parse(cli("stats --json --patience 1m " + at("load.scenario")).out);
     EXPECT_EQ(calm.at("operations").at("unavailable").at("nanoseconds"), 0);

@@ -284,6 +284,8 @@ TEST_F(Operator, LoadReadsAndNamesInitialValuesAndALastOutage)
     cluster.kill(2);
     const auto outage = cli({"load", file, "--duration", "500ms", "--timeout", "2s", "--json"});
     EXPECT_GE(boost::json::parse(outage.output).at("longestGap").as_int64(), 490'000'000);
+    EXPECT_GE(boost::json::parse(outage.output).at("unavailable").at("nanoseconds").as_int64(),
+              100'000'000);
 }
 
 TEST_F(Operator, PrometheusReadsTheMetrics)

@@ -1,4 +1,5 @@
 #include "engine/measure/comparison.h"
+#include "engine/measure/plot.h"
 #include "tests/engine/measure/hand_made.h"
 
 #include <gmock/gmock.h>
@@ -80,6 +81,30 @@ TEST(Comparison, TotalsOfASpanLeaveOutWhatHadEndedBeforeIt)
     EXPECT_EQ(totals.messages, 1U);
     EXPECT_EQ(totals.messageKinds.at(0).sent.total, 1U);
     EXPECT_DOUBLE_EQ(totals.throughput(), 2);
+}
+
+TEST(Comparison, FailuresAreDoneButCountedApart)
+{
+    HandMade fine;
+    HandMade failing({node::WordsCard{"Total", "", "aborted"}});
+    fine.operation(0ms, 10ms, 1);
+    failing.operation(0ms, 10ms, 1);
+    const auto comparison = compared(fine, failing);
+    EXPECT_EQ(rowOf(comparison, Measure::Done).right, 1);
+    EXPECT_EQ(rowOf(comparison, Measure::Succeeded).right, 0);
+    EXPECT_EQ(rowOf(comparison, Measure::Failed, "aborted").left.value, 0);
+    EXPECT_EQ(rowOf(comparison, Measure::Failed, "aborted").right, 1);
+    EXPECT_EQ(rowOf(comparison, Measure::Errors).right, 1);
+    EXPECT_EQ(compared(fine, fine).size() + 2, comparison.size());
+    std::map<std::string, double> rates;
+    for (const auto& line :
+         plotOf(failing.meter(), Chart::Throughput, Cut::of({at(0ms), at(11ms)}, 1)).lines) {
+        rates[line.name] = line.values.at(0);
+    }
+    EXPECT_EQ(
+        rates,
+        (decltype(rates){
+            {"done", 100}, {"succeeded", 0}, {"aborted", 100}, {"refused", 0}, {"unknown", 0}}));
 }
 
 } // namespace

@@ -27,10 +27,11 @@ constexpr NodeId c2 = clientId(2);
 class HandMade
 {
 public:
-    HandMade()
+    explicit HandMade(std::vector<node::WordsCard> failures = {})
     {
         trace::About about;
         about.card = test::ringProtocol().card();
+        about.card.pictures.failures = std::move(failures);
         about.members = {{n1, "n1", ""}, {n2, "n2", ""}};
         about.clients = {"c1", "c2"};
         m_trace = std::make_shared<trace::Trace>(std::move(about));
@@ -70,6 +71,7 @@ public:
         trace::Event made{cause, Instant(at), id.client, by, trace::Kind::Reply};
         made.request = id;
         made.detail = static_cast<std::uint8_t>(answer);
+        made.payload = node::makePayload(test::Total{1});
         return record(std::move(made));
     }
 

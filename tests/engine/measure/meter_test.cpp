@@ -43,13 +43,13 @@ TEST(Operations, CountFromWhenTheyArrivedThoughTheyWaitedInLine)
     const RequestId id{c1, 1};
     const auto begun = run.request(40ms, id, note);
     auto meter = run.meter();
-    EXPECT_EQ(meter.operations().wanted(), std::vector{at(5ms)});
-    EXPECT_EQ(meter.operations().begun(), std::vector{at(40ms)});
+    EXPECT_EQ(meter.requests().all().at(0).wanted, at(5ms));
+    EXPECT_EQ(meter.begun(), std::vector{at(40ms)});
     run.reply(45ms, id, begun);
     meter.grow(EventId(run.trace()->size()));
-    ASSERT_EQ(meter.operations().ended().size(), 1U);
-    EXPECT_EQ(meter.operations().ended()[0].latency(), 40ms);
-    EXPECT_EQ(meter.operations().open(), 0U);
+    ASSERT_EQ(meter.requests().ended().size(), 1U);
+    EXPECT_EQ(meter.requests().all()[0].latency(), 40ms);
+    EXPECT_EQ(totalsOf(meter).open, 0U);
 }
 
 TEST(Operations, WhoseBeginningWasLostAreNotCounted)
@@ -83,8 +83,8 @@ TEST(Operations, RoundTripsAreTheMessagesOneAfterTheOther)
     run.trace()->record(EventId(run.trace()->size() + 1), answer);
     run.reply(4ms, id, begun);
     const auto meter = run.meter();
-    ASSERT_EQ(meter.operations().ended().size(), 1U);
-    EXPECT_EQ(meter.operations().ended()[0].hops, 4U);
+    ASSERT_EQ(meter.requests().ended().size(), 1U);
+    EXPECT_EQ(meter.hops().at(0), 4U);
     EXPECT_DOUBLE_EQ(totalsOf(meter).roundTrips, 2);
 }
 

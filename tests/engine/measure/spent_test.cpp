@@ -1,4 +1,4 @@
-#include "engine/measure/spent.h"
+#include "engine/measure/request_table.h"
 #include "tests/engine/measure/hand_made.h"
 
 #include <gtest/gtest.h>
@@ -44,11 +44,11 @@ protected:
         trace.record(EventId(trace.size() + 1), std::move(end));
     }
 
-    OperationRow row()
+    RequestRow row()
     {
-        trace::RequestIndex index;
-        index.grow(trace, EventId(trace.size()));
-        const auto rows = operationRows(trace, index);
+        RequestTable table(trace);
+        table.grow(EventId(trace.size()));
+        const auto rows = table.rows();
         EXPECT_EQ(rows.size(), 1U);
         EXPECT_EQ(rows.front().spent.sum(), rows.front().latency);
         return rows.front();
@@ -69,8 +69,8 @@ TEST_F(SpentTest, TimeGoesToTheNetworkTheDiskAndOtherNodes)
     EXPECT_EQ(
         row().spent,
         (LatencyBreakdown{.queue = 0ms, .lost = 0ms, .network = 7ms, .disk = 3ms, .others = 6ms}));
-    EXPECT_EQ(row().node, n1);
-    EXPECT_EQ(row().asked.tries, 1);
+    EXPECT_EQ(row().node(), n1);
+    EXPECT_EQ(row().request.tries, 1);
 }
 
 TEST_F(SpentTest, WaitingForAFreeClientCounts)
@@ -91,7 +91,7 @@ TEST_F(SpentTest, ATryWithoutAnswerIsLostTime)
     answered(523ms, 525ms, asked(520ms, 523ms, late), request);
     EXPECT_EQ(row().spent.lost, 520ms);
     EXPECT_EQ(row().spent.network, 5ms);
-    EXPECT_EQ(row().asked.tries, 2);
+    EXPECT_EQ(row().request.tries, 2);
 }
 
 TEST_F(SpentTest, WhatIsUnderWayHasTakenTimeUntilNow)
@@ -99,9 +99,9 @@ TEST_F(SpentTest, WhatIsUnderWayHasTakenTimeUntilNow)
     const auto request = event(10ms, Kind::Request, c1, n1, {}, first);
     asked(10ms, 12ms, request);
     event(50ms, Kind::Timer, n1, {}, {});
-    EXPECT_TRUE(row().asked.isOpen());
+    EXPECT_TRUE(row().request.isOpen());
     EXPECT_EQ(row().latency, 40ms);
-    EXPECT_EQ(row().node, NodeId{});
+    EXPECT_EQ(row().node(), NodeId{});
 }
 
 TEST_F(SpentTest, ATimeOutOfTheReceivingNodeIsLostTime)
@@ -139,7 +139,7 @@ TEST_F(SpentTest, WaitingAfterADroppedMessageIsLostTime)
     event(3ms, Kind::Drop, n1, n2, out);
     const auto news = event(250ms, Kind::Send, n2, n1, event(250ms, Kind::Timer, n2, {}, {}));
     answered(252ms, 253ms, event(252ms, Kind::Deliver, n1, n2, news), request);
-    EXPECT_EQ(row().spent, (LatencyBreakdown{.queue = 1ms, .lost = 250ms, .network = 2ms}));
+    EXPECT_EQ(row().spent, (LatencyBreakdown{.lost = 249ms, .network = 2ms, .others = 2ms}));
 }
 
 TEST_F(SpentTest, WaitingForAClientWhoseTryFailsIsLostTime)
@@ -149,10 +149,9 @@ TEST_F(SpentTest, WaitingForAClientWhoseTryFailsIsLostTime)
     const auto late = event(500ms, Kind::Note, c1, {}, request, first);
     answered(503ms, 505ms, asked(500ms, 503ms, late), request);
     event(505ms, Kind::Request, c1, n1, EventId(2), {c1, 2});
-    trace::RequestIndex index;
-    index.grow(trace, EventId(trace.size()));
-    EXPECT_EQ(operationRows(trace, index).at(1).spent,
-              (LatencyBreakdown{.queue = 5ms, .lost = 400ms}));
+    RequestTable table(trace);
+    table.grow(EventId(trace.size()));
+    EXPECT_EQ(table.rows().at(1).spent, (LatencyBreakdown{.queue = 5ms, .lost = 400ms}));
 }
 
 TEST_F(SpentTest, WaitingForABatchIsQueueing)
@@ -173,6 +172,30 @@ TEST_F(SpentTest, TheQueueOfABackendIsTimeOfOtherNodes)
         event(50ms, Kind::Send, n2, n1, event(50ms, Kind::Timer, n2, {}, busy), first);
     answered(51ms, 52ms, event(51ms, Kind::Deliver, n1, n2, back), request);
     EXPECT_EQ(row().spent, (LatencyBreakdown{.network = 2ms, .others = 50ms}));
+}
+
+TEST_F(SpentTest, OnlyTheTryBeforeAPauseOfTheReceivingNodeIsLost)
+{
+    using Is = analysis::Leg::Kind;
+    analysis::Path path{.home = n1};
+    Instant now{};
+    const auto add = [&](Duration time, Is kind, NodeId node, NodeId peer = {}) {
+        path.legs.push_back({kind, node, peer, {}, {}, now, now + time});
+        now += time;
+    };
+    const auto call = [&](Duration work) {
+        add(1ms, Is::Travel, n1, n2);
+        add(work, Is::Work, n2);
+        add(1ms, Is::Travel, n2, n1);
+    };
+    add(3ms, Is::Lock, n1);
+    call(10ms);
+    call(20ms);
+    add(100ms, Is::Retry, n1);
+    call(40ms);
+    LostTime ofClient;
+    EXPECT_EQ(spentOf(trace, {}, path, ofClient),
+              (LatencyBreakdown{.queue = 3ms, .lost = 122ms, .others = 54ms}));
 }
 
 } // namespace

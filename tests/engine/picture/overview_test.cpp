@@ -132,6 +132,24 @@ TEST(Overview, ShowsTheGapsThatItIsGivenAndNoAnswerInThem)
     EXPECT_THAT(allTexts(run.whole()), Not(Contains(StartsWith("none for"))));
 }
 
+TEST(Overview, AnAbortIsNotGreenAndIsDrawnInItsGap)
+{
+    const FreeRun run("cluster two_phase_commit seed=1\ncrash p2\n"
+                      "request transact [write a 1, write b 2, write c 3]\nrun 3s\n");
+    const auto columnsOf = [](const Drawing& drawing, Ink ink) {
+        return std::ranges::count_if(drawing.items, [ink](const auto& item) {
+            const auto* rect = std::get_if<RectItem>(&item.shape);
+            return rect != nullptr && rect->fill.ink == ink
+                && (item.subject.kind == Subject::Kind::Operation
+                    || item.subject.kind == Subject::Kind::None);
+        });
+    };
+    EXPECT_EQ(columnsOf(run.whole(), Ink::Good), 0);
+    const auto drawing = run.whole({.gaps = {{Instant{}, Instant(3s), "3.0 s"}}});
+    EXPECT_EQ(columnsOf(drawing, Ink::Cursor), 1);
+    EXPECT_THAT(allTexts(drawing), Contains("no success for 3.0 s"));
+}
+
 TEST(Overview, TwoBranchesShareAnAxisAndTheFork)
 {
     const FreeRun one(troubledRaft);

@@ -190,14 +190,20 @@ TEST(Timeline, LanesAreTintedByEpochFromTheEventOn)
     EXPECT_TRUE(ends);
 }
 
+/// Of the first client.
+const analysis::Request& requestOf(const Story& run, std::size_t place)
+{
+    return *run.index.requestAt(EventId(run.index.requestsByClient().at(clientId(1)).at(place)));
+}
+
 TEST(Timeline, OperationsAreBarsFromRequestToReply)
 {
     const Story run(3000);
     const auto scale = run.scale.fitted(Instant(100ms), Instant(150ms));
     const auto drawing = timeline(run.index, scale, run.options, run.measure);
-    const auto& operation = run.index.operations().at(clientId(1))[11];
-    const double from = scale.x((*run.trace)[operation.request].at);
-    const double to = scale.x((*run.trace)[operation.reply].at);
+    const auto& operation = requestOf(run, 11);
+    const double from = scale.x((*run.trace)[operation.begin].at);
+    const double to = scale.x((*run.trace)[operation.end].at);
     bool found = false;
     for (const auto& item : drawing.items) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
@@ -224,18 +230,17 @@ std::vector<const RectItem*> barsOf(const Drawing& drawing, EventId request)
 TEST(Timeline, OperationsCarryTheMomentAtWhichTheyTookEffect)
 {
     const Story run(3000);
-    const auto& operations = run.index.operations().at(clientId(1));
-    const auto& placed = operations[11];
-    const auto& impossible = operations[12];
-    const auto at = (*run.trace)[placed.request].at + 1ms;
+    const auto& placed = requestOf(run, 11);
+    const auto& impossible = requestOf(run, 12);
+    const auto at = (*run.trace)[placed.begin].at + 1ms;
     auto judged = std::make_shared<Linearization>();
-    judged->points.push_back({placed.request, at});
-    judged->impossible.push_back({impossible.request, impossible.reply});
+    judged->points.push_back({placed.begin, at});
+    judged->impossible.push_back({impossible.begin, impossible.end});
     auto options = run.options;
     options.linearization = judged;
     const auto scale = run.scale.fitted(Instant(100ms), Instant(150ms));
     const auto drawing = timeline(run.index, scale, options, run.measure);
-    const auto bars = barsOf(drawing, placed.request);
+    const auto bars = barsOf(drawing, placed.begin);
     ASSERT_EQ(bars.size(), 1U);
     EXPECT_NE(bars[0]->fill.ink, Ink::Bad);
     int pins = 0;
@@ -243,14 +248,14 @@ TEST(Timeline, OperationsCarryTheMomentAtWhichTheyTookEffect)
         const auto* line = std::get_if<LineItem>(&item.shape);
         if (item.subject.kind == Subject::Kind::Operation && line != nullptr) {
             ++pins;
-            EXPECT_EQ(item.subject.event, placed.request);
+            EXPECT_EQ(item.subject.event, placed.begin);
             EXPECT_NEAR(line->from.x, scale.x(at), 0.01);
             EXPECT_LE(line->from.y, bars[0]->rect.y);
             EXPECT_GE(line->to.y, bars[0]->rect.y + bars[0]->rect.height - 0.01);
         }
     }
     EXPECT_EQ(pins, 1);
-    const auto red = barsOf(drawing, impossible.request);
+    const auto red = barsOf(drawing, impossible.begin);
     ASSERT_EQ(red.size(), 1U);
     EXPECT_EQ(red[0]->fill.ink, Ink::Bad);
 }
@@ -258,14 +263,14 @@ TEST(Timeline, OperationsCarryTheMomentAtWhichTheyTookEffect)
 TEST(Timeline, PinDoesNotCrossTheLabel)
 {
     const Story run(3000);
-    const auto& placed = run.index.operations().at(clientId(1))[11];
-    const auto begin = (*run.trace)[placed.request].at;
-    const auto length = (*run.trace)[placed.reply].at - begin;
+    const auto& placed = requestOf(run, 11);
+    const auto begin = (*run.trace)[placed.begin].at;
+    const auto length = (*run.trace)[placed.end].at - begin;
     int words = 0;
     int pins = 0;
     for (int share = 0; share <= 20; ++share) {
         auto judged = std::make_shared<Linearization>();
-        judged->points.push_back({placed.request, begin + length * share / 20});
+        judged->points.push_back({placed.begin, begin + length * share / 20});
         auto options = run.options;
         options.linearization = judged;
         const auto scale = run.scale.fitted(begin - 2ms, begin + length + 2ms);
@@ -274,7 +279,7 @@ TEST(Timeline, PinDoesNotCrossTheLabel)
         const LineItem* pin = nullptr;
         for (const auto& item : drawing.items) {
             if (item.subject.kind != Subject::Kind::Operation
-                || item.subject.event != placed.request) {
+                || item.subject.event != placed.begin) {
                 continue;
             }
             text = std::holds_alternative<TextItem>(item.shape) ? &std::get<TextItem>(item.shape)
@@ -297,14 +302,14 @@ TEST(Timeline, PinDoesNotCrossTheLabel)
 TEST(Timeline, AnImpossibleOperationIsRedInABundleToo)
 {
     const auto& run = million();
-    const auto& operations = run.index.operations().at(clientId(1));
-    const auto& impossible = operations[operations.size() / 2];
+    const auto& impossible =
+        requestOf(run, run.index.requestsByClient().at(clientId(1)).size() / 2);
     auto judged = std::make_shared<Linearization>();
-    judged->impossible.push_back({impossible.request, impossible.reply});
+    judged->impossible.push_back({impossible.begin, impossible.end});
     auto options = run.options;
     options.linearization = judged;
     for (const auto length : {run.end() - Instant{}, Duration(2s)}) {
-        const auto from = (*run.trace)[impossible.request].at - length / 2;
+        const auto from = (*run.trace)[impossible.begin].at - length / 2;
         const auto scale = run.scale.fitted(from, from + length);
         const auto drawing = timeline(run.index, scale, options, run.measure);
         int red = 0;
@@ -313,8 +318,8 @@ TEST(Timeline, AnImpossibleOperationIsRedInABundleToo)
             if (bar != nullptr && item.subject.node == clientId(1) && bar->fill.ink == Ink::Bad) {
                 ++red;
                 EXPECT_GE(bar->rect.x + bar->rect.width,
-                          scale.x((*run.trace)[impossible.request].at) - 1);
-                EXPECT_LE(bar->rect.x, scale.x((*run.trace)[impossible.request].at) + 1);
+                          scale.x((*run.trace)[impossible.begin].at) - 1);
+                EXPECT_LE(bar->rect.x, scale.x((*run.trace)[impossible.begin].at) + 1);
             }
         }
         EXPECT_EQ(red, 1);
@@ -324,7 +329,7 @@ TEST(Timeline, AnImpossibleOperationIsRedInABundleToo)
 TEST(Cone, PastContainsAllCauses)
 {
     const Story run(3000);
-    const auto reply = run.index.operations().at(clientId(1))[11].reply;
+    const auto reply = requestOf(run, 11).end;
     const auto cone = Cone::of(run.index, reply);
     const auto past = cone.past();
     trace::Causality causality(run.trace);

@@ -148,9 +148,6 @@ TEST_F(RequestsTest, TheIndexGivesTheSameAnswers)
                 << number << " for " << sequence;
         }
     }
-    ASSERT_EQ(index.asked().size(), 3U);
-    EXPECT_FALSE(index.asked()[0].isOpen());
-    EXPECT_TRUE(index.asked()[1].isOpen());
 }
 
 TEST_F(RequestsTest, AKeyInABatchIsFoundWhole)

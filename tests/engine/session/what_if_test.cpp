@@ -330,9 +330,9 @@ TEST(RunComparison, MeasuresFromTheForkAndListsWhatDiffers)
     EXPECT_EQ(comparison.aligned.from, Instant(4s));
     const auto& [asItWas, whatIf] = comparison.sides;
     EXPECT_NEAR(static_cast<double>(whatIf.totals.done), 8 * 50, 40) << "not 12 × 50";
-    EXPECT_GT(asItWas.withoutAnswers, 4s);
-    EXPECT_LT(asItWas.withoutAnswers, 6s);
-    EXPECT_EQ(whatIf.withoutAnswers, 0s);
+    EXPECT_GT(asItWas.totals.unavailableTime, 4s);
+    EXPECT_LT(asItWas.totals.unavailableTime, 6s);
+    EXPECT_EQ(whatIf.totals.unavailableTime, 0s);
     EXPECT_EQ(asItWas.elections, 1U) << "those that nobody won do not count";
     EXPECT_EQ(whatIf.elections, 0U) << "the first one came before the fork";
     const auto& only = comparison.episodes.only;

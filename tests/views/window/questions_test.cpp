@@ -76,7 +76,7 @@ TEST_F(Questions, AChosenOperationFiltersTimelineAndEvents)
     window.actions()["operations"]->trigger();
     listed();
     emit table->findChild<QTableView*>()->clicked(table->model().index(1, 0));
-    EXPECT_EQ(cursor.event(), table->model().rows()[1].asked.reply);
+    EXPECT_EQ(cursor.event(), table->model().rows()[1].request.end);
     auto* list = window.findChild<events::Events*>();
     const auto* field = window.findChild<FilterBar*>()->findChild<QLineEdit*>();
     EXPECT_EQ(list->model().filter(), "operation == c1#2");

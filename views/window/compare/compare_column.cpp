@@ -168,8 +168,20 @@ void CompareColumn::addFigures()
                          Better::Less));
     };
     if (left.totals.wanted + right.totals.wanted > 0) {
-        time(tr("no answers for"), left.withoutAnswers, right.withoutAnswers);
-        count(tr("answered"), left.totals.done, right.totals.done, Better::More);
+        const bool hasFailures = left.totals.failed + right.totals.failed > 0;
+        time(hasFailures ? tr("no success for") : tr("no answers for"), left.totals.unavailableTime,
+             right.totals.unavailableTime);
+        count(hasFailures ? tr("succeeded") : tr("answered"), left.totals.succeeded(),
+              right.totals.succeeded(), Better::More);
+    }
+    for (const auto& [own, other] : measure::compareTotals(left.totals, right.totals)) {
+        if (own.measure == measure::Measure::Failed
+            || own.measure == measure::Measure::StaleReads) {
+            count(own.of.empty() ? tr("stale reads")
+                                 : q(m_words.at(own.value > 0 ? 0 : 1).said(own.of)),
+                  static_cast<std::uint64_t>(own.value.value_or(0)),
+                  static_cast<std::uint64_t>(other.value_or(0)), Better::Less);
+        }
     }
     const auto failed = [](const auto& side) { return side.totals.refused + side.totals.unknown; };
     if (failed(left) + failed(right) > 0) {

@@ -1,6 +1,7 @@
 #include "views/window/parts/request_answer.h"
 
 #include "engine/acts/stored_act.h"
+#include "engine/analysis/requests.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
@@ -64,8 +65,9 @@ void RequestAnswer::read()
         }
     }
     if (m_seen->reply) {
-        const bool done =
-            trace[m_seen->reply].detail == static_cast<std::uint8_t>(node::Answer::Done);
+        const auto& reply = trace[m_seen->reply];
+        const bool done = reply.detail == static_cast<std::uint8_t>(node::Answer::Done)
+            && !(reply.payload && analysis::failureOf(trace.about(), *reply.payload));
         say(tr("Answer: %1").arg(run::Wording::words(trace, m_seen->reply)),
             done ? Ink::Good : Ink::Bad);
     } else if (m_seen->act) {

@@ -1,0 +1,65 @@
+#include "app/cli/traces/cause_json.h"
+
+#include "engine/episodes/wording.h"
+
+namespace lightcone::cli {
+
+boost::json::value nodeNameJson(NodeId node, const trace::About& about)
+{
+    return node ? boost::json::value(about.nameOf(node)) : nullptr;
+}
+
+boost::json::value eventNumberJson(EventId event)
+{
+    return event ? boost::json::value(event.value) : nullptr;
+}
+
+boost::json::array nodeNamesJson(const std::vector<NodeId>& nodes, const trace::About& about)
+{
+    boost::json::array names;
+    for (const auto node : nodes) {
+        names.emplace_back(about.nameOf(node));
+    }
+    return names;
+}
+
+boost::json::array eventNumbersJson(const std::vector<EventId>& events)
+{
+    boost::json::array numbers;
+    for (const auto event : events) {
+        numbers.emplace_back(event.value);
+    }
+    return numbers;
+}
+
+boost::json::value causeJson(const analysis::CausePtr& cause, const trace::About& about)
+{
+    if (!cause) {
+        return nullptr;
+    }
+    const auto& rows = about.card.pictures.waits;
+    boost::json::array waits;
+    for (const auto& wait : cause->waits) {
+        const bool isNamed = wait.row > 0 && wait.row <= rows.size();
+        waits.push_back(boost::json::object{
+            {"name", isNamed ? boost::json::value(rows[wait.row - 1].name) : nullptr},
+            {"node", nodeNameJson(wait.node, about)},
+            {"peers", nodeNamesJson(wait.peers, about)},
+            {"needed", wait.needed},
+            {"event", eventNumberJson(wait.step)}});
+    }
+    boost::json::array obstacles;
+    for (const auto& obstacle : cause->obstacles) {
+        obstacles.push_back(boost::json::object{{"kind", toText(obstacle.kind)},
+                                                {"node", nodeNameJson(obstacle.node, about)},
+                                                {"peer", nodeNameJson(obstacle.peer, about)},
+                                                {"fault", eventNumberJson(obstacle.fault)},
+                                                {"evidence", eventNumberJson(obstacle.evidence)}});
+    }
+    return boost::json::object{{"text", episodes::causeText(*cause, about, {})},
+                               {"waits", std::move(waits)},
+                               {"obstacles", std::move(obstacles)},
+                               {"faults", eventNumbersJson(cause->faults)}};
+}
+
+} // namespace lightcone::cli

@@ -1,0 +1,20 @@
+#pragma once
+
+#include "engine/analysis/cause.h"
+#include "engine/trace/trace.h"
+
+#include <boost/json/value.hpp>
+
+namespace lightcone::cli {
+
+// Null for none.
+boost::json::value nodeNameJson(NodeId, const trace::About&);
+boost::json::value eventNumberJson(EventId);
+
+boost::json::array nodeNamesJson(const std::vector<NodeId>&, const trace::About&);
+boost::json::array eventNumbersJson(const std::vector<EventId>&);
+
+/// {text, waits, obstacles, faults}; null if the cause is not known.
+boost::json::value causeJson(const analysis::CausePtr&, const trace::About&);
+
+} // namespace lightcone::cli

@@ -34,12 +34,14 @@ boost::json::array eventNumbersJson(const std::vector<EventId>& events)
 
 boost::json::value causeJson(const analysis::CausePtr& cause, const trace::About& about)
 {
-    if (!cause) {
-        return nullptr;
-    }
+    return cause ? causeJson(*cause, about) : nullptr;
+}
+
+boost::json::value causeJson(const analysis::Cause& cause, const trace::About& about)
+{
     const auto& rows = about.card.pictures.waits;
     boost::json::array waits;
-    for (const auto& wait : cause->waits) {
+    for (const auto& wait : cause.waits) {
         const bool isNamed = wait.row > 0 && wait.row <= rows.size();
         waits.push_back(boost::json::object{
             {"name", isNamed ? boost::json::value(rows[wait.row - 1].name) : nullptr},
@@ -49,17 +51,17 @@ boost::json::value causeJson(const analysis::CausePtr& cause, const trace::About
             {"event", eventNumberJson(wait.step)}});
     }
     boost::json::array obstacles;
-    for (const auto& obstacle : cause->obstacles) {
+    for (const auto& obstacle : cause.obstacles) {
         obstacles.push_back(boost::json::object{{"kind", toText(obstacle.kind)},
                                                 {"node", nodeNameJson(obstacle.node, about)},
                                                 {"peer", nodeNameJson(obstacle.peer, about)},
                                                 {"fault", eventNumberJson(obstacle.fault)},
                                                 {"evidence", eventNumberJson(obstacle.evidence)}});
     }
-    return boost::json::object{{"text", episodes::causeText(*cause, about, {})},
+    return boost::json::object{{"text", episodes::causeText(cause, about, {})},
                                {"waits", std::move(waits)},
                                {"obstacles", std::move(obstacles)},
-                               {"faults", eventNumbersJson(cause->faults)}};
+                               {"faults", eventNumbersJson(cause.faults)}};
 }
 
 } // namespace lightcone::cli

@@ -62,9 +62,9 @@ std::string episodeText(const episodes::Episode& episode, const trace::About& ab
 boost::json::object episodeJson(const episodes::Episode& episode, const trace::About& about)
 {
     const auto wording = episodes::wordingOf(episode, about, {});
-    boost::json::array evidence;
-    for (const auto event : episode.evidence) {
-        evidence.emplace_back(event.value);
+    boost::json::array reasons;
+    for (const auto& reason : episode.reasons) {
+        reasons.emplace_back(causeJson(reason.cause, about));
     }
     boost::json::array consequences;
     for (const auto& each : episode.consequences) {
@@ -81,15 +81,25 @@ boost::json::object episodeJson(const episodes::Episode& episode, const trace::A
             {"count", episode.count},
             {"nodes", nodeNamesJson(episode.nodes, about)},
             {"event", episode.event.value},
-            {"act", episode.act ? boost::json::value(episode.act.value) : boost::json::value()},
-            {"evidence", std::move(evidence)},
+            {"act", eventNumberJson(episode.act)},
+            {"evidence", eventNumbersJson(episode.evidence)},
             {"cause", triggerJson(episode.trigger, about)},
+            {"reasons", std::move(reasons)},
+            {"faults", eventNumbersJson(episode.faults)},
+            {"parts", eventNumbersJson(episode.parts)},
+            {"clients", nodeNamesJson(episode.clients, about)},
+            {"keys", boost::json::value_from(episode.keys)},
+            {"moreKeys", episode.isBound && !episode.keys.empty()},
             {"logged", episode.logged ? loggedJson(*episode.logged, about) : nullptr},
             {"cost",
              {{"unserved", cost.unserved.count()},
               {"refused", cost.refused},
               {"unanswered", cost.unanswered},
-              {"latency", cost.latency.count()}}},
+              {"failed", cost.failed},
+              {"slow", cost.slow},
+              {"stale", cost.stale},
+              {"latency", cost.latency.count()},
+              {"usualLatency", cost.usualLatency.count()}}},
             {"consequences", std::move(consequences)}};
 }
 

@@ -43,6 +43,7 @@ TEST_F(ExplainTest, JsonHasTheValues)
     ASSERT_NE(election, all.end());
     EXPECT_EQ(election->at("cause").at("kind"), "down");
     EXPECT_EQ(election->at("cause").at("evidence"), crash.at("event"));
+    EXPECT_EQ(election->at("faults").at(0), crash.at("act"));
 }
 
 TEST_F(ExplainTest, TakesAHistoryOfJepsen)

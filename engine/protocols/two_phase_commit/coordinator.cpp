@@ -36,6 +36,7 @@ void TwoPhaseCommit::prepare(const Moment& moment, TransactionId id, Out& out)
     enter(moment, transaction, Phase::Collecting);
     out.note("asks for votes on transaction {}", id);
     out.disarm(Timer::Work, id);
+    markRound(out, id, "votes", transaction);
     sendPrepare(id, transaction, out);
     out.arm(Timer::Votes, parameters().voteTimeout, id);
     out.arm(Timer::Retry, parameters().retry, id);
@@ -83,12 +84,14 @@ void TwoPhaseCommit::count(const Moment& moment, NodeId from, TransactionId id, 
     }
     part->second.vote = ballot;
     if (ballot == Ballot::No) {
+        markToldFailure(out, id);
         abort(moment, id, Reason::VotedNo, out);
         return;
     }
     const bool all = std::all_of(transaction->parts.begin(), transaction->parts.end(),
                                  [](const auto& each) { return each.second.vote != Ballot::None; });
     if (!all) {
+        out.hears(subjectOf(id), from);
         return;
     }
     const bool hears =

@@ -21,6 +21,7 @@ void TwoPhaseCommit::commit(const Moment& moment, TransactionId id, Out& out)
 {
     auto& transaction = m_transactions.at(id);
     enter(moment, transaction, Phase::Committing);
+    out.ends(subjectOf(id));
     NodeSet hearers;
     for (auto& [node, part] : transaction.parts) {
         part.acknowledged = part.vote != Ballot::Yes;
@@ -141,6 +142,7 @@ void TwoPhaseCommit::answerAborted(const Moment& moment, TransactionId id,
         m_reruns[id] = {transaction.request, transaction.age, transaction.restarts + 1,
                         transaction.operations, transaction.reason};
         const auto pause = parameters().restartAfter;
+        out.backsOff(subjectOf(id), "rerun");
         out.arm(Timer::Rerun, pause + moment.dice.between(Duration(0), pause), id);
         return;
     }

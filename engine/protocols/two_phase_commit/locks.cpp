@@ -1,6 +1,7 @@
 #include "engine/protocols/two_phase_commit/locks.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace lightcone::protocols::two_phase_commit {
@@ -46,8 +47,7 @@ Grant Locks::request(const LockRequest& wanted, Instant now) const
     if (held != list.end() && (held->exclusive || !wanted.exclusive)) {
         return Grant::Granted;
     }
-    if (std::any_of(list.begin(), list.end(),
-                    [&](const Lock& lock) { return own(lock) && lock.waits; })) {
+    if (isWaiting(wanted)) {
         return Grant::Waits;
     }
     const bool upgrade = held != list.end();
@@ -146,6 +146,37 @@ std::vector<TransactionId> Locks::obstacles(TransactionId transaction) const
             if (conflicts(other, wantedOf(lock)) && (!other.waits || isAhead(other, lock))
                 && std::find(found.begin(), found.end(), other.transaction) == found.end()) {
                 found.push_back(other.transaction);
+            }
+        }
+    }
+    return found;
+}
+
+bool Locks::isWaiting(const LockRequest& wanted) const
+{
+    return std::ranges::any_of(*m_list, [&](const Lock& lock) {
+        return lock.waits && lock.transaction == wanted.transaction && lock.key == wanted.key;
+    });
+}
+
+TransactionId Locks::blockerOf(const LockRequest& wanted) const
+{
+    const auto rank = [&](const Lock& lock) {
+        return std::tuple(!conflicts(lock, wanted), lock.waits, lock.age);
+    };
+    return std::ranges::min_element(*m_list, {}, rank)->transaction;
+}
+
+std::vector<LockRequest> Locks::blockedBy(TransactionId transaction) const
+{
+    std::vector<LockRequest> found;
+    for (const auto& own : *m_list) {
+        if (own.transaction != transaction) {
+            continue;
+        }
+        for (const auto& lock : *m_list) {
+            if (lock.waits && lock.key == own.key && blockerOf(wantedOf(lock)) == transaction) {
+                found.push_back(wantedOf(lock));
             }
         }
     }

@@ -42,6 +42,15 @@ public:
     /// The transactions that this one waits for.
     [[nodiscard]] std::vector<TransactionId> obstacles(TransactionId transaction) const;
 
+    [[nodiscard]] bool isWaiting(const LockRequest& wanted) const;
+
+    /// The transaction that is most in the way of a request that was not granted: a holder rather
+    /// than one that waits, and then the oldest.
+    [[nodiscard]] TransactionId blockerOf(const LockRequest& wanted) const;
+
+    /// The waiting requests of which this transaction is the blocker.
+    [[nodiscard]] std::vector<LockRequest> blockedBy(TransactionId transaction) const;
+
 private:
     [[nodiscard]] bool isAhead(const Lock& other, const Lock& waiter) const;
     std::vector<TransactionId> grantNext(const std::string& key, Instant now) const;

@@ -17,6 +17,9 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
             out.send(from, VoteReadOnly{id});
         } else if (id >= m_below[from]
                    && (known == m_outcomes.end() || known->second == Outcome::Aborted)) {
+            if (message.boot != m_boot) {
+                markFailure(out, id, "lostPart", crashOf(message.boot));
+            }
             voteNo(moment, from, id, "knows nothing of it", out);
         } else {
             out.ignoresBecause("transaction {} is over", id);
@@ -33,14 +36,17 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
         return;
     }
     if (message.boot != m_boot) {
+        markFailure(out, id, "lostPart", crashOf(message.boot));
         voteNo(moment, from, id, "has lost its part in a crash", out);
         return;
     }
     if (!branch.worked) {
+        out.givesUp(subjectOf(id));
         voteNo(moment, from, id, "has not done its part", out);
         return;
     }
     if (auto objection = objectionTo(branch); !objection.empty()) {
+        markFailure(out, id, "objection");
         voteNo(moment, from, id, std::move(objection), out);
         return;
     }
@@ -51,6 +57,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
         out.send(from, VoteReadOnly{id});
         m_branches.erase(found);
         m_readOnly.insert(id);
+        out.ends(subjectOf(id));
         release(moment, id, out);
         return;
     }
@@ -61,6 +68,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
     branch.phase = Phase::InDoubt;
     branch.since = moment.now;
     out.note("votes yes on transaction {}, and may no longer abort it alone", id);
+    out.waits(subjectOf(id), "decision", from);
     out.send(from, VoteYes{id});
     out.arm(Timer::Inquiry, patienceOf(branch), id);
     if (makes(Mistake::ReleasesAtPrepare)) {
@@ -111,6 +119,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId, const Abort& messag
         return;
     }
     if (found != m_branches.end()) {
+        out.ends(subjectOf(id));
         m_branches.erase(found);
         out.disarm(Timer::Idle, id);
         out.disarm(Timer::Lock, id);
@@ -139,6 +148,7 @@ void TwoPhaseCommit::conclude(const Moment& moment, TransactionId id, Outcome ou
     out.note("transaction {} is {}", id, describe::nameOf(outcome));
     if (branch.heuristic && *branch.heuristic != outcome) {
         m_damages[id] = *branch.heuristic;
+        out.infers({"damage", 0}, "", {"guess", id});
         out.note("heuristic damage: an operator had decided that transaction {} was {} here", id,
                  describe::nameOf(*branch.heuristic));
     } else if (!branch.heuristic && outcome == Outcome::Committed) {
@@ -147,6 +157,7 @@ void TwoPhaseCommit::conclude(const Moment& moment, TransactionId id, Outcome ou
     m_outcomes[id] = outcome;
     m_branches.erase(found);
     m_terminations.erase(id);
+    out.ends(subjectOf(id));
     out.disarm(Timer::Inquiry, id);
     out.disarm(Timer::Reports, id);
     acknowledge(id, outcome, out);
@@ -190,6 +201,7 @@ void TwoPhaseCommit::forgetBelow(const Moment& moment, NodeId coordinator, Trans
     }
     for (const auto id : orphans) {
         out.note("aborts transaction {}: its coordinator has forgotten it", id);
+        out.ends(subjectOf(id));
         m_branches.erase(id);
         out.disarm(Timer::Idle, id);
         out.disarm(Timer::Lock, id);

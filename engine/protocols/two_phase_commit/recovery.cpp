@@ -15,6 +15,7 @@ void TwoPhaseCommit::recoverCoordinator(const Moment& moment, const Durable& dis
     m_numbers = disk.numbers + block * parameters().coordinators;
     out.write(NumbersRecord{m_numbers});
     m_sessions = disk.sessions;
+    out.learns(crashOf(), "");
     for (const auto& [id, pact] : disk.pacts) {
         auto& transaction = m_transactions[id];
         transaction.request = pact.request;
@@ -31,6 +32,10 @@ void TwoPhaseCommit::recoverCoordinator(const Moment& moment, const Durable& dis
             : *pact.outcome == Outcome::Committed ? Phase::Committing
                                                   : Phase::Aborting;
         enter(moment, transaction, phase);
+        if (!pact.outcome) {
+            out.continuesAs(pact.request, subjectOf(id));
+            markFailure(out, id, "undecided", crashOf());
+        }
     }
     for (const auto& [id, pact] : disk.pacts) {
         if (!pact.outcome && is(Variant::PresumedCommit)) {
@@ -41,6 +46,7 @@ void TwoPhaseCommit::recoverCoordinator(const Moment& moment, const Durable& dis
             out.note("has decided on transaction {}, and tells it again", id);
         } else {
             out.note("does not know how transaction {} ended, and asks", id);
+            markRound(out, id, "outcome", m_transactions.at(id));
         }
         retry(moment, id, out);
     }
@@ -64,6 +70,7 @@ void TwoPhaseCommit::recoverParticipant(const Moment& moment, const Durable& dis
         install(start.values, m_store);
     }
     out.write(std::move(start));
+    out.learns(crashOf(disk.boot), "");
     for (const auto& [id, part] : disk.prepared) {
         auto& branch = m_branches[id];
         branch.phase = Phase::InDoubt;
@@ -73,6 +80,8 @@ void TwoPhaseCommit::recoverParticipant(const Moment& moment, const Durable& dis
         branch.recovered = true;
         branch.writes = part.writes;
         branch.participants = part.participants;
+        out.learns(subjectOf(id), "");
+        out.waits(subjectOf(id), "decision", m_placement->coordinatorOf(id));
         for (const auto& [key, value] : part.writes) {
             locking().request({id, id, key, true}, moment.now);
         }

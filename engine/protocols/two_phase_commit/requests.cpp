@@ -112,6 +112,7 @@ void TwoPhaseCommit::begin(const Moment& moment, Rerun wanted, Out& out)
     } else {
         out.note("begins again: transaction {} is as old as {} was", id, wanted.age);
     }
+    out.continuesAs(wanted.request, subjectOf(id));
     out.arm(Timer::Work, parameters().workTimeout, id);
     nextStep(moment, id, out);
 }
@@ -168,6 +169,8 @@ void TwoPhaseCommit::request(const Moment& moment, RequestId id, const Heuristic
     }
     auto& [transaction, branch] = *found;
     out.write(HeuristicRecord{transaction, heuristic.outcome});
+    out.ends(subjectOf(transaction));
+    out.learns({"guess", transaction}, "");
     out.note("an operator decides that transaction {} is {}", transaction,
              describe::nameOf(heuristic.outcome));
     if (heuristic.outcome == Outcome::Committed) {

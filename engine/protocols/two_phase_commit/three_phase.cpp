@@ -15,6 +15,7 @@ void TwoPhaseCommit::preCommit(const Moment& moment, TransactionId id, Out& out)
     auto& transaction = m_transactions.at(id);
     enter(moment, transaction, Phase::PreCommitting);
     out.note("all voted yes: transaction {} is going to be committed", id);
+    markRound(out, id, "preCommit", transaction);
     for (const auto& [node, part] : transaction.parts) {
         if (part.vote == Ballot::Yes) {
             out.send(node, PreCommit{id});
@@ -55,6 +56,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
     const auto id = message.transaction;
     if (auto* transaction = find(id, {Phase::PreCommitting})) {
         transaction->parts[from].ready = true;
+        out.hears(subjectOf(id), from);
         const bool all =
             std::all_of(transaction->parts.begin(), transaction->parts.end(), [](const auto& each) {
                 return each.second.vote != Ballot::Yes || each.second.ready;
@@ -104,6 +106,7 @@ void TwoPhaseCommit::terminate(const Moment& moment, TransactionId id, Out& out)
     auto& branch = m_branches.at(id);
     out.arm(Timer::Inquiry, patienceOf(branch), id);
     const auto coordinator = m_placement->coordinatorOf(id);
+    markTermination(id, branch, out);
     if (branch.recovered && *branch.participants.begin() != self()) {
         out.note("is in doubt about transaction {}, and asks", id);
         out.send(coordinator, AskDecision{id});
@@ -127,6 +130,21 @@ void TwoPhaseCommit::terminate(const Moment& moment, TransactionId id, Out& out)
     }
     out.arm(Timer::Reports, parameters().voteTimeout, id);
     judgeReports(moment, id, false, out);
+}
+
+void TwoPhaseCommit::markTermination(TransactionId id, const Branch& branch, Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    auto asked = branch.participants;
+    asked.erase(self());
+    if (branch.recovered) {
+        asked.insert(m_placement->coordinatorOf(id));
+    } else {
+        out.givesUp(subjectOf(id));
+    }
+    out.waits(subjectOf(id), "states", asked, asked.size(), {"state", id});
 }
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const AskState& message, Out& out)
@@ -162,6 +180,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const StateRep
         return;
     }
     termination->second.reports[from] = message.standing;
+    out.hears(subjectOf(message.transaction), from);
     judgeReports(moment, message.transaction, false, out);
 }
 
@@ -246,6 +265,11 @@ void TwoPhaseCommit::hearFromParticipant(const Moment& moment, TransactionId id,
         return;
     }
     if (outcome == Outcome::Aborted) {
+        if (transaction->phase == Phase::Recovering) {
+            markFailure(out, id, "undecided", crashOf());
+        } else {
+            markToldFailure(out, id);
+        }
         abort(moment, id, Reason::Recovered, out);
         return;
     }

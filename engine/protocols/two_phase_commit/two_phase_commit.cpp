@@ -84,6 +84,7 @@ void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId ab
     switch (timer) {
     case Timer::Work:
         if (find(about, {Phase::Working}) != nullptr) {
+            out.givesUp(subjectOf(about));
             abort(moment, about, Reason::Silence, out);
         }
         break;
@@ -92,6 +93,7 @@ void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId ab
         break;
     case Timer::Votes:
         if (find(about, {Phase::Collecting}) != nullptr) {
+            out.givesUp(subjectOf(about));
             abort(moment, about, Reason::Silence, out);
         } else if (find(about, {Phase::PreCommitting}) != nullptr) {
             commit(moment, about, out); // A silent participant has crashed, and will ask.
@@ -101,6 +103,8 @@ void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId ab
         if (const auto rerun = m_reruns.find(about); rerun != m_reruns.end()) {
             auto again = std::move(rerun->second);
             m_reruns.erase(rerun);
+            out.ends(subjectOf(about));
+            out.infers(again.request, "", subjectOf(about));
             begin(moment, std::move(again), out);
         }
         break;

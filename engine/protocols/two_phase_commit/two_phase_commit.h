@@ -2,6 +2,7 @@
 
 #include "engine/node/hosted.h"
 #include "engine/protocols/two_phase_commit/locks.h"
+#include "engine/protocols/two_phase_commit/marks.h"
 #include "engine/protocols/two_phase_commit/placement.h"
 #include "engine/protocols/two_phase_commit/state.h"
 
@@ -96,6 +97,7 @@ private:
     void execute(Branch&) const;
     void giveUp(const Moment&, TransactionId, Reason, Out&);
     void release(const Moment&, TransactionId, Out&);
+    void markBlocked(const LockRequest&, Out&);
 
     // coordinator.cpp: votes, and the participants that must be told the decision
     void prepare(const Moment&, TransactionId, Out&);
@@ -141,6 +143,7 @@ private:
     void onMessage(const Moment&, NodeId, const AskState&, Out&);
     void onMessage(const Moment&, NodeId, const StateReport&, Out&);
     void terminate(const Moment&, TransactionId, Out&);
+    void markTermination(TransactionId, const Branch&, Out&) const;
     void judgeReports(const Moment&, TransactionId, bool waitedLongEnough, Out&);
     void settle(const Moment&, TransactionId, Outcome, Out&);
     void hearFromParticipant(const Moment&, TransactionId, Outcome, Out&);

@@ -42,7 +42,9 @@ void TwoPhaseCommit::nextStep(const Moment& moment, TransactionId id, Out& out)
         return;
     }
     ++transaction.step;
-    transaction.parts[m_placement->ownerOf(keyOf(transaction.operations[transaction.done]))];
+    const auto owner = m_placement->ownerOf(keyOf(transaction.operations[transaction.done]));
+    transaction.parts[owner];
+    out.waits(subjectOf(id), "work", owner);
     sendStep(id, transaction, out);
     out.arm(Timer::Retry, parameters().retry, id);
 }
@@ -97,6 +99,12 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const WorkFail
     if (transaction->phase == Phase::Working) {
         part->second.vote = Ballot::No; // It has aborted its part and need not be told.
     }
+    if (message.reason == Reason::Silence) { // Its first answer may have been lost.
+        out.givesUp(subjectOf(message.transaction));
+        out.learns(subjectOf(message.transaction), "");
+    } else {
+        markToldFailure(out, message.transaction);
+    }
     // The participant may have sent this before a crash, repeated the work after it, and be voting
     // yes now. So it must acknowledge the decision.
     abort(moment, message.transaction, message.reason, out);
@@ -130,6 +138,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Work& me
         // It began this work before its last boot. The locks are lost, and the values that it read
         // may have changed.
         out.refusesBecause("has lost its part in a crash");
+        markFailure(out, id, "lostPart", crashOf(message.boot));
         out.send(from, WorkFailed{id, Reason::Restarted});
         return;
     }
@@ -173,9 +182,13 @@ void TwoPhaseCommit::proceed(const Moment& moment, TransactionId id, Out& out)
                      "for an older one",
                      id, wanted.key);
             out.refusesBecause("an older transaction has {}", wanted.key);
+            if (out.isMarking()) {
+                markFailure(out, id, "lock", subjectOf(locking().blockerOf(wanted)));
+            }
             giveUp(moment, id, Reason::Died, out);
             return;
         }
+        markBlocked(wanted, out);
         if (branch.phase != Phase::Blocked) {
             branch.phase = Phase::Blocked;
             branch.since = moment.now;
@@ -196,6 +209,7 @@ void TwoPhaseCommit::proceed(const Moment& moment, TransactionId id, Out& out)
         out.disarm(Timer::Lock, id);
     }
     execute(branch);
+    out.waits(subjectOf(id), "prepare", m_placement->coordinatorOf(id));
     out.send(m_placement->coordinatorOf(id), Worked{id, branch.step, m_boot, branch.answer});
 }
 
@@ -273,6 +287,9 @@ void TwoPhaseCommit::giveUp(const Moment& moment, TransactionId id, Reason reaso
         out.note("aborts transaction {}: nothing was heard of it for too long", id);
         out.refusesBecause("it has aborted transaction {}", id);
     }
+    if (reason != Reason::Died) {
+        out.givesUp(subjectOf(id));
+    }
     m_branches.erase(found);
     m_outcomes[id] = Outcome::Aborted;
     out.disarm(Timer::Idle, id);
@@ -283,11 +300,23 @@ void TwoPhaseCommit::giveUp(const Moment& moment, TransactionId id, Reason reaso
 
 void TwoPhaseCommit::release(const Moment& moment, TransactionId id, Out& out)
 {
+    const auto behind = out.isMarking() ? locking().blockedBy(id) : std::vector<LockRequest>();
     for (const auto next : locking().release(id, moment.now)) {
         if (const auto branch = m_branches.find(next);
             branch != m_branches.end() && branch->second.phase == Phase::Blocked) {
             proceed(moment, next, out);
         }
+    }
+    for (const auto& wanted : behind) {
+        markBlocked(wanted, out);
+    }
+}
+
+void TwoPhaseCommit::markBlocked(const LockRequest& wanted, Out& out)
+{
+    if (out.isMarking() && locking().isWaiting(wanted)) {
+        out.waitsBehind(subjectOf(wanted.transaction), "lock",
+                        subjectOf(locking().blockerOf(wanted)));
     }
 }
 

@@ -1,0 +1,54 @@
+#pragma once
+
+#include "engine/node/marks.h"
+#include "engine/protocols/two_phase_commit/state.h"
+
+/// The subjects of marks, and the marks that several files make.
+namespace lightcone::protocols::two_phase_commit {
+
+constexpr node::Subject subjectOf(TransactionId id)
+{
+    return {"transaction", id};
+}
+
+/// Its ground is the crash that ended this boot. A coordinator does not count its boots.
+constexpr node::Subject crashOf(std::uint64_t boot = 0)
+{
+    return {"crash", boot};
+}
+
+/// The transaction fails because of `ground`, whatever it has waited for before.
+inline void markFailure(node::Marker& out, TransactionId id, std::string_view what,
+                        node::Subject ground = {})
+{
+    out.ends(subjectOf(id));
+    out.infers(subjectOf(id), what, ground);
+}
+
+/// It fails for the same reason as on the sender of this step's message.
+inline void markToldFailure(node::Marker& out, TransactionId id)
+{
+    out.ends(subjectOf(id));
+    out.learns(subjectOf(id), "");
+}
+
+/// The coordinator waits for the participants that still take part. One is enough to tell it an
+/// outcome that it has lost.
+inline void markRound(node::Marker& out, TransactionId id, std::string_view what,
+                      const Transaction& transaction)
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    std::vector<NodeId> asked;
+    asked.reserve(transaction.parts.size());
+    for (const auto& [node, part] : transaction.parts) {
+        if (part.vote != Ballot::ReadOnly) {
+            asked.push_back(node);
+        }
+    }
+    out.waits(subjectOf(id), what, asked,
+              transaction.phase == Phase::Recovering ? 1 : asked.size());
+}
+
+} // namespace lightcone::protocols::two_phase_commit

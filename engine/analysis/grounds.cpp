@@ -58,12 +58,15 @@ CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool
     }
     const Visit visit(*this, topic);
     const auto other = m_in.marks.otherOf(topic, *mark);
-    if (mark->kind == MarkKind::ContinuesAs) {
+    if (mark->kind == MarkKind::ContinuesAs && mark->needed == 0) {
         return why(other, m_in.marks.before(other, now + Duration(1)), now);
     }
     Way way{hasFailed ? timeOf(*mark) : std::max(timeOf(*mark), now - recent), now};
     if (!hasFailed && now - way.floor < shortest) {
         return within(waitOf(topic, *mark), {});
+    }
+    if (mark->kind == MarkKind::ContinuesAs) {
+        spendAnywhere(way, other, {});
     }
     addCrash(way, topic.node, timeOf(*mark), EventId(mark->step));
     if (mark->kind == MarkKind::Waits) {

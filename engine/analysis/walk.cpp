@@ -113,7 +113,9 @@ void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId clos
     }
     if (mark != nullptr && mark->kind == MarkKind::ContinuesAs) {
         const auto other = m_in.marks.otherOf(topic, *mark);
-        if (!isVisiting(other)) {
+        if (mark->needed > 0) {
+            spendAnywhere(way, other, closing);
+        } else if (!isVisiting(other)) {
             spend(way, other, closing);
         }
     }
@@ -200,6 +202,34 @@ void Walk::spendBehind(Way& way, const Topic& topic, Entries entries, EventId cl
         }
     }
     way.add(way.floor, std::move(own));
+}
+
+/// Work that is handed on no longer depends on the nodes that it has left.
+void Walk::spendAnywhere(Way& way, const Topic& topic, EventId closing)
+{
+    while (!way.isDone() && mayGoOn()) {
+        const Mark* newest = nullptr;
+        Entries entries;
+        for (const auto& member : m_in.trace.about().members) {
+            const auto there = topic.on(member.id);
+            const auto all =
+                closing ? m_in.marks.before(there, closing) : m_in.marks.before(there, way.reached);
+            const auto* wait = waitAfter(all);
+            if (wait != nullptr && (newest == nullptr || wait->step > newest->step)) {
+                newest = wait;
+                entries = all;
+            }
+        }
+        if (newest == nullptr) {
+            return;
+        }
+        const auto there = topic.on(m_in.trace[EventId(newest->step)].node);
+        const Visit visit(*this, there);
+        auto part = way.backTo(timeOf(*newest));
+        spendWait(part, there, entries, closing);
+        way.add(std::move(part));
+        closing = EventId(newest->step);
+    }
 }
 
 /// Goes back along the messages that led to a step, until a timer or a client began them.

@@ -87,6 +87,7 @@ private:
     void spendWait(Way&, const Topic&, Entries, EventId closing);
     void spendRest(Way&, const Topic&, Entries, EventId closing);
     void spendBehind(Way&, const Topic&, Entries, EventId closing);
+    void spendAnywhere(Way&, const Topic&, EventId closing);
     void followTriggers(Way&, const Topic&, EventId step);
     void addJointCauses(Way&, const Stall&);
     void travel(Way&, EventId send);

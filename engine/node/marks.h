@@ -123,6 +123,15 @@ public:
         mark(MarkKind::ContinuesAs, subject, {}, other);
     }
 
+    /// It continues as work that nodes hand on to each other. That work is wherever the newest of
+    /// its open waits is.
+    void follows(Subject subject, Subject other)
+    {
+        if (isMarking()) {
+            m_sink->add({MarkKind::ContinuesAs, subject, {}, other, {}, 1}); // on any one node
+        }
+    }
+
     /// It waits for a timer, although nothing has failed.
     void sleeps(Subject subject, std::string_view what) { mark(MarkKind::Sleeps, subject, what); }
 

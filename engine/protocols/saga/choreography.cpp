@@ -82,6 +82,7 @@ void Saga::tryForward(const Moment& moment, Attempt attempt, Out& out)
     const auto call = callOf(attempt);
     const auto& step = call.stepPlan();
     auto outcome = act(moment, call);
+    markStep(call, outcome, out);
     if (outcome.came == Came::Failed || outcome.came == Came::Busy) {
         out.note("saga {}: {} is not done: {}", call.saga, step.name, outcome.reason);
         const bool retriable =
@@ -175,6 +176,8 @@ void Saga::retryLater(const Moment& moment, const Attempt& attempt, std::uint32_
         kept->post = post;
     }
     const auto& step = callOf(attempt).stepPlan();
+    out.infers(subjectOf(attempt.saga), "", forwardOf(attempt.saga));
+    out.sleeps(subjectOf(attempt.saga), attempt.undo ? "undoAgain" : "again");
     out.arm(Timer::Retry, pauseOf(m_plan->policyOf(step), count, moment.dice), timerOf(attempt));
 }
 
@@ -206,6 +209,7 @@ void Saga::parkHere(const Attempt& attempt, const Call& call, const std::string&
     out.note("alarm: the compensation of {} of saga {} has failed {} times ({}): it is parked for "
              "a person",
              call.stepPlan().name, call.saga, attempt.failures, reason);
+    out.sleeps(subjectOf(call.saga), "parked");
     commit(outcome, out);
     std::erase_if(m_attempts, [&](const Attempt& each) {
         return each.saga == attempt.saga && each.step == attempt.step;
@@ -262,7 +266,7 @@ void Saga::post(Commit& commit, NodeId to, Event event)
     commit.posts.push_back({number, to, std::move(event), 0});
 }
 
-void Saga::tell(const Moment& moment, const std::vector<Post>& posts, Out& out)
+void Saga::tell(const Moment& moment, const std::vector<Post>& posts, Out& out, bool isRestart)
 {
     for (const auto& post : posts) {
         if (post.to == self()) {
@@ -270,6 +274,7 @@ void Saga::tell(const Moment& moment, const std::vector<Post>& posts, Out& out)
             continue;
         }
         std::visit([&](const auto& held) { out.send(post.to, held); }, post.event);
+        markPost(post, isRestart, out);
         out.arm(Timer::Resend, parameters().timeout, post.number);
     }
 }
@@ -287,9 +292,9 @@ void Saga::hear(NodeId to, SagaId saga, std::uint64_t post, Out& out)
 
 void Saga::onMessage(const Moment&, NodeId, const Heard& message, Out& out)
 {
-    const bool there = std::any_of(m_outbox.begin(), m_outbox.end(),
-                                   [&](const Post& each) { return each.number == message.post; });
-    if (there) {
+    const auto found = std::ranges::find(m_outbox, message.post, &Post::number);
+    if (found != m_outbox.end()) {
+        markHeard(*found, out);
         const Posts heard{{}, {message.post}};
         shelf().post(heard);
         out.write(heard, node::Sync::Lazy);
@@ -327,6 +332,11 @@ bool Saga::withdrawNext(const Moment& moment, const Post& waiting, Out& out)
     }
     out.note("saga {}: {} does not hear that {} is done: {} is withdrawn, unless it has run",
              done->saga, m_plan->nameOf(waiting.to), done->step, next.name);
+    if (const auto* own = entry(done->saga, static_cast<std::uint32_t>(*index));
+        own != nullptr && own->state == EntryState::Done) {
+        out.misses(forwardOf(done->saga), "handOn", waiting.to,
+                   waiting.tries * parameters().timeout);
+    }
     Commit made;
     post(made, waiting.to,
          Withdraw{done->saga, next.name, done->type, done->values, belowOf(done->saga), 0});
@@ -389,6 +399,9 @@ void Saga::undoNext(const Moment& moment, NodeId from, const Told& event, bool r
         hear(from, event.saga, event.post, out);
         return;
     }
+    if (from != self()) {
+        markToldFailure(out, event.saga);
+    }
     Attempt wanted;
     wanted.saga = event.saga;
     wanted.step = *mine;
@@ -422,6 +435,7 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Withdraw& message, O
     }
     m_focus = message.saga;
     out.note("saga {}: {} is withdrawn before it ran", message.saga, message.step);
+    markToldFailure(out, message.saga);
     auto outcome = undoUnrun(*call);
     if (!outcome.commit) {
         // With the mistake, nothing is remembered, but the event is sent.
@@ -466,6 +480,7 @@ void Saga::endWhatFailed(SagaId saga, Out& out)
         first != nullptr && first->state != EntryState::Done && first->state != EntryState::Parked;
     if (run != nullptr && run->open() && gone) {
         run->reason = first->reason;
+        out.infers(run->request, "", forwardOf(saga));
         finish(*run, SagaState::Compensated, out);
     }
 }
@@ -490,7 +505,7 @@ void Saga::wakeUp(const Moment& moment, Out& out)
         }
     }
     const auto posts = m_outbox;
-    tell(moment, posts, out);
+    tell(moment, posts, out, true);
 }
 
 } // namespace lightcone::protocols::saga

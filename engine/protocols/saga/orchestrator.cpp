@@ -29,6 +29,7 @@ void Saga::begin(const Moment& moment, RequestId request, const SagaPlan& plan, 
         out.write(SagaBegins{run});
     }
     out.note("begins saga {}: {}", run.saga, run.type);
+    markRun(run, out);
     if (!m_plan->isOrchestrated()) {
         begin(moment, m_runs.back(), out);
         return;
@@ -58,6 +59,9 @@ void Saga::advance(const Moment& moment, Run& run, Out& out)
 void Saga::ask(const Moment&, Run& run, Out& out)
 {
     const auto& step = stepOf(run);
+    if (run.failedTry == run.tries) { // After silence, the same wait goes on.
+        out.waits(forwardOf(run.saga), "step", m_plan->nodeOf(step));
+    }
     ++run.tries;
     run.steps[run.at].state = StepState::Asked;
     out.send(m_plan->nodeOf(step),
@@ -80,6 +84,8 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Done& message, Out
     }
     if (run->steps[run->at].state == StepState::Undoing) {
         out.note("saga {}: {} had run before it could be withdrawn", run->saga, message.step);
+        out.ends(subjectOf(run->saga));
+        out.continuesAs(subjectOf(run->saga), forwardOf(run->saga));
     }
     completeStep(moment, *run, message.values, out);
 }
@@ -88,6 +94,7 @@ void Saga::completeStep(const Moment& moment, Run& run, const Values& values, Ou
 {
     out.disarm(Timer::Answer, run.saga);
     out.disarm(Timer::BackOff, run.saga);
+    out.ends(forwardOf(run.saga));
     // If the log loses a step, the step is requested and answered again. But to undo the saga from
     // there, the node must know all later steps: so this one is on disk before the next step is
     // requested. After the pivot, nothing is undone.
@@ -155,6 +162,9 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
     }
     const auto why = fmt::format("{}: {}", message.step, message.reason);
     if (message.verdict == Verdict::Declined) {
+        if (run->steps[run->at].state == StepState::Asked) { // else it was given up before
+            markToldFailure(out, run->saga);
+        }
         run->steps[run->at].state = StepState::Refused;
         // With the mistake, the step that was declined is undone like those before it.
         const bool itself = makes(Mistake::CompensatesUnrun);
@@ -162,6 +172,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
     } else if (run->steps[run->at].state == StepState::Asked && message.tryNumber == run->tries
                && run->failedTry < run->tries) {
         run->failedTry = run->tries; // The network may duplicate it.
+        markToldFailure(out, run->saga);
         tryAgainOrGiveUp(moment, *run, why, out);
     } else {
         out.ignoresBecause("it answers an earlier attempt");
@@ -187,9 +198,18 @@ void Saga::tryAgainOrGiveUp(const Moment& moment, Run& run, const std::string& r
     const bool enough = run.tries > m_plan->policyOf(step).retries;
     const bool retriable =
         step.kind == StepKind::Retriable && !makes(Mistake::CompensatesAfterPivot);
+    const bool isAnswered = run.failedTry == run.tries;
     if (retriable || !enough) {
+        if (isAnswered) {
+            out.backsOff(forwardOf(run.saga), "again");
+        }
         pause(moment, run, out);
-    } else if (step.kind == StepKind::Pivot) {
+        return;
+    }
+    if (!isAnswered) {
+        out.givesUp(forwardOf(run.saga));
+    }
+    if (step.kind == StepKind::Pivot) {
         withdraw(moment, run, reason, out);
     } else {
         // It may have run anyway, or may run later, so it is undone too.
@@ -224,6 +244,8 @@ void Saga::withdraw(const Moment&, Run& run, const std::string& reason, Out& out
         out.note("saga {} gives up {}, unless it has run", run.saga, reason);
         run.steps[run.at].state = StepState::Undoing;
         run.reason = reason;
+        out.infers(subjectOf(run.saga), "", forwardOf(run.saga));
+        out.waits(subjectOf(run.saga), "withdraw", m_plan->nodeOf(step));
         run.tries = 0;
         run.failedTry = 0;
     }
@@ -244,6 +266,7 @@ void Saga::finish(Run& run, SagaState state, Out& out)
     }
     out.note("saga {} is {}{}", run.saga, describe::nameOf(state),
              run.reason.empty() ? "" : " because of " + run.reason);
+    out.ends(subjectOf(run.saga));
     answer(run, out);
 }
 

@@ -14,6 +14,7 @@ void Saga::turnBack(const Moment& moment, Run& run, std::uint32_t end, bool unsu
     out.disarm(Timer::Answer, run.saga);
     out.disarm(Timer::BackOff, run.saga);
     out.note("saga {} is undone because of {}", run.saga, reason);
+    out.infers(subjectOf(run.saga), "", forwardOf(run.saga));
     // This decision must survive a crash: continuing forward over undone steps would be neither of
     // the two sequences.
     log(run, SagaTurns{run.saga, end, unsure, reason}, node::Sync::Forced, out);
@@ -60,6 +61,9 @@ void Saga::unwind(const Moment& moment, Run& run, Out& out)
 void Saga::askUndo(const Moment&, Run& run, Out& out)
 {
     const auto& step = stepOf(run);
+    if (run.failedTry == run.tries) { // After silence, the same wait goes on.
+        out.waits(subjectOf(run.saga), "undo", m_plan->nodeOf(step));
+    }
     ++run.tries;
     run.steps[run.at].state = StepState::Undoing;
     out.send(
@@ -115,6 +119,7 @@ void Saga::onMessage(const Moment& moment, NodeId, const CompensationFailed& mes
     if (run->failures > m_plan->policyOf(stepOf(*run)).retries) {
         park(*run, message.reason, out);
     } else {
+        out.sleeps(subjectOf(run->saga), "undoAgain");
         pause(moment, *run, out);
     }
 }
@@ -129,6 +134,7 @@ void Saga::park(Run& run, const std::string& reason, Out& out)
              "a person",
              stepOf(run).name, run.saga, run.failures, reason);
     log(run, SagaParks{run.saga, run.at, run.tries, reason}, node::Sync::Forced, out);
+    out.sleeps(subjectOf(run.saga), "parked");
     answer(run, out);
 }
 

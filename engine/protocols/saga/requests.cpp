@@ -202,6 +202,7 @@ void Saga::request(const Moment& moment, RequestId id, const Cancel& cancel, Out
     }
     accept(id, run->saga, out);
     const std::string reason = "a client cancels it";
+    markToldFailure(out, run->saga, "cancelled");
     if (stepOf(*run).kind == StepKind::Pivot) {
         out.disarm(Timer::BackOff, run->saga);
         withdraw(moment, *run, reason, out);
@@ -254,6 +255,7 @@ void Saga::lookAfter(const Moment& moment, RequestId id, SagaId saga, bool byHan
                 out);
         }
         log(*run, SagaResumes{saga, byHand}, node::Sync::Forced, out);
+        out.waits(subjectOf(saga), "undo", m_plan->nodeOf(stepOf(*run)));
         askUndo(moment, *run, out);
         return;
     }

@@ -30,6 +30,7 @@ void Saga::onStart(const Moment& moment, const Durable& disk, Out& out)
     m_below = disk.below;
     m_below.resize(m_plan->origins.size());
     settleWhatEnded(out);
+    markRestart(out);
     if (orchestrates()) {
         resumeAfterCrash(moment, out);
     } else if (!m_plan->isOrchestrated()) {

@@ -2,6 +2,7 @@
 
 #include "engine/node/hosted.h"
 #include "engine/protocols/saga/durable.h"
+#include "engine/protocols/saga/marks.h"
 #include "engine/protocols/saga/plan.h"
 #include "engine/protocols/saga/transaction.h"
 
@@ -176,7 +177,7 @@ private:
                                                            bool ran) const;
     void endWhatFailed(SagaId, Out&);
     void post(Commit&, NodeId to, Event);
-    void tell(const Moment&, const std::vector<Post>&, Out&);
+    void tell(const Moment&, const std::vector<Post>&, Out&, bool isRestart = false);
     void hear(NodeId to, SagaId, std::uint64_t post, Out&);
     void onEvent(const Moment&, NodeId, const Done&, Out&);
     void onEvent(const Moment&, NodeId, const Failed&, Out&);
@@ -208,6 +209,14 @@ private:
     void accept(RequestId, SagaId, Out&);
     [[nodiscard]] std::optional<std::string> fill(const SagaPlan&, Values&) const;
     static void answer(const Run&, Out&);
+
+    // marks.cpp
+    void markRun(const Run&, Out&) const;
+    void markStep(const Call&, const Outcome&, Out&) const;
+    void markLocks(SagaId, Out&) const;
+    void markRestart(Out&) const;
+    void markPost(const Post&, bool isRestart, Out&) const;
+    void markHeard(const Post&, Out&) const;
 
     // saga.cpp
     void show();

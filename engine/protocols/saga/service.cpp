@@ -66,6 +66,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Execute& message, 
         return; // The saga is over: nobody waits for an answer.
     }
     auto outcome = act(moment, *call);
+    markStep(*call, outcome, out);
     commit(outcome, out);
     m_focus = message.saga;
     if (outcome.came == Outcome::Came::Done) {

@@ -1,0 +1,162 @@
+#include "engine/protocols/saga/saga.h"
+
+#include <algorithm>
+
+// The marks that take more than a line.
+namespace lightcone::protocols::saga {
+namespace {
+
+/// A saga's semantic locks on this service.
+constexpr node::Subject locksOf(SagaId saga)
+{
+    return {"locks", saga};
+}
+
+/// Choreographed: what will release them. First the saga itself, then a Confirm for that service.
+constexpr node::Subject releaseOf(SagaId saga, NodeId service)
+{
+    return {"release", saga * mostServices + service.value};
+}
+
+/// Choreographed: these two wait for the acknowledgement of an event, wherever the saga is by now.
+constexpr node::Subject undoingOf(SagaId saga)
+{
+    return {"undoing", saga};
+}
+
+constexpr node::Subject withdrawalOf(SagaId saga)
+{
+    return {"withdrawal", saga};
+}
+
+/// The receiver of an event acts at once, so none of its own waits holds the event up.
+constexpr node::Subject receipt{"receipt", 0};
+
+SagaId sagaOf(const Post& post)
+{
+    return std::visit([](const auto& event) { return event.saga; }, post.event);
+}
+
+template <class... Events>
+bool tells(const Post& post)
+{
+    return (std::holds_alternative<Events>(post.event) || ...);
+}
+
+} // namespace
+
+void Saga::markStep(const Call& call, const Outcome& outcome, Out& out) const
+{
+    using Came = Outcome::Came;
+    if (!out.isMarking()) {
+        return;
+    }
+    const auto forward = forwardOf(call.saga);
+    if (call.tryNumber > 1) {
+        out.ends(forward);
+        out.ends(subjectOf(call.saga));
+    }
+    if (outcome.came == Came::Busy) {
+        out.infers(forward, "lock",
+                   locksOf(holderOf(call.stepPlan().action, *call.values, m_records, call.saga)));
+    } else if (outcome.came != Came::Done) {
+        out.infers(forward, outcome.came == Came::Failed ? "failed" : "declined");
+    } else if (parameters().semanticLock && outcome.commit
+               && call.stepPlan().kind == StepKind::Compensatable) {
+        markLocks(call.saga, out);
+        if (!m_plan->isOrchestrated()) {
+            out.follows(releaseOf(call.saga, self()), subjectOf(call.saga));
+        }
+    }
+}
+
+void Saga::markLocks(SagaId saga, Out& out) const
+{
+    if (m_plan->isOrchestrated()) {
+        out.waits(locksOf(saga), "holds", Plan::orchestrator, subjectOf(saga));
+    } else {
+        out.follows(locksOf(saga), releaseOf(saga, self()));
+    }
+}
+
+void Saga::markRestart(Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    for (const auto& run : m_runs) {
+        if (run.open()) {
+            markRun(run, out);
+        }
+    }
+    if (parameters().semanticLock) {
+        for (const auto& [key, record] : m_records) {
+            for (const auto saga : record.pending) {
+                out.learns(locksOf(saga), "");
+                markLocks(saga, out);
+            }
+        }
+    }
+}
+
+void Saga::markRun(const Run& run, Out& out) const
+{
+    if (!orchestrates()) {
+        out.follows(run.request, subjectOf(run.saga));
+        return;
+    }
+    out.continuesAs(run.request, subjectOf(run.saga));
+    if (run.state == SagaState::Running) {
+        out.continuesAs(subjectOf(run.saga), forwardOf(run.saga));
+    } else if (run.state == SagaState::Parked) {
+        out.sleeps(subjectOf(run.saga), "parked");
+    }
+}
+
+/// An event hands the saga on. Sending it again does not: perhaps only the acknowledgement was
+/// lost, and the saga is far ahead. Nor does a Withdraw, unless a crash has ended the wait before
+/// it.
+void Saga::markPost(const Post& post, bool isRestart, Out& out) const
+{
+    if (!out.isMarking() || post.tries > 0) {
+        return;
+    }
+    const auto saga = sagaOf(post);
+    if (tells<Failed, Undone>(post)) {
+        out.infers(subjectOf(saga), "", forwardOf(saga));
+        out.waits(subjectOf(saga), "handBack", post.to, receipt);
+        out.waits(undoingOf(saga), "undoHeard", post.to, receipt);
+    } else if (tells<Over>(post)) {
+        out.waits(subjectOf(saga), "over", post.to, receipt);
+    } else if (tells<Done>(post) || (tells<Withdraw>(post) && isRestart)) {
+        out.waits(subjectOf(saga), "handOn", post.to, receipt);
+    } else if (tells<Confirm>(post) && parameters().semanticLock) {
+        out.waits(releaseOf(saga, post.to), "confirm", post.to, receipt);
+    }
+    if (tells<Withdraw>(post)) {
+        out.waits(withdrawalOf(saga), "withdraw", post.to, receipt);
+    }
+}
+
+/// The saga may have come back to this service before the acknowledgement.
+void Saga::markHeard(const Post& post, Out& out) const
+{
+    if (!out.isMarking() || tells<Confirm>(post)) {
+        return;
+    }
+    const auto saga = sagaOf(post);
+    const bool isNewest = std::ranges::none_of(m_outbox, [&](const Post& each) {
+        return each.number > post.number && sagaOf(each) == saga && !tells<Confirm, Withdraw>(each);
+    });
+    if (tells<Failed, Undone>(post) && isNewest) {
+        out.ends(undoingOf(saga));
+    } else if (tells<Withdraw>(post)) {
+        out.ends(withdrawalOf(saga));
+    }
+    if (isNewest && parkedEntry(saga) == nullptr
+        && std::ranges::count(m_attempts, saga, &Attempt::saga) == 0) {
+        out.ends(subjectOf(saga));
+    }
+}
+
+} // namespace lightcone::protocols::saga

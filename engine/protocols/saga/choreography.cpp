@@ -334,7 +334,7 @@ bool Saga::withdrawNext(const Moment& moment, const Post& waiting, Out& out)
              done->saga, m_plan->nameOf(waiting.to), done->step, next.name);
     if (const auto* own = entry(done->saga, static_cast<std::uint32_t>(*index));
         own != nullptr && own->state == EntryState::Done) {
-        out.misses(forwardOf(done->saga), "handOn", waiting.to,
+        out.misses(forwardOf(done->saga), "timeOut", waiting.to,
                    waiting.tries * parameters().timeout);
     }
     Commit made;

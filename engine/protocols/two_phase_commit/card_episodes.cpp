@@ -14,7 +14,7 @@ void describeEpisodes(node::Pictures& pictures)
          "{node} asked {peers} how a transaction had ended",
          {"AskDecision", "Commit", "Abort"}},
         {"rerun", "{node} paused before it tried the transaction again"},
-        {"lock", "transaction {other} was first at a lock on {node}", {}, true},
+        {"lock", "transaction {other} blocked a key on {node}", {}, true},
         {"prepare",
          "{node} kept the locks and waited for {peers} to go on",
          {"Work", "Worked", "Prepare", "Abort"}},
@@ -25,9 +25,9 @@ void describeEpisodes(node::Pictures& pictures)
          "{node} was in doubt and asked the others what they knew",
          {"AskState", "StateReport", "AskDecision", "PreCommit", "PreCommitted", "Commit",
           "Abort"}},
-        {"lostPart", "{node} had begun its part of the transaction"},
-        {"undecided", "{node} had yet to decide"},
-        {"objection", "{node} voted no, because its data did not allow the change"},
+        {"lostPart", "{node} had lost its part of the transaction"},
+        {"undecided", "{node} had left the transaction undecided"},
+        {"objection", "the data on {node} did not allow the change"},
     };
     pictures.failures = {{"Aborted", "", "aborted"}};
     pictures.episodes = {
@@ -38,7 +38,8 @@ void describeEpisodes(node::Pictures& pictures)
           {"subject", "transaction transaction"},
           {"tone", "bad"},
           {"title", "{node} held locks in doubt for {duration}"},
-          {"many", "{node} held locks in doubt, over {duration}"}}},
+          {"many", "{node} held locks in doubt, over {duration}"},
+          {"now", "{node} holds locks in doubt"}}},
         {"deadlock",
          "",
          {{"message", "WorkFailed reason=lockTimeout"},

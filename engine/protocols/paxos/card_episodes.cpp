@@ -4,6 +4,28 @@ namespace lightcone::protocols::paxos {
 
 void describeEpisodes(node::Pictures& pictures)
 {
+    pictures.waits = {
+        {"accept",
+         "{node} waited for a quorum to accept the proposal",
+         {"Accept", "Accepted", "Nack"}},
+        {"order", "{node} had to execute an earlier slot first"},
+        {"window", "{node} had too many open slots"},
+        {"quorum",
+         "{node} waited for a quorum to answer its heartbeats",
+         {"Heartbeat", "Alive", "Accept", "Accepted", "Nack"}},
+        {"heartbeat", "{node} waited for a heartbeat of {peers}", {"Heartbeat", "Accept"}},
+        {"candidate", "{node} waited for {peers} to lead", {"Heartbeat", "Accept"}},
+        {"preVotes", "{node} waited for a quorum to agree to an election", {"Prepare", "Nack"}},
+        {"promises", "{node} waited for the promises of a quorum", {"Prepare", "Promise", "Nack"}},
+        {"noLeader", "{node} knew no leader"},
+        {"deposed", "{node} stepped down"},
+        {"start", "{node} had heard of no leader since it started"},
+        {"election", "{node} waited for an election", {"Prepare", "Heartbeat", "Accept"}},
+        {"ballot", "{node} learned of a higher ballot"},
+        {"behind", "{node} was too far behind to lead"},
+        {"outbid", "{node} was outbid, and waited before its next ballot"},
+        {"noProposer", "{node} was not a proposer"},
+    };
     pictures.episodes = {
         {"duel",
          "mode=single",
@@ -14,6 +36,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"snapshot",
          "",
          {{"message", "SnapshotPiece done"},
+          {"is", "catchUp"},
           {"title", "{node} got a snapshot up to slot {last}"},
           {"many", "{node} got snapshots"}}},
     };

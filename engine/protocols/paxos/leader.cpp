@@ -12,6 +12,7 @@ void Paxos::becomeLeader(const Moment& moment, Out& out)
 {
     m_role = Role::Leader;
     m_leader = self();
+    out.ends(subjects::leader);
     m_peers.clear();
     for (const auto acceptor : otherAcceptors()) {
         m_peers[acceptor] = Peer{moment.now, 0};
@@ -120,6 +121,9 @@ void Paxos::propose(const Moment& moment, Slot first, Slots entries, Out& out)
 {
     const auto last = first + entries.size() - 1;
     accept(first, entries, out);
+    if (out.isMarking()) {
+        markPhase2(first, last, out);
+    }
     for (auto slot = first; slot <= last; ++slot) {
         m_tallies[slot] = Tally{m_ballot, {}, {}};
     }
@@ -204,6 +208,7 @@ void Paxos::checkQuorum(const Moment& moment, Out& out)
     }
     if (!m_plan->quorums.isPhase2(heard)) {
         out.note("no quorum has answered for {}", toText(parameters().electionTimeoutHigh));
+        markSilence(heard, out);
         yield(moment, m_ballot, out);
     }
 }
@@ -242,6 +247,7 @@ void Paxos::followLeader(const Moment& moment, NodeId leader, Out& out)
     m_leaderless.reset();
     if (m_leader != leader) {
         m_leader = leader;
+        out.ends(subjects::leader);
         out.note("follows n{} with ballot {}", leader.value, m_ballot);
     }
     armElection(moment, out);

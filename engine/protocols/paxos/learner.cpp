@@ -42,6 +42,9 @@ void Paxos::count(const Moment& moment, NodeId acceptor, const Accepted& message
             tally = Tally{message.ballot, {}, {}};
         }
         tally.acceptors.insert(acceptor);
+        if (own && out.isMarking()) {
+            markAcceptance(slot, acceptor, tally, out);
+        }
         const auto* mine = entryAt(slot);
         const bool here = mine != nullptr && mine->ballot == message.ballot;
         if (!here && slot - message.first < message.entries.size()) {
@@ -197,6 +200,7 @@ void Paxos::answerDecision(Out& out)
     m_wants = std::move(rest);
     if (m_wants.empty()) {
         m_refusals = 0;
+        out.ends(subjects::decree);
         out.disarm(Timer::BackOff);
     }
 }

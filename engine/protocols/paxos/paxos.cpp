@@ -27,6 +27,7 @@ void Paxos::onStart(const Moment& moment, const Durable& disk, Out& out)
     }
     m_nextSlot = m_chosenIndex + 1;
     m_role = idleRole();
+    markLeaderless("start", out);
     settle(moment, out);
     m_onRecord = disk.ballot != 0;
     if (m_onRecord) {
@@ -55,6 +56,7 @@ void Paxos::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out&
         if (keepsFaith(moment, self())) {
             armElection(moment, out); // Only a timer that a user fires comes this early.
         } else if (m_role != Role::Leader) {
+            markTimeout(moment, out);
             suspectLeader(moment, out);
         }
         break;

@@ -28,6 +28,13 @@ enum class Timer : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Retry, BackOff, CatchUp, PeerReplaced)
 
+/// What the marks are about, besides requests and slots.
+namespace subjects {
+constexpr node::Subject leader{"leader", 0}; ///< why the node has none
+constexpr node::Subject decree{"decree", 0}; ///< the ballots for a single decree
+constexpr node::Subject answer{"answer", 0}; ///< a peer answers at once, whatever else it waits for
+} // namespace subjects
+
 /// A process of Lamport's consensus algorithm: proposer, acceptor and learner as its plan says, for
 /// one decree or a log of them. Sections refer to "Paxos Made Simple" (2001) unless they name "The
 /// Part-Time Parliament" (1998). One source file for each part of the protocol: proposer (phase 1),
@@ -181,6 +188,16 @@ private:
     void want(const Moment&, RequestId, Command, Out&);
     void wantDecree(const Moment&, RequestId, Command, Out&);
     void redirectWants(NodeId leader, Out&);
+
+    // marks.cpp
+    [[nodiscard]] node::Subject subjectOfBallot() const;
+    [[nodiscard]] node::Subject subjectOf(Slot) const;
+    void markTimeout(const Moment&, Out&) const;
+    void markLeaderless(std::string_view learned, Out&) const;
+    void markPhase1(std::string_view what, Out&) const;
+    void markPhase2(Slot first, Slot last, Out&) const;
+    void markAcceptance(Slot, NodeId acceptor, const Tally&, Out&) const;
+    void markSilence(const NodeSet& heard, Out&) const;
 
     [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] bool isSingle() const { return parameters().mode == Mode::Single; }

@@ -44,6 +44,11 @@ bool Quorums::isPhase2(const NodeSet& nodes) const
     return (m_columns == 0 ? count(nodes) : mostInColumn(nodes)) >= m_phase2;
 }
 
+std::size_t Quorums::fewestToBlock(std::uint32_t size) const
+{
+    return m_columns == 0 ? m_acceptors.size() + 1 - size : m_acceptors.size() / size;
+}
+
 std::uint32_t Quorums::count(const NodeSet& nodes) const
 {
     return static_cast<std::uint32_t>(

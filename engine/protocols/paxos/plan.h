@@ -21,6 +21,9 @@ public:
     [[nodiscard]] std::uint32_t phase1Size() const { return m_phase1; }
     [[nodiscard]] std::uint32_t phase2Size() const { return m_phase2; }
 
+    /// The fewest acceptors without which no quorum of that size is left.
+    [[nodiscard]] std::size_t fewestToBlock(std::uint32_t size) const;
+
 private:
     [[nodiscard]] std::uint32_t count(const NodeSet& nodes) const;
 

@@ -15,6 +15,7 @@ void Paxos::suspectLeader(const Moment& moment, Out& out)
     m_leader = {};
     m_leaderless.emplace();
     out.note("asks whether the others hear a leader");
+    markPhase1("preVotes", out);
     out.broadcast(otherAcceptors(), Prepare{preVoteBallot, m_chosenIndex + 1});
     armElection(moment, out);
     if (accepts()) {
@@ -61,6 +62,8 @@ void Paxos::countPreVote(const Moment& moment, NodeId acceptor, Out& out)
     m_leaderless->insert(acceptor);
     if (m_plan->quorums.isPhase1(*m_leaderless)) {
         beginBallot(moment, out);
+    } else {
+        out.hears(subjects::leader, acceptor);
     }
 }
 

@@ -37,6 +37,7 @@ void Paxos::beginBallot(const Moment& moment, Out& out)
     m_receiving.reset();
     m_wantsAtBallot = m_wants.size();
     out.note("prepares ballot {}", m_ballot);
+    markPhase1("promises", out);
     pledge(m_ballot, out);
     if (accepts()) {
         // The node's own acceptor promises too. Its messages wait until that is on disk.
@@ -79,6 +80,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
         if (message.first > m_chosenIndex + 1) {
             // This node lacks too many chosen values, or the other node has discarded them.
             out.note("gives up ballot {}: must first learn what n{} knows", m_ballot, from.value);
+            out.sleeps(subjectOfBallot(), "behind");
             m_role = idleRole();
             m_votes.clear();
             out.disarm(Timer::Retry);
@@ -95,6 +97,9 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
     gather(message.first, message.entries);
     m_votes.insert(from);
     considerPhase2(moment, out);
+    if (m_role == Role::Preparing && message.ballot == m_ballot) {
+        out.hears(subjectOfBallot(), from);
+    }
 }
 
 /// In a log, its acceptances may count: it promises nothing until their slots are chosen.
@@ -226,7 +231,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Nack& message, Ou
 void Paxos::yield(const Moment& moment, Ballot higher, Out& out)
 {
     const bool proposed = proposesNow();
-    m_ballot = higher;
+    const bool isNews = std::exchange(m_ballot, higher) != higher;
+    markLeaderless(isNews ? "ballot" : "", out);
     m_leaderless.reset();
     m_leader = {};
     if (isSingle()) {
@@ -280,6 +286,7 @@ void Paxos::backOff(const Moment& moment, Out& out)
         most *= 2;
     }
     ++m_refusals;
+    out.backsOff(subjects::decree, "outbid");
     most = std::min(most, parameters().mostBackOff);
     out.arm(Timer::BackOff, moment.dice.between(Duration(0), most));
 }

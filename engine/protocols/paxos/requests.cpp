@@ -30,6 +30,11 @@ bool Paxos::leads(const Moment& moment, RequestId id, Out& out) const
     }
     const bool recent = m_heardLeaderAt && m_leader != self()
         && moment.now <= *m_heardLeaderAt + 2 * parameters().electionTimeoutHigh;
+    if (!m_leader) {
+        out.infers(id, "noLeader", subjects::leader);
+    } else if (!recent) {
+        out.misses(id, "heartbeat", m_leader, 2 * parameters().electionTimeoutHigh);
+    }
     out.redirect(id, recent ? m_leader : NodeId{});
     return false;
 }
@@ -40,7 +45,11 @@ void Paxos::want(const Moment& moment, RequestId id, Command command, Out& out)
                                    [&](const Want& want) { return want.request == id; });
     if (!known) { // A retry of a running request waits for the same answer.
         m_wants.push_back({id, std::move(command), 0});
+        out.ends(id); // It may have turned an earlier try away.
         proposeWants(moment, out);
+        if (out.isMarking() && !m_wants.empty() && m_wants.back().slot == 0) {
+            out.waitsBehind(id, "window", subjectOf(m_nextSlot - 1));
+        }
     } else {
         out.ignoresBecause("it works on this request already");
     }
@@ -96,11 +105,13 @@ void Paxos::wantDecree(const Moment& moment, RequestId id, Command command, Out&
         return;
     }
     if (!m_plan->proposes(self())) {
+        out.infers(id, "noProposer");
         out.redirect(id, NodeId{});
         return;
     }
     const bool known = std::any_of(m_wants.begin(), m_wants.end(),
                                    [&](const Want& want) { return want.request == id; });
+    out.continuesAs(id, subjects::decree);
     const bool first = m_wants.empty();
     if (!known) {
         m_wants.push_back({id, std::move(command), 0});
@@ -125,6 +136,7 @@ void Paxos::request(const Moment& moment, RequestId id, const Campaign&, Out& ou
         out.refuse(id, "its leader may hold a lease that relies on it");
     } else {
         out.reply(id, CampaignBegun{nextBallot(m_ballot)});
+        out.learns(subjects::leader, "");
         beginBallot(moment, out);
     }
 }
@@ -132,6 +144,7 @@ void Paxos::request(const Moment& moment, RequestId id, const Campaign&, Out& ou
 void Paxos::redirectWants(NodeId leader, Out& out)
 {
     for (const auto& want : m_wants) {
+        out.infers(want.request, "deposed", subjects::leader);
         out.redirect(want.request, leader);
     }
     m_wants.clear();

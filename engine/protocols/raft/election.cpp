@@ -10,6 +10,9 @@ namespace lightcone::protocols::raft {
 void Raft::becomeFollower(const Moment& moment, Term term, NodeId leader, Out& out, NodeId vote)
 {
     const bool wasLeader = isLeader();
+    if (term != m_term) {
+        out.learns(subjects::leader, "term");
+    }
     if (wasLeader) {
         out.note("steps down as leader of term {}", m_term);
         redirectWaiting(leader, out);
@@ -32,6 +35,11 @@ void Raft::becomeFollower(const Moment& moment, Term term, NodeId leader, Out& o
     m_role = idleRole();
     m_leader = leader;
     m_votes.clear();
+    if (leader) {
+        out.ends(subjects::leader);
+    } else {
+        markLeaderless(out);
+    }
     if (wasLeader) {
         armElection(moment, out);
     }
@@ -42,6 +50,7 @@ void Raft::becomePreCandidate(const Moment& moment, Out& out)
     m_role = Role::PreCandidate;
     m_leader = NodeId{};
     m_votes = {self()};
+    markCampaign(out);
     m_preVoteTerm = std::max(m_preVoteTerm, m_term + 1);
     out.note("asks whether it could win term {}", m_term + 1);
     armElection(moment, out);
@@ -59,6 +68,7 @@ void Raft::becomeCandidate(const Moment& moment, bool transfer, Out& out)
     ++m_term;
     m_votedFor = self();
     m_votes = {self()};
+    markCampaign(out);
     writeHardState(out);
     out.note("becomes candidate of term {}", m_term);
     armElection(moment, out);
@@ -70,6 +80,7 @@ void Raft::becomeLeader(const Moment& moment, Out& out)
 {
     m_role = Role::Leader;
     m_leader = self();
+    out.ends(subjects::leader);
     out.note("becomes leader of term {}", m_term);
     out.disarm(Timer::Election);
     out.arm(Timer::Heartbeat, parameters().heartbeat);
@@ -125,6 +136,8 @@ void Raft::suspectLeader(Out& out)
     const auto turn = std::ranges::count_if(
         otherVoters(), [&](NodeId other) { return other != m_leader && other < self(); });
     out.note("suspects n{}: the connection to it has closed", m_leader.value);
+    out.learns(subjects::leader, "");
+    out.waits(subjects::leader, "heartbeat", m_leader);
     m_leader = NodeId{};
     m_heardLeaderAt.reset();
     const auto heartbeat = parameters().heartbeat;
@@ -142,6 +155,7 @@ void Raft::forgetVote(NodeId peer, Out& out)
 {
     if (mustForget(peer)) {
         m_votes.erase(peer);
+        markCampaign(out);
         out.note("no longer counts the vote of n{}", peer.value);
     }
 }
@@ -188,6 +202,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const PreVote& message, 
     }
     if (m_role == Role::PreCandidate && message.term == m_preVoteTerm) {
         m_votes.insert(from);
+        markVote(from, out);
         countVotes(moment, out);
     } else {
         out.ignoresBecause("it no longer asks");
@@ -253,6 +268,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Vote& message, Out
         becomeFollower(moment, message.term, NodeId{}, out);
     } else if (message.term == m_term && message.granted && m_role == Role::Candidate) {
         m_votes.insert(from);
+        markVote(from, out);
         countVotes(moment, out);
     } else if (message.term < m_term) {
         out.ignoresBecause("term {} is over", message.term);

@@ -78,9 +78,12 @@ void Raft::changeMembers(const Moment& moment, RequestId id, NodeSet voters, Out
 {
     if (m_change && m_change->voters == voters) {
         m_change->request = id; // A retry, or a change that an earlier leader began.
+        out.learns(subjects::change, "");
+        markChange(out);
         return;
     }
     if (m_change || m_transfer) {
+        markBusy(id, out);
         out.refuse(id,
                    m_change ? "another change of members is under way"
                             : "leadership is being handed over");
@@ -97,10 +100,12 @@ void Raft::changeMembers(const Moment& moment, RequestId id, NodeSet voters, Out
         }
     }
     if (auto why = whyNoMajority(moment, voters); !why.empty()) {
+        markSilence(moment, id, voters, out);
         out.refuse(id, std::move(why));
         return;
     }
     m_change = MemberChange{id, std::move(voters), {}};
+    out.learns(subjects::change, "");
     auto next = configuration();
     if (makes(Mistake::UnsafeMembershipChange) || changesTooEarly()) {
         appendConfiguration(moment, Configuration{m_change->voters}, out);
@@ -118,6 +123,7 @@ void Raft::changeMembers(const Moment& moment, RequestId id, NodeSet voters, Out
         out.note("lets {} catch up before they vote", textOf(without(next.learners, learners)));
         appendConfiguration(moment, std::move(next), out);
     } else {
+        markChange(out);
         continueChange(moment, out);
     }
 }
@@ -157,6 +163,7 @@ bool Raft::changesTooEarly() const
 void Raft::appendConfiguration(const Moment& moment, Configuration configuration, Out& out)
 {
     appendOwn(moment, Entry{m_term, {}, std::move(configuration)}, out);
+    markChange(out);
     broadcastEntries(moment, out);
     advanceCommit(moment, out);
 }
@@ -203,6 +210,7 @@ void Raft::enterJoint(const Moment& moment, Out& out)
         }
     }
     if (auto why = whyNoMajority(moment, m_change->voters); !why.empty()) {
+        markSilence(moment, m_change->request, m_change->voters, out);
         abandonChange(moment, std::move(why), out);
         return;
     }
@@ -215,6 +223,7 @@ void Raft::enterJoint(const Moment& moment, Out& out)
 
 void Raft::endChange(const Moment& moment, Out& out)
 {
+    const bool wasAsked = m_change && m_change->request;
     if (m_change) {
         out.note("the cluster is {} now", textOf(configuration().voters));
         if (m_change->request) {
@@ -241,6 +250,7 @@ void Raft::endChange(const Moment& moment, Out& out)
         // §4.2.2: "a leader that is removed from the configuration steps down once the C_new entry
         // is committed."
         out.note("is no longer a member");
+        out.infers(subjects::leader, "noMember", wasAsked ? subjects::change : node::Subject{});
         becomeFollower(moment, m_term, NodeId{}, out);
     }
 }
@@ -258,8 +268,10 @@ void Raft::catchUp(const Moment& moment, NodeId node, Index match, Out& out)
     if (moment.now < progress.begun + parameters().electionTimeoutLow) {
         progress.done = true;
         out.note("n{} has caught up after {} rounds", node.value, progress.round);
+        markChange(out);
         continueChange(moment, out);
     } else if (progress.round == mostRounds) {
+        out.givesUp(m_change->request);
         abandonChange(
             moment, fmt::format("n{} did not catch up in {} rounds", node.value, mostRounds), out);
     } else {
@@ -275,6 +287,7 @@ void Raft::abandonSilent(const Moment& moment, Out& out)
     for (const auto& [node, each] : m_change->catchUp) {
         const auto patience = silentTimeouts * parameters().electionTimeoutHigh;
         if (!each.done && moment.now > m_progress[node].heardAt + patience) {
+            out.misses(m_change->request, "learners", node, patience);
             abandonChange(moment, fmt::format("n{} does not answer", node.value), out);
             return;
         }

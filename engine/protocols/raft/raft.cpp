@@ -49,6 +49,7 @@ void Raft::onStart(const Moment& moment, const Durable& disk, Out& out)
         m_heardLeaderAt = moment.now;
     }
     m_role = idleRole();
+    markStart(out);
     armElection(moment, out);
 }
 
@@ -78,6 +79,7 @@ void Raft::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& 
     switch (timer) {
     case Timer::Election:
         if (!isLeader()) {
+            markTimeout(moment, out);
             beginElection(moment, out);
         }
         break;

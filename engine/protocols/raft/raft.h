@@ -28,6 +28,14 @@ enum class Timer : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Transfer, LeaderLost, HeldEntries, PeerReplaced)
 
+/// What the marks are about, besides requests.
+namespace subjects {
+constexpr node::Subject leader{"leader", 0}; ///< why the node has none
+constexpr node::Subject transfer{"transfer", 0}; ///< who asked for it
+constexpr node::Subject change{"change", 0}; ///< who asked for the change of members
+constexpr node::Subject answer{"answer", 0}; ///< a peer answers at once, whatever else it waits for
+} // namespace subjects
+
 /// A server of the Raft consensus algorithm (Ongaro, "Consensus: Bridging Theory and Practice",
 /// 2014). Section and figure numbers refer to it; "paper" means Ongaro and Ousterhout 2014. One
 /// source file for each part of the protocol: election, replication, snapshot, catch_up,
@@ -231,6 +239,20 @@ private:
     void propose(const Moment&, RequestId, Command&&, Out&);
     [[nodiscard]] bool leads(const Moment&, RequestId, Out&) const;
     void redirectWaiting(NodeId leader, Out&);
+
+    // marks.cpp
+    void markStart(Out&) const;
+    void markTimeout(const Moment&, Out&) const;
+    void markLeaderless(Out&) const;
+    void markCampaign(Out&) const;
+    void markVote(NodeId voter, Out&) const;
+    enum class Awaited : std::uint8_t { Commit, Confirmation };
+    void markMajority(RequestId, Awaited, Out&) const;
+    void markStored(NodeId follower, Index after, Index last, Out&) const;
+    void markSilence(const Moment&, node::Subject, const NodeSet& voters, Out&) const;
+    void markChange(Out&) const;
+    void markBusy(RequestId, Out&) const;
+    [[nodiscard]] const NodeSet& slowerVoters() const;
 
     [[nodiscard]] const Parameters& parameters() const { return m_seat.parameters(); }
     [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }

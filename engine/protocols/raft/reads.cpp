@@ -28,6 +28,9 @@ void Raft::read(const Moment& moment, RequestId id, const kv::Get& get, Out& out
     // A round that began before this read arrived does not confirm it.
     const bool idle = m_confirmedRound == m_round;
     m_reads.push_back({id, get.key, readIndex, m_round + 1});
+    if (out.isMarking()) {
+        markMajority(id, Awaited::Confirmation, out);
+    }
     if (idle) {
         beginRound(moment);
         sendHeartbeats(moment, out);

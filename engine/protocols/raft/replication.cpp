@@ -196,6 +196,7 @@ void Raft::onAccepted(const Moment& moment, NodeId from, Index index, Out& out)
     auto& progress = m_progress[from];
     auto& match = m_matchIndex[from];
     auto& next = m_nextIndex[from];
+    const auto before = match;
     const bool advanced = index > match;
     if (advanced) {
         progress.heardAt = moment.now;
@@ -227,6 +228,9 @@ void Raft::onAccepted(const Moment& moment, NodeId from, Index index, Out& out)
         advanceCommit(moment, out);
     }
     if (isLeader()) {
+        if (out.isMarking()) {
+            markStored(from, before, index, out);
+        }
         sendEntries(moment, from, out);
         continueTransfer(out);
     }
@@ -542,6 +546,8 @@ void Raft::checkQuorum(const Moment& moment, Out& out)
         // §6.2: "a leader in Raft steps down if an election timeout elapses without a successful
         // round of heartbeats to a majority of its cluster".
         out.note("has not heard from a majority for {}", toText(parameters().electionTimeoutHigh));
+        markSilence(moment, subjects::leader, configuration().voters, out);
+        markSilence(moment, subjects::leader, configuration().oldVoters, out);
         becomeFollower(moment, m_term, NodeId{}, out);
     }
 }

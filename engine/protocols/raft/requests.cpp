@@ -10,11 +10,19 @@ namespace lightcone::protocols::raft {
 bool Raft::leads(const Moment& moment, RequestId id, Out& out) const
 {
     if (isLeader()) {
+        out.ends(id); // It may have turned an earlier try away.
         return true;
     }
     // A removed node does not hear of later leaders. It must not redirect clients in circles.
     const bool recent =
         m_heardLeaderAt && moment.now <= *m_heardLeaderAt + 2 * parameters().electionTimeoutHigh;
+    if (!m_leader) {
+        out.infers(id, "noLeader", subjects::leader);
+    } else if (!recent && configuration().contains(self())) {
+        out.misses(id, "heartbeat", m_leader, 2 * parameters().electionTimeoutHigh);
+    } else if (!recent) {
+        out.infers(id, "noMember");
+    }
     out.redirect(id, recent ? m_leader : NodeId{});
     return false;
 }
@@ -23,12 +31,16 @@ void Raft::propose(const Moment& moment, RequestId id, Command&& command, Out& o
 {
     if (m_transfer) {
         // §3.10: "The prior leader stops accepting new client requests."
+        markBusy(id, out);
         out.redirect(id, m_transfer->to);
         return;
     }
     // A retry of an operation that is already in the log is appended again. Its session makes it
     // count once (§6.3).
     appendOwn(moment, Entry{m_term, id, std::move(command)}, out);
+    if (out.isMarking()) {
+        markMajority(id, Awaited::Commit, out);
+    }
     if (parameters().grouped) {
         gather(out);
         return;
@@ -85,6 +97,7 @@ void Raft::request(const Moment& moment, RequestId id, const RemoveServer& remov
     voters.erase(removal.server);
     if (configuration().learners.contains(removal.server) && !m_change && !m_transfer) {
         m_change = MemberChange{id, std::move(voters), {}};
+        out.learns(subjects::change, "");
         auto next = configuration();
         next.learners.erase(removal.server);
         appendConfiguration(moment, std::move(next), out);
@@ -117,25 +130,30 @@ void Raft::request(const Moment& moment, RequestId id, const Campaign&, Out& out
         out.refuse(id, "its leader may hold a lease that relies on it");
     } else {
         out.reply(id, CampaignBegun{m_term + 1});
+        out.learns(subjects::leader, "");
         beginElection(moment, out);
     }
 }
 
 void Raft::redirectWaiting(NodeId leader, Out& out)
 {
+    const auto redirect = [&](RequestId id) {
+        out.infers(id, "deposed", subjects::leader);
+        out.redirect(id, leader);
+    };
     for (const auto& waiting : m_reads) {
-        out.redirect(waiting.request, leader);
+        redirect(waiting.request);
     }
     m_reads.clear();
     if (m_change && m_change->request) {
-        out.redirect(m_change->request, leader);
+        redirect(m_change->request);
     }
     // The next leader may or may not commit the entries that this leader appended. Asking it again
     // is safe (§6.3).
     for (Index index = std::max(m_commitIndex + 1, m_logStart); index <= lastIndex(); ++index) {
         const auto& entry = *entryAt(index);
         if (entry.term == m_term && entry.request) {
-            out.redirect(entry.request, leader);
+            redirect(entry.request);
         }
     }
 }

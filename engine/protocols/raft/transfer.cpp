@@ -18,14 +18,19 @@ void Raft::beginTransfer(const Moment& moment, RequestId id, NodeId to, Out& out
         // The log does not show the change of members yet, so the next leader would not know about
         // it. Once the joint configuration is in the log, the next leader completes the change
         // (§4.3).
+        markBusy(id, out);
         out.refuse(id, "a change of members is under way");
     } else if (m_transfer && m_transfer->to != to) {
+        markBusy(id, out);
         out.refuse(id, fmt::format("leadership is being handed to n{}", m_transfer->to.value));
     } else if (m_transfer) {
         m_transfer->request = id;
+        out.waits(id, "successor", to, subjects::leader);
     } else {
         out.note("hands leadership to n{}", to.value);
         m_transfer = Transfer{id, to, false};
+        out.learns(subjects::transfer, "");
+        out.waits(id, "successor", to, subjects::leader);
         // §3.10: "If leadership transfer does not complete after about an election timeout, the
         // prior leader aborts the transfer and resumes accepting client requests."
         out.arm(Timer::Transfer, parameters().electionTimeoutHigh);
@@ -58,6 +63,7 @@ void Raft::answerTransfer(Out& out)
     if (m_leader == m_transfer->to) {
         out.reply(m_transfer->request, LeadershipTransferred{m_leader});
     } else {
+        out.givesUp(m_transfer->request);
         out.refuse(m_transfer->request, fmt::format("n{} leads instead", m_leader.value));
     }
     m_transfer.reset();
@@ -73,6 +79,7 @@ void Raft::endTransfer(const Moment& moment, Out& out)
         out.note("takes leadership back: n{} did not take over", m_transfer->to.value);
     }
     if (!m_transfer->told) {
+        out.givesUp(m_transfer->request);
         out.refuse(m_transfer->request,
                    fmt::format("n{} did not catch up in time", m_transfer->to.value));
     }
@@ -89,6 +96,7 @@ void Raft::forgetTransfer(Out& out)
     if (!m_transfer) {
         return;
     }
+    out.givesUp(m_transfer->request);
     out.refuse(m_transfer->request, fmt::format("n{} did not take over", m_transfer->to.value));
     m_transfer.reset();
     out.disarm(Timer::Transfer);
@@ -101,6 +109,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const TimeoutNow& messag
     }
     if (message.term == m_term && !isLeader() && mayCampaign()) {
         out.note("n{} asks it to take over", from.value);
+        out.learns(subjects::leader, "", subjects::transfer);
         becomeCandidate(moment, true, out);
     } else {
         out.ignoresBecause("it cannot take over term {}", message.term);

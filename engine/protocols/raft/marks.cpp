@@ -1,0 +1,181 @@
+#include "engine/protocols/raft/quorum.h"
+#include "engine/protocols/raft/raft.h"
+
+#include <algorithm>
+
+// The marks that take more than a line. card_episodes.cpp has their words.
+namespace lightcone::protocols::raft {
+namespace {
+
+/// The voters that have not done their part, and how many of them a majority needs.
+struct Lack
+{
+    std::vector<NodeId> peers;
+    std::size_t needed = 0;
+};
+
+template <class Function>
+Lack lackAmong(const NodeSet& voters, const Function& isDone)
+{
+    Lack lack{{voters.begin(), voters.end()}, voters.size() / 2 + 1};
+    lack.needed -= std::min<std::size_t>(lack.needed, std::erase_if(lack.peers, isDone));
+    return lack;
+}
+
+} // namespace
+
+void Raft::markStart(Out& out) const
+{
+    if (configuration().contains(self())) {
+        out.learns(subjects::leader, "start");
+        markLeaderless(out);
+    } else {
+        out.ends(subjects::leader);
+        out.infers(subjects::leader, "noMember");
+    }
+}
+
+void Raft::markTimeout(const Moment& moment, Out& out) const
+{
+    if (!out.isMarking() || !mayCampaign() || isBoundByLease(moment)) {
+        return;
+    }
+    if (m_leader && m_heardLeaderAt) {
+        // The clock may have jumped since.
+        out.misses(subjects::leader, "heartbeat", m_leader,
+                   std::clamp(moment.now - *m_heardLeaderAt, parameters().electionTimeoutLow,
+                              parameters().electionTimeoutHigh));
+    } else {
+        out.givesUp(subjects::leader);
+    }
+}
+
+/// What a node waits for that has no leader and does not campaign.
+void Raft::markLeaderless(Out& out) const
+{
+    if (m_votedFor && m_votedFor != self()) {
+        out.waits(subjects::leader, "candidate", m_votedFor);
+    } else {
+        out.sleeps(subjects::leader, "election");
+    }
+}
+
+void Raft::markCampaign(Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    const auto hasVoted = [&](NodeId voter) { return m_votes.contains(voter); };
+    auto lack = lackAmong(configuration().voters, hasVoted);
+    if (lack.needed == 0 && configuration().joint()) {
+        lack = lackAmong(configuration().oldVoters, hasVoted);
+    }
+    out.waits(subjects::leader, m_role == Role::Candidate ? "votes" : "preVotes", lack.peers,
+              lack.needed, subjects::answer);
+}
+
+void Raft::markVote(NodeId voter, Out& out) const
+{
+    if (!out.isMarking() || isMajority(configuration(), m_votes)) {
+        return;
+    }
+    if (configuration().joint()) {
+        markCampaign(out); // It may lack the other majority now.
+    } else {
+        out.hears(subjects::leader, voter);
+    }
+}
+
+/// Joint consensus needs two majorities. A mark names the one that has been silent for longer.
+const NodeSet& Raft::slowerVoters() const
+{
+    const auto roundOf = [&](NodeId voter) {
+        const auto found = m_progress.find(voter);
+        return found == m_progress.end() ? m_round : found->second.round;
+    };
+    const auto& now = configuration();
+    return now.joint() && agreedAmong(now.oldVoters, roundOf) < agreedAmong(now.voters, roundOf)
+        ? now.oldVoters
+        : now.voters;
+}
+
+void Raft::markMajority(RequestId id, Awaited awaited, Out& out) const
+{
+    auto lack = lackAmong(slowerVoters(), [&](NodeId voter) { return voter == self(); });
+    if (lack.needed == 0) {
+        lack = {{self()}, 1};
+    } else if (awaited == Awaited::Commit) {
+        std::erase_if(lack.peers, [&](NodeId follower) { return mayWait(follower); });
+    }
+    out.waits(id, awaited == Awaited::Commit ? "commit" : "confirm", lack.peers, lack.needed,
+              subjects::answer);
+}
+
+/// The follower has stored these entries. Those that are not committed wait for other followers.
+void Raft::markStored(NodeId follower, Index after, Index last, Out& out) const
+{
+    for (auto index = std::max(after, m_commitIndex) + 1; index <= std::min(last, lastIndex());
+         ++index) {
+        const auto* entry = entryAt(index);
+        if (entry == nullptr || !entry->request || entry->term != m_term) {
+            continue;
+        }
+        if (configuration().joint()) {
+            markMajority(entry->request, Awaited::Commit, out);
+        } else {
+            out.hears(entry->request, follower);
+        }
+    }
+}
+
+/// Gives the subject a ground if a majority of these voters is silent.
+void Raft::markSilence(const Moment& moment, node::Subject subject, const NodeSet& voters,
+                       Out& out) const
+{
+    if (!out.isMarking() || voters.empty()) {
+        return;
+    }
+    const auto patience = parameters().electionTimeoutHigh;
+    const auto lack = lackAmong(voters, [&](NodeId voter) {
+        const auto found = m_progress.find(voter);
+        return found == m_progress.end() || moment.now <= found->second.heardAt + patience;
+    });
+    if (lack.needed > 0) {
+        out.misses(subject, "majority", lack.peers, lack.needed, patience);
+    }
+}
+
+void Raft::markChange(Out& out) const
+{
+    if (!out.isMarking() || !m_change || !m_change->request) {
+        return;
+    }
+    std::vector<NodeId> behind;
+    for (const auto& [learner, each] : m_change->catchUp) {
+        if (!each.done) {
+            behind.push_back(learner);
+        }
+    }
+    if (behind.empty()) {
+        markMajority(m_change->request, Awaited::Commit, out);
+    } else {
+        out.waits(m_change->request, "learners", behind, behind.size(), subjects::answer);
+    }
+}
+
+/// A request is turned away because an operator has asked for something, and because of what holds
+/// that up.
+void Raft::markBusy(RequestId id, Out& out) const
+{
+    if (m_transfer) {
+        out.infers(id, "handOver", m_transfer->request);
+        out.infers(id, "handOver", subjects::transfer);
+    } else if (m_change->request) {
+        out.infers(id, "changing", m_change->request);
+        out.infers(id, "changing", subjects::change);
+    } else {
+        out.infers(id, "changing");
+    }
+}
+
+} // namespace lightcone::protocols::raft

@@ -136,7 +136,7 @@ void Paxos::request(const Moment& moment, RequestId id, const Campaign&, Out& ou
         out.refuse(id, "its leader may hold a lease that relies on it");
     } else {
         out.reply(id, CampaignBegun{nextBallot(m_ballot)});
-        out.learns(subjects::leader, "");
+        out.learns(subjects::leader, "asked");
         beginBallot(moment, out);
     }
 }

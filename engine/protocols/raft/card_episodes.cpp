@@ -8,10 +8,11 @@ void describeEpisodes(node::Pictures& pictures)
                                                "SnapshotStored"};
     pictures.waits = {
         {"commit", "{node} waited for a majority to store the entry", replication},
+        {"behind", "{node} lacked {peers} and needed a follower that was behind", replication},
         {"confirm", "{node} waited for a majority to confirm that it still led", replication},
-        {"majority", "{node} waited for a majority to answer its heartbeats", replication},
+        {"majority", "{node} did not hear from a majority", replication},
         {"heartbeat",
-         "{node} waited for a heartbeat of {peers}",
+         "{node} missed the heartbeats of {peers}",
          {"AppendEntries", "InstallSnapshot"}},
         {"candidate", "{node} waited for {peers} to lead", {"AppendEntries", "InstallSnapshot"}},
         {"preVotes",
@@ -20,6 +21,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"votes", "{node} waited for a majority of the votes", {"RequestVote", "Vote"}},
         {"noLeader", "{node} knew no leader"},
         {"deposed", "{node} stepped down"},
+        {"asked", "{node} began an election"},
         {"start", "{node} had heard of no leader since it started"},
         {"election", "{node} waited for an election"},
         {"term", "{node} learned of a higher term"},

@@ -137,7 +137,7 @@ void Raft::suspectLeader(Out& out)
         otherVoters(), [&](NodeId other) { return other != m_leader && other < self(); });
     out.note("suspects n{}: the connection to it has closed", m_leader.value);
     out.learns(subjects::leader, "");
-    out.waits(subjects::leader, "heartbeat", m_leader);
+    out.waits(subjects::leader, "candidate", m_leader);
     m_leader = NodeId{};
     m_heardLeaderAt.reset();
     const auto heartbeat = parameters().heartbeat;

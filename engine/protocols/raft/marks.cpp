@@ -107,8 +107,29 @@ void Raft::markMajority(RequestId id, Awaited awaited, Out& out) const
     } else if (awaited == Awaited::Commit) {
         std::erase_if(lack.peers, [&](NodeId follower) { return mayWait(follower); });
     }
+    if (!m_feeds.to.empty() && (awaited == Awaited::Commit || !hasCommittedInTerm())) {
+        markBehind(id, out);
+    }
     out.waits(id, awaited == Awaited::Commit ? "commit" : "confirm", lack.peers, lack.needed,
               subjects::answer);
+}
+
+/// While a follower catches up, no message is lost or late. A request waits for it only because
+/// other voters are silent.
+void Raft::markBehind(RequestId id, Out& out) const
+{
+    const auto answers = [&](NodeId voter) {
+        const auto found = m_progress.find(voter);
+        return found == m_progress.end()
+            || (found->second.round != 0 && found->second.round + 1 >= m_round);
+    };
+    auto lack = lackAmong(slowerVoters(), [&](NodeId voter) {
+        return answers(voter) && !m_feeds.to.contains(voter);
+    });
+    if (lack.needed > 0 && std::erase_if(lack.peers, answers) >= lack.needed
+        && !lack.peers.empty()) {
+        out.misses(id, "behind", lack.peers, lack.needed, parameters().heartbeat);
+    }
 }
 
 /// The follower has stored these entries. Those that are not committed wait for other followers.

@@ -248,6 +248,7 @@ private:
     void markVote(NodeId voter, Out&) const;
     enum class Awaited : std::uint8_t { Commit, Confirmation };
     void markMajority(RequestId, Awaited, Out&) const;
+    void markBehind(RequestId, Out&) const;
     void markStored(NodeId follower, Index after, Index last, Out&) const;
     void markSilence(const Moment&, node::Subject, const NodeSet& voters, Out&) const;
     void markChange(Out&) const;

@@ -130,7 +130,7 @@ void Raft::request(const Moment& moment, RequestId id, const Campaign&, Out& out
         out.refuse(id, "its leader may hold a lease that relies on it");
     } else {
         out.reply(id, CampaignBegun{m_term + 1});
-        out.learns(subjects::leader, "");
+        out.learns(subjects::leader, "asked");
         beginElection(moment, out);
     }
 }

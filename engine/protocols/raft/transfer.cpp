@@ -109,7 +109,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const TimeoutNow& messag
     }
     if (message.term == m_term && !isLeader() && mayCampaign()) {
         out.note("n{} asks it to take over", from.value);
-        out.learns(subjects::leader, "", subjects::transfer);
+        out.learns(subjects::leader, "asked", subjects::transfer);
         becomeCandidate(moment, true, out);
     } else {
         out.ignoresBecause("it cannot take over term {}", message.term);

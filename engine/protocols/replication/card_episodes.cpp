@@ -4,16 +4,51 @@ namespace lightcone::protocols::replication {
 
 void describeEpisodes(node::Pictures& pictures)
 {
+    const std::vector<std::string> shipping{"Ship", "Ack", "Missing", "Piece"};
+    pictures.waits = {
+        {"copies", "{node} waited for {peers} to store a write", shipping},
+        {"backups", "{node} waited for enough backups to store a write", shipping},
+        {"successor", "{node} waited for the chain from {peers} on", shipping},
+        {"predecessor", "{node} waited to hear the previous link, {peers}", {"Ship"}},
+        {"follower", "{node} waited too long for an answer from {peers}", shipping},
+        {"tail",
+         "{node} asked the tail {peers} which writes are committed",
+         {"AskTail", "TailSays"}},
+        {"tooOld", "{node} needed news from {peers} to trust its copy", shipping},
+        {"session",
+         "{node} needed a write from {peers} that the client knew",
+         {"Ship", "Missing", "Piece"}},
+        {"fenced", "{node} was not allowed to serve"},
+        {"lease", "{node} needed a lease from the monitor", {"Alive", "Lease"}},
+        {"takingOver", "{node} was still taking over"},
+        {"admission", "{node} waited to be let into the view", {"Alive"}},
+        {"viewChanged", "the view changed before {node} could answer"},
+        {"unanswered", "{node} left the request unanswered"},
+        {"reports", "the monitor expected reports from {peers}", {"Alive"}},
+        {"service", "the monitor expected {peers} to serve", {"Lease"}},
+        {"withheld", "the monitor renewed no lease of n{subject}"},
+        {"seal", "the monitor looked for a new primary among {peers}", {"Seal", "Sealed"}},
+        {"readQuorum", "{node} waited for {peers} to complete a read quorum", {"Fetch", "Fetched"}},
+        {"writeQuorum",
+         "{node} waited for {peers} to complete a write quorum",
+         {"StoreVersions", "Stored"}},
+        {"keepers",
+         "{node} expected answers from {peers}",
+         {"Fetch", "Fetched", "StoreVersions", "Stored"}},
+    };
     pictures.episodes = {
         {"divergence"},
         {"view",
          "",
          {{"write", "TakeView member=monitor and view.epoch!=1"},
+          {"subject", "view view.epoch"},
           {"title", "The monitor chose a new view: {view.members}"},
           {"many", "The monitor changed the view {count} times"}}},
         {"hints",
          "strategy=quorum",
-         {{"state", "hints"}, {"title", "{node} kept hints for replicas that did not answer"}}},
+         {{"state", "hints"},
+          {"subject", "hints"},
+          {"title", "{node} kept hints for replicas that did not answer"}}},
     };
 }
 

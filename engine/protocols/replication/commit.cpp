@@ -21,6 +21,7 @@ void Replication::accept(const Moment& moment, RequestId id, Command command, Ou
     m_writes.push_back({id, last()});
     shipNewsToAll(moment, out);
     advance(moment, out);
+    markWait(moment, id, last(), out);
 }
 
 /// The nodes whose disks must have a write before it is committed.
@@ -143,8 +144,13 @@ void Replication::commitUpTo(const Moment& moment, Index index, Out& out)
         if (write != m_writes.end()) {
             if (front() == self() && mayServe(moment)) {
                 answer(moment, write->request, result, out);
+            } else {
+                markUnserved(moment, write->request, out);
+                out.backsOff(write->request, "unanswered");
             }
             m_writes.erase(write);
+        } else if (out.isMarking() && predecessor()) {
+            out.ends(subject::write(next));
         }
     }
     considerSnapshot(moment, out);

@@ -46,6 +46,7 @@ void Replication::begin(const Moment& moment, std::uint64_t number, Coordination
     for (const auto keeper : keepers) {
         ask(number, operation, keeper, {}, out);
     }
+    markQuorum(number, operation, out);
     out.arm(Timer::Hint, parameters().hintAfter, number);
     const bool seemsGone = std::any_of(keepers.begin(), keepers.end(),
                                        [&](NodeId each) { return m_suspects.contains(each); });
@@ -79,6 +80,9 @@ void Replication::answerMyself(const Moment& moment, std::uint64_t number, NodeI
         return;
     }
     if (owner) {
+        if (m_hints.empty()) {
+            out.infers(subject::hints, "", subject::operation(number));
+        }
         holdFor({owner, operation.key}, operation.versions, out);
     } else {
         keep(operation.key, operation.versions, out);
@@ -100,6 +104,7 @@ void Replication::standIn(const Moment& moment, std::uint64_t number, Out& out)
     const auto walk = m_ring.walk(range);
     auto next = walk.begin() + static_cast<std::ptrdiff_t>(keepers.size());
     NodeId mine;
+    markOverdue(moment, number, operation, out);
     for (const auto keeper : keepers) {
         const bool answers =
             keeper == self() || operation.found.contains(keeper) || operation.acks.contains(keeper);
@@ -121,6 +126,7 @@ void Replication::standIn(const Moment& moment, std::uint64_t number, Out& out)
         }
         mine = *next == self() ? keeper : mine;
         ask(number, operation, *next, keeper, out);
+        markQuorum(number, operation, out);
     }
     out.arm(Timer::Hint, parameters().hintAfter, number);
     if (mine) {
@@ -140,6 +146,8 @@ void Replication::giveUp(std::uint64_t number, Out& out)
         out.note("gives up: {} of {} answered",
                  reading ? operation.found.size() : operation.acks.size(),
                  reading ? readQuorum(parameters()) : parameters().w);
+        out.givesUp(operation.request);
+        out.backsOff(operation.request, "unanswered");
     }
     end(number, out);
 }
@@ -187,6 +195,8 @@ void Replication::gathered(const Moment& moment, std::uint64_t number, NodeId fr
         }
         reply.context = contextOf(operation.versions);
         out.reply(operation.request, std::move(reply));
+    } else if (!operation.answered && from != self()) {
+        out.hears(operation.request, from);
     }
     if (operation.answered && operation.found.size() == operation.asked.size()) {
         end(number, out);
@@ -297,6 +307,8 @@ void Replication::written(std::uint64_t number, NodeId from, Out& out)
         reply.context = contextOf(operation.versions);
         reply.written = operation.versions.front().dot;
         out.reply(operation.request, std::move(reply));
+    } else if (!operation.answered && from != self()) {
+        out.hears(operation.request, from);
     }
     if (operation.answered && operation.acks.size() == operation.asked.size()) {
         m_operations.erase(number);
@@ -308,6 +320,9 @@ void Replication::written(std::uint64_t number, NodeId from, Out& out)
 void Replication::onMessage(const Moment&, NodeId from, const StoreVersions& store, Out& out)
 {
     if (store.owner && store.owner != self()) {
+        if (m_hints.empty()) {
+            out.learns(subject::hints, "", subject::operation(store.operation));
+        }
         holdFor({store.owner, store.key}, store.versions, out);
     } else {
         keep(store.key, store.versions, out);

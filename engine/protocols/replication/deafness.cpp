@@ -70,6 +70,9 @@ void Replication::dropDeafMember(const Moment& moment, Out& out)
             m_barredUntil[member] = m_epoch + viewsUntilDeaf;
         }
         out.note("hears n{}, which does not serve: renews its lease no more", member.value);
+        out.misses(subject::service(member), "service", member, patience);
+        out.sleeps(subject::lease(member), "withheld");
+        out.infers(subject::lease(member), "", subject::service(member));
         return;
     }
 }

@@ -72,6 +72,7 @@ void Replication::updateRole(const Moment& moment, Out& out)
     if (role != m_role) {
         m_role = role;
         noteRole(out);
+        markWaits(moment, out);
     }
 }
 
@@ -110,6 +111,7 @@ void Replication::heartbeat(const Moment& moment, Out& out)
         Alive{m_epoch, moment.now, last(), epochAt(last()), serves(moment) && !wanted, m_lost});
     if (wanted) {
         out.send(monitor(), Lease{*wanted, std::nullopt});
+        markStall(moment, *wanted, out);
     }
     advance(moment, out);
     admitWhoCaughtUp(moment, out);
@@ -147,6 +149,9 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Lease& leas
     }
     if (lease.at && isMember(self())) {
         const auto until = *lease.at + parameters().lease;
+        if (!mayServe(moment) && until > moment.now) {
+            out.ends(subject::lease(self()));
+        }
         if (!m_leaseUntil || *m_leaseUntil < until) {
             m_leaseUntil = until;
         }
@@ -166,6 +171,7 @@ void Replication::takeView(const Moment& moment, const View& view, Out& out)
     m_members = view.members;
     m_promised = std::max(m_promised, m_epoch);
     out.write(TakeView{view});
+    markViewTaken(out);
     // A request to join from an older view has been answered by this view, or never will be.
     m_admitting.clear();
     m_agreed = 0;
@@ -178,21 +184,24 @@ void Replication::takeView(const Moment& moment, const View& view, Out& out)
         takeOver(moment, out);
     }
     if (front() != self()) {
-        forgetPendingWrites();
+        forgetPendingWrites(out);
     }
     m_role = roleNow(moment);
     noteRole(out);
     advance(moment, out);
+    markWaits(moment, out);
     shipToAll(moment, out);
 }
 
 /// Their clients retry on another node.
-void Replication::forgetPendingWrites()
+void Replication::forgetPendingWrites(Out& out)
 {
-    if (isSemiSync(parameters()) && !parameters().countsUnacknowledged) {
-        for (const auto& write : m_writes) {
+    for (const auto& write : m_writes) {
+        if (isSemiSync(parameters()) && !parameters().countsUnacknowledged) {
             m_unacknowledged.emplace(epochAt(write.index), write.index);
         }
+        out.infers(write.request, "viewChanged", subject::leader);
+        out.backsOff(write.request, "unanswered");
     }
     m_writes.clear();
 }
@@ -284,6 +293,7 @@ void Replication::admitWhoCaughtUp(const Moment& moment, Out& out)
         if (caughtUp && alone && m_admitting.insert(node).second) {
             out.write(Require{m_epoch, node});
             out.note("n{} has caught up: asks to let it in", node.value);
+            markWaits(moment, out);
         }
         if (m_admitting.contains(node)) {
             out.send(monitor(), Admit{m_epoch, node});

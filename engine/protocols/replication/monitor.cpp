@@ -16,9 +16,13 @@ void Replication::startMonitor(const Moment& moment, Out& out)
     for (const auto replica : allReplicas()) {
         // It may have granted a lease just before it crashed.
         m_watch->leasedAt[replica] = moment.now;
+        if (isMember(replica)) {
+            out.ends(subject::lease(replica));
+        }
     }
     if (m_promised > m_epoch) {
         // A change was in progress, and backups may have sealed their logs for it.
+        out.learns(subject::view(nextEpoch()), "");
         decide(moment, View{nextEpoch(), m_members}, out);
     }
     out.arm(Timer::Watch, parameters().heartbeat);
@@ -128,6 +132,11 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Admit& admi
     if (report != m_watch->reports.end() && !isBarred(admit.node)
         && moment.now - report->second.heardAt < parameters().suspectAfter) {
         next.members.push_back(admit.node);
+    } else {
+        if (!isBarred(admit.node)) {
+            markSilent(admit.node, out);
+        }
+        out.infers(subject::view(next.epoch), "", subject::lease(admit.node));
     }
     decide(moment, std::move(next), out);
 }
@@ -149,11 +158,13 @@ void Replication::admitHeirs(const Moment& moment, NodeId from, const View& want
     out.note("hears that n{} has lost data: takes back {}", from.value, namesOf(wanted.members));
     View next{nextEpoch(), m_members};
     next.members.insert(next.members.end(), wanted.members.begin(), wanted.members.end());
+    out.learns(subject::view(next.epoch), "", subject::stall);
     decide(moment, std::move(next), out);
 }
 
 void Replication::decide(const Moment& moment, View next, Out& out)
 {
+    markDecision(next, out);
     auto& watch = *m_watch;
     for (const auto node : next.members) {
         if (!isMember(node)) {
@@ -177,7 +188,7 @@ void Replication::look(const Moment& moment, Out& out)
     if (moment.now - m_watch->upAt > parameters().suspectAfter) {
         countOutage(moment.now);
     }
-    if (m_watch->sealing && m_watch->sealing->epoch == 0 && !finishParting(moment)) {
+    if (m_watch->sealing && m_watch->sealing->epoch == 0 && !finishParting(moment, out)) {
         return;
     }
     if (m_watch->sealing) {
@@ -199,12 +210,14 @@ void Replication::look(const Moment& moment, Out& out)
     }
     if (!isChain() && there.front() != front()) {
         out.note("has not heard n{} for too long: looks for another primary", front().value);
+        markGone(moment, out);
         beginSealing(moment, NodeSet(there.begin(), there.end()), out);
         return;
     }
     // The rest may have failed a moment later. A view of them would shut out whole replicas.
     const auto reports = [&](NodeId node) { return isReporting(moment, node); };
     if (!parameters().avoidsDeadViews || std::ranges::any_of(there, reports)) {
+        markGone(moment, out);
         decide(moment, View{nextEpoch(), std::move(there)}, out);
     }
 }
@@ -272,6 +285,7 @@ void Replication::finishSealing(const Moment& moment, Out& out)
 {
     const auto sealing = *m_watch->sealing;
     if (sealing.answers.empty()) {
+        out.misses(subject::view(nextEpoch()), "seal", sealing.asked, 1, parameters().suspectAfter);
         decide(moment, View{nextEpoch(), m_members}, out);
         return;
     }

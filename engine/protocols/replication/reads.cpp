@@ -36,14 +36,17 @@ void Replication::read(const Moment& moment, RequestId id, const std::string& ke
             answerRead(moment, id, key, session, out);
         } else if (mayServe(moment)) {
             out.refusesBecause("it is still taking over");
+            markUnserved(moment, id, out);
             out.redirect(id, NodeId{});
         } else {
             out.refusesBecause("it has no lease");
+            markUnserved(moment, id, out);
             out.redirect(id, NodeId{});
         }
         return;
     }
     if (!isMember(self()) || parameters().reads == Reads::Single) {
+        markRedirect(moment, id, out);
         out.redirect(id, answers);
     } else if (isChain()) {
         readAtLink(moment, id, key, out);
@@ -83,6 +86,7 @@ void Replication::readAtBackup(const Moment& moment, RequestId id, const std::st
     if (bound > Duration{} && moment.now - m_freshAsOf > bound) {
         out.note("is too far behind to answer: {}", toText(Duration(moment.now - m_freshAsOf)));
         out.refusesBecause("its copy may be too old");
+        out.misses(id, "tooOld", front(), bound);
         out.redirect(id, front());
         return;
     }
@@ -97,6 +101,7 @@ void Replication::readAtBackup(const Moment& moment, RequestId id, const std::st
     if (session != nullptr
         && ((ownWrites && lacks(session->written)) || (monotonic && lacks(session->seen)))) {
         out.refusesBecause("it lacks a write that the client knows");
+        out.misses(id, "session", front(), parameters().heartbeat);
         out.redirect(id, front());
         return;
     }
@@ -118,12 +123,14 @@ void Replication::readAtLink(const Moment& moment, RequestId id, const std::stri
 {
     if (!mayServe(moment)) {
         out.refusesBecause("it has no lease");
+        markUnserved(moment, id, out);
         out.redirect(id, back());
     } else if (!isDirty(key)) {
         answerRead(moment, id, key, nullptr, out);
     } else {
         m_reads[id.client] = {id, key};
         out.send(back(), AskTail{m_epoch, id});
+        out.waits(id, "tail", back());
     }
 }
 
@@ -141,8 +148,14 @@ void Replication::onMessage(const Moment& moment, NodeId from, const AskTail& as
 {
     if (ask.epoch == m_epoch && back() == self() && serves(moment)) {
         out.send(from, TailSays{m_epoch, ask.request, m_commit});
+        return;
+    }
+    out.ignoresBecause("it does not serve as the tail of view {}", ask.epoch);
+    if (ask.epoch == m_epoch) {
+        markUnserved(moment, ask.request, out);
+        out.backsOff(ask.request, "unanswered");
     } else {
-        out.ignoresBecause("it does not serve as the tail of view {}", ask.epoch);
+        out.continuesAs(ask.request, subject::view(std::max(ask.epoch, m_epoch)));
     }
 }
 
@@ -159,6 +172,9 @@ void Replication::onMessage(const Moment& moment, NodeId, const TailSays& says, 
     commitUpTo(moment, says.commit, out);
     if (isMember(self()) && mayServe(moment)) {
         answerRead(moment, read.request, read.key, nullptr, out);
+    } else {
+        markUnserved(moment, read.request, out);
+        out.backsOff(read.request, "unanswered");
     }
 }
 

@@ -67,6 +67,9 @@ void Replication::hold(const HintKey& hint, const Siblings& versions, Out& out)
     } else {
         m_hints[hint] = versions;
     }
+    if (m_hints.empty()) {
+        out.ends(subject::hints);
+    }
     m_lagEntries = m_hints.size();
     out.write(Hold{hint, versions});
 }

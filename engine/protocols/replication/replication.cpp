@@ -62,6 +62,8 @@ void Replication::onStart(const Moment& moment, const Durable& disk, Out& out)
     beginShipping(moment);
     m_role = roleNow(moment);
     advance(moment, out);
+    markStart(out);
+    markWaits(moment, out);
     heartbeat(moment, out);
 }
 

@@ -4,6 +4,7 @@
 #include "engine/node/hosted.h"
 #include "engine/protocols/replication/durable.h"
 #include "engine/protocols/replication/merkle_trees.h"
+#include "engine/protocols/replication/subjects.h"
 
 #include <boost/describe/class.hpp>
 
@@ -147,7 +148,7 @@ private:
     [[nodiscard]] bool hasWaitedLong(const Moment&) const;
     [[nodiscard]] bool mayStepDown() const;
     void hearOfStall(const Moment&, NodeId from, const View& wanted, Out&);
-    [[nodiscard]] bool finishParting(const Moment&);
+    [[nodiscard]] bool finishParting(const Moment&, Out&);
 
     // membership.cpp
     void onMessage(const Moment&, NodeId, const Lease&, Out&);
@@ -159,7 +160,7 @@ private:
     void noteRole(Out&) const;
     void beginShipping(const Moment&);
     void heartbeat(const Moment&, Out&);
-    void forgetPendingWrites();
+    void forgetPendingWrites(Out&);
     void admitWhoCaughtUp(const Moment&, Out&);
     [[nodiscard]] bool isAlmostCaughtUp(const Moment&, NodeId, const Follower&) const;
     [[nodiscard]] bool isHeard(const Moment&, const Follower&) const;
@@ -266,6 +267,25 @@ private:
     void onMessage(const Moment&, NodeId, const HandedOff&, Out&);
     void onMessage(const Moment&, NodeId, const Compare&, Out&);
     void onMessage(const Moment&, NodeId, const Exchange&, Out&);
+
+    // marks.cpp
+    [[nodiscard]] bool needsAnyBackups() const;
+    void markWait(const Moment&, node::Subject waiter, Index, Out&) const;
+    void markFollowers(const Moment&, node::Subject waiter, Index, Out&) const;
+    void markPassing(const Moment&, Index after, Out&) const;
+    void markWaits(const Moment&, Out&) const;
+    void markStored(NodeId follower, Index before, Index match, Out&) const;
+    void markNoLease(Out&) const;
+    void markUnserved(const Moment&, RequestId, Out&) const;
+    void markRedirect(const Moment&, RequestId, Out&) const;
+    void markStart(Out&) const;
+    void markViewTaken(Out&) const;
+    void markStall(const Moment&, const View& wanted, Out&) const;
+    void markSilent(NodeId, Out&) const;
+    void markGone(const Moment&, Out&) const;
+    void markDecision(const View& next, Out&) const;
+    void markQuorum(std::uint64_t number, const Coordination&, Out&) const;
+    void markOverdue(const Moment&, std::uint64_t number, const Coordination&, Out&) const;
 
     [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] bool isChain() const { return parameters().strategy == Strategy::Chain; }

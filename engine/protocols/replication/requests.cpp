@@ -28,8 +28,10 @@ Coordination writing(RequestId id, std::string key, std::optional<std::string> v
 void Replication::write(const Moment& moment, RequestId id, Command command, Out& out)
 {
     if (front() != self() || !isMember(self())) {
+        markRedirect(moment, id, out);
         out.redirect(id, front());
     } else if (!mayServe(moment)) {
+        markUnserved(moment, id, out);
         out.refusesBecause("it has no lease");
         out.redirect(id, NodeId{});
     } else {

@@ -110,6 +110,7 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Ship& ship,
     if (from == predecessor() && !m_confirmed) {
         m_confirmed = true;
     }
+    const auto known = last();
     if (!followsOn(moment, from, ship, out) || !take(moment, from, ship, out)) {
         learnLag(moment, ship, out);
         return;
@@ -120,6 +121,7 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Ship& ship,
         commitUpTo(moment, std::min(ship.commit, match), out);
     }
     advance(moment, out);
+    markPassing(moment, known, out);
     learnLag(moment, ship, out);
     m_agreed = std::max(m_agreed, match);
     out.send(from, Ack{m_epoch, match, m_commit, moment.now});
@@ -276,7 +278,7 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Ack& ack, O
         return;
     }
     auto& follower = found->second;
-    const bool isNews = ack.match > follower.match;
+    const auto before = follower.match;
     follower.match = std::max(follower.match, ack.match);
     follower.next = std::max(follower.next, follower.match + 1);
     hearOfFeed(moment, from, follower);
@@ -286,9 +288,10 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Ack& ack, O
         commitUpTo(moment, std::min(ack.commit, last()), out);
     }
     advance(moment, out);
+    markStored(from, before, ack.match, out);
     // A repeated acknowledgement gets no answer. Otherwise, where messages are duplicated, their
     // number would keep growing.
-    if (isNews && follower.next <= last()) {
+    if (ack.match > before && follower.next <= last()) {
         shipNews(moment, from, follower, out);
     }
 }

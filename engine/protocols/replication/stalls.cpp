@@ -109,12 +109,16 @@ void Replication::hearOfStall(const Moment& moment, NodeId from, const View& wan
         watch.sealing = std::move(parting);
         out.note("hears that n{} cannot reach a member: renews no lease of {}", from.value,
                  namesOf(leaving));
+        for (const auto node : leaving) {
+            out.sleeps(subject::lease(node), "withheld");
+            out.learns(subject::lease(node), "withheld", subject::stall);
+        }
     }
 }
 
 /// Returns whether the wait for the leases of those that leave is over. If another member has
 /// failed meanwhile, they stay, because the stall may have ended with it.
-bool Replication::finishParting(const Moment& moment)
+bool Replication::finishParting(const Moment& moment, Out& out)
 {
     const auto staying = m_watch->sealing->asked;
     const auto gone = [&](NodeId node) { return isGone(moment, node); };
@@ -124,6 +128,7 @@ bool Replication::finishParting(const Moment& moment)
     if (std::ranges::any_of(staying, gone)) {
         for (const auto node : leaving) {
             m_watch->leasedAt[node] = moment.now;
+            out.ends(subject::lease(node));
         }
     } else if (!std::ranges::all_of(leaving, gone)) {
         return false;

@@ -8,7 +8,7 @@ void describeEpisodes(node::Pictures& pictures)
     pictures.waits = {
         {"copies", "{node} waited for {peers} to store a write", shipping},
         {"backups", "{node} waited for enough backups to store a write", shipping},
-        {"successor", "{node} waited for the chain from {peers} on", shipping},
+        {"successor", "{node} waited for its successor {peers}", shipping},
         {"predecessor", "{node} waited to hear the previous link, {peers}", {"Ship"}},
         {"follower", "{node} waited too long for an answer from {peers}", shipping},
         {"tail",

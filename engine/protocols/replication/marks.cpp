@@ -244,23 +244,28 @@ void Replication::markQuorum(std::uint64_t number, const Coordination& operation
     }
 }
 
-/// One keeper that is overdue, or was so in an earlier operation, is enough for stand-ins.
+/// One keeper that is overdue, or was so in an earlier operation, is enough for stand-ins. The
+/// other keepers are then suspected with it, before they can answer.
 void Replication::markOverdue(const Moment& moment, std::uint64_t number,
                               const Coordination& operation, Out& out) const
 {
-    if (!out.isMarking() || !parameters().sloppy || operation.phase != Phase::Writing) {
+    if (!out.isMarking() || !parameters().sloppy) {
         return;
     }
     const bool isLate = moment.now - operation.begunAt >= parameters().hintAfter;
-    Peers peers;
     for (const auto node : m_ring.keepers(m_ring.rangeOf(operation.key))) {
-        if (node != self() && !hasAnswered(node, operation)
-            && (isLate || m_suspects.contains(node))) {
-            peers.push_back(node);
+        if (node == self() || hasAnswered(node, operation)) {
+            continue;
+        }
+        if (isLate) {
+            out.misses(subject::suspect(node), "keepers", node, parameters().hintAfter);
+        }
+        if (isLate || m_suspects.contains(node)) {
+            out.infers(subject::operation(number), "", subject::suspect(node));
+        } else {
+            out.infers(subject::suspect(node), "", subject::operation(number));
         }
     }
-    out.misses(subject::operation(number), "keepers", spanOf(peers), peers.size(),
-               isLate ? parameters().hintAfter : parameters().giveUpAfter);
 }
 
 } // namespace lightcone::protocols::replication

@@ -73,6 +73,9 @@ void Replication::updateRole(const Moment& moment, Out& out)
         m_role = role;
         noteRole(out);
         markWaits(moment, out);
+        if (role == Role::Fenced && front() == self()) {
+            out.infers(subject::leader, "", subject::lease(self()));
+        }
     }
 }
 

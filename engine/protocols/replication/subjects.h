@@ -6,7 +6,7 @@
 /// What marks are about, besides requests.
 namespace lightcone::protocols::replication::subject {
 
-constexpr node::Subject leader{"leader", 0}; ///< why the former primary or head was replaced
+constexpr node::Subject leader{"leader", 0}; ///< why a primary or head lost its role
 constexpr node::Subject admission{"admission", 0}; ///< why this node is outside the view
 constexpr node::Subject stall{"stall", 0}; ///< why this node asks for another view
 constexpr node::Subject hints{"hints", 0}; ///< why this node began to keep hints
@@ -33,6 +33,12 @@ constexpr node::Subject view(Epoch epoch)
 constexpr node::Subject write(Index index)
 {
     return {"write", index};
+}
+
+/// Why a coordinator expects no answer from the node.
+constexpr node::Subject suspect(NodeId node)
+{
+    return {"suspect", node.value};
 }
 
 /// Why a quorum operation needs stand-ins.

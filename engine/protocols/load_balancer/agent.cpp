@@ -75,10 +75,12 @@ bool LoadBalancer::passOn(RequestId id, Out& out)
         return false;
     }
     std::uint32_t failures = 0;
+    RequestId newest;
     for (auto each = m_ended.rbegin(); each != m_ended.rend() && !each->backend; ++each) {
         if (each->request == id) {
             return false;
         }
+        newest = failures == 0 ? each->request : newest;
         failures += each->attempts > 0 ? 1 : 0;
     }
     if (failures < parameters().passOnAfter) {
@@ -89,6 +91,7 @@ bool LoadBalancer::passOn(RequestId id, Out& out)
     const auto other = agents[(own + 1 + id.sequence % (agents.size() - 1)) % agents.size()];
     out.note("has failed {} requests in a row: passes this one on to {}", failures,
              m_plan->nameOf(other));
+    out.infers(id, "passedOn", newest);
     remember({id, NodeId{}, 0});
     out.redirect(id, other);
     return true;
@@ -126,6 +129,9 @@ void LoadBalancer::attempt(const Moment& moment, std::uint64_t serial, Out& out)
     open.underWay.push_back({number, balancer});
     m_lastBalancer = balancer;
     out.send(balancer, Ask{open.request, number, open.key, open.avoid});
+    const auto subject = subjects::attempt(self(), open.request, number);
+    out.continuesAs(open.request, subject);
+    out.waits(subject, "balancer", balancer);
     out.arm(Timer::Attempt, parameters().timeout, aboutOf(serial, number));
     if (number == 1 && parameters().hedgeAfter > Duration::zero()) {
         out.arm(Timer::Hedge, parameters().hedgeAfter, serial);
@@ -192,6 +198,9 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Relay& rel
         finish(serial, relay.backend, out);
         return;
     }
+    const auto subject = subjects::attempt(self(), relay.request, relay.attempt);
+    out.ends(subject);
+    out.learns(subject, "");
     if (relay.backend) {
         open.avoid.insert(relay.backend);
     }
@@ -217,6 +226,8 @@ void LoadBalancer::attemptFailed(const Moment& moment, std::uint64_t serial, std
     auto& open = m_open.at(serial);
     ++open.failures;
     if (!open.underWay.empty()) {
+        out.continuesAs(open.request,
+                        subjects::attempt(self(), open.request, open.underWay.back().number));
         return; // Another attempt is still running.
     }
     if (open.attempts >= parameters().attempts) {
@@ -227,6 +238,7 @@ void LoadBalancer::attemptFailed(const Moment& moment, std::uint64_t serial, std
     } else {
         out.disarm(Timer::Hedge, serial);
         out.arm(Timer::Retry, pauseBefore(open.failures, moment.dice), serial);
+        out.backsOff(open.request, "retry");
     }
 }
 
@@ -240,6 +252,7 @@ void LoadBalancer::onAttemptTimeout(const Moment& moment, std::uint64_t about, O
     const auto balancer = attempt->balancer;
     open.underWay.erase(attempt);
     m_silent[balancer] = moment.now;
+    out.givesUp(subjects::attempt(self(), open.request, number));
     if (parameters().cancels) {
         out.send(balancer, Cancel{open.request, number});
     }
@@ -304,6 +317,7 @@ void LoadBalancer::finish(std::uint64_t serial, NodeId backend, Out& out)
 void LoadBalancer::report(std::uint64_t serial, std::string_view why, Out& out)
 {
     const auto& open = m_open.at(serial);
+    markFailure(open, out);
     out.refuse(open.request,
                fmt::format("failed after {} attempt{}: {}", open.attempts,
                            open.attempts == 1 ? "" : "s", why));

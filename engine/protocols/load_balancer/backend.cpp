@@ -18,6 +18,7 @@ void LoadBalancer::startBackend(const Moment&, const Durable& disk, Out& out)
     m_meteredAt = m_startedAt;
     m_boot = disk.boot + 1;
     out.write(Booted{m_boot});
+    out.learns(subjects::boot, "");
     if (parameters().warmUp > Duration::zero()) {
         m_role = Role::Warming;
         out.arm(Timer::Warm, parameters().warmUp);
@@ -39,14 +40,17 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Forward& f
     if (moment.dice.chance(m_failing)) {
         ++m_failed;
         out.refusesBecause("it is broken");
+        out.infers(subjects::job(job), "asked", subjects::failing);
         respond(job, Outcome::Failed, out);
     } else if (m_running.size() < parameters().concurrency) {
         serve(moment, job, out);
     } else if (m_waiting.size() < parameters().queueLimit) {
+        markBusy(job, out);
         m_waiting.push_back(job);
     } else {
         ++m_failed;
         out.refusesBecause("its queue is full");
+        markBusy(job, out);
         respond(job, Outcome::Overloaded, out);
     }
 }
@@ -55,6 +59,7 @@ void LoadBalancer::serve(const Moment& moment, const Job& job, Out& out)
 {
     const auto serial = ++m_serial;
     m_running[serial] = job;
+    markService(moment.now, job, out);
     const auto usual = static_cast<double>(drawService(parameters(), moment.dice).count());
     constexpr double most = 1e17; // three years
     const auto whole = std::min(usual * m_slow * coldness(moment.now), most);
@@ -65,6 +70,7 @@ void LoadBalancer::onServed(const Moment& moment, std::uint64_t serial, Out& out
 {
     const auto job = m_running.at(serial);
     m_running.erase(serial);
+    out.ends(subjects::job(job));
     if (!m_waiting.empty()) {
         const auto next = m_waiting.front();
         m_waiting.pop_front();
@@ -82,6 +88,8 @@ void LoadBalancer::onMessage(const Moment&, NodeId from, const Withdraw& withdra
     });
     if (erased == 0) {
         out.ignoresBecause("the request does not wait any more");
+    } else {
+        out.ends(subjects::job({withdraw.ticket, from}));
     }
 }
 

@@ -50,6 +50,7 @@ void LoadBalancer::startBalancer(const Moment& moment, const Durable& disk, Out&
         upstream.standing =
             m_configuration.drained.contains(backend) ? Standing::Drained : Standing::Up;
     }
+    markShortage(out);
     // Balancers that probe at the same time would all see the same state.
     out.arm(Timer::Probe, moment.dice.between(Duration::zero(), parameters().probeEvery));
 }
@@ -65,11 +66,13 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, 
         out.ignoresBecause("it has this request already");
         return;
     }
-    endSlowStarts(moment);
+    endSlowStarts(moment, out);
+    const auto subject = subjects::attempt(from, ask.request, ask.attempt);
     const auto backend = pick(moment, from, ask);
     if (!backend) {
         ++m_failed;
         out.refusesBecause("no backend can take it");
+        markNoBackend(subject, out);
         out.send(from, Relay{ask.request, ask.attempt, Outcome::Unavailable, NodeId{}});
         return;
     }
@@ -80,6 +83,7 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, 
     ++upstream.sinceReport;
     countPick(backend);
     out.send(backend, Forward{ticket, ask.key, ask.attempt});
+    out.waits(subject, "backend", backend, subjects::job({ticket, self()}));
     out.arm(Timer::Upstream, parameters().upstreamTimeout, ticket);
 }
 
@@ -90,6 +94,11 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Response& 
     }
     const auto errand = m_errands.find(response.ticket);
     if (errand != m_errands.end()) {
+        const auto subject = subjects::attempt(errand->second);
+        out.ends(subject);
+        if (response.outcome != Outcome::Served) {
+            out.learns(subject, "", subjects::job({response.ticket, self()}));
+        }
         settle(moment, errand, response.outcome, out);
     } else {
         out.ignoresBecause("it waits for this answer no longer");
@@ -102,6 +111,7 @@ void LoadBalancer::onUpstreamTimeout(const Moment& moment, Ticket ticket, Out& o
     if (parameters().cancels) {
         out.send(errand->second.backend, Withdraw{ticket});
     }
+    out.givesUp(subjects::attempt(errand->second));
     settle(moment, errand, Outcome::TimedOut, out);
 }
 
@@ -155,6 +165,7 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Cancel& ca
     if (took > decayed(upstream, moment.now)) {
         measure(moment, upstream, Outcome::Served, took);
     }
+    out.ends(subjects::attempt(errand));
     out.send(errand.backend, Withdraw{ticket});
 }
 

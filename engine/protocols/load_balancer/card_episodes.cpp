@@ -4,6 +4,20 @@ namespace lightcone::protocols::load_balancer {
 
 void describeEpisodes(node::Pictures& pictures)
 {
+    pictures.waits = {
+        {"balancer", "{node} waited for the balancer {peers}", {"Ask", "Relay"}},
+        {"retry", "{node} paused before its next attempt"},
+        {"passedOn", "{node} passed requests on after failures"},
+        {"backend", "{node} waited for an answer from {peers}", {"Forward", "Response"}},
+        {"noBackend", "{node} had no backend to use"},
+        {"probes", "{node} checked the health of {peers}", {"Probe", "ProbeAnswer"}},
+        {"asked", "{node} was asked to serve"},
+        {"service", "{node} worked on a request"},
+        {"cold", "{node} needed warm caches"},
+        {"queue", "requests waited in the queue of {node}"},
+        {"share", "{node} needed other backends to share its load"},
+        {"full", "{node} had no room in its queue"},
+    };
     pictures.episodes = {
         {"slowBackend",
          "",
@@ -30,6 +44,7 @@ void describeEpisodes(node::Pictures& pictures)
          "",
          {{"each", "backends"},
           {"state", "standing=ejected"},
+          {"subject", "ejected"},
           {"tone", "bad"},
           {"title", "{node} was ejected after failed requests"},
           {"many", "{count} ejections after failed requests: {node}"}}},
@@ -37,16 +52,19 @@ void describeEpisodes(node::Pictures& pictures)
          "",
          {{"each", "backends"},
           {"state", "standing=down"},
+          {"subject", "down"},
           {"tone", "bad"},
           {"title", "{node} failed health checks and got no more requests"}}},
         {"drained",
          "",
          {{"each", "backends"},
           {"state", "standing=drained"},
+          {"subject", "drained"},
           {"title", "{node} got no new requests: drained"}}},
         {"full",
          "",
          {{"role", "full"},
+          {"subject", "full"},
           {"tone", "bad"},
           {"title", "The queue of {node} was full"},
           {"many", "Full queues at {node}, over {duration}"}}},

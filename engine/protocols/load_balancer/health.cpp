@@ -19,12 +19,17 @@ bool isFailure(Outcome outcome)
 
 void LoadBalancer::probe(const Moment& moment, Out& out)
 {
-    endSlowStarts(moment);
+    endSlowStarts(moment, out);
+    bool isAnyDown = false;
     for (const auto backend : m_plan->backends) {
         if (m_round != roundsBegin() && m_backends[backend].probe != m_round) {
             judgeProbe(moment, backend, false, out);
         }
         forgive(moment, backend);
+        isAnyDown = isAnyDown || m_backends[backend].down;
+    }
+    if (isAnyDown) {
+        markShortage(out);
     }
     ++m_round;
     out.broadcast(m_plan->backends, Probe{m_round});
@@ -57,7 +62,10 @@ void LoadBalancer::judgeProbe(const Moment& moment, NodeId backend, bool passed,
     } else {
         upstream.probesPassed = 0;
         ++upstream.probesFailed;
-        upstream.down = upstream.down || upstream.probesFailed >= parameters().unhealthyAfter;
+        if (upstream.down || upstream.probesFailed >= parameters().unhealthyAfter) {
+            markDown(backend, out);
+            upstream.down = true;
+        }
     }
     changeStanding(moment, backend, out);
 }
@@ -78,6 +86,8 @@ void LoadBalancer::heed(const Moment& moment, NodeId backend, const Report& repo
     if (before != 0 && report.boot > before && admits(backend)) {
         out.note("hears that {} has booted again", m_plan->nameOf(backend));
         startSlowly(moment, upstream);
+        out.learns(subjects::standing(Standing::SlowStart, backend), "", subjects::boot);
+        markShortage(out);
     }
 }
 
@@ -96,7 +106,7 @@ void LoadBalancer::judgeOutcome(const Moment& moment, const Errand& errand, Outc
         upstream.failuresInRow = 0;
     } else if (isFailure(outcome)) {
         ++upstream.failuresInRow;
-        considerEjection(moment, backend, out);
+        considerEjection(moment, errand, out);
     }
 }
 
@@ -114,8 +124,9 @@ void LoadBalancer::measure(const Moment& moment, Upstream& upstream, Outcome out
     upstream.latencyAt = moment.now;
 }
 
-void LoadBalancer::considerEjection(const Moment& moment, NodeId backend, Out& out)
+void LoadBalancer::considerEjection(const Moment& moment, const Errand& failed, Out& out)
 {
+    const auto backend = failed.backend;
     auto& upstream = m_backends[backend];
     const auto after = parameters().ejectAfter;
     const auto ejected = std::count_if(m_backends.begin(), m_backends.end(),
@@ -127,6 +138,9 @@ void LoadBalancer::considerEjection(const Moment& moment, NodeId backend, Out& o
     }
     upstream.ejected = true;
     ++m_ejections;
+    const auto subject = subjects::standing(Standing::Ejected, backend);
+    out.ends(subject);
+    out.infers(subject, "", subjects::attempt(failed));
     upstream.ejections = std::min(upstream.ejections + 1, mostEjections);
     out.note("ejects {} after {} failures in a row", m_plan->nameOf(backend),
              upstream.failuresInRow);
@@ -187,10 +201,14 @@ void LoadBalancer::changeStanding(const Moment& moment, NodeId backend, Out& out
     } else if (!was) {
         upstream.standing = Standing::Up;
         startSlowly(moment, upstream);
+        const auto subject = subjects::standing(Standing::SlowStart, backend);
+        out.ends(subject);
+        out.infers(subject, "", subjects::standing(before, backend));
     }
     if (upstream.standing == before) {
         return;
     }
+    markShortage(out);
     if (!parameters().keepsTurns) {
         m_turn.current.clear();
     }
@@ -224,12 +242,13 @@ void LoadBalancer::startSlowly(const Moment& moment, Upstream& upstream) const
     }
 }
 
-void LoadBalancer::endSlowStarts(const Moment& moment)
+void LoadBalancer::endSlowStarts(const Moment& moment, Out& out)
 {
     for (auto& [backend, upstream] : m_backends) {
         if (upstream.startedSlowlyAt && rampOf(upstream, moment.now) >= 1) {
             upstream.startedSlowlyAt.reset();
             upstream.standing = Standing::Up;
+            markShortage(out);
             if (!parameters().keepsTurns) {
                 m_turn.current.clear();
             }

@@ -3,6 +3,7 @@
 #include "engine/node/hosted.h"
 #include "engine/protocols/load_balancer/choice.h"
 #include "engine/protocols/load_balancer/durable.h"
+#include "engine/protocols/load_balancer/marks.h"
 #include "engine/protocols/load_balancer/plan.h"
 
 #include <boost/describe/class.hpp>
@@ -159,12 +160,12 @@ private:
     void heed(const Moment&, NodeId backend, const Report&, Out&);
     void judgeOutcome(const Moment&, const Errand&, Outcome, Out&);
     void measure(const Moment&, Upstream&, Outcome, Duration took);
-    void considerEjection(const Moment&, NodeId backend, Out&);
+    void considerEjection(const Moment&, const Errand& failed, Out&);
     void readmit(const Moment&, NodeId backend, Out&);
     void forgive(const Moment&, NodeId backend);
     void changeStanding(const Moment&, NodeId backend, Out&);
     void startSlowly(const Moment&, Upstream&) const;
-    void endSlowStarts(const Moment&);
+    void endSlowStarts(const Moment&, Out&);
     [[nodiscard]] double rampOf(const Upstream&, Instant now) const;
     [[nodiscard]] double fading(const Upstream&, Instant now) const;
     [[nodiscard]] Duration decayed(const Upstream&, Instant now) const;
@@ -198,6 +199,15 @@ private:
     [[nodiscard]] double coldness(Instant now) const;
     [[nodiscard]] Report reportNow() const;
     void meter(Instant now);
+
+    // marks.cpp
+    void markFailure(const Open&, Out&) const;
+    void markNoBackend(node::Subject attempt, Out&) const;
+    void markShortage(Out&) const;
+    void markDown(NodeId backend, Out&) const;
+    void markChange(const Configuration& next, Out&) const;
+    void markService(Instant now, const Job&, Out&) const;
+    void markBusy(const Job&, Out&) const;
 
     /// Probe rounds start here, so that an answer to a probe from before a crash does not count for
     /// a newer one.

@@ -137,6 +137,7 @@ void LoadBalancer::request(const Moment& moment, RequestId id, const Undrain& un
 /// The change applies at once, and is on disk before anyone else sees it.
 void LoadBalancer::change(const Moment& moment, Configuration configuration, Out& out)
 {
+    markChange(configuration, out);
     m_configuration = std::move(configuration);
     restartTurns();
     out.write(m_configuration);
@@ -144,6 +145,7 @@ void LoadBalancer::change(const Moment& moment, Configuration configuration, Out
     for (const auto backend : m_plan->backends) {
         changeStanding(moment, backend, out);
     }
+    markShortage(out);
     tellPeers(out);
 }
 
@@ -203,6 +205,7 @@ void LoadBalancer::request(const Moment&, RequestId id, const Slow& slow, Out& o
         return;
     }
     m_slow = slow.times;
+    out.learns(subjects::slow, "");
     out.note("takes {} as usual",
              m_slow == 1 ? "as long" : fmt::format("{} times as long", m_slow));
     confirm(id, out);
@@ -218,6 +221,7 @@ void LoadBalancer::request(const Moment&, RequestId id, const Fail& failing, Out
         return;
     }
     m_failing = failing.share;
+    out.learns(subjects::failing, "");
     out.note("fails {} of 100 requests", std::round(100 * m_failing));
     confirm(id, out);
 }

@@ -1,0 +1,48 @@
+#pragma once
+
+#include "engine/node/marks.h"
+#include "engine/protocols/load_balancer/state.h"
+
+#include <bit>
+
+/// The subjects of this protocol's marks.
+namespace lightcone::protocols::load_balancer::subjects {
+
+/// On an agent and a balancer. There are fewer than 128 agents, and attempts at a request.
+inline node::Subject attempt(NodeId agent, RequestId request, std::uint32_t number)
+{
+    return {"attempt", std::rotl(node::Subject(request).number, 14) ^ (agent.value << 7 | number)};
+}
+
+inline node::Subject attempt(const Errand& errand)
+{
+    return attempt(errand.agent, errand.request, errand.attempt);
+}
+
+// On a balancer.
+
+/// Why the backend has that standing.
+inline node::Subject standing(Standing which, NodeId backend)
+{
+    constexpr std::array<std::string_view, 5> names{"up", "slowStart", "ejected", "down",
+                                                    "drained"};
+    return {names.at(static_cast<std::size_t>(which)), backend.value};
+}
+
+constexpr node::Subject weights{"weights", 0};
+constexpr node::Subject shortage{"shortage", 0}; ///< some backends get less than their share
+
+// On a backend.
+
+inline node::Subject job(const Job& job)
+{
+    return {"job", job.ticket << 8 | job.balancer.value};
+}
+
+constexpr node::Subject slow{"slow", 0};
+constexpr node::Subject failing{"failing", 0};
+constexpr node::Subject boot{"boot", 0};
+constexpr node::Subject backlog{"backlog", 0}; ///< its work since the queue was last empty
+constexpr node::Subject full{"full", 0};
+
+} // namespace lightcone::protocols::load_balancer::subjects

@@ -288,6 +288,7 @@ void Partitioning::considerMerge(const Moment& moment, const Place& left, const 
     out.note("shards {} and {} have {} keys together: too small", left.shard, right.shard,
              a->second.keys + b->second.keys);
     commit(WishJoin{left.shard, true}, out);
+    out.infers(subjects::plan(left.shard), "");
     pump(out);
 }
 
@@ -347,7 +348,7 @@ void Partitioning::considerMoves(const Moment& moment, Out& out)
         m_balancedAt = moment.now;
         out.note("one node is asked {:.1f} times as much as the mean: {} shards move", m_skew,
                  wishes.size());
-        commit(SetWishes{wishes}, out);
+        recordWishes(wishes, out);
         pump(out);
     }
 }

@@ -4,26 +4,40 @@ namespace lightcone::protocols::partitioning {
 
 void describeEpisodes(node::Pictures& pictures)
 {
+    pictures.waits = {
+        {"map", "{node} waited for a copy of the map", {"AskMap", "NewMap"}},
+        {"owner", "{node} waited for a key on {peers}", {"Do", "Done", "Moved"}},
+        {"parts", "{node} waited for the rows on {peers}", {"Gather", "Gathered", "Moved"}},
+        {"again", "{node} was turned away and waited to ask again"},
+        {"forwarded", "{node} passed requests on to the new owner {peers}", {"Do"}},
+        {"handover", "{node} waited for {peers} to hand a shard over", {"Copy", "Copied"}},
+        {"lease", "{node} needed a lease from {peers}", {"Report", "Heard"}},
+        {"newLease", "{node} needed its lease"},
+    };
     pictures.episodes = {
         {"move",
          "",
          {{"write", "Retire"},
+          {"subject", "change number"},
           {"title", "Shard {shard} moved from {node} to {to}"},
           {"many", "{count} shards moved away from {node}"}}},
         {"takeOver",
          "",
          {{"write", "TakeOver"},
+          {"subject", "change grant.number"},
           {"tone", "bad"},
           {"title", "{node} took over shard {grant.shard} without its data"},
           {"many", "{node} took over {count} shards without their data"}}},
         {"split",
          "",
          {{"write", "CutShard at"},
+          {"subject", "change number"},
           {"title", "Shard {shard} was split on {node}"},
           {"many", "{count} shards were split"}}},
         {"merge",
          "",
          {{"write", "JoinShards done"},
+          {"subject", "change number"},
           {"title", "Shards {left} and {right} were merged"},
           {"many", "{count} pairs of shards were merged"}}},
     };

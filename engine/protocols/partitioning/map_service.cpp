@@ -166,6 +166,8 @@ void Partitioning::pumpJoins(Out& out)
         if (left->owner != right->owner) {
             // A shard that must leave its node does not wait for a silent one.
             if (!isSilent(left->owner) || isActive(m_directory.stores, right->owner)) {
+                out.ends(subjects::plan(right->shard));
+                out.infers(subjects::plan(right->shard), "", subjects::plan(shard));
                 commit(SetWishes{{{right->shard, right->owner, left->owner}}}, out);
             }
             continue;
@@ -198,6 +200,9 @@ void Partitioning::begin(Change change, Out& out)
         out.note("change {}: shard {} is merged into shard {}", change.number, change.other,
                  change.shard);
         break;
+    }
+    if (change.kind == ChangeKind::Move || change.kind == ChangeKind::Merge) {
+        out.infers(subjects::change(change.number), "", subjects::plan(change.shard));
     }
     commit(BeginChange{change}, out);
     drive(change, out);
@@ -312,6 +317,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId, const Reshaped& news,
         out.note("shard {} stays as it is", change.shard);
     } else if (change.kind == ChangeKind::Split) {
         out.note("version {}: shard {} begins at {}", m_directory.version, change.other, news.at);
+        out.infers(subjects::plan(change.other), "", subjects::plan(change.shard));
     } else {
         out.note("version {}: shard {} is a part of shard {}", m_directory.version, change.other,
                  change.shard);
@@ -350,19 +356,20 @@ void Partitioning::replaceLost(NodeId lost, Out& out)
         if (change.kind == ChangeKind::Move && change.step == ChangeStep::Working) {
             // The shard goes to the remaining one of the two nodes.
             const auto* place = m_directory.place(change.shard);
-            grant(*place, takes ? change.from : change.to, out);
+            grant(*place, lost, takes ? change.from : change.to, out);
         }
     }
     const auto places = m_directory.places;
     for (const auto& place : places) {
         if (place.owner == lost && m_directory.changeOf(place.shard) == nullptr) {
             const auto wish = m_directory.wishes.find(place.shard);
-            grant(place, wish != m_directory.wishes.end() ? wish->second : refugeOf(place), out);
+            grant(place, lost, wish != m_directory.wishes.end() ? wish->second : refugeOf(place),
+                  out);
         }
     }
 }
 
-void Partitioning::grant(const Place& place, NodeId to, Out& out)
+void Partitioning::grant(const Place& place, NodeId lost, NodeId to, Out& out)
 {
     Change change;
     change.kind = ChangeKind::Grant;
@@ -370,6 +377,7 @@ void Partitioning::grant(const Place& place, NodeId to, Out& out)
     change.from = place.owner;
     change.to = to;
     begin(std::move(change), out);
+    out.infers(subjects::change(m_directory.version), "", subjects::lease(lost));
 }
 
 } // namespace lightcone::protocols::partitioning

@@ -63,6 +63,7 @@ void Partitioning::onMessage(const Moment&, NodeId from, const Migrate& order, O
     }
     out.note("gives shard {} to {}: copies {} keys", order.shard, nameOf(order.to),
              shard.entries.size());
+    out.learns(subjects::change(order.number), "");
     beginAttempt(order.shard, order.number, order.to, out);
 }
 
@@ -262,6 +263,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Grant& gra
     m_outgoing.erase(grant.shard);
     out.disarm(Timer::Resend, grant.shard);
     out.disarm(Timer::Discard, grant.shard);
+    out.learns(subjects::change(grant.number), "");
     commit(TakeOver{grant}, out);
     out.note("takes shard {} over with {} keys: its owner is lost", grant.shard,
              m_holdings.shards.at(grant.shard).entries.size());

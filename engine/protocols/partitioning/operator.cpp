@@ -36,6 +36,7 @@ bool Partitioning::isStore(RequestId id, NodeId node, Out& out) const
     }
     const auto known = m_directory.stores.find(node);
     if (known != m_directory.stores.end() && known->second.membership == Membership::Lost) {
+        out.infers(id, "", subjects::lease(node));
         out.refuse(id, fmt::format("{} is lost, and what it had was given away", nameOf(node)));
         return false;
     }
@@ -98,6 +99,17 @@ double Partitioning::least(const Stores& after, NodeId changed) const
     return member->second.weight / all;
 }
 
+void Partitioning::recordWishes(const std::vector<Wish>& wishes, Out& out)
+{
+    if (!wishes.empty()) {
+        commit(SetWishes{wishes}, out);
+    }
+    for (const auto& wish : wishes) {
+        out.ends(subjects::plan(wish.shard));
+        out.learns(subjects::plan(wish.shard), "");
+    }
+}
+
 void Partitioning::resize(RequestId id, NodeId node, Store store, Out& out)
 {
     auto after = m_directory.stores;
@@ -113,9 +125,7 @@ void Partitioning::resize(RequestId id, NodeId node, Store store, Out& out)
     news.least = least(after, node);
     news.monotone = parameters().strategy != Strategy::Modulo || makes(Mistake::ModuloSoldAsCheap);
     commit(SetStore{node, store, news}, out);
-    if (!wishes.empty()) {
-        commit(SetWishes{wishes}, out);
-    }
+    recordWishes(wishes, out);
     const char* deed = news.joins              ? "joins"
         : store.membership == Membership::Lost ? "is lost"
                                                : "is drained";
@@ -178,6 +188,7 @@ void Partitioning::operate(const Moment&, RequestId id, const Lose& order, Out& 
                                                                  : "is the last storage node"));
         return;
     }
+    out.learns(subjects::lease(order.node), "");
     resize(id, order.node, {known->second.weight, Membership::Lost}, out);
     out.arm(Timer::Drive, parameters().retry);
 }
@@ -189,9 +200,7 @@ void Partitioning::plan(RequestId id, const std::vector<Wish>& wishes, Out& out)
     for (const auto& wish : wishes) {
         share += measureOf(*m_directory.place(wish.shard));
     }
-    if (!wishes.empty()) {
-        commit(SetWishes{wishes}, out);
-    }
+    recordWishes(wishes, out);
     answer(id, {m_directory.version, wishes.size(), share, 0}, out);
     pump(out);
 }
@@ -238,7 +247,8 @@ void Partitioning::operate(const Moment&, RequestId id, const Split& order, Out&
                                *order.at));
         return;
     }
-    if (m_directory.changeOf(order.shard) != nullptr) {
+    if (const auto* change = m_directory.changeOf(order.shard)) {
+        out.infers(id, "", subjects::change(change->number));
         out.refuse(id, fmt::format("shard {} is being changed, ask again later", order.shard));
         return;
     }
@@ -249,6 +259,7 @@ void Partitioning::operate(const Moment&, RequestId id, const Split& order, Out&
     split.from = place->owner;
     split.at = order.at.value_or("");
     begin(std::move(split), out);
+    out.learns(subjects::change(m_directory.version), "");
     answer(id, {m_directory.version, 0, 0, 0}, out);
 }
 
@@ -265,6 +276,7 @@ void Partitioning::operate(const Moment&, RequestId id, const Merge& order, Out&
         out.refuse(id, fmt::format("shard {} has none to its right", order.shard));
     } else {
         commit(WishJoin{order.shard, true}, out);
+        out.learns(subjects::plan(order.shard), "");
         pump(out);
         answer(id, {m_directory.version, 0, 0, 0}, out);
     }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/node/hosted.h"
+#include "engine/protocols/partitioning/marks.h"
 #include "engine/protocols/partitioning/state.h"
 
 #include <boost/describe/class.hpp>
@@ -99,6 +100,7 @@ private:
     [[nodiscard]] bool serves(const Moment&, ShardId, Epoch, std::string_view point) const;
     void collect(const Shard&, const Span&, const Gather&, Cells&, std::size_t& bytes) const;
     void sayMoved(const Moment&, NodeId router, RequestId, const Spans&, Out&);
+    void markRejection(const Moment&, RequestId, std::string_view point, Out&) const;
     [[nodiscard]] std::optional<Place> knowledgeOf(std::string_view point) const;
     void countRequest(ShardId, const Point&);
     void report(const Moment&, Out&);
@@ -142,7 +144,7 @@ private:
     void pumpJoins(Out&);
     void replaceLost(const Moment&, Out&);
     void replaceLost(NodeId, Out&);
-    void grant(const Place&, NodeId to, Out&);
+    void grant(const Place&, NodeId lost, NodeId to, Out&);
     void keepQuiet(const Moment&, ShardId);
     void sumLoads();
     [[nodiscard]] std::size_t movesUnderWay() const;
@@ -168,6 +170,7 @@ private:
     void resize(RequestId, NodeId, Store, Out&);
     [[nodiscard]] std::vector<Wish> wishesFor(const Stores& after, NodeId changed) const;
     [[nodiscard]] double least(const Stores& after, NodeId changed) const;
+    void recordWishes(const std::vector<Wish>&, Out&);
     void plan(RequestId, const std::vector<Wish>&, Out&);
     [[nodiscard]] bool isStore(RequestId, NodeId, Out&) const;
     [[nodiscard]] std::size_t activeStores(NodeId without = {}) const;

@@ -84,11 +84,13 @@ void Partitioning::dispatch(RequestId id, Ask& ask, Out& out)
     const auto* place = find(m_places, point);
     if (place == nullptr) {
         ask.waits = true;
+        out.waits(id, "map", mapService());
         askMap(out);
         return;
     }
     const auto epoch = makes(Mistake::NoVersionCheck) ? 0 : place->epoch;
     out.send(place->owner, Do{id, self(), place->shard, epoch, *ask.operation});
+    out.waits(id, "owner", place->owner);
 }
 
 void Partitioning::sendGathers(RequestId id, Ask& ask, Out& out)
@@ -115,7 +117,14 @@ void Partitioning::sendGathers(RequestId id, Ask& ask, Out& out)
     }
     if (!unknown.empty()) {
         ask.waits = true;
+        out.waits(id, "map", mapService());
         askMap(out);
+    } else if (out.isMarking()) {
+        std::vector<NodeId> owners;
+        for (const auto& [node, spans] : parts) {
+            owners.push_back(node);
+        }
+        out.waits(id, "parts", owners, owners.size());
     }
 }
 
@@ -129,6 +138,7 @@ void Partitioning::tryAgain(std::uint64_t number, Out& out)
     auto& [id, ask] = *found;
     if (++ask.tries >= (ask.query ? mostScanTries : mostTries)) {
         out.note("gives up: nobody has answered {} times", ask.tries);
+        out.givesUp(id);
         m_asks.erase(found);
         m_load = m_asks.size();
         return;
@@ -207,6 +217,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Gathered& 
     ask.nodes.insert(from);
     const bool isTooLarge = part.covered.empty();
     if (!ask.missing.empty() && !isTooLarge) {
+        out.hears(part.request, from);
         return;
     }
     Found whole{{}, ask.nodes};
@@ -223,6 +234,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Gathered& 
     }
     out.disarm(Timer::Again, ask.number);
     if (isTooLarge || bytes > mostScanBytes) {
+        out.infers(part.request, "");
         out.refuse(part.request,
                    fmt::format("the result exceeds {} MiB: expected fewer rows or columns",
                                mostScanBytes >> 20));
@@ -248,6 +260,8 @@ void Partitioning::onMessage(const Moment&, NodeId, const Moved& moved, Out& out
     } else {
         // That node knows no more than this router. The map service may know more.
         found->second.waits = true;
+        out.learns(moved.request, "");
+        out.backsOff(moved.request, "again");
         askMap(out);
     }
 }

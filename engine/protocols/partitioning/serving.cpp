@@ -34,6 +34,7 @@ void Partitioning::foundStore(Out& out)
         // lease that it granted. It must not count as the answer to a new report.
         commit(BeginAttempt{m_holdings.attempts + 1}, out);
         m_round = m_holdings.attempts << roundBits;
+        out.learns(subjects::lease(self()), "newLease");
     }
     if (parameters().cancelsMoves && !m_holdings.incoming.empty()) {
         askMap(out); // The moves may have been cancelled while this node was down.
@@ -90,11 +91,13 @@ void Partitioning::onMessage(const Moment& moment, NodeId, const Do& ask, Out& o
         auto forwarded = ask;
         forwarded.epoch = found->second.handed;
         out.send(found->second.to, std::move(forwarded));
+        out.waits(ask.request, "forwarded", found->second.to);
         return;
     }
     const auto arriving = m_holdings.incoming.find(ask.shard);
     if (arriving != m_holdings.incoming.end() && arriving->second.number == ask.epoch
         && m_held.size() < mostHeld) {
+        out.waits(ask.request, "handover", arriving->second.from, subjects::copy(ask.epoch));
         m_held.push_back(ask);
         return;
     }
@@ -122,6 +125,7 @@ void Partitioning::serveHeld(const Moment& moment, ShardId id, Out& out)
     const auto held = std::exchange(m_held, {});
     for (const auto& ask : held) {
         if (ask.shard == id) {
+            out.ends(ask.request);
             onMessage(moment, self(), ask, out);
         } else {
             m_held.push_back(ask);
@@ -220,7 +224,36 @@ void Partitioning::sayMoved(const Moment& moment, NodeId router, RequestId reque
     } else {
         out.refusesBecause("it has no lease");
     }
+    if (out.isMarking()) {
+        markRejection(moment, request, spans.front().begin, out);
+    }
     out.send(router, std::move(moved));
+}
+
+/// The shard has not arrived yet, the lease has ended, or the router's map is old.
+void Partitioning::markRejection(const Moment& moment, RequestId request, std::string_view point,
+                                 Out& out) const
+{
+    out.ends(request);
+    for (const auto& [id, arriving] : m_holdings.incoming) {
+        if (SpanView{arriving.begin, arriving.end}.contains(point)) {
+            const auto move = subjects::change(arriving.number);
+            out.misses(move, "handover", arriving.from, parameters().retry);
+            out.infers(request, "", move);
+            return;
+        }
+    }
+    if (mayServe(moment)) {
+        out.infers(request, "");
+        return;
+    }
+    // The first report after a start is not overdue until the second is sent.
+    const auto lease = subjects::lease(self());
+    const bool isFirstRound = m_round % (std::uint64_t{1} << roundBits) == 1;
+    if (!isFirstRound) {
+        out.misses(lease, "lease", mapService(), parameters().lease);
+    }
+    out.infers(request, "", lease);
 }
 
 void Partitioning::countRequest(ShardId id, const Point& point)
@@ -263,12 +296,15 @@ void Partitioning::report(const Moment& moment, Out& out)
     out.arm(Timer::Report, parameters().report);
 }
 
-void Partitioning::onMessage(const Moment&, NodeId, const Heard& heard, Out&)
+void Partitioning::onMessage(const Moment& moment, NodeId, const Heard& heard, Out& out)
 {
     m_version = std::max(m_version, heard.version);
     const auto sent = m_reports.find(heard.round);
     if (sent == m_reports.end()) {
         return;
+    }
+    if (!mayServe(moment)) {
+        out.ends(subjects::lease(self()));
     }
     m_leaseUntil = std::max(m_leaseUntil, sent->second + parameters().lease);
     m_reports.erase(m_reports.begin(), std::next(sent));
@@ -328,6 +364,7 @@ void Partitioning::onMessage(const Moment&, NodeId from, const SplitShard& order
         }
     }
     m_asked.erase(order.shard);
+    out.learns(subjects::change(order.number), "");
     commit(std::move(cut), out);
     if (at.empty()) {
         out.refusesBecause("the shard has a single row");
@@ -358,6 +395,7 @@ void Partitioning::onMessage(const Moment&, NodeId from, const MergeShards& orde
     }
     const bool done = b.standing == Standing::Owned && a.end == b.begin;
     m_asked.erase(order.right);
+    out.learns(subjects::change(order.number), "");
     commit(JoinShards{order.left, order.right, order.number, done, self()}, out);
     if (done) {
         out.note("merges shard {} into shard {}", order.right, order.left);

@@ -40,7 +40,7 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Forward& f
     if (moment.dice.chance(m_failing)) {
         ++m_failed;
         out.refusesBecause("it is broken");
-        out.infers(subjects::job(job), "asked", subjects::failing);
+        out.infers(subjects::job(job), "", subjects::failing);
         respond(job, Outcome::Failed, out);
     } else if (m_running.size() < parameters().concurrency) {
         serve(moment, job, out);

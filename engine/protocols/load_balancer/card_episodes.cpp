@@ -5,18 +5,21 @@ namespace lightcone::protocols::load_balancer {
 void describeEpisodes(node::Pictures& pictures)
 {
     pictures.waits = {
-        {"balancer", "{node} waited for the balancer {peers}", {"Ask", "Relay"}},
+        {"balancer", "{node} waited for a result from {peers}", {"Ask", "Relay"}},
         {"retry", "{node} paused before its next attempt"},
         {"passedOn", "{node} passed requests on after failures"},
         {"backend", "{node} waited for an answer from {peers}", {"Forward", "Response"}},
         {"noBackend", "{node} had no backend to use"},
-        {"probes", "{node} checked the health of {peers}", {"Probe", "ProbeAnswer"}},
-        {"asked", "{node} was asked to serve"},
+        {"probes", "{peers} missed the health checks of {node}", {"Probe", "ProbeAnswer"}},
+        {"failing", "an operator had made {node} fail requests"},
         {"service", "{node} worked on a request"},
-        {"cold", "{node} needed warm caches"},
+        {"cold", "the caches of {node} were cold"},
         {"queue", "requests waited in the queue of {node}"},
-        {"share", "{node} needed other backends to share its load"},
+        {"share", "{node} got more requests than it could serve"},
         {"full", "{node} had no room in its queue"},
+        {"slow", "an operator had slowed {node} down"},
+        {"drained", "an operator had drained a backend"},
+        {"weights", "an operator had changed the weights"},
     };
     pictures.episodes = {
         {"slowBackend",

@@ -77,11 +77,11 @@ void LoadBalancer::markChange(const Configuration& next, Out& out) const
 {
     for (const auto backend : next.drained) {
         if (!m_configuration.drained.contains(backend)) {
-            out.learns(subjects::standing(Standing::Drained, backend), "");
+            out.learns(subjects::standing(Standing::Drained, backend), "drained");
         }
     }
     if (next.weights != m_configuration.weights || !m_weightsToCome.empty()) {
-        out.learns(subjects::weights, "");
+        out.learns(subjects::weights, "weights");
     }
 }
 
@@ -98,7 +98,7 @@ void LoadBalancer::markService(Instant now, const Job& job, Out& out) const
     };
     out.works(subjects::job(job), "service");
     if (m_slow > 1) {
-        slowedBy("service", subjects::slow);
+        slowedBy("", subjects::slow);
     }
     if (coldness(now) > 1) {
         slowedBy("cold", subjects::boot);

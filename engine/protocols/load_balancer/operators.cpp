@@ -205,7 +205,7 @@ void LoadBalancer::request(const Moment&, RequestId id, const Slow& slow, Out& o
         return;
     }
     m_slow = slow.times;
-    out.learns(subjects::slow, "");
+    out.learns(subjects::slow, "slow");
     out.note("takes {} as usual",
              m_slow == 1 ? "as long" : fmt::format("{} times as long", m_slow));
     confirm(id, out);
@@ -221,7 +221,7 @@ void LoadBalancer::request(const Moment&, RequestId id, const Fail& failing, Out
         return;
     }
     m_failing = failing.share;
-    out.learns(subjects::failing, "");
+    out.learns(subjects::failing, "failing");
     out.note("fails {} of 100 requests", std::round(100 * m_failing));
     confirm(id, out);
 }

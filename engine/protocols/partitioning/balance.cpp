@@ -348,7 +348,10 @@ void Partitioning::considerMoves(const Moment& moment, Out& out)
         m_balancedAt = moment.now;
         out.note("one node is asked {:.1f} times as much as the mean: {} shards move", m_skew,
                  wishes.size());
-        recordWishes(wishes, out);
+        commit(SetWishes{wishes}, out);
+        for (const auto& wish : wishes) {
+            out.infers(subjects::plan(wish.shard), "");
+        }
         pump(out);
     }
 }

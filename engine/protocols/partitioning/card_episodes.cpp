@@ -11,8 +11,10 @@ void describeEpisodes(node::Pictures& pictures)
         {"again", "{node} was turned away and waited to ask again"},
         {"forwarded", "{node} passed requests on to the new owner {peers}", {"Do"}},
         {"handover", "{node} waited for {peers} to hand a shard over", {"Copy", "Copied"}},
-        {"lease", "{node} needed a lease from {peers}", {"Report", "Heard"}},
-        {"newLease", "{node} needed its lease"},
+        {"lease", "{node} got no lease from {peers}", {"Report", "Heard"}},
+        {"newLease", "{node} had no lease yet"},
+        {"ordered", "an operator had asked for a change of the map"},
+        {"lost", "an operator had declared a node lost"},
     };
     pictures.episodes = {
         {"move",

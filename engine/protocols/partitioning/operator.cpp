@@ -105,8 +105,7 @@ void Partitioning::recordWishes(const std::vector<Wish>& wishes, Out& out)
         commit(SetWishes{wishes}, out);
     }
     for (const auto& wish : wishes) {
-        out.ends(subjects::plan(wish.shard));
-        out.learns(subjects::plan(wish.shard), "");
+        out.learns(subjects::plan(wish.shard), "ordered");
     }
 }
 
@@ -188,7 +187,7 @@ void Partitioning::operate(const Moment&, RequestId id, const Lose& order, Out& 
                                                                  : "is the last storage node"));
         return;
     }
-    out.learns(subjects::lease(order.node), "");
+    out.learns(subjects::lease(order.node), "lost");
     resize(id, order.node, {known->second.weight, Membership::Lost}, out);
     out.arm(Timer::Drive, parameters().retry);
 }
@@ -259,7 +258,7 @@ void Partitioning::operate(const Moment&, RequestId id, const Split& order, Out&
     split.from = place->owner;
     split.at = order.at.value_or("");
     begin(std::move(split), out);
-    out.learns(subjects::change(m_directory.version), "");
+    out.learns(subjects::change(m_directory.version), "ordered");
     answer(id, {m_directory.version, 0, 0, 0}, out);
 }
 
@@ -276,7 +275,7 @@ void Partitioning::operate(const Moment&, RequestId id, const Merge& order, Out&
         out.refuse(id, fmt::format("shard {} has none to its right", order.shard));
     } else {
         commit(WishJoin{order.shard, true}, out);
-        out.learns(subjects::plan(order.shard), "");
+        out.learns(subjects::plan(order.shard), "ordered");
         pump(out);
         answer(id, {m_directory.version, 0, 0, 0}, out);
     }

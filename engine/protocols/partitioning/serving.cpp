@@ -74,7 +74,7 @@ bool Partitioning::serves(const Moment& moment, ShardId id, Epoch epoch,
         && mayServe(moment);
 }
 
-void Partitioning::onMessage(const Moment& moment, NodeId, const Do& ask, Out& out)
+void Partitioning::onMessage(const Moment& moment, NodeId from, const Do& ask, Out& out)
 {
     const auto point = m_placement->pointOf(kv::keyOf(ask.operation));
     if (m_role != Role::Storage || !point) {
@@ -102,6 +102,11 @@ void Partitioning::onMessage(const Moment& moment, NodeId, const Do& ask, Out& o
         return;
     }
     sayMoved(moment, ask.router, ask.request, {{*point, *point + '\0'}}, out);
+    if (from != ask.router && from != self() && arriving == m_holdings.incoming.end()
+        && mayServe(moment)) {
+        // The old owner has passed it on, but no piece of the shard has come.
+        out.misses(ask.request, "handover", from, parameters().retry);
+    }
 }
 
 void Partitioning::serve(ShardId id, const Do& ask, Out& out)

@@ -1,0 +1,242 @@
+#include "engine/analysis/analysis.h"
+#include "tests/engine/analysis/hearing.h"
+#include "tests/engine/analysis/story_claims.h"
+#include "tests/support/client_history.h"
+
+#include <fmt/ranges.h>
+#include <fstream>
+
+namespace lightcone::test {
+namespace {
+
+/// What the product says of a trial with all its faults, and which of its numbers are wrong.
+class Account
+{
+public:
+    explicit Account(const Trial& trial)
+        : m_trial(trial)
+        , m_recording(recorded(trial.text(trial.all())))
+        , m_analysis(*m_recording.trace)
+    {
+        const EventId last(m_recording.trace->size());
+        m_analysis.grow(last);
+        PlainCount count;
+        trace::forEach(*m_recording.trace, EventId(1), last,
+                       [&](EventId id, const trace::Event& event) { count.record(id, event); });
+        const auto all = count.finish(Trial::end);
+        check(all.size() == m_analysis.requests().all().size(), "as many requests as were counted");
+        std::size_t place = 0;
+        for (const auto& request : m_analysis.requests().all()) {
+            const auto harm = m_analysis.harmOf(request, Trial::end);
+            recount(request, harm, all[request.number]);
+            if (all[request.number].isOfLoad()) {
+                addClaims(request, harm, place++);
+            }
+        }
+        recountOutages(all);
+        recountStaleReads(all);
+        StoryReader(trial, m_recording, all, claims, miscounts).read();
+    }
+
+    Claims claims;
+    Miscounts miscounts;
+
+private:
+    [[nodiscard]] std::string nameOf(const analysis::Request& request) const
+    {
+        return request.begin ? analysis::nameOf(request.id, m_recording.trace->about())
+                             : "a request in line";
+    }
+
+    void addClaims(const analysis::Request& request, const analysis::Harm& harm, std::size_t place)
+    {
+        const auto& trace = *m_recording.trace;
+        for (const auto fault : placesOf(harm.faults(), m_trial, trace, miscounts)) {
+            claims.blames.push_back({fault, nameOf(request), worseFor(place), place});
+        }
+        for (const auto& share : harm.shares) {
+            claims.shares[place].push_back(
+                {placesOf(share.cause->faults, m_trial, trace, miscounts), share.time});
+        }
+    }
+
+    void recount(const analysis::Request& request, const analysis::Harm& harm, const Asked& asked)
+    {
+        const auto name = nameOf(request);
+        miscounts.same(name, "outcome", toText(request.outcome), asked.outcome);
+        miscounts.same(name, "tries", request.tries, asked.tries);
+        miscounts.same(name, "latency", request.latency(Trial::end), asked.latency());
+        miscounts.same(name, "stale", harm.isStale, asked.isStale);
+        Duration reached{};
+        for (const auto& leg : m_analysis.pathOf(request, Trial::end).legs) {
+            miscounts.same(name, "beginning of a leg", leg.from - asked.wanted, reached);
+            reached += std::chrono::abs(leg.length());
+        }
+        miscounts.same(name, "sum of the legs", reached, asked.latency());
+        Duration shared{};
+        for (const auto& share : harm.shares) {
+            shared += share.time;
+        }
+        miscounts.atMost(name, "sum of the shares", shared, asked.latency());
+    }
+
+    void recountOutages(const std::vector<Asked>& all)
+    {
+        miscounts.same("the run", "outages", spansText(m_analysis.requests().outages(Trial::end)),
+                       spansText(outagesOf(all)));
+    }
+
+    void recountStaleReads(const std::vector<Asked>& all)
+    {
+        const auto stale = static_cast<std::uint64_t>(std::ranges::count_if(all, &Asked::isStale));
+        miscounts.same("the run", "stale reads", m_analysis.staleReads(), stale);
+        if (stale > 0) {
+            history::TraceHistory history(m_recording.trace);
+            history.grow(m_analysis.size());
+            const auto why = whyNotLinearizable(history.history()).value_or("");
+            miscounts.same("the check", "not linearizable", why.starts_with("not linear"), true);
+        }
+    }
+
+    const Trial& m_trial;
+    session::Recording m_recording;
+    analysis::Analysis m_analysis;
+};
+
+/// A scenario with its findings as comments. It is also saved in the folder LIGHTCONE_KEEP.
+std::string findingsOf(const Trial& trial, const std::string& name, std::vector<std::string> lines)
+{
+    auto text = trial.text(trial.all());
+    char letter = 'A';
+    for (const auto& fault : trial.faults) {
+        text += fmt::format("# {} is '{}'\n", letter++, fault.begin()->second);
+    }
+    text += fmt::format("# {}, {} in all:\n", name, lines.size());
+    lines.resize(std::min<std::size_t>(lines.size(), 6));
+    text += fmt::format("# {}\n", fmt::join(lines, "\n# "));
+    if (const auto* folder = std::getenv("LIGHTCONE_KEEP")) {
+        std::filesystem::create_directories(folder);
+        std::ofstream(std::filesystem::path(folder) / (name + ".scenario")) << text;
+    }
+    return text;
+}
+
+class ByExperiment : public testing::TestWithParam<std::string>
+{
+protected:
+    /// The faults that an explanation without evidence names for a request.
+    using Guess = std::function<std::set<std::size_t>(const Trial&, const Asked&)>;
+
+    static void judge(std::uint64_t seed, Score& score)
+    {
+        Experiment experiment(GetParam(), seed);
+        const Account account(experiment.trial());
+        const Hearing hearing(experiment, account.claims, score);
+        const auto findings = [&](const std::string& kind, const std::vector<std::string>& lines) {
+            return findingsOf(experiment.trial(), fmt::format("{}_{}_{}", GetParam(), kind, seed),
+                              lines);
+        };
+        if (!account.miscounts.lines.empty()) {
+            ADD_FAILURE() << findings("miscount", account.miscounts.lines) << replayCommand(seed);
+        }
+        if (!hearing.wrong.empty()) {
+            ADD_FAILURE() << findings("wrong", hearing.wrong) << replayCommand(seed);
+        }
+        if (!hearing.exceptions.empty()) {
+            fmt::print("{}", findings("chance", hearing.exceptions));
+        }
+        if (hearing.unexplained > 1s && !hearing.gaps.empty()) {
+            findings(fmt::format("unexplained_{:03}s", hearing.unexplained / 1s), hearing.gaps);
+        }
+    }
+
+    /// Lets it guess for each request that has a cost, until `isEnough` or for at most 100 runs.
+    static Score scoreOf(const Guess& guess, const std::function<bool(const Score&)>& isEnough)
+    {
+        Score score;
+        for (std::uint64_t seed = 1; seed <= 100 && !isEnough(score); ++seed) {
+            Experiment experiment(GetParam(), seed);
+            const auto& run = experiment.run(experiment.trial().all());
+            Claims claims;
+            for (std::size_t i = 0; i < run.size(); ++i) {
+                if (Experiment::isWorse(run[i], experiment.run(0)[i], costThreshold)) {
+                    const auto faults = guess(experiment.trial(), run[i]);
+                    claims.shares[i] = {{faults, run[i].latency()}};
+                    for (const auto fault : faults) {
+                        claims.blames.push_back({fault, "a request", worseFor(i)});
+                    }
+                }
+            }
+            const Hearing hearing(experiment, claims, score);
+        }
+        return score;
+    }
+
+    static void expectBlamedDecoy(const Guess& guess)
+    {
+        const auto score = scoreOf(guess, [](const Score& now) { return now.blamedDecoys > 0; });
+        EXPECT_GT(score.blamedDecoys, 0) << score.text();
+        EXPECT_FALSE(score.isTrue()) << score.text();
+    }
+};
+
+// LIGHTCONE_SEEDS=5 makes 700 runs in all.
+TEST_P(ByExperiment, CausesAndNumbersAreTrue)
+{
+    Score score;
+    if (const auto* only = std::getenv("LIGHTCONE_SEED")) {
+        judge(std::strtoull(only, nullptr, 10), score);
+    } else {
+        // In fewer runs, a single one decides the share of lost time.
+        for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(scaledSeeds(20), 20); ++seed) {
+            judge(seed, score);
+        }
+        EXPECT_TRUE(score.explainsEnough());
+        EXPECT_TRUE(score.hasFewExceptions());
+    }
+    fmt::print("Score of {}: {}\n", GetParam(), score.text());
+}
+
+TEST_P(ByExperiment, RejectsBlamingTheNewestFault)
+{
+    expectBlamedDecoy([](const Trial& trial, const Asked& asked) {
+        std::set<std::size_t> newest;
+        for (std::size_t i = 0; i < trial.faults.size(); ++i) {
+            if (trial.faults[i].begin()->first <= asked.ended) {
+                newest = {i};
+            }
+        }
+        return newest;
+    });
+}
+
+TEST_P(ByExperiment, RejectsBlamingAllActiveFaults)
+{
+    expectBlamedDecoy([](const Trial& trial, const Asked& asked) {
+        std::set<std::size_t> active;
+        for (std::size_t i = 0; i < trial.faults.size(); ++i) {
+            const auto& lines = trial.faults[i];
+            if (asked.touches(lines.begin()->first,
+                              lines.size() > 1 ? lines.rbegin()->first : Trial::end)) {
+                active.insert(i);
+            }
+        }
+        return active;
+    });
+}
+
+TEST_P(ByExperiment, RejectsNeverKnowing)
+{
+    const auto score = scoreOf([](const Trial&, const Asked&) { return std::set<std::size_t>(); },
+                               [](const Score& now) { return now.lost > 0s; });
+    EXPECT_TRUE(score.isTrue());
+    EXPECT_FALSE(score.explainsEnough()) << score.text();
+}
+
+INSTANTIATE_TEST_SUITE_P(Protocols, ByExperiment,
+                         testing::Values("raft", "paxos", "replication", "partitioning",
+                                         "two_phase_commit", "saga", "load_balancer"),
+                         [](const auto& each) { return each.param; });
+
+} // namespace
+} // namespace lightcone::test

@@ -1,0 +1,232 @@
+#pragma once
+
+#include "engine/trace/sink.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// What clients saw, counted straight from the events. It shares no code with the analysis, and
+/// does not read the protocols' cards.
+namespace lightcone::test {
+
+using namespace std::chrono_literals;
+
+/// A request.
+struct Asked
+{
+    static constexpr std::uint64_t never = UINT64_MAX;
+
+    // Numbers of events.
+    std::uint64_t first = never;
+    std::uint64_t begin = never;
+    std::uint64_t end = never;
+
+    Instant wanted{};
+    Instant begun{};
+    Instant tried{};
+    Instant ended{}; ///< or the end of the run
+    std::uint32_t tries = 0;
+    std::string_view outcome = "underWay";
+    std::string type{};
+    std::string key{};
+    std::string value{}; ///< written or read; empty: absent
+    std::string result{}; ///< of the key-value store
+    bool isStale = false;
+
+    [[nodiscard]] Duration latency() const { return ended - wanted; }
+    [[nodiscard]] bool succeeded() const { return outcome == "succeeded"; }
+    [[nodiscard]] bool isAnswered() const { return end != never && outcome != "unknown"; }
+    [[nodiscard]] bool wentWrong() const { return isStale || (end != never && !succeeded()); }
+    [[nodiscard]] bool isOfLoad() const { return type != "Slow" && type != "Fail"; }
+    [[nodiscard]] bool touches(Instant from, Instant to) const
+    {
+        return wanted <= to && ended >= from;
+    }
+};
+
+class PlainCount final : public trace::Sink
+{
+public:
+    void record(EventId id, trace::Event event) override
+    {
+        using trace::Kind;
+        drops += event.kind == Kind::Drop ? 1 : 0;
+        if (!isClient(event.node)) {
+            return;
+        }
+        if (event.kind == Kind::Note && event.detail == trace::waitsInLine) {
+            m_inLine[id] = m_all.size();
+            m_all.push_back({.first = id.value, .wanted = event.at});
+        } else if (event.kind == Kind::Request) {
+            begin(id, event);
+        } else if (event.kind == Kind::Send) {
+            auto& asked = m_all[m_ofClient.at(event.node)];
+            ++asked.tries;
+            asked.tried = event.at;
+        } else if (event.kind == Kind::Reply) {
+            end(m_all[m_ofClient.at(event.node)], id, event);
+        }
+    }
+
+    /// In the order in which they were wanted.
+    std::vector<Asked> finish(Instant now)
+    {
+        for (auto& asked : m_all) {
+            asked.ended = asked.end == Asked::never ? now : asked.ended;
+            asked.isStale = asked.type.starts_with("Get")
+                && (asked.result == "found" || asked.result == "notFound") && isStale(asked);
+        }
+        return std::move(m_all);
+    }
+
+    int drops = 0;
+
+private:
+    static std::string textAt(const describe::Value& body, std::string_view field)
+    {
+        const auto* value = body.find(field);
+        const bool isText = value != nullptr && value->held().exists()
+            && value->held().kind() == describe::ShapeKind::Text;
+        return isText ? value->held().asText() : "";
+    }
+
+    void begin(EventId id, const trace::Event& event)
+    {
+        const auto queued = m_inLine.extract(event.cause);
+        if (!queued) {
+            m_all.push_back({.first = id.value, .wanted = event.at});
+        }
+        auto& asked = m_all[m_ofClient[event.node] = queued ? queued.mapped() : m_all.size() - 1];
+        const auto body = event.payload->describe();
+        asked.begin = id.value;
+        asked.begun = event.at;
+        asked.type = event.payload->name();
+        asked.key = textAt(body, "key");
+        asked.value = textAt(body, "value");
+    }
+
+    static void end(Asked& asked, EventId id, const trace::Event& event)
+    {
+        asked.end = id.value;
+        asked.ended = event.at;
+        if (const auto answer = node::Answer{event.detail}; answer != node::Answer::Done) {
+            asked.outcome = answer == node::Answer::Unknown ? "unknown" : "refused";
+            return;
+        }
+        const auto type = event.payload->name();
+        const auto body = event.payload->describe();
+        const bool fails =
+            type == "Aborted" || (type == "Ended" && body.find("state")->name() != "completed");
+        asked.outcome = fails ? "failed" : "succeeded";
+        // In a quorum store a write does not replace the values that its client has not seen.
+        if (type == "Result" || type == "Sight") {
+            asked.result = body.find("outcome")->name();
+            asked.value = asked.type.starts_with("Get") ? textAt(body, "value") : asked.value;
+        }
+    }
+
+    /// Whether one acknowledged write lies wholly between all writes of its value and the read.
+    [[nodiscard]] bool isStale(const Asked& read) const
+    {
+        std::uint64_t written = 0;
+        std::uint64_t replaced = 0;
+        for (const auto& write : m_all) {
+            if (write.begin > read.end || write.key != read.key || write.type.starts_with("Get")
+                || write.result == "notFound") {
+                continue;
+            }
+            const auto acknowledged = write.result == "done" ? write.end : Asked::never;
+            if (write.value == read.value) {
+                written = std::max(written, acknowledged);
+            } else if (acknowledged < read.begin) {
+                replaced = std::max(replaced, write.begin);
+            }
+        }
+        return written < replaced;
+    }
+
+    std::vector<Asked> m_all;
+    std::map<EventId, std::size_t> m_inLine;
+    std::map<NodeId, std::size_t> m_ofClient;
+};
+
+/// A time in which clients asked without success.
+struct Asking
+{
+    Instant from{};
+    Instant to{};
+    bool hasWaited = false;
+    int failures = 0;
+};
+using Spans = std::vector<Asking>;
+
+/// The outages between two successes. `before` and `next` may be nullptr.
+inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked* before,
+                       const Asked* next, Duration patience)
+{
+    Spans times;
+    const auto last = next != nullptr ? next->end : Asked::never;
+    for (const auto& asked : all) {
+        if (asked.first > last || (before != nullptr && asked.end <= before->end)) {
+            continue;
+        }
+        const auto from = before != nullptr ? std::max(asked.wanted, before->ended) : asked.wanted;
+        const auto to = next != nullptr ? std::min(asked.ended, next->ended) : asked.ended;
+        if (times.empty() || from - times.back().to > 1s) {
+            times.push_back({from, to});
+        }
+        times.back().to = std::max(times.back().to, to);
+        times.back().hasWaited |= to - from > patience;
+        times.back().failures += asked.end < last ? 1 : 0;
+    }
+    for (const auto& time : times) {
+        if (time.to - time.from > patience * (before != nullptr ? 1 : 10)
+            && (time.hasWaited || time.failures >= 5)) {
+            found.push_back(time);
+        }
+    }
+}
+
+/// Of a run in which a request succeeds before the first fault.
+inline Spans outagesOf(const std::vector<Asked>& all)
+{
+    std::map<std::uint64_t, const Asked*> successes{{Asked::never, nullptr}};
+    for (const auto& asked : all) {
+        if (asked.succeeded()) {
+            successes[asked.end] = &asked;
+        }
+    }
+    Spans found;
+    std::vector<Duration> tries;
+    const Asked* before = nullptr;
+    for (const auto& [end, next] : successes) {
+        std::vector newest(tries.size() > 5 ? tries.end() - 5 : tries.begin(), tries.end());
+        std::ranges::sort(newest);
+        const auto median = newest.empty() ? Duration{} : newest[newest.size() / 2];
+        addOutages(found, all, before, next, std::max<Duration>(100ms, 4 * median));
+        if (next != nullptr) {
+            tries.push_back(next->ended - next->tried);
+        }
+        before = next;
+    }
+    return found;
+}
+
+/// Over the answered requests that were wanted in this time; zero without any.
+inline Duration meanLatency(const std::vector<Asked>& all, Instant from, Instant to)
+{
+    Duration sum{};
+    std::int64_t count = 0;
+    for (const auto& asked : all) {
+        if (asked.isAnswered() && asked.wanted >= from && asked.wanted < to) {
+            sum += asked.latency();
+            ++count;
+        }
+    }
+    return sum / std::max<std::int64_t>(count, 1);
+}
+
+} // namespace lightcone::test

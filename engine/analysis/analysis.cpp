@@ -1,5 +1,7 @@
 #include "engine/analysis/analysis.h"
 
+#include "engine/analysis/stated_path.h"
+
 namespace lightcone::analysis {
 namespace {
 
@@ -199,6 +201,9 @@ Path Analysis::pathOf(const Request& request, Instant now) const
 
 Path Analysis::pathOf(const Request& request, Instant now, Walk& walker) const
 {
+    if (auto stated = m_source.readsLines ? statedPathOf(*m_trace, request) : std::nullopt) {
+        return std::move(*stated);
+    }
     auto path = request.begin ? walker.pathOf(request, now) : Path{};
     Way line{request.wanted, request.begin ? request.begun : now};
     if (line.isDone()) {

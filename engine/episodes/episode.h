@@ -7,6 +7,7 @@
 #include "engine/episodes/logged_episode.h"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -195,6 +196,7 @@ struct Episode
     std::vector<NodeId> clients{}; ///< whose requests it has held up, if that is only a part
     std::uint64_t ofClients = 0; ///< how many have asked at all
     std::vector<std::string> keys{}; ///< of those requests, where nodes own keys; in order
+    std::map<NodeId, Duration> spent{}; ///< by its requests, if spans tell it; no node: travel
     std::vector<std::pair<NodeId, NodeId>> healed{}; ///< the cut links that a partition heals
 
     bool isBound = false; ///< `amount` is the largest of several, or there are more `keys`

@@ -97,6 +97,9 @@ void fold(Episode& into, const Episode& repeat)
     for (const auto client : repeat.clients) {
         addNode(into.clients, client);
     }
+    for (const auto& [node, time] : repeat.spent) {
+        into.spent[node] += time;
+    }
     for (const auto& key : repeat.keys) {
         const auto place = std::ranges::lower_bound(into.keys, key);
         if (place == into.keys.end() || *place != key) {

@@ -1,6 +1,7 @@
 #include "engine/episodes/service.h"
 
 #include "engine/acts/stored_act.h"
+#include "engine/analysis/stated_path.h"
 #include "engine/describe/text.h"
 #include "engine/picture/drawing/meaning.h"
 
@@ -22,6 +23,22 @@ std::string reasonOfRefusal(const trace::Event& reply)
     return reason != nullptr && reason->exists() && reason->kind() == describe::ShapeKind::Text
         ? reason->asText()
         : "";
+}
+
+/// A wait for an answer counts for the service that was asked.
+std::map<NodeId, Duration> timeAtServices(const trace::Trace& trace, const Request& request)
+{
+    using Is = analysis::Leg::Kind;
+    std::map<NodeId, Duration> spent;
+    const auto path = analysis::statedPathOf(trace, request).value_or(analysis::Path{});
+    for (const auto& leg : path.legs) {
+        if (leg.kind != Is::Unknown) {
+            spent[leg.kind == Is::Travel ? NodeId{}
+                      : leg.peer         ? leg.peer
+                                         : leg.node] += leg.length();
+        }
+    }
+    return spent;
 }
 
 } // namespace
@@ -161,6 +178,9 @@ void ServiceTracker::blameFor(Episode& episode, const Request& request, const an
     blame(episode, cause, isHit ? std::max(episode.to - request.begun, Duration(1)) : Duration(1));
     analysis::addFaults(episode.faults, harm.faults());
     addNode(episode.clients, request.id.client);
+    if (m_cluster->source().readsLines) {
+        episode.spent = timeAtServices(m_cluster->trace(), request);
+    }
     const auto payload = isHit && m_hasOwners ? m_cluster->trace()[request.begin].payload : nullptr;
     const auto body = payload ? payload->describe() : describe::Value();
     if (const auto* key = body.exists() ? picture::findDeep(body, describe::Facet::Key) : nullptr) {

@@ -15,11 +15,12 @@ std::string Narrator::clause(const analysis::Wait& wait) const
     const auto& rows = m_about.card.pictures.waits;
     auto peers = wait.peers;
     std::ranges::sort(peers);
-    const Places places{{"node", m_about.nameOf(wait.node)},
-                        {"peers", names(peers)},
-                        {"subject", std::to_string(wait.subject)},
-                        {"other", std::to_string(wait.other)}};
+    Places places{{"node", m_about.nameOf(wait.node)},
+                  {"peers", names(peers)},
+                  {"subject", std::to_string(wait.subject)},
+                  {"other", std::to_string(wait.other)}};
     if (wait.row > 0 && wait.row <= rows.size()) {
+        places.emplace_back("name", rows[wait.row - 1].name);
         return say(rows[wait.row - 1].words, places);
     }
     return peers.empty()
@@ -169,6 +170,21 @@ std::vector<std::string> Narrator::parts() const
                              {"who", names(m_episode.clients)}}));
     }
     return lines;
+}
+
+std::string Narrator::spent() const
+{
+    std::vector<std::pair<NodeId, Duration>> all(m_episode.spent.begin(), m_episode.spent.end());
+    std::ranges::stable_sort(all, {}, [](const auto& each) { return -each.second; });
+    std::vector<std::string> shares;
+    shares.reserve(all.size());
+    for (const auto& [node, length] : all) {
+        shares.push_back(say(node ? "{who} ({time})" : "travel ({time})",
+                             {{"who", m_about.nameOf(node)}, {"time", time(length)}}));
+    }
+    return say(m_episode.count == 1 ? "Its time went to {list}."
+                                    : "In all, their time went to {list}.",
+               {{"list", listed(shares)}});
 }
 
 std::string causeText(const analysis::Cause& cause, const trace::About& about,

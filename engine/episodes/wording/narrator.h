@@ -42,6 +42,7 @@ private:
     [[nodiscard]] std::string clauseOfLinks(std::span<const analysis::Obstacle>) const;
     [[nodiscard]] std::vector<std::string> reasons(std::vector<const analysis::Cause*>& said) const;
     [[nodiscard]] std::vector<std::string> parts() const;
+    [[nodiscard]] std::string spent() const;
     [[nodiscard]] std::string listed(const std::vector<std::string>&) const;
 
     // faults.cpp

@@ -185,7 +185,9 @@ Wording Narrator::alone() const
         : m_episode.kind == Kind::LostWrite || is(Type::Lag)
             || (m_episode.kind == Kind::Outage && wording.lines.empty());
     wording.lines.insert(wording.lines.end(), lines.begin(), lines.end());
-    if (lines.empty() && needsCause && !m_episode.follows) {
+    if (!m_episode.spent.empty()) {
+        wording.lines.push_back(spent());
+    } else if (lines.empty() && needsCause && !m_episode.follows) {
         wording.lines.push_back(say("The cause is not known."));
     }
     return wording;

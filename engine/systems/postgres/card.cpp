@@ -192,6 +192,7 @@ node::Pictures picturesOfPostgres()
         {"Abort by hand", "inDoubt", "heuristic 0 aborted"},
     };
     pictures.episodes = episodesOfPostgres();
+    pictures.failures = {{"Aborted", "", "aborted"}};
     return pictures;
 }
 

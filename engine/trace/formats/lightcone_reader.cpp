@@ -1,4 +1,6 @@
 #include "engine/node/catalog.h"
+#include "engine/trace/card_rows.h"
+#include "engine/trace/card_scope.h"
 #include "engine/trace/formats/about_block.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/event_block.h"
@@ -20,6 +22,21 @@
 namespace lightcone::trace::formats {
 
 namespace {
+
+/// Cards of earlier releases name the replies that report a failure only in their episodes.
+std::vector<node::WordsCard> failuresOfEpisodes(const About& about)
+{
+    std::vector<node::WordsCard> failures;
+    for (const auto& row : about.card.pictures.episodes) {
+        auto reply = meaningOf(row, "reply");
+        if (!reply.empty() && meaningOf(row, "is") == "failure"
+            && CardScope(about, &about.parameters).holds(row.when)) {
+            const auto type = takeUpTo(reply, " ");
+            failures.push_back({std::string(type), std::string(reply), "answered with a failure"});
+        }
+    }
+    return failures;
+}
 
 /// Far above what the longest trace takes.
 constexpr std::uint64_t largestFile = std::uint64_t{16} << 30U;
@@ -159,6 +176,9 @@ public:
             card.pictures = protocol->card().pictures;
         } else if (protocol != nullptr && card.pictures.failures.empty()) {
             card.pictures.failures = protocol->card().pictures.failures;
+        }
+        if (card.pictures.failures.empty()) {
+            card.pictures.failures = failuresOfEpisodes(about->about);
         }
         m_opened.trace = std::make_shared<Trace>(std::move(about->about));
         takeShapes(about->shapes);

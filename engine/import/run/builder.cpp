@@ -407,6 +407,11 @@ void Builder::explain(Mark mark, node::Reason reason)
     }
 }
 
+void Builder::setPath(Mark request, analysis::StatedPath path)
+{
+    m_draft->paths.emplace_back(request, std::move(path));
+}
+
 void Builder::set(Mark mark, std::string_view field, Scalar value, describe::Facet facet)
 {
     m_draft->set(mark, field, value, facet);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/analysis/stated_path.h"
 #include "engine/core/error.h"
 #include "engine/core/progress.h"
 #include "engine/episodes/logged_episode.h"
@@ -174,6 +175,9 @@ public:
 
     /// Says why a receipt was refused or ignored.
     void explain(Mark, node::Reason);
+
+    /// Says where the time of a request went. The path's events are the numbers of marks.
+    void setPath(Mark request, analysis::StatedPath);
 
     /// A field of the state of the event's node, from that event on. A field with values of
     /// several types becomes a text.

@@ -153,6 +153,7 @@ struct Draft
     std::vector<VectorClock> clocks{};
     std::vector<Tick> ticks{};
     std::map<Mark, node::Reason> reasons{};
+    std::vector<std::pair<Mark, analysis::StatedPath>> paths{}; ///< with their requests
 
     NameTable fieldNames;
     std::vector<describe::Facet> facets{};

@@ -245,6 +245,20 @@ public:
         }
     }
 
+    void writePaths()
+    {
+        const auto renumber = [&](EventId& mark) { mark = EventId(ids[mark.value]); };
+        std::ranges::sort(m_draft.paths, {},
+                          [&](const auto& each) { return ids[each.first.value]; });
+        for (auto& [request, path] : m_draft.paths) {
+            std::ranges::for_each(path.legs, renumber, &analysis::Leg::event);
+            if (path.failure) {
+                renumber(path.failure->step);
+            }
+            analysis::statePath(m_trace.marks(), EventId(ids[request.value]), path);
+        }
+    }
+
     std::vector<std::uint32_t> ids; ///< by mark
 
 private:
@@ -295,6 +309,7 @@ Result<Run> writeRun(Draft& draft, const Progress& progress)
         }
     }
     writer.writeAfter({});
+    writer.writePaths();
     auto states = statesOf(draft, state, writer.ids, trace);
     progress.report(1);
     return Run{trace, std::move(states), std::move(draft.report)};

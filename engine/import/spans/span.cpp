@@ -1,8 +1,11 @@
 #include "engine/import/spans/span.h"
 
+#include "engine/import/spans/span_tree.h"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <map>
+#include <numeric>
 #include <tuple>
 
 namespace lightcone::importing {
@@ -84,6 +87,7 @@ public:
                 m_builder.cause(m_links[link.parent].begin, link.call ? link.call : link.begin);
             }
         }
+        tellPaths();
     }
 
 private:
@@ -241,15 +245,49 @@ private:
             && span.remote != span.service;
     }
 
+    [[nodiscard]] bool isAwaited(std::size_t i) const
+    {
+        const auto parent = m_links[i].parent;
+        const bool isQueued = isCalled(i)
+            && (m_spans[i].kind == SpanKind::Consumer
+                || m_spans[parent].kind == SpanKind::Producer);
+        return parent != noSpan && !m_spans[i].follows && !isQueued;
+    }
+
     /// Whether the caller got an answer. One that gave up earlier did not.
     [[nodiscard]] bool returns(std::size_t i) const
     {
-        const auto& span = m_spans[i];
-        if (!isCalled(i) || !span.length || span.follows || span.kind == SpanKind::Consumer) {
-            return false;
+        const auto& length = m_spans[i].length;
+        return isCalled(i) && isAwaited(i) && length && m_spans[m_links[i].parent].length >= length;
+    }
+
+    /// A span without times leaves its children to its parent.
+    void tellPaths()
+    {
+        std::vector<std::size_t> order(m_spans.size());
+        std::iota(order.begin(), order.end(), 0);
+        std::ranges::stable_sort(order, {}, [&](std::size_t i) { return m_links[i].depth; });
+        std::vector<SpanTree::Span> spans(m_spans.size());
+        std::vector<std::size_t> keepers(m_spans.size());
+        for (const auto i : order) {
+            const auto& span = m_spans[i];
+            const auto& link = m_links[i];
+            const auto parent = isAwaited(i) ? keepers[link.parent] : noSpan;
+            const auto remote =
+                !isCalled(i) && callsUntraced(i) ? m_builder.node(span.remote) : NodeId{};
+            spans[i] = {&span,       nodeOf(span), remote,     link.start, endOf(i) - link.start,
+                        isCalled(i), link.call,    link.begin, link.end};
+            keepers[i] = span.start && span.length ? i : parent;
+            if (keepers[i] == i && parent != noSpan) {
+                spans[parent].children.push_back(i);
+            }
         }
-        const auto& caller = m_spans[m_links[i].parent];
-        return caller.kind != SpanKind::Producer && caller.length >= span.length;
+        SpanTree tree(std::move(spans), m_builder.card().pictures.waits);
+        for (const auto i : order) {
+            if (m_links[i].reply) {
+                m_builder.setPath(m_links[i].request, tree.pathOf(i));
+            }
+        }
     }
 
     void plan(std::size_t i)
@@ -277,12 +315,17 @@ private:
         }
     }
 
+    NodeId nodeOf(const TracedSpan& span)
+    {
+        return m_builder.node(span.service.empty() ? "unknown" : span.service);
+    }
+
     Line lineOf(std::size_t i, Duration time)
     {
         const auto& span = m_spans[i];
         m_text = span.name + (span.length ? ", " + toText(*span.length) : "")
             + (span.failed ? ", failed" : "");
-        return {m_builder.node(span.service.empty() ? "unknown" : span.service), span.place,
+        return {nodeOf(span), span.place,
                 time < latestStamp ? std::optional(
                     Stamp{time, span.start ? span.start->grain : Duration(1), Stamp::Since::Epoch})
                                    : std::nullopt,
@@ -355,6 +398,13 @@ void tellSpans(std::vector<TracedSpan> spans, Builder& builder)
                                         {"Trace", "", "{name}"},
                                         {"Return", "failed", "failed", node::Voice::Refusal},
                                         {"Return", "", "done"}};
+    builder.card().pictures.episodes = {{"failedTrace",
+                                         "",
+                                         {{"reply", "Return failed"},
+                                          {"is", "failure"},
+                                          {"tone", "bad"},
+                                          {"title", "The request “{name}” failed"},
+                                          {"many", "{count} traced requests failed"}}}};
     SpanWriter(std::move(spans), builder).tell();
 }
 

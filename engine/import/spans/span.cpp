@@ -211,7 +211,9 @@ private:
                                                      {"id", std::string_view(span.trace)}}));
             m_operations[span.trace] = m_builder.requestOf(link.request);
             if (span.length) {
-                line.stamp = lineOf(i, endOf(i)).stamp;
+                const auto client = line.node;
+                line = lineOf(i, endOf(i));
+                line.node = client;
                 link.reply = m_builder.reply(
                     line, link.request, span.failed ? node::Answer::Refused : node::Answer::Done,
                     returnOf(span));

@@ -120,6 +120,13 @@ TEST(SpanPaths, TheStoryTellsTheFailedCallAndTheTimeAtEachService)
             "Its time went to stock (32 ms), payment (16 ms), orders (8 ms) and travel (6 ms)."));
 }
 
+TEST(SpanPaths, TheReplyQuotesItsSpan)
+{
+    const auto run = declinedOrder().run;
+    EXPECT_EQ(trace::loggedOf((*run.trace)[EventId(run.trace->size())])->text,
+              "order, 62 ms, failed");
+}
+
 TEST(SpanPaths, ARecordingKeepsThem)
 {
     const auto imported = declinedOrder();

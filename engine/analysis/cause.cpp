@@ -17,8 +17,9 @@ void addFaults(Faults& into, const Faults& faults)
 
 std::string_view toText(Obstacle::Kind kind)
 {
-    constexpr std::array<std::string_view, 9> names{
-        "down", "paused", "rejoining", "slowDisk", "clock", "operator", "cut", "lost", "late"};
+    constexpr std::array<std::string_view, 10> names{"down",  "paused",   "rejoining", "slowDisk",
+                                                     "clock", "operator", "closed",    "cut",
+                                                     "lost",  "late"};
     return names.at(static_cast<std::size_t>(kind));
 }
 

@@ -25,6 +25,7 @@ struct Obstacle
         SlowDisk,
         Clock,
         Operator, ///< it followed a person's request, or a timer that a person fired
+        Closed, ///< one of its connections
         // Of the messages from `node` to `peer`.
         Cut,
         Lost,

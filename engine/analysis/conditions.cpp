@@ -301,6 +301,19 @@ std::span<const Condition> Conditions::during(Instant from, Instant to, Wrong ki
     return {first, std::max(first, std::ranges::upper_bound(list, to, {}, &Condition::from))};
 }
 
+bool Conditions::hitsAllLinks(EventId fault, NodeId node, Instant at) const
+{
+    for (auto i = m_rules.size() - std::min(m_rules.size(), mostRules); i < m_rules.size(); ++i) {
+        if (m_all.at({Wrong::Rule, NodeId(static_cast<std::uint32_t>(i)), {}}).front().fault
+            == fault) {
+            return m_rules[i].from.value_or(node) == node && m_rules[i].to.value_or(node) == node;
+        }
+    }
+    return std::ranges::count(during(at - std::chrono::seconds(1), at, Wrong::SlowLink, {}), fault,
+                              &Condition::fault)
+        > 0;
+}
+
 const Condition* Conditions::ofLink(Instant at, Wrong kind, NodeId from, NodeId to) const
 {
     auto found = during(at, at, kind, from, to);

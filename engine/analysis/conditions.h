@@ -93,6 +93,9 @@ public:
     ruleFor(const trace::Event& send,
             const std::function<bool(const faults::Rule&, const Condition&)>& takes) const;
 
+    /// Whether a fault that slows messages does so whoever the peer of this node is.
+    [[nodiscard]] bool hitsAllLinks(EventId fault, NodeId, Instant) const;
+
     /// The act that made this event, or else the event itself.
     [[nodiscard]] EventId faultOf(EventId) const;
 

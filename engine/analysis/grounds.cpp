@@ -136,6 +136,14 @@ CausePtr Walk::readGround(const Topic& topic, Entries entries)
         addPauses(way, topic.node);
         return mainCauseOf(way.legs);
     }
+    if (mark.kind == MarkKind::Learns && m_in.trace[step].kind == trace::Kind::Timer) {
+        // A driver arms a timer when a connection closes. Its note has the act as its cause.
+        const auto note = m_in.trace[step].cause;
+        const auto fault = note ? m_in.conditions.faultOf(note) : note;
+        if (fault != note && m_in.trace[note].peer) {
+            return within(wait, causeOf({Obstacle::Kind::Closed, topic.node, {}, fault, note}));
+        }
+    }
     const auto inner = mark.kind == MarkKind::Learns ? whyTriggered(other, step)
         : other != topic                             ? why(other, step, at)
                                                      : nullptr;

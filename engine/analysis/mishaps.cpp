@@ -34,6 +34,8 @@ void addMishap(std::vector<Mishap>& all, Mishap mishap)
     }
     auto& newest = all.back();
     if (newest.obstacle.isLike(mishap.obstacle) && mishap.from < newest.to) {
+        newest.from = std::max(std::min(newest.from, mishap.from),
+                               all.size() > 1 ? all[all.size() - 2].from : Instant::min());
         newest.last = std::max(newest.last, mishap.last);
         newest.to = std::max(newest.to, mishap.to);
         newest.delay = std::max(newest.delay, mishap.delay);
@@ -137,7 +139,10 @@ void Mishaps::seeDrop(EventId id, const trace::Event& event)
     if (isBetweenMembers(event) || m_links.contains({event.node, event.peer})) {
         auto& ofType = m_links[{event.node, event.peer}][event.tag];
         const auto sent = (*m_trace)[event.cause].at;
-        ofType.underWay.erase(event.cause);
+        const bool wasHeld = ofType.underWay.erase(event.cause) > 0;
+        if (const auto late = wasHeld ? whyLate(event.cause, event.at) : std::nullopt) {
+            addMishap(ofType.late, {*late, sent, sent, event.at, event.at - sent});
+        }
         addMishap(ofType.dropped, {obstacle, sent, sent, sent + reach});
     }
 }
@@ -194,7 +199,15 @@ Obstacle Mishaps::whyDropped(EventId id) const
         return found.empty() ? EventId{} : found.back().fault;
     };
     Obstacle found{Obstacle::Kind::Lost, drop.node, drop.peer, {}, id};
-    switch (static_cast<trace::DropReason>(drop.detail)) {
+    // A message that chance or a rule drops would not have passed a cut, or reached a dead node.
+    auto reason = static_cast<trace::DropReason>(drop.detail);
+    if (reason == trace::DropReason::Loss || reason == trace::DropReason::Rule) {
+        reason = faultOf(Condition::Kind::Cut, drop.node, drop.peer) ? trace::DropReason::Cut
+            : reason == trace::DropReason::Loss && faultOf(Condition::Kind::Down, drop.peer)
+            ? trace::DropReason::Down
+            : reason;
+    }
+    switch (reason) {
     case trace::DropReason::Cut:
         found.kind = Obstacle::Kind::Cut;
         found.fault = faultOf(Condition::Kind::Cut, drop.node, drop.peer);

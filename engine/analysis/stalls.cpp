@@ -62,9 +62,8 @@ void Walk::addBlocksOfNode(std::vector<Block>& blocks, const Stall& stall, NodeI
     const auto add = [&](Is is, By by, Strength strength, NodeId node, NodeId other = {}) {
         const auto all = m_in.conditions.during(since, to, is, node, other);
         for (const auto& each : all.last(std::min<std::size_t>(all.size(), 8))) {
-            blocks.emplace_back(
-                peer, strength, each.from, each.to,
-                Obstacle{by, node ? node : self, node ? other : peer, each.fault, each.event});
+            blocks.emplace_back(peer, strength, each.from, each.to,
+                                Obstacle{by, node, other, each.fault, each.event});
         }
         return !all.empty();
     };
@@ -74,7 +73,6 @@ void Walk::addBlocksOfNode(std::vector<Block>& blocks, const Stall& stall, NodeI
         if (stall.wait.peers.size() > stall.wait.needed) {
             add(Is::Cut, By::Cut, Strength::Certain, self, peer);
             add(Is::Cut, By::Cut, Strength::Certain, peer, self);
-            add(Is::SlowLink, By::Late, Strength::Delayed, {});
         }
     }
     add(Is::Rejoining, By::Rejoining, Strength::Dropped, peer);
@@ -103,7 +101,9 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
         auto obstacle = mishap.obstacle;
         if (obstacle.kind == Obstacle::Kind::Late || obstacle.kind == Obstacle::Kind::SlowDisk) {
             if (mishap.delay >= notable) {
-                blocks.emplace_back(peer, Strength::Delayed, mishap.from, mishap.to, obstacle);
+                const bool isEnough = stall.hasFailed && mishap.delay >= (to - stall.since) / 2;
+                blocks.emplace_back(peer, isEnough ? Strength::Waiting : Strength::Delayed,
+                                    mishap.from, mishap.to, obstacle);
             }
             return;
         }
@@ -117,12 +117,14 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
             if (cut.fault != mishap.obstacle.fault) {
                 continue;
             }
-            blocks.emplace_back(peer, Strength::Certain, cut.from, cut.to, mishap.obstacle);
+            // Another node may get round a cut, but none reaches the only peer while that is down.
+            const auto strength =
+                stall.wait.peers.size() > 1 ? Strength::Certain : Strength::Waiting;
+            blocks.emplace_back(peer, strength, cut.from, cut.to, mishap.obstacle);
             for (const auto fault : cut.alsoBy) {
                 obstacle.fault = fault;
                 if (m_in.trace[fault].at < cut.to) {
-                    blocks.emplace_back(peer, Strength::Certain, m_in.trace[fault].at, cut.to,
-                                        obstacle);
+                    blocks.emplace_back(peer, strength, m_in.trace[fault].at, cut.to, obstacle);
                 }
             }
         }
@@ -225,6 +227,22 @@ void Walk::explain(Way& way, const Stall& stall)
         addBlocksOfLink(blocks, stall, peer, way.reached);
         if (stall.theirs) {
             addBlocksOfWaits(blocks, stall, peer, way);
+        }
+    }
+    // What delays the messages of all peers would also have delayed those that were dropped.
+    std::set<EventId> spread;
+    for (std::size_t i = 0, count = blocks.size();
+         i < count && stall.wait.peers.size() > stall.wait.needed; ++i) {
+        auto block = blocks[i];
+        const auto& cause = *block.leg.cause;
+        if (cause.waits.empty() && cause.obstacles.front().kind == Obstacle::Kind::Late
+            && m_in.conditions.hitsAllLinks(cause.obstacles.front().fault, stall.wait.node,
+                                            block.from)
+            && spread.insert(cause.obstacles.front().fault).second) {
+            for (const auto peer : stall.wait.peers) {
+                block.peer = peer;
+                blocks.push_back(block);
+            }
         }
     }
     std::set<Instant> edges{way.floor};

@@ -66,6 +66,13 @@ Path Walk::pathOf(const Request& request, Instant now)
     Path path;
     NodeId holder; // has taken an earlier try, and has not answered it
     CausePtr cause; // of the newest try that has one
+    std::optional<std::size_t> detours; // their first leg
+    const auto endDetours = [&](bool wereInVain) {
+        for (auto i = detours.value_or(path.legs.size()); wereInVain && i < path.legs.size(); ++i) {
+            path.legs[i].cause = cause;
+        }
+        detours.reset();
+    };
     const auto end = request.isOpen() ? std::max(now, request.triedAt) : request.ended;
     for (std::size_t i = 0; i < tries.size(); ++i) {
         auto& each = tries[i];
@@ -85,14 +92,19 @@ Path Walk::pathOf(const Request& request, Instant now)
         const auto paused = way.reached;
         m_work = mostWork;
         followTry(way, each, path);
+        bool isDetour = false;
         if (!each.answer && !isFinal) {
-            followDetour(way, each, holder, cause);
+            isDetour = followDetour(way, each, holder, cause);
             const bool holds =
                 waitAfter(m_in.marks.before(each.topicOn(each.asked()), paused)) != nullptr;
             holder = holds ? each.asked() : holder;
         }
-        if (over) {
+        detours = isDetour ? detours.value_or(path.legs.size()) : detours;
+        if (over && !isDetour) {
             const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(way.legs);
+            if (hasObstacles(own)) {
+                endDetours(cause && own->faults == cause->faults);
+            }
             cause = hasObstacles(own) || !hasObstacles(cause) ? own : cause;
             for (auto& leg : way.legs) { // The way to a node that says no is wasted.
                 leg.cause =
@@ -115,6 +127,7 @@ Path Walk::pathOf(const Request& request, Instant now)
             path.legs.push_back(std::move(*leg));
         }
     }
+    endDetours(!request.isAnswered());
     m_work = mostWork;
     if (request.outcome == Outcome::Unknown) {
         path.failure = mainCauseOf(path.legs);
@@ -163,11 +176,12 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
 }
 
 /// A try at a node that is gone costs nothing of its own while the first obstacle remains.
-void Walk::followDetour(Way& way, const Try& each, NodeId holder, const CausePtr& earlier)
+/// Returns whether it has joined the two, because only a later try can tell.
+bool Walk::followDetour(Way& way, const Try& each, NodeId holder, const CausePtr& earlier)
 {
     const auto own = mainCauseOf(way.legs);
     if (!hasObstacles(own) || !own->waits.empty()) {
-        return;
+        return false;
     }
     const auto& trace = m_in.trace;
     const auto end = way.legs.front().to;
@@ -190,13 +204,14 @@ void Walk::followDetour(Way& way, const Try& each, NodeId holder, const CausePtr
         }
         both.add(std::move(there));
         way = std::move(both);
-    } else if (earlier && earlier->faults.size() > own->faults.size()
-               && std::ranges::includes(earlier->faults, own->faults)
+    } else if (hasObstacles(earlier) && !earlier->waits.empty()
                && std::ranges::all_of(earlier->faults, [&](EventId fault) {
                       return m_in.conditions.lastsAt(fault, way.floor);
                   })) {
-        std::ranges::for_each(way.legs, [&](Leg& leg) { leg.cause = earlier; });
+        std::ranges::for_each(way.legs, [&](Leg& leg) { leg.cause = joined(earlier, own); });
+        return true;
     }
+    return false;
 }
 
 void Walk::followAnswer(Way& way, const Try& each, EventId sent, Path& path)

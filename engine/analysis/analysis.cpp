@@ -148,14 +148,16 @@ Duration Analysis::slowAfter() const
     if (usual > Duration::zero()) {
         return usual + std::max(usual, Availability::leastPatience);
     }
-    return m_requests.availability().patience() * (m_conditions.empty() ? 10 : 2);
+    return m_conditions.empty() ? 10 * m_requests.availability().patience()
+                                : 2 * Availability::leastPatience;
 }
 
 Walk Analysis::walk() const
 {
     m_marks.grow(size());
-    return {{*m_trace, m_requests, m_conditions, m_mishaps, m_marks, m_source.seesCauses},
-            m_grounds};
+    return {
+        {*m_trace, m_requests, m_conditions, m_mishaps, m_marks, m_source.seesCauses, hasMarks()},
+        m_grounds};
 }
 
 /// Of many requests, the oldest few stand for all that are slow.

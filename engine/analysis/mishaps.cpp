@@ -201,7 +201,8 @@ Obstacle Mishaps::whyDropped(EventId id) const
     Obstacle found{Obstacle::Kind::Lost, drop.node, drop.peer, {}, id};
     // A message that chance or a rule drops would not have passed a cut, or reached a dead node.
     auto reason = static_cast<trace::DropReason>(drop.detail);
-    if (reason == trace::DropReason::Loss || reason == trace::DropReason::Rule) {
+    if (reason == trace::DropReason::Loss || reason == trace::DropReason::Rule
+        || (reason == trace::DropReason::Down && !faultOf(Condition::Kind::Down, drop.peer))) {
         reason = faultOf(Condition::Kind::Cut, drop.node, drop.peer) ? trace::DropReason::Cut
             : reason == trace::DropReason::Loss && faultOf(Condition::Kind::Down, drop.peer)
             ? trace::DropReason::Down
@@ -220,6 +221,12 @@ Obstacle Mishaps::whyDropped(EventId id) const
             if (const auto fault = faultOf(Condition::Kind::Rejoining, node)) {
                 return {Obstacle::Kind::Rejoining, node, {}, fault, id};
             }
+        }
+        // A real node needs a moment to connect to one that is back.
+        if (const auto crashes =
+                m_conditions->during(send.at - reach, drop.at, Condition::Kind::Down, drop.peer);
+            !crashes.empty()) {
+            return {Obstacle::Kind::Down, drop.peer, {}, crashes.back().fault, id};
         }
         break;
     case trace::DropReason::Rule: {

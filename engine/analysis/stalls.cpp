@@ -75,6 +75,14 @@ void Walk::addBlocksOfNode(std::vector<Block>& blocks, const Stall& stall, NodeI
             add(Is::Cut, By::Cut, Strength::Certain, peer, self);
         }
     }
+    // A cut need not drop anything: a proxy holds the bytes, or the peer has sent nothing yet.
+    if (stall.isOneWay || !m_in.hasMarks) {
+        add(Is::Cut, By::Cut, m_in.hasMarks ? Strength::Earlier : Strength::Waiting, peer, self);
+    }
+    if (!stall.isOneWay && !m_in.hasMarks) {
+        add(Is::Cut, By::Cut, Strength::Waiting, self, peer);
+        add(Is::OfCard, By::Operator, Strength::Delayed, peer);
+    }
     add(Is::Rejoining, By::Rejoining, Strength::Dropped, peer);
     if (!stall.hasFailed) {
         return;

@@ -1,6 +1,7 @@
 /// The path of a request through the tries of its client.
 
 #include "engine/analysis/walk.h"
+#include "engine/trace/request_index.h"
 
 namespace lightcone::analysis {
 
@@ -99,6 +100,15 @@ Path Walk::pathOf(const Request& request, Instant now)
                 waitAfter(m_in.marks.before(each.topicOn(each.asked()), paused)) != nullptr;
             holder = holds ? each.asked() : holder;
         }
+        for (auto& leg : way.legs) {
+            if (hasObstacles(leg.cause) && leg.cause->waits.empty()) {
+                leg.cause = within({.node = request.id.client,
+                                    .needed = 1,
+                                    .peers = {each.asked()},
+                                    .step = each.sent},
+                                   leg.cause);
+            }
+        }
         detours = isDetour ? detours.value_or(path.legs.size()) : detours;
         if (over && !isDetour) {
             const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(way.legs);
@@ -117,13 +127,6 @@ Path Walk::pathOf(const Request& request, Instant now)
         }
         for (auto leg = way.legs.rbegin(); leg != way.legs.rend(); ++leg) {
             leg->isOfFailedTry = !isLast || over || request.outcome == Outcome::Unknown;
-            if (hasObstacles(leg->cause) && leg->cause->waits.empty()) {
-                leg->cause = within({.node = request.id.client,
-                                     .needed = 1,
-                                     .peers = {each.asked()},
-                                     .step = each.sent},
-                                    leg->cause);
-            }
             path.legs.push_back(std::move(*leg));
         }
     }
@@ -205,6 +208,7 @@ bool Walk::followDetour(Way& way, const Try& each, NodeId holder, const CausePtr
         both.add(std::move(there));
         way = std::move(both);
     } else if (hasObstacles(earlier) && !earlier->waits.empty()
+               && !isClient(earlier->waits.front().node)
                && std::ranges::all_of(earlier->faults, [&](EventId fault) {
                       return m_in.conditions.lastsAt(fault, way.floor);
                   })) {
@@ -233,9 +237,54 @@ void Walk::followRequest(Way& way, const Try& each, EventId arrival, EventId clo
     path.home = event.node;
     auto part = way.backTo(event.at);
     spend(part, each.topicOn(event.node), closing);
+    if (!m_in.hasMarks && !m_in.conditions.empty()) {
+        followUnmarked(part, each, arrival);
+    }
     way.add(std::move(part));
     if (const auto send = sendOf(m_in.trace, arrival)) {
         travel(way, send);
+    }
+}
+
+/// Without marks, nobody knows which peers a node needs. So a time has a cause only if something
+/// held up all that it had asked for this request and not heard from, or else all members.
+void Walk::followUnmarked(Way& way, const Try& each, EventId arrival)
+{
+    constexpr std::uint64_t near = 256; // events
+    constexpr Duration shortest = std::chrono::milliseconds(20);
+    const auto& trace = m_in.trace;
+    const auto home = trace[arrival].node;
+    for (auto& leg : way.legs) {
+        if (leg.kind != Leg::Kind::Unknown || leg.length() < shortest) {
+            continue;
+        }
+        std::set<NodeId> asked;
+        const auto last = std::min(EventId(arrival.value + near), m_in.requests.size());
+        trace::forEach(trace, arrival, last, [&](EventId id, const trace::Event& event) {
+            if (event.node != home || !event.peer || isClient(event.peer) || event.peer == home
+                || event.at > leg.from + leg.length() / 2
+                || !trace::wasMadeFor(trace, id, each.request.id)) {
+                return;
+            }
+            if (event.kind == trace::Kind::Send) {
+                asked.insert(event.peer);
+            } else if (event.kind == trace::Kind::Deliver) {
+                asked.erase(event.peer);
+            }
+        });
+        Stall stall{{.node = home, .needed = 1, .peers = {asked.begin(), asked.end()}},
+                    trace[arrival].at};
+        for (const auto& member : trace.about().members) {
+            if (asked.empty() && member.id != home && !member.spare) {
+                stall.wait.peers.push_back(member.id);
+            }
+        }
+        Way part{leg.from, leg.to};
+        explain(part, stall);
+        if (const auto cause = mainCauseOf(part.legs); hasObstacles(cause)) {
+            leg.kind = Leg::Kind::Silence;
+            leg.cause = asked.empty() ? withoutWaits(cause) : cause;
+        }
     }
 }
 

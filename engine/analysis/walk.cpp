@@ -149,8 +149,9 @@ void Walk::spendRest(Way& way, const Topic& topic, Entries entries, EventId clos
     }
     if (mark == nullptr || mark->kind == MarkKind::ContinuesAs) {
         // Its answer may wait for the disk.
-        const auto syncs = m_in.mishaps.onDisk(topic.node, way.reached, way.floor);
-        if (!syncs.empty() && 4 * syncs.back().delay >= way.reached - way.floor) {
+        const auto syncs = m_in.mishaps.onDisk(topic.node, way.floor, way.reached);
+        if (!syncs.empty() && syncs.back().from <= way.floor && syncs.back().to >= way.reached
+            && 4 * syncs.back().delay >= way.reached - way.floor) {
             way.add(way.floor,
                     {Leg::Kind::Disk, topic.node, {}, {}, causeOf(syncs.back().obstacle)});
         }

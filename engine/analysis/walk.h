@@ -31,6 +31,7 @@ struct Evidence
     const Mishaps& mishaps;
     const MarkIndex& marks;
     bool seesCauses = true;
+    bool hasMarks = true;
 };
 
 /// The causes of grounds, by the numbers of their marks. Many requests meet the same belief.
@@ -81,6 +82,7 @@ private:
     bool followDetour(Way&, const Try&, NodeId holder, const CausePtr& earlier);
     void followAnswer(Way&, const Try&, EventId sent, Path&);
     void followRequest(Way&, const Try&, EventId arrival, EventId closing, Path&);
+    void followUnmarked(Way&, const Try&, EventId arrival);
     CausePtr whyAnswered(const Try&, bool needsGround);
 
     // walk.cpp

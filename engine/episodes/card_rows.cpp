@@ -232,7 +232,10 @@ node::Subject RowTracker::subjectOf(const Row& row, const Value* value, std::uin
 void RowTracker::explain(Running& running, NodeId node, Instant now) const
 {
     const auto& facts = m_cluster->facts();
-    if (running.subject.name.empty() && running.subject.number == 0) {
+    if (!facts.hasMarks() && running.awaited == node && running.episode.values.empty()
+        && !running.episode.isCondition) {
+        blame(running.episode, m_cluster->whyAlone(node, now));
+    } else if (!facts.hasMarks() || (running.subject.name.empty() && running.subject.number == 0)) {
         m_cluster->silence(running.awaited, node, now).explain(running.episode);
     } else {
         blame(running.episode, facts.why(node, running.subject, facts.size(), now));

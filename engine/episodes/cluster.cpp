@@ -233,10 +233,26 @@ Explained Cluster::silence(NodeId sender, NodeId receiver, Instant now) const
     if (why != Why::Down && why != Why::Paused && why != Why::Cut && now - since < usualGap) {
         return {};
     }
-    return {{why, obstacle.peer ? NodeId{} : obstacle.node, sender, receiver, since, now, 0,
+    // An earlier part of the silence has another cause.
+    const auto began = obstacle.fault ? trace()[obstacle.fault].at : since;
+    const auto from = began - since > (now - since) / 4 + usualGap ? began : since;
+    return {{why, obstacle.peer ? NodeId{} : obstacle.node, sender, receiver, from, now, 0,
              obstacle.evidence},
             cause,
             heard};
+}
+
+analysis::CausePtr Cluster::whyAlone(NodeId node, Instant now) const
+{
+    std::vector<NodeId> peers;
+    for (const auto& member : m_members) {
+        if (const auto link = linkOf(member.id, node);
+            link && m_heard[*link] && member.id != node) {
+            peers.push_back(member.id);
+        }
+    }
+    return analysis::withoutWaits(
+        m_facts->whySilent(node, std::move(peers), now - std::chrono::milliseconds(10), now));
 }
 
 analysis::CausePtr Cluster::whyLeaderless(NodeId node, EventId event, Instant now) const

@@ -95,6 +95,9 @@ public:
     /// Why `receiver` has heard nothing from `sender` until now.
     [[nodiscard]] Explained silence(NodeId sender, NodeId receiver, Instant now) const;
 
+    /// What has just kept all members from a node that it has ever heard.
+    [[nodiscard]] analysis::CausePtr whyAlone(NodeId, Instant now) const;
+
     /// Why the node has no leader, or a new one, as its marks say.
     [[nodiscard]] analysis::CausePtr whyLeaderless(NodeId, EventId, Instant now) const;
 

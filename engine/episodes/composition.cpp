@@ -77,18 +77,24 @@ void addRequests(std::vector<Episode>& findings, const trace::Trace& trace)
 /// A loss of which nothing else is known has the cause of what its step has written.
 void explainLosses(std::vector<Episode>& findings, const trace::Trace& trace)
 {
-    std::map<EventId, const Episode*> bySteps;
+    std::vector<const Episode*> rows;
     for (const auto& each : findings) {
         if (each.kind == Kind::OfProtocol && each.follows && !each.reasons.empty()) {
-            std::ranges::for_each(each.evidence,
-                                  [&](EventId id) { bySteps[trace[id].cause] = &each; });
+            rows.push_back(&each);
         }
     }
     for (auto& loss : findings) {
-        if (const auto row = bySteps.find(loss.event);
-            loss.is(Type::LostWrite) && !loss.follows && row != bySteps.end()) {
-            blame(loss,
-                  std::make_shared<const analysis::Cause>(row->second->reasons.front().cause));
+        const auto isOfStep = [&](const Episode* row) {
+            return row->from <= loss.from && row->to >= loss.from
+                && trace[row->event].kind == trace::Kind::Write
+                && std::ranges::includes(row->nodes, loss.nodes)
+                && (row->count > 1 || trace[row->event].cause == loss.event);
+        };
+        const auto row = loss.is(Type::LostWrite) && !loss.follows
+            ? std::ranges::find_if(rows, isOfStep)
+            : rows.end();
+        if (row != rows.end()) {
+            blame(loss, std::make_shared<const analysis::Cause>((*row)->reasons.front().cause));
         }
     }
 }
@@ -307,7 +313,8 @@ private:
                 || (change.type == Type::Silence && change.evidence.front() < election.event);
             if (change.is(Type::Crash, Type::Stop, Type::DiskFull, Type::Pause, Type::Silence,
                           Type::Partition)
-                && mayBeEarlier && change.to >= election.from && election.from - change.from < 30s
+                && mayBeEarlier && change.to + (change.is(Type::Crash) ? 1s : 0s) >= election.from
+                && election.from - change.from < 30s
                 && std::ranges::count(change.nodes, election.former) > 0) {
                 return &change;
             }
@@ -322,7 +329,9 @@ private:
             return nullptr;
         }
         auto follows = episode.follows;
-        if (!episode.nodes.empty() && meaning(episode, "is") == "catchUp") {
+        // The cards of earlier releases say that only by the name.
+        if (!episode.nodes.empty()
+            && (meaning(episode, "is") == "catchUp" || episode.label == "snapshot")) {
             const auto found = m_catchUps.find(episode.nodes.front());
             follows = found != m_catchUps.end() && found->second.first >= episode.from
                 ? found->second.second
@@ -333,7 +342,7 @@ private:
         }
         // Where a silence cannot be seen, the absence of the former leader is the evidence.
         const auto& source = m_cluster.source();
-        const bool isBlind = !source.seesStart || !source.seesCauses;
+        const bool isBlind = !source.seesStart || !m_cluster.facts().hasMarks();
         return isBlind && episode.kind == Kind::Election && episode.former
                 && episode.trigger.kind == Trigger::Kind::Unknown
             ? faultOfFormer(episode)

@@ -253,7 +253,8 @@ void ElectionTracker::takeCampaigns(Episode& election)
     const auto winner = election.nodes.front();
     std::optional<Episode> first;
     analysis::CausePtr beginning;
-    EventId recovery; // for which the winner had to wait
+    EventId recovery; // that let a candidate through
+    bool hasWaited = false; // the winner itself
     for (auto entry = m_series.begin(); entry != m_series.end();) {
         auto& [node, series] = *entry;
         auto episode = series.episode;
@@ -269,7 +270,8 @@ void ElectionTracker::takeCampaigns(Episode& election)
                                   std::max(series.newestAt, *series.recoveredAt));
             episode.open = false;
             m_findings->add(episode);
-            recovery = node == winner ? series.recovery : recovery;
+            recovery = series.recovery;
+            hasWaited = hasWaited || node == winner;
             episode = {.from = std::max(series.newestAt, *series.recoveredAt),
                        .event = series.newest,
                        .amount = 1};
@@ -292,7 +294,7 @@ void ElectionTracker::takeCampaigns(Episode& election)
         entry = m_series.erase(entry);
     }
     election.follows = recovery;
-    if (first && !recovery) {
+    if (first && !hasWaited) {
         election.evidence.insert(election.evidence.begin(), first->evidence.begin(),
                                  first->evidence.end());
         election.trigger = first->trigger;

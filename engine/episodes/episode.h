@@ -180,7 +180,8 @@ struct Episode
 
     std::string label{}; ///< of Type::Labelled: "inDoubt"
     acts::Verb verb{}; ///< of `act`
-    analysis::Faults parts{}; ///< of a fault: all ids by which the analysis knows it
+    analysis::Faults parts{}; ///< of a fault: all ids by which the analysis knows it; of a
+                              ///< catch-up: the faults before it
     Trigger trigger{};
     std::vector<Reason> reasons{}; ///< the largest first
     analysis::Faults faults{}; ///< all that its evidence leads to; of a change, those that it ends

@@ -36,6 +36,14 @@ std::optional<std::uint64_t> lastBefore(const describe::Value::List& log, std::u
     return start - 1 + static_cast<std::uint64_t>(first - log.begin());
 }
 
+/// A node has not caught up. It had fallen behind by the fault, and not by its end.
+void makeLag(Episode& episode)
+{
+    if (std::exchange(episode.type, Type::Lag) == Type::CatchUp) {
+        episode.follows = episode.parts.size() == 1 ? episode.parts.front() : EventId{};
+    }
+}
+
 RequestId requestOfEntry(const describe::Value& entry)
 {
     for (const auto& field : picture::elementsOf(&entry)) {
@@ -157,7 +165,7 @@ void ReplicaTracker::seeChange(const Episode& change)
         }
         if (isNamed && change.kind == Kind::Fault && replica.episode
             && !m_cluster->find(node)->isUp()) {
-            replica.episode->type = Type::Lag;
+            makeLag(*replica.episode);
             close(replica.episode, change.from);
         }
         if (!replica.position || *replica.position >= missedBefore(change, node).value_or(0)
@@ -169,6 +177,7 @@ void ReplicaTracker::seeChange(const Episode& change)
         replica.episode = Episode{Kind::CatchUp, Type::CatchUp, change.from, change.from, true};
         replica.episode->event = change.event;
         replica.episode->follows = change.id();
+        replica.episode->parts = change.kind == Kind::Recovery ? change.faults : change.parts;
         replica.episode->nodes = {node};
         replica.episode->evidence = {change.event};
         replica.episode->amount = m_log.empty() ? 0 : replica.target - *replica.position;
@@ -184,7 +193,7 @@ void ReplicaTracker::follow(NodeId node, Replica& replica, std::uint64_t positio
     if (episode && episode->type == Type::CatchUp) {
         // Without votes, a promoted node passes the target with writes of its own.
         if (m_cluster->leads(node) && !m_cluster->hasFacet(Facet::Votes)) {
-            episode->type = Type::Lag;
+            makeLag(*episode);
             close(episode, at);
         } else if (position >= replica.target) {
             episode->evidence.push_back(id);

@@ -175,8 +175,11 @@ Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Inst
 void ServiceTracker::blameFor(Episode& episode, const Request& request, const analysis::Harm& harm,
                               analysis::CausePtr cause) const
 {
-    if (!analysis::hasObstacles(cause) && request.outcome != Outcome::Failed && !harm.isStale) {
-        const auto other = whyUnmarked(&request, request.wanted, episode.to).cause;
+    if (!analysis::hasObstacles(cause) && request.outcome != Outcome::Failed && episode.text.empty()
+        && !harm.isStale) {
+        const auto other =
+            whyUnmarked(episode.is(Type::Refused) ? nullptr : &request, request.wanted, episode.to)
+                .cause;
         cause = analysis::hasObstacles(other) ? other : cause;
     }
     // A request that only waited in line says nothing of its own key or client.

@@ -64,12 +64,12 @@ std::string Narrator::clause(std::span<const Obstacle> obstacles) const
 {
     // By Obstacle::Kind: of one node, and of several.
     constexpr std::array<std::pair<const char*, const char*>, 7> patterns{
-        {{"{who} had crashed", "{who} had crashed"},
+        {{"{who} had gone down", "{who} had gone down"},
          {"{who} was paused", "{who} were paused"},
          {"{who} had lost its disk", "{who} had lost their disks"},
          {"the disk of {who} was slow", "the disks of {who} were slow"},
          {"the clock of {who} was wrong", "the clocks of {who} were wrong"},
-         {"an operator had told {who} so", "an operator had told {who} so"},
+         {"an operator had intervened at {who}", "an operator had intervened at {who}"},
          {"a connection of {who} was closed", "connections of {who} were closed"}}};
     std::map<Obstacle::Kind, std::vector<Obstacle>> byKind;
     for (const auto& each : obstacles) {
@@ -111,11 +111,14 @@ std::string Narrator::clause(const analysis::Cause& cause) const
         waits.push_back(std::move(text));
     }
     auto obstacles = cause.obstacles;
-    // The card's words say what an operator or a restart has done.
-    const bool isSaid = !cause.waits.empty() && cause.waits.back().kind == node::MarkKind::Learns;
-    std::erase_if(obstacles, [&](const Obstacle& each) {
-        return isSaid && cause.obstacles.size() == 1 && each.kind == Obstacle::Kind::Operator;
-    });
+    // The card's words say what an operator has done. Other obstacles then stand beside that.
+    const bool isSaid = std::erase_if(obstacles,
+                                      [&](const Obstacle& each) {
+                                          return each.kind == Obstacle::Kind::Operator
+                                              && !cause.waits.empty()
+                                              && cause.waits.back().step == each.evidence;
+                                      })
+        > 0;
     auto text = waits.size() > 1
         ? say("{one}; {other}", {{"one", waits.front()}, {"other", waits.back()}})
         : waits.empty() ? ""
@@ -123,6 +126,9 @@ std::string Narrator::clause(const analysis::Cause& cause) const
     auto why = clause(obstacles);
     if (text.empty() || why.empty()) {
         return text + why;
+    }
+    if (isSaid) {
+        return say("{one}, and {other}", {{"one", text}, {"other", why}});
     }
     return say(cause.waits.back().kind == node::MarkKind::Waits || cause.waits.back().row == 0
                    ? "{what}, but {why}"

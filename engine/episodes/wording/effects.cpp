@@ -28,7 +28,7 @@ std::string Narrator::because() const
 {
     using Why = Trigger::Kind;
     const auto& cause = m_episode.trigger;
-    const auto* why = cause.kind == Why::Down ? "{who} had crashed"
+    const auto* why = cause.kind == Why::Down ? "{who} had gone down"
         : cause.kind == Why::Paused           ? "{who} was paused"
         : cause.kind == Why::Cut              ? "the link was cut"
         : cause.kind == Why::Late             ? "its messages were late"

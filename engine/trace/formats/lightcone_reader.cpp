@@ -174,6 +174,7 @@ public:
         if (const auto* protocol = node::findProtocol(card.id);
             protocol != nullptr && card.pictures.empty()) {
             card.pictures = protocol->card().pictures;
+            card.pictures.waits.clear(); // it has no marks either
         } else if (protocol != nullptr && card.pictures.failures.empty()) {
             card.pictures.failures = protocol->card().pictures.failures;
         }

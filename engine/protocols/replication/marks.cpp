@@ -34,7 +34,7 @@ void Replication::markWait(const Moment& moment, node::Subject waiter, Index ind
     if (!out.isMarking()) {
         return;
     }
-    if (successor() && index > m_commit) {
+    if (successor() && index > m_commit && m_role != Role::Fenced) {
         out.waits(waiter, "successor", successor(), subject::write(index));
     } else if (!mayServe(moment)) {
         out.waitsBehind(waiter, "fenced", subject::lease(self()));
@@ -95,7 +95,7 @@ void Replication::markWaits(const Moment& moment, Out& out) const
         out.waits(subject::lease(self()), "lease", monitor());
     }
     if (m_role != Role::Backup && m_role != Role::Middle && !serves(moment)) {
-        markWait(moment, subject::service(self()), successor() ? 0 : m_readyAt, out);
+        markWait(moment, subject::service(self()), m_readyAt, out);
     }
     for (const auto& write : m_writes) {
         markWait(moment, write.request, write.index, out);
@@ -120,7 +120,7 @@ void Replication::markStored(NodeId follower, Index before, Index match, Out& ou
 
 void Replication::markNoLease(Out& out) const
 {
-    out.misses(subject::lease(self()), "lease", monitor(), parameters().lease);
+    out.misses(subject::lease(self()), "noLease", monitor(), parameters().lease);
 }
 
 /// Why this node turns away a request that it should serve.
@@ -134,11 +134,12 @@ void Replication::markUnserved(const Moment& moment, RequestId id, Out& out) con
     }
 }
 
-/// A member without a lease may have missed the view in which it serves. A backup was sealed first.
+/// A member without a lease may name a node that should have been replaced. For a backup, that is
+/// so only if its primary no longer keeps it up to date.
 void Replication::markRedirect(const Moment& moment, RequestId id, Out& out) const
 {
     if (out.isMarking() && isMember(self()) && !mayServe(moment)
-        && (isChain() || m_promised > m_epoch)) {
+        && (isChain() || moment.now - m_freshAsOf > parameters().suspectAfter)) {
         markNoLease(out);
         out.infers(id, "", subject::lease(self()));
     }

@@ -9,6 +9,7 @@
 
 #include <boost/json/value_from.hpp>
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <iostream>
 
@@ -52,8 +53,13 @@ void printOperations(const Totals& totals)
     if (totals.staleReads > 0) {
         std::cout << fmt::format("  {} of the reads returned a stale value\n", totals.staleReads);
     }
-    std::cout << fmt::format("  unavailable for {} (more than {} without a success)\n",
-                             shortText(totals.unavailableTime), shortText(totals.patience));
+    // The patience follows the latency, so earlier outages can be shorter than it is now.
+    const bool fitsAll = std::ranges::all_of(totals.unavailable, [&](const auto& stretch) {
+        return stretch.to - stretch.from > totals.patience;
+    });
+    const auto rule = fmt::format(" (more than {} without a success)", shortText(totals.patience));
+    std::cout << fmt::format("  unavailable for {}{}\n", shortText(totals.unavailableTime),
+                             fitsAll ? rule : "");
     for (const auto& stretch : totals.unavailable) {
         std::cout << fmt::format("    from {} to {}\n", toText(stretch.from), toText(stretch.to));
     }

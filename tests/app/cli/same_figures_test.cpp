@@ -102,8 +102,8 @@ TEST_F(SameFiguresTest, AnAbortIsAnsweredButNoSuccess)
 TEST_F(SameFiguresTest, AnOutageLastsToTheEndOfTheRun)
 {
     const auto figures =
-        expectAgreement("cluster raft clients=4\nat 0.5s load rate=40/s\n"
-                        "at 1s network loss=20%\nat 3s crash n1\ncrash n2\nrun 6s\n");
+        expectAgreement("cluster raft nodes=3 clients=4\nat 0.5s load rate=40/s\n"
+                        "at 1s network loss=20%\nat 3s crash n1\ncrash n2\nrun 12s\n");
     EXPECT_GT(figures.at("unknown").as_int64(), 0);
     EXPECT_EQ(figures.at("unavailable").at("stretches").as_array().back().at(1),
               jsonOf("explain").at("nanoseconds"));

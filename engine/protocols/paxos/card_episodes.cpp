@@ -19,7 +19,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"promises", "{node} waited for the promises of a quorum", {"Prepare", "Promise", "Nack"}},
         {"noLeader", "{node} knew no leader"},
         {"deposed", "{node} stepped down"},
-        {"asked", "{node} began an election"},
+        {"asked", "{node} was asked to campaign"},
         {"start", "{node} had heard of no leader since it started"},
         {"election", "{node} waited for an election", {"Prepare", "Heartbeat", "Accept"}},
         {"ballot", "{node} learned of a higher ballot"},

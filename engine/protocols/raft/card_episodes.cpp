@@ -21,7 +21,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"votes", "{node} waited for a majority of the votes", {"RequestVote", "Vote"}},
         {"noLeader", "{node} knew no leader"},
         {"deposed", "{node} stepped down"},
-        {"asked", "{node} began an election"},
+        {"asked", "{node} was asked to campaign"},
         {"start", "{node} had heard of no leader since it started"},
         {"election", "{node} waited for an election"},
         {"term", "{node} learned of a higher term"},

@@ -1,5 +1,6 @@
 #include "app/cli/traces/episode_output.h"
 
+#include "app/cli/traces/cause_json.h"
 #include "engine/describe/described.h"
 #include "engine/describe/json.h"
 #include "engine/describe/printable.h"
@@ -9,15 +10,6 @@
 
 namespace lightcone::cli {
 namespace {
-
-boost::json::array nodeNamesJson(const std::vector<NodeId>& nodes, const trace::About& about)
-{
-    boost::json::array names;
-    for (const auto node : nodes) {
-        names.emplace_back(about.nameOf(node));
-    }
-    return names;
-}
 
 boost::json::value triggerJson(const episodes::Trigger& cause, const trace::About& about)
 {
@@ -70,9 +62,9 @@ std::string episodeText(const episodes::Episode& episode, const trace::About& ab
 boost::json::object episodeJson(const episodes::Episode& episode, const trace::About& about)
 {
     const auto wording = episodes::wordingOf(episode, about, {});
-    boost::json::array evidence;
-    for (const auto event : episode.evidence) {
-        evidence.emplace_back(event.value);
+    boost::json::array reasons;
+    for (const auto& reason : episode.reasons) {
+        reasons.emplace_back(causeJson(reason.cause, about));
     }
     boost::json::array consequences;
     for (const auto& each : episode.consequences) {
@@ -89,15 +81,25 @@ boost::json::object episodeJson(const episodes::Episode& episode, const trace::A
             {"count", episode.count},
             {"nodes", nodeNamesJson(episode.nodes, about)},
             {"event", episode.event.value},
-            {"act", episode.act ? boost::json::value(episode.act.value) : boost::json::value()},
-            {"evidence", std::move(evidence)},
+            {"act", eventNumberJson(episode.act)},
+            {"evidence", eventNumbersJson(episode.evidence)},
             {"cause", triggerJson(episode.trigger, about)},
+            {"reasons", std::move(reasons)},
+            {"faults", eventNumbersJson(episode.faults)},
+            {"parts", eventNumbersJson(episode.parts)},
+            {"clients", nodeNamesJson(episode.clients, about)},
+            {"keys", boost::json::value_from(episode.keys)},
+            {"moreKeys", episode.isBound && !episode.keys.empty()},
             {"logged", episode.logged ? loggedJson(*episode.logged, about) : nullptr},
             {"cost",
              {{"unserved", cost.unserved.count()},
               {"refused", cost.refused},
               {"unanswered", cost.unanswered},
-              {"latency", cost.latency.count()}}},
+              {"failed", cost.failed},
+              {"slow", cost.slow},
+              {"stale", cost.stale},
+              {"latency", cost.latency.count()},
+              {"usualLatency", cost.usualLatency.count()}}},
             {"consequences", std::move(consequences)}};
 }
 

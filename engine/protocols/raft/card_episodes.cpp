@@ -38,7 +38,6 @@ void describeEpisodes(node::Pictures& pictures)
         {"members",
          "",
          {{"reply", "MembersChanged"},
-          {"subject", "change"},
           {"title", "The voters are now {voters}"},
           {"many", "The voters changed {count} times"}}},
         {"snapshot",

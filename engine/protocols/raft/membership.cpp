@@ -287,7 +287,7 @@ void Raft::abandonSilent(const Moment& moment, Out& out)
     for (const auto& [node, each] : m_change->catchUp) {
         const auto patience = silentTimeouts * parameters().electionTimeoutHigh;
         if (!each.done && moment.now > m_progress[node].heardAt + patience) {
-            out.misses(m_change->request, "learners", node, patience);
+            out.givesUp(m_change->request);
             abandonChange(moment, fmt::format("n{} does not answer", node.value), out);
             return;
         }

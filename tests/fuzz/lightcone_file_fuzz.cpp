@@ -5,6 +5,7 @@
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/formats/xxh64.h"
 #include "engine/trace/hash.h"
+#include "engine/trace/marks.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -85,6 +86,12 @@ void saveAndOpenAgain(const Opened& opened)
     check(again.has_value(), "a saved file that opens");
     check(!again->damage, "a saved file that is whole");
     check(traceHash(*again->trace) == traceHash(*opened.trace), "the same run");
+    std::uint64_t marks = 0;
+    while (marks < opened.trace->marks().size()
+           && opened.trace->marks()[marks].step <= last.value) {
+        ++marks;
+    }
+    check(again->trace->marks().size() == marks, "the marks of all events");
 }
 
 void open(Bytes bytes)

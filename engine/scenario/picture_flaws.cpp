@@ -71,6 +71,14 @@ public:
                 checkWords(each, types);
             }
         }
+        for (const auto& each : pictures.failures) {
+            m_where = "the failure '" + each.name + "'";
+            checkPattern(each.name + " " + each.when);
+        }
+        for (const auto& each : pictures.waits) {
+            m_where = "the wait '" + each.name + "'";
+            std::ranges::for_each(each.messages, [this](const auto& type) { typesNamed(type); });
+        }
         m_where = "the words for a node";
         for (const auto* cards : {&pictures.roles, &pictures.fields, &pictures.facts}) {
             for (const auto& each : *cards) {
@@ -351,10 +359,11 @@ private:
 
     void checkEpisode(const node::EpisodeCard& row)
     {
-        const std::map<std::string, std::string> choices{{"is", "wait failure fault recovery"},
-                                                         {"tone", "good bad"}};
-        const auto meanings = partsBetween(
-            "write message reply role state each locks times is tone title many reason", " ");
+        const std::map<std::string, std::string> choices{
+            {"is", "wait failure fault recovery catchUp"}, {"tone", "good bad"}};
+        const auto meanings = partsBetween("write message reply role state each locks times is "
+                                           "tone title many reason subject wait now",
+                                           " ");
         m_where = "the episode '" + row.name + "'";
         checkParameters(row.when);
         const auto roots = checkSubject(row);
@@ -371,6 +380,15 @@ private:
             } else if (meaning == "role") {
                 checkCondition((role ? m_card.state->fields[*role].name : meaning) + "=" + value,
                                m_state);
+            } else if (meaning == "wait") {
+                std::vector<std::string> names;
+                std::ranges::transform(m_card.pictures.waits, std::back_inserter(names),
+                                       &node::WaitCard::name);
+                for (const auto& name : partsBetween(value, "|")) {
+                    if (std::ranges::count(names, name) == 0) {
+                        unknown("wait", name, names);
+                    }
+                }
             } else if (meaning == "locks") {
                 follow(value, m_state);
             } else if (meaning == "state" && !roots.empty()) {
@@ -385,7 +403,8 @@ private:
     /// An episode fills these places itself.
     static std::string withoutOwnPlaces(std::string words)
     {
-        for (const std::string_view place : {"{node}", "{count}", "{duration}"}) {
+        for (const std::string_view place :
+             {"{node}", "{count}", "{duration}", "{peers}", "{subject}"}) {
             for (auto at = words.find(place); at != std::string::npos; at = words.find(place)) {
                 words.erase(at, place.size());
             }

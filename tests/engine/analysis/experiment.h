@@ -109,6 +109,21 @@ public:
         return m_drops.at(1U << fault) > m_drops.at(0);
     }
 
+    /// Whether the other faults have spared each request that it would have cost alone, as when
+    /// the leader has changed before its node is paused.
+    bool isDefused(std::size_t fault)
+    {
+        const auto costs = [&](Subset subset, std::size_t i) {
+            return isWorse(run(subset)[i], run(0)[i], costThreshold);
+        };
+        for (std::size_t i = 0; i < run(0).size(); ++i) {
+            if (costs(1U << fault, i) && costs(m_trial.all(), i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /// Clients do not see that, so the protocol's invariants count.
     [[nodiscard]] bool losesWrites(std::size_t fault) const
     {

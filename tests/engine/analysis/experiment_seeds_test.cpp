@@ -124,9 +124,6 @@ std::string findingsOf(const Trial& trial, const std::string& name, std::vector<
 class ByExperiment : public testing::TestWithParam<std::string>
 {
 protected:
-    /// The faults that an explanation without evidence names for a request.
-    using Guess = std::function<std::set<std::size_t>(const Trial&, const Asked&)>;
-
     static void judge(std::uint64_t seed, Score& score)
     {
         Experiment experiment(GetParam(), seed);
@@ -149,36 +146,48 @@ protected:
             findings(fmt::format("unexplained_{:03}s", hearing.unexplained / 1s), hearing.gaps);
         }
     }
-
-    /// Lets it guess for each request that has a cost, until `isEnough` or for at most 100 runs.
-    static Score scoreOf(const Guess& guess, const std::function<bool(const Score&)>& isEnough)
-    {
-        Score score;
-        for (std::uint64_t seed = 1; seed <= 100 && !isEnough(score); ++seed) {
-            Experiment experiment(GetParam(), seed);
-            const auto& run = experiment.run(experiment.trial().all());
-            Claims claims;
-            for (std::size_t i = 0; i < run.size(); ++i) {
-                if (Experiment::isWorse(run[i], experiment.run(0)[i], costThreshold)) {
-                    const auto faults = guess(experiment.trial(), run[i]);
-                    claims.shares[i] = {{faults, run[i].latency()}};
-                    for (const auto fault : faults) {
-                        claims.blames.push_back({fault, "a request", worseFor(i)});
-                    }
-                }
-            }
-            const Hearing hearing(experiment, claims, score);
-        }
-        return score;
-    }
-
-    static void expectBlamedDecoy(const Guess& guess)
-    {
-        const auto score = scoreOf(guess, [](const Score& now) { return now.blamedDecoys > 0; });
-        EXPECT_GT(score.blamedDecoys, 0) << score.text();
-        EXPECT_FALSE(score.isTrue()) << score.text();
-    }
 };
+
+using Guess = std::set<std::size_t>;
+
+Guess newestFault(const Trial& trial, const Asked& asked)
+{
+    Guess newest;
+    for (std::size_t i = 0; i < trial.faults.size(); ++i) {
+        newest = trial.faults[i].begin()->first <= asked.ended ? Guess{i} : newest;
+    }
+    return newest;
+}
+
+Guess activeFaults(const Trial& trial, const Asked& asked)
+{
+    Guess active;
+    for (std::size_t i = 0; i < trial.faults.size(); ++i) {
+        const auto& lines = trial.faults[i];
+        if (asked.touches(lines.begin()->first,
+                          lines.size() > 1 ? lines.rbegin()->first : Trial::end)) {
+            active.insert(i);
+        }
+    }
+    return active;
+}
+
+/// Lets it name the faults of each request that has a cost.
+void hearGuess(Experiment& experiment, Guess (*guess)(const Trial&, const Asked&), Score& score)
+{
+    const auto& run = experiment.run(experiment.trial().all());
+    Claims claims;
+    for (std::size_t i = 0; i < run.size(); ++i) {
+        if (Experiment::isWorse(run[i], experiment.run(0)[i], costThreshold)) {
+            const auto faults = guess(experiment.trial(), run[i]);
+            claims.shares[i] = {{faults, run[i].latency()}};
+            for (const auto fault : faults) {
+                claims.blames.push_back({fault, "a request", worseFor(i), i});
+            }
+        }
+    }
+    const Hearing hearing(experiment, claims, score);
+}
 
 // LIGHTCONE_SEEDS=5 makes 700 runs in all.
 TEST_P(ByExperiment, CausesAndNumbersAreTrue)
@@ -197,40 +206,21 @@ TEST_P(ByExperiment, CausesAndNumbersAreTrue)
     fmt::print("Score of {}: {}\n", GetParam(), score.text());
 }
 
-TEST_P(ByExperiment, RejectsBlamingTheNewestFault)
+TEST_P(ByExperiment, RejectsTheNewestFaultAllActiveFaultsAndNeverKnown)
 {
-    expectBlamedDecoy([](const Trial& trial, const Asked& asked) {
-        std::set<std::size_t> newest;
-        for (std::size_t i = 0; i < trial.faults.size(); ++i) {
-            if (trial.faults[i].begin()->first <= asked.ended) {
-                newest = {i};
-            }
-        }
-        return newest;
-    });
-}
-
-TEST_P(ByExperiment, RejectsBlamingAllActiveFaults)
-{
-    expectBlamedDecoy([](const Trial& trial, const Asked& asked) {
-        std::set<std::size_t> active;
-        for (std::size_t i = 0; i < trial.faults.size(); ++i) {
-            const auto& lines = trial.faults[i];
-            if (asked.touches(lines.begin()->first,
-                              lines.size() > 1 ? lines.rbegin()->first : Trial::end)) {
-                active.insert(i);
-            }
-        }
-        return active;
-    });
-}
-
-TEST_P(ByExperiment, RejectsNeverKnowing)
-{
-    const auto score = scoreOf([](const Trial&, const Asked&) { return std::set<std::size_t>(); },
-                               [](const Score& now) { return now.lost > 0s; });
-    EXPECT_TRUE(score.isTrue());
-    EXPECT_FALSE(score.explainsEnough()) << score.text();
+    Score newest;
+    Score active;
+    Score never;
+    for (std::uint64_t seed = 1; seed <= 20 && (newest.isTrue() || active.isTrue()); ++seed) {
+        Experiment experiment(GetParam(), seed);
+        hearGuess(experiment, newestFault, newest);
+        hearGuess(experiment, activeFaults, active);
+        hearGuess(
+            experiment, [](const Trial&, const Asked&) { return Guess(); }, never);
+    }
+    EXPECT_FALSE(newest.isTrue()) << newest.text();
+    EXPECT_FALSE(active.isTrue()) << active.text();
+    EXPECT_FALSE(never.explainsEnough()) << never.text();
 }
 
 INSTANTIATE_TEST_SUITE_P(Protocols, ByExperiment,

@@ -93,6 +93,7 @@ struct Score
     int blamedDecoys = 0;
     int harmless = 0;
     int wronglyHarmless = 0;
+    int defused = 0; ///< harmless in this run, though not alone
     int claims = 0; ///< one fault for one request or episode, or as harmless
     int wrongClaims = 0;
     int byChance = 0; ///< claims that fail with the run's seed, but hold with others
@@ -107,10 +108,10 @@ struct Score
     {
         return fmt::format(
             "{} runs, {} faults; {} named, {} wrongly; {} decoys ({} drop messages), "
-            "{} blamed; {} called harmless, {} wrongly; {} claims, {} wrong, {} "
+            "{} blamed; {} called harmless, {} wrongly, {} defused; {} claims, {} wrong, {} "
             "exceptions by chance; {:.1f} % of {} s of lost time explained",
             runs, faults, named, wronglyNamed, decoys, droppingDecoys, blamedDecoys, harmless,
-            wronglyHarmless, claims, wrongClaims, byChance,
+            wronglyHarmless, defused, claims, wrongClaims, byChance,
             100.0 * explained / std::max(lost, Duration(1)), lost / 1s);
     }
 };
@@ -198,6 +199,12 @@ private:
         ++m_score.harmless;
         ++m_score.claims;
         if (!m_experiment.costsAlone(fault)) {
+            return;
+        }
+        if (m_experiment.isDefused(fault)) {
+            ++m_score.defused;
+            exceptions.push_back(
+                fmt::format("'{}' is harmless only beside the others", lineOf(fault)));
             return;
         }
         std::uint64_t costly = 0;

@@ -160,6 +160,7 @@ struct Asking
     Instant to{};
     bool hasWaited = false;
     int failures = 0;
+    std::optional<Instant> firstNew{}; ///< of the requests that were wanted in it
 };
 using Spans = std::vector<Asking>;
 
@@ -181,6 +182,15 @@ inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked*
         times.back().to = std::max(times.back().to, to);
         times.back().hasWaited |= to - from > patience;
         times.back().failures += asked.end < last ? 1 : 0;
+        if (before == nullptr || asked.first > before->end) {
+            times.back().firstNew = times.back().firstNew.value_or(asked.wanted);
+        }
+    }
+    // Old requests hang, but whoever asked anew was served in time.
+    if (next != nullptr && times.back().failures == 0 && times.back().firstNew
+        && next->wanted >= *times.back().firstNew
+        && next->ended - *times.back().firstNew <= patience) {
+        times.pop_back();
     }
     for (const auto& time : times) {
         if (time.to - time.from > patience * (before != nullptr ? 1 : 10)

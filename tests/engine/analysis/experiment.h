@@ -81,7 +81,8 @@ public:
         });
     }
 
-    /// It adds to no cost in any subset.
+    /// It adds to no cost in any subset. One that shakes the dice of another fault, such as which
+    /// messages are lost, adds to some, and so is none.
     bool isDecoy(std::size_t fault)
     {
         const auto& healthy = run(0);

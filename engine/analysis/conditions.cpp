@@ -207,6 +207,14 @@ void Conditions::seeLink(EventId id, const trace::Event& event)
     }
     const auto& set = act.link;
     for (const auto& [from, to] : links) {
+        const auto isSame = [&, link = std::pair(from, to)](Wrong kind) {
+            const auto* known = find(kind, link.first, link.second);
+            return known != nullptr && !set.empty()
+                && acts::actOf(m_trace->about(), (*m_trace)[known->fault]).link == set;
+        };
+        if (isSame(Wrong::LossyLink) || isSame(Wrong::SlowLink)) {
+            continue;
+        }
         if (set.loss == 0.0) {
             end(event.at, Wrong::LossyLink, from, to);
         } else if (set.loss || set.empty()) {

@@ -199,23 +199,22 @@ Obstacle Mishaps::whyDropped(EventId id) const
         return found.empty() ? EventId{} : found.back().fault;
     };
     Obstacle found{Obstacle::Kind::Lost, drop.node, drop.peer, {}, id};
-    // A message that chance or a rule drops would not have passed a cut, or reached a dead node.
+    // A message that chance drops would not have passed a cut, or reached a dead node. A proxy
+    // reports a cut as a peer that is down.
+    const auto cut = faultOf(Condition::Kind::Cut, drop.node, drop.peer);
+    const auto crash = faultOf(Condition::Kind::Down, drop.peer);
     auto reason = static_cast<trace::DropReason>(drop.detail);
-    if (reason == trace::DropReason::Loss || reason == trace::DropReason::Rule
-        || (reason == trace::DropReason::Down && !faultOf(Condition::Kind::Down, drop.peer))) {
-        reason = faultOf(Condition::Kind::Cut, drop.node, drop.peer) ? trace::DropReason::Cut
-            : reason == trace::DropReason::Loss && faultOf(Condition::Kind::Down, drop.peer)
-            ? trace::DropReason::Down
-            : reason;
+    if (reason == trace::DropReason::Loss || reason == trace::DropReason::Down) {
+        reason = crash ? trace::DropReason::Down : cut ? trace::DropReason::Cut : reason;
     }
     switch (reason) {
     case trace::DropReason::Cut:
         found.kind = Obstacle::Kind::Cut;
-        found.fault = faultOf(Condition::Kind::Cut, drop.node, drop.peer);
+        found.fault = cut;
         break;
     case trace::DropReason::Down:
-        if (const auto fault = faultOf(Condition::Kind::Down, drop.peer)) {
-            return {Obstacle::Kind::Down, drop.peer, {}, fault, id};
+        if (crash) {
+            return {Obstacle::Kind::Down, drop.peer, {}, crash, id};
         }
         for (const auto node : {drop.peer, drop.node}) {
             if (const auto fault = faultOf(Condition::Kind::Rejoining, node)) {
@@ -237,6 +236,10 @@ Obstacle Mishaps::whyDropped(EventId id) const
         };
         const auto* rule = m_conditions->ruleFor(send, drops);
         found.fault = rule != nullptr ? rule->fault : EventId{};
+        if (cut && cut < found.fault
+            && !m_conditions->hitsAllLinks(found.fault, drop.node, send.at)) {
+            return {Obstacle::Kind::Cut, drop.node, drop.peer, cut, id};
+        }
         break;
     }
     case trace::DropReason::Hand:

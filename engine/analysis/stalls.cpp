@@ -87,6 +87,12 @@ void Walk::addBlocksOfNode(std::vector<Block>& blocks, const Stall& stall, NodeI
     if (!stall.hasFailed) {
         return;
     }
+    // A fast clock can end a wait before its message has met the cut.
+    if (m_in.conditions.hasHad(Is::Clock)
+        && !m_in.conditions.during(since, to, Is::Clock, self).empty()) {
+        add(Is::Cut, By::Cut, Strength::Earlier, self, peer);
+        add(Is::Cut, By::Cut, Strength::Earlier, peer, self);
+    }
     for (const auto node : {self, peer}) {
         for (const auto& each : m_in.conditions.during(since, to, Is::Clock, node)) {
             const auto rate = node == self ? each.clock.rate : 1 / each.clock.rate;
@@ -109,7 +115,8 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
         auto obstacle = mishap.obstacle;
         if (obstacle.kind == Obstacle::Kind::Late || obstacle.kind == Obstacle::Kind::SlowDisk) {
             if (mishap.delay >= notable) {
-                const bool isEnough = stall.hasFailed && mishap.delay >= (to - stall.since) / 2;
+                const bool isEnough = (stall.hasFailed || mishap.delay > 10 * lead)
+                    && mishap.delay >= (to - stall.since) / 2;
                 blocks.emplace_back(peer, isEnough ? Strength::Waiting : Strength::Delayed,
                                     mishap.from, mishap.to, obstacle);
             }
@@ -126,8 +133,11 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
                 continue;
             }
             // Another node may get round a cut, but none reaches the only peer while that is down.
-            const auto strength =
-                stall.wait.peers.size() > 1 ? Strength::Certain : Strength::Waiting;
+            const auto strength = stall.wait.peers.size() > 1
+                    || m_in.conditions.during(stall.since, stall.since, Condition::Kind::Down, peer)
+                           .empty()
+                ? Strength::Certain
+                : Strength::Waiting;
             blocks.emplace_back(peer, strength, cut.from, cut.to, mishap.obstacle);
             for (const auto fault : cut.alsoBy) {
                 obstacle.fault = fault;

@@ -5,6 +5,40 @@
 
 namespace lightcone::analysis {
 
+namespace {
+
+/// A fault that comes while a request is stuck adds nothing to it, for as long as the first
+/// obstacle remains. `stuck` is that of the try before, and becomes that of this one.
+void keepFirstObstacle(Way& way, CausePtr& stuck, const Evidence& evidence, Instant since)
+{
+    for (auto leg = way.legs.rbegin(); leg != way.legs.rend(); ++leg) {
+        if (!hasObstacles(leg->cause) || leg->cause->faults.empty()
+            || (leg->kind != Leg::Kind::Silence && leg->kind != Leg::Kind::Stopped)) {
+            continue;
+        }
+        const auto& later = leg->cause->obstacles.front();
+        const auto remains = [&](const Obstacle& each) {
+            const bool isHard = each.kind == Obstacle::Kind::Down
+                || each.kind == Obstacle::Kind::Paused || each.kind == Obstacle::Kind::Cut;
+            return isHard && evidence.conditions.lastsAt(each.fault, leg->from + leg->length() / 2);
+        };
+        const auto isOnItsWay = [&](const Wait& wait) {
+            const auto has = [&](NodeId node) {
+                return !node || wait.node == node || std::ranges::count(wait.peers, node) > 0;
+            };
+            return has(later.node) && has(later.peer);
+        };
+        if (stuck && evidence.trace[leg->cause->faults.front()].at > since
+            && std::ranges::all_of(stuck->obstacles, remains)
+            && std::ranges::any_of(stuck->waits, isOnItsWay)) {
+            leg->cause = stuck;
+        }
+        stuck = leg->cause;
+    }
+}
+
+} // namespace
+
 struct Walk::Try
 {
     const trace::Trace& trace;
@@ -65,6 +99,7 @@ Path Walk::pathOf(const Request& request, Instant now)
         tries.push_back({trace, request, exchange, request.begin});
     }
     Path path;
+    CausePtr stuck;
     NodeId holder; // has taken an earlier try, and has not answered it
     CausePtr cause; // of the newest try that has one
     std::optional<std::size_t> detours; // their first leg
@@ -93,6 +128,8 @@ Path Walk::pathOf(const Request& request, Instant now)
         const auto paused = way.reached;
         m_work = mostWork;
         followTry(way, each, path);
+        stuck = i > 0 && tries[i - 1].asked() == each.asked() ? stuck : nullptr;
+        keepFirstObstacle(way, stuck, m_in, request.begun);
         bool isDetour = false;
         if (!each.answer && !isFinal) {
             isDetour = followDetour(way, each, holder, cause);

@@ -219,8 +219,7 @@ private:
         const auto displaces = [&](const Episode& each) {
             return each.is(Type::Elected, Type::Failover)
                 ? fault.nodes.empty() || std::ranges::count(fault.nodes, each.former) > 0
-                : each.kind == Kind::OfProtocol && each.from <= fault.from && each.to > fault.from
-                    && std::ranges::find_first_of(each.nodes, fault.nodes) != each.nodes.end();
+                : each.kind == Kind::OfProtocol && each.cost.failed == 0 && each.from <= fault.to;
         };
         const auto earlier =
             std::span(m_changes).first(place).last(std::min(place, changesSearched));
@@ -246,7 +245,9 @@ private:
         const auto notable = std::max<Duration>(2ms, usual / (count >= 20 ? 3 : 1)) * count;
         const bool isSlower = usual > Duration::zero() && excess >= notable;
         const auto delay = m_service.delayOf(fault);
-        if (isSlower && isDisturbance(fault) && delay >= excess / 8
+        const bool hasStopped =
+            std::ranges::count(fault.consequences, Type::DiskFull, &Episode::type) > 0;
+        if (isSlower && isDisturbance(fault) && !hasStopped && delay >= excess / 8
             && delayAround(fault) >= excess / 3 * 2) {
             auto slower = episodeAt(Kind::Outage, Type::Slower, fault.event, fault.from, end);
             slower.open = fault.open;

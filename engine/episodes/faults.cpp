@@ -354,7 +354,7 @@ void FaultTracker::addOfProtocol(Episode episode)
 /// Names a partition, which only all its cuts together show.
 Episode FaultTracker::completed(Episode episode) const
 {
-    if (episode.type == Type::Cut && episode.amount > 1) {
+    if (episode.type == Type::Cut && (episode.amount > 1 || episode.verb == acts::Verb::Isolate)) {
         if (auto sides = m_cluster->sides(); !sides.empty()) {
             episode.type = Type::Partition;
             episode.nodes.clear();

@@ -42,7 +42,13 @@ void blame(Episode& episode, const analysis::CausePtr& cause, Duration weight)
     if (cause) {
         addReason(episode, *cause, weight);
         analysis::addFaults(episode.faults, cause->faults);
-        const auto& faults = episode.reasons.front().cause.faults;
+        auto faults = episode.reasons.front().cause.faults;
+        for (const auto& reason : episode.reasons) { // a fault may have been harmless alone
+            if (!faults.empty() && std::ranges::includes(reason.cause.faults, faults)
+                && reason.weight >= episode.reasons.front().weight / 4) {
+                faults = reason.cause.faults;
+            }
+        }
         episode.follows = faults.empty() ? EventId{} : faults.back();
     }
 }

@@ -93,6 +93,12 @@ void ServiceTracker::seeChange(const Episode& change)
     m_failedAt.reset();
     if (change.kind == Kind::Fault) {
         m_untestedFault = change.event;
+        // A line that was long before the fault is not its doing.
+        if (auto line = episodeOfLine(change.from); line && line->is(Type::Overload)) {
+            line->open = false;
+            m_findings->addRepeat(std::move(*line));
+            m_line.reset();
+        }
         m_usual[change.event] = m_cluster->facts().usualLatency();
     }
 }
@@ -143,7 +149,8 @@ std::optional<Episode> ServiceTracker::episodeOfLine(Instant now) const
               : whyUnmarked(nullptr, request.wanted, request.wanted + episode.cost.latency).cause);
     const auto& outages = m_requests->availability().ended();
     if (!episode.reasons.empty() || m_requests->currentOutage(now) || !m_servedAt
-        || (!outages.empty() && outages.back().to > episode.from)) {
+        || (!outages.empty() && outages.back().to > episode.from
+            && outages.back().to - outages.back().from > episode.cost.latency / 3)) {
         episode.type = Type::Backlog;
     }
     return episode;

@@ -16,21 +16,18 @@ void keepFirstObstacle(Way& way, CausePtr& stuck, const Evidence& evidence, Inst
             || (leg->kind != Leg::Kind::Silence && leg->kind != Leg::Kind::Stopped)) {
             continue;
         }
-        const auto& later = leg->cause->obstacles.front();
         const auto remains = [&](const Obstacle& each) {
             const bool isHard = each.kind == Obstacle::Kind::Down
                 || each.kind == Obstacle::Kind::Paused || each.kind == Obstacle::Kind::Cut;
             return isHard && evidence.conditions.lastsAt(each.fault, leg->from + leg->length() / 2);
         };
-        const auto isOnItsWay = [&](const Wait& wait) {
-            const auto has = [&](NodeId node) {
-                return !node || wait.node == node || std::ranges::count(wait.peers, node) > 0;
-            };
-            return has(later.node) && has(later.peer);
+        const auto isSameWait = [&](const Wait& wait) {
+            const auto& later = leg->cause->waits;
+            return later.empty()
+                || (later.back().node == wait.node && later.back().peers == wait.peers);
         };
-        if (stuck && evidence.trace[leg->cause->faults.front()].at > since
-            && std::ranges::all_of(stuck->obstacles, remains)
-            && std::ranges::any_of(stuck->waits, isOnItsWay)) {
+        if (stuck && !stuck->waits.empty() && evidence.trace[leg->cause->faults.front()].at > since
+            && std::ranges::all_of(stuck->obstacles, remains) && isSameWait(stuck->waits.back())) {
             leg->cause = stuck;
         }
         stuck = leg->cause;

@@ -47,7 +47,7 @@ TEST(TwoPhaseCommitCauses, ALostPartNamesTheCrash)
                            "until kind == send and from == p2 and msg is Worked within 1s\n"
                            "crash p1\nrestart p1\nrun 1s\n");
     EXPECT_THAT(textOf(run),
-                HasSubstr("p1 had lost its part of the transaction, because p1 had crashed"));
+                HasSubstr("p1 had lost its part of the transaction, because p1 had gone down"));
 }
 
 TEST(TwoPhaseCommitCauses, ParticipantsThatAbortAloneNameTheCrashOfTheCoordinator)

@@ -22,4 +22,18 @@ inline std::set<std::string> faultNamesBehind(const ExplainedRun& run, std::stri
     return names;
 }
 
+/// The names of the episodes under which those of this name are told; "" for one that stands alone.
+inline std::set<std::string> namesAbove(const ExplainedRun& run, std::string_view name)
+{
+    std::set<std::string> names;
+    for (const auto& top : run.story.episodes) {
+        if (top.name() == name) {
+            names.emplace();
+        } else if (std::ranges::count(flattened(top.consequences), name, &Episode::name) > 0) {
+            names.insert(top.name());
+        }
+    }
+    return names;
+}
+
 } // namespace lightcone::episodes

@@ -190,11 +190,18 @@ std::vector<Share> Analysis::sharesOfLine(Instant from, Instant to,
     const auto explained = std::min(to - from, sumOf(shares) / clients * 2);
     // What holds them up during this wait counts. After that, it is what has held them up last.
     const auto last = shares.empty() ? from : std::ranges::max(shares, {}, &Share::to).to;
-    const auto since = std::min(from, last - std::max(to - from, Availability::leastPatience));
-    for (auto& share : shares) {
+    auto since = std::min(from, last - std::max(to - from, Availability::leastPatience));
+    const auto partOf = [&](const Share& share) {
         const auto length = share.to - share.from;
-        share.time =
-            scaled(share.time, std::clamp(share.to - since, Duration::zero(), length), length);
+        return scaled(share.time, std::clamp(share.to - since, Duration::zero(), length), length);
+    };
+    Duration recent{};
+    for (const auto& share : shares) {
+        recent += partOf(share);
+    }
+    since = recent / clients * 2 < explained ? Instant{} : since; // too little to be the reason
+    for (auto& share : shares) {
+        share.time = partOf(share);
     }
     const auto whole = sumOf(shares);
     std::erase_if(shares, [&](const Share& share) { return share.time <= whole / 6; });

@@ -11,7 +11,8 @@ Availability::Availability(const trace::Capabilities& source, std::optional<Dura
 Duration Availability::patience() const
 {
     constexpr Duration longest = std::chrono::hours(1);
-    return m_patience.value_or(std::max(leastPatience, 4 * std::min(m_lastTries.value(), longest)));
+    return m_patience.value_or(std::max({leastPatience, 4 * std::min(m_firstTries.value(), longest),
+                                         2 * std::min(m_lastTries.shortest(), longest)}));
 }
 
 void Availability::seeFault(Instant at)
@@ -75,6 +76,9 @@ void Availability::end(const Request& request)
         m_stretch.reset();
     }
     close();
+    if (!m_firstTries.isFull()) {
+        m_firstTries.add(request.ended - request.triedAt);
+    }
     m_lastTries.add(request.ended - request.triedAt);
     if (m_servedAt && !m_source.seesStart) {
         m_spacing.add(request.ended - *m_servedAt);
@@ -123,7 +127,7 @@ std::optional<Outage> Availability::current(Instant now, Instant oldest) const
         outage.to = std::max(now, outage.to);
         stretch.longest = std::max(stretch.longest, outage.to - std::max(oldest, outage.from));
     }
-    outage.open = now - outage.to <= longestBreak;
+    outage.open = m_open > 0 || (stretch.failures > 1 && now - outage.to <= longestBreak);
     return isOutage(stretch) ? std::optional(outage) : std::nullopt;
 }
 

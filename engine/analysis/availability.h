@@ -43,6 +43,8 @@ public:
 
     /// Zero without any.
     [[nodiscard]] Duration value() const { return m_sorted[size() / 2]; }
+    [[nodiscard]] Duration shortest() const { return m_sorted.front(); }
+    [[nodiscard]] bool isFull() const { return m_count >= Most; }
 
 private:
     [[nodiscard]] std::size_t size() const { return std::min(m_count, Most); }
@@ -97,6 +99,7 @@ private:
 
     trace::Capabilities m_source;
     std::optional<Duration> m_patience;
+    RecentMedian<9> m_firstTries;
     RecentMedian<5> m_lastTries;
     RecentMedian<9> m_spacing; ///< between two successes
     std::uint64_t m_open = 0;

@@ -65,6 +65,7 @@ void Conditions::begin(Condition condition)
 {
     end(condition.from, condition.kind, condition.node, condition.peer);
     m_kinds |= 1U << static_cast<unsigned>(condition.kind);
+    m_present.emplace(condition.kind, condition.node, condition.peer);
     ++m_lasting[condition.fault];
     auto& list = m_all[{condition.kind, condition.node, condition.peer}];
     list.push_back(std::move(condition));
@@ -80,6 +81,7 @@ void Conditions::end(Instant at, Wrong kind, NodeId node, NodeId peer)
     const auto found = m_all.find({kind, node, peer});
     if (found != m_all.end() && found->second.back().lasts()) {
         auto& condition = found->second.back();
+        m_present.erase(found->first);
         m_endedAt = condition.to = at;
         if (--m_lasting[condition.fault] == 0) {
             m_lasting.erase(condition.fault);
@@ -177,13 +179,13 @@ void Conditions::shareCuts(EventId fault)
     if (act.verb != acts::Verb::Isolate && act.verb != acts::Verb::Partition) {
         return;
     }
-    for (auto& [key, list] : m_all) {
-        auto& cut = list.back();
+    for (const auto& key : m_present) {
+        auto& cut = m_all.at(key).back();
         const bool isMeant = act.verb == acts::Verb::Partition
             || std::ranges::count(act.nodes, cut.node) + std::ranges::count(act.nodes, cut.peer)
                 > 0;
-        if (cut.kind == Wrong::Cut && cut.lasts() && isMeant && !isClient(cut.node)
-            && !isClient(cut.peer) && cut.alsoBy.size() < most) {
+        if (cut.kind == Wrong::Cut && isMeant && !isClient(cut.node) && !isClient(cut.peer)
+            && cut.alsoBy.size() < most) {
             cut.alsoBy.push_back(fault);
         }
     }
@@ -237,9 +239,8 @@ void Conditions::seeRule(EventId id, const trace::Event& event)
         m_rules.push_back(*rule);
         return;
     }
-    for (auto i = m_rules.size() - std::min(m_rules.size(), mostRules); i < m_rules.size(); ++i) {
-        const NodeId place(static_cast<std::uint32_t>(i));
-        if (m_rules[i] == rule && find(Wrong::Rule, place) != nullptr) {
+    for (const auto& [kind, place, none] : m_present) {
+        if (kind == Wrong::Rule && m_rules[place.value] == rule) {
             return end(event.at, Wrong::Rule, place);
         }
     }
@@ -283,10 +284,8 @@ void Conditions::seeReply(EventId id, const trace::Event& event)
 std::vector<Condition> Conditions::present() const
 {
     std::vector<Condition> found;
-    for (const auto& [key, list] : m_all) {
-        if (list.back().lasts()) {
-            found.push_back(list.back());
-        }
+    for (const auto& key : m_present) {
+        found.push_back(m_all.at(key).back());
     }
     return found;
 }

@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <map>
+#include <set>
 #include <span>
 #include <tuple>
 
@@ -70,6 +71,11 @@ public:
         return (m_kinds >> static_cast<unsigned>(kind) & 1) != 0;
     }
 
+    [[nodiscard]] bool hasRules() const
+    {
+        return !m_present.empty() && std::get<0>(*m_present.rbegin()) == Condition::Kind::Rule;
+    }
+
     /// Those that last, by kind and node.
     [[nodiscard]] std::vector<Condition> present() const;
     [[nodiscard]] bool lasts(EventId fault) const { return m_lasting.contains(fault); }
@@ -124,6 +130,7 @@ private:
     const trace::Trace* m_trace;
     trace::Capabilities m_source;
     std::map<Key, std::vector<Condition>> m_all;
+    std::set<Key> m_present;
     std::vector<faults::Rule> m_rules; ///< `node` of a rule's condition is its place here
     std::vector<Reply> m_replies;
     std::map<EventId, std::size_t> m_lasting; ///< how many of each fault

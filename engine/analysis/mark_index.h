@@ -4,8 +4,7 @@
 #include "engine/trace/marks.h"
 
 #include <boost/container/small_vector.hpp>
-
-#include <unordered_map>
+#include <boost/unordered/unordered_flat_map.hpp>
 
 namespace lightcone::analysis {
 
@@ -89,7 +88,7 @@ private:
     std::uint32_t m_size = 0;
     std::vector<Meaning> m_meanings; ///< by word
     /// Only for look-ups.
-    std::unordered_map<Topic, boost::container::small_vector<Entry, 2>, Hash> m_topics;
+    boost::unordered_flat_map<Topic, boost::container::small_vector<Entry, 2>, Hash> m_topics;
 };
 
 } // namespace lightcone::analysis

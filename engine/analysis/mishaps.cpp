@@ -93,8 +93,7 @@ bool Mishaps::mayDelay(const trace::Event& send) const
     return (m_conditions->hasHad(Condition::Kind::SlowLink)
             && m_conditions->ofLink(send.at, Condition::Kind::SlowLink, send.node, send.peer)
                 != nullptr)
-        || (m_conditions->hasHad(Condition::Kind::Rule)
-            && m_conditions->ruleFor(send, delays) != nullptr);
+        || (m_conditions->hasRules() && m_conditions->ruleFor(send, delays) != nullptr);
 }
 
 void Mishaps::seeSend(EventId id, const trace::Event& event)

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 
 namespace lightcone::analysis {
 
@@ -42,6 +43,16 @@ struct Request
     [[nodiscard]] bool isOpen() const { return outcome == Outcome::UnderWay; }
     [[nodiscard]] bool isAnswered() const { return answer != node::Answer::Unknown; }
     [[nodiscard]] bool isDone() const { return answer == node::Answer::Done; }
+
+    /// Call this once `answer` is set. `row`: see failureOf().
+    void conclude(std::optional<std::uint16_t> row)
+    {
+        failure = row.value_or(0);
+        outcome = row      ? Outcome::Failed
+            : isDone()     ? Outcome::Succeeded
+            : isAnswered() ? Outcome::Refused
+                           : Outcome::Unknown;
+    }
 
     /// Up to `now` while it is under way.
     [[nodiscard]] Duration latency(Instant now = {}) const

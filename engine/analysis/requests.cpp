@@ -137,11 +137,7 @@ void Requests::end(Request& request, EventId id, const trace::Event& event)
     const auto failure = request.isDone() && event.payload
         ? failureOf(m_trace->about(), *event.payload)
         : std::nullopt;
-    request.failure = failure.value_or(0);
-    request.outcome = failure  ? Outcome::Failed
-        : request.isDone()     ? Outcome::Succeeded
-        : request.isAnswered() ? Outcome::Refused
-                               : Outcome::Unknown;
+    request.conclude(failure);
     m_ended.push_back(request.number);
     if (m_running.contains(request.number)) {
         m_availability.seeWaiting(event.at, oldest());

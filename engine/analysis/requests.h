@@ -2,10 +2,11 @@
 
 #include "engine/analysis/availability.h"
 
+#include <boost/unordered/unordered_flat_map.hpp>
+
 #include <functional>
 #include <map>
 #include <set>
-#include <unordered_map>
 
 namespace lightcone::analysis {
 
@@ -78,7 +79,7 @@ private:
     std::vector<std::uint32_t> m_ended;
     std::set<std::uint32_t> m_running;
     std::map<EventId, std::uint32_t> m_inLine; ///< by note
-    std::unordered_map<std::uint64_t, std::uint32_t> m_numbers; ///< only for look-ups
+    boost::unordered_flat_map<std::uint64_t, std::uint32_t> m_numbers; ///< only for look-ups
     std::vector<Exchanged> m_exchanged{{}};
     std::vector<std::uint32_t> m_newest; ///< by request: a place in m_exchanged
     std::vector<EventId> m_faults;

@@ -1,6 +1,7 @@
 #include "engine/analysis/stale_reads.h"
 
 #include "engine/history/trace_history.h"
+#include "engine/trace/card_scope.h"
 
 namespace lightcone::analysis {
 namespace {
@@ -62,19 +63,24 @@ std::optional<std::uint32_t> StaleReads::end(const Request& request)
     }
     const auto& running = entry.mapped();
     const auto reply = payload->describe();
-    const auto outcome = history::outcomeOf(reply);
+    const auto* result = reply.exists() ? reply.find("outcome") : nullptr;
+    const auto outcome = result != nullptr ? result->name() : std::string_view();
+    // A store with siblings returns them all, and its deletion can leave one.
+    const auto* siblings = result != nullptr ? reply.find("values") : nullptr;
     if (running.written) {
         auto& writes = m_values[*running.written];
         writes.undecided -=
             outcome == "done" || outcome == "mismatch" || outcome == "notFound" ? 1 : 0;
         if (outcome == "done") {
             writes.ended = request.end;
+        }
+        if (outcome == "done" && (siblings == nullptr || running.written != running.key)) {
             auto& newest = m_keys[running.key];
             newest = request.begin > newest.begun ? Newest{request.begin, request.number} : newest;
         }
         return std::nullopt;
     }
-    if (outcome != "found" && outcome != "notFound") {
+    if ((outcome != "found" && outcome != "notFound") || trace::elementsOf(siblings).size() > 1) {
         return std::nullopt;
     }
     const auto writes = m_values.find(hashOfText(running.key, reply.find("value")));

@@ -3,9 +3,10 @@
 #include "engine/analysis/request.h"
 #include "engine/trace/trace.h"
 
+#include <boost/unordered/unordered_flat_map.hpp>
+
 #include <map>
 #include <optional>
-#include <unordered_map>
 
 namespace lightcone::analysis {
 
@@ -49,8 +50,8 @@ private:
     bool m_isOn;
     std::map<std::uint32_t, Running> m_running;
     // By hashes, and only for look-ups.
-    std::unordered_map<std::uint64_t, Newest> m_keys;
-    std::unordered_map<std::uint64_t, Writes> m_values;
+    boost::unordered_flat_map<std::uint64_t, Newest> m_keys;
+    boost::unordered_flat_map<std::uint64_t, Writes> m_values;
 };
 
 } // namespace lightcone::analysis

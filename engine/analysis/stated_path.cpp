@@ -98,4 +98,20 @@ std::optional<Path> statedPathOf(const trace::Trace& trace, const Request& reque
     return path;
 }
 
+/// A wait for an answer counts for the service that was asked.
+std::map<NodeId, Duration> timeAtServices(const trace::Trace& trace, const Request& request)
+{
+    using Is = Leg::Kind;
+    std::map<NodeId, Duration> spent;
+    const auto path = statedPathOf(trace, request).value_or(Path{});
+    for (const auto& leg : path.legs) {
+        if (leg.kind != Is::Unknown) {
+            spent[leg.kind == Is::Travel ? NodeId{}
+                      : leg.peer         ? leg.peer
+                                         : leg.node] += leg.length();
+        }
+    }
+    return spent;
+}
+
 } // namespace lightcone::analysis

@@ -4,6 +4,7 @@
 #include "engine/analysis/request.h"
 #include "engine/trace/trace.h"
 
+#include <map>
 #include <optional>
 
 /// An importer may know a path that its events do not show, as from a tree of spans. It states the
@@ -21,5 +22,8 @@ void statePath(trace::Marks&, EventId request, const StatedPath&);
 
 /// Nothing if none is stated, or the request is under way.
 std::optional<Path> statedPathOf(const trace::Trace&, const Request&);
+
+/// The time on that path by service; travel has no node.
+std::map<NodeId, Duration> timeAtServices(const trace::Trace&, const Request&);
 
 } // namespace lightcone::analysis

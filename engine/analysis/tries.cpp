@@ -246,7 +246,7 @@ bool Walk::followDetour(Way& way, const Try& each, NodeId holder, const CausePtr
                && std::ranges::all_of(earlier->faults, [&](EventId fault) {
                       return m_in.conditions.lastsAt(fault, way.floor);
                   })) {
-        std::ranges::for_each(way.legs, [&](Leg& leg) { leg.cause = joined(earlier, own); });
+        std::ranges::for_each(way.legs, [&](Leg& leg) { leg.cause = joined(own, earlier); });
         return true;
     }
     return false;

@@ -336,7 +336,9 @@ void RowTracker::seeMark(std::size_t row, const trace::Marks::Entry& mark)
     if (known != m_running.end()) {
         const auto& peers = marks.peersOf(mark);
         if (known->second.subject.name != marks.word(mark.subjectName)
-            || (fits && (peers.empty() || peers == known->second.episode.groups.front()))) {
+            || (fits
+                && (peers.empty()
+                    || std::ranges::count(known->second.episode.groups, peers) > 0))) {
             return;
         }
         end(key, step, event.at);

@@ -257,7 +257,7 @@ analysis::CausePtr Cluster::whyAlone(NodeId node, Instant now) const
 
 analysis::CausePtr Cluster::whyLeaderless(NodeId node, EventId event, Instant now) const
 {
-    const auto cause = leader || !m_facts->conditions().empty()
+    const auto cause = m_facts->hasMarks() && (leader || !m_facts->conditions().empty())
         ? m_facts->why(node, {"leader", 0}, event, now)
         : nullptr;
     return analysis::hasObstacles(cause) ? cause : nullptr;

@@ -143,6 +143,7 @@ public:
         std::ranges::stable_sort(list, isEarlier);
         list = folded(std::move(list));
         dropTrifles(list);
+        shorten(list);
         std::ranges::for_each(list, [this](Episode& each) { sumUpParts(each); });
         return list;
     }
@@ -179,6 +180,12 @@ private:
         } else if (episode.is(Type::CatchUp)) {
             m_catchUps[episode.nodes.front()] = {episode.to, episode.follows};
         }
+        if (episode.is(Type::Outage) && m_relief != nullptr
+            && episode.to - episode.from > leastObservation
+            && episode.from < m_relief->from + m_relief->servedAfter.value_or(0s) + 100ms) {
+            m_relief->servedAfter.reset(); // one answer is no service
+        }
+        m_hasFailures = m_hasFailures || (episode.cost.failed > 0 && episode.follows);
         if (episode.is(Type::Outage) && episode.evidence.size() > 1) {
             noteRelief(episode);
         }
@@ -194,6 +201,7 @@ private:
                 && std::ranges::find_first_of(change.faults, outage.faults)
                     != change.faults.end()) {
                 change.servedAfter = outage.to - change.from;
+                m_relief = &change;
                 return;
             }
         }
@@ -433,6 +441,25 @@ private:
         std::erase_if(list, [](const Episode& each) { return each.count == 0; });
     }
 
+    /// Of the clients that a fault has hit, while it lasted.
+    [[nodiscard]] Duration longestOutageOf(const Episode& fault) const
+    {
+        Duration longest{};
+        if (fault.clients.empty()) {
+            return longest;
+        }
+        const auto isHit = [&](const analysis::Request& request) {
+            return request.wanted < fault.to + 10s && request.wanted > fault.from - 1s
+                && std::ranges::binary_search(fault.clients, request.id.client);
+        };
+        for (const auto& outage : m_cluster.facts().requests().outages(m_now, isHit)) {
+            longest = outage.to > fault.from && outage.from < fault.to
+                ? std::max(longest, outage.to - outage.from)
+                : longest;
+        }
+        return longest;
+    }
+
     /// Which clients and keys its costs have hit. All clients are not worth a word.
     void sumUpParts(Episode& episode) const
     {
@@ -452,6 +479,7 @@ private:
         if (episode.kind == Kind::Fault && !episode.is(Type::Earlier)) {
             episode.clients = isFew ? all.clients : std::vector<NodeId>();
             episode.ofClients = episode.clients.empty() ? 0 : m_service.clients();
+            episode.unservedClients = longestOutageOf(episode);
             episode.keys = all.keys;
             episode.isBound = all.isBound;
         }
@@ -520,7 +548,8 @@ private:
             std::uint64_t least = each.is(Type::Slow, Type::Hanging) && longest < 1s ? 10 : 1;
             const auto times = meaning(each, "times");
             std::from_chars(times.data(), times.data() + times.size(), least);
-            return each.count < least && each.consequences.empty() && each.faults.empty();
+            return each.count < least && each.consequences.empty() && each.faults.empty()
+                && !(m_hasFailures && each.cost.failed > 0);
         });
     }
 
@@ -533,6 +562,8 @@ private:
     std::map<EventId, EventId> m_named; ///< the causes of costs, and where one of these is told
     std::map<NodeId, std::pair<Instant, EventId>>
         m_catchUps; ///< the newest: its end and its recovery
+    Episode* m_relief = nullptr; ///< the newest recovery that has ended an outage
+    bool m_hasFailures = false; ///< under a fault; then all are told, so that they add up
     Stretches m_costs;
     Stretches m_outages;
     Stretches m_elections;

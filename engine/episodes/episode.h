@@ -198,12 +198,15 @@ struct Episode
     std::vector<std::pair<std::string, std::string>> values{}; ///< for the words of a card's row
 
     std::vector<NodeId> clients{}; ///< whose requests it has held up, if that is only a part
+    Duration unservedClients{}; ///< the longest outage of these clients
     std::uint64_t ofClients = 0; ///< how many have asked at all
     std::vector<std::string> keys{}; ///< of those requests, where nodes own keys; in order
     std::map<NodeId, Duration> spent{}; ///< by its requests, if spans tell it; no node: travel
     std::vector<std::pair<NodeId, NodeId>> healed{}; ///< the cut links that a partition heals
 
-    bool isBound = false; ///< `amount` is the largest of several, or there are more `keys`
+    /// It sums up unlike parts: `amount` is the largest, there are more `keys`, or some of the
+    /// campaigns ended earlier.
+    bool isBound = false;
     bool isWhole = false; ///< no link is cut after this healing
     bool isWon = false; ///< the first leader was elected
     bool isCondition = false; ///< the present is told with its title while it lasts

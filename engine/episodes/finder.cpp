@@ -130,6 +130,8 @@ public:
             each.dropped = true;
             each.act = each.trigger.evidence = {};
             each.evidence.clear();
+            each.faults.clear();
+            each.parts.clear();
         });
     }
 

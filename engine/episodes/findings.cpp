@@ -42,13 +42,7 @@ void blame(Episode& episode, const analysis::CausePtr& cause, Duration weight)
     if (cause) {
         addReason(episode, *cause, weight);
         analysis::addFaults(episode.faults, cause->faults);
-        auto faults = episode.reasons.front().cause.faults;
-        for (const auto& reason : episode.reasons) { // a fault may have been harmless alone
-            if (!faults.empty() && std::ranges::includes(reason.cause.faults, faults)
-                && reason.weight >= episode.reasons.front().weight / 4) {
-                faults = reason.cause.faults;
-            }
-        }
+        const auto& faults = episode.reasons.front().cause.faults;
         episode.follows = faults.empty() ? EventId{} : faults.back();
     }
 }
@@ -87,6 +81,9 @@ void fold(Episode& into, const Episode& repeat)
 {
     constexpr std::size_t mostEvidence = 8;
     constexpr std::size_t mostKeys = 100;
+    into.isBound = into.isBound
+        || (into.is(Type::Unwon)
+            && std::chrono::abs(into.to - repeat.to) > std::chrono::milliseconds(300));
     into.count += repeat.count;
     into.from = std::min(into.from, repeat.from);
     into.to = std::max(into.to, repeat.to);

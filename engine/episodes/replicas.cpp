@@ -208,7 +208,9 @@ void ReplicaTracker::follow(NodeId node, Replica& replica, std::uint64_t positio
     const bool mayBeSilent = m_cluster->seesSilenceLate()
         && at - m_cluster->find(node)->steppedAt >= tolerance
         && *replica.position >= topBefore(at - trace::silentAfter - 2s);
-    if (!episode && !mayBeSilent && replicates(node)) {
+    // While nobody leads, nobody moves ahead.
+    const bool isLed = !m_cluster->leader || m_cluster->leads(m_cluster->leader);
+    if (!episode && !mayBeSilent && isLed && replicates(node)) {
         const auto passed = std::ranges::upper_bound(m_tops, *replica.position, {},
                                                      [](auto each) { return each.second; });
         episode = Episode{Kind::CatchUp, Type::Lag, passed->first, at, true};

@@ -25,20 +25,26 @@ std::string reasonOfRefusal(const trace::Event& reply)
         : "";
 }
 
-/// A wait for an answer counts for the service that was asked.
-std::map<NodeId, Duration> timeAtServices(const trace::Trace& trace, const Request& request)
+/// A client's try in vain, until its next one. Unknown for another event.
+Trigger triggerOfTry(const analysis::Requests& requests, const trace::Trace& trace, EventId id,
+                     Instant until)
 {
-    using Is = analysis::Leg::Kind;
-    std::map<NodeId, Duration> spent;
-    const auto path = analysis::statedPathOf(trace, request).value_or(analysis::Path{});
-    for (const auto& leg : path.legs) {
-        if (leg.kind != Is::Unknown) {
-            spent[leg.kind == Is::Travel ? NodeId{}
-                      : leg.peer         ? leg.peer
-                                         : leg.node] += leg.length();
-        }
+    const auto isTry = [&](EventId each) {
+        return each && trace[each].kind == trace::Kind::Send && isClient(trace[each].node);
+    };
+    const auto* request = isTry(id) ? requests.find(trace[id].request) : nullptr;
+    if (request == nullptr) {
+        return {};
     }
-    return spent;
+    until = request->isOpen() ? until : std::min(until, request->ended);
+    for (const auto later : requests.exchangeOf(*request)) {
+        until = later > id && isTry(later) ? std::min(until, trace[later].at) : until;
+    }
+    return {.kind = Trigger::Kind::WrongNode,
+            .node = trace[id].peer,
+            .from = trace[id].at,
+            .to = until,
+            .evidence = id};
 }
 
 } // namespace
@@ -204,7 +210,7 @@ void ServiceTracker::blameFor(Episode& episode, const Request& request, const an
         ? m_cluster->trace()[request.begin].payload
         : nullptr;
     if (m_cluster->source().readsLines) {
-        episode.spent = timeAtServices(m_cluster->trace(), request);
+        episode.spent = analysis::timeAtServices(m_cluster->trace(), request);
     }
     const auto body = payload ? payload->describe() : describe::Value();
     if (const auto* key = body.exists() ? picture::findDeep(body, describe::Facet::Key) : nullptr) {
@@ -252,7 +258,11 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
         episode.cost.stale = 1;
         addNode(episode.nodes, request.by);
     } else {
-        m_failedAt = request.ended;
+        // A conflict between healthy transactions is routine.
+        m_failedAt = type != Type::Failed || analysis::hasObstacles(harm.failure)
+                || !m_cluster->facts().hasMarks()
+            ? request.ended
+            : m_failedAt;
         ++(type == Type::Unanswered    ? episode.cost.unanswered
                : type == Type::Refused ? episode.cost.refused
                                        : episode.cost.failed);
@@ -348,14 +358,24 @@ Episode ServiceTracker::episodeOf(const Outage& outage) const
     if (!isHindered) {
         std::erase_if(episode.reasons,
                       [&](const Reason& each) { return each.weight < episode.cost.unserved / 3; });
-    } else if (const auto& waits = episode.reasons.front().cause.waits;
-               episode.trigger.kind == Trigger::Kind::Unknown && !waits.empty()
-               && isClient(waits.front().node)) {
-        episode.trigger = {.kind = Trigger::Kind::WrongNode,
-                           .node = waits.front().peers.front(),
-                           .from = outage.from,
-                           .to = outage.to,
-                           .evidence = waits.front().step};
+        return episode;
+    }
+    // Of joint faults, the outage belongs to the one with which it began.
+    const auto& trace = m_cluster->trace();
+    const auto& main = episode.reasons.front().cause;
+    EventId first;
+    for (const auto& reason : episode.reasons) {
+        const auto& faults = reason.cause.faults;
+        for (const auto fault :
+             std::ranges::includes(faults, main.faults) ? faults : analysis::Faults{}) {
+            first = trace[fault].at <= outage.from + analysis::Availability::leastPatience
+                ? std::max(first, fault)
+                : first;
+        }
+    }
+    episode.follows = first && episode.follows ? first : episode.follows;
+    if (episode.trigger.kind == Trigger::Kind::Unknown && !main.waits.empty()) {
+        episode.trigger = triggerOfTry(*m_requests, trace, main.waits.front().step, outage.to);
     }
     return episode;
 }
@@ -430,8 +450,7 @@ void ServiceTracker::describe(Instant now, Present& present) const
     const auto& running = m_requests->running();
     const auto outage = m_requests->currentOutage(now);
     const auto& source = m_cluster->source();
-    if (outage && outage->open
-        && (!running.empty() || outage->answers > 1 || now - outage->to <= patience())) {
+    if (outage && (outage->open || now - outage->to <= patience())) {
         present.service = Service::Unserved;
         present.unserved = outage->to - outage->from;
     } else if (!source.seesRequests || source.readsLines) {

@@ -87,7 +87,7 @@ std::optional<Operation> operationOf(const describe::Value& request)
     return operation;
 }
 
-std::string_view outcomeOf(const describe::Value& reply)
+void endAnswered(History& history, std::size_t place, Instant at, const describe::Value& reply)
 {
     const auto& result = reply.held();
     // An answer with a list may hold several concurrent values.
@@ -98,13 +98,8 @@ std::string_view outcomeOf(const describe::Value& reply)
         extends<kv::Result>(result.shape()) && std::ranges::none_of(result.children(), isList)
         ? result.find("outcome")
         : nullptr;
-    return outcome != nullptr ? outcome->name() : std::string_view();
-}
-
-void endAnswered(History& history, std::size_t place, Instant at, const describe::Value& reply)
-{
-    const auto word = outcomeOf(reply);
-    auto value = !word.empty() ? optionalOf(reply.held(), "value") : Datum();
+    const auto word = outcome != nullptr ? outcome->name() : std::string_view();
+    auto value = outcome != nullptr ? optionalOf(result, "value") : Datum();
     const auto action = history.operations()[place].action;
     if (action == Action::Read && (word == "found" || word == "notFound")) {
         history.end(place, Ending::Ok, at, std::move(value));

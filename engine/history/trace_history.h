@@ -21,9 +21,6 @@ bool hasHistory(const trace::About&);
 /// The key-value operation of a request; none for other requests.
 std::optional<Operation> operationOf(const describe::Value& request);
 
-/// The name of the reply's kv::Outcome; empty if it is no answer with a single value.
-std::string_view outcomeOf(const describe::Value& reply);
-
 /// Ends a key-value operation as the reply says.
 void endAnswered(History&, std::size_t place, Instant, const describe::Value& reply);
 

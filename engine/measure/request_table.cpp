@@ -16,14 +16,17 @@ void RequestTable::grow(EventId last, Instant now)
     if (!last || last < size()) {
         return;
     }
-    const auto& requests = m_analysis.requests();
-    const auto known = requests.ended().size();
-    m_analysis.grow(last);
+    // Later events add to the evidence, so each request is summed up at its end.
+    trace::forEach(m_analysis.trace(), EventId(size().value + 1), last,
+                   [this](EventId id, const trace::Event& event) {
+                       if (const auto* request = m_analysis.see(id, event)) {
+                           m_spent.resize(m_analysis.requests().all().size());
+                           if (request->end == id) {
+                               m_spent[request->number] = sumUp(*request);
+                           }
+                       }
+                   });
     m_now = std::max(now, m_analysis.trace()[last].at);
-    m_spent.resize(requests.all().size());
-    for (const auto number : std::span(requests.ended()).subspan(known)) {
-        m_spent[number] = sumUp(requests.all()[number]);
-    }
 }
 
 analysis::Path RequestTable::pathOf(const analysis::Request& request) const
@@ -41,7 +44,11 @@ std::vector<RequestRow> RequestTable::rows()
     std::vector<RequestRow> rows;
     rows.reserve(m_spent.size());
     for (const auto& request : m_analysis.requests().all()) {
-        if (request.begin) {
+        if (request.begin && request.isOpen()
+            && !m_analysis.requests().running().contains(
+                request.number)) { // its client has vanished
+            rows.push_back({request, request.latency(m_now), {.lost = request.latency(m_now)}, {}});
+        } else if (request.begin) {
             rows.push_back({request, request.latency(m_now),
                             request.isOpen() ? sumUp(request) : m_spent[request.number],
                             m_analysis.harmOf(request, m_now)});

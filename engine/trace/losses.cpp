@@ -38,7 +38,7 @@ Bytes Losses::encode(EventId last) const
 
 bool Losses::decode(BytesView bytes)
 {
-    constexpr std::size_t most = 1 << 20;
+    constexpr std::size_t most = 1 << 16;
     ByteReader reader(bytes);
     std::vector<Loss> losses;
     while (reader.ok() && !reader.atEnd() && losses.size() < most) {

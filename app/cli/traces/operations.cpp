@@ -4,6 +4,7 @@
 #include "app/cli/nodes/load.h"
 #include "app/cli/numbers.h"
 #include "app/cli/traces/cause_json.h"
+#include "engine/analysis/stated_path.h"
 #include "engine/describe/described.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/printable.h"
@@ -54,6 +55,22 @@ void printCauses(const RequestRow& row, const trace::About& about)
     }
 }
 
+/// For a request of imported spans.
+void printServices(const RequestRow& row, const trace::Trace& trace)
+{
+    if (!trace::capabilitiesOf(trace.about()).readsLines) {
+        return;
+    }
+    std::string text;
+    for (const auto& [node, time] : analysis::timeAtServices(trace, row.request)) {
+        text += fmt::format("{}{} {}", text.empty() ? "" : ", ",
+                            node ? trace.about().nameOf(node) : "travel", shortText(time));
+    }
+    if (!text.empty()) {
+        std::cout << fmt::format("      time: {}\n", describe::printableLine(text));
+    }
+}
+
 /// Sorts the rows by the key of --sort, largest first. "begin" keeps them in order of their start.
 std::vector<RequestRow> sorted(std::vector<RequestRow> rows, const std::string& by)
 {
@@ -100,6 +117,7 @@ void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
         }
         std::cout << "  " << wording.brief(trace[row.request.begin]) << '\n';
         printCauses(row, trace.about());
+        printServices(row, trace);
     }
 }
 

@@ -282,7 +282,6 @@ private:
 
     [[nodiscard]] analysis::Request requestOf(const LoadOperation& operation) const
     {
-        using analysis::Outcome;
         const auto& answered = operation.answered;
         analysis::Request request{.wanted = operation.begun,
                                   .triedAt = answered.triedAt,
@@ -291,11 +290,7 @@ private:
         const auto failure = request.isDone() && answered.body
             ? analysis::failureOf(m_about, *answered.body)
             : std::nullopt;
-        request.failure = failure.value_or(0);
-        request.outcome = failure  ? Outcome::Failed
-            : request.isDone()     ? Outcome::Succeeded
-            : request.isAnswered() ? Outcome::Refused
-                                   : Outcome::Unknown;
+        request.conclude(failure);
         return request;
     }
 

@@ -97,7 +97,12 @@ std::string Narrator::clause(const analysis::Cause& cause) const
     std::vector<std::string> waits;
     bool isLast = false; // the newest of them is only kept if none follows
     for (const auto& wait : cause.waits) {
-        auto text = clause(wait);
+        const auto stopsIt = [&](const Obstacle& each) {
+            return each.kind == Obstacle::Kind::Down && each.node == wait.node;
+        };
+        const bool isMoot = wait.kind == node::MarkKind::Waits && cause.obstacles.size() == 1
+            && stopsIt(cause.obstacles.front());
+        auto text = isMoot ? "" : clause(wait);
         if (text.empty() || std::ranges::count(waits, text) > 0) {
             continue;
         }
@@ -175,6 +180,11 @@ std::vector<std::string> Narrator::parts() const
                             {{"number", picture::grouped(m_episode.clients.size())},
                              {"all", picture::grouped(m_episode.ofClients)},
                              {"who", names(m_episode.clients)}}));
+    }
+    if (m_episode.unservedClients >= std::chrono::seconds(1)) {
+        lines.push_back(
+            say("No request of {who} succeeded for {time}.",
+                {{"who", names(m_episode.clients)}, {"time", time(m_episode.unservedClients)}}));
     }
     return lines;
 }

@@ -92,7 +92,8 @@ Wording Narrator::election(bool isNested) const
         // Only a source that sees timers sees a repeated pre-vote.
         const auto source = trace::capabilitiesOf(m_about);
         const bool isCounted = episode.amount > 1 && source.seesEachState && source.seesCauses;
-        wording.title = say(isCounted && hasDuration()
+        wording.title = say(isCounted && episode.isBound ? "{node} lost {amount} campaigns"
+                                : isCounted && hasDuration()
                                 ? "{node} campaigned {amount} times in {duration}, and never won"
                                 : episode.open && hasDuration()
                                 ? "{node} campaigned for {duration} without winning"

@@ -231,7 +231,7 @@ std::vector<std::string> Narrator::under(const Episode& parent,
         || (!isWin && (!is(Type::Unwon) || has(Type::Elected) || m_episode.faults.size() > 1));
     if (auto line = isPlain ? "" : because(); !line.empty()) {
         lines.insert(lines.begin(), std::move(line));
-    } else if (isCost || isJoint) {
+    } else if (isCost || (isJoint && !has(Type::Outage))) {
         std::ranges::move(reasons(said), std::back_inserter(lines));
     } else if (std::vector<const analysis::Cause*> none; !isPlain) {
         std::ranges::move(reasons(none), std::back_inserter(lines));

@@ -25,7 +25,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"unanswered", "{node} left the request unanswered"},
         {"reports", "the monitor got no report from {peers} in time", {"Alive"}},
         {"service", "the monitor saw that {peers} did not serve", {"Lease"}},
-        {"withheld", "the monitor renewed no lease of n{subject}"},
+        {"withheld", "the monitor withheld a lease"},
         {"seal", "the monitor found no new primary among {peers}", {"Seal", "Sealed"}},
         {"readQuorum", "{node} waited for {peers} to complete a read quorum", {"Fetch", "Fetched"}},
         {"writeQuorum",

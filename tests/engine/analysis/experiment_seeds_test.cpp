@@ -90,7 +90,8 @@ private:
     {
         const auto stale = static_cast<std::uint64_t>(std::ranges::count_if(all, &Asked::isStale));
         miscounts.same("the run", "stale reads", m_analysis.staleReads(), stale);
-        if (stale > 0) {
+        // The check does not judge a quorum store.
+        if (stale > 0 && m_trial.text(0).find("strategy=quorum") == std::string::npos) {
             history::TraceHistory history(m_recording.trace);
             history.grow(m_analysis.size());
             const auto why = whyNotLinearizable(history.history()).value_or("");

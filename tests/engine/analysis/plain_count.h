@@ -35,6 +35,7 @@ struct Asked
     std::string value{}; ///< written or read; empty: absent
     std::string result{}; ///< of the key-value store
     bool isStale = false;
+    bool hasSiblings = false; ///< its store has, so a deletion need not replace a value
 
     [[nodiscard]] Duration latency() const { return ended - wanted; }
     [[nodiscard]] bool succeeded() const { return outcome == "succeeded"; }
@@ -121,8 +122,11 @@ private:
         const bool fails =
             type == "Aborted" || (type == "Ended" && body.find("state")->name() != "completed");
         asked.outcome = fails ? "failed" : "succeeded";
-        // In a quorum store a write does not replace the values that its client has not seen.
-        if (type == "Result" || type == "Sight") {
+        asked.hasSiblings = type == "Found";
+        if (type == "Result" || type == "Sight"
+            || (type == "Found"
+                && (!asked.type.starts_with("Get")
+                    || body.find("values")->children().size() < 2))) {
             asked.result = body.find("outcome")->name();
             asked.value = asked.type.starts_with("Get") ? textAt(body, "value") : asked.value;
         }
@@ -141,7 +145,7 @@ private:
             const auto acknowledged = write.result == "done" ? write.end : Asked::never;
             if (write.value == read.value) {
                 written = std::max(written, acknowledged);
-            } else if (acknowledged < read.begin) {
+            } else if (acknowledged < read.begin && !(write.hasSiblings && write.value.empty())) {
                 replaced = std::max(replaced, write.begin);
             }
         }
@@ -215,8 +219,12 @@ inline Spans outagesOf(const std::vector<Asked>& all)
     for (const auto& [end, next] : successes) {
         std::vector newest(tries.size() > 5 ? tries.end() - 5 : tries.begin(), tries.end());
         std::ranges::sort(newest);
-        const auto median = newest.empty() ? Duration{} : newest[newest.size() / 2];
-        addOutages(found, all, before, next, std::max<Duration>(100ms, 4 * median));
+        std::vector first(tries.begin(), tries.size() > 9 ? tries.begin() + 9 : tries.end());
+        std::ranges::sort(first);
+        addOutages(found, all, before, next,
+                   tries.empty() ? 100ms
+                                 : std::max<Duration>(
+                                     {100ms, 4 * first[first.size() / 2], 2 * newest.front()}));
         if (next != nullptr) {
             tries.push_back(next->ended - next->tried);
         }

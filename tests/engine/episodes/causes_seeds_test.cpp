@@ -148,7 +148,7 @@ public:
             EXPECT_TRUE(evidence.kind == Is::Send && evidence.at >= cause.from);
             EXPECT_GT(onLink(Is::Send), 0U);
             EXPECT_EQ(0U, count(cause.from, cause.to, [&](const Event& event) {
-                          return event.trigger == cause.evidence && event.kind != Is::Duplicate;
+                          return event.cause == cause.evidence && event.kind != Is::Duplicate;
                       }));
         }
     }
@@ -213,7 +213,10 @@ public:
     [[nodiscard]] std::uint64_t replies(Instant from, Instant to, bool done) const
     {
         return count(from, to, [&](const Event& event) {
-            const bool isAbort = event.payload && event.payload->name() == "Aborted";
+            const bool isAbort = event.kind == Is::Reply && event.payload
+                && (event.payload->name() == "Aborted"
+                    || (event.payload->name() == "Ended"
+                        && event.payload->describe().find("state")->name() != "completed"));
             return event.kind == Is::Reply
                 && (event.detail == static_cast<int>(node::Answer::Done)) == done && !isAbort;
         });

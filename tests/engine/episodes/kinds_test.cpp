@@ -71,12 +71,17 @@ TEST(Episodes, AHandOverIsNoConsequenceOfAFault)
     EXPECT_EQ(theOne(run, "elected").trigger.kind, Trigger::Kind::HandOver);
 }
 
-TEST(Episodes, AnElectionWithoutEvidenceHasNoBecause)
+TEST(Episodes, AFastClockIsACauseOnlyWithTheMarkOfItsTimeOut)
 {
     const ExplainedRun run("cluster raft nodes=3 seed=1 preVote=false checkQuorum=false\nrun 1s\n"
                            "clock follower drift=20\nrun 1s\n");
     EXPECT_EQ(theOne(run, "elected").trigger.kind, Trigger::Kind::Unknown);
-    EXPECT_THAT(textOf(run), Not(HasSubstr("because")));
+    EXPECT_THAT(textOf(run), HasSubstr("because the clock of n1 was wrong"));
+    auto about = run.trace().about();
+    about.card.pictures.waits.clear();
+    const auto story = storyOf(run.trace().fork(run.last(), about), nullptr, run.last(), {});
+    EXPECT_THAT(namesOf(story.episodes), ElementsAre("start", "clock", "elected"));
+    EXPECT_THAT(textOf(story, about), HasSubstr("The cause is not known."));
 }
 
 TEST(Episodes, ANodeCatchesUpWhatItMissed)
@@ -159,7 +164,7 @@ TEST(Episodes, ADuelNeedsNoFault)
         "cluster paxos mode=single nodes=5 seed=2 latency=5ms backOff=0ms mostBackOff=0ms "
         "clients=2\nrun 10ms\nrequest propose green from c1 to n1\n";
     const ExplainedRun run(cluster + "request propose blue from c2 to n2\nrun 2s\n");
-    EXPECT_THAT(namesOf(run.story.episodes), ElementsAre("start", "duel"));
+    EXPECT_THAT(namesOf(run.story.episodes), ElementsAre("start", "outage", "duel"));
     EXPECT_THAT(theOne(run, "duel").nodes, ElementsAre(NodeId(1), NodeId(2)));
     EXPECT_THAT(namesOf(ExplainedRun(cluster + "run 2s\n").story.episodes), ElementsAre("start"));
 }
@@ -180,7 +185,8 @@ TEST(Episodes, ADeadlockIsACycleOfWaits)
 TEST(Episodes, AnUndoneSagaNeedsNoFaultAndRepeatsFold)
 {
     const ExplainedRun run("cluster saga seed=1 clients=2\nload rate=20/s\nrun 10s\n");
-    EXPECT_THAT(namesOf(run.story.episodes), ElementsAre("start", "undone")) << textOf(run);
+    EXPECT_THAT(namesOf(run.story.episodes), ElementsAre("start", "outage", "undone"))
+        << textOf(run);
     EXPECT_THAT(textOf(run), ContainsRegex("[0-9]+ sagas are undone\n +The first reason: [a-z]"));
 }
 
@@ -233,8 +239,8 @@ TEST(Episodes, ACardWithoutRowsGetsTheGeneralKinds)
     const auto story =
         storyOf(run.trace().fork(run.last(), about), run.recording.states, run.last(), {});
     EXPECT_THAT(namesOf(flattened(story.episodes)),
-                testing::UnorderedElementsAre("start", "crash", "failover", "outage", "restart",
-                                              "catchUp"));
+                testing::UnorderedElementsAre("start", "crash", "failover", "outage", "slow",
+                                              "restart", "catchUp"));
 }
 
 } // namespace

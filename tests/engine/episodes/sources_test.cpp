@@ -241,7 +241,7 @@ TEST(EpisodeSources, RequestsThatGetSlowerAreToldUpToTheSlowest)
     Duration slowest{};
     trace::forEach(trace, EventId(1), EventId(trace.size()), [&](EventId, const auto& event) {
         if (event.kind == trace::Kind::Reply) {
-            slowest = std::max(slowest, event.at - trace[event.trigger].at);
+            slowest = std::max(slowest, event.at - trace[event.cause].at);
         }
     });
     Duration told{};

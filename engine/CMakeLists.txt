@@ -55,10 +55,11 @@ lightcone_unit(NAME lightcone_simulation TYPE OBJECT PROFILE warm
 lightcone_unit(NAME lightcone_questions TYPE OBJECT PROFILE warm
                FOLDERS engine/query engine/history engine/judge engine/measure
                WITHOUT ${loops} engine/judge/raft engine/judge/transactions engine/judge/workloads)
-set(cold engine/picture/boards engine/picture/topology)
+set(cold engine/picture/boards engine/picture/topology engine/episodes/wording engine/episodes/stored)
 lightcone_unit(NAME lightcone_picture TYPE OBJECT PROFILE warm FOLDERS engine/picture
                WITHOUT ${loops} ${cold})
-lightcone_unit(NAME lightcone_analysis TYPE OBJECT PROFILE warm FOLDERS engine/analysis engine/episodes)
+lightcone_unit(NAME lightcone_analysis TYPE OBJECT PROFILE warm FOLDERS engine/analysis engine/episodes
+               WITHOUT ${cold})
 lightcone_unit(NAME lightcone_session TYPE OBJECT PROFILE cold
                FOLDERS engine/acts engine/scenario engine/lesson engine/session ${cold}
                WITHOUT engine/session/runner)

@@ -58,6 +58,9 @@ void MarkIndex::grow(EventId last)
 {
     using node::MarkKind;
     const auto& marks = m_trace->marks();
+    if (m_size == 0) { // Growing step by step would move each topic several times.
+        m_topics.reserve(static_cast<std::size_t>(marks.size() / 3));
+    }
     for (const auto count = marks.size(); m_size < count && marks[m_size].step <= last.value;
          ++m_size) {
         const auto& mark = marks[m_size];

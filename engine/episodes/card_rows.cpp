@@ -167,7 +167,7 @@ void RowTracker::addRow(const node::EpisodeCard& card)
         if (const auto text = meaningOf(card, meaning); !text.empty()) {
             row.pattern = patternOf(text);
             row.eventKind = kind;
-            m_hasEventRows = true;
+            m_eventKinds.set(static_cast<std::size_t>(kind));
         }
     }
     row.waits = splitAt(meaningOf(card, "wait"), "|");
@@ -248,9 +248,7 @@ std::optional<Episode> RowTracker::see(EventId id, const trace::Event& event,
     if (m_hasWaitRows) {
         seeMarks(id, event);
     }
-    if (!m_hasEventRows || !event.payload
-        || (event.kind != trace::Kind::Write && event.kind != trace::Kind::Deliver
-            && event.kind != trace::Kind::Reply)) {
+    if (!m_eventKinds[static_cast<std::size_t>(event.kind)] || !event.payload) {
         return std::nullopt;
     }
     const auto type = event.payload->name();

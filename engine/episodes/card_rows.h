@@ -5,6 +5,7 @@
 #include "engine/trace/card_rows.h"
 #include "engine/trace/state_source.h"
 
+#include <bitset>
 #include <functional>
 
 namespace lightcone::episodes {
@@ -86,7 +87,7 @@ private:
     Findings* m_findings;
     std::function<void(Episode)> m_changed;
     std::vector<Row> m_rows;
-    bool m_hasEventRows = false;
+    std::bitset<256> m_eventKinds; ///< that rows are about
     bool m_hasWaitRows = false;
     std::uint64_t m_marks = 0; ///< that were read
     std::map<Key, Running> m_running;

@@ -168,6 +168,9 @@ private:
     {
         if (isCost(episode) || episode.kind == Kind::BrokenCheck) {
             m_costs.add(episode);
+            if (episode.faults.empty()) {
+                m_unexplained.add(episode);
+            }
             if (episode.is(Type::Outage, Type::Hanging)
                 && episode.to - episode.from > leastObservation) {
                 m_outages.add(episode);
@@ -278,7 +281,8 @@ private:
         } else if (end - fault.from < leastObservation * (source.seesEachState ? 1 : 10)
                    || !source.seesTimes || fault.is(Type::Request) || isMasked(place)) {
             fault.calm = Calm::Unknown;
-        } else if (isSlower
+        } else if (isSlower || m_unexplained.touch(end, end + 1s)
+                   || (delay > 20ms && delay > period.total / 4)
                    || m_costs.touch(fault.from, end + analysis::Availability::leastPatience)) {
             // While clients hang, they send nothing that it could hit.
             const bool isIdle = fault.is(Type::Cut, Type::Partition) && source.seesStart
@@ -565,6 +569,7 @@ private:
     Episode* m_relief = nullptr; ///< the newest recovery that has ended an outage
     bool m_hasFailures = false; ///< under a fault; then all are told, so that they add up
     Stretches m_costs;
+    Stretches m_unexplained; ///< any fault shortly before may have caused these
     Stretches m_outages;
     Stretches m_elections;
 };

@@ -128,6 +128,18 @@ std::size_t acceptedIn(const std::string& protocol, std::uint64_t seed)
 {
     const std::map<std::pair<std::string, std::uint64_t>, std::size_t> accepted{
         {{"load_balancer", 19}, 1}, // in line behind a client that waits for the dead balancer
+        {{"load_balancer", 29}, 1}, // a cut backend, while lost probes take out all of them
+        {{"load_balancer", 55}, 2}, // a paused backend, behind a link that is too slow anyway
+        {{"partitioning", 9}, 1}, // the other direction of a link that is cut already
+        {{"partitioning", 23}, 3}, // a node stops while its late answer is on its way
+        {{"partitioning", 31}, 5}, // in line behind a partition, for the key of a dead node
+        {{"paxos", 10}, 1}, // a leader without a quorum steps down sooner on a fast clock
+        {{"raft", 60}, 7}, // the same
+        {{"raft", 64}, 10}, // a narrow link, on which a rule then drops everything
+        {{"replication", 9}, 9}, // tries at a dead node, while the monitor gives no lease
+        {{"replication", 98}, 9}, // the same
+        {{"saga", 84}, 1}, // a lock's holder was on a slow disk, and then a rule holds its answer
+        {{"two_phase_commit", 1}, 1}, // in line behind delayed transactions, on a lossy network
         {{"partitioning", 5}, 2}, // a try at a paused router, while the key's node is down
         {{"partitioning", 54}, 2}, // in line behind a partition, for the key of a paused node
         {{"paxos", 46}, 1}, // no quorum, while the clients wait for their time-out anyway

@@ -122,9 +122,9 @@ private:
         const bool fails =
             type == "Aborted" || (type == "Ended" && body.find("state")->name() != "completed");
         asked.outcome = fails ? "failed" : "succeeded";
-        asked.hasSiblings = type == "Found";
+        asked.hasSiblings = body.find("outcome") != nullptr && body.find("values") != nullptr;
         if (type == "Result" || type == "Sight"
-            || (type == "Found"
+            || (asked.hasSiblings
                 && (!asked.type.starts_with("Get")
                     || body.find("values")->children().size() < 2))) {
             asked.result = body.find("outcome")->name();

@@ -147,9 +147,7 @@ void ElectionTracker::campaign(const trace::LaneChange& lane, const trace::Event
     // A node that has followed a leader since its last campaign begins anew.
     if (const auto old = m_series.find(lane.node);
         old != m_series.end() && old->second.hasFollowed) {
-        if (old->second.episode.amount > 1) {
-            m_findings->add(old->second.episode);
-        }
+        m_findings->addRepeat(old->second.episode);
         m_series.erase(old);
     }
     auto [entry, isNew] = m_series.try_emplace(lane.node);

@@ -22,6 +22,24 @@ Rank rankOfRole(const describe::EnumeratorShape& role, bool hasVotes)
     return campaigns ? Rank::Campaigns : Rank::Other;
 }
 
+/// The first message on the link since then that is still under way; none if it is not found.
+EventId firstUnderWay(const trace::Trace& trace, NodeId sender, NodeId receiver, Instant since,
+                      EventId last)
+{
+    constexpr std::uint64_t most = 20'000; // events
+    const auto first =
+        std::max(trace::eventAt(trace, since).value, last.value - std::min(last.value, most));
+    std::set<EventId> sent;
+    trace::forEach(trace, EventId(first + 1), last, [&](EventId id, const trace::Event& event) {
+        if (event.kind == trace::Kind::Send && event.node == sender && event.peer == receiver) {
+            sent.insert(id);
+        } else if (event.kind == trace::Kind::Drop) {
+            sent.erase(event.cause);
+        }
+    });
+    return sent.empty() ? EventId{} : *sent.begin();
+}
+
 } // namespace
 
 void Explained::explain(Episode& episode) const
@@ -236,10 +254,16 @@ Explained Cluster::silence(NodeId sender, NodeId receiver, Instant now) const
     // An earlier part of the silence has another cause.
     const auto began = obstacle.fault ? trace()[obstacle.fault].at : since;
     const auto from = began - since > (now - since) / 4 + usualGap ? began : since;
-    return {{why, obstacle.peer ? NodeId{} : obstacle.node, sender, receiver, from, now, 0,
-             obstacle.evidence},
-            cause,
-            heard};
+    const auto evidence = why == Why::Late
+        ? firstUnderWay(trace(), sender, receiver, from, m_facts->size())
+        : obstacle.evidence;
+    if (!evidence) {
+        return {{}, cause, heard};
+    }
+    return {
+        {why, obstacle.peer ? NodeId{} : obstacle.node, sender, receiver, from, now, 0, evidence},
+        cause,
+        heard};
 }
 
 analysis::CausePtr Cluster::whyAlone(NodeId node, Instant now) const

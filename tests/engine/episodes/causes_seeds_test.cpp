@@ -238,10 +238,11 @@ void checkCosts(const ExplainedRun& run, const Witness& witness)
     for (auto each = episodes.begin(); each != episodes.end(); ++each) {
         unserved -= each->cost.unserved;
         if (each->calm == Calm::Served || each->calm == Calm::Unnoticed) {
-            const auto next =
-                std::find_if(each + 1, episodes.end(), [](auto& one) { return bool(one.act); });
-            const auto end = next != episodes.end() ? next->from : run.story.now;
-            EXPECT_GT(witness.replies(each->from, end, true), 0U);
+            // A calm covers the whole fault, with the requests that were wanted in it.
+            const auto end = each->to > each->from ? each->to : each->from + 400ms;
+            EXPECT_GT(witness.replies(each->from,
+                                      each->to > each->from ? end + 100ms : run.story.now, true),
+                      0U);
             EXPECT_EQ(witness.replies(each->from, end, false), 0U);
             for (const auto& outage : run.story.outages) {
                 EXPECT_TRUE(outage.to <= each->from || outage.from >= end);

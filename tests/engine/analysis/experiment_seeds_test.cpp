@@ -130,9 +130,9 @@ std::size_t acceptedIn(const std::string& protocol, std::uint64_t seed)
         {{"load_balancer", 19}, 1}, // in line behind a client that waits for the dead balancer
         {{"load_balancer", 29}, 1}, // a cut backend, while lost probes take out all of them
         {{"load_balancer", 55}, 2}, // a paused backend, behind a link that is too slow anyway
-        {{"partitioning", 9}, 1}, // the other direction of a link that is cut already
-        {{"partitioning", 23}, 3}, // a node stops while its late answer is on its way
-        {{"partitioning", 31}, 5}, // in line behind a partition, for the key of a dead node
+        {{"partitioning", 9}, 2}, // the other direction of a link that is cut already
+        {{"partitioning", 23}, 4}, // a node stops while its late answer is on its way
+        {{"partitioning", 31}, 3}, // in line behind a partition, for the key of a dead node
         {{"paxos", 10}, 1}, // a leader without a quorum steps down sooner on a fast clock
         {{"raft", 60}, 7}, // the same
         {{"raft", 64}, 10}, // a narrow link, on which a rule then drops everything

@@ -322,6 +322,8 @@ void ElectionTracker::explainTakeover(Episode& election) const
         found = marked && found.cause && found.cause->faults == marked->faults
             ? found
             : Explained{{}, marked};
+    } else if (!votes && other == members.end() && found.trigger.kind != Trigger::Kind::Down) {
+        return; // a person may have promoted it
     }
     found.explain(election);
 }

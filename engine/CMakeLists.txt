@@ -63,9 +63,10 @@ lightcone_unit(NAME lightcone_analysis TYPE OBJECT PROFILE warm FOLDERS engine/a
 lightcone_unit(NAME lightcone_session TYPE OBJECT PROFILE cold
                FOLDERS engine/acts engine/scenario engine/lesson engine/session ${cold}
                WITHOUT engine/session/runner)
+lightcone_unit(NAME lightcone_course TYPE OBJECT PROFILE cold FOLDERS engine/course)
 add_library(lightcone_runs SHARED)
 target_link_libraries(lightcone_runs PUBLIC lightcone_engine
-                      PRIVATE lightcone_loops lightcone_trace lightcone_simulation
+                      PRIVATE lightcone_loops lightcone_trace lightcone_simulation lightcone_course
                               lightcone_questions lightcone_analysis lightcone_picture lightcone_session)
 
 # A folder under engine/protocols with a protocol.cpp is a protocol. Who links lightcone_catalog gets

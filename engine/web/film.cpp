@@ -1,9 +1,9 @@
 #include "engine/web/film.h"
 
+#include "engine/course/story.h"
 #include "engine/picture/drawing/gauges.h"
 #include "engine/picture/drawing/svg.h"
 #include "engine/picture/stage.h"
-#include "engine/session/lesson/story.h"
 #include "engine/web/reel.h"
 #include "engine/web/scene.h"
 
@@ -106,7 +106,7 @@ Script scriptOf(const Story& story, bool onlyStills)
     auto from = story.steps.front().at;
     for (const auto& step : story.steps) {
         whole +=
-            ways.emplace_back(session::stagedPacing(story.recording.trace, from, step.at)).length();
+            ways.emplace_back(course::stagedPacing(story.recording.trace, from, step.at)).length();
         from = step.at;
     }
     const auto beat = std::max(usualBeat, whole / mostBeats);

@@ -1,8 +1,8 @@
 #include "engine/web/story.h"
 
+#include "engine/course/offer_checks.h"
 #include "engine/lesson/reading_time.h"
 #include "engine/picture/drawing/sentence.h"
-#include "engine/session/library/offer_checks.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/hash.h"
@@ -216,7 +216,7 @@ void addClosing(Story& story, const scenario::Scenario& scenario, bool solutions
 void addLesson(Story& story, const session::Recording& lesson, EventId last, bool solutions)
 {
     const auto& wording = story.wording;
-    auto texts = session::scheduleOf(lesson).texts;
+    auto texts = course::scheduleOf(lesson).texts;
     const bool ends = texts.empty() || texts.back().at <= last;
     for (auto& step : texts) {
         if (step.at > story.from && step.at <= last) {
@@ -306,7 +306,7 @@ Result<Story> storyOf(const Source& source, const Progress& progress)
         }
         addLesson(*story, *lesson, last, source.solutions);
         if (lesson->run && source.warn) {
-            for (const auto& typo : session::typosInOffers(lesson->run->plan())) {
+            for (const auto& typo : course::typosInOffers(lesson->run->plan())) {
                 source.warn({typo.text, source.file.string(), typo.line});
             }
             for (const auto& failure : lesson->run->failures()) {

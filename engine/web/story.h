@@ -1,7 +1,7 @@
 #pragma once
 
+#include "engine/course/lesson_schedule.h"
 #include "engine/scenario/scenario.h"
-#include "engine/session/library/lesson_schedule.h"
 #include "engine/web/wording.h"
 
 #include <optional>
@@ -10,7 +10,7 @@
 
 namespace lightcone::web {
 
-using Step = session::ToldText;
+using Step = course::ToldText;
 
 /// Something that people can do in the window. Pages and slides only say it.
 struct Suggestion

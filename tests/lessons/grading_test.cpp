@@ -1,5 +1,5 @@
-#include "engine/session/library/grading.h"
-#include "engine/session/library/variation.h"
+#include "engine/course/tasks/grading.h"
+#include "engine/course/variation.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/runner/simulation.h"
 #include "engine/session/saving/saved_branches.h"
@@ -11,7 +11,7 @@
 namespace lightcone::session {
 namespace {
 
-using Graded = TaskGrade::Is;
+using Graded = course::TaskGrade::Is;
 
 constexpr std::string_view homeworkOpening = R"(# Homework
 # try: Cut n2 off.
@@ -74,9 +74,9 @@ std::string savedAfter(const std::string& text, std::string_view acts)
     return scenarioOf(*plan, simulation.view());
 }
 
-Grades gradesOf(const std::string& session, const std::string& lesson = homework())
+course::Grades gradesOf(const std::string& session, const std::string& lesson = homework())
 {
-    return grade(planOfHomework(lesson), session, "student").value();
+    return course::grade(planOfHomework(lesson), session, "student").value();
 }
 
 constexpr std::string_view ownSolution = "restart n3; run 100ms; pause n1; run 1s";
@@ -122,7 +122,8 @@ TEST(Grading, TakesOnlyTheChoicesThatTheLessonOffers)
     const auto chosen = savedAfter(homework("latency=2ms", "latency=9ms"), ownSolution);
     EXPECT_EQ(gradesOf(chosen).tasks[0].is, Graded::Solved);
     for (const auto* other : {"latency=1ns", "latency=2ms preVote=false"}) {
-        const auto grades = grade(planOfHomework(homework()), homework("latency=2ms", other), "s");
+        const auto grades =
+            course::grade(planOfHomework(homework()), homework("latency=2ms", other), "s");
         EXPECT_THAT(grades.error().text(), testing::HasSubstr("expected a session of the lesson"));
     }
 }
@@ -158,9 +159,9 @@ TEST(Grading, TellsAChoiceFromAShownSolutionThatAChoiceContinues)
     const auto plan = planOfHomework(homework());
     const auto end = recordScenario(plan).value().run;
     const auto chosen = [&](bool isShown) {
-        Variation variation{{{"latency", "9ms"}},
-                            {{{}, "restart n3"}, {{}, "isolate n1"}},
-                            std::chrono::seconds(2)};
+        course::Variation variation{{{"latency", "9ms"}},
+                                    {{{}, "restart n3"}, {{}, "isolate n1"}},
+                                    std::chrono::seconds(2)};
         variation.isShown = isShown;
         const auto text = scenarioOf(plan->scenario, {end->last(), end->now()}, variation);
         return gradesOf(savedAfter(text, "")).tasks[0].is;

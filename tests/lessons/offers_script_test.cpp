@@ -1,6 +1,6 @@
+#include "engine/course/controls.h"
+#include "engine/course/offer_checks.h"
 #include "engine/measure/meter.h"
-#include "engine/session/library/controls.h"
-#include "engine/session/library/offer_checks.h"
 #include "tests/resources/lessons.h"
 
 #include <gmock/gmock.h>
@@ -22,7 +22,7 @@ scenario::PlanPtr planOfText(const std::string& text)
 std::vector<std::string> flawsIn(const scenario::PlanPtr& plan)
 {
     std::vector<std::string> sentences;
-    for (const auto& flaw : flawsOfOffers(plan)) {
+    for (const auto& flaw : course::flawsOfOffers(plan)) {
         sentences.push_back(fmt::format("{}: {}", flaw.line, flaw.text));
     }
     return sentences;
@@ -106,8 +106,9 @@ TEST(Offers, AChoiceKeepsTheArrivalsAndTheTime)
                                  "load loop=open rate=50/s\nrun 200ms\nsay \"Done.\"\n");
     const auto lesson = recordScenario(plan).value();
     const auto arrivals = [&](std::size_t choice) {
-        const auto text = scenarioOf(plan->scenario, {lesson.run->last(), lesson.run->now()},
-                                     withChoice({}, plan->scenario.offers.controls.at(0), choice));
+        const auto text =
+            scenarioOf(plan->scenario, {lesson.run->last(), lesson.run->now()},
+                       course::withChoice({}, plan->scenario.offers.controls.at(0), choice));
         const auto run = recordScenario(planOfText(text)).value();
         EXPECT_EQ(run.run->now(), lesson.run->now() + Duration(1));
         EXPECT_EQ(run.run->plan().scenario.offers.controls.size(), 1U);

@@ -1,5 +1,5 @@
+#include "engine/course/variation.h"
 #include "engine/scenario/stage_steps.h"
-#include "engine/session/library/variation.h"
 #include "tests/lessons/staged_stops.h"
 
 #include <cstdlib>
@@ -68,7 +68,7 @@ TEST_P(StagedPictures, KeepTheirLastStageUnderEachSettingOfAControl)
     const auto lesson = session::scenarioNamed(GetParam());
     for (const auto& control : lesson.offers.controls) {
         for (const auto& choice : control.choices) {
-            const session::Variation chosen{{{control.setting, choice.value}}};
+            const course::Variation chosen{{{control.setting, choice.value}}};
             EXPECT_TRUE(control.setting.empty()
                         || lastStageOf(session::scenarioOf(lesson, {}, chosen))
                             == lastStageOf(lesson.text))

@@ -16,7 +16,7 @@ public:
                                     session::scenarioFolder() / (name + ".scenario"), "zh_CN")
                                     .value()
                               : scenario::Narration())
-        , texts(session::scheduleOf(recording, narration).texts)
+        , texts(course::scheduleOf(recording, narration).texts)
         , words(Words::in(inChinese ? phrasesFor(recording.trace->about().card.id) : nullptr))
         , director(recording.trace,
                    [this](const std::string& text) {
@@ -31,7 +31,7 @@ public:
     /// The nodes, the board and the gauges; then the timeline, if it is shown. Events must not
     /// decrease.
     [[nodiscard]] std::vector<Drawing> picturesAt(EventId event, const Screen& screen,
-                                                  const session::ToldText* text = nullptr)
+                                                  const course::ToldText* text = nullptr)
     {
         const auto state = recording.states->at(event);
         TopologyOptions options{.width = screen.width, .now = state.now, .scale = 0};
@@ -63,7 +63,7 @@ public:
 
     session::Recording recording;
     scenario::Narration narration;
-    std::vector<session::ToldText> texts;
+    std::vector<course::ToldText> texts;
     Words words;
     scenario::StageDirector director;
 

@@ -1,9 +1,9 @@
 #pragma once
 
+#include "engine/course/lesson_schedule.h"
 #include "engine/picture/drawing/svg.h"
 #include "engine/picture/stage.h"
 #include "engine/picture/timeline/recent.h"
-#include "engine/session/library/lesson_schedule.h"
 #include "tests/resources/words.h"
 #include "tests/support/flaws.h"
 
@@ -28,7 +28,7 @@ class Stops
 public:
     explicit Stops(const std::string& lesson, const std::string& mistake = {})
         : m_recording(session::performScenario(lesson, mistake))
-        , m_texts(session::scheduleOf(m_recording).texts)
+        , m_texts(course::scheduleOf(m_recording).texts)
     {
         for (const auto& text : m_texts) {
             m_states.push_back(m_recording.states->at(text.at));
@@ -39,7 +39,7 @@ public:
     Words words{};
 
     [[nodiscard]] std::size_t size() const { return m_texts.size(); }
-    [[nodiscard]] const session::ToldText& text(std::size_t stop) const { return m_texts.at(stop); }
+    [[nodiscard]] const course::ToldText& text(std::size_t stop) const { return m_texts.at(stop); }
     [[nodiscard]] const trace::ClusterState& state(std::size_t stop) const
     {
         return m_states.at(stop);
@@ -101,7 +101,7 @@ public:
 
 private:
     session::Recording m_recording;
-    std::vector<session::ToldText> m_texts;
+    std::vector<course::ToldText> m_texts;
     std::vector<trace::ClusterState> m_states;
 };
 

@@ -1,8 +1,8 @@
+#include "engine/course/offer_checks.h"
+#include "engine/course/tasks/task_judge.h"
+#include "engine/course/trial_wording.h"
+#include "engine/course/variation.h"
 #include "engine/picture/drawing/staging.h"
-#include "engine/session/lesson/trial_wording.h"
-#include "engine/session/library/offer_checks.h"
-#include "engine/session/library/task_judge.h"
-#include "engine/session/library/variation.h"
 #include "engine/session/runner/recording.h"
 
 #include <gmock/gmock.h>
@@ -17,7 +17,7 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::StartsWith;
-using TaskState = lesson::TaskStatus::State;
+using TaskState = course::TaskStatus::State;
 
 /// n1 leads three nodes at its end.
 scenario::Scenario lessonThatOffers(std::string_view opening)
@@ -29,17 +29,18 @@ scenario::Scenario lessonThatOffers(std::string_view opening)
         .value();
 }
 
-lesson::TaskStatus statusAfter(std::string_view opening, std::string_view lines)
+course::TaskStatus statusAfter(std::string_view opening, std::string_view lines)
 {
     const auto lesson = lessonThatOffers(opening);
-    return judgeLines(lesson, lesson.offers.tasks.at(0), scenario::splitOutsideQuotes(lines, ';'))
+    return course::judgeLines(lesson, lesson.offers.tasks.at(0),
+                              scenario::splitOutsideQuotes(lines, ';'))
         .value();
 }
 
 std::vector<std::string> typosWith(std::string_view opening)
 {
     std::vector<std::string> sentences;
-    for (const auto& typo : typosInOffers(*prepare(lessonThatOffers(opening)).value())) {
+    for (const auto& typo : course::typosInOffers(*prepare(lessonThatOffers(opening)).value())) {
         sentences.push_back(fmt::format("{}: {}", typo.line, typo.text));
     }
     return sentences;
@@ -170,9 +171,9 @@ TEST(TaskParts, BrokenPromisesAndHistoriesAreConditions)
                                       "until n1.role == primary within 1s\n",
                                       parts);
         const auto lesson = scenario::parseScenario(text).value();
-        return judgeLines(lesson, lesson.offers.tasks.at(0),
-                          {"isolate n1", "request put x 1 to n1", "run 2s", "request get x to n2",
-                           "run 1s", "crash n2"})
+        return course::judgeLines(lesson, lesson.offers.tasks.at(0),
+                                  {"isolate n1", "request put x 1 to n1", "run 2s",
+                                   "request get x to n2", "run 1s", "crash n2"})
             .value()
             .state;
     };
@@ -186,10 +187,11 @@ TEST(TaskParts, AJudgeThatFollowsARunAgreesWithOneThatReadsItAtOnce)
 {
     const auto lesson = lessonThatOffers("# task: T.\n#   goal: n1.paused\n#   for: 100ms\n"
                                          "#   then: kind == send and msg is RequestVote\n");
-    const auto text = lessonWith(lesson, {"pause n1", "run 1s"});
+    const auto text = course::lessonWith(lesson, {"pause n1", "run 1s"});
     const auto run = recordScenario(prepare(scenario::parseScenario(text).value()).value()).value();
     const auto status = [&](std::uint64_t portion) {
-        auto judge = TaskJudge::of(lesson.offers.tasks.at(0), run.trace, EventId(1)).value();
+        auto judge =
+            course::TaskJudge::of(lesson.offers.tasks.at(0), run.trace, EventId(1)).value();
         for (std::uint64_t last = 1; last < run.trace->size() + portion; last += portion) {
             judge.advance(*run.states, EventId(std::min(last, run.trace->size())));
         }
@@ -205,12 +207,13 @@ TEST(TaskParts, ASolutionIsListedAsAReaderWouldDoIt)
         "# task: T.\n#   goal: n1.crashed\n#   button: Save\n#   do: request put x 1\n"
         "#   solution: request put x 1; until replied; until n2.store.x == 1; crash n1; heal;\n"
         "#     until n2.role == leader; expect n1.crashed\n");
-    const Trial trial{.task = 0};
+    const course::Trial trial{.task = 0};
     picture::Staging staging{.nodeWords = {{"n1", "server 1"}}};
-    const TrialWording wording{lesson.offers,
-                               trial,
-                               std::identity(),
-                               {.staging = std::make_shared<picture::Staging>(std::move(staging))}};
+    const course::TrialWording wording{
+        lesson.offers,
+        trial,
+        std::identity(),
+        {.staging = std::make_shared<picture::Staging>(std::move(staging))}};
     EXPECT_THAT(wording.solution(),
                 ElementsAre("Save", "Wait for the result", "Wait for the right moment",
                             "Crash server 1", "Heal all links", "Wait for the result"));

@@ -1,5 +1,5 @@
+#include "engine/course/offer_checks.h"
 #include "engine/scenario/line_kind.h"
-#include "engine/session/library/offer_checks.h"
 #include "tests/resources/lessons.h"
 #include "tests/support/seeds.h"
 
@@ -73,7 +73,7 @@ class ShippedTask : public testing::TestWithParam<TaskName>
 {
 protected:
     /// Lets the run go on for two seconds longer than the task's steps must hold.
-    [[nodiscard]] Result<lesson::TaskStatus> attempt(const std::string& text) const
+    [[nodiscard]] Result<course::TaskStatus> attempt(const std::string& text) const
     {
         auto lines = scenario::splitOutsideQuotes(text, ';');
         lines.emplace_back("run 2s");
@@ -82,7 +82,7 @@ protected:
                 lines.push_back("run " + step.duration.text);
             }
         }
-        return judgeLines(written, task, lines);
+        return course::judgeLines(written, task, lines);
     }
 
     [[nodiscard]] std::vector<std::string> singleFaults() const
@@ -146,7 +146,7 @@ TEST_P(ShippedTask, JudgesItsAttemptsRightly)
             ADD_FAILURE() << lines << ": " << status.error().text();
             continue;
         }
-        EXPECT_EQ(status->state == lesson::TaskStatus::State::Solved, solves)
+        EXPECT_EQ(status->state == course::TaskStatus::State::Solved, solves)
             << lines << ": " << status->part;
         EXPECT_THAT(status->reason, testing::HasSubstr(says)) << lines;
     }
@@ -154,7 +154,7 @@ TEST_P(ShippedTask, JudgesItsAttemptsRightly)
 
 TEST_P(ShippedTask, IsNotSolvedByWaitingOrByOneAct)
 {
-    EXPECT_NE(attempt("run 1s").value().state, lesson::TaskStatus::State::Solved);
+    EXPECT_NE(attempt("run 1s").value().state, course::TaskStatus::State::Solved);
     auto acts = singleFaults();
     std::ranges::move(singleClicks(), std::back_inserter(acts));
     for (const auto& act : acts) {
@@ -164,7 +164,7 @@ TEST_P(ShippedTask, IsNotSolvedByWaitingOrByOneAct)
         // An act that cannot be done, such as the restart of a running node, is an error.
         if (std::ranges::none_of(listed.singles, isListed)) {
             const auto status = attempt(act);
-            EXPECT_FALSE(status && status->state == lesson::TaskStatus::State::Solved) << act;
+            EXPECT_FALSE(status && status->state == course::TaskStatus::State::Solved) << act;
         }
     }
 }

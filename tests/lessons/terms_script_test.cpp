@@ -121,7 +121,7 @@ private:
         }
     }
 
-    void look(StagedLesson& lesson, EventId event, const session::ToldText* text)
+    void look(StagedLesson& lesson, EventId event, const course::ToldText* text)
     {
         std::set<std::string> drawn;
         for (const auto& drawing : lesson.picturesAt(event, laptop, text)) {

@@ -1,4 +1,4 @@
-#include "engine/session/library/lesson_schedule.h"
+#include "engine/course/lesson_schedule.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/session/library/twin.h"
 #include "engine/session/open.h"
@@ -49,7 +49,7 @@ TEST_P(RealLessonFiles, OpenWithAllTheirTextsAndQuestions)
         }
         texts += line.kind == LineResult::Kind::Expect ? 0 : 1;
     }
-    EXPECT_EQ(scheduleOf(performScenario(GetParam())).texts.size(), texts);
+    EXPECT_EQ(course::scheduleOf(performScenario(GetParam())).texts.size(), texts);
     EXPECT_GE(texts, 4U);
 }
 

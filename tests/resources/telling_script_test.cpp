@@ -1,5 +1,5 @@
+#include "engine/course/lesson_schedule.h"
 #include "engine/lesson/reading_time.h"
-#include "engine/session/library/lesson_schedule.h"
 #include "tests/resources/lessons.h"
 
 #include <gtest/gtest.h>
@@ -29,7 +29,7 @@ TEST_P(ToldLesson, HasAGoodPace)
     const auto chinese = scenario::Narration::beside(file, "zh_CN");
     ASSERT_TRUE(chinese) << chinese.error().text();
     for (const auto& narration : {scenario::Narration(), *chinese}) {
-        const auto schedule = scheduleOf(recording, narration);
+        const auto schedule = course::scheduleOf(recording, narration);
         EXPECT_GE(schedule.texts.size(), 3U);
         EXPECT_LE(schedule.longestWait, seconds(3)) << "the picture stands still";
         EXPECT_LE(schedule.length, minutes(10)) << "too long";

@@ -26,7 +26,7 @@ const std::map<std::string, int>& engineFloors()
         {"judge", 8},    {"sim", 8},      {"picture", 8},   {"measure", 8},   {"lesson", 9},
         {"scenario", 9}, {"episodes", 9}, {"script", 10},   {"session", 11},  {"hosting", 12},
         {"find", 13},    {"cluster", 13}, {"programs", 13}, {"systems", 13},  {"web", 13},
-        {"import", 13},
+        {"import", 13},  {"course", 12},
     };
     return floors;
 }
@@ -47,8 +47,8 @@ int viewsFloor(const std::string& room)
 const std::set<std::string>& roomsOpenToViews()
 {
     static const std::set<std::string> rooms{
-        "modules", "session",  "scenario", "lesson", "picture",  "query", "measure",
-        "trace",   "describe", "language", "core",   "episodes", "acts",  "analysis"};
+        "modules",  "session",  "scenario", "lesson",   "picture", "query",    "measure", "trace",
+        "describe", "language", "core",     "episodes", "acts",    "analysis", "course"};
     return rooms;
 }
 
@@ -140,7 +140,7 @@ Complaint arrowFromViews(const SourcePath& from, const SourcePath& to, const std
         || roomsOpenToViews().contains(to.room)) {
         return std::nullopt;
     }
-    return "views see session, scenario, lesson, picture, query, measure, trace, describe, "
+    return "views see course, session, scenario, lesson, picture, query, measure, trace, describe, "
            "language, core, modules, each module's module.h, verdicts and engine/node/card.h, not "
            "\""
         + target + "\"";
@@ -217,8 +217,8 @@ const std::vector<Ban>& bans()
          pure, "no thread, lock or sleep here: the room is a pure function of its input"},
         {std::regex(
              R"(\bstd::(j?thread|async|condition_variable|promise)\b|\bsleep_(for|until)\b)"),
-         {"session/core", "session/lesson", "session/branches", "session/playback",
-          "session/sources", "session/saving"},
+         {"session/core", "course", "session/branches", "session/playback", "session/sources",
+          "session/saving"},
          "a session's core runs in slices: threads belong to BranchingSession"},
         {std::regex(R"(\bunordered_(flat_|node_)?(multi)?(map|set)\b)"), machines,
          "the order of a hash differs between libraries: use an ordered container"},
@@ -358,8 +358,8 @@ std::vector<Finding> checkOwnSentences(const Source& source)
     constexpr std::array readers{
         // of a language
         "app/cli/logs/log_expectation.", "engine/describe/text.", "engine/faults/link_model.",
-        "engine/session/lesson/trial_wording.", "engine/session/library/library.",
-        "engine/session/library/task_condition.",
+        "engine/course/trial_wording.", "engine/session/library/library.",
+        "engine/course/tasks/task_condition.",
         // of the texts of other programs
         "app/desktop/main.", "engine/cluster/host/metrics_port.", "engine/hosting/stderr_tail.",
         "engine/import/etcd", "engine/import/hashicorp/", "engine/import/input/",

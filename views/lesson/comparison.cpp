@@ -7,8 +7,8 @@
 
 namespace lightcone::lessons {
 
+using course::ComparedFigure;
 using picture::Ink;
-using session::ComparedFigure;
 
 namespace {
 
@@ -17,7 +17,7 @@ constexpr double mostDots = 30;
 class Comparison
 {
 public:
-    Comparison(const session::ComparedChoices& compared, const theme::Theme& theme)
+    Comparison(const course::ComparedChoices& compared, const theme::Theme& theme)
         : m_compared(compared)
         , m_theme(theme)
     {
@@ -112,13 +112,13 @@ private:
         return html;
     }
 
-    const session::ComparedChoices& m_compared;
+    const course::ComparedChoices& m_compared;
     const theme::Theme& m_theme;
 };
 
 } // namespace
 
-QString comparisonOf(const std::optional<session::ComparedChoices>& compared,
+QString comparisonOf(const std::optional<course::ComparedChoices>& compared,
                      const theme::Theme& theme)
 {
     return compared ? Comparison(*compared, theme).html() : QString();

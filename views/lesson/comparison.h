@@ -1,11 +1,11 @@
 #pragma once
 
-#include "engine/session/lesson/trial_wording.h"
+#include "engine/course/trial_wording.h"
 #include "views/theme/theme.h"
 
 namespace lightcone::lessons {
 
 /// The figures as HTML; empty for nothing. The better one of each figure is green.
-QString comparisonOf(const std::optional<session::ComparedChoices>&, const theme::Theme&);
+QString comparisonOf(const std::optional<course::ComparedChoices>&, const theme::Theme&);
 
 } // namespace lightcone::lessons

@@ -87,8 +87,8 @@ void OfferList::rebuild()
     const auto isIdle = [this] {
         const auto& trial = m_player.trial();
         return m_player.hasEnded()
-            && (!trial.task || trial.mode != session::Trial::Mode::FreePlay
-                || trial.status.state == lesson::TaskStatus::State::Solved);
+            && (!trial.task || trial.mode != course::Trial::Mode::FreePlay
+                || trial.status.state == course::TaskStatus::State::Solved);
     };
     addGroup(isIdle);
     addTries();
@@ -203,7 +203,7 @@ void OfferList::addTries()
         made->setToolTip(plainTip(m_player.translated(tries[i].text)));
         connect(made, &QPushButton::clicked, this, [this, i] { m_player.startTry(i); });
         m_updates.emplace_back([this, made, i] {
-            made->setChecked(m_player.trial().mode == session::Trial::Mode::Try
+            made->setChecked(m_player.trial().mode == course::Trial::Mode::Try
                              && m_player.trial().tried == i);
         });
         buttons.push_back(made);

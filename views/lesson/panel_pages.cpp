@@ -49,7 +49,7 @@ const LineResult* failedLine(const Story::Lines& lines)
     return found == lines.end() ? nullptr : &*found;
 }
 
-session::TrialWording trialWording(const Player& player, const run::RunView& run)
+course::TrialWording trialWording(const Player& player, const run::RunView& run)
 {
     picture::Words words;
     Wording::translate(words, run.trace() ? run.trace()->about().card.id : std::string());
@@ -263,7 +263,7 @@ Panel::Page Panel::taskPage(const scenario::Task& task) const
 {
     const auto wording = trialWording(m_player, m_run);
     Page page{.earlier = tr("Task"), .text = m_player.translated(task.text)};
-    if (m_player.trial().mode == session::Trial::Mode::Solution) {
+    if (m_player.trial().mode == course::Trial::Mode::Solution) {
         page.earlier = page.text;
         page.text =
             m_player.isOnItsWay() ? tr("Watch one way to do it.") : tr("That is one way to do it.");
@@ -276,13 +276,13 @@ Panel::Page Panel::taskPage(const scenario::Task& task) const
         return page;
     }
     const auto& trial = m_player.trial();
-    if (trial.status.state == lesson::TaskStatus::State::Solved) {
+    if (trial.status.state == course::TaskStatus::State::Solved) {
         page.given = tr("✓  Solved");
         page.givenKind = "lessonRight";
         page.more = paragraph(tr("Play on, or go back to the lesson."));
         return page;
     }
-    const bool isLost = !trial.counts || trial.status.state == lesson::TaskStatus::State::Failed;
+    const bool isLost = !trial.counts || trial.status.state == course::TaskStatus::State::Failed;
     page.given = q(wording.standing());
     page.givenKind = isLost ? "lessonWrong" : "lessonAnswer";
     for (const auto& button : isLost ? std::vector<scenario::TaskButton>() : task.buttons) {
@@ -309,7 +309,7 @@ Panel::Page Panel::trialPage() const
     if (const auto task = m_player.trial().task) {
         return taskPage(offers.tasks[*task]);
     }
-    if (m_player.trial().mode == session::Trial::Mode::Try) {
+    if (m_player.trial().mode == course::Trial::Mode::Try) {
         const auto& tried = offers.tries[m_player.trial().tried];
         if (m_player.isOnItsWay()) {
             return {.text = m_player.translated(tried.text)};

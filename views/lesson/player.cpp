@@ -9,7 +9,7 @@
 
 namespace lightcone::lessons {
 
-using session::LessonJob;
+using course::LessonJob;
 
 namespace {
 
@@ -65,7 +65,7 @@ void Player::setTranslate(const Translate& translate)
     };
     m_offers = nullptr;
     input(&Machine::setWords,
-          session::LessonWords{
+          course::LessonWords{
               [translate](const std::string& text) { return translate(text).toStdString(); },
               named(tr("explored")), named(tr("lesson")), named(tr("task %1")),
               named(tr("solution %1")), named(tr("%1: %2"))});
@@ -99,7 +99,7 @@ void Player::look()
     }
     const auto& cursor = m_sharedCursor;
     input(&Machine::see, m_run.snapshot(),
-          session::LessonCursor{cursor.event(), cursor.instant(), cursor.followsEnd()});
+          course::LessonCursor{cursor.event(), cursor.instant(), cursor.followsEnd()});
 }
 
 void Player::executeOutput()
@@ -138,9 +138,9 @@ void Player::executeOutput()
     }
 }
 
-void Player::execute(const session::LessonCommand& command)
+void Player::execute(const course::LessonCommand& command)
 {
-    using Kind = session::LessonCommand::Kind;
+    using Kind = course::LessonCommand::Kind;
     switch (command.kind) {
     case Kind::StartPlayback:
         emit playWanted();

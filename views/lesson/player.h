@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/session/lesson/machine.h"
+#include "engine/course/machine.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
@@ -15,19 +15,19 @@
 
 namespace lightcone::lessons {
 
-using session::rounded;
-using session::Stop;
-using session::Story;
+using course::rounded;
+using course::Stop;
+using course::Story;
 
 /// Translates a text of the scenario, or returns it unchanged.
 using Translate = std::function<QString(const std::string&)>;
 
-/// Hosts a session::LessonMachine in the window: it gives it the run, the cursor, a clock and
+/// Hosts a course::LessonMachine in the window: it gives it the run, the cursor, a clock and
 /// threads for its jobs. The machine explains the functions.
-class Player final : public QObject, private session::LessonMachine
+class Player final : public QObject, private course::LessonMachine
 {
     Q_OBJECT
-    using Machine = session::LessonMachine;
+    using Machine = course::LessonMachine;
 
 public:
     Player(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
@@ -41,7 +41,7 @@ public:
     void takeOver(const Player& old);
 
     void tell() { input(&Machine::tell); }
-    void skipTo(const session::Bookmark& to) { input(&Machine::skipTo, to); }
+    void skipTo(const course::Bookmark& to) { input(&Machine::skipTo, to); }
     void goOn() { input(&Machine::goOn); }
     void goBack() { input(&Machine::goBack); }
     void goTo(std::size_t stop) { input(&Machine::goTo, stop); }
@@ -119,8 +119,8 @@ private:
 
     void look();
     void executeOutput();
-    void execute(const session::LessonCommand& command);
-    void start(session::LessonJob job);
+    void execute(const course::LessonCommand& command);
+    void start(course::LessonJob job);
 
     const theme::Theme& m_theme;
     theme::Cursor& m_sharedCursor;

@@ -3,10 +3,10 @@
 #include "app/cli/json_text.h"
 #include "app/cli/nodes/load.h"
 #include "engine/core/output_file.h"
+#include "engine/course/offer_checks.h"
+#include "engine/course/tasks/grading.h"
 #include "engine/describe/csv.h"
 #include "engine/describe/printable.h"
-#include "engine/session/library/grading.h"
-#include "engine/session/library/offer_checks.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -17,12 +17,12 @@
 namespace lightcone::cli {
 namespace {
 
-using session::TaskGrade;
+using course::TaskGrade;
 
 struct GradedFile
 {
     std::string file;
-    Result<session::Grades> grades;
+    Result<course::Grades> grades;
 };
 
 /// A folder stands for the .scenario files below it, except the lesson.
@@ -74,7 +74,7 @@ public:
     {
     }
 
-    void print(const session::Grades& grades, std::string_view indent) const
+    void print(const course::Grades& grades, std::string_view indent) const
     {
         for (std::size_t i = 0; i < m_tasks.size(); ++i) {
             const auto& grade = grades.tasks[i];
@@ -97,7 +97,7 @@ public:
         }
     }
 
-    [[nodiscard]] boost::json::object json(const session::Grades& grades) const
+    [[nodiscard]] boost::json::object json(const course::Grades& grades) const
     {
         boost::json::array tasks;
         for (std::size_t i = 0; i < m_tasks.size(); ++i) {
@@ -148,7 +148,7 @@ public:
             head.push_back(fmt::format("task {}: {}", i, m_told(task.text)));
             head.push_back(fmt::format("task {} reason", i++));
         }
-        for (std::size_t i = 1; const auto& each : session::questionsOf(m_lesson)) {
+        for (std::size_t i = 1; const auto& each : course::questionsOf(m_lesson)) {
             head.push_back(fmt::format("question {}: {}", i, m_told(each.question)));
             head.push_back(fmt::format("question {} right", i++));
         }
@@ -179,14 +179,14 @@ private:
             return !status.reason.empty()
                 ? m_told(status.reason)
                 : fmt::format("'{}' is {}", describe::printableLine(status.part),
-                              status.state == lesson::TaskStatus::State::Failed ? "not allowed"
+                              status.state == course::TaskStatus::State::Failed ? "not allowed"
                                                                                 : "missing");
         default:
             return {};
         }
     }
 
-    [[nodiscard]] Words cellsOf(const session::Grades& grades) const
+    [[nodiscard]] Words cellsOf(const course::Grades& grades) const
     {
         Words cells{
             std::to_string(std::ranges::count(grades.tasks, TaskGrade::Is::Solved, &TaskGrade::is)),
@@ -216,7 +216,7 @@ private:
     const scenario::Narration& m_told;
 };
 
-int statusOfGrades(const Result<session::Grades>& grades)
+int statusOfGrades(const Result<course::Grades>& grades)
 {
     if (!grades) {
         return complain("lesson", grades.error());
@@ -229,7 +229,7 @@ int statusOfGrades(const Result<session::Grades>& grades)
 
 void warnOfTypos(const scenario::Plan& plan)
 {
-    for (const auto& typo : session::typosInOffers(plan)) {
+    for (const auto& typo : course::typosInOffers(plan)) {
         std::cerr << fmt::format("lightcone-cli: {}:{}: warning: {}\n", plan.scenario.file,
                                  typo.line, typo.text);
     }
@@ -238,7 +238,7 @@ void warnOfTypos(const scenario::Plan& plan)
 int gradeSessions(const scenario::PlanPtr& lesson, const Words& paths, const Options& given,
                   const scenario::Narration& narration)
 {
-    if (lesson->scenario.offers.tasks.empty() && session::questionsOf(*lesson).empty()) {
+    if (lesson->scenario.offers.tasks.empty() && course::questionsOf(*lesson).empty()) {
         refuse("expected a comment '# task: …' or a question for --session", lesson->scenario.file);
     }
     const auto files = sessionFilesIn(paths, lesson->scenario.file);
@@ -249,8 +249,8 @@ int gradeSessions(const scenario::PlanPtr& lesson, const Words& paths, const Opt
     for (const auto& file : files) {
         const auto text = session::scenarioTextOf(file);
         graded.push_back({file,
-                          text ? session::grade(lesson, *text, file,
-                                                ShownWork(describe::printableLine(file)).work())
+                          text ? course::grade(lesson, *text, file,
+                                               ShownWork(describe::printableLine(file)).work())
                                : text.error()});
         const auto& grades = graded.back().grades;
         status = std::max(status, statusOfGrades(grades));

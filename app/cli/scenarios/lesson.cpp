@@ -2,8 +2,8 @@
 #include "app/cli/json_text.h"
 #include "app/cli/nodes/load.h"
 #include "app/cli/scenarios/grades.h"
-#include "engine/session/library/lesson_schedule.h"
-#include "engine/session/library/offer_checks.h"
+#include "engine/course/lesson_schedule.h"
+#include "engine/course/offer_checks.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/trace/duration_text.h"
 
@@ -20,7 +20,7 @@ namespace lightcone::cli {
 
 namespace {
 
-using session::ToldText;
+using course::ToldText;
 
 double secondsOf(Duration time)
 {
@@ -56,7 +56,7 @@ scenario::Narration narrationOf(const std::string& file, const std::string& lang
     return required(scenario::Narration::beside(file, language));
 }
 
-boost::json::object toJson(const session::LessonSchedule& schedule)
+boost::json::object toJson(const course::LessonSchedule& schedule)
 {
     boost::json::array texts;
     for (const auto& text : schedule.texts) {
@@ -68,7 +68,7 @@ boost::json::object toJson(const session::LessonSchedule& schedule)
             {"seconds", secondsOf(schedule.length)}};
 }
 
-void print(const session::LessonSchedule& schedule, const std::string& title)
+void print(const course::LessonSchedule& schedule, const std::string& title)
 {
     std::cout << title << "\n\n";
     for (const auto& text : schedule.texts) {
@@ -86,7 +86,7 @@ void print(const session::LessonSchedule& schedule, const std::string& title)
 void tell(const session::Recording& recording, const std::string& title, const Options& given,
           const scenario::Narration& narration)
 {
-    const auto schedule = session::scheduleOf(recording, narration);
+    const auto schedule = course::scheduleOf(recording, narration);
     if (given.has("json")) {
         std::cout << readable(toJson(schedule));
     } else {
@@ -151,7 +151,7 @@ int tellLesson(const Words& arguments)
         flaws.push_back({failure.line, failure.sentence()});
     }
     if (given.has("offers")) {
-        const auto more = session::flawsOfOffers(plan, ShownWork(file).work());
+        const auto more = course::flawsOfOffers(plan, ShownWork(file).work());
         flaws.insert(flaws.end(), more.begin(), more.end());
     }
     for (const auto& flaw : flaws) {

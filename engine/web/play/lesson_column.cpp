@@ -1,7 +1,7 @@
 /// What a playable page says in each phase of a lesson.
+#include "engine/course/trial_wording.h"
 #include "engine/episodes/wording.h"
 #include "engine/picture/drawing/label.h"
-#include "engine/session/lesson/trial_wording.h"
 #include "engine/web/play/page_state.h"
 
 #include <algorithm>
@@ -11,10 +11,10 @@ namespace lightcone::web {
 
 namespace {
 
+using course::Trial;
 using session::LineResult;
-using session::Trial;
-using Phase = session::LessonMachine::Phase;
-using TaskState = lesson::TaskStatus::State;
+using Phase = course::LessonMachine::Phase;
+using TaskState = course::TaskStatus::State;
 
 class LessonColumn
 {
@@ -34,8 +34,8 @@ public:
         } else if (m_machine.phase() == Phase::Over) {
             tellEnd();
         } else if (const auto* line = m_machine.line()) {
-            m_machine.stop()->kind == session::Stop::Kind::Verdict ? tellVerdict(*line)
-                                                                   : tellText(*line);
+            m_machine.stop()->kind == course::Stop::Kind::Verdict ? tellVerdict(*line)
+                                                                  : tellText(*line);
         }
         return std::move(m_blocks);
     }
@@ -99,7 +99,7 @@ private:
             const auto& before = m_machine.story().stops()[m_machine.place() - 1];
             const auto& earlier = m_machine.lines()[before.line];
             add("earlier",
-                told(before.kind == session::Stop::Kind::Verdict ? earlier.because : earlier.text));
+                told(before.kind == course::Stop::Kind::Verdict ? earlier.because : earlier.text));
         }
         addText(told(line.text));
         if (m_machine.asksNow()) {
@@ -203,7 +203,7 @@ private:
         }
     }
 
-    void tellFigures(const session::ComparedChoices& compared)
+    void tellFigures(const course::ComparedChoices& compared)
     {
         add("text", compared.title);
         for (const auto& figure : compared.figures) {
@@ -366,9 +366,9 @@ private:
     }
 
     const PageState& m_page;
-    const session::LessonMachine& m_machine;
+    const course::LessonMachine& m_machine;
     const Trial& m_trial;
-    session::TrialWording m_wording;
+    course::TrialWording m_wording;
     Blocks m_blocks;
 };
 

@@ -12,7 +12,7 @@ namespace lightcone::web {
 
 namespace {
 
-using session::LessonCursor;
+using course::LessonCursor;
 using std::chrono::milliseconds;
 
 constexpr std::size_t mostPageBranches = 200;
@@ -121,9 +121,9 @@ session::StatePtr PageSession::state() const
     return m_view->current()->stateAt(cursor().event, [] { return false; });
 }
 
-void PageSession::execute(const session::LessonCommand& command)
+void PageSession::execute(const course::LessonCommand& command)
 {
-    using Kind = session::LessonCommand::Kind;
+    using Kind = course::LessonCommand::Kind;
     switch (command.kind) {
     case Kind::StartPlayback:
         startPlayback();
@@ -333,7 +333,7 @@ void PageSession::startLesson(const std::string& scenario)
 
 void PageSession::jumpTo(std::size_t stop)
 {
-    using Phase = session::LessonMachine::Phase;
+    using Phase = course::LessonMachine::Phase;
     m_machine.setMoves(false);
     m_machine.tell();
     settle();

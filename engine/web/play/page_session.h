@@ -1,7 +1,7 @@
 #pragma once
 
+#include "engine/course/machine.h"
 #include "engine/session/core/session_core.h"
-#include "engine/session/lesson/machine.h"
 #include "engine/session/sources/simulated/restored.h"
 
 #include <string>
@@ -24,15 +24,15 @@ public:
     explicit PageSession(session::RestoredTree);
 
     /// Call settle() after an input to it.
-    [[nodiscard]] session::LessonMachine& machine() { return m_machine; }
-    [[nodiscard]] const session::LessonMachine& machine() const { return m_machine; }
+    [[nodiscard]] course::LessonMachine& machine() { return m_machine; }
+    [[nodiscard]] const course::LessonMachine& machine() const { return m_machine; }
     [[nodiscard]] const session::SessionView& view() const { return *m_view; }
     [[nodiscard]] const session::Branch& branch() const { return m_view->snapshot.branch(); }
     [[nodiscard]] const trace::About& about() const { return branch().trace->about(); }
 
     /// The end of the run, as far as the lesson has uncovered it.
-    [[nodiscard]] session::LessonCursor end() const;
-    [[nodiscard]] session::LessonCursor cursor() const;
+    [[nodiscard]] course::LessonCursor end() const;
+    [[nodiscard]] course::LessonCursor cursor() const;
     /// The cluster at the cursor.
     [[nodiscard]] session::StatePtr state() const;
 
@@ -71,7 +71,7 @@ public:
     void act(std::string_view line);
 
 private:
-    void execute(const session::LessonCommand&);
+    void execute(const course::LessonCommand&);
     void finishCommand();
     void report();
     void runJobs();
@@ -83,10 +83,10 @@ private:
 
     session::SessionCore m_core;
     session::SessionViewPtr m_view;
-    session::LessonMachine m_machine;
-    session::LessonCursor m_cursor;
-    std::optional<session::LessonCursor> m_limit;
-    std::vector<session::LessonJob> m_jobs;
+    course::LessonMachine m_machine;
+    course::LessonCursor m_cursor;
+    std::optional<course::LessonCursor> m_limit;
+    std::vector<course::LessonJob> m_jobs;
     Duration m_sinceJobs{};
     session::Pace m_pace = session::lessonPace;
     bool m_plays = false;

@@ -23,7 +23,7 @@ struct PageState
     episodes::Story story{}; ///< only while showsStory()
     std::string notice{};
 
-    [[nodiscard]] const session::LessonMachine& machine() const { return session->machine(); }
+    [[nodiscard]] const course::LessonMachine& machine() const { return session->machine(); }
     [[nodiscard]] bool isLesson() const;
     /// Whether the reader drives the run, and not the lesson.
     [[nodiscard]] bool isFree() const { return !machine().isTelling() && !machine().isOnItsWay(); }

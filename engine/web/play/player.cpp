@@ -17,8 +17,8 @@ namespace lightcone::web {
 
 namespace {
 
+using course::LessonMachine;
 using picture::Subject;
-using session::LessonMachine;
 using std::chrono::milliseconds;
 
 /// While a run moves, the texts and buttons follow it this often.

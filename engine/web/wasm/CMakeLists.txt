@@ -64,6 +64,7 @@ unit(pictures picture WITHOUT "picture/(drawing|timeline)/")
 unit(episodes episodes WITHOUT "stored/")
 unit(sessions session
      WITHOUT "runner/|watching/|what_if/|recorded/|opening|session/(open|branching_session|memory_limit|state_worker)\\.")
+unit(course course WITHOUT "lesson_schedule|search")
 unit(stored history/jepsen episodes/stored WITHOUT "jepsen_")
 unit(player web WITHOUT "web/(wasm/|film|html|module|page|playable|reel|report|site|slides|story)")
 add_library(platform OBJECT platform.cpp)
@@ -87,6 +88,6 @@ std::span<const lightcone::node::Protocol* const> lightcone::node::catalog()
     add_executable(${name})
     target_link_libraries(${name} PRIVATE protocol_${name} basics traces simulation questions scenarios
                                           drawings pictures episodes sessions stored player platform
-                                          libraries)
+                                          course libraries)
     set_target_properties(${name} PROPERTIES SUFFIX .wasm RUNTIME_OUTPUT_DIRECTORY engines)
 endforeach()

@@ -1,7 +1,7 @@
 // The course of a lesson, without a window, a thread or a clock.
 
-#include "engine/session/lesson/driver.h"
-#include "engine/session/library/offer_checks.h"
+#include "engine/course/driver.h"
+#include "engine/course/offer_checks.h"
 #include "engine/session/runner/recording.h"
 
 #include <gmock/gmock.h>
@@ -11,8 +11,8 @@ namespace {
 
 using std::chrono::milliseconds;
 using std::chrono::seconds;
-using LessonPhase = LessonMachine::Phase;
-using TaskState = lesson::TaskStatus::State;
+using LessonPhase = course::LessonMachine::Phase;
+using TaskState = course::TaskStatus::State;
 
 constexpr std::string_view machineLesson = R"(# A crash
 # try: Bring it back.
@@ -61,7 +61,10 @@ protected:
         driver.settle();
     }
 
-    void goTo(const std::string& text) { does(&LessonMachine::skipTo, Bookmark{.text = text}); }
+    void goTo(const std::string& text)
+    {
+        does(&course::LessonMachine::skipTo, course::Bookmark{.text = text});
+    }
 
     [[nodiscard]] int count(trace::Kind kind) const
     {
@@ -72,31 +75,32 @@ protected:
         return found;
     }
 
-    [[nodiscard]] std::array<Figures, 2> figures() const
+    [[nodiscard]] std::array<course::Figures, 2> figures() const
     {
         return machine.trial().comparison.value().figures.value();
     }
 
-    [[nodiscard]] Variation variation() const
+    [[nodiscard]] course::Variation variation() const
     {
         const auto& branch = driver.snapshot().branch();
-        return variationIn(plan->scenario, driver.end(), *branch.trace, EventId(branch.events),
-                           branch.now);
+        return course::variationIn(plan->scenario, driver.end(), *branch.trace,
+                                   EventId(branch.events), branch.now);
     }
 
     scenario::PlanPtr plan = machinePlanOf(machineLesson);
-    LessonDriver driver{plan};
-    LessonMachine& machine = driver.machine();
+    course::LessonDriver driver{plan};
+    course::LessonMachine& machine = driver.machine();
 };
 
 TEST_F(DrivenLesson, StopsAtEachTextQuestionAndVerdict)
 {
-    does(&LessonMachine::tell);
+    does(&course::LessonMachine::tell);
     std::vector<std::string> told;
     while (!machine.hasEnded() && told.size() < 9) {
-        told.push_back(machine.stop()->kind == Stop::Kind::Verdict ? machine.line()->because
-                                                                   : machine.line()->text);
-        machine.asksNow() ? does(&LessonMachine::answer, "No") : does(&LessonMachine::goOn);
+        told.push_back(machine.stop()->kind == course::Stop::Kind::Verdict ? machine.line()->because
+                                                                           : machine.line()->text);
+        machine.asksNow() ? does(&course::LessonMachine::answer, "No")
+                          : does(&course::LessonMachine::goOn);
     }
     EXPECT_THAT(told,
                 testing::ElementsAre("One leads.", "It will crash.", "Does another one lead?",
@@ -108,7 +112,7 @@ TEST_F(DrivenLesson, EndsOnlyWhenItIsToldThatTheEngineHasFinished)
 {
     goTo("That was all.");
     machine.goOn();
-    EXPECT_EQ(machine.takeOutput().commands.back().kind, LessonCommand::Kind::TellOn);
+    EXPECT_EQ(machine.takeOutput().commands.back().kind, course::LessonCommand::Kind::TellOn);
     machine.advance(seconds(60));
     machine.engineReported(false);
     EXPECT_EQ(machine.phase(), LessonPhase::Moving);
@@ -128,20 +132,21 @@ TEST_F(DrivenLesson, MovesAndReadsByTheTimeThatItIsGiven)
     goTo("One leads.");
     machine.setMoves(true);
     machine.setAutomatic(true);
-    does(&LessonMachine::advance, machine.readingTime() / 2);
+    does(&course::LessonMachine::advance, machine.readingTime() / 2);
     EXPECT_DOUBLE_EQ(machine.read(), 0.5);
-    does(&LessonMachine::advance, machine.readingTime());
+    does(&course::LessonMachine::advance, machine.readingTime());
     EXPECT_EQ(machine.phase(), LessonPhase::Moving);
-    does(&LessonMachine::advance, seconds(60));
+    does(&course::LessonMachine::advance, seconds(60));
     EXPECT_EQ(machine.line()->text, "It will crash.");
 }
 
 TEST(LessonPace, HiddenMessagesTakeNoTimeUnlessABoardOrEverythingIsShown)
 {
     const auto timeOfElection = [](const std::string& stage, bool everything = false) {
-        LessonDriver driver(machinePlanOf("cluster raft nodes=3 seed=1 latency=5ms\n" + stage
-                                          + "\nrun 1ms\nsay \"A.\"\nfire n1 election\nuntil "
-                                            "all(commitIndex == 1)\nsay \"B.\"\n"));
+        course::LessonDriver driver(
+            machinePlanOf("cluster raft nodes=3 seed=1 latency=5ms\n" + stage
+                          + "\nrun 1ms\nsay \"A.\"\nfire n1 election\nuntil "
+                            "all(commitIndex == 1)\nsay \"B.\"\n"));
         auto& machine = driver.machine();
         machine.tell();
         driver.settle();
@@ -166,13 +171,13 @@ TEST(LessonPace, HiddenMessagesTakeNoTimeUnlessABoardOrEverythingIsShown)
 TEST_F(DrivenLesson, ABookmarkFindsItsStepInAnEditedLesson)
 {
     goTo("Does another one lead?");
-    does(&LessonMachine::answer, "No");
+    does(&course::LessonMachine::answer, "No");
     auto text = std::string(machineLesson);
     text.insert(text.find("run 5ms"), "say \"New.\"\n");
-    LessonDriver edited(machinePlanOf(text));
+    course::LessonDriver edited(machinePlanOf(text));
     edited.machine().skipTo(machine.bookmark());
     edited.settle();
-    EXPECT_EQ(edited.machine().stop()->kind, Stop::Kind::Verdict);
+    EXPECT_EQ(edited.machine().stop()->kind, course::Stop::Kind::Verdict);
     EXPECT_EQ(edited.machine().given(edited.machine().stop()->line), "No");
 }
 
@@ -182,13 +187,13 @@ TEST_F(DrivenLesson, AControlIsOfferedFromItsText)
     EXPECT_FALSE(machine.isOffered(0) || machine.isOffered(1));
     goTo("It will crash.");
     EXPECT_TRUE(!machine.isOffered(0) && machine.isOffered(1));
-    does(&LessonMachine::choose, 1U, 1U);
+    does(&course::LessonMachine::choose, 1U, 1U);
     EXPECT_EQ(count(trace::Kind::Crash), 0) << "the lesson runs only as far as that text";
-    does(&LessonMachine::goBack);
+    does(&course::LessonMachine::goBack);
     EXPECT_EQ(machine.line()->text, "It will crash.");
     goTo("That was all.");
     ASSERT_TRUE(machine.isOffered(0));
-    does(&LessonMachine::choose, 0U, 1U);
+    does(&course::LessonMachine::choose, 0U, 1U);
     EXPECT_TRUE(machine.hasEnded());
     EXPECT_GT(figures()[1].readings.at(3).number, 50) << "the load below the last text has run";
 }
@@ -200,14 +205,14 @@ TEST_F(DrivenLesson, ASettingRunsTheLinesAsLinesAndKeepsTheReadersActs)
     driver.runFor(milliseconds(30));
     ASSERT_TRUE(driver.act("resume (paused)"));
     const auto before = variation();
-    does(&LessonMachine::choose, 0U, 1U);
+    does(&course::LessonMachine::choose, 0U, 1U);
     EXPECT_EQ(count(trace::Kind::Crash), 1) << "'crash leader' has waited for a leader";
     EXPECT_EQ(count(trace::Kind::Say), 0);
     EXPECT_EQ(variation().acts, before.acts);
     EXPECT_EQ(variation().settings.size(), 1U);
     EXPECT_FALSE(variation().isShown);
     EXPECT_GT(figures()[1].readings.at(1).number, figures()[0].readings.at(1).number);
-    does(&LessonMachine::choose, 0U, 0U);
+    does(&course::LessonMachine::choose, 0U, 0U);
     EXPECT_EQ(variation().acts, before.acts);
     EXPECT_TRUE(variation().settings.empty());
 }
@@ -215,7 +220,7 @@ TEST_F(DrivenLesson, ASettingRunsTheLinesAsLinesAndKeepsTheReadersActs)
 TEST_F(DrivenLesson, AControlMeasuresItsOwnFiguresOverItsSpan)
 {
     driver.finish();
-    does(&LessonMachine::choose, 1U, 1U);
+    does(&course::LessonMachine::choose, 1U, 1U);
     EXPECT_NEAR(figures()[0].readings.at(0).number.value(), 40, 2);
     EXPECT_NEAR(figures()[1].readings.at(0).number.value(), 100, 2);
     EXPECT_EQ(figures()[1].readings.at(1).number, 2);
@@ -226,13 +231,13 @@ TEST_F(DrivenLesson, AControlMeasuresItsOwnFiguresOverItsSpan)
 TEST_F(DrivenLesson, ASolutionThatWasShownSolvesNothing)
 {
     driver.finish();
-    does(&LessonMachine::startTask, 0U);
-    does(&LessonMachine::showSolution);
+    does(&course::LessonMachine::startTask, 0U);
+    does(&course::LessonMachine::showSolution);
     EXPECT_EQ(count(trace::Kind::Crash), 3);
-    does(&LessonMachine::choose, 0U, 1U);
+    does(&course::LessonMachine::choose, 0U, 1U);
     EXPECT_TRUE(variation().isShown) << "also after a choice";
     EXPECT_FALSE(machine.isSolved(0));
-    does(&LessonMachine::startTask, 0U);
+    does(&course::LessonMachine::startTask, 0U);
     ASSERT_TRUE(driver.act("crash (up)"));
     EXPECT_EQ(machine.trial().status.state, TaskState::Open);
     ASSERT_TRUE(driver.act("crash (up)"));
@@ -242,7 +247,7 @@ TEST_F(DrivenLesson, ASolutionThatWasShownSolvesNothing)
 TEST_F(DrivenLesson, AnAttemptFromElsewhereIsReplayed)
 {
     driver.finish();
-    Variation attempt{.acts = {{{}, "restart (up)"}, {milliseconds(5), "crash (up)"}}};
+    course::Variation attempt{.acts = {{{}, "restart (up)"}, {milliseconds(5), "crash (up)"}}};
     EXPECT_EQ(driver.attempt(0, attempt).value().state, TaskState::Open);
     attempt.acts.push_back({milliseconds(9), "crash (up)"});
     attempt.settings.push_back({"latency", "9ms"});
@@ -252,7 +257,7 @@ TEST_F(DrivenLesson, AnAttemptFromElsewhereIsReplayed)
 
 TEST(LessonTasks, AStepLastsAlsoWhenNothingMoreCanHappen)
 {
-    LessonDriver driver(
+    course::LessonDriver driver(
         machinePlanOf("# T\n# task: Stop it.\n#   goal: count(up) == 0\n#   for: 5s\n"
                       "cluster raft nodes=1 seed=1\nrun 1s\nsay \"Done.\"\n"));
     driver.finish();
@@ -265,7 +270,7 @@ TEST(LessonTasks, AStepLastsAlsoWhenNothingMoreCanHappen)
 
 TEST(LessonTasks, AChoiceDoesNotShowTheLessonAgain)
 {
-    LessonDriver driver(
+    course::LessonDriver driver(
         machinePlanOf("# T\n# task: Stop it.\n#   goal: count(up) == 0\n"
                       "# control: C\n#   set: latency\n#   switch: 1ms | 9ms\n"
                       "cluster raft nodes=3 seed=1 latency=1ms\nrun 1s\nsay \"Done.\"\n"));
@@ -279,9 +284,9 @@ TEST(LessonTasks, AChoiceDoesNotShowTheLessonAgain)
     EXPECT_FALSE(machine.isOnItsWay());
 }
 
-Figures figuresOfOtherChoice(const std::string& lines)
+course::Figures figuresOfOtherChoice(const std::string& lines)
 {
-    LessonDriver driver(
+    course::LessonDriver driver(
         machinePlanOf("# T\n# control: C\n#   set: latency\n#   switch: 1ms | 400ms\n"
                       "#   figure: \"Running\" count(up)\n"
                       "cluster raft nodes=3 seed=1 latency=1ms\n"
@@ -308,7 +313,7 @@ TEST(LessonControls, AnActThatCannotBeDoneIsSaid)
 TEST(LessonControls, TyposHaveTheirLine)
 {
     for (const std::string part : {"from: \"nowhere\"", "figure: p98", "span: long", "span: 2h"}) {
-        const auto typos = typosInOffers(
+        const auto typos = course::typosInOffers(
             *machinePlanOf("# T\n# control: C\n#   set: latency\n#   switch: 1ms | 2ms\n#   " + part
                            + "\ncluster raft\nsay \"a\"\n"));
         ASSERT_EQ(typos.size(), 1U) << part;
@@ -319,7 +324,7 @@ TEST(LessonControls, TyposHaveTheirLine)
 TEST(LessonControls, AClaimCanNameAFigureOfTheLesson)
 {
     const auto flawsOf = [](const std::string& claim) {
-        return flawsOfOffers(machinePlanOf(
+        return course::flawsOfOffers(machinePlanOf(
             "# T\n# control: C\n#   set: nodes\n#   switch: 3 | 5\n#   span: 0s\n"
             "#   figure: \"Running nodes\" more count(up)\n#   better: "
             + claim + " in \"Running nodes\"\ncluster raft nodes=3\nrun 1ms\nsay \"a\"\n"));

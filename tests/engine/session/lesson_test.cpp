@@ -1,4 +1,4 @@
-#include "engine/session/library/lesson_schedule.h"
+#include "engine/course/lesson_schedule.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/session/ring_plan.h"
 #include "tests/engine/session/watched.h"
@@ -321,14 +321,14 @@ Recording recordingOf(const std::string& text)
 
 TEST(LessonSchedule, GivesEachTextItsReadingTime)
 {
-    const auto schedule = scheduleOf(recordingOf(lessonText));
+    const auto schedule = course::scheduleOf(recordingOf(lessonText));
     ASSERT_EQ(schedule.texts.size(), 5U);
     EXPECT_EQ(schedule.texts[0].text, "The token begins.");
     EXPECT_EQ(schedule.texts[0].stands, milliseconds(1900));
-    EXPECT_EQ(schedule.texts[1].kind, ToldText::Kind::Question);
+    EXPECT_EQ(schedule.texts[1].kind, course::ToldText::Kind::Question);
     EXPECT_EQ(schedule.texts[1].stands, milliseconds(1000 + 6 * 300)) << "with its choices";
     EXPECT_EQ(schedule.texts[2].text, "It goes on.");
-    EXPECT_EQ(schedule.texts[3].kind, ToldText::Kind::Verdict);
+    EXPECT_EQ(schedule.texts[3].kind, course::ToldText::Kind::Verdict);
     EXPECT_EQ(schedule.texts[3].text, "The ring has one direction.");
     EXPECT_EQ(schedule.texts[3].stands, milliseconds(1000 + 6 * 300)) << "with the answer";
     for (std::size_t i = 1; i < schedule.texts.size(); ++i) {
@@ -343,7 +343,7 @@ TEST(LessonSchedule, IsTranslated)
 {
     const auto narration = scenario::Narration::parse("It goes on.\n= 它继续。\n");
     ASSERT_TRUE(narration);
-    const auto schedule = scheduleOf(recordingOf(lessonText), *narration);
+    const auto schedule = course::scheduleOf(recordingOf(lessonText), *narration);
     EXPECT_EQ(schedule.texts[2].text, "它继续。");
     EXPECT_EQ(schedule.texts[2].stands, milliseconds(1600));
 }

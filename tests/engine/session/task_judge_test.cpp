@@ -1,5 +1,5 @@
-#include "engine/session/library/task_judge.h"
-#include "engine/session/library/variation.h"
+#include "engine/course/tasks/task_judge.h"
+#include "engine/course/variation.h"
 
 #include <gtest/gtest.h>
 
@@ -16,7 +16,7 @@ TEST(TaskJudge, ReadsNoMoreStatesOnceItIsCancelled)
     const auto reached = [&](bool cancelled) {
         Progress progress;
         progress.cancelled = [cancelled] { return cancelled; };
-        auto judge = TaskJudge::of(task, run.trace, EventId(5)).value();
+        auto judge = course::TaskJudge::of(task, run.trace, EventId(5)).value();
         return judge.advance(*run.states, EventId(run.trace->size()), progress);
     };
     EXPECT_GT(reached(false).value, 10U);

@@ -1,4 +1,4 @@
-#include "engine/session/library/grading.h"
+#include "engine/course/tasks/grading.h"
 #include "engine/session/saving/saved_branches.h"
 #include "engine/web/play/page_session.h"
 #include "tests/engine/web/reader.h"
@@ -28,9 +28,9 @@ Reader inFreePlay()
     return reader;
 }
 
-session::Grades gradesOf(const std::string& saved)
+course::Grades gradesOf(const std::string& saved)
 {
-    return session::grade(quiz().recording.run->planPtr(), saved, "saved").value();
+    return course::grade(quiz().recording.run->planPtr(), saved, "saved").value();
 }
 
 TEST(Player, TellsALessonAndJudgesItsQuestion)
@@ -86,13 +86,13 @@ TEST(Player, ATaskThatIsSolvedInThePageIsSolvedForTheGrader)
     reader.press("Make two nodes lead at once.");
     reader.press("Skip 1 s");
     EXPECT_THAT(reader.texts("narration"), HasSubstr("Not solved yet"));
-    EXPECT_NE(gradesOf(reader.session()).tasks.at(0).is, session::TaskGrade::Is::Solved);
+    EXPECT_NE(gradesOf(reader.session()).tasks.at(0).is, course::TaskGrade::Is::Solved);
     reader.send("act isolate n1");
     reader.press("Skip 1 s");
     EXPECT_THAT(reader.texts("narration"), HasSubstr("Solved"));
     EXPECT_EQ(reader.said("progress"), "solved");
     const auto saved = reader.session();
-    EXPECT_EQ(gradesOf(saved).tasks.at(0).is, session::TaskGrade::Is::Solved);
+    EXPECT_EQ(gradesOf(saved).tasks.at(0).is, course::TaskGrade::Is::Solved);
 
     // The work stays in the session when the student opens it, and begins the lesson again.
     Reader later(quiz());
@@ -100,7 +100,7 @@ TEST(Player, ATaskThatIsSolvedInThePageIsSolvedForTheGrader)
     later.send("back");
     EXPECT_EQ(later.last.at("step"), 1);
     later.send("step 99");
-    EXPECT_EQ(gradesOf(later.session()).tasks.at(0).is, session::TaskGrade::Is::Solved);
+    EXPECT_EQ(gradesOf(later.session()).tasks.at(0).is, course::TaskGrade::Is::Solved);
 }
 
 TEST(Player, ATaskSuggestsNoCrashAndLeadsToTheNextLesson)
@@ -125,7 +125,7 @@ TEST(Player, AShownSolutionSolvesNothing)
     EXPECT_THAT(reader.texts("narration"), HasSubstr("Isolate leader"));
     reader.press("Skip 1 s");
     EXPECT_EQ(reader.said("progress"), "read");
-    EXPECT_EQ(gradesOf(reader.session()).tasks.at(0).is, session::TaskGrade::Is::SolutionShown);
+    EXPECT_EQ(gradesOf(reader.session()).tasks.at(0).is, course::TaskGrade::Is::SolutionShown);
 }
 
 TEST(Player, SolutionsThatWereLeftOutAreNowhere)
@@ -313,8 +313,7 @@ TEST(Player, HasTheWordsOfTasksAndControlsInChinese)
     auto source = quiz();
     source.language = "zh_CN";
     const auto phrases = Wording::of(source, "raft").value().pictures.phrases;
-    const auto code =
-        language::readText(LIGHTCONE_SOURCE_DIR "/engine/session/lesson/trial_wording.cpp");
+    const auto code = language::readText(LIGHTCONE_SOURCE_DIR "/engine/course/trial_wording.cpp");
     const std::regex pattern(R"re("((?:[A-Z]|\{[a-z])[^"\n]*)")re");
     int count = 0;
     for (std::sregex_iterator each(code.begin(), code.end(), pattern), end; each != end; ++each) {

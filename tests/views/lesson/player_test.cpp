@@ -60,7 +60,7 @@ TEST(Story, TimeLeftShrinksWithEachText)
     const Story::Lines lines{sayLine(1, "One two three four.", EventId(1)),
                              sayLine(2, "One two three four."), askLine(3, "Who leads?")};
     const Story story(lines, 9);
-    const session::Translate same = [](const std::string& text) { return text; };
+    const course::Translate same = [](const std::string& text) { return text; };
     EXPECT_GT(timeLeft(story, lines, 0, same), timeLeft(story, lines, 1, same));
     EXPECT_GT(timeLeft(story, lines, 1, same), timeLeft(story, lines, 2, same));
     EXPECT_EQ(timeLeft(story, lines, 3, same), Duration{});

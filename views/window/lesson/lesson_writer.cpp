@@ -135,7 +135,7 @@ void LessonWriter::read()
         return;
     }
     m_notice.hide();
-    const auto step = m_files.path() == m_path ? m_player.bookmark() : session::Bookmark{};
+    const auto step = m_files.path() == m_path ? m_player.bookmark() : course::Bookmark{};
     const auto before = m_shared.run.trace();
     m_files.open(m_path);
     if (m_shared.run.trace() != before && m_player.isTelling()) {

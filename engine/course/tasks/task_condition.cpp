@@ -31,6 +31,10 @@ bool TaskCondition::holdsAt(EventId id, EventId since, const trace::ClusterState
     if (m_is == Is::Confirmed) {
         return isConfirmation((*m_trace)[id], cluster);
     }
+    if (m_is == Is::Arrived) {
+        followMessages(id, cluster);
+        return m_underWay.empty();
+    }
     if (m_filter) {
         m_filter->pass(EventId(id.value - 1));
         return m_filter->next(&cluster);
@@ -44,6 +48,9 @@ bool TaskCondition::holdsAt(EventId id, EventId since, const trace::ClusterState
 
 bool TaskCondition::holdsIn(const trace::ClusterState& state, const query::Cluster& cluster) const
 {
+    if (m_is == Is::Arrived) {
+        return state.flights.empty();
+    }
     return m_is == Is::Connected ? isConnected(state)
                                  : m_query && !m_filter && m_query->holds(cluster);
 }
@@ -69,8 +76,13 @@ Result<void> TaskCondition::bind()
         return bindNodes({words.begin() + 1, words.end()});
     }
     constexpr std::string_view confirmation = "confirmation of ";
-    m_is = text.starts_with(confirmation) ? Is::Confirmed : Is::Query;
-    const auto asked = text.substr(m_is == Is::Confirmed ? confirmation.size() : 0);
+    constexpr std::string_view arrival = "arrival of ";
+    m_is = text.starts_with(confirmation) ? Is::Confirmed
+        : text.starts_with(arrival)       ? Is::Arrived
+                                          : Is::Query;
+    const auto asked = text.substr(m_is == Is::Confirmed     ? confirmation.size()
+                                       : m_is == Is::Arrived ? arrival.size()
+                                                             : 0);
     auto query =
         query::Query::parse(asked, query::Context::of(m_trace->about(), query::Scope::Both));
     if (!query) {
@@ -82,8 +94,11 @@ Result<void> TaskCondition::bind()
     if (m_is == Is::Confirmed && !query->asksEvents()) {
         return fail("expected a query about a request after 'confirmation of'");
     }
+    if (m_is == Is::Arrived && !query->asksEvents()) {
+        return fail("expected a query about a message after 'arrival of'");
+    }
     if (query->asksEvents()) {
-        m_filter.emplace(*query, m_trace);
+        (m_is == Is::Arrived ? m_sends : m_filter).emplace(*query, m_trace);
     }
     m_query = std::move(*query);
     return {};
@@ -148,6 +163,22 @@ bool TaskCondition::isConnected(const trace::ClusterState& state) const
     };
     return std::ranges::none_of(state.links, isOurs)
         && std::ranges::none_of(state.rules, touchesOurs);
+}
+
+void TaskCondition::followMessages(EventId last, const query::Cluster& cluster)
+{
+    using trace::Kind;
+    while (m_followed < last) {
+        ++m_followed.value;
+        const auto& event = (*m_trace)[m_followed];
+        const bool fits = m_sends.value().next(&cluster);
+        if ((event.kind == Kind::Send && fits)
+            || (event.kind == Kind::Duplicate && m_underWay.contains(event.cause))) {
+            m_underWay.insert(m_followed);
+        } else if (event.kind == Kind::Deliver || event.kind == Kind::Drop) {
+            m_underWay.erase(event.cause);
+        }
+    }
 }
 
 } // namespace lightcone::course

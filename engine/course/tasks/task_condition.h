@@ -39,6 +39,7 @@ private:
     enum class Is : std::uint8_t {
         Query,
         Confirmed,
+        Arrived,
         Broken,
         NotLinearizable,
         Connected,
@@ -49,6 +50,7 @@ private:
     Result<void> bindInvariant(std::string name);
     Result<void> bindNodes(const std::vector<std::string>& names);
     [[nodiscard]] bool isConfirmation(const trace::Event&, const query::Cluster&) const;
+    void followMessages(EventId last, const query::Cluster&);
     [[nodiscard]] bool isConnected(const trace::ClusterState&) const;
 
     scenario::Condition m_written;
@@ -59,6 +61,9 @@ private:
     std::optional<std::size_t> m_invariant;
     EventId m_broken{}; ///< the newest violation, or the impossible answer
     std::set<std::string> m_nodes;
+    std::optional<query::EventFilter> m_sends; ///< for "arrival of"
+    std::set<EventId> m_underWay;
+    EventId m_followed{};
 };
 
 /// A step of a task, bound to a run.

@@ -89,7 +89,10 @@ public:
         auto stuck = stuckIn(findings, m_trace->about());
         Story story{size, now, composed(std::move(findings), m_cluster, m_service, now),
                     m_analysis.requests().outages(now)};
-        forAll(story.episodes, [grain = grain()](Episode& each) {
+        forAll(story.episodes, [this, grain = grain()](Episode& each) {
+            if (isOfLesson(each.act)) {
+                each.values.emplace_back("actor", "lesson");
+            }
             each.grain = each.logged && each.count == 1 ? each.grain : grain;
         });
         if (!m_inherited.empty()) {
@@ -139,6 +142,17 @@ public:
     EventId size{};
 
 private:
+    /// An event does not say who acted. A lesson has the act among its lines, and goes on telling.
+    [[nodiscard]] bool isOfLesson(EventId act) const
+    {
+        if (!act || act > m_newestText) {
+            return false;
+        }
+        const auto line = trace::textOf((*m_trace)[act]);
+        const auto verbAndTarget = line.substr(0, line.find(' ', line.find(' ') + 1));
+        return m_trace->about().scenario.find(verbAndTarget) != std::string::npos;
+    }
+
     /// An import knows more of elections than the lanes show, and of the nodes that log their end.
     void reportElections(Instant now, std::vector<Episode>& findings) const
     {
@@ -197,6 +211,8 @@ private:
         m_service.see(id, event, request, m_rows.see(id, event, states.get()));
         if (event.kind == trace::Kind::Timer) {
             m_elections.seeTimer(id, event);
+        } else if (event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask) {
+            m_newestText = id;
         } else if (event.kind == trace::Kind::Violation) {
             seeViolation(id, event);
         } else if (event.kind == trace::Kind::Say && m_isSummarised) {
@@ -294,6 +310,7 @@ private:
     std::uint64_t m_lane = 0; ///< the next change of a lane
     Instant m_begin{};
     Instant m_now{};
+    EventId m_newestText{};
     Instant m_nextTick{};
     std::int64_t m_steps = 0;
     std::int64_t m_wholeSeconds = 0;

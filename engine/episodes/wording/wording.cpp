@@ -32,7 +32,12 @@ Narrator::Narrator(const Episode& episode, const trace::About& about, const pict
 
 std::string Narrator::say(std::string_view pattern, const Places& places) const
 {
-    const auto translated = m_words.said(pattern);
+    auto translated = m_words.said(pattern);
+    if (valueOf("actor") == "lesson") { // in each language, a pattern begins with who acted
+        if (const auto you = m_words.said("You"); translated.starts_with(you)) {
+            translated.replace(0, you.size(), m_words.said("The lesson"));
+        }
+    }
     std::string_view rest = translated;
     std::string text;
     for (auto open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {

@@ -168,6 +168,14 @@ TEST(EpisodeSources, ARandomFaultIsTheNemesisAndNotYou)
                 testing::AllOf(HasSubstr("The nemesis crashed n1"), HasSubstr("You crashed n2")));
 }
 
+TEST(EpisodeSources, ALessonsOwnCrashIsNotYours)
+{
+    const ExplainedRun run("cluster raft nodes=5\nrun 1s\ncrash n1\nrun 2s\nsay \"Down.\"\n"
+                           "run 2s\ncrash n2\nrun 1s\n");
+    EXPECT_THAT(textOf(run),
+                testing::AllOf(HasSubstr("The lesson crashed n1"), HasSubstr("You crashed n2")));
+}
+
 TEST(EpisodeSources, ASecondLeaderOfOneTermIsNoSuccessor)
 {
     WrittenRun run(trace::importedOrigin);

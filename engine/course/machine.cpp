@@ -2,6 +2,7 @@
 
 #include "engine/course/machine.h"
 
+#include "engine/course/tasks/grading.h"
 #include "engine/lesson/refusal.h"
 
 #include <algorithm>
@@ -13,6 +14,10 @@ namespace {
 /// Nodes start within the first events.
 constexpr std::uint64_t mostBeforeStart = 1000;
 
+constexpr Duration betweenRepeats = std::chrono::seconds(4);
+/// A step with more events is a crowd of messages, which nobody follows a second time.
+constexpr std::uint64_t mostRepeated = 5000;
+
 } // namespace
 
 void LessonMachine::setWords(LessonWords words)
@@ -21,9 +26,28 @@ void LessonMachine::setWords(LessonWords words)
     m_output.changed = true;
 }
 
+void LessonMachine::remember(const Grades& grades)
+{
+    for (std::size_t i = 0; i < grades.tasks.size(); ++i) {
+        if (grades.tasks[i].is == TaskGrade::Is::Solved) {
+            m_solved.insert(i);
+        }
+    }
+    auto graded = grades.answers.begin();
+    for (std::size_t i = 0; i < lines().size() && graded != grades.answers.end(); ++i) {
+        if (lines()[i].kind == session::LineResult::Kind::Ask) {
+            if (const auto& answer = (graded++)->answer) {
+                m_first.emplace(i, *answer);
+            }
+        }
+    }
+    m_output.changed = true;
+}
+
 void LessonMachine::setAutomatic(bool automatic)
 {
     if (std::exchange(m_automatic, automatic) != automatic) {
+        holdStill();
         m_elapsed = m_way ? m_elapsed : Duration{};
         m_output.changed = true;
     }
@@ -240,20 +264,75 @@ void LessonMachine::await()
         arrive();
         return;
     }
-    way.pacing = m_showsEverything ? lesson::Pacing(branch().trace, way.from, way.to)
-                                   : stagedPacing(branch().trace, way.from, way.to);
+    way.pacing = pacingOf(way.from, way.to);
     m_elapsed = {};
+}
+
+lesson::Pacing LessonMachine::pacingOf(EventId from, EventId to) const
+{
+    return m_showsEverything ? lesson::Pacing(branch().trace, from, to)
+                             : stagedPacing(branch().trace, from, to);
+}
+
+/// A question is about the present state, so its picture stands.
+void LessonMachine::prepareRepeat()
+{
+    if (!m_repeats || m_automatic || m_phase != Phase::Standing || m_place == 0 || !m_moves) {
+        return;
+    }
+    // The event after the earlier text already has this step's stage.
+    const EventId from(shownAt(m_story.stops()[m_place - 1].at).value + 1);
+    if (from < here() && here().value - from.value <= mostRepeated
+        && timeOf(from) < timeOf(here())) {
+        m_shown.repeat = pacingOf(from, here());
+        m_shown.repeated = -betweenRepeats;
+    }
+}
+
+void LessonMachine::repeatOn(Duration time)
+{
+    const bool moved = isRepeating();
+    const auto& pacing = m_shown.repeat.value();
+    auto& elapsed = m_shown.repeated;
+    elapsed += time;
+    if (elapsed >= pacing.length()) {
+        elapsed = -betweenRepeats;
+        putCursor(shownAt(here()));
+    } else if (isRepeating()) {
+        m_put = pacing.eventAt(elapsed);
+        moveCursor(m_put, pacing.instantAt(elapsed));
+    }
+    m_output.changed = m_output.changed || moved != isRepeating();
+}
+
+void LessonMachine::holdStill()
+{
+    if (isRepeating()) {
+        putCursor(shownAt(here()));
+        m_output.changed = true;
+    }
+    m_shown.repeat.reset();
+}
+
+const lesson::Focus& LessonMachine::focus() const
+{
+    static const lesson::Focus none;
+    return isRepeating() ? none : m_shown.focus;
 }
 
 bool LessonMachine::needsTime() const
 {
     return m_way ? m_way->pacing.has_value()
-                 : m_phase == Phase::Standing && m_automatic && !m_shown.peeked;
+                 : m_phase == Phase::Standing && (m_automatic || m_shown.repeat) && !m_shown.peeked;
 }
 
 void LessonMachine::advance(Duration time)
 {
     if (!needsTime()) {
+        return;
+    }
+    if (m_shown.repeat) {
+        m_moves ? repeatOn(time) : holdStill();
         return;
     }
     m_elapsed += time;
@@ -302,6 +381,7 @@ void LessonMachine::stand(std::size_t place)
     }
     putCursor(shownAt(here()));
     showPlace();
+    prepareRepeat();
     startNodes();
 }
 
@@ -352,6 +432,7 @@ void LessonMachine::peek(EventId event)
         stand(m_place);
         return;
     }
+    m_shown.repeat.reset();
     moveCursor(event, timeOf(event));
     m_starting = false;
     m_put = m_shown.peeked = event;
@@ -422,6 +503,9 @@ void LessonMachine::answer(const std::string& choice)
         return;
     }
     const auto asked = stop()->line;
+    if (!choice.empty()) {
+        m_first.emplace(asked, given(asked).value_or(choice));
+    }
     if (std::exchange(m_asked, {})) {
         // The next part of the run is already recorded, so it is only replayed.
         m_again[asked] = choice;
@@ -429,7 +513,11 @@ void LessonMachine::answer(const std::string& choice)
         return;
     }
     m_again.erase(asked);
-    send({.kind = Command::Answer, .text = choice});
+    const auto counted = m_first.contains(asked) ? m_first[asked] : choice;
+    if (!choice.empty() && choice != counted) {
+        m_again[asked] = choice;
+    }
+    send({.kind = Command::Answer, .text = counted});
     if (isNarrating()) {
         runOn();
     }

@@ -13,6 +13,7 @@
 namespace lightcone::course {
 
 class TaskJudge;
+struct Grades;
 
 /// The moment that the reader looks at.
 struct LessonCursor
@@ -97,10 +98,14 @@ public:
     void jobDone(const LessonJob&, const LessonJob::Outcome&);
     /// The jobs under way will not be reported, so they are asked for again.
     void jobsLost();
+    /// Takes the answers and the solved tasks from the grades of this session.
+    void remember(const Grades&);
     void setWords(LessonWords);
     void setAutomatic(bool automatic);
     /// Without motion, each transition is a jump.
     void setMoves(bool moves) { m_moves = moves; }
+    /// Whether the movement that led to a text repeats while the text stands.
+    void setRepeats(bool repeats) { m_repeats = repeats; }
 
     /// Whether the reader has turned the stage lines off. From the next transition on, the messages
     /// that they hide take time again.
@@ -127,6 +132,9 @@ public:
     void goTo(std::size_t stop);
     /// Shows an earlier event, and keeps the text. None: the text's own moment again.
     void peek(EventId);
+    /// Ends the repetitions of this step, and shows the text's own moment.
+    void holdStill();
+    /// The first answer to a question counts. An empty one passes the question.
     void answer(const std::string& choice);
     /// Repeats a question that is already decided. The argument is an index into lines().
     void askAgain(std::size_t line);
@@ -162,6 +170,10 @@ public:
     [[nodiscard]] bool isReturning() const { return m_left && m_left->returns; }
     /// Whether the picture moves at the lesson's pace towards a known end, or is about to.
     [[nodiscard]] bool isOnItsWay() const { return m_way || m_variant != Awaited::Nothing; }
+    [[nodiscard]] bool isRepeating() const
+    {
+        return m_shown.repeat && m_shown.repeated >= Duration{};
+    }
     [[nodiscard]] bool isAutomatic() const { return m_automatic; }
     /// Whether the run has texts that can be told.
     [[nodiscard]] bool hasTexts() const { return !m_story.texts().empty() || m_left; }
@@ -189,10 +201,14 @@ public:
     [[nodiscard]] bool asksNow() const;
     /// The reader's newest answer to that line's question.
     [[nodiscard]] std::optional<std::string> given(std::size_t line) const;
-    [[nodiscard]] Score score() const { return scoreOf(lines(), m_again); }
+    [[nodiscard]] Score score() const { return scoreOf(lines(), m_first); }
+    [[nodiscard]] const Answers& firstAnswers() const { return m_first; }
+    [[nodiscard]] const session::Snapshot& snapshot() const { return m_snapshot; }
 
     /// What the present text is about. Nothing while the picture moves.
-    [[nodiscard]] const lesson::Focus& focus() const { return m_shown.focus; }
+    [[nodiscard]] const lesson::Focus& focus() const;
+    /// Its nodes, also while its movement repeats.
+    [[nodiscard]] const std::vector<NodeId>& named() const { return m_shown.focus.nodes; }
     [[nodiscard]] EventId peeked() const { return m_shown.peeked; }
     /// The refusal that the present text is about; none if there is none.
     [[nodiscard]] EventId refusal() const { return m_shown.refusal; }
@@ -211,6 +227,8 @@ public:
     /// Whether a control can be used now: from the text that speaks of it.
     [[nodiscard]] bool isOffered(std::size_t control) const;
     [[nodiscard]] const Trial& trial() const { return m_trial; }
+    /// How much of the time has passed for which the task's step must hold, from 0 to 1.
+    [[nodiscard]] std::optional<double> held() const;
     /// Whether a line of the try did not come true. The lesson's own lines do not count.
     [[nodiscard]] bool hasTryFailed() const;
     /// Whether the reader has ever solved that task in this lesson.
@@ -250,6 +268,8 @@ private:
         lesson::Focus focus{};
         EventId peeked{};
         EventId refusal{};
+        std::optional<lesson::Pacing> repeat{};
+        Duration repeated{}; ///< negative while the picture rests
     };
 
     struct Skip
@@ -279,6 +299,9 @@ private:
     void startNodes();
     void end();
     void showPlace();
+    void prepareRepeat();
+    void repeatOn(Duration);
+    [[nodiscard]] lesson::Pacing pacingOf(EventId from, EventId to) const;
     void skipOn();
     [[nodiscard]] bool isAt(const Bookmark&) const;
     [[nodiscard]] EventId here() const;
@@ -318,10 +341,12 @@ private:
     [[nodiscard]] bool forksBefore(EventId) const;
     void judge();
     void waitForStep();
+    void hurry();
 
     LessonWords m_words;
     bool m_automatic = false;
     bool m_moves = true;
+    bool m_repeats = false;
     bool m_showsEverything = false;
     LessonOutput m_output;
 
@@ -340,6 +365,7 @@ private:
     std::optional<Way> m_way;
     std::optional<Skip> m_skip;
     std::optional<std::size_t> m_asked; ///< the line that is asked again
+    Answers m_first; ///< on any branch
     Answers m_again;
     bool m_starting = false; ///< the nodes were asked to start
     EventId m_stepped{}; ///< the end of the run at that time
@@ -350,6 +376,7 @@ private:
     bool m_wantsPlay = false; ///< as soon as the engine has executed all commands
 
     Trial m_trial;
+    bool m_hurries = false;
     std::set<std::size_t> m_solved;
     Variation m_compared; ///< the run up to the newest choice
     Judging m_judging;

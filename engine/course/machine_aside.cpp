@@ -70,6 +70,7 @@ void LessonMachine::explore()
     if (!isNarrating()) {
         return;
     }
+    holdStill();
     leaveWay();
     leaveQuestion();
     leave();
@@ -119,6 +120,7 @@ void LessonMachine::playOn(bool plays)
         m_plays = m_wantsPlay = false;
         return;
     }
+    holdStill();
     const bool parts = isTelling() || m_way;
     setAside();
     m_plays = m_wantsPlay = true;

@@ -137,6 +137,7 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
     if (!isOffered(control) || choice == m_trial.chosen[control] || isReturning()) {
         return;
     }
+    holdStill();
     if (isTelling() && !hasEnded() && storyEnd().texts == m_story.texts().size()) {
         // The lines below the last text belong to the lesson, so they run first.
         skipTo({.isEnd = true});
@@ -241,6 +242,32 @@ void LessonMachine::waitForStep()
     }
 }
 
+/// At the pace of lessons, two seconds of heartbeats take most of a minute. A pace that the reader
+/// has chosen stays.
+void LessonMachine::hurry()
+{
+    const bool holds = m_trial.status.holdsSince.has_value();
+    if (!m_plays || m_waits || !m_snapshot.running) {
+        return;
+    }
+    if (m_snapshot.pace == session::lessonPace ? holds : m_hurries && !holds) {
+        m_hurries = holds;
+        const auto seconds = std::chrono::duration<double>(m_trial.status.holdsFor).count();
+        const session::Pace quick{session::Pace::Kind::Scaled, std::max(seconds / 4, 0.125)};
+        send({.kind = Command::SetPace, .pace = holds ? quick : session::lessonPace});
+    }
+}
+
+std::optional<double> LessonMachine::held() const
+{
+    const auto& status = m_trial.status;
+    if (!status.holdsSince) {
+        return std::nullopt;
+    }
+    return std::clamp(std::chrono::duration<double>(now() - *status.holdsSince) / status.holdsFor,
+                      0.0, 1.0);
+}
+
 /// Hands the events that the reader has seen to the judge, unless it is at work.
 void LessonMachine::judge()
 {
@@ -288,11 +315,19 @@ void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outc
     }
     const auto& status = std::get<TaskStatus>(outcome);
     m_judging.isBusy = false;
-    m_output.changed = std::exchange(m_trial.status, status) != status || m_output.changed;
+    m_output.changed =
+        std::exchange(m_trial.status, status) != status || status.holdsSince || m_output.changed;
     if (status.state == TaskStatus::State::Solved && m_trial.task) {
-        m_solved.insert(*m_trial.task);
         playOn(false);
         send({Command::StopPlayback});
+        m_hurries = false;
+        if (m_solved.insert(*m_trial.task).second) {
+            // The grader needs this run, which an undo or the next choice would take away.
+            send({.kind = Command::Fork,
+                  .event = last(),
+                  .text = "✓ " + picture::fill(m_words.task, {std::to_string(*m_trial.task + 1)})});
+            send({.kind = Command::SwitchTo, .number = m_snapshot.current.value});
+        }
     }
     judge();
 }

@@ -90,6 +90,8 @@ void LessonMachine::open(const session::Snapshot& snapshot)
     m_left.reset();
     m_limit.reset();
     m_waits = false;
+    m_first.clear();
+    m_solved.clear();
     m_cursor = {};
     m_snapshot = snapshot;
     startOver();
@@ -118,6 +120,7 @@ void LessonMachine::startOver()
         auto lesson = parsed ? std::move(*parsed) : scenario::Scenario();
         lesson.text = text;
         m_lesson = std::make_shared<scenario::Scenario>(std::move(lesson));
+        m_first.clear();
         m_solved.clear();
     }
     forgetTrial();
@@ -170,6 +173,7 @@ void LessonMachine::engineReported(bool hasExecutedAll)
     }
     skipOn();
     judge();
+    hurry();
 }
 
 /// Follows new texts while the reader plays freely, and answers that were given elsewhere.

@@ -24,6 +24,9 @@ void giveTo(session::Session& session, const LessonCommand& command)
     case Kind::Pause:
         session.pause();
         break;
+    case Kind::SetPace:
+        session.play(command.pace);
+        break;
     case Kind::FollowScript:
         session.followScript(command.number != 0);
         break;
@@ -59,6 +62,9 @@ void giveTo(session::SessionCore& core, const LessonCommand& command)
         break;
     case Kind::Pause:
         core.pause();
+        break;
+    case Kind::SetPace:
+        core.play(command.pace);
         break;
     case Kind::FollowScript:
         core.followScript(command.number != 0);

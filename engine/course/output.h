@@ -3,6 +3,7 @@
 #include "engine/core/progress.h"
 #include "engine/course/controls.h"
 #include "engine/course/tasks/task_status.h"
+#include "engine/session/session.h"
 
 #include <array>
 #include <cstdint>
@@ -12,7 +13,6 @@
 #include <vector>
 
 namespace lightcone::session {
-class Session;
 class SessionCore;
 } // namespace lightcone::session
 
@@ -28,6 +28,7 @@ struct LessonCommand
         RunFor, ///< `number` nanoseconds
         Answer, ///< `text`
         Pause,
+        SetPace, ///< of a run that plays
         FollowScript, ///< if `number` is not 0
         Fork, ///< at `event`, named `text`
         SwitchTo, ///< the branch `number`
@@ -47,6 +48,7 @@ struct LessonCommand
     std::uint64_t number = 0;
     std::string text{};
     std::string scenario{};
+    session::Pace pace{};
 };
 
 /// Does nothing for a command that is not for the session.

@@ -1,6 +1,7 @@
 #include "engine/course/trial_wording.h"
 
 #include "engine/acts/verbs.h"
+#include "engine/picture/drawing/staging.h"
 #include "engine/scenario/line_kind.h"
 
 #include <algorithm>
@@ -10,22 +11,6 @@
 
 namespace lightcone::course {
 namespace {
-
-/// Translates the pattern, then fills its places in order. They have names, because a template
-/// with {} would also match the texts of people's lessons.
-std::string phrased(const picture::Words& words, std::string_view pattern,
-                    std::initializer_list<std::string_view> values = {})
-{
-    auto text = words.phrases ? (*words.phrases)(pattern) : std::string(pattern);
-    std::size_t at = 0;
-    for (const auto value : values) {
-        if (at = text.find('{', at); at != std::string::npos) {
-            text.replace(at, text.find('}', at) - at + 1, value);
-            at += value.size();
-        }
-    }
-    return text;
-}
 
 std::string choiceInWords(const TrialWording& wording, const scenario::Control& control,
                           const scenario::Choice& choice)
@@ -130,6 +115,20 @@ std::string spanInWords(const picture::Words& words, const scenario::Control& co
 
 } // namespace
 
+std::string phrased(const picture::Words& words, std::string_view pattern,
+                    std::initializer_list<std::string_view> values)
+{
+    auto text = words.phrases ? (*words.phrases)(pattern) : std::string(pattern);
+    std::size_t at = 0;
+    for (const auto value : values) {
+        if (at = text.find('{', at); at != std::string::npos) {
+            text.replace(at, text.find('}', at) - at + 1, value);
+            at += value.size();
+        }
+    }
+    return text;
+}
+
 std::string TrialWording::standing() const
 {
     const auto& status = trial.status;
@@ -206,6 +205,12 @@ std::optional<ComparedChoices> TrialWording::comparison() const
         }
     }
     return compared;
+}
+
+std::string shownName(const trace::About& about, NodeId node, const picture::Words& words)
+{
+    const auto& names = picture::stagingOf(words).nodeNames;
+    return names.contains(node) ? names.at(node) : about.nameOf(node);
 }
 
 } // namespace lightcone::course

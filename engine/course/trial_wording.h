@@ -5,6 +5,14 @@
 
 namespace lightcone::course {
 
+/// Translates the pattern, then fills its places in order. They have names, because a template
+/// with {} would also match the texts of people's lessons.
+std::string phrased(const picture::Words& words, std::string_view pattern,
+                    std::initializer_list<std::string_view> values = {});
+
+/// The name that the pictures give a node.
+std::string shownName(const trace::About&, NodeId, const picture::Words&);
+
 /// One figure of a control's last two choices: the one before, and the present one.
 struct ComparedFigure
 {

@@ -102,7 +102,8 @@ Result<std::string> playerMarkup(const Source& source, const Wording& wording,
 <canvas role="img" hidden></canvas><canvas role="img" hidden></canvas>
 <div id="tabs"></div><div id="menu" role="group" aria-label="{}"></div></div>
 <main id="column" tabindex="-1"><div id="notice" role="status"></div>
-<div id="narration" aria-live="polite"></div><div id="offers"></div><div id="tools"></div>
+<div id="narration" aria-live="polite"></div><div id="offers"></div>
+<div id="closing"></div><div id="tools"></div>
 <input id="file" type="file"></main>
 <footer id="keys"></footer>
 <script id="opening" type="application/json">{}</script>

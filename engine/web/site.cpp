@@ -1,12 +1,17 @@
 #include "engine/web/site.h"
 
 #include "engine/core/output_file.h"
+#include "engine/course/search.h"
 #include "engine/modules/modules.h"
 #include "engine/node/catalog.h"
+#include "engine/picture/drawing/svg.h"
 #include "engine/session/library/library.h"
 #include "engine/web/html.h"
 #include "engine/web/page.h"
 #include "engine/web/playable.h"
+#include "engine/web/scene.h"
+
+#include <boost/algorithm/string/replace.hpp>
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -24,7 +29,51 @@ struct Listed
     std::string page; ///< from the site's folder
     std::string pathTitle;
     std::string pathId;
+    std::string terms; ///< for the search; empty in a path that only borrows it
+    std::string picture{};
 };
+
+/// The first lessons of each path have a picture in the index.
+constexpr std::size_t picturedLessons = 3;
+
+/// As an attribute: "100,60,log replication;…"
+std::string searchTermsOf(const course::Findable& lesson)
+{
+    std::string all;
+    for (const auto& [text, whole, part] : termsOf(lesson)) {
+        all += fmt::format("{}{},{},{}", all.empty() ? "" : ";", whole, part, text);
+    }
+    return fmt::format(R"( data-terms="{}")", escaped(all));
+}
+
+/// The stage in the middle of a lesson, in the colours of the page's theme.
+std::string coverOf(const Source& source)
+{
+    const auto story = storyOf(source);
+    if (!story) {
+        return {};
+    }
+    picture::Palette numbered;
+    for (std::uint8_t ink = 0; auto& colour : numbered.colours) {
+        colour = {0, 0, ink++};
+    }
+    std::string svg;
+    auto moment = Moment::at(*story, story->steps[story->steps.size() / 2]);
+    moment.lit = {};
+    std::ignore = forEachScene(
+        *story, {&moment, 1}, picture::SvgMeasure(), {}, [&](std::size_t, const Scene& scene) {
+            const picture::Rect place{0, 0, 590, 380};
+            const auto* staged = scene.staging();
+            const bool hasStage = source.recording.states
+                && (staged == nullptr || staged->nodesPicture || staged->boardPicture);
+            svg = toSvg(hasStage ? scene.stage(place) : scene.timeline(place), numbered);
+        });
+    for (std::size_t ink = 0; ink < numbered.colours.size(); ++ink) {
+        boost::replace_all(svg, fmt::format("\"#{:06X}\"", ink),
+                           fmt::format("\"var(--i{})\"", ink));
+    }
+    return R"(<div aria-hidden="true">)" + svg + "</div>";
+}
 
 Source sourceOf(const SiteOptions& options, const std::filesystem::path& file)
 {
@@ -58,12 +107,17 @@ Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
                 return narration.error();
             }
             wording.narration = std::move(*narration);
-            entry.title = wording.told(entry.title);
+            const auto english = std::exchange(entry.title, wording.told(entry.title));
             entry.summary = wording.told(entry.summary);
             entry.path = (*paths)(path.summary);
-            for (const auto& topic : std::vector(entry.topics)) {
-                entry.topics.push_back(wording.told(topic));
-            }
+            const auto terms = options.play && entry.folder == path.id
+                ? searchTermsOf({entry.topics,
+                                 {entry.title, english},
+                                 title,
+                                 entry.summary,
+                                 course::narrationIn(entry.file, options.language),
+                                 entry.core})
+                : "";
             auto page = entry.file.lexically_relative(options.scenarios).replace_extension(".html");
             if (page == "index.html") {
                 return Error{"a lesson cannot have the name of the site's first page",
@@ -71,7 +125,7 @@ Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
             }
             // A lesson of another folder has a page of its own here, which leads on in this path.
             page = entry.folder == path.id ? page : path.id / page;
-            lessons.push_back({std::move(entry), page.generic_string(), title, path.id});
+            lessons.push_back({std::move(entry), page.generic_string(), title, path.id, terms});
         }
     }
     if (lessons.empty()) {
@@ -111,23 +165,21 @@ std::string listOfPath(const SiteOptions& options, std::span<const Listed> lesso
     const auto& own = wording.own;
     std::string list = "<ol>\n";
     for (std::size_t i = 0; i < lessons.size(); ++i) {
-        const auto& [entry, page, pathTitle, pathId] = lessons[i];
+        const auto& [entry, page, pathTitle, pathId, terms, picture] = lessons[i];
         if (i > 0 && lessons[i - 1].entry.core && !entry.core) {
             list += "</ol>\n" + element("h3", own("Deeper")) + "<ol>\n";
         }
-        const auto words = escaped(fmt::format("{} {}", pathTitle, fmt::join(entry.topics, " ")));
-        list += fmt::format("<li{}><a href=\"{}\">",
-                            options.play ? fmt::format(R"( data-page="{}" data-words="{}")",
-                                                       address(page), words)
-                                         : "",
-                            address(page))
+        list += fmt::format(R"(<li{}{}><a href="{}">{})",
+                            options.play ? fmt::format(R"( data-page="{}")", address(page)) : "",
+                            terms, address(page), picture)
             + element("b", entry.title)
             + element("small", entry.minutes > 0 ? own(fmt::format("{} min", entry.minutes)) : "")
             + element("span", entry.summary) + "</a></li>\n";
     }
     for (const auto& protocol : playedProtocols(options, lessons)) {
         if (listed.insert(protocol).second) {
-            list += fmt::format(R"(<li class="playground" data-words=""><a href="{}">)",
+            list += fmt::format(R"(<li class="playground"{}><a href="{}">)",
+                                searchTermsOf({.titles = {titleOfPlayground(options, protocol)}}),
                                 pageOfPlayground(protocol))
                 + element("b", titleOfPlayground(options, protocol))
                 + element("span", own("Crash nodes, cut links, and read what happened."))
@@ -165,9 +217,11 @@ Result<Document> indexOf(const SiteOptions& options, std::span<const Listed> les
         if (!script) {
             return script.error();
         }
-        search = fmt::format(
-            R"(<input id="search" type="search" placeholder="{0}" aria-label="{0}" hidden>)",
-            escaped(own("Search the lessons")));
+        search =
+            fmt::format(
+                R"(<input id="search" type="search" placeholder="{0}" aria-label="{0}" hidden>)",
+                escaped(own("Search the lessons")))
+            + R"(<ol id="found"></ol>)";
         paths +=
             element("p", own("No lesson has these words."), R"( id="nothing" hidden)") + *script;
     }
@@ -240,7 +294,7 @@ Result<std::size_t> writeSite(const SiteOptions& options, const std::filesystem:
                               const Progress& progress)
 {
     const auto wording = Wording::of(sourceOf(options, {}), {});
-    const auto lessons = wording ? lessonsOf(options) : wording.error();
+    auto lessons = wording ? lessonsOf(options) : wording.error();
     if (!lessons) {
         return lessons.error();
     }
@@ -252,7 +306,7 @@ Result<std::size_t> writeSite(const SiteOptions& options, const std::filesystem:
     Progress part;
     part.cancelled = progress.cancelled;
     for (std::size_t i = 0; i < lessons->size(); ++i) {
-        const auto& lesson = (*lessons)[i];
+        auto& lesson = (*lessons)[i];
         progress.report(static_cast<double>(i) / static_cast<double>(lessons->size()));
         auto source = sourceOf(options, lesson.entry.file);
         auto recording = session::openRecording(source.file.string(), part);
@@ -260,6 +314,9 @@ Result<std::size_t> writeSite(const SiteOptions& options, const std::filesystem:
             return recording.error();
         }
         source.recording = std::move(*recording);
+        if (i < picturedLessons || (*lessons)[i - picturedLessons].pathId != lesson.pathId) {
+            lesson.picture = coverOf(source);
+        }
         const auto written =
             put(folder / lesson.page, linkedPage(source, neighboursOf(*lessons, i), part));
         if (!written) {

@@ -1549,56 +1549,8 @@
         <translation>重新开始</translation>
     </message>
     <message>
-        <source>You said: %1</source>
-        <translation>你的回答：%1</translation>
-    </message>
-    <message>
-        <source>✓  Right: %1</source>
-        <translation>✓  答对了：%1</translation>
-    </message>
-    <message>
         <source>Show what decided it: %1</source>
         <translation>查看决定答案的事件：%1</translation>
-    </message>
-    <message>
-        <source>That is what happened.</source>
-        <translation>事情正是这样发生的。</translation>
-    </message>
-    <message>
-        <source>This time it went differently.</source>
-        <translation>这次的结果不一样。</translation>
-    </message>
-    <message>
-        <source>The story ends here: it no longer fits this run.</source>
-        <translation>故事到此为止：它已不再符合这次运行。</translation>
-    </message>
-    <message>
-        <source>The story expected: %1</source>
-        <translation>故事原本预期：%1</translation>
-    </message>
-    <message>
-        <source>That was the lesson.</source>
-        <translation>这一课讲完了。</translation>
-    </message>
-    <message>
-        <source>Every answer was right.</source>
-        <translation>全部答对了。</translation>
-    </message>
-    <message>
-        <source>Try again: %1</source>
-        <translation>再试一次：%1</translation>
-    </message>
-    <message>
-        <source>Now you know</source>
-        <translation>现在你知道了</translation>
-    </message>
-    <message>
-        <source>Try it yourself</source>
-        <translation>自己试一试</translation>
-    </message>
-    <message>
-        <source>Right answers: %1 of %2.</source>
-        <translation>答对 %1 题，共 %2 题。</translation>
     </message>
     <message>
         <source>Choose an answer with its key, or with Tab and Enter.</source>
@@ -1633,36 +1585,8 @@
         <translation>下一课</translation>
     </message>
     <message>
-        <source>Show %1&apos;s refusal</source>
-        <translation>查看 %1 的拒绝</translation>
-    </message>
-    <message>
-        <source>%1 refused: %2</source>
-        <translation>%1 拒绝了：%2</translation>
-    </message>
-    <message>
-        <source>Show the moment of this text again</source>
-        <translation>回到这段文字的时刻</translation>
-    </message>
-    <message>
         <source>Right-click a node to crash it or to send it a request. Click a link to cut it. The run then goes on and shows what follows.</source>
         <translation>右键单击节点，可以让它崩溃或向它发送请求。单击链路可以切断它。随后运行会继续，让你看到后果。</translation>
-    </message>
-    <message>
-        <source>Task</source>
-        <translation>任务</translation>
-    </message>
-    <message>
-        <source>Watch one way to do it.</source>
-        <translation>看看其中一种做法。</translation>
-    </message>
-    <message>
-        <source>That is one way to do it.</source>
-        <translation>这是其中一种做法。</translation>
-    </message>
-    <message>
-        <source>The steps</source>
-        <translation>步骤</translation>
     </message>
     <message>
         <source>Right-click a node to crash it or to send it a request.</source>
@@ -1675,66 +1599,6 @@
     <message>
         <source>Right-click a node or a link to see what you can do to it.</source>
         <translation>右键单击节点或链路，看看能对它做什么。</translation>
-    </message>
-    <message>
-        <source>Now do it yourself</source>
-        <translation>现在自己来做</translation>
-    </message>
-    <message>
-        <source>✓  Solved</source>
-        <translation>✓  已完成</translation>
-    </message>
-    <message>
-        <source>Play on, or go back to the lesson.</source>
-        <translation>可以继续播放，或者回到课程。</translation>
-    </message>
-    <message>
-        <source>Send “%1”</source>
-        <translation>发送“%1”</translation>
-    </message>
-    <message>
-        <source>Set the traffic: %1</source>
-        <translation>设置流量：%1</translation>
-    </message>
-    <message>
-        <source>Hint:</source>
-        <translation>提示：</translation>
-    </message>
-    <message>
-        <source>Show a hint</source>
-        <translation>显示提示</translation>
-    </message>
-    <message>
-        <source>Show a solution</source>
-        <translation>显示一种解法</translation>
-    </message>
-    <message>
-        <source>Begin the task again</source>
-        <translation>重新开始这个任务</translation>
-    </message>
-    <message>
-        <source>Try another one, play on, or go back to the lesson.</source>
-        <translation>可以再试一个、继续播放，或者回到课程。</translation>
-    </message>
-    <message>
-        <source>Change something else, or go back to the lesson.</source>
-        <translation>可以再改点别的，或者回到课程。</translation>
-    </message>
-    <message>
-        <source>Nothing more happens by itself. Do something, or go back.</source>
-        <translation>不会再自行发生任何事了。请做点什么，或者返回。</translation>
-    </message>
-    <message>
-        <source>The run is yours. It goes on without the story.</source>
-        <translation>现在由你来操作。运行会继续，但不再按课程的剧本进行。</translation>
-    </message>
-    <message>
-        <source>The run is yours. It waits until you act or play on.</source>
-        <translation>现在由你来操作。运行在等你动手或继续播放。</translation>
-    </message>
-    <message>
-        <source>Back returns to the lesson as it was.</source>
-        <translation>按“返回”可以回到原来的课程。</translation>
     </message>
 </context>
 <context>
@@ -3009,20 +2873,8 @@
         <translation>发送请求…</translation>
     </message>
     <message>
-        <source>Clock</source>
-        <translation>时钟</translation>
-    </message>
-    <message>
         <source>Set…</source>
         <translation>设置…</translation>
-    </message>
-    <message>
-        <source>Disk</source>
-        <translation>磁盘</translation>
-    </message>
-    <message>
-        <source>Request %1</source>
-        <translation>请求 %1</translation>
     </message>
     <message>
         <source>Heal both ways</source>
@@ -6680,18 +6532,6 @@
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Try it</source>
-        <translation>试一试</translation>
-    </message>
-    <message>
-        <source>Task</source>
-        <translation>任务</translation>
-    </message>
-    <message>
-        <source>Tasks</source>
-        <translation>任务</translation>
     </message>
 </context>
 <context>

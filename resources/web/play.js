@@ -8,13 +8,14 @@
  *            label: string, value: string, options: string[][]}} Block
  * @typedef {{failure?: string, pictures: Drawn[], parts?: Record<string, Block[]>, mode: string,
  *            step: number, progress: string, menuAt: number[], clock: string, needsTime: boolean,
- *            leave?: boolean, link?: string, file?: {name: string, text: string}}} Frame
+ *            leave?: boolean, link?: string, work?: string, file?: {name: string, text: string}}} Frame
  */
 
 const linkMark = "#run=";
 /** One byte more than the engine takes, so that it refuses a longer text. */
 const mostBytes = 2 ** 20 + 1;
 const longestSilence = 60000;
+const workKey = `lightcone work ${location.pathname} ${document.title}`;
 
 /** @param {string} id */
 const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -29,6 +30,21 @@ function send(input) {
     inputs.push(input);
     wake();
 }
+
+/**
+ * A frame or a preview may have neither storage nor a history, and the page works without them.
+ * @template Value @param {() => Value} use
+ */
+function ifAllowed(use) {
+    try {
+        return use();
+    } catch {
+        return null;
+    }
+}
+
+/** @param {string} address */
+const showAddress = (address) => ifAllowed(() => history.replaceState(null, "", address));
 
 // Pictures
 
@@ -153,7 +169,8 @@ function update(shown, {kind, text, input, on, enabled, label, value, options}) 
     shown.className = kind;
     const isField = shown instanceof HTMLSelectElement || shown instanceof HTMLInputElement;
     const attributes = {"data-input": input, "aria-pressed": on === null ? "" : String(on), "title": label,
-        "aria-disabled": enabled ? "" : "true", "aria-label": isField ? text : label};
+        "aria-disabled": enabled ? "" : "true", "aria-label": isField ? text : label,
+        "aria-keyshortcuts": kind === "choice" ? value : ""};
     for (const [name, content] of Object.entries(attributes)) {
         content ? shown.setAttribute(name, content) : shown.removeAttribute(name);
     }
@@ -204,7 +221,8 @@ function showColumn({parts = {}, mode, step, progress, menuAt: [middle, above, b
     const [column, menu, focused] = [element("column"), element("menu"), document.activeElement];
     const beginning = () =>
         `${element("notice").textContent} ${element("narration").firstChild?.textContent}`;
-    const [before, hadMenu] = [beginning(), menu.textContent];
+    const verdict = () => element("narration").querySelector(".answer, .wrong, .standing + .bar");
+    const [before, hadMenu, hadVerdict] = [beginning(), menu.textContent, verdict()];
     Object.entries(parts).forEach(([name, blocks]) => fillPart(element(name), blocks));
     Object.assign(document.body.dataset, {mode, progress, step});
     if (menu.textContent) {
@@ -215,6 +233,10 @@ function showColumn({parts = {}, mode, step, progress, menuAt: [middle, above, b
     }
     if (beginning() !== before && (element("notice").textContent || parts.narration)) {
         column.scrollTop = 0;
+    }
+    // On a phone, a task's text and buttons fill the column.
+    if (verdict() !== hadVerdict && mode === "free") {
+        verdict()?.scrollIntoView({block: "nearest"});
     }
     if (menu.textContent && menu.textContent !== hadMenu && focused?.matches("#tools :focus-visible")) {
         opener = focused;
@@ -229,7 +251,7 @@ function showColumn({parts = {}, mode, step, progress, menuAt: [middle, above, b
         dot.setAttribute("aria-current", i + 1 === Math.min(step, dots.length) ? "step" : "false");
     });
     if (step !== 0 && step !== shownStep) {
-        history.replaceState(null, "", `#${step}`);
+        showAddress(`#${step}`);
     }
     shownStep = step;
 }
@@ -254,9 +276,10 @@ async function through(bytes, stream) {
 async function copyLink(run) {
     const bytes = Array.from(await through(run, "CompressionStream"), (each) => String.fromCharCode(each));
     const packed = btoa(bytes.join("")).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-    history.replaceState(null, "", location.pathname + linkMark + packed);
-    const copied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false);
-    send(`copied ${Number(copied === true)}`);
+    const link = location.href.replace(/[?#].*/, "") + linkMark + packed;
+    showAddress(link);
+    const copied = await navigator.clipboard?.writeText(link).then(() => true, () => false);
+    send(`copied ${Number(copied === true)} ${copied || location.href === link ? "" : link}`);
 }
 
 /** The input that the address stands for. */
@@ -281,6 +304,9 @@ function show(frame) {
     }
     if (frame.parts) {
         showColumn(frame);
+    }
+    if (frame.work) {
+        ifAllowed(() => localStorage.setItem(workKey, frame.work ?? ""));
     }
     if (frame.link) {
         copyLink(frame.link);
@@ -337,7 +363,7 @@ function listen() {
         const key = event.key === " " ? "Space" : event.key;
         const owner = key === "Space" ? "button, a, input, select" : "input, select";
         const isTaken = key !== "Escape" && event.target instanceof Element && event.target.matches(owner);
-        if (/^(Arrow(Left|Right)|Page.*|Home|End|Space|Escape|\d)$/.test(key) && !isTaken
+        if (/^(Arrow(Left|Right)|Page.*|Home|End|Space|Escape|[\da-iA-I])$/.test(key) && !isTaken
             && !event.altKey && !event.ctrlKey && !event.metaKey) {
             event.preventDefault();
             send(`key ${key}`);
@@ -366,16 +392,16 @@ async function play() {
         document.body.classList.remove("playing");
         element("failure").hidden = false;
         element("failure").title = why;
-        history.replaceState(null, "", `#${shownStep || 1}`);
+        showAddress(`#${shownStep || 1}`);
         dispatchEvent(new Event("hashchange"));
     };
     const ask = (/** @type {number} */ passed, /** @type {string} */ packed = "") => {
         const calls = [...packed ? [["openPage", element("opening").textContent]] : [],
             ...inputs.map((input) => ["takeInput", input]), ["nextFrame", "", Math.min(passed, 1000) * 1000]];
+        document.body.classList.toggle("waiting", inputs.length > 0);
         [inputs, waits] = [[], true];
         worker.postMessage({packed, calls});
         watchdog = setTimeout(() => fail("time-out"), longestSilence);
-        document.body.classList.add("waiting");
     };
     const askAgain = () => {
         const now = performance.now();
@@ -426,7 +452,8 @@ async function play() {
     document.body.classList.add("live", "playing");
     const size = `size ${stage.clientWidth} ${stage.clientHeight}`;
     document.body.className = classes;
-    inputs = [`motion ${Number(!motion.matches)}`, size,
+    const work = ifAllowed(() => localStorage.getItem(workKey));
+    inputs = [`motion ${Number(!motion.matches)}`, size, ...work ? [`work ${work}`] : [],
         ...["", "#1"].includes(address) ? [] : [await inputOfAddress()]];
     ask(0, Reflect.get(window, "lightconeEngine"));
 }

@@ -228,7 +228,11 @@ class Player {
         this.draw();
         this.tell();
         if (location.hash !== `#${this.step + 1}` && !location.hash.startsWith("#run=")) {
-            history.replaceState(null, "", `#${this.step + 1}`);
+            try {
+                history.replaceState(null, "", `#${this.step + 1}`);
+            } catch {
+                // A frame or a preview may have no history.
+            }
         }
         if (!still) {
             this.move(performance.now(), moves);

@@ -36,21 +36,33 @@ function remember() {
     }
 }
 
-/** @param {string} wanted A lesson stays if it has each of these words. */
-function search(wanted) {
-    const words = wanted.toLowerCase().split(/\s+/);
-    let found = 0;
-    for (const path of document.querySelectorAll("section")) {
-        const before = found;
-        for (const entry of path.querySelectorAll("li")) {
-            const text = `${entry.textContent} ${entry.dataset.words}`.toLowerCase();
-            entry.hidden = !words.every((word) => text.includes(word));
-            found += Number(!entry.hidden);
-        }
-        path.hidden = found === before;
-    }
-    document.body.classList.toggle("searching", wanted.trim() !== "");
-    document.getElementById("nothing")?.toggleAttribute("hidden", found > 0);
+/**
+ * The engine has made and weighed a lesson's terms. This looks them up as course::rankOf() does.
+ * @param {string} typed @param {string} written
+ */
+function rankOf(typed, written) {
+    const terms = written.split(";").map((each) => each.split(","));
+    const words = typed.replace(/[A-Z]/g, (each) => each.toLowerCase())
+        .split(/[^a-z\d\x80-\uffff]|[\u2000-\u203f\u3000-\u303f\uff00-\uff3f]/).filter(Boolean)
+        .filter((word, i, all) => all.length === 1 || !/^(an?|and|by|of|the)$/.test(word))
+        .map((word) => word.replace(/(...)s$/, "$1"));
+    const ofPhrase = (/** @type {string} */ phrase) => Math.max(...terms.map(([whole, part, text]) =>
+        text.replaceAll(" ", "") === phrase.replaceAll(" ", "") ? Number(whole)
+            : Number(part) * Number(` ${text}`.includes(phrase < "\x80" ? ` ${phrase}` : phrase))));
+    const ranks = words.map(ofPhrase).filter(Boolean);
+    const scattered = ranks.reduce((sum, each) => sum + each, 0) * ranks.length / words.length ** 2 / 2;
+    return words.length
+        && Math.max(ofPhrase(words.join(" ")), 2 * ranks.length < words.length ? 0 : Math.floor(scattered));
+}
+
+/** @param {string} typed */
+function search(typed) {
+    const found = [...document.querySelectorAll("section [data-terms]")]
+        .map((entry) => ({entry, rank: rankOf(typed, entry.getAttribute("data-terms") ?? "")}))
+        .filter(({rank}) => rank > 0).sort((one, other) => other.rank - one.rank);
+    document.getElementById("found")?.replaceChildren(...found.map(({entry}) => entry.cloneNode(true)));
+    const searches = document.body.classList.toggle("searching", typed.trim() !== "");
+    document.getElementById("nothing")?.toggleAttribute("hidden", found.length > 0 || !searches);
 }
 
 const field = document.getElementById("search");

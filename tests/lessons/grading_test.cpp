@@ -196,6 +196,17 @@ TEST(Grading, ATryIsNoAttempt)
 {
     const auto tried = savedAfter(homework() + "isolate n2\nrun 10ms\n", "run 1s");
     EXPECT_EQ(gradesOf(tried).tasks[1].is, Graded::NotTried);
+    const auto continued =
+        savedAfter(homework() + "isolate n2\nrun 10ms\n", "disk n1 slow=2; run 1s");
+    EXPECT_EQ(gradesOf(continued).tasks[1].is, Graded::AfterTry);
+}
+
+TEST(Grading, TakesTheFirstAnswerThatWasGiven)
+{
+    const auto session = sessionText({{"main", 0, {}, false, homework() + "#: answer 3 \n"},
+                                      {"lesson", 1, {}, false, homework() + "#: answer 3 n1\n"},
+                                      {"lesson", 2, {}, true, homework() + "#: answer 3 n2\n"}});
+    EXPECT_EQ(gradesOf(session).answers.at(0).answer, "n1");
 }
 
 TEST(Grading, JudgesAnswersByTheTeachersLesson)

@@ -42,16 +42,20 @@ const tests = {
         }
     },
 
-    async "a task that is solved by touch is solved for the command line"() {
+    async "a task that is solved by touch stays solved after a reload, also for the command line"() {
         await reader.open(`${quiz}#5`, phone);
         await reader.click("task 0");
         await reader.drag([0.02, 0.2], [0.98, 0.2]);
         await reader.click("skip");
         await reader.sees("#narration", "Solved");
+        await reader.click("undo");
+        await browser.open(`${quiz}#5`, phone);
+        await reader.sees("#offers", "✓");
         const saved = join(folder, "saved.scenario");
         writeFileSync(saved, await reader.savedSession());
         assert.match(readFileSync(saved, "utf8"), /partition \{n1\} \{n2 n3\}/);
-        assert.match(cli("lesson", quizFile, "--session", saved), /\bsolved/);
+        assert.match(cli("lesson", quizFile, "--session", saved), /^solved/);
+        await browser.ask(() => localStorage.clear());
     },
 
     async "a control compares its choices, and a try says what happened"() {
@@ -132,6 +136,14 @@ const tests = {
         assert.ok(await browser.ask(() => document.querySelectorAll("#nodes text").length > 2));
     },
 
+    async "a page works without a history and without storage"() {
+        const {identifier} = await browser.send("Page.addScriptToEvaluateOnNewDocument", {source:
+            "history.replaceState = Storage.prototype.getItem = Storage.prototype.setItem = () => { throw 1; }"});
+        await reader.open(quiz, phone);
+        await browser.send("Page.removeScriptToEvaluateOnNewDocument", {identifier});
+        await reader.readLesson(JSON.parse(cli("lesson", quizFile, "--json")).texts);
+    },
+
     async "a site shares its engines, searches, and remembers, from a folder and from a host"() {
         for (const name of ["a b#", "c"]) {
             cpSync(quizFile, join(folder, `course/raft/${name}.scenario`));
@@ -155,8 +167,8 @@ const tests = {
             await browser.click("a.place");
             await browser.until(() => document.querySelectorAll('li[data-progress="read"]').length === 1);
             await browser.click("#search");
-            await browser.send("Input.insertText", {text: "playground"});
-            await browser.click("li:not([hidden]) a");
+            await browser.send("Input.insertText", {text: "the Playgrounds here"});
+            await browser.click("#found a");
             await reader.sees("#tools", "leads");
         }
     },

@@ -1,5 +1,6 @@
 #include "views/lesson/choices.h"
 
+#include "engine/course/column.h"
 #include "views/lesson/wrapping_button.h"
 #include "views/theme/theme.h"
 
@@ -10,9 +11,13 @@
 namespace lightcone::lessons {
 namespace {
 
-bool startsWithDigit(const QString& text)
+std::vector<std::string> plainTexts(const QStringList& texts)
 {
-    return !text.isEmpty() && text.front().isDigit();
+    std::vector<std::string> plain;
+    for (const auto& text : texts) {
+        plain.push_back(text.toStdString());
+    }
+    return plain;
 }
 
 } // namespace
@@ -38,11 +43,9 @@ void Choices::show(const QStringList& texts)
         }
         delete item;
     }
-    // Each answer is prefixed with its shortcut key. If answers begin with numbers, the keys are
-    // letters.
-    const bool numbered = std::ranges::none_of(texts, startsWithDigit);
     for (int i = 0; i < texts.size(); ++i) {
-        const auto key = numbered ? QString::number(i + 1) : QString(QChar('A' + i));
+        const QString key(
+            QLatin1Char(course::keyOfChoice(plainTexts(texts), static_cast<std::size_t>(i))));
         auto* button =
             new WrappingButton(QStringLiteral("%1   %2").arg(key, texts[i]), Qt::AlignLeft, this);
         button->setProperty("choice", true);
@@ -55,24 +58,10 @@ void Choices::show(const QStringList& texts)
     place();
 }
 
-void Choices::choose(int number)
+void Choices::press(char key)
 {
-    if (std::ranges::any_of(m_texts, startsWithDigit)) {
-        const auto wanted = m_texts.indexOf(QString::number(number));
-        if (wanted >= 0) {
-            emit chosen(static_cast<int>(wanted));
-        }
-        return;
-    }
-    if (number >= 1 && number <= m_texts.size()) {
-        emit chosen(number - 1);
-    }
-}
-
-void Choices::chooseLetter(int index)
-{
-    if (index < m_texts.size() && std::ranges::any_of(m_texts, startsWithDigit)) {
-        emit chosen(index);
+    if (const auto index = course::choiceOfKey(plainTexts(m_texts), key)) {
+        emit chosen(static_cast<int>(*index));
     }
 }
 

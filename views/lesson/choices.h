@@ -18,11 +18,8 @@ public:
     /// Shows other answers. Does nothing if they are the same, so that a button keeps the focus.
     void show(const QStringList& texts);
 
-    /// Chooses the answer with that number, from 1, as a click would.
-    void choose(int number);
-
-    /// The same for answers that have letters as their keys; 0 is A.
-    void chooseLetter(int index);
+    /// Chooses the answer with that key, as a click would.
+    void press(char key);
 
     /// Keeps the answers below each other.
     void stack() { m_stacked = true; }

@@ -77,16 +77,7 @@ private:
                 .arg(QString::number(*whole > mostDots / 2 ? 9 : 15), colour(ink), dots(value),
                      colour(Ink::Line), dots(*whole - value));
         }
-        const auto share = value > 0 ? std::max(std::llround(100 * value / figure.most), 1LL) : 0;
-        const auto cell = [this](long long percent, Ink fill) {
-            return percent <= 0
-                ? QString()
-                : QStringLiteral(
-                      R"(<td width="%1%" bgcolor="%2" style="font-size:6px">&nbsp;</td>)")
-                      .arg(QString::number(percent), colour(fill));
-        };
-        return QStringLiteral(R"(<table width="100%" cellspacing="0"><tr>%1%2</tr></table>)")
-            .arg(cell(share, ink), cell(100 - share, Ink::Line));
+        return barOf(value > 0 ? value / figure.most : 0, ink, m_theme);
     }
 
     [[nodiscard]] QString bars() const
@@ -122,6 +113,19 @@ QString comparisonOf(const std::optional<course::ComparedChoices>& compared,
                      const theme::Theme& theme)
 {
     return compared ? Comparison(*compared, theme).html() : QString();
+}
+
+QString barOf(double share, Ink ink, const theme::Theme& theme)
+{
+    const auto filled = share > 0 ? std::max(std::llround(100 * share), 1LL) : 0;
+    const auto cell = [&](long long percent, Ink fill) {
+        return percent <= 0
+            ? QString()
+            : QStringLiteral(R"(<td width="%1%" bgcolor="%2" style="font-size:6px">&nbsp;</td>)")
+                  .arg(QString::number(percent), theme.colour(fill).name());
+    };
+    return QStringLiteral(R"(<table width="100%" cellspacing="0"><tr>%1%2</tr></table>)")
+        .arg(cell(filled, ink), cell(100 - filled, Ink::Line));
 }
 
 } // namespace lightcone::lessons

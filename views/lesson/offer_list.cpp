@@ -83,153 +83,95 @@ void OfferList::rebuild()
         group->hide();
         group->deleteLater();
     }
-    // While the reader works on a task, its text, buttons and hint need the room.
-    const auto isIdle = [this] {
-        const auto& trial = m_player.trial();
-        return m_player.hasEnded()
-            && (!trial.task || trial.mode != course::Trial::Mode::FreePlay
-                || trial.status.state == course::TaskStatus::State::Solved);
-    };
-    addGroup(isIdle);
-    addTries();
-    addTasks();
-    const auto& controls = m_player.offers().controls;
-    for (std::size_t i = 0; i < controls.size(); ++i) {
-        if (controls[i].choices.size() > 1) {
-            addGroup([this, i] { return m_player.isOffered(i); });
-            controls[i].isSlider ? addSlider(i) : addSwitch(i);
+    m_offers = offersOf(m_player.machine(), m_player.pictureWords());
+    for (std::size_t i = 0; i < m_offers.size(); ++i) {
+        auto* group = m_groups.emplace_back(new QWidget(this));
+        group->hide();
+        m_outer->insertWidget(static_cast<int>(i), group);
+        auto* column = new QVBoxLayout(group);
+        column->setContentsMargins(0, 0, 0, 0);
+        column->setSpacing(Space::tight + 2);
+        auto* title = new QLabel(q(m_offers[i].title), group);
+        title->setTextFormat(Qt::PlainText);
+        title->setProperty("kind", "lessonOffer");
+        title->setWordWrap(true);
+        title->setMinimumWidth(1);
+        column->addWidget(title);
+        if (!m_offers[i].entries.empty()) {
+            m_offers[i].kind == course::OfferGroup::Kind::Slider ? addSlider(i, *column, *title)
+                                                                 : addButtons(i, *column);
         }
     }
     refresh();
     emit changed();
 }
 
-void OfferList::addGroup(std::function<bool()> isShown)
-{
-    auto* group = new QWidget(this);
-    group->hide();
-    m_column = new QVBoxLayout(group);
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(Space::tight + 2);
-    m_outer->insertWidget(static_cast<int>(m_groups.size()), group);
-    m_groups.push_back(group);
-    m_updates.emplace_back([this, group, isShown = std::move(isShown)] {
-        const bool shown = isShown() && group->layout()->count() > 0;
-        if (shown == group->isHidden()) {
-            group->setVisible(shown);
-            emit changed();
-        }
-    });
-}
-
 void OfferList::refresh()
 {
+    m_offers = offersOf(m_player.machine(), m_player.pictureWords());
     for (const auto& update : m_updates) {
         update();
     }
-}
-
-QLabel* OfferList::addTitle(const QString& title)
-{
-    auto* label = new QLabel(title, m_groups.back());
-    label->setTextFormat(Qt::PlainText);
-    label->setProperty("kind", "lessonOffer");
-    label->setWordWrap(true);
-    label->setMinimumWidth(1);
-    m_column->addWidget(label);
-    return label;
-}
-
-WrappingButton* OfferList::button(const QString& text, const char* name, Qt::Alignment alignment)
-{
-    auto* made = new WrappingButton(text, alignment, m_groups.back());
-    made->setObjectName(QString::fromLatin1(name));
-    made->setProperty("offer", true);
-    made->setCheckable(true);
-    // A click must not change the mark: the player decides.
-    connect(made, &QPushButton::clicked, this, &OfferList::refresh, Qt::QueuedConnection);
-    return made;
-}
-
-void OfferList::addSwitch(std::size_t control)
-{
-    const auto& offered = m_player.offers().controls[control];
-    addTitle(m_player.translated(offered.label));
-    std::vector<WrappingButton*> buttons;
-    for (std::size_t i = 0; i < offered.choices.size(); ++i) {
-        auto* made =
-            button(m_player.translated(offered.choices[i].label), "choice", Qt::AlignHCenter);
-        connect(made, &QPushButton::clicked, this,
-                [this, control, i] { m_player.choose(control, i); });
-        m_updates.emplace_back(
-            [this, made, control, i] { made->setChecked(m_player.trial().chosen[control] == i); });
-        buttons.push_back(made);
+    for (std::size_t i = 0; i < m_groups.size(); ++i) {
+        const bool shown = m_offers.at(i).isShown && !m_offers[i].entries.empty();
+        if (shown == m_groups[i]->isHidden()) {
+            m_groups[i]->setVisible(shown);
+            emit changed();
+        }
     }
-    m_column->addLayout(gridOf(buttons));
 }
 
-void OfferList::addSlider(std::size_t control)
+void OfferList::addButtons(std::size_t group, QBoxLayout& column)
 {
-    const auto& offered = m_player.offers().controls[control];
-    auto* title = addTitle({});
-    auto* slider = new ChoiceSlider(m_groups.back());
-    slider->setRange(0, static_cast<int>(offered.choices.size()) - 1);
+    const auto& offered = m_offers[group];
+    const bool areTasks = offered.kind == course::OfferGroup::Kind::Tasks;
+    std::vector<WrappingButton*> buttons;
+    for (std::size_t i = 0; i < offered.entries.size(); ++i) {
+        auto* made =
+            new WrappingButton(q(offered.entries[i].text),
+                               areTasks ? Qt::AlignLeft : Qt::AlignHCenter, m_groups[group]);
+        made->setObjectName(areTasks ? "task" : offered.tips.empty() ? "choice" : "try");
+        made->setToolTip(offered.tips.empty() ? QString() : plainTip(q(offered.tips[i])));
+        made->setProperty("offer", true);
+        made->setCheckable(true);
+        // A click must not change the mark: the player decides.
+        connect(made, &QPushButton::clicked, this, &OfferList::refresh, Qt::QueuedConnection);
+        connect(made, &QPushButton::clicked, this,
+                [this, input = offered.entries[i].input] { m_player.follow(input); });
+        m_updates.emplace_back([this, made, group, i] {
+            const auto& entry = m_offers.at(group).entries.at(i);
+            made->setChecked(entry.isOn == true);
+            made->setPlainText(q(entry.text));
+        });
+        areTasks ? column.addWidget(made) : buttons.push_back(made);
+    }
+    if (!areTasks) {
+        column.addLayout(gridOf(buttons));
+    }
+}
+
+void OfferList::addSlider(std::size_t group, QBoxLayout& column, QLabel& title)
+{
+    auto* slider = new ChoiceSlider(m_groups[group]);
+    slider->setRange(0, static_cast<int>(m_offers[group].entries.size()) - 1);
     slider->setPageStep(1);
     slider->setMinimumHeight(Space::section);
-    slider->setAccessibleName(m_player.translated(offered.label));
-    m_column->addWidget(slider);
-    connect(slider, &QSlider::valueChanged, this, [this, control](int value) {
-        m_player.choose(control, static_cast<std::size_t>(value));
-    });
-    m_updates.emplace_back([this, title, slider, control] {
-        const auto& shown = m_player.offers().controls[control];
-        const auto choice = m_player.trial().chosen[control];
+    slider->setAccessibleName(title.text());
+    column.addWidget(slider);
+    connect(slider, &QSlider::valueChanged, this,
+            [this, entries = m_offers[group].entries](int value) {
+                m_player.follow(entries.at(static_cast<std::size_t>(value)).input);
+            });
+    m_updates.emplace_back([this, &title, slider, group] {
         const QSignalBlocker quiet(slider);
-        slider->setValue(static_cast<int>(choice));
-        title->setText(tr("%1: %2").arg(m_player.translated(shown.label),
-                                        m_player.translated(shown.choices[choice].label)));
-    });
-}
-
-void OfferList::addTries()
-{
-    const auto& tries = m_player.offers().tries;
-    std::vector<WrappingButton*> buttons;
-    for (std::size_t i = 0; i < tries.size(); ++i) {
-        if (tries[i].lines.empty()) {
-            continue;
+        for (int value = 0; const auto& entry : m_offers.at(group).entries) {
+            if (entry.isOn == true) {
+                slider->setValue(value);
+                title.setText(tr("%1: %2").arg(q(m_offers[group].title), q(entry.text)));
+            }
+            ++value;
         }
-        auto* made = button(m_player.translated(tries[i].button), "try", Qt::AlignHCenter);
-        made->setToolTip(plainTip(m_player.translated(tries[i].text)));
-        connect(made, &QPushButton::clicked, this, [this, i] { m_player.startTry(i); });
-        m_updates.emplace_back([this, made, i] {
-            made->setChecked(m_player.trial().mode == course::Trial::Mode::Try
-                             && m_player.trial().tried == i);
-        });
-        buttons.push_back(made);
-    }
-    if (!buttons.empty()) {
-        addTitle(tr("Try it"));
-        m_column->addLayout(gridOf(buttons));
-    }
-}
-
-void OfferList::addTasks()
-{
-    const auto& tasks = m_player.offers().tasks;
-    if (!tasks.empty()) {
-        addTitle(tasks.size() == 1 ? tr("Task") : tr("Tasks"));
-    }
-    for (std::size_t i = 0; i < tasks.size(); ++i) {
-        const auto text = m_player.translated(tasks[i].text);
-        auto* made = button(text, "task", Qt::AlignLeft);
-        connect(made, &QPushButton::clicked, this, [this, i] { m_player.startTask(i); });
-        m_updates.emplace_back([this, made, text, i] {
-            made->setChecked(m_player.trial().task == i);
-            made->setPlainText(m_player.isSolved(i) ? QStringLiteral("✓  ") + text : text);
-        });
-        m_column->addWidget(made);
-    }
+    });
 }
 
 } // namespace lightcone::lessons

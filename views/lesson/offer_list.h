@@ -35,18 +35,13 @@ signals:
 private:
     void rebuild();
     void refresh();
-    void addGroup(std::function<bool()> isShown);
-    QLabel* addTitle(const QString& title);
-    void addSwitch(std::size_t control);
-    void addSlider(std::size_t control);
-    void addTries();
-    void addTasks();
-    WrappingButton* button(const QString& text, const char* name, Qt::Alignment alignment);
+    void addButtons(std::size_t group, QBoxLayout& column);
+    void addSlider(std::size_t group, QBoxLayout& column, QLabel& title);
 
     Player& m_player;
     QBoxLayout* m_outer;
-    std::vector<QWidget*> m_groups; ///< the tries and tasks, and each control
-    QBoxLayout* m_column = nullptr; ///< of the newest group
+    std::vector<course::OfferGroup> m_offers;
+    std::vector<QWidget*> m_groups; ///< one for each of them
     WrappingButton* m_command;
     std::vector<std::function<void()>> m_updates; ///< show the state of the trial
 };

@@ -1,6 +1,5 @@
 #include "views/lesson/panel.h"
 
-#include "engine/trace/index.h"
 #include "views/lesson/load_chart.h"
 #include "views/lesson/styled.h"
 #include "views/theme/text.h"
@@ -104,12 +103,8 @@ Panel::Panel(const theme::Theme& theme, run::RunView& run, Player& player, QWidg
             [this] { m_player.phase() == Player::Phase::Over ? goOn() : emit nextWanted(); });
     connect(m_automatic, &QCheckBox::toggled, &player, &Player::setAutomatic);
     connect(m_explore, &QPushButton::clicked, this, [this] { leaveStory(m_player, m_run); });
-    connect(m_choices, &Choices::chosen, this, [this](int index) {
-        const auto* line = m_player.line();
-        if (line != nullptr && static_cast<std::size_t>(index) < line->choices.size()) {
-            m_player.answer(line->choices[static_cast<std::size_t>(index)]);
-        }
-    });
+    connect(m_choices, &Choices::chosen, this,
+            [this](int index) { m_player.follow("answer " + std::to_string(index)); });
     connect(m_more, &QLabel::linkActivated, this, &Panel::follow);
     connect(&player, &Player::changed, this, &Panel::refresh);
     connect(&player, &Player::offersChanged, this, [this] { m_typos = m_player.typos(); });
@@ -159,15 +154,9 @@ void Panel::build()
     column->addWidget(m_offerScroll);
     buildButtons(*column);
     // The numbers choose an answer wherever the focus is, except in text fields.
-    for (int number = 1; number <= 9; ++number) {
-        auto* key = new QShortcut(QKeySequence(Qt::Key_0 + number), this);
-        connect(key, &QShortcut::activated, m_choices,
-                [this, number] { m_choices->choose(number); });
-        m_numbers.push_back(key);
-        auto* letter = new QShortcut(QKeySequence(Qt::Key_A + number - 1), this);
-        connect(letter, &QShortcut::activated, m_choices,
-                [this, number] { m_choices->chooseLetter(number - 1); });
-        m_numbers.push_back(letter);
+    for (const char name : std::string_view("0123456789ABCDEFGHI")) {
+        connect(m_numbers.emplace_back(new QShortcut(QKeySequence(name), this)),
+                &QShortcut::activated, m_choices, [this, name] { m_choices->press(name); });
     }
 }
 
@@ -265,17 +254,8 @@ void Panel::refresh()
     if (mine && (focus == m_continue || m_player.asksNow() != m_choices->isVisible())) {
         setFocus(Qt::OtherFocusReason);
     }
-    const auto* line = m_player.line();
-    if (m_player.phase() == Player::Phase::Trying) {
-        showPage(trialPage());
-    } else if (m_player.phase() == Player::Phase::Over) {
-        showPage(endPage());
-    } else if (m_player.isReturning()) {
-        // The page stays until the lesson's branch is there.
-    } else if (line != nullptr && m_player.stop()->kind == Stop::Kind::Verdict) {
-        showPage(verdictPage(*line));
-    } else {
-        showPage(textPage());
+    if (!m_player.isReturning()) { // the page stays until the lesson's branch is there
+        showPage(page());
     }
     refreshButtons();
     if (mine && window()->focusWidget() == this) {
@@ -334,7 +314,7 @@ void Panel::showPage(const Page& page)
     m_choices->show(page.choices);
     m_choices->setVisible(!page.choices.isEmpty());
     showRequests(page.requests);
-    showIfAny(*m_more, page.more + paperOf(page.text) + warnings());
+    showIfAny(*m_more, page.more + warnings());
     if (!page.past) {
         say(page.choices.isEmpty() ? page.text
                                    : page.text + QLatin1Char(' ')
@@ -358,23 +338,12 @@ void Panel::showRequests(const QStringList& labels)
         auto* made = new WrappingButton(text, Qt::AlignHCenter, m_requests);
         made->setProperty("offer", true);
         connect(made, &QPushButton::clicked, this, [this, index = buttons.size()] {
-            if (const auto task = m_player.trial().task) {
-                send(m_player.offers().tasks[*task].buttons.at(index).lines);
-            }
+            m_player.follow("taskButton " + std::to_string(index));
         });
         buttons.push_back(made);
     }
     m_requests->setLayout(gridOf(buttons));
     m_requests->layout()->setContentsMargins(0, 0, 0, 0);
-}
-
-/// The first act may begin a branch at the cursor. The others follow it there.
-void Panel::send(const std::vector<std::string>& lines)
-{
-    auto at = m_run.cursor().event();
-    for (const auto& line : lines) {
-        m_run.act(line, std::exchange(at, trace::newestEvent));
-    }
 }
 
 /// Tells a new text to screen readers, and scrolls to it.
@@ -409,7 +378,9 @@ void Panel::arrange()
     for (int round = 0; round < 4; ++round) {
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     }
-    const QWidget* first = m_given->isVisible() && !m_requests->isVisible() ? m_given : m_text;
+    const QWidget* first = m_given->isVisible() && !m_requests->isVisible() ? m_given
+        : m_right->isVisible()                                              ? m_right
+                                                                            : m_text;
     const QWidget* last = m_choices->isVisible() ? static_cast<QWidget*>(m_choices) : m_text;
     const int hidden = last->geometry().bottom() + 1 - m_scroll->viewport()->height();
     m_scroll->verticalScrollBar()->setValue(hidden > 0 ? first->y() : 0);
@@ -419,28 +390,15 @@ void Panel::follow(const QString& link)
 {
     if (link == QStringLiteral("event") && m_player.stop() != nullptr) {
         emit eventWanted(m_player.stop()->at);
-    } else if (link == QStringLiteral("refusal")) {
-        m_player.peek(m_player.refusal());
-    } else if (link == QStringLiteral("now")) {
-        m_player.peek({});
     } else if (link == QStringLiteral("start")) {
         emit againWanted();
     } else if (link == QStringLiteral("twin")) {
         emit twinWanted();
-    } else if (link == QStringLiteral("hint")) {
-        m_player.showHint();
-    } else if (link == QStringLiteral("solution")) {
-        m_player.showSolution();
-    } else if (link == QStringLiteral("task") && m_player.trial().task) {
-        m_player.startTask(*m_player.trial().task);
-    } else if (link.startsWith(QStringLiteral("send:")) && m_player.trial().task) {
-        const auto requests = requestsOf(m_player.offers().tasks[*m_player.trial().task]);
-        if (const auto index = link.mid(5).toULongLong(); index < requests.size()) {
-            send({requests[index]});
+    } else {
+        m_player.follow(link.toStdString());
+        if (m_player.asksNow()) {
+            takeFocus();
         }
-    } else if (link.startsWith(QStringLiteral("again:"))) {
-        m_player.askAgain(link.mid(6).toULongLong());
-        takeFocus();
     }
 }
 
@@ -452,8 +410,10 @@ QString Panel::emphasised(const QString& text) const
         return shown;
     }
     const auto colour = m_theme.colour(Ink::Cursor).name();
-    for (const auto node : m_player.focus().nodes) {
-        const auto name = nameOf(node).toHtmlEscaped();
+    for (const auto node : m_player.machine().named()) {
+        const auto name =
+            q(course::shownName(m_run.trace()->about(), node, m_player.pictureWords()))
+                .toHtmlEscaped();
         // "server 1" can begin a sentence, but the word "a" is not the node A.
         const auto capital = name.left(1).toUpper() + name.mid(1);
         const QRegularExpression word(

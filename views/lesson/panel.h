@@ -65,7 +65,7 @@ private:
         QString earlier{}; ///< muted: the text before, or what is being tried
         QString given{}; ///< the person's answer, or how a task stands
         const char* givenKind = "lessonAnswer";
-        QString right{}; ///< the right answer, if it was another
+        QString right{}; ///< the right answer, or that a task is solved
         QString text{};
         bool past = false; ///< the picture has moved on from it
         QStringList choices{};
@@ -80,7 +80,6 @@ private:
     void refreshButtons();
     void showPage(const Page& page);
     void showRequests(const QStringList& labels);
-    void send(const std::vector<std::string>& lines);
     void say(const QString& text);
     void arrange();
     void press();
@@ -88,21 +87,10 @@ private:
     [[nodiscard]] QString emphasised(const QString& text) const;
 
     // panel_pages.cpp
-    [[nodiscard]] Page textPage() const;
-    [[nodiscard]] Page verdictPage(const session::LineResult& line) const;
-    [[nodiscard]] Page endPage() const;
-    [[nodiscard]] Page trialPage() const;
-    [[nodiscard]] Page taskPage(const scenario::Task& task) const;
-    /// The hint. A task without buttons gets a link for each request of its solution.
-    [[nodiscard]] QString hintOf(const scenario::Task& task) const;
-    [[nodiscard]] QString earlierText() const;
-    [[nodiscard]] QString refusalLink() const;
-    /// Names the protocol's paper, if the text cites a section of it.
-    [[nodiscard]] QString paperOf(const QString& text) const;
+    [[nodiscard]] Page page() const;
+    void draw(const course::Entry&, const course::Column&, Page&) const;
     [[nodiscard]] QString warnings() const;
-    [[nodiscard]] QString nameOf(NodeId node) const;
     [[nodiscard]] QString howToAct() const;
-    static std::vector<std::string> requestsOf(const scenario::Task& task);
 
     const theme::Theme& m_theme;
     run::RunView& m_run;

@@ -1,6 +1,8 @@
 #include "views/lesson/player.h"
 
+#include "engine/trace/index.h"
 #include "views/run/staged_run.h"
+#include "views/run/wording.h"
 #include "views/theme/text.h"
 
 #include <QScopedValueRollback>
@@ -76,6 +78,24 @@ QString Player::translated(const std::string& text) const
     return q(words().translate(text));
 }
 
+picture::Words Player::pictureWords() const
+{
+    picture::Words words;
+    run::Wording::translate(words, m_run.trace() ? m_run.trace()->about().card.id : std::string());
+    return words.staged(m_run.staging());
+}
+
+void Player::follow(const std::string& wanted)
+{
+    setMoves(!m_theme.reducedMotion());
+    const auto acts = course::follow(*this, wanted);
+    executeOutput();
+    // The first act may begin a branch at the cursor. The others follow it there.
+    for (auto at = m_sharedCursor.event(); const auto& line : acts) {
+        m_run.act(line, std::exchange(at, trace::newestEvent));
+    }
+}
+
 void Player::takeOver(const Player& old)
 {
     for (const auto* sender :
@@ -100,6 +120,9 @@ void Player::look()
     const auto& cursor = m_sharedCursor;
     input(&Machine::see, m_run.snapshot(),
           course::LessonCursor{cursor.event(), cursor.instant(), cursor.followsEnd()});
+    if (std::exchange(m_selected, cursor.node()) != cursor.node()) {
+        input(&Machine::holdStill);
+    }
 }
 
 void Player::executeOutput()
@@ -123,7 +146,7 @@ void Player::executeOutput()
             start(std::move(job));
         }
     }
-    const int interval = isOnItsWay() ? frameInterval : readingInterval;
+    const int interval = isOnItsWay() || isRepeating() ? frameInterval : readingInterval;
     if (!needsTime()) {
         m_timer.stop();
     } else if (!m_timer.isActive() || m_timer.interval() != interval) {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/course/machine.h"
+#include "engine/course/column.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
@@ -39,6 +39,12 @@ public:
 
     /// Goes on in place of the player of a replaced window.
     void takeOver(const Player& old);
+
+    [[nodiscard]] const Machine& machine() const { return *this; }
+    /// Those of the pictures, with their stage.
+    [[nodiscard]] picture::Words pictureWords() const;
+    /// Does what an entry of the column says.
+    void follow(const std::string& wanted);
 
     void tell() { input(&Machine::tell); }
     void skipTo(const course::Bookmark& to) { input(&Machine::skipTo, to); }
@@ -89,6 +95,7 @@ public:
     using Machine::refusal;
     using Machine::scenario;
     using Machine::score;
+    using Machine::setRepeats;
     using Machine::skipping;
     using Machine::stop;
     using Machine::story;
@@ -127,6 +134,7 @@ private:
     run::RunView& m_run;
     const session::Session* m_session = nullptr; ///< only to tell it from the next one
     const scenario::Offers* m_offers = nullptr; ///< likewise
+    NodeId m_selected{};
     bool m_executes = false; ///< what the run and the cursor signal now is the machine's own doing
     QTimer m_timer;
     QElapsedTimer m_sinceTick;

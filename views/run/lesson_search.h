@@ -1,5 +1,7 @@
 #pragma once
 
+#include "engine/course/search.h"
+
 #include <QString>
 #include <QStringList>
 
@@ -13,20 +15,17 @@ struct Findable
     QString summary{};
     QStringList topics{};
     bool core = false;
+    QString file{};
 
     /// From any type that has these members.
-    static Findable of(const auto& lesson)
+    static Findable of(const auto& lesson, const QString& file)
     {
-        return {lesson.title, lesson.englishTitle, lesson.summary, lesson.topics, lesson.core};
+        return {lesson.title,  lesson.englishTitle, lesson.summary,
+                lesson.topics, lesson.core,         file};
     }
 };
 
-/// From this rank on, the typed words are exactly a lesson's topic or title, or its path's title.
-constexpr int exactRank = 80;
-
-/// How well a lesson of the path with that title answers what a person has typed: zero if not at
-/// all. Case, hyphens, plurals and words such as "and" do not matter. Core lessons rank a little
-/// higher. Of equal ranks, the earlier lesson should be shown first.
+/// course::rankOf() for a lesson of the path with that title. It reads each file once.
 int rankOf(const QString& typed, const Findable& lesson, const QString& path);
 
 /// Whether the text has Chinese characters.

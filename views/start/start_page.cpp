@@ -412,7 +412,8 @@ void StartPage::showFound()
     std::vector<Hit> hits;
     for (const auto& path : m_paths) {
         for (const auto& lesson : path.lessons) {
-            if (const int rank = run::rankOf(typed, run::Findable::of(lesson), path.title);
+            if (const int rank =
+                    run::rankOf(typed, run::Findable::of(lesson, lesson.file), path.title);
                 rank > 0 && !lesson.borrowed) {
                 hits.push_back({rank, &lesson, &path});
             }

@@ -1,7 +1,7 @@
+#include "engine/course/node_menu.h"
 #include "engine/describe/text.h"
 #include "engine/picture/drawing/label.h"
 #include "engine/picture/drawing/staging.h"
-#include "engine/picture/topology/offers.h"
 #include "views/run/glossary.h"
 #include "views/run/system_words.h"
 #include "views/run/wording.h"
@@ -21,29 +21,12 @@ namespace lightcone::topology {
 using picture::Subject;
 using run::Wording;
 
-namespace {
-
-/// The protocol's own requests speak of roles, so a lesson that hides those has none.
-std::vector<picture::NodeOffer> shownOffers(const run::RunView& run, NodeId node)
-{
-    const auto& staging = run.staging();
-    return run.state() && (!staging || staging->roles.all)
-        ? picture::offersOf(run.trace()->about(), *run.state(), node)
-        : std::vector<picture::NodeOffer>();
-}
-
-std::vector<acts::OfferedAct> offeredActs(acts::Menu group, const acts::MenuTarget& target,
-                                          const run::RunView& run)
-{
-    return offeredIn(group, target, acts::Surface::Window,
-                     run::Glossary::of(run.trace()->about().card.id).get());
-}
-
-} // namespace
+using NodeGroup = course::MenuGroup::Kind;
 
 void Topology::offer(QMenu& menu, acts::Menu group, const acts::MenuTarget& target)
 {
-    for (const auto& each : offeredActs(group, target, m_run)) {
+    for (const auto& each : offeredIn(group, target, acts::Surface::Window,
+                                      run::Glossary::of(m_run.trace()->about().card.id).get())) {
         offer(menu, q(each.label), each.line);
     }
 }
@@ -60,24 +43,6 @@ void Topology::offer(QMenu& menu, const QString& text, const std::string& line)
     }
     connect(action, &QAction::triggered, this,
             run::onThisTrace(m_run, [this, line] { act(line); }));
-}
-
-void Topology::addClockAndDisk(QMenu& menu, NodeId node)
-{
-    const auto called = name(node);
-    auto* clock = menu.addMenu(tr("Clock"));
-    clock->setToolTipsVisible(true);
-    offer(*clock, acts::Menu::Clock, {called});
-    clock->addSeparator();
-    connect(clock->addAction(tr("Set…")), &QAction::triggered, this,
-            [this, node] { emit clockWanted(node); });
-    auto* disk = menu.addMenu(tr("Disk"));
-    disk->setToolTipsVisible(true);
-    offer(*disk, acts::Menu::Disk, {called});
-    disk->addSeparator();
-    connect(disk->addAction(tr("Set…")), &QAction::triggered, this,
-            [this, node] { emit diskWanted(node); });
-    menu.addSeparator();
 }
 
 void Topology::makeNodeBar()
@@ -98,20 +63,16 @@ void Topology::placeNodeBar()
     const auto* card = node && !isClient(node) && offersFaults() ? m_layout->find(node) : nullptr;
     const auto* known = card != nullptr ? m_run.state()->node(node) : nullptr;
     std::vector<NodeBar::Entry> entries;
-    const auto add = [&](const QString& text, const std::string& line) {
-        if (!m_run.whyNot(line, m_cursor.event())) {
-            entries.push_back({text, q(line)});
-        }
-    };
     // An open question hides the fields that decide it, and the offers would tell them.
     if (known != nullptr && m_covered.empty()) {
-        for (const auto& each :
-             offeredActs(acts::Menu::NodeBar, {name(node), known->life}, m_run)) {
-            add(q(each.label), each.line);
-        }
-        const auto& about = m_run.trace()->about();
-        for (const auto& each : shownOffers(m_run, node)) {
-            add(Wording::said(about, each.words), each.line);
+        for (const auto& group :
+             course::nodeMenuOf(m_run.trace()->about(), *m_run.state(), node, options().words)) {
+            for (const auto& [line, label] : group.acts) {
+                if ((group.kind == NodeGroup::Bar || group.kind == NodeGroup::Protocol)
+                    && !m_run.whyNot(line, m_cursor.event())) {
+                    entries.push_back({q(label), q(line)});
+                }
+            }
         }
     }
     if (card == nullptr || entries.empty()) {
@@ -143,27 +104,31 @@ QMenu* Topology::nodeMenu(NodeId node)
         return menu;
     }
     const auto& state = m_run.state();
-    const auto* known = state ? state->node(node) : nullptr;
-    const auto life = known != nullptr ? known->life : trace::Life::NotStarted;
-    offer(*menu, acts::Menu::Life, {called, life, shownName(node).toStdString()});
-    menu->addSeparator();
     const auto& about = m_run.trace()->about();
-    for (const auto& each :
-         m_covered.empty() ? shownOffers(m_run, node) : std::vector<picture::NodeOffer>()) {
-        offer(*menu, plainEntry(Wording::said(about, each.words)), each.line);
-    }
-    menu->addSeparator();
-    offer(*menu, acts::Menu::Node, {called});
-    menu->addSeparator();
-    if (m_run.can().simulate) {
-        addClockAndDisk(*menu, node);
+    const trace::ClusterState none{};
+    for (const auto& group :
+         course::nodeMenuOf(about, state ? *state : none, node, options().words)) {
+        const bool hasDialog = group.kind == NodeGroup::Clock || group.kind == NodeGroup::Disk;
+        if (group.acts.empty() || group.kind == NodeGroup::Bar
+            || (hasDialog && !m_run.can().simulate)
+            || (group.kind == NodeGroup::Protocol && !m_covered.empty())) {
+            continue;
+        }
+        auto* part = group.title.empty() ? menu : menu->addMenu(q(group.title));
+        part->setToolTipsVisible(true);
+        for (const auto& [line, label] : group.acts) {
+            offer(*part, plainEntry(q(label)), line);
+        }
+        part->addSeparator();
+        if (hasDialog) {
+            connect(part->addAction(tr("Set…")), &QAction::triggered, this,
+                    [this, node, kind = group.kind] {
+                        emit kind == NodeGroup::Clock ? clockWanted(node) : diskWanted(node);
+                    });
+        }
     }
     if (const auto& requests = about.card.requests; !requests.empty()) {
-        const auto& sample = requests.front().sample;
-        const auto line = "request " + sample + " to " + called;
-        if (!m_run.staging()) { // the sample is not in the words of the lesson
-            offer(*menu, tr("Request %1").arg(QString::fromStdString(sample)), line);
-        }
+        const auto line = "request " + requests.front().sample + " to " + called;
         auto* other = menu->addAction(tr("Send a request…"));
         other->setEnabled(!m_run.whyNot(line, m_cursor.event()));
         connect(other, &QAction::triggered, this, [this, node] { emit requestWanted(node); });

@@ -114,7 +114,6 @@ private:
     [[nodiscard]] bool offersFaults() const;
     void makeNodeBar();
     void placeNodeBar();
-    void addClockAndDisk(QMenu& menu, NodeId node);
     void act(const std::string& line);
     void zoomAround(QPointF at, double by);
     [[nodiscard]] QPointF whole(QPointF seen) const;

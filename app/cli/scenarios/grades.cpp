@@ -40,9 +40,16 @@ Words sessionFilesIn(const Words& paths, const std::string& lesson)
         for (fs::recursive_directory_iterator entry(path, error), end; !error && entry != end;
              entry.increment(error)) {
             const auto name = entry->path().string();
-            if (std::error_code ignored; name.ends_with(".scenario")
-                && entry->is_regular_file(ignored) && !isSameFile(name, lesson)) {
+            if (std::error_code ignored; entry->is_directory(ignored) || isSameFile(name, lesson)) {
+                continue;
+            }
+            if (std::error_code ignored;
+                name.ends_with(".scenario") && entry->is_regular_file(ignored)) {
                 found.push_back(name);
+            } else {
+                std::cerr << fmt::format(
+                    "lightcone-cli: {}: warning: not graded, because it is no .scenario file\n",
+                    describe::printableLine(name));
             }
         }
         if (error || found.empty()) {
@@ -170,6 +177,8 @@ private:
         switch (grade.is) {
         case TaskGrade::Is::NotTried:
             return "nothing was done after the lesson's end";
+        case TaskGrade::Is::AfterTry:
+            return "the run continues a try";
         case TaskGrade::Is::OtherRun:
             return "this is not the lesson's run";
         case TaskGrade::Is::NotSolved:

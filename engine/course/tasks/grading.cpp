@@ -88,8 +88,8 @@ bool isBetterGrade(const TaskGrade& one, const TaskGrade& other, std::size_t tas
 }
 
 Result<void> gradeBranch(LessonDriver& driver, const scenario::Scenario& lesson,
-                         const StudentBranch& branch, std::vector<TaskGrade>& grades,
-                         const Progress& work)
+                         const StudentBranch& branch, std::size_t place,
+                         std::vector<TaskGrade>& grades, const Progress& work)
 {
     const auto variation = variationFor(lesson, branch, work);
     for (std::size_t i = 0; i < grades.size(); ++i) {
@@ -103,15 +103,20 @@ Result<void> gradeBranch(LessonDriver& driver, const scenario::Scenario& lesson,
             grade->is = TaskGrade::Is::SolutionShown;
         } else if (!branch.solutionsShown.empty()) {
             continue;
+        } else if (branch.continuesTry) {
+            *grade = {TaskGrade::Is::AfterTry};
         } else if (!solved && branch.isOtherRun) {
             grade->is = TaskGrade::Is::OtherRun;
         }
         grade->branch = branch.name;
+        grade->place = place;
+        const auto placeOfSolution = isShown ? place : grades[i].placeOfSolution;
         const bool sawSolution = grades[i].sawSolution || isShown;
         if (isBetterGrade(*grade, grades[i], i)) {
             grades[i] = std::move(*grade);
         }
         grades[i].sawSolution = sawSolution;
+        grades[i].placeOfSolution = placeOfSolution;
     }
     return {};
 }
@@ -137,7 +142,7 @@ void takeAnswers(const scenario::Plan& lesson, const scenario::Plan& branch,
         const auto* asked = line < branch.lines.size()
             ? script::statementOf<scenario::Ask>(branch.lines[line])
             : nullptr;
-        if (asked == nullptr) {
+        if (asked == nullptr || answer.empty()) { // a jump passes a question without an answer
             continue;
         }
         auto place = static_cast<std::size_t>(std::ranges::find(own, asked) - own.begin());
@@ -187,8 +192,10 @@ Result<Grades> grade(const scenario::PlanPtr& lesson, std::string_view session,
         belongs = true;
         takeAnswers(*lesson, *branch.plan, grades.answers);
         const auto read = studentBranchOf(branch, *lesson, *choices);
-        const auto done = read ? gradeBranch(driver, lesson->scenario, *read, grades.tasks, work)
-                               : Result<void>();
+        const auto place = static_cast<std::size_t>(&branch - branches->data());
+        const auto done = read
+            ? gradeBranch(driver, lesson->scenario, *read, place, grades.tasks, work)
+            : Result<void>();
         if (!done) {
             return done.error();
         }
@@ -199,6 +206,35 @@ Result<Grades> grade(const scenario::PlanPtr& lesson, std::string_view session,
                      file};
     }
     return grades;
+}
+
+std::string begunAgain(const scenario::Plan& lesson, std::string_view session, const Grades& grades)
+{
+    session::SavedMarks marks;
+    auto given = grades.answers.begin();
+    for (std::size_t i = 0; i < lesson.lines.size() && given != grades.answers.end(); ++i) {
+        if (script::statementOf<scenario::Ask>(lesson.lines[i]) != nullptr) {
+            if (const auto& answer = (given++)->answer) {
+                marks.answers[i] = *answer;
+            }
+        }
+    }
+    // The answers have a branch of their own, because an act ends the lines of the one that is
+    // told.
+    std::vector<session::SavedBranch> kept{
+        {"answers", 0, {}, false, withMarks(lesson.scenario.text, marks)}};
+    const auto all = session::readBranches(session, {});
+    for (std::size_t i = 0; all && i < all->size(); ++i) {
+        const auto decides = [i](const TaskGrade& each) {
+            return (each.is != TaskGrade::Is::NotTried && each.place == i)
+                || (each.sawSolution && each.placeOfSolution == i);
+        };
+        if (std::ranges::any_of(grades.tasks, decides)) {
+            kept.push_back({(*all)[i].name, 1, {}, false, (*all)[i].scenario});
+        }
+    }
+    kept.push_back({"lesson", 1, {}, true, lesson.scenario.text});
+    return sessionText(kept);
 }
 
 } // namespace lightcone::course

@@ -16,18 +16,20 @@ namespace lightcone::course {
 struct TaskGrade
 {
     /// From the worst to the best. A session gets the best of its branches.
-    enum class Is : std::uint8_t { NotTried, OtherRun, NotSolved, SolutionShown, Solved };
+    enum class Is : std::uint8_t { NotTried, AfterTry, OtherRun, NotSolved, SolutionShown, Solved };
     Is is = Is::NotTried;
     std::string branch{}; ///< its name may be empty
     TaskStatus status{}; ///< in the teacher's run
     Instant at{}; ///< of the event of the status
     bool sawSolution = false; ///< in any branch
+    std::size_t place = 0; ///< of the branch in the session
+    std::size_t placeOfSolution = 0;
 };
 
 struct AnswerGrade
 {
     std::string question;
-    std::optional<std::string> answer{}; ///< the student's
+    std::optional<std::string> answer{}; ///< the student's first one
     std::optional<bool> isRight{}; ///< nothing without an answer, or if none is the right one
 };
 
@@ -45,5 +47,9 @@ std::vector<AnswerGrade> questionsOf(const scenario::Plan&);
 /// from the lesson's end. The session's own goals and lines decide nothing.
 Result<Grades> grade(const scenario::PlanPtr& lesson, std::string_view session,
                      const std::string& file, const Progress& = {});
+
+/// A session that stands at the lesson's beginning, and gets the same grades as this one. It keeps
+/// the answers, and the branches that decide a grade.
+std::string begunAgain(const scenario::Plan& lesson, std::string_view session, const Grades&);
 
 } // namespace lightcone::course

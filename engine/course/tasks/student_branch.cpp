@@ -145,17 +145,22 @@ void readActs(StudentBranch& read, const session::RestoredBranch& branch, EventI
     read.variation.events = last.value - end.value;
 }
 
-/// The student's copy of the lesson may have other solutions than the teacher's has by now.
 /// onlyActs: a choice has turned the waits between the acts into times.
-std::set<std::size_t> solutionsIn(std::vector<Statement> added, bool onlyActs,
-                                  const scenario::Offers& teachers, const scenario::Offers& copy)
+bool playsLines(std::vector<Statement> added, bool onlyActs, const std::vector<std::string>& lines)
 {
     const auto isLeftOut = [onlyActs](const Statement& each) { return onlyActs && !isAnAct(each); };
+    auto moves = movesIn(lines);
     std::erase_if(added, isLeftOut);
+    std::erase_if(moves, isLeftOut);
+    return beginAlike(added, moves);
+}
+
+/// The student's copy of the lesson may have other solutions than the teacher's has by now.
+std::set<std::size_t> solutionsIn(const std::vector<Statement>& added, bool onlyActs,
+                                  const scenario::Offers& teachers, const scenario::Offers& copy)
+{
     const auto plays = [&](const scenario::Task& task) {
-        auto moves = movesIn(task.solution);
-        std::erase_if(moves, isLeftOut);
-        return beginAlike(added, moves);
+        return playsLines(added, onlyActs, task.solution);
     };
     std::set<std::size_t> shown;
     for (std::size_t i = 0; i < teachers.tasks.size(); ++i) {
@@ -230,6 +235,11 @@ std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch& bran
         || variationIn(lesson.scenario, {}, *branch.simulation->trace(), {}, {}).isShown) {
         read.solutionsShown =
             solutionsIn(added, isChoice, lesson.scenario.offers, plan.scenario.offers);
+        const auto plays = [&](const scenario::Try& each) {
+            return playsLines(added, isChoice, each.lines);
+        };
+        read.continuesTry = std::ranges::any_of(lesson.scenario.offers.tries, plays)
+            || std::ranges::any_of(plan.scenario.offers.tries, plays);
     }
     if (!hasActed && !isChoice && !read.isOtherRun && read.variation.settings.empty()
         && read.solutionsShown.empty()) {

@@ -18,6 +18,7 @@ struct StudentBranch
     Variation variation{}; ///< its acts name no event by its number
     Instant lessonEndsAt{};
     std::set<std::size_t> solutionsShown{}; ///< the tasks whose solution it plays or continues
+    bool continuesTry = false;
     bool isOtherRun = false; ///< its lines are not the lesson's, so only acts by hand count
 };
 

@@ -1,9 +1,7 @@
 /// What a reader can do to the run of a playable page, and what has happened in it.
-#include "engine/acts/menus.h"
+#include "engine/course/node_menu.h"
 #include "engine/episodes/focus.h"
 #include "engine/episodes/wording.h"
-#include "engine/picture/topology/offers.h"
-#include "engine/picture/topology/split.h"
 #include "engine/scenario/mistake_needs.h"
 #include "engine/web/play/page_state.h"
 
@@ -95,13 +93,6 @@ private:
                 offer(each.label, each.line);
             }
         }
-    }
-
-    [[nodiscard]] bool isCut(NodeId one, NodeId other) const
-    {
-        return std::ranges::any_of(m_state->links, [&](const trace::LinkState& link) {
-            return link.cut && std::minmax(link.from, link.to) == std::minmax(one, other);
-        });
     }
 
     /// Both have a fixed height, so that the buttons below them stay in their places.
@@ -199,7 +190,12 @@ private:
         m_blocks.push_back({"button", m_page.own("Save the session"), "save"});
         m_blocks.push_back({"file", m_page.own("Open a session"), "open"});
         m_blocks.push_back({"button", m_page.own("From the start"), "restart"});
-        if (!m_page.isLesson()) {
+        if (m_page.isLesson()) {
+            m_blocks.push_back({.kind = "list",
+                                .text = m_page.own("Forget my work…"),
+                                .input = "forget",
+                                .options = {{"all", m_page.own("Forget my answers and tasks")}}});
+        } else {
             m_blocks.push_back({"heading", m_page.own("Start with other settings")});
             m_blocks.push_back({.kind = "field",
                                 .text = m_page.own("Start with other settings"),
@@ -210,56 +206,24 @@ private:
 
     void addNodeMenu(NodeId node)
     {
-        const auto* known = m_state->node(node);
-        if (known == nullptr || isClient(node)) {
+        using Kind = course::MenuGroup::Kind;
+        if (m_state->node(node) == nullptr || isClient(node)) {
             return;
         }
-        const auto name = m_about.nameOf(node);
         m_blocks.push_back({"name", m_page.nameOf(node)});
-        offer(acts::Menu::NodeBar, {name, known->life});
         Block more{.kind = "list", .text = m_page.own("More…"), .input = "act"};
-        offer(acts::Menu::Node, {name}, &more);
-        addLinksOf(node, more);
-        // The protocol's own requests speak of roles, so a lesson that hides those has none.
-        for (const auto& each : m_staging.roles.all ? picture::offersOf(m_about, *m_state, node)
-                                                    : std::vector<picture::NodeOffer>()) {
-            more.options.emplace_back(each.line, m_page.wording.told(each.words));
+        for (const auto& group :
+             course::nodeMenuOf(m_about, *m_state, node, m_page.stage.words())) {
+            for (const auto& [line, label] : group.acts) {
+                if (group.kind == Kind::Bar) {
+                    offer(label, line);
+                } else if (group.kind != Kind::Life && isPossible(line)) {
+                    more.options.emplace_back(
+                        line, group.title.empty() ? label : group.title + " ▸ " + label);
+                }
+            }
         }
-        if (const auto& requests = m_about.card.requests; !requests.empty()) {
-            more.options.emplace_back("request " + requests.front().sample + " to " + name,
-                                      m_page.own("Send it “{}”", {requests.front().sample}));
-        }
-        offer(acts::Menu::Clock, {name}, &more);
-        offer(acts::Menu::Disk, {name}, &more);
-        std::erase_if(more.options, [this](const auto& each) { return !isPossible(each.first); });
         m_blocks.push_back(std::move(more));
-    }
-
-    /// All that a finger can do to links, for the keyboard.
-    void addLinksOf(NodeId node, Block& list) const
-    {
-        const auto name = m_about.nameOf(node);
-        Block pairs{};
-        for (const auto& other : m_about.members) {
-            if (other.id == node || !m_staging.shows(other.id)) {
-                continue;
-            }
-            const auto shown = m_page.nameOf(other.id);
-            const bool cut = isCut(node, other.id);
-            list.options.emplace_back(
-                fmt::format("{} {} {}", cut ? "heal" : "cut", name, other.name),
-                cut ? m_page.own("Heal the link to {}", {shown})
-                    : m_page.own("Cut the link to {}", {shown}));
-            picture::Split sides;
-            for (const auto& each : m_about.members) {
-                sides.at(each.id == node || each.id == other.id ? 0 : 1).push_back(each.id);
-            }
-            if (!sides[1].empty()) {
-                pairs.options.emplace_back(picture::partitionLine(m_about, sides),
-                                           m_page.own("Isolate together with {}", {shown}));
-            }
-        }
-        std::ranges::move(pairs.options, std::back_inserter(list.options));
     }
 
     void addLinkMenu(const Subject& link)
@@ -270,8 +234,9 @@ private:
         const auto from = m_about.nameOf(link.node);
         const auto to = m_about.nameOf(link.peer);
         m_blocks.push_back({"name", m_page.nameOf(link.node) + " – " + m_page.nameOf(link.peer)});
-        isCut(link.node, link.peer) ? offer(m_page.own("Heal"), "heal " + from + " " + to)
-                                    : offer(m_page.own("Cut"), "cut " + from + " " + to);
+        course::isCut(*m_state, link.node, link.peer)
+            ? offer(m_page.own("Heal"), "heal " + from + " " + to)
+            : offer(m_page.own("Cut"), "cut " + from + " " + to);
         if (link.kind == Subject::Kind::Flight) {
             offer(acts::Menu::Message, {fmt::format("#{}", link.event.value)});
         }

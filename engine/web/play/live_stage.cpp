@@ -105,7 +105,7 @@ Moment LiveStage::momentOf(const PageSession& session, const Choices& choices, D
     const auto& machine = session.machine();
     const auto cursor = session.cursor();
     m_wall += passed;
-    if (!session.moves() || (!session.plays() && !machine.isOnItsWay())) {
+    if (!session.moves() || (!session.plays() && !machine.isOnItsWay() && !machine.isRepeating())) {
         m_recent.clear();
     }
     std::erase_if(m_recent, [&](const auto& each) {
@@ -172,7 +172,8 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
     const Scene scene(m_trace, moment, *state, *m_index, measure, m_words,
                       m_words.staging ? m_director->gaugesAt(*state, moment.now)
                                       : std::vector<picture::Gauge>());
-    const bool stands = !session.plays() && !session.machine().isOnItsWay();
+    const bool stands =
+        !session.plays() && !session.machine().isOnItsWay() && !session.machine().isRepeating();
     m_glided += passed;
     const bool wasGliding = m_boardBefore.has_value();
     std::string changed;

@@ -62,9 +62,7 @@ Result<void> checkBranchOfPage(const session::SavedBranch& branch, std::string_v
     return {};
 }
 
-} // namespace
-
-Result<session::RestoredTree> restoreForPage(std::string_view text, std::string_view protocol)
+Result<void> checkSessionOfPage(std::string_view text, std::string_view protocol)
 {
     if (text.size() > session::mostScenarioBytes) {
         return fail("expected a session of at most 1 MiB");
@@ -82,6 +80,24 @@ Result<session::RestoredTree> restoreForPage(std::string_view text, std::string_
             return fits.error();
         }
     }
+    return {};
+}
+
+} // namespace
+
+Result<course::Grades> gradeInPage(const scenario::PlanPtr& lesson, std::string_view text)
+{
+    const auto work = cancelledAfter(2 * longestWork); // it runs each attempt twice
+    const auto fits = checkSessionOfPage(text, lesson->scenario.cluster.protocol);
+    auto grades = fits ? course::grade(lesson, text, {}, work) : fits.error();
+    return !grades && work.cancelled() ? fail(tookTooLong()) : grades;
+}
+
+Result<session::RestoredTree> restoreForPage(std::string_view text, std::string_view protocol)
+{
+    if (const auto fits = checkSessionOfPage(text, protocol); !fits) {
+        return fits.error();
+    }
     const auto work = cancelledAfter(longestWork);
     auto branches = session::restoreBranches(text, {}, work);
     if (!branches) {
@@ -98,6 +114,7 @@ PageSession::PageSession(session::RestoredTree tree)
     if (tree.opensAt && tree.opensAt < end().event) {
         m_cursor = {tree.opensAt, (*branch().trace)[tree.opensAt].at, false};
     }
+    m_machine.setRepeats(true);
     m_machine.open(m_view->snapshot);
     // Nobody tells the rest of a saved lesson, so its questions must not stop the run.
     m_core.followScript(branch().events == 0 || !m_machine.hasTexts());
@@ -130,6 +147,12 @@ void PageSession::execute(const course::LessonCommand& command)
         break;
     case Kind::StopPlayback:
         stopPlayback();
+        break;
+    case Kind::SetPace:
+        if (m_plays) {
+            giveTo(m_core, command);
+            m_core.endCommand();
+        }
         break;
     case Kind::HideAfter:
         m_limit = {command.event, command.instant};
@@ -316,21 +339,6 @@ void PageSession::setMoves(bool moves)
     m_machine.setMoves(moves);
 }
 
-void PageSession::startLesson(const std::string& scenario)
-{
-    pause();
-    if (auto source = m_view->current()->sibling(scenario)) {
-        m_machine.startOver();
-        settle();
-        m_core.followScript(true);
-        m_core.addBranch(std::move(source), m_machine.words().lesson);
-        finishCommand();
-        report();
-        m_machine.tell();
-        settle();
-    }
-}
-
 void PageSession::jumpTo(std::size_t stop)
 {
     using Phase = course::LessonMachine::Phase;
@@ -346,6 +354,10 @@ void PageSession::jumpTo(std::size_t stop)
         settle();
     }
     m_machine.setMoves(m_moves);
+    if (m_machine.phase() == Phase::Standing) {
+        m_machine.goTo(m_machine.place()); // now its movement repeats
+        settle();
+    }
 }
 
 void PageSession::seek(Instant instant)

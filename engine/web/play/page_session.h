@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/course/machine.h"
+#include "engine/course/tasks/grading.h"
 #include "engine/session/core/session_core.h"
 #include "engine/session/sources/simulated/restored.h"
 
@@ -15,6 +16,9 @@ constexpr std::uint64_t mostPageEvents = 500'000;
 /// Runs a scenario or a saved session up to where it was saved. The text may come from anybody. It
 /// must name that protocol, unless `protocol` is empty.
 Result<session::RestoredTree> restoreForPage(std::string_view text, std::string_view protocol);
+
+/// Grades a session within the limits of a page.
+Result<course::Grades> gradeInPage(const scenario::PlanPtr& lesson, std::string_view text);
 
 /// The session of a playable page, with its lesson and its cursor. It has no thread: a function
 /// returns when its work is done, and the run plays only during advance().
@@ -46,9 +50,7 @@ public:
     /// Why something could not be done, once; empty if all could.
     std::string takeProblem() { return std::exchange(m_problem, {}); }
 
-    /// Tells a lesson from its beginning, on a new branch. The other branches stay.
-    void startLesson(const std::string& scenario);
-    /// Jumps to a stop of the lesson, from 0, or to its end. Questions on the way stay unanswered.
+    /// Jumps to a stop of the lesson, from 0, or to its end. It gives no new answers.
     void jumpTo(std::size_t stop);
 
     [[nodiscard]] bool plays() const { return m_plays; }

@@ -37,6 +37,8 @@ struct PageState
         return picture::fill(wording.own(pattern), values);
     }
     [[nodiscard]] std::string nameOf(NodeId) const;
+    /// Of the open question, translated.
+    [[nodiscard]] std::vector<std::string> answers() const;
 };
 
 /// The paces that a reader can choose.
@@ -47,7 +49,8 @@ constexpr std::array<session::Pace, 4> pagePaces{session::lessonPace,
 
 // lesson_column.cpp
 /// What the lesson, a try or a task says now. A screen reader is told of each change.
-Blocks narrationOf(const PageState&);
+/// The second part has the lists of the lesson's end, which stand below the offers.
+std::pair<Blocks, Blocks> narrationOf(const PageState&);
 /// The tries, tasks, controls and mistakes that can be chosen now.
 Blocks offersOf(const PageState&);
 /// The large buttons.

@@ -1,5 +1,6 @@
 #include "engine/web/play/picture_text.h"
 
+#include "engine/course/trial_wording.h"
 #include "engine/describe/printable.h"
 #include "engine/picture/drawing/label.h"
 #include "engine/picture/drawing/staging.h"
@@ -51,8 +52,8 @@ void addPrimitive(std::string& json, const Primitive& each, double opacity)
 std::string messageInWords(const trace::Trace& trace, EventId id, const picture::Words& words)
 {
     const auto& event = trace[id];
-    return fmt::format("{} → {} {}", shownName(trace.about(), event.node, words),
-                       shownName(trace.about(), event.peer, words),
+    return fmt::format("{} → {} {}", course::shownName(trace.about(), event.node, words),
+                       course::shownName(trace.about(), event.peer, words),
                        picture::labelOf(trace, id, words).text);
 }
 
@@ -87,11 +88,14 @@ std::vector<std::string> wordsByPart(const picture::Drawing& drawing)
 std::string jsonText(std::string_view text)
 {
     std::string json = "\"";
-    for (const char c : describe::printableLine(text)) {
-        if (c == '"' || c == '\\') {
-            json += '\\';
+    while (!text.empty()) {
+        const auto line = text.substr(0, text.find('\n'));
+        text.remove_prefix(std::min(line.size() + 1, text.size()));
+        for (const char c : describe::printableLine(line)) {
+            json += c == '"' || c == '\\' ? "\\" : "";
+            json += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
         }
-        json += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
+        json += text.empty() ? "" : "\\n";
     }
     return json + '"';
 }
@@ -105,12 +109,6 @@ std::string shapesAsJson(const picture::Drawing& drawing)
         }
     }
     return "[" + json + "]";
-}
-
-std::string shownName(const trace::About& about, NodeId node, const picture::Words& words)
-{
-    const auto& names = picture::stagingOf(words).nodeNames;
-    return names.contains(node) ? names.at(node) : about.nameOf(node);
 }
 
 std::string descriptionOf(const picture::Drawing& drawing, bool isTimeline,
@@ -131,8 +129,8 @@ std::string descriptionOf(const picture::Drawing& drawing, bool isTimeline,
     for (const auto& link : state.links) {
         if (hasLinks && link.cut) {
             parts.push_back(picture::fill(words.cut,
-                                          {shownName(trace.about(), link.from, words),
-                                           shownName(trace.about(), link.to, words)}));
+                                          {course::shownName(trace.about(), link.from, words),
+                                           course::shownName(trace.about(), link.to, words)}));
         }
     }
     parts.resize(std::min(parts.size(), mostDescribedParts));

@@ -20,7 +20,4 @@ std::string shapesAsJson(const picture::Drawing&);
 std::string descriptionOf(const picture::Drawing&, bool isTimeline, const trace::Trace&,
                           const trace::ClusterState&, const picture::Words&);
 
-/// The name that the pictures give a node.
-std::string shownName(const trace::About&, NodeId, const picture::Words&);
-
 } // namespace lightcone::web

@@ -1,16 +1,17 @@
 #include "engine/web/play/player.h"
 
+#include "engine/course/column.h"
 #include "engine/scenario/load_watch.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/trace/duration_text.h"
+#include "engine/web/play/arguments.h"
 #include "engine/web/play/page_state.h"
 #include "engine/web/play/picture_text.h"
 
 #include <boost/json.hpp>
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 
 namespace lightcone::web {
@@ -30,39 +31,6 @@ constexpr double largestStage = 8192;
 /// A link begins with this, the cursor's time in microseconds after its event, and 1 if the
 /// lesson's stage lines applied.
 constexpr std::string_view linkHead = "#: link ";
-
-/// The words after an input's verb.
-struct Arguments
-{
-    std::string_view text;
-
-    /// Nothing if that word is missing, or no whole number.
-    [[nodiscard]] std::optional<int> number(std::size_t place) const
-    {
-        auto rest = text;
-        for (; place > 0 && !rest.empty(); --place) {
-            rest.remove_prefix(std::min(rest.find(' '), rest.size() - 1) + 1);
-        }
-        int value = 0;
-        const auto read = std::from_chars(rest.data(), rest.data() + rest.size(), value);
-        return read.ec == std::errc{} ? std::optional(value) : std::nullopt;
-    }
-
-    /// Nothing unless it is less than `count`.
-    [[nodiscard]] std::optional<std::size_t> index(std::size_t count, std::size_t place = 0) const
-    {
-        const auto value = number(place).value_or(-1);
-        return value >= 0 && std::cmp_less(value, count)
-            ? std::optional(static_cast<std::size_t>(value))
-            : std::nullopt;
-    }
-
-    [[nodiscard]] picture::Point point(std::size_t place) const
-    {
-        return {static_cast<double>(number(place).value_or(0)),
-                static_cast<double>(number(place + 1).value_or(0))};
-    }
-};
 
 std::string textAt(const boost::json::object& object, std::string_view key)
 {
@@ -102,7 +70,7 @@ bool PageState::isLesson() const
 
 std::string PageState::nameOf(NodeId node) const
 {
-    return shownName(session->about(), node, stage.words());
+    return course::shownName(session->about(), node, stage.words());
 }
 
 class Player::Page : PageState
@@ -115,7 +83,6 @@ public:
 private:
     // Each returns whether it knows the verb.
     bool takeForLesson(std::string_view verb, const Arguments&);
-    bool takeForOffer(std::string_view verb, const Arguments&);
     bool takeForRun(std::string_view verb, const Arguments&);
     bool takeForStage(std::string_view verb, const Arguments&);
     bool takeForKeeping(std::string_view verb, const Arguments&);
@@ -123,6 +90,8 @@ private:
 
     Result<void> begin(const std::string& text);
     void restart();
+    void resume(const std::string& work);
+    void keepWork();
     void returnToLesson();
     void playFreely();
     void showMistake(std::size_t number);
@@ -140,9 +109,13 @@ private:
     [[nodiscard]] std::string progress() const;
 
     std::string m_name; ///< of a saved session, without its extension
+    std::string m_work; ///< the student's session, as the browser keeps it
+    std::string m_kept; ///< what was achieved by then
+    bool m_isOwn = true; ///< the session is the student's work, and not that of a link
     bool m_moves = true;
     bool m_hasInput = true; ///< since the last frame
     bool m_isStarting = true; ///< no frame has been drawn
+    std::size_t m_place = 0; ///< in the story, at the last frame
     picture::Point m_tapped{};
     Duration m_sinceColumn{};
     session::StoryReader m_reader;
@@ -168,8 +141,12 @@ Result<void> Player::Page::open(const boost::json::object& opening)
     m_name = textAt(opening, "name");
     const bool isSaved = !session::readMarks(text).steps.empty();
     if (const auto begun = begin(text); !begun || isSaved) {
+        m_isOwn = false;
         choices.showsEverything = true;
         return begun;
+    }
+    if (isLesson() && lesson.lines.size() == parsed->lines.size()) {
+        resume({});
     }
     session->machine().tell();
     session->settle();
@@ -197,13 +174,46 @@ void Player::Page::restart()
     choices.showsEverything = false;
     choices.tab.reset();
     if (isLesson()) {
-        session->startLesson(lesson.text);
+        session->pause();
+        resume(m_isOwn ? session->view().asSession({}).value() : m_work);
     } else if (begin(lesson.text) && m_moves) {
         session->play();
     }
 }
 
-/// A run from a link or a file has no place in the lesson, so the lesson begins beside it.
+/// Begins the lesson with what the grader finds in the student's work.
+void Player::Page::resume(const std::string& work)
+{
+    const auto plan = scenario::prepare(lesson).value();
+    const auto grades = work.empty() ? course::Grades() : gradeInPage(plan, work);
+    const auto begun = grades ? begin(begunAgain(*plan, work, *grades)) : grades.error();
+    if (begun) {
+        session->machine().remember(*grades);
+        session->takeProblem(); // an attempt from an older lesson replays differently
+        session->machine().tell();
+        session->settle();
+        m_isOwn = true;
+    } else if (!work.empty()) {
+        resume(work != m_work ? m_work : std::string());
+        notice = own("The earlier work cannot be used: {}", {begun.error().text()});
+    }
+}
+
+/// Gives the session to the browser whenever it may get other grades than before.
+void Player::Page::keepWork()
+{
+    std::string achieved(machine().firstAnswers().size(), 'a');
+    for (std::size_t i = 0; i < machine().offers().tasks.size(); ++i) {
+        achieved += machine().isSolved(i) ? "t" : "";
+    }
+    achieved += machine().trial().mode == course::Trial::Mode::Solution ? "s" : "";
+    if (m_isOwn && machine().isNarrating() && std::exchange(m_kept, achieved) != achieved) {
+        m_work = session->view().asSession({}).value();
+        m_once += R"(,"work":)" + boost::json::serialize(boost::json::string(m_work));
+    }
+}
+
+/// A run from a link or a file has no place in the lesson, so the lesson begins again.
 void Player::Page::returnToLesson()
 {
     if (!machine().isNarrating() && isLesson()) {
@@ -249,14 +259,6 @@ bool Player::Page::takeForLesson(std::string_view verb, const Arguments& argumen
     } else if (verb == "step" && isLesson()) {
         returnToLesson();
         session->jumpTo(static_cast<std::size_t>(std::max(arguments.number(0).value_or(1), 1) - 1));
-    } else if (verb == "answer" && telling.asksNow()) {
-        if (const auto choice = arguments.index(telling.line()->choices.size())) {
-            telling.answer(std::string(telling.line()->choices[*choice]));
-        }
-    } else if (verb == "askAgain") {
-        telling.askAgain(arguments.index(telling.lines().size()).value_or(0));
-    } else if (verb == "refusal") {
-        telling.peek(telling.peeked() ? EventId{} : telling.refusal());
     } else if (verb == "automatic") {
         telling.setAutomatic(!telling.isAutomatic());
     } else if (verb == "restart") {
@@ -265,35 +267,6 @@ bool Player::Page::takeForLesson(std::string_view verb, const Arguments& argumen
         playFreely();
     } else if (verb == "leave") {
         m_once += R"(,"leave":true)";
-    } else {
-        return false;
-    }
-    return true;
-}
-
-bool Player::Page::takeForOffer(std::string_view verb, const Arguments& arguments)
-{
-    auto& telling = session->machine();
-    const auto& offers = telling.offers();
-    const auto task = telling.trial().task;
-    if (const auto tried = arguments.index(offers.tries.size()); verb == "try" && tried) {
-        telling.startTry(*tried);
-    } else if (verb == "task") {
-        telling.startTask(arguments.index(offers.tasks.size()).value_or(offers.tasks.size()));
-    } else if (verb == "hint") {
-        telling.showHint();
-    } else if (verb == "solution" && task && !offers.tasks[*task].solution.empty()) {
-        telling.showSolution();
-    } else if (verb == "taskButton" && task) {
-        const auto& buttons = offers.tasks[*task].buttons;
-        if (const auto button = arguments.index(buttons.size())) {
-            std::ranges::for_each(buttons[*button].lines, [this](const auto& line) { act(line); });
-        }
-    } else if (const auto control = arguments.index(offers.controls.size());
-               verb == "choose" && control) {
-        if (const auto choice = arguments.index(offers.controls[*control].choices.size(), 1)) {
-            telling.choose(*control, *choice);
-        }
     } else {
         return false;
     }
@@ -420,6 +393,8 @@ void Player::Page::openRun(std::string_view text, bool isLink)
                         : own("This file cannot be opened: {}", {why});
         return;
     }
+    m_isOwn = !isLink;
+    m_kept = "?";
     choices.showsEverything = shown.number(1) != 1;
     choices.tab = LiveStage::Picture::Nodes;
     const auto difference = session->takeProblem();
@@ -470,6 +445,12 @@ void Player::Page::save()
         notice = own("This session is larger than 1 MiB, which is the limit of a file.");
         return;
     }
+    // Free play, or an attempt at another task, may have solved a task too.
+    if (machine().isNarrating() && !machine().offers().tasks.empty() && progress() != "solved") {
+        if (const auto grades = gradeInPage(scenario::prepare(lesson).value(), text)) {
+            session->machine().remember({grades->tasks});
+        }
+    }
     m_once += R"(,"file":)"
         + boost::json::serialize(
                   boost::json::object{{"name", m_name + ".scenario"}, {"text", text}});
@@ -481,11 +462,22 @@ bool Player::Page::takeForKeeping(std::string_view verb, const Arguments& argume
         share();
     } else if (verb == "copied") {
         notice = arguments.number(0) == 1 ? own("The link is copied.")
+            : arguments.text.size() > 2   ? std::string(arguments.text.substr(2))
                                           : own("The address bar has the link.");
     } else if (verb == "save") {
         save();
     } else if (verb == "link" || verb == "open") {
         openRun(arguments.text, verb == "link");
+    } else if (verb == "work" && isLesson()) {
+        m_work = arguments.text;
+        if (m_isOwn) {
+            resume(m_work);
+        }
+    } else if (verb == "forget" && arguments.text == "all") {
+        m_work.clear();
+        m_kept = "?";
+        m_isOwn = false;
+        restart();
     } else if (verb == "settings" && !isLesson()) {
         openWithSettings(arguments.text);
     } else {
@@ -507,16 +499,21 @@ void Player::Page::press(std::string_view key)
         take(isFree() ? "stepBack" : "back", {});
     } else if (key == "Home" || key == "End") {
         take(isFree() ? "seek" : "step", {key == "Home" ? "0" : "1000"});
-    } else if (const auto number = Arguments{key}.number(0); number > 0) {
-        take("answer", {std::to_string(*number - 1)});
+    } else if (const auto choice =
+                   key.size() == 1 ? course::choiceOfKey(answers(), key[0]) : std::nullopt) {
+        take("answer", {std::to_string(*choice)});
     }
 }
 
 void Player::Page::take(std::string_view verb, const Arguments& arguments)
 {
     m_hasInput = true;
-    if (verb != "size" && verb != "motion" && verb != "drag") {
+    if (verb != "size" && verb != "motion" && verb != "drag" && !m_isStarting) {
         notice.clear();
+    }
+    if (verb == "tap" || verb == "drag" || verb == "act") {
+        session->machine().holdStill();
+        session->settle();
     }
     session->machine().setShowsEverything(choices.showsEverything);
     const auto trace = session->branch().trace;
@@ -527,8 +524,12 @@ void Player::Page::take(std::string_view verb, const Arguments& arguments)
         showMistake(*number);
     } else if (!takeForStage(verb, arguments) && !takeForRun(verb, arguments)) {
         select({});
-        std::ignore = takeForLesson(verb, arguments) || takeForOffer(verb, arguments)
-            || takeForKeeping(verb, arguments);
+        if (!takeForLesson(verb, arguments) && !takeForKeeping(verb, arguments)) {
+            const auto input =
+                fmt::format("{}{}{}", verb, arguments.text.empty() ? "" : " ", arguments.text);
+            std::ranges::for_each(follow(session->machine(), input),
+                                  [this](const auto& line) { act(line); });
+        }
     }
     session->settle();
     if (machine().isTelling() || (verb != "mistake" && session->branch().trace != trace)) {
@@ -580,9 +581,12 @@ void Player::Page::addColumn(std::string& json)
         readRun();
     }
     const auto& telling = machine();
-    const std::array<std::pair<std::string_view, Blocks>, 7> parts{
+    keepWork();
+    const auto [narration, closing] = narrationOf(*this);
+    const std::array<std::pair<std::string_view, Blocks>, 8> parts{
         {{"notice", {{"notice", notice}}},
-         {"narration", narrationOf(*this)},
+         {"narration", narration},
+         {"closing", closing},
          {"offers", offersOf(*this)},
          {"tools", toolsOf(*this)},
          {"keys", footerOf(*this)},
@@ -627,6 +631,10 @@ std::string Player::Page::frame(Duration passed)
     }
     if (machine().asksNow()) {
         select({});
+    }
+    // A new text may speak of a picture that the chosen tab hides.
+    if (machine().isTelling() && std::exchange(m_place, machine().place()) != machine().place()) {
+        choices.tab.reset();
     }
     // While a run plays, the machine reports a change at each event.
     const bool isUrgent = (session->takeChanged() && !session->plays()) || m_hasInput;

@@ -27,6 +27,7 @@ TEST(Course, IsASiteOfSmallPagesThatLinkToEachOther)
     ASSERT_EQ(writeSite(options, folder, {}).value(), names.size());
     const auto index = language::readText(folder / "index.html");
     EXPECT_NE(index.find(">时间与顺序</h2>"), std::string::npos);
+    EXPECT_NE(index.find("fill=\"var(--i"), std::string::npos) << "pictures";
     std::vector<std::uintmax_t> sizes;
     for (std::size_t i = 0; i < names.size(); ++i) {
         const auto file = folder / (names[i] + ".html");

@@ -37,7 +37,7 @@ TEST(PlayedLessons, EndWhereTheirStillsDoAndShowTheirMistakes)
             if (input.starts_with("mistake ")) {
                 reader.send(input);
                 EXPECT_THAT(reader.texts("narration"),
-                            ::testing::ContainsRegex("Broken: |The lesson expected: "));
+                            ::testing::ContainsRegex("Broken: |The story expected: "));
                 ++mistakes;
             }
         }
@@ -71,6 +71,80 @@ TEST(PlayedLessons, SurviveARandomReader)
         const auto again = restoreForPage(reader.session(), lesson.protocol);
         ASSERT_TRUE(again) << done << "\n" << again.error().text();
         EXPECT_EQ(again->problem, "") << done;
+    }
+}
+
+/// Answers, acts, tries, takes back and reloads at random, and remembers what the page has said.
+struct RandomStudent
+{
+    void move(Dice& dice)
+    {
+        static const std::vector<std::vector<std::string>> moves{
+            {"step 2", "answer 0"},
+            {"step 2", "answer 1"},
+            {"step 99", "askAgain 1", "answer 1"},
+            {"step 99", "task 0"},
+            {"step 99", "try 0"},
+            {"step 99", "free"},
+            {"step 99", "task 0", "act isolate n1", "skip"},
+            {"act isolate leader", "skip"},
+            {"act disk n2 slow=2"},
+            {"choose 0 1"},
+            {"choose 0 0"},
+            {"solution"},
+            {"skip"},
+            {"seek 300"},
+            {"undo"},
+            {"back"},
+            {"restart"}};
+        if (dice.below(6) == 0) {
+            reader = Reader(quiz());
+            send("work " + work);
+            return;
+        }
+        for (const auto& input : moves[dice.below(moves.size())]) {
+            send(input);
+        }
+    }
+
+    void send(const std::string& input)
+    {
+        if (reader.said("mode") == "asking" && input.starts_with("answer") && !wasRight) {
+            wasRight = input == "answer 1";
+        }
+        done += "; " + input.substr(0, input.find('#'));
+        reader.send(input);
+        reader.send("pause");
+        work = reader.last.contains("work") ? reader.said("work") : work;
+        sawSolved = sawSolved || reader.said("progress") == "solved";
+    }
+
+    Reader reader{quiz()};
+    std::string work; ///< in the browser's storage
+    std::string done;
+    std::optional<bool> wasRight;
+    bool sawSolved = false;
+};
+
+TEST(PlayedLessons, GiveRandomStudentsTheGradesThatTheySaw)
+{
+    for (std::uint64_t seed = 1; seed <= test::scaledSeeds(60); ++seed) {
+        Dice dice(seed);
+        RandomStudent student;
+        for (int turn = 0; turn < 14; ++turn) {
+            student.move(dice);
+        }
+        const auto saved = student.reader.session();
+        student.send("step 99");
+        SCOPED_TRACE(fmt::format("seed {}{}", seed, student.done));
+        const auto grades = course::grade(quiz().recording.run->planPtr(), saved, {}).value();
+        EXPECT_EQ(grades.tasks.at(0).is == course::TaskGrade::Is::Solved, student.sawSolved);
+        EXPECT_EQ(student.reader.said("progress") == "solved", student.sawSolved);
+        EXPECT_EQ(grades.answers.at(0).isRight, student.wasRight);
+        EXPECT_THAT(student.reader.texts("narration"),
+                    ::testing::HasSubstr(!student.wasRight       ? "That was the lesson"
+                                             : *student.wasRight ? "Every answer"
+                                                                 : "0 of 1"));
     }
 }
 

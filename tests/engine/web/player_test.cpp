@@ -36,7 +36,7 @@ course::Grades gradesOf(const std::string& saved)
 TEST(Player, TellsALessonAndJudgesItsQuestion)
 {
     for (const auto& [choice, verdict] :
-         {std::pair("n1", "You were right."), std::pair("Nobody", "You said: Nobody")}) {
+         {std::pair("n1", "Right: n1"), std::pair("Nobody", "You said: Nobody")}) {
         Reader reader(quiz());
         EXPECT_THAT(reader.texts("narration"), HasSubstr("Nobody leads. </script><b>"));
         reader.press("Continue");
@@ -66,9 +66,24 @@ TEST(Player, MovesThePicturesOnTheWayToTheNextText)
     }
     EXPECT_GT(seen.size(), 30U);
     EXPECT_THAT(reader.texts("narration"), HasSubstr("The value is stored."));
+
+    // The movement repeats under the same text, until the reader touches the picture.
+    const auto clock = reader.said("clock");
+    seen.clear();
+    for (int frame = 0; frame < 60; ++frame) {
+        reader.pass(milliseconds(100));
+        seen.insert(serialize(reader.pictures[0]));
+        EXPECT_EQ(reader.last.at("step"), 4);
+    }
+    EXPECT_GT(seen.size(), 10U);
+    reader.send("tap 1 1");
     for (int frame = 0; frame < 20; ++frame) {
         reader.pass(milliseconds(20));
     }
+    EXPECT_EQ(reader.said("clock"), clock);
+    EXPECT_EQ(reader.last.at("needsTime"), false);
+    reader.send("motion 0");
+    reader.send("step 4");
     EXPECT_EQ(reader.last.at("needsTime"), false);
 }
 
@@ -85,7 +100,7 @@ TEST(Player, ATaskThatIsSolvedInThePageIsSolvedForTheGrader)
     auto reader = atEndOfQuiz();
     reader.press("Make two nodes lead at once.");
     reader.press("Skip 1 s");
-    EXPECT_THAT(reader.texts("narration"), HasSubstr("Not solved yet"));
+    EXPECT_THAT(reader.texts("narration"), HasSubstr("Not solved yet\nStill missing"));
     EXPECT_NE(gradesOf(reader.session()).tasks.at(0).is, course::TaskGrade::Is::Solved);
     reader.send("act isolate n1");
     reader.press("Skip 1 s");
@@ -101,6 +116,53 @@ TEST(Player, ATaskThatIsSolvedInThePageIsSolvedForTheGrader)
     EXPECT_EQ(later.last.at("step"), 1);
     later.send("step 99");
     EXPECT_EQ(gradesOf(later.session()).tasks.at(0).is, course::TaskGrade::Is::Solved);
+}
+
+TEST(Player, ADigitChoosesTheAnswerThatIsThisDigit)
+{
+    Reader reader(runOf("cluster raft\nask \"How many?\" choices \"3\" | \"4\" | \"5\"\n"));
+    reader.send("key 1");
+    EXPECT_EQ(reader.said("mode"), "asking");
+    reader.send("key 3");
+    EXPECT_THAT(reader.session(), HasSubstr("#: answer 0 3\n"));
+}
+
+TEST(Player, ALinkIsNobodysWorkAndWorkCanBeForgotten)
+{
+    auto reader = atEndOfQuiz();
+    for (const auto* input : {"task 0", "act isolate n1", "skip"}) {
+        reader.send(input);
+    }
+    const auto progressAfter = [](const std::vector<std::string>& inputs) {
+        Reader other(quiz());
+        std::ranges::for_each(inputs, [&](const auto& each) { other.send(each); });
+        return other.said("progress");
+    };
+    const auto work = "work " + reader.said("work");
+    EXPECT_EQ(progressAfter({"link " + reader.link(), "back"}), "");
+    EXPECT_EQ(progressAfter({work, "link " + inFreePlay().link(), "back"}), "solved");
+    EXPECT_EQ(progressAfter({work, "forget all"}), "");
+    EXPECT_EQ(progressAfter({"work cluster paxos", "step 99"}), "read");
+}
+
+TEST(Player, HurriesWhileAStepMustHold)
+{
+    PageSession page(restoreForPage("# T\n# task: T.\n#   goal: n1.crashed\n#   for: 2000s\n"
+                                    "cluster raft\nrun 1s\nsay \"Go.\"\n",
+                                    {})
+                         .value());
+    page.jumpTo(9);
+    page.machine().startTask(0);
+    page.settle();
+    for (const auto& [act, pace] :
+         {std::pair("crash n1", 500.0), std::pair("restart n1", session::lessonPace.factor)}) {
+        page.act(act);
+        for (int frame = 0; frame < 4; ++frame) {
+            page.advance(milliseconds(250));
+        }
+        EXPECT_EQ(page.view().snapshot.pace.factor, pace);
+        EXPECT_EQ(page.machine().held().has_value(), pace > 1);
+    }
 }
 
 TEST(Player, ATaskSuggestsNoCrashAndLeadsToTheNextLesson)
@@ -305,7 +367,7 @@ TEST(Player, HasAllItsWordsInChinese)
             ++count;
         }
     }
-    EXPECT_GT(count, 80);
+    EXPECT_GT(count, 50);
 }
 
 TEST(Player, HasTheWordsOfTasksAndControlsInChinese)
@@ -313,7 +375,9 @@ TEST(Player, HasTheWordsOfTasksAndControlsInChinese)
     auto source = quiz();
     source.language = "zh_CN";
     const auto phrases = Wording::of(source, "raft").value().pictures.phrases;
-    const auto code = language::readText(LIGHTCONE_SOURCE_DIR "/engine/course/trial_wording.cpp");
+    const auto code = language::readText(LIGHTCONE_SOURCE_DIR "/engine/course/trial_wording.cpp")
+        + language::readText(LIGHTCONE_SOURCE_DIR "/engine/course/column.cpp")
+        + language::readText(LIGHTCONE_SOURCE_DIR "/engine/course/node_menu.cpp");
     const std::regex pattern(R"re("((?:[A-Z]|\{[a-z])[^"\n]*)")re");
     int count = 0;
     for (std::sregex_iterator each(code.begin(), code.end(), pattern), end; each != end; ++each) {

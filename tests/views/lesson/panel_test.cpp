@@ -196,9 +196,9 @@ TEST(AnswerKeys, AreLettersWhereAnswersBeginWithNumbers)
     const QSignalSpy chosen(&choices, &Choices::chosen);
     choices.show({"5: the last one counts", "70"});
     EXPECT_EQ(choices.findChildren<QPushButton*>().back()->text(), "B   70");
-    choices.choose(1);
-    choices.chooseLetter(2);
-    choices.chooseLetter(1);
+    choices.press('1');
+    choices.press('C');
+    choices.press('B');
     ASSERT_EQ(chosen.size(), 1);
     EXPECT_EQ(chosen.front().front().toInt(), 1);
 }

@@ -45,7 +45,7 @@ TEST(Story, CountsAnswersThatWereDecided)
     EXPECT_EQ(score.decided, 2U);
     EXPECT_EQ(score.right, 1U);
     EXPECT_EQ(score.wrong, std::vector<std::size_t>{1});
-    EXPECT_EQ(scoreOf(lines, {{1, "n1"}}).right, 2U) << "the second try counts";
+    EXPECT_EQ(scoreOf(lines, {{1, "n1"}}).right, 2U);
 }
 
 TEST(Story, SkippedTimeHasTwoDigits)
@@ -138,7 +138,7 @@ TEST_F(Told, QuestionCanBeTriedAgainWithoutSeeingWhatCame)
     skip();
     EXPECT_EQ(player.stop()->kind, Stop::Kind::Verdict);
     EXPECT_EQ(player.given(1), "n1");
-    EXPECT_EQ(player.score().right, 1U);
+    EXPECT_EQ(player.score().right, 0U) << "the first answer counts";
     EXPECT_EQ(run.events(), end);
 }
 

@@ -99,6 +99,22 @@ TEST_F(Topics, EachTermOfTheTextbooksFindsItsLessonFirst)
     }
 }
 
+TEST_F(Topics, SomeOfTheWordsOrTheNarrationFindALessonToo)
+{
+    MainWindow window({theme, cursor, run, transport, settings, services});
+    window.startPage().refresh();
+    auto& page = window.startPage().page();
+    const auto firstFor = [&](const char* typed) {
+        page.search().setText(typed);
+        const auto* first = page.lessons().topLevelItem(0);
+        return first != nullptr ? first->data(0, Qt::UserRole).toString() : QString();
+    };
+    EXPECT_EQ(firstFor("CAP theorem"), firstFor("CAP"));
+    EXPECT_EQ(firstFor("saga pattern"), firstFor("Saga"));
+    EXPECT_EQ(firstFor("state machine replication"), firstFor("log replication"));
+    EXPECT_TRUE(firstFor("Garcia-Molina").contains("/saga/"));
+}
+
 TEST_F(Topics, ALessonOfTwoPathsLeadsOnInThePathThatWasChosen)
 {
     const auto shelves = services.shelves("en");

@@ -399,7 +399,7 @@ TEST_F(TryingWindow, TheRequestsOfATaskAreSentWithAClick)
     ASSERT_TRUE(comesToSay("Send “put y 2”"));
     EXPECT_EQ(label("put y 2")->text().count("put y 2"), 1);
     EXPECT_NE(label("Set the traffic: rate=1/s"), nullptr);
-    follow("send:0");
+    follow("send 0");
     EXPECT_TRUE(comesToSay("✓  Solved"));
 }
 

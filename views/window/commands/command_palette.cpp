@@ -74,13 +74,16 @@ private:
 };
 
 /// The best first.
-enum class Match : std::uint8_t { WholeName, Topic, PartOfName, Lesson, Letters };
+enum class Match : std::uint8_t { WholeName, Topic, PartOfName, Lesson, Letters, Mention };
 
 /// Smaller is better.
 std::optional<std::pair<Match, int>> matchOf(const QString& typed, const Command& command)
 {
     if (const int rank = command.rank ? command.rank(typed) : 0; rank > 0) {
-        return std::pair(rank >= run::exactRank ? Match::Topic : Match::Lesson, -rank);
+        return std::pair(rank >= course::exactRank       ? Match::Topic
+                             : rank >= course::clearRank ? Match::Lesson
+                                                         : Match::Mention,
+                         -rank);
     }
     auto score = fuzzyScore(typed, command.text);
     if (!score) {

@@ -288,9 +288,8 @@ std::vector<Command> MainWindow::commands()
                  shelf.title,
                  {},
                  [this, path = item.path] { open(path); },
-                 [item = run::Findable::of(item), path = shelf.title](const QString& typed) {
-                     return run::rankOf(typed, item, path);
-                 }});
+                 [item = run::Findable::of(item, item.path), path = shelf.title](
+                     const QString& typed) { return run::rankOf(typed, item, path); }});
         }
     }
     return commands;

@@ -157,6 +157,7 @@ void LessonStage::setPath(const QString& path)
         ? lessonCard(m_shared.services.shelves(QLocale().name()), path, m_player.scenario(),
                      translation, m_shared.settings.followedPath)
         : lessons::LessonCard{};
+    m_player.setRepeats(m_lesson.number > 0);
     m_panel->setLesson(m_lesson);
 }
 

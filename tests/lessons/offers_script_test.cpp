@@ -106,9 +106,9 @@ TEST(Offers, AChoiceKeepsTheArrivalsAndTheTime)
                                  "load loop=open rate=50/s\nrun 200ms\nsay \"Done.\"\n");
     const auto lesson = recordScenario(plan).value();
     const auto arrivals = [&](std::size_t choice) {
-        const auto text =
-            scenarioOf(plan->scenario, {lesson.run->last(), lesson.run->now()},
-                       course::withChoice({}, plan->scenario.offers.controls.at(0), choice));
+        const auto text = course::scenarioOf(
+            plan->scenario, {lesson.run->last(), lesson.run->now()},
+            course::withChoice({}, plan->scenario.offers.controls.at(0), choice));
         const auto run = recordScenario(planOfText(text)).value();
         EXPECT_EQ(run.run->now(), lesson.run->now() + Duration(1));
         EXPECT_EQ(run.run->plan().scenario.offers.controls.size(), 1U);

@@ -70,7 +70,7 @@ TEST_P(StagedPictures, KeepTheirLastStageUnderEachSettingOfAControl)
         for (const auto& choice : control.choices) {
             const course::Variation chosen{{{control.setting, choice.value}}};
             EXPECT_TRUE(control.setting.empty()
-                        || lastStageOf(session::scenarioOf(lesson, {}, chosen))
+                        || lastStageOf(course::scenarioOf(lesson, {}, chosen))
                             == lastStageOf(lesson.text))
                 << control.setting << "=" << choice.value;
         }

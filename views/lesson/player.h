@@ -51,7 +51,6 @@ public:
     void goOn() { input(&Machine::goOn); }
     void goBack() { input(&Machine::goBack); }
     void goTo(std::size_t stop) { input(&Machine::goTo, stop); }
-    void peek(EventId event) { input(&Machine::peek, event); }
     void answer(const std::string& choice) { input(&Machine::answer, choice); }
     void askAgain(std::size_t line) { input(&Machine::askAgain, line); }
     void explore() { input(&Machine::explore); }
@@ -59,14 +58,6 @@ public:
     void playOn(bool plays = true) { input(&Machine::playOn, plays); }
     void startOver() { input(&Machine::startOver); }
     void setAutomatic(bool automatic) { input(&Machine::setAutomatic, automatic); }
-    void startTry(std::size_t index) { input(&Machine::startTry, index); }
-    void startTask(std::size_t index) { input(&Machine::startTask, index); }
-    void showSolution() { input(&Machine::showSolution); }
-    void showHint() { input(&Machine::showHint); }
-    void choose(std::size_t control, std::size_t choice)
-    {
-        input(&Machine::choose, control, choice);
-    }
 
     using Machine::asksNow;
     using Machine::bookmark;
@@ -76,13 +67,10 @@ public:
     using Machine::hasEnded;
     using Machine::hasLeftScript;
     using Machine::hasTexts;
-    using Machine::hasTryFailed;
     using Machine::isAutomatic;
     using Machine::isNarrating;
-    using Machine::isOffered;
     using Machine::isOnItsWay;
     using Machine::isReturning;
-    using Machine::isSolved;
     using Machine::isTelling;
     using Machine::line;
     using Machine::lines;
@@ -92,7 +80,6 @@ public:
     using Machine::phase;
     using Machine::place;
     using Machine::read;
-    using Machine::refusal;
     using Machine::scenario;
     using Machine::score;
     using Machine::setRepeats;

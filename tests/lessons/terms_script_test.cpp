@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-/// The first three lessons of each path draw no term of the protocol before a text has used it.
+/// The first three lessons of each path are for beginners: short steps, and no unexplained terms.
 namespace lightcone::picture {
 namespace {
 
@@ -198,6 +198,24 @@ TEST_P(FirstLessons, DrawNoTermBeforeATextHasUsedIt)
             ADD_FAILURE() << "'" << term << "' in " << where;
         }
     }
+}
+
+TEST_P(FirstLessons, HaveShortSteps)
+{
+    const auto lessons = firstLessonsOfPaths().at(GetParam());
+    std::ptrdiff_t steps = 0;
+    std::ptrdiff_t allWords = 0;
+    for (const auto& name : lessons) {
+        const StagedLesson lesson(name, false);
+        for (const auto& step : lesson.texts) {
+            const auto words = std::ranges::count(step.text, ' ') + 1;
+            EXPECT_LE(words, 22) << name << ": " << step.text;
+            allWords += words;
+            ++steps;
+        }
+    }
+    EXPECT_GT(steps, 0);
+    EXPECT_LE(allWords, 14 * steps) << "more than 14 words a step on average";
 }
 
 INSTANTIATE_TEST_SUITE_P(Shipped, FirstLessons, testing::ValuesIn(allPathNames()),

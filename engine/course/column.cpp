@@ -379,7 +379,7 @@ std::vector<std::string> follow(LessonMachine& machine, std::string_view input)
     std::istringstream(std::string(input)) >> verb >> index >> choice;
     if (verb == "answer" && machine.asksNow() && index < machine.line()->choices.size()) {
         machine.answer(std::string(machine.line()->choices[index]));
-    } else if (verb == "askAgain") {
+    } else if (verb == "askAgain" && machine.given(index)) {
         machine.askAgain(index);
     } else if (verb == "refusal" || verb == "now") {
         machine.peek(verb == "now" ? EventId{} : machine.refusal());

@@ -242,19 +242,22 @@ void LessonMachine::waitForStep()
     }
 }
 
-/// At the pace of lessons, two seconds of heartbeats take most of a minute. A pace that the reader
-/// has chosen stays.
+/// At the pace of lessons, two seconds of heartbeats take most of a minute.
 void LessonMachine::hurry()
 {
+    using session::Pace;
+    m_hurries = m_hurries && m_snapshot.running;
     const bool holds = m_trial.status.holdsSince.has_value();
-    if (!m_plays || m_waits || !m_snapshot.running) {
+    if (!m_plays || m_waits || !m_snapshot.running || holds == m_hurries) {
         return;
     }
-    if (m_snapshot.pace == session::lessonPace ? holds : m_hurries && !holds) {
-        m_hurries = holds;
-        const auto seconds = std::chrono::duration<double>(m_trial.status.holdsFor).count();
-        const session::Pace quick{session::Pace::Kind::Scaled, std::max(seconds / 4, 0.125)};
-        send({.kind = Command::SetPace, .pace = holds ? quick : session::lessonPace});
+    const auto seconds = std::chrono::duration<double>(m_trial.status.holdsFor).count();
+    const Pace quick{Pace::Kind::Scaled, std::max(seconds / 4, 0.125)};
+    if (!holds) {
+        send({Command::StartPlayback}); // at the reader's pace again
+    } else if (m_snapshot.pace.kind == quick.kind && m_snapshot.pace.factor < quick.factor) {
+        m_hurries = true;
+        send({.kind = Command::SetPace, .pace = quick});
     }
 }
 
@@ -320,7 +323,6 @@ void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outc
     if (status.state == TaskStatus::State::Solved && m_trial.task) {
         playOn(false);
         send({Command::StopPlayback});
-        m_hurries = false;
         if (m_solved.insert(*m_trial.task).second) {
             // The grader needs this run, which an undo or the next choice would take away.
             send({.kind = Command::Fork,

@@ -32,6 +32,7 @@ Instant LessonMachine::timeOf(EventId event) const
 void LessonMachine::send(LessonCommand command)
 {
     m_waits = m_waits || command.kind < Command::StartPlayback;
+    m_hurries = m_hurries && command.kind != Command::StartPlayback;
     m_output.commands.push_back(std::move(command));
 }
 

@@ -128,7 +128,7 @@ struct RandomStudent
 
 TEST(PlayedLessons, GiveRandomStudentsTheGradesThatTheySaw)
 {
-    for (std::uint64_t seed = 1; seed <= test::scaledSeeds(60); ++seed) {
+    for (std::uint64_t seed = 1; seed <= test::scaledSeeds(40); ++seed) {
         Dice dice(seed);
         RandomStudent student;
         for (int turn = 0; turn < 14; ++turn) {

@@ -154,14 +154,13 @@ TEST(Player, HurriesWhileAStepMustHold)
     page.jumpTo(9);
     page.machine().startTask(0);
     page.settle();
-    for (const auto& [act, pace] :
-         {std::pair("crash n1", 500.0), std::pair("restart n1", session::lessonPace.factor)}) {
+    for (const auto& [act, holds] : {std::pair("crash n1", true), std::pair("restart n1", false)}) {
         page.act(act);
         for (int frame = 0; frame < 4; ++frame) {
             page.advance(milliseconds(250));
         }
-        EXPECT_EQ(page.view().snapshot.pace.factor, pace);
-        EXPECT_EQ(page.machine().held().has_value(), pace > 1);
+        EXPECT_EQ(page.view().snapshot.pace.factor == 500, holds);
+        EXPECT_EQ(page.machine().held().has_value(), holds);
     }
 }
 

@@ -220,7 +220,7 @@ let shownStep = 0;
 function showColumn({parts = {}, mode, step, progress, menuAt: [middle, above, below]}) {
     const [column, menu, focused] = [element("column"), element("menu"), document.activeElement];
     const beginning = () =>
-        `${element("notice").textContent} ${element("narration").firstChild?.textContent}`;
+        `${element("notice").textContent} ${element("narration").querySelector(".text")?.textContent}`;
     const verdict = () => element("narration").querySelector(".answer, .wrong, .standing + .bar");
     const [before, hadMenu, hadVerdict] = [beginning(), menu.textContent, verdict()];
     Object.entries(parts).forEach(([name, blocks]) => fillPart(element(name), blocks));

@@ -44,7 +44,8 @@ void addFigures(Blocks& blocks, const course::ComparedChoices& compared)
 
 course::ColumnHost hostOf(const PageState& page)
 {
-    course::ColumnHost host{.words = page.stage.words(), .plays = page.session->plays()};
+    course::ColumnHost host{page.stage.words()};
+    host.plays = true; // a text that changed at each pause would move the tools below it
     for (const auto& text : page.lesson.learned) {
         host.learned.push_back(page.wording.told(text));
     }

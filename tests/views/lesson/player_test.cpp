@@ -41,11 +41,11 @@ TEST(Story, CountsAnswersThatWereDecided)
     auto open = right;
     open.decidedAt = {};
     const Story::Lines lines{right, wrong, open, sayLine(9, "b", EventId(9))};
-    const auto score = scoreOf(lines, {});
+    const auto score = course::scoreOf(lines, {});
     EXPECT_EQ(score.decided, 2U);
     EXPECT_EQ(score.right, 1U);
     EXPECT_EQ(score.wrong, std::vector<std::size_t>{1});
-    EXPECT_EQ(scoreOf(lines, {{1, "n1"}}).right, 2U);
+    EXPECT_EQ(course::scoreOf(lines, {{1, "n1"}}).right, 2U);
 }
 
 TEST(Story, SkippedTimeHasTwoDigits)

@@ -84,7 +84,10 @@ std::array<Rect, 4> LiveStage::placesFor(const trace::About& about, const Choice
     const double needed = band + (sharesHeight || (isNarrow && wanted.size() > 1) ? 420 : 300);
     const double room = choices.height - (m_tabs.empty() ? 0 : tabsHeight);
 
-    m_scale = std::clamp(room / needed, 0.5, 1.0);
+    // A narrow timeline drops the earlier messages, of which a lesson's text may speak.
+    const bool tellsByTimeline = staged.isAlone() && staged.timelinePicture;
+    m_scale =
+        std::clamp(std::min(room / needed, tellsByTimeline ? choices.width / 560 : 1), 0.5, 1.0);
     const double width = std::floor(choices.width / m_scale);
     const double height = std::max(std::floor(room / m_scale) - band, 0.0);
     const double upper = sharesHeight ? std::round(height * 0.55)

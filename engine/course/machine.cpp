@@ -4,8 +4,10 @@
 
 #include "engine/course/tasks/grading.h"
 #include "engine/lesson/refusal.h"
+#include "engine/scenario/stage_director.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace lightcone::course {
@@ -280,8 +282,16 @@ void LessonMachine::prepareRepeat()
     if (!m_repeats || m_automatic || m_phase != Phase::Standing || m_place == 0 || !m_moves) {
         return;
     }
-    // The event after the earlier text already has this step's stage.
-    const EventId from(shownAt(m_story.stops()[m_place - 1].at).value + 1);
+    auto from = shownAt(m_story.stops()[m_place - 1].at);
+    scenario::StageDirector director(branch().trace);
+    const auto picturesAt = [&](EventId event) {
+        const auto staged = director.stagingAt(event);
+        const auto all = staged ? *staged : picture::Staging();
+        return std::tuple(all.nodesPicture, all.boardPicture, all.timelinePicture, all.board);
+    };
+    if (const auto earlier = picturesAt(from); earlier != picturesAt(here())) {
+        ++from.value; // the next event has this step's pictures
+    }
     if (from < here() && here().value - from.value <= mostRepeated
         && timeOf(from) < timeOf(here())) {
         m_shown.repeat = pacingOf(from, here());

@@ -7,8 +7,8 @@
 
 namespace lightcone::lessons {
 
+using course::ComparedFigure;
 using picture::Ink;
-using session::ComparedFigure;
 
 namespace {
 
@@ -17,7 +17,7 @@ constexpr double mostDots = 30;
 class Comparison
 {
 public:
-    Comparison(const session::ComparedChoices& compared, const theme::Theme& theme)
+    Comparison(const course::ComparedChoices& compared, const theme::Theme& theme)
         : m_compared(compared)
         , m_theme(theme)
     {
@@ -77,16 +77,7 @@ private:
                 .arg(QString::number(*whole > mostDots / 2 ? 9 : 15), colour(ink), dots(value),
                      colour(Ink::Line), dots(*whole - value));
         }
-        const auto share = value > 0 ? std::max(std::llround(100 * value / figure.most), 1LL) : 0;
-        const auto cell = [this](long long percent, Ink fill) {
-            return percent <= 0
-                ? QString()
-                : QStringLiteral(
-                      R"(<td width="%1%" bgcolor="%2" style="font-size:6px">&nbsp;</td>)")
-                      .arg(QString::number(percent), colour(fill));
-        };
-        return QStringLiteral(R"(<table width="100%" cellspacing="0"><tr>%1%2</tr></table>)")
-            .arg(cell(share, ink), cell(100 - share, Ink::Line));
+        return barOf(value > 0 ? value / figure.most : 0, ink, m_theme);
     }
 
     [[nodiscard]] QString bars() const
@@ -112,16 +103,29 @@ private:
         return html;
     }
 
-    const session::ComparedChoices& m_compared;
+    const course::ComparedChoices& m_compared;
     const theme::Theme& m_theme;
 };
 
 } // namespace
 
-QString comparisonOf(const std::optional<session::ComparedChoices>& compared,
+QString comparisonOf(const std::optional<course::ComparedChoices>& compared,
                      const theme::Theme& theme)
 {
     return compared ? Comparison(*compared, theme).html() : QString();
+}
+
+QString barOf(double share, Ink ink, const theme::Theme& theme)
+{
+    const auto filled = share > 0 ? std::max(std::llround(100 * share), 1LL) : 0;
+    const auto cell = [&](long long percent, Ink fill) {
+        return percent <= 0
+            ? QString()
+            : QStringLiteral(R"(<td width="%1%" bgcolor="%2" style="font-size:6px">&nbsp;</td>)")
+                  .arg(QString::number(percent), theme.colour(fill).name());
+    };
+    return QStringLiteral(R"(<table width="100%" cellspacing="0"><tr>%1%2</tr></table>)")
+        .arg(cell(filled, ink), cell(100 - filled, Ink::Line));
 }
 
 } // namespace lightcone::lessons

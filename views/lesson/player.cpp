@@ -1,6 +1,8 @@
 #include "views/lesson/player.h"
 
+#include "engine/trace/index.h"
 #include "views/run/staged_run.h"
+#include "views/run/wording.h"
 #include "views/theme/text.h"
 
 #include <QScopedValueRollback>
@@ -9,7 +11,7 @@
 
 namespace lightcone::lessons {
 
-using session::LessonJob;
+using course::LessonJob;
 
 namespace {
 
@@ -65,7 +67,7 @@ void Player::setTranslate(const Translate& translate)
     };
     m_offers = nullptr;
     input(&Machine::setWords,
-          session::LessonWords{
+          course::LessonWords{
               [translate](const std::string& text) { return translate(text).toStdString(); },
               named(tr("explored")), named(tr("lesson")), named(tr("task %1")),
               named(tr("solution %1")), named(tr("%1: %2"))});
@@ -74,6 +76,24 @@ void Player::setTranslate(const Translate& translate)
 QString Player::translated(const std::string& text) const
 {
     return q(words().translate(text));
+}
+
+picture::Words Player::pictureWords() const
+{
+    picture::Words words;
+    run::Wording::translate(words, m_run.trace() ? m_run.trace()->about().card.id : std::string());
+    return words.staged(m_run.staging());
+}
+
+void Player::follow(const std::string& wanted)
+{
+    setMoves(!m_theme.reducedMotion());
+    const auto acts = course::follow(*this, wanted);
+    executeOutput();
+    // The first act may begin a branch at the cursor. The others follow it there.
+    for (auto at = m_sharedCursor.event(); const auto& line : acts) {
+        m_run.act(line, std::exchange(at, trace::newestEvent));
+    }
 }
 
 void Player::takeOver(const Player& old)
@@ -99,7 +119,10 @@ void Player::look()
     }
     const auto& cursor = m_sharedCursor;
     input(&Machine::see, m_run.snapshot(),
-          session::LessonCursor{cursor.event(), cursor.instant(), cursor.followsEnd()});
+          course::LessonCursor{cursor.event(), cursor.instant(), cursor.followsEnd()});
+    if (std::exchange(m_selected, cursor.node()) != cursor.node()) {
+        input(&Machine::holdStill);
+    }
 }
 
 void Player::executeOutput()
@@ -123,7 +146,7 @@ void Player::executeOutput()
             start(std::move(job));
         }
     }
-    const int interval = isOnItsWay() ? frameInterval : readingInterval;
+    const int interval = isOnItsWay() || isRepeating() ? frameInterval : readingInterval;
     if (!needsTime()) {
         m_timer.stop();
     } else if (!m_timer.isActive() || m_timer.interval() != interval) {
@@ -138,9 +161,9 @@ void Player::executeOutput()
     }
 }
 
-void Player::execute(const session::LessonCommand& command)
+void Player::execute(const course::LessonCommand& command)
 {
-    using Kind = session::LessonCommand::Kind;
+    using Kind = course::LessonCommand::Kind;
     switch (command.kind) {
     case Kind::StartPlayback:
         emit playWanted();

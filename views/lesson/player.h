@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/session/lesson/machine.h"
+#include "engine/course/column.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
@@ -15,19 +15,19 @@
 
 namespace lightcone::lessons {
 
-using session::rounded;
-using session::Stop;
-using session::Story;
+using course::rounded;
+using course::Stop;
+using course::Story;
 
 /// Translates a text of the scenario, or returns it unchanged.
 using Translate = std::function<QString(const std::string&)>;
 
-/// Hosts a session::LessonMachine in the window: it gives it the run, the cursor, a clock and
+/// Hosts a course::LessonMachine in the window: it gives it the run, the cursor, a clock and
 /// threads for its jobs. The machine explains the functions.
-class Player final : public QObject, private session::LessonMachine
+class Player final : public QObject, private course::LessonMachine
 {
     Q_OBJECT
-    using Machine = session::LessonMachine;
+    using Machine = course::LessonMachine;
 
 public:
     Player(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
@@ -40,12 +40,17 @@ public:
     /// Goes on in place of the player of a replaced window.
     void takeOver(const Player& old);
 
+    [[nodiscard]] const Machine& machine() const { return *this; }
+    /// Those of the pictures, with their stage.
+    [[nodiscard]] picture::Words pictureWords() const;
+    /// Does what an entry of the column says.
+    void follow(const std::string& wanted);
+
     void tell() { input(&Machine::tell); }
-    void skipTo(const session::Bookmark& to) { input(&Machine::skipTo, to); }
+    void skipTo(const course::Bookmark& to) { input(&Machine::skipTo, to); }
     void goOn() { input(&Machine::goOn); }
     void goBack() { input(&Machine::goBack); }
     void goTo(std::size_t stop) { input(&Machine::goTo, stop); }
-    void peek(EventId event) { input(&Machine::peek, event); }
     void answer(const std::string& choice) { input(&Machine::answer, choice); }
     void askAgain(std::size_t line) { input(&Machine::askAgain, line); }
     void explore() { input(&Machine::explore); }
@@ -53,14 +58,6 @@ public:
     void playOn(bool plays = true) { input(&Machine::playOn, plays); }
     void startOver() { input(&Machine::startOver); }
     void setAutomatic(bool automatic) { input(&Machine::setAutomatic, automatic); }
-    void startTry(std::size_t index) { input(&Machine::startTry, index); }
-    void startTask(std::size_t index) { input(&Machine::startTask, index); }
-    void showSolution() { input(&Machine::showSolution); }
-    void showHint() { input(&Machine::showHint); }
-    void choose(std::size_t control, std::size_t choice)
-    {
-        input(&Machine::choose, control, choice);
-    }
 
     using Machine::asksNow;
     using Machine::bookmark;
@@ -70,13 +67,10 @@ public:
     using Machine::hasEnded;
     using Machine::hasLeftScript;
     using Machine::hasTexts;
-    using Machine::hasTryFailed;
     using Machine::isAutomatic;
     using Machine::isNarrating;
-    using Machine::isOffered;
     using Machine::isOnItsWay;
     using Machine::isReturning;
-    using Machine::isSolved;
     using Machine::isTelling;
     using Machine::line;
     using Machine::lines;
@@ -86,9 +80,9 @@ public:
     using Machine::phase;
     using Machine::place;
     using Machine::read;
-    using Machine::refusal;
     using Machine::scenario;
     using Machine::score;
+    using Machine::setRepeats;
     using Machine::skipping;
     using Machine::stop;
     using Machine::story;
@@ -119,14 +113,15 @@ private:
 
     void look();
     void executeOutput();
-    void execute(const session::LessonCommand& command);
-    void start(session::LessonJob job);
+    void execute(const course::LessonCommand& command);
+    void start(course::LessonJob job);
 
     const theme::Theme& m_theme;
     theme::Cursor& m_sharedCursor;
     run::RunView& m_run;
     const session::Session* m_session = nullptr; ///< only to tell it from the next one
     const scenario::Offers* m_offers = nullptr; ///< likewise
+    NodeId m_selected{};
     bool m_executes = false; ///< what the run and the cursor signal now is the machine's own doing
     QTimer m_timer;
     QElapsedTimer m_sinceTick;

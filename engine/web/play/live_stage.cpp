@@ -84,7 +84,10 @@ std::array<Rect, 4> LiveStage::placesFor(const trace::About& about, const Choice
     const double needed = band + (sharesHeight || (isNarrow && wanted.size() > 1) ? 420 : 300);
     const double room = choices.height - (m_tabs.empty() ? 0 : tabsHeight);
 
-    m_scale = std::clamp(room / needed, 0.5, 1.0);
+    // A narrow timeline drops the earlier messages, of which a lesson's text may speak.
+    const bool tellsByTimeline = staged.isAlone() && staged.timelinePicture;
+    m_scale =
+        std::clamp(std::min(room / needed, tellsByTimeline ? choices.width / 560 : 1), 0.5, 1.0);
     const double width = std::floor(choices.width / m_scale);
     const double height = std::max(std::floor(room / m_scale) - band, 0.0);
     const double upper = sharesHeight ? std::round(height * 0.55)
@@ -105,7 +108,7 @@ Moment LiveStage::momentOf(const PageSession& session, const Choices& choices, D
     const auto& machine = session.machine();
     const auto cursor = session.cursor();
     m_wall += passed;
-    if (!session.moves() || (!session.plays() && !machine.isOnItsWay())) {
+    if (!session.moves() || (!session.plays() && !machine.isOnItsWay() && !machine.isRepeating())) {
         m_recent.clear();
     }
     std::erase_if(m_recent, [&](const auto& each) {
@@ -172,7 +175,8 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
     const Scene scene(m_trace, moment, *state, *m_index, measure, m_words,
                       m_words.staging ? m_director->gaugesAt(*state, moment.now)
                                       : std::vector<picture::Gauge>());
-    const bool stands = !session.plays() && !session.machine().isOnItsWay();
+    const bool stands =
+        !session.plays() && !session.machine().isOnItsWay() && !session.machine().isRepeating();
     m_glided += passed;
     const bool wasGliding = m_boardBefore.has_value();
     std::string changed;

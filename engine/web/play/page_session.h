@@ -1,7 +1,8 @@
 #pragma once
 
+#include "engine/course/machine.h"
+#include "engine/course/tasks/grading.h"
 #include "engine/session/core/session_core.h"
-#include "engine/session/lesson/machine.h"
 #include "engine/session/sources/simulated/restored.h"
 
 #include <string>
@@ -16,6 +17,9 @@ constexpr std::uint64_t mostPageEvents = 500'000;
 /// must name that protocol, unless `protocol` is empty.
 Result<session::RestoredTree> restoreForPage(std::string_view text, std::string_view protocol);
 
+/// Grades a session within the limits of a page.
+Result<course::Grades> gradeInPage(const scenario::PlanPtr& lesson, std::string_view text);
+
 /// The session of a playable page, with its lesson and its cursor. It has no thread: a function
 /// returns when its work is done, and the run plays only during advance().
 class PageSession
@@ -24,15 +28,15 @@ public:
     explicit PageSession(session::RestoredTree);
 
     /// Call settle() after an input to it.
-    [[nodiscard]] session::LessonMachine& machine() { return m_machine; }
-    [[nodiscard]] const session::LessonMachine& machine() const { return m_machine; }
+    [[nodiscard]] course::LessonMachine& machine() { return m_machine; }
+    [[nodiscard]] const course::LessonMachine& machine() const { return m_machine; }
     [[nodiscard]] const session::SessionView& view() const { return *m_view; }
     [[nodiscard]] const session::Branch& branch() const { return m_view->snapshot.branch(); }
     [[nodiscard]] const trace::About& about() const { return branch().trace->about(); }
 
     /// The end of the run, as far as the lesson has uncovered it.
-    [[nodiscard]] session::LessonCursor end() const;
-    [[nodiscard]] session::LessonCursor cursor() const;
+    [[nodiscard]] course::LessonCursor end() const;
+    [[nodiscard]] course::LessonCursor cursor() const;
     /// The cluster at the cursor.
     [[nodiscard]] session::StatePtr state() const;
 
@@ -46,9 +50,7 @@ public:
     /// Why something could not be done, once; empty if all could.
     std::string takeProblem() { return std::exchange(m_problem, {}); }
 
-    /// Tells a lesson from its beginning, on a new branch. The other branches stay.
-    void startLesson(const std::string& scenario);
-    /// Jumps to a stop of the lesson, from 0, or to its end. Questions on the way stay unanswered.
+    /// Jumps to a stop of the lesson, from 0, or to its end. It gives no new answers.
     void jumpTo(std::size_t stop);
 
     [[nodiscard]] bool plays() const { return m_plays; }
@@ -71,7 +73,7 @@ public:
     void act(std::string_view line);
 
 private:
-    void execute(const session::LessonCommand&);
+    void execute(const course::LessonCommand&);
     void finishCommand();
     void report();
     void runJobs();
@@ -83,10 +85,10 @@ private:
 
     session::SessionCore m_core;
     session::SessionViewPtr m_view;
-    session::LessonMachine m_machine;
-    session::LessonCursor m_cursor;
-    std::optional<session::LessonCursor> m_limit;
-    std::vector<session::LessonJob> m_jobs;
+    course::LessonMachine m_machine;
+    course::LessonCursor m_cursor;
+    std::optional<course::LessonCursor> m_limit;
+    std::vector<course::LessonJob> m_jobs;
     Duration m_sinceJobs{};
     session::Pace m_pace = session::lessonPace;
     bool m_plays = false;

@@ -205,14 +205,15 @@ private:
             m_elections.tick(m_now);
             m_rows.tick(m_now, m_analysis.requests().availability().patience());
         }
+        if (event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask) {
+            m_newestText = id;
+        }
         m_faults.see(id, event);
         const auto* request = m_analysis.see(id, event);
         m_cluster.see(id, event);
         m_service.see(id, event, request, m_rows.see(id, event, states.get()));
         if (event.kind == trace::Kind::Timer) {
             m_elections.seeTimer(id, event);
-        } else if (event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask) {
-            m_newestText = id;
         } else if (event.kind == trace::Kind::Violation) {
             seeViolation(id, event);
         } else if (event.kind == trace::Kind::Say && m_isSummarised) {

@@ -115,9 +115,9 @@ int rankOf(std::string_view typed, const std::vector<SearchTerm>& terms)
         sum += rank;
         found += rank > 0 ? 1 : 0;
     }
-    // Scattered words count half, and less if some are missing.
+    // Scattered words count half.
     return std::max(rankOfPhrase(fmt::to_string(fmt::join(words, " ")), terms),
-                    2 * found < count ? 0 : sum * found / count / count / 2);
+                    2 * found < count ? 0 : sum / count / 2);
 }
 
 } // namespace lightcone::course

@@ -50,7 +50,7 @@ function rankOf(typed, written) {
         text.replaceAll(" ", "") === phrase.replaceAll(" ", "") ? Number(whole)
             : Number(part) * Number(` ${text}`.includes(phrase < "\x80" ? ` ${phrase}` : phrase))));
     const ranks = words.map(ofPhrase).filter(Boolean);
-    const scattered = ranks.reduce((sum, each) => sum + each, 0) * ranks.length / words.length ** 2 / 2;
+    const scattered = ranks.reduce((sum, each) => sum + each, 0) / words.length / 2;
     return words.length
         && Math.max(ofPhrase(words.join(" ")), 2 * ranks.length < words.length ? 0 : Math.floor(scattered));
 }

@@ -398,7 +398,8 @@ async function play() {
     const ask = (/** @type {number} */ passed, /** @type {string} */ packed = "") => {
         const calls = [...packed ? [["openPage", element("opening").textContent]] : [],
             ...inputs.map((input) => ["takeInput", input]), ["nextFrame", "", Math.min(passed, 1000) * 1000]];
-        document.body.classList.toggle("waiting", inputs.length > 0 || document.body.dataset.mode !== "standing");
+        const onlyRepeats = inputs.length === 0 && document.body.dataset.mode === "standing";
+        document.body.classList.toggle("waiting", !onlyRepeats);
         [inputs, waits] = [[], true];
         worker.postMessage({packed, calls});
         watchdog = setTimeout(() => fail("time-out"), longestSilence);

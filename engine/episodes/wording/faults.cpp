@@ -13,7 +13,8 @@ namespace lightcone::episodes {
 Wording Narrator::fault() const
 {
     if (is(Type::Request)) {
-        return {say("You requested: {text}", {{"text", m_episode.text}}), {}, describe::Tone::Busy};
+        return {
+            say("{actor} requested: {text}", {{"text", m_episode.text}}), {}, describe::Tone::Busy};
     }
     if (m_episode.is(Type::Message, Type::Close, Type::DiskReplaced)) {
         const auto& titles = acts::cardOf(m_episode.verb).titles;
@@ -52,12 +53,12 @@ std::string Narrator::lifeTitle() const
     }
     if (is(Type::Pause)) {
         return say(m_episode.isOfNemesis ? "The nemesis paused {node}"
-                       : m_episode.act   ? "You paused {node}"
+                       : m_episode.act   ? "{actor} paused {node}"
                        : isOne()         ? "{node} is paused"
                                          : "{node} are paused");
     }
     return say(m_episode.isOfNemesis ? "The nemesis crashed {node}"
-                   : m_episode.act   ? "You crashed {node}"
+                   : m_episode.act   ? "{actor} crashed {node}"
                    : is(Type::Stop)  ? "{node} stopped"
                                      : "{node} went down");
 }
@@ -68,7 +69,7 @@ Wording Narrator::cut() const
     const bool byHand = m_episode.act && !m_episode.isOfNemesis;
     if (is(Type::Partition)) {
         if (groups.size() == 2) {
-            return {say(byHand        ? "You cut off {node}"
+            return {say(byHand        ? "{actor} cut off {node}"
                             : isOne() ? "{node} is cut off"
                                       : "{node} are cut off")};
         }
@@ -76,20 +77,21 @@ Wording Narrator::cut() const
         for (const auto& group : std::span(groups).first(std::min<std::size_t>(groups.size(), 6))) {
             sides += (sides.empty() ? "" : " | ") + names(group);
         }
-        return {say(byHand ? "You split the nodes into {sides} groups"
+        return {say(byHand ? "{actor} split the nodes into {sides} groups"
                            : "The nodes are split into {sides} groups",
                     {{"sides", std::to_string(groups.size())}}),
                 {sides + (groups.size() > 6 ? " | …" : "")}};
     }
     if (groups.size() == 2) {
-        return {say(byHand ? "You cut the link from {from} to {to}"
+        return {say(byHand ? "{actor} cut the link from {from} to {to}"
                            : "The link from {from} to {to} is cut",
                     {{"from", names(groups.front())}, {"to", names(groups.back())}})};
     }
     if (m_episode.amount == 1) {
-        return {say(byHand ? "You cut the link between {node}" : "The link between {node} is cut")};
+        return {
+            say(byHand ? "{actor} cut the link between {node}" : "The link between {node} is cut")};
     }
-    return {say(byHand ? "You cut {amount} links" : "{amount} links are cut"),
+    return {say(byHand ? "{actor} cut {amount} links" : "{amount} links are cut"),
             {say("They are between {node}.")}};
 }
 
@@ -126,22 +128,23 @@ Wording Narrator::condition() const
         return wording;
     }
     if (is(Type::Disk)) {
-        return {say(valueOf("kind") == "full"       ? "You filled the disk of {node}"
-                        : valueOf("kind") == "slow" ? "You slowed the disk of {node}: {text}"
-                                                    : "You made the disk of {node} forget: {text}",
+        return {say(valueOf("kind") == "full" ? "{actor} filled the disk of {node}"
+                        : valueOf("kind") == "slow"
+                        ? "{actor} slowed the disk of {node}: {text}"
+                        : "{actor} made the disk of {node} forget: {text}",
                     settings)};
     }
     if (is(Type::Link) && m_episode.count > 1) {
-        return {say("You changed {count} links")};
+        return {say("{actor} changed {count} links")};
     }
     if (is(Type::Link) && groups.size() == 2) {
         return {
-            say("You changed the link from {from} to {to}: {text}",
+            say("{actor} changed the link from {from} to {to}: {text}",
                 {{"from", names(groups.front())}, {"to", names(groups.back())}, {"text", text}})};
     }
-    return {say(is(Type::Clock)      ? "You changed the clock of {node}: {text}"
-                    : is(Type::Link) ? "You changed the link between {node}: {text}"
-                                     : "You changed the network: {text}",
+    return {say(is(Type::Clock)      ? "{actor} changed the clock of {node}: {text}"
+                    : is(Type::Link) ? "{actor} changed the link between {node}: {text}"
+                                     : "{actor} changed the network: {text}",
                 settings)};
 }
 
@@ -151,9 +154,9 @@ Wording Narrator::recovery() const
     const auto* pattern = is(Type::Restart) ? (isOne() ? "{node} is back" : "{node} are back")
         : is(Type::Resume)                  ? (isOne() ? "{node} runs again" : "{node} run again")
         : is(Type::Answer) ? (isOne() ? "{node} answers again" : "{node} answer again")
-        : is(Type::Join)   ? "You started {node}"
+        : is(Type::Join)   ? "{actor} started {node}"
         : is(Type::Heal) && isWhole
-        ? (m_episode.act && !m_episode.isOfNemesis ? "You healed all links"
+        ? (m_episode.act && !m_episode.isOfNemesis ? "{actor} healed all links"
                                                    : "No link is cut any more")
         : is(Type::Heal) && m_episode.amount == 1 ? "The link between {node} is healed"
         : is(Type::Heal)                          ? "{amount} links are healed"

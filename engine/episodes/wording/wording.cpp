@@ -32,12 +32,7 @@ Narrator::Narrator(const Episode& episode, const trace::About& about, const pict
 
 std::string Narrator::say(std::string_view pattern, const Places& places) const
 {
-    auto translated = m_words.said(pattern);
-    if (valueOf("actor") == "lesson") { // in each language, a pattern begins with who acted
-        if (const auto you = m_words.said("You"); translated.starts_with(you)) {
-            translated.replace(0, you.size(), m_words.said("The lesson"));
-        }
-    }
+    const auto translated = m_words.said(pattern);
     std::string_view rest = translated;
     std::string text;
     for (auto open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
@@ -73,6 +68,9 @@ std::string Narrator::place(std::string_view name, const Places& places) const
     }
     if (name == "peers" && !episode.groups.empty()) {
         return names(episode.groups.front());
+    }
+    if (name == "actor") {
+        return m_words.said(valueOf(name) == "lesson" ? "The lesson" : "You");
     }
     if (name == "duration") {
         return time(episode.to - episode.from);

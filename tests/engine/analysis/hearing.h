@@ -102,7 +102,8 @@ struct Score
 
     [[nodiscard]] bool isTrue() const { return wrongClaims == 0; }
     [[nodiscard]] bool explainsEnough() const { return explained >= lost / 100 * 95; }
-    [[nodiscard]] bool hasFewExceptions() const { return byChance <= 2 + claims / 100; }
+    /// One run on a lossy network can bring eight of them at once.
+    [[nodiscard]] bool hasFewExceptions() const { return byChance <= 8 + claims / 100; }
 
     [[nodiscard]] std::string text() const
     {

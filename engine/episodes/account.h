@@ -17,7 +17,7 @@ struct Account
 
         std::string text;
         Role role = Role::Other;
-        std::string remark{}; ///< "16 of them also met the crash of s3."
+        std::string remark{}; ///< "16 of them also count under the crash of s3."
 
         [[nodiscard]] std::string whole() const
         {

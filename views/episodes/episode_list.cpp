@@ -1,7 +1,9 @@
 #include "views/episodes/episode_list.h"
 
 #include "engine/episodes/focus.h"
+#include "engine/episodes/sharing.h"
 #include "engine/trace/capabilities.h"
+#include "views/episodes/added_costs.h"
 #include "views/episodes/episode_row.h"
 #include "views/run/local_time.h"
 #include "views/run/selection.h"
@@ -40,6 +42,7 @@ EpisodeList::EpisodeList(const theme::Theme& theme, run::RunView& run,
     , m_theme(theme)
     , m_run(run)
     , m_canUndo(std::move(canUndo))
+    , m_added(std::make_unique<AddedCosts>())
     , m_scroll(new QScrollArea(this))
     , m_list(new QVBoxLayout)
     , m_empty(new QLabel(this))
@@ -91,6 +94,8 @@ EpisodeList::EpisodeList(const theme::Theme& theme, run::RunView& run,
     connect(&run.cursor(), &theme::Cursor::changed, this, &EpisodeList::invalidate);
     refresh();
 }
+
+EpisodeList::~EpisodeList() = default;
 
 void EpisodeList::makePresent(QVBoxLayout& column)
 {
@@ -181,8 +186,56 @@ void EpisodeList::addRow()
     });
 }
 
+/// The newest first.
+std::vector<EventId> EpisodeList::actsWithJointCosts(const Story& story) const
+{
+    const auto& all = story.episodes;
+    std::vector<EventId> acts;
+    for (auto each = all.rbegin(); each != all.rend() && acts.size() < AddedCosts::mostFaults;
+         ++each) {
+        const auto sharesMeanwhile = [&](const Episode& other) {
+            return other.kind == Kind::Fault && other.from <= each->to && other.to >= each->from
+                && (!other.sharedWith.empty() || hasJointCosts(other));
+        };
+        if (each->kind == Kind::Fault && each->count == 1 && each->act
+            && std::ranges::any_of(all, sharesMeanwhile) && m_canUndo(each->act)) {
+            acts.push_back(each->act);
+        }
+    }
+    return acts;
+}
+
+/// Only while the run stands still: the figures of a playing run would always be out of date.
+std::map<EventId, std::string> EpisodeList::findDifferences(const Story* story,
+                                                            const picture::Words& words)
+{
+    const auto& snapshot = m_run.snapshot();
+    const bool stands = story != nullptr && !snapshot.running && !snapshot.question
+        && story->last.value == snapshot.branch().events
+        && story->last.value <= AddedCosts::mostEvents;
+    const auto acts = stands ? actsWithJointCosts(*story) : std::vector<EventId>();
+    m_added->ask(acts.empty() ? session::Branch{} : snapshot.branch(), acts);
+    std::map<EventId, std::string> differences;
+    if (!stands || acts.empty()) {
+        return differences;
+    }
+    if (!m_added->idle()) {
+        m_stale = true;
+        m_rest.start();
+        return differences;
+    }
+    for (const auto act : acts) {
+        if (const auto without = m_added->without(act)) {
+            differences[act] =
+                differenceText(totalCostOf(*story), *without, m_run.trace()->about(), words);
+        }
+    }
+    return differences;
+}
+
 void EpisodeList::refresh()
 {
+    using LineRole = Account::Line::Role;
     m_stale = false;
     const auto& trace = m_run.trace();
     const auto story = m_run.story();
@@ -191,6 +244,8 @@ void EpisodeList::refresh()
     const auto before =
         std::exchange(m_shown->episodes, story ? story->episodes : std::vector<Episode>());
     const auto& all = m_shown->episodes;
+    const auto differences = findDifferences(story.get(), words);
+    const bool haveChanged = std::exchange(m_shown->differences, differences) != differences;
     while (m_rows.size() > all.size()) {
         m_rows.back()->hide();
         m_list->removeWidget(m_rows.back());
@@ -201,9 +256,16 @@ void EpisodeList::refresh()
         if (i == m_rows.size()) {
             addRow();
         }
-        if (i >= before.size() || before[i] != all[i]) {
-            m_rows[i]->present(accountOf(all[i], trace->about(), words),
-                               beginningText(*trace, all[i]));
+        if (i >= before.size() || before[i] != all[i] || haveChanged) {
+            auto account = accountOf(all[i], trace->about(), words);
+            if (const auto found = differences.find(all[i].act); found != differences.end()) {
+                // The joint costs are details now.
+                for (auto& line : account.lines) {
+                    line.role = line.role == LineRole::Cost ? LineRole::Cause : line.role;
+                }
+                account.lines.insert(account.lines.begin(), {found->second, LineRole::Cost});
+            }
+            m_rows[i]->present(account, beginningText(*trace, all[i]));
         }
     }
     m_empty->setText(!trace                    ? tr("Start a new run, or drop a file here.")
@@ -241,8 +303,8 @@ void EpisodeList::showPresent(const Story* story, const picture::Words& words)
 
 std::size_t EpisodeList::currentRow() const
 {
-    const auto& [all, chosen] = *m_shown;
-    const auto found = std::ranges::find_if(all, [&event = chosen](const Episode& each) {
+    const auto& all = m_shown->episodes;
+    const auto found = std::ranges::find_if(all, [event = m_shown->chosen](const Episode& each) {
         return !each.dropped && each.event == event;
     });
     return found != all.end() ? static_cast<std::size_t>(found - all.begin()) : all.size() - 1;

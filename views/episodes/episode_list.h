@@ -18,6 +18,7 @@ class QVBoxLayout;
 
 namespace lightcone::episodes {
 
+class AddedCosts;
 class EpisodeRow;
 
 /// What has happened in the run, and how things stand at its end.
@@ -29,6 +30,7 @@ public:
     /// canUndo: whether the run can be repeated without the fault that an Act event made.
     EpisodeList(const theme::Theme& theme, run::RunView& run, std::function<bool(EventId)> canUndo,
                 QWidget* parent = nullptr);
+    ~EpisodeList() override;
 
     void showChecks(int held, int broken, int suspect);
 
@@ -52,12 +54,15 @@ private:
     struct Shown
     {
         std::vector<Episode> episodes{};
+        std::map<EventId, std::string> differences{}; ///< by act: the run without it
         EventId chosen{}; ///< Episode::event; none: the newest one is current
     };
 
     void makePresent(QVBoxLayout& column);
     void invalidate();
     void refresh();
+    [[nodiscard]] std::vector<EventId> actsWithJointCosts(const Story&) const;
+    std::map<EventId, std::string> findDifferences(const Story* story, const picture::Words& words);
     void showPresent(const Story* story, const picture::Words& words);
     void addRow();
     [[nodiscard]] std::size_t currentRow() const;
@@ -68,6 +73,7 @@ private:
     run::RunView& m_run;
     std::function<bool(EventId)> m_canUndo;
     run::OfTrace<Shown> m_shown{m_run};
+    std::unique_ptr<AddedCosts> m_added;
     std::vector<EpisodeRow*> m_rows;
     QScrollArea* m_scroll;
     QVBoxLayout* m_list;

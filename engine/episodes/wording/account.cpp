@@ -181,11 +181,6 @@ public:
         add(m_causes, LineRole::Cause);
         add(m_narrator.parts());
         add(reactions);
-        if (m_isShared && m_episode.act && trace::capabilitiesOf(m_about).seesStart
-            && !m_about.card.pictures.waits.empty()) {
-            m_lines.push_back(
-                {m_narrator.say("Only a run without it shows what it added."), LineRole::Cause});
-        }
         return {own.title, std::move(m_lines), own.tone};
     }
 
@@ -214,13 +209,14 @@ private:
         m_lines.push_back({lines.front(), LineRole::Cost});
         if (sum.joint > 0) {
             const auto* pattern = !countsRequests(sum.all) ? "It shares that with {other}."
-                : sum.joint < sum.all.count                ? "{number} of them also met {other}."
-                : sum.joint == 1                           ? "It also met {other}."
-                                                           : "All of them also met {other}.";
+                : sum.joint < sum.all.count
+                ? (sum.joint == 1 ? "1 of them also counts under {other}."
+                                  : "{number} of them also count under {other}.")
+                : sum.joint == 1 ? "It also counts under {other}."
+                                 : "All of them also count under {other}.";
             m_lines.back().remark = m_narrator.say(
                 pattern,
                 {{"number", picture::grouped(sum.joint)}, {"other", named(sum.all.sharedWith)}});
-            m_isShared = true;
         }
         add(std::span(lines).subspan(1));
         std::ranges::move(of(sum.all).reasons(m_said), std::back_inserter(m_causes));
@@ -262,7 +258,6 @@ private:
                 : "It also held up {count} requests that are counted under {other}.";
             m_lines.push_back({of(*found).say(pattern, {{"other", named(found->sharedWith)}}),
                                isAll ? LineRole::Cost : LineRole::Other});
-            m_isShared = true;
         }
     }
 
@@ -274,7 +269,6 @@ private:
     std::vector<const analysis::Cause*> m_said;
     std::vector<std::string> m_causes;
     std::vector<Account::Line> m_lines;
-    bool m_isShared = false;
 };
 
 } // namespace

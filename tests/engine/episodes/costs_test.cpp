@@ -52,7 +52,8 @@ struct ToldRequests
     std::int64_t joint = 0;
 };
 
-/// Reads "57 requests got no answer. 16 of them also met…", where `words` are "got no answer".
+/// Reads "57 requests got no answer. 16 of them also count under…", where `words` are "got no
+/// answer".
 ToldRequests toldIn(std::vector<std::string> lines, std::string_view words)
 {
     for (auto& line : lines) {
@@ -64,7 +65,8 @@ ToldRequests toldIn(std::vector<std::string> lines, std::string_view words)
         if (const auto end = line.find(" request");
             end != std::string::npos && line.find(words, end) < end + 16) {
             const auto all = numberBefore(end, 1);
-            const auto remark = std::min(line.find(" of them also met"), line.find(" also met"));
+            const auto remark =
+                std::min(line.find(" of them also count"), line.find(" also count"));
             return {all, remark != std::string::npos ? numberBefore(remark, all) : 0};
         }
     }
@@ -127,11 +129,10 @@ TEST(Costs, RefusalsThatNeedBothFaultsStandUnderBoth)
     EXPECT_EQ(endedAs(overlapping("load_balancer", "", "crash b1"), "refused"), 0);
     const auto text = textOf(overlapping("load_balancer", "cut lb1 b4", "crash b1"));
     for (const std::string other : {"the crash of b1", "the cut between lb1 and b4"}) {
-        EXPECT_THAT(
-            text,
-            ContainsRegex(
-                "b.\n +[0-9]{3} requests were refused[^\n]* (All|[0-9]{3}) of them also met "
-                + other));
+        EXPECT_THAT(text,
+                    ContainsRegex("b.\n +[0-9]{3} requests were refused[^\n]* (All|[0-9]{3}) of "
+                                  "them also count under "
+                                  + other));
     }
 }
 
@@ -151,8 +152,9 @@ TEST(Costs, ALostQuorumIsJoint)
 
 TEST(Costs, ATimeOutThatBothFaultsUsedUpIsJoint)
 {
-    EXPECT_THAT(textOf(overlapping("partitioning", "crash r1", "crash r2")),
-                ContainsRegex("1.. requests got no answer. All of them also met the crash of r2"));
+    EXPECT_THAT(
+        textOf(overlapping("partitioning", "crash r1", "crash r2")),
+        ContainsRegex("1.. requests got no answer. All of them also count under the crash of r2"));
 }
 
 TEST(Costs, AShortFaultTellsItsDelay)

@@ -41,8 +41,8 @@ TEST(EpisodeWording, EachPatternHasItsChinese)
     const std::regex isPattern(R"([a-zA-Z]{2} [a-zA-Z{]|\{[a-z]+\}.|^1 entry|^messages$)");
     const auto words = chineseWords("raft");
     std::size_t patterns = 0;
-    for (const auto* file :
-         {"account", "wording", "effects", "faults", "request", "logs", "symptoms", "causes"}) {
+    for (const auto* file : {"account", "wording", "effects", "faults", "request", "logs",
+                             "symptoms", "causes", "total_cost"}) {
         const auto source =
             readFile(fmt::format("{}/engine/episodes/wording/{}.cpp", LIGHTCONE_SOURCE_DIR, file));
         const auto code = std::regex_replace(std::regex_replace(source, comment, ""), joint, "");

@@ -75,6 +75,33 @@ TEST_F(WhatHappened, TellsAFaultWithWhatFollowed)
     EXPECT_TRUE(nowHas("Clients are served. n1 is down."));
 }
 
+TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsHasAdded)
+{
+    const auto failuresWith = [this](const std::string& faults) {
+        perform("cluster partitioning clientTimeout=200ms clientPatience=500ms clients=30\n"
+                "load loop=open rate=40/s arrivals=even keys=64\n"
+                + faults + "run 10s\n");
+        int count = 0;
+        trace::forEach(*run().trace(), EventId(1), EventId(run().events()),
+                       [&](EventId, const trace::Event& event) {
+                           count += event.kind == trace::Kind::Reply
+                                   && event.detail != static_cast<int>(node::Answer::Done)
+                               ? 1
+                               : 0;
+                       });
+        return count;
+    };
+    const std::array<std::string, 2> faults{"at 1001ms pause s1\n", "at 2001ms crash r2\n"};
+    const std::array without{failuresWith(faults[1]), failuresWith(faults[0])};
+    EXPECT_FALSE(list().rows().back()->text().contains("Without it"));
+    const auto both = failuresWith(faults[0] + faults[1]);
+    for (std::size_t i = 0; i < 2; ++i) {
+        EXPECT_THAT(list().rows().at(i + 1)->text().toStdString(),
+                    testing::HasSubstr(fmt::format(
+                        "Without it, the run has {} instead of {} failed", without.at(i), both)));
+    }
+}
+
 TEST_F(WhatHappened, TheBarOfANodeCoversNoNodeAndNoneOfItsLinks)
 {
     for (const std::string id : {"saga", "two_phase_commit", "partitioning", "load_balancer",

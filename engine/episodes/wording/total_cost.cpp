@@ -1,0 +1,62 @@
+#include "engine/episodes/total_cost.h"
+
+#include "engine/episodes/findings.h"
+#include "engine/episodes/wording/narrator.h"
+
+namespace lightcone::episodes {
+namespace {
+
+std::uint64_t waitingIn(const Episode& episode)
+{
+    auto count = episode.is(Type::Hanging) ? episode.amount : 0;
+    for (const auto& each : episode.consequences) {
+        count += waitingIn(each);
+    }
+    return count;
+}
+
+} // namespace
+
+TotalCost totalCostOf(const Story& story)
+{
+    TotalCost total;
+    for (const auto& each : story.episodes) {
+        if (each.kind != Kind::Start) {
+            total.failed += failuresIn(each.cost);
+            total.stale += each.cost.stale;
+            total.slow += each.cost.slow;
+            total.waiting += waitingIn(each);
+            total.unserved += each.cost.unserved;
+        }
+    }
+    return total;
+}
+
+std::string differenceText(const TotalCost& with, const TotalCost& without,
+                           const trace::About& about, const picture::Words& words)
+{
+    const Episode none;
+    const Narrator narrator(none, about, words);
+    std::vector<std::string> parts;
+    const auto add = [&](const char* pattern, const std::string& one, const std::string& other) {
+        if (one != other) {
+            parts.push_back(narrator.say(pattern, {{"one", one}, {"other", other}}));
+        }
+    };
+    for (const auto& [count, pattern] :
+         {std::pair(&TotalCost::failed, "{one} instead of {other} failed requests"),
+          std::pair(&TotalCost::stale, "{one} instead of {other} stale reads"),
+          std::pair(&TotalCost::slow, "{one} instead of {other} slow requests"),
+          std::pair(&TotalCost::waiting, "{one} instead of {other} waiting requests")}) {
+        add(pattern, picture::grouped(without.*count), picture::grouped(with.*count));
+    }
+    add(without.unserved == Duration::zero()    ? "no outage"
+            : with.unserved == Duration::zero() ? "{one} of outage"
+                                                : "{one} instead of {other} of outage",
+        narrator.time(without.unserved), narrator.time(with.unserved));
+    return narrator.say(parts.empty() ? "Without it, the run has as many failed and slow requests."
+                                      : "Without it, the run has {list}.",
+                        {{"list", narrator.listed(parts)}});
+}
+
+} // namespace lightcone::episodes

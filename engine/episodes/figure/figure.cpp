@@ -46,12 +46,10 @@ std::optional<RequestPick> witnessOf(const Episode& episode, const trace::Trace&
 {
     auto pick = pickOf(episode, trace.about());
     const Episode* longest = nullptr;
-    for (const auto* effects : {&episode.consequences, &episode.sharedWith}) {
-        for (const auto& each : *effects) {
-            if (each.is(Type::Outage)
-                && (longest == nullptr || each.to - each.from > longest->to - longest->from)) {
-                longest = &each;
-            }
+    for (const auto& each : episode.consequences) {
+        if (each.is(Type::Outage) && each.sharedWith.empty()
+            && (longest == nullptr || each.to - each.from > longest->to - longest->from)) {
+            longest = &each;
         }
     }
     const auto& told = longest != nullptr ? *longest : episode;

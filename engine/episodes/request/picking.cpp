@@ -40,7 +40,9 @@ auto rankOfRequest(const analysis::Analysis& facts, const analysis::Request& req
     const bool endsThere = !request.isOpen() && request.ended <= pick.to;
     // One that only waited in line shows little of a fault.
     const auto line = pick.prefersFailed ? request.begun - request.wanted : Duration::zero();
-    return std::tuple(cause && hits(cause->faults), hits(harm.faults()), hasFailed,
+    // One that met no other fault shows this one best.
+    const bool isPure = !pick.faults.empty() && std::ranges::includes(pick.faults, harm.faults());
+    return std::tuple(cause && hits(cause->faults), hits(harm.faults()), hasFailed, isPure,
                       endsThere && (hasFailed || !pick.prefersFailed), request.latency(now) - line);
 }
 
@@ -67,7 +69,7 @@ const analysis::Request* pickedRequest(const analysis::Analysis& facts, const Re
                                        Instant now)
 {
     const analysis::Request* best = nullptr;
-    std::tuple<bool, bool, bool, bool, Duration> highest;
+    std::tuple<bool, bool, bool, bool, bool, Duration> highest;
     for (const auto& each : facts.requests().all()) {
         if (!each.begin) {
             continue;

@@ -257,6 +257,19 @@ RequestStory tellRequest(const analysis::Analysis& facts, const ServiceTracker& 
                        harm.isSlow(),
                        harm.isStale,
                        harm.failure};
+    if (request.outcome == analysis::Outcome::Unknown && path.failure && harm.failure) {
+        for (const auto& each : harm.failure->obstacles) {
+            const auto meetsIt = [&](const analysis::CausePtr& cause) {
+                return cause
+                    && std::ranges::count(cause->obstacles, each.fault, &analysis::Obstacle::fault)
+                    > 0;
+            };
+            if (!meetsIt(path.failure)
+                && std::ranges::none_of(path.legs, meetsIt, &analysis::Leg::cause)) {
+                story.inherited = joined(story.inherited, causeOf(each));
+            }
+        }
+    }
     story.failure = withAllMet(story.failure, request.wanted, facts.conditions());
     addUnmarkedCauses(story, path, service, trace);
     auto involved = analysis::involvementOf(facts, request, path);

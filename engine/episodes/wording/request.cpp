@@ -41,12 +41,18 @@ public:
                                                         : Ink::Good,
                                remarks()};
         if (m_story.wentWrong()) {
-            const auto why = clause(m_story.failure);
+            const auto why = clause(ownFailure());
             wording.failure = {
                 {},
                 say(why.empty() ? "The cause is not known." : "The cause: {text}.",
                     {{"text", why}}),
                 linksTo(m_story.failure ? m_story.failure->faults : analysis::Faults{})};
+            if (m_story.inherited) {
+                append(wording.failure.text,
+                       say("Its client had changed nodes when an earlier request failed because "
+                           "{text}.",
+                           {{"text", clause(m_story.inherited)}}));
+            }
             addSequel(wording.failure);
             addRefusal(wording.failure);
         }
@@ -84,6 +90,18 @@ private:
     [[nodiscard]] std::string clause(const analysis::CausePtr& cause) const
     {
         return cause ? m_narrator.clause(*cause) : "";
+    }
+
+    [[nodiscard]] analysis::CausePtr ownFailure() const
+    {
+        if (!m_story.inherited) {
+            return m_story.failure;
+        }
+        auto own = std::make_shared<analysis::Cause>(*m_story.failure);
+        for (const auto& each : m_story.inherited->obstacles) {
+            std::erase(own->obstacles, each);
+        }
+        return own;
     }
 
     static std::string time(Duration length)

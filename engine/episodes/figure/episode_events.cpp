@@ -251,6 +251,12 @@ private:
         for (const auto id : strand.events) {
             instants.insert(m_trace[id].at);
         }
+        // The other faults of the figure begin between two gaps, and not within one.
+        for (const auto& [id, fault] : witness.faults) {
+            if (m_trace[id].at > *instants.begin() && m_trace[id].at < begin) {
+                instants.insert(m_trace[id].at);
+            }
+        }
         const auto least = std::max<Duration>(witness.latency / 12, std::chrono::milliseconds(20));
         for (auto from = instants.begin(), to = std::next(from); to != instants.end();
              from = to++) {

@@ -20,6 +20,14 @@ std::size_t lengthOf(const std::string& text, std::size_t at)
     return end - at;
 }
 
+bool joinsNumberAndUnit(std::string_view text, std::size_t blank)
+{
+    const auto rest = text.substr(blank + 1);
+    const auto unit = rest.substr(0, rest.find_first_not_of("abcdefghijklmnopqrstuvwxyz"));
+    return blank > 0 && text[blank - 1] >= '0' && text[blank - 1] <= '9'
+        && (unit == "s" || unit == "ms" || unit == "min");
+}
+
 /// Parts that no line break divides: words with the space behind them, and Chinese characters.
 /// Punctuation stays with what it follows.
 std::vector<std::string> partsOf(const std::string& text)
@@ -37,7 +45,7 @@ std::vector<std::string> partsOf(const std::string& text)
             parts.emplace_back();
         }
         parts.back() += letter;
-        open = !wide && letter != " ";
+        open = !wide && (letter != " " || joinsNumberAndUnit(text, at - 1));
     }
     return parts;
 }

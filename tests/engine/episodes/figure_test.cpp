@@ -177,6 +177,31 @@ TEST(FigureOfEpisode, ASlowBackendHasABar)
                 testing::Contains("b1 is 10 times slower"));
 }
 
+TEST(FigureOfEpisode, PrefersARequestThatMetNoOtherFault)
+{
+    const ExplainedRun run(
+        "cluster partitioning clientTimeout=200ms clientPatience=500ms clients=42\n"
+        "load loop=open rate=80/s arrivals=even keys=64\nat 1s pause s1\nat 2s crash r2\nrun 2s\n");
+    const auto strand = figuresOfRun(run).named("", "1s").value().front().strand;
+    EXPECT_EQ(std::ranges::count(strand.bars, "paused", &picture::Strand::Bar::text), 1);
+    EXPECT_EQ(std::ranges::count(strand.bars, "crashed", &picture::Strand::Bar::text), 0);
+}
+
+TEST(FigureOfEpisode, ShowsTheTimeBetweenTwoFaults)
+{
+    const ExplainedRun run("cluster load_balancer clients=242\nload loop=open rate=240/s\n"
+                           "at 1s crash b1\nat 1700ms pause b3\nrun 2s\n");
+    const auto strand = figuresOfRun(run).named("", "1s").value().front().strand;
+    EXPECT_EQ(std::ranges::count(strand.rows, "700 ms", &picture::Strand::Row::text), 1);
+}
+
+TEST(FigureOfEpisode, NoLineEndsBetweenANumberAndItsUnit)
+{
+    EXPECT_THAT(
+        picture::wrapped(picture::SvgMeasure(), "2 sagas, 0.9 s.", picture::Typeface::Ui, 12, 1),
+        testing::ElementsAre("2", "sagas,", "0.9 s."));
+}
+
 TEST(FigureOfRequest, ARetryLeavesAfterTheFirstTryWasLost)
 {
     const auto drawing =

@@ -1,5 +1,6 @@
 #include "engine/episodes/card_rows.h"
 
+#include "engine/analysis/stated_path.h"
 #include "engine/picture/drawing/meaning.h"
 
 #include <algorithm>
@@ -119,6 +120,28 @@ bool waitsForItself(WaitsFor graph, std::uint64_t owner)
         }
     }
     return false;
+}
+
+/// A state is sampled late. It has begun with the step that marked its ground, if one did since.
+void dateByMark(Episode& episode, NodeId node, node::Subject subject, const trace::Trace& trace)
+{
+    constexpr Duration betweenSamples = std::chrono::milliseconds(250);
+    const auto& marks = trace.marks();
+    for (auto i = analysis::firstMarkOfEvent(marks, episode.event); i > 0 && !subject.name.empty();
+         --i) {
+        const auto& mark = marks[i - 1];
+        const EventId step(mark.step);
+        if (trace[step].at < episode.from - betweenSamples) {
+            return;
+        }
+        if (analysis::isGround(mark.kind) && trace[step].node == node
+            && mark.subject == subject.number && marks.word(mark.subjectName) == subject.name) {
+            episode.event = step;
+            episode.evidence = {step};
+            episode.from = trace[step].at;
+            return;
+        }
+    }
 }
 
 } // namespace
@@ -518,6 +541,7 @@ void RowTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant 
             running.subject = subjectOf(row, nullptr, subject != node ? subject.value : 0);
         }
         explain(running, node, at);
+        dateByMark(running.episode, node, running.subject, m_cluster->trace());
         m_running.try_emplace({number, node, subject.value}, std::move(running));
     }
 }

@@ -1,5 +1,6 @@
 // What two overlapping faults cost under the traffic of a new run, as a reader sees it.
 #include "engine/scenario/new_run.h"
+#include "engine/trace/event_text.h"
 #include "tests/engine/analysis/plain_count.h"
 #include "tests/engine/episodes/explained_run.h"
 
@@ -140,6 +141,20 @@ TEST(Costs, AnOverloadOutlastsItsFaults)
 {
     EXPECT_THAT(textOf(overlapping("load_balancer", "request slow 10 to b2", "crash b3")),
                 HasSubstr("after these faults had ended"));
+}
+
+TEST(Costs, AnEjectionBeginsWithTheStepThatEjects)
+{
+    const auto run = overlapping("load_balancer", "crash b1", "pause b3");
+    std::set<EventId> steps;
+    trace::forEach(run.trace(), EventId(1), run.last(), [&](EventId, const trace::Event& event) {
+        if (event.kind == trace::Kind::Note && trace::textOf(event).starts_with("ejects")) {
+            steps.insert(event.cause);
+        }
+    });
+    const auto first = std::ranges::find(run.story.spells, "ejected", &Episode::label);
+    ASSERT_NE(first, run.story.spells.end());
+    EXPECT_TRUE(steps.contains(first->event));
 }
 
 TEST(Costs, ALostQuorumIsJoint)

@@ -220,6 +220,8 @@ std::vector<std::vector<NodeId>> Cluster::sides() const
     });
     if (groups.size() < 2 || static_cast<std::size_t>(count) != between) {
         groups.clear();
+    } else if (m_members.size() == 2 && trace()[cuts().front().event].node != groups[0][0]) {
+        std::swap(groups[0], groups[1]); // The act has named the node that is cut off.
     }
     return groups;
 }

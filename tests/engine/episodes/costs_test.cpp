@@ -157,6 +157,15 @@ TEST(Costs, AnEjectionBeginsWithTheStepThatEjects)
     EXPECT_TRUE(steps.contains(first->event));
 }
 
+TEST(Costs, OfTwoNodesTheIsolatedOneIsCutOff)
+{
+    for (const std::string name : {"n1", "n2"}) {
+        EXPECT_THAT(
+            textOf(ExplainedRun("cluster raft nodes=2\nat 1s isolate " + name + "\nrun 1s\n")),
+            HasSubstr("You cut off " + name));
+    }
+}
+
 TEST(Costs, ALostQuorumIsJoint)
 {
     EXPECT_THAT(

@@ -73,7 +73,8 @@ const Request* Requests::see(EventId id, const trace::Event& event)
         return nullptr;
     }
     const bool isOfClient = isClient(event.node);
-    if (!isOfClient && !(event.request && isClient(event.peer))) {
+    const bool namesSilentPeer = event.kind == Kind::Note && event.peer;
+    if (!isOfClient && !(event.request && (isClient(event.peer) || namesSilentPeer))) {
         return nullptr;
     }
     if (isOfClient && event.kind == Kind::Request) {

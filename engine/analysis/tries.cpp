@@ -118,6 +118,18 @@ CausePtr whyUnanswered(std::span<const Leg> legs, const Conditions& conditions)
                                                                           : cause;
 }
 
+/// Without marks, a refusal has the cause of the wait that it ends, if that cause still lasts.
+CausePtr whyTimedOut(std::span<const Leg> legs, const Conditions& conditions)
+{
+    const auto last = std::find_if(legs.rbegin(), legs.rend(),
+                                   [](const Leg& leg) { return leg.kind != Leg::Kind::Travel; });
+    const auto lasts = [&](EventId fault) { return conditions.lastsAt(fault, legs.back().to); };
+    return last != legs.rend() && hasObstacles(last->cause)
+            && std::ranges::all_of(last->cause->faults, lasts)
+        ? last->cause
+        : nullptr;
+}
+
 } // namespace
 
 struct Walk::Try
@@ -148,6 +160,15 @@ struct Walk::Try
     {
         return first(kind,
                      [&](EventId id, const trace::Event&) { return sendOf(trace, id) == send; });
+    }
+
+    /// The peer that the asked node has noted as silent for this request.
+    [[nodiscard]] NodeId silentPeer() const
+    {
+        const auto note = first(trace::Kind::Note, [&](EventId id, const trace::Event& event) {
+            return id < next && event.node == asked() && event.peer && !isClient(event.peer);
+        });
+        return note ? trace[note].peer : NodeId{};
     }
 
     /// The newest one up to that event: at this node, or else at any.
@@ -257,6 +278,9 @@ Path Walk::pathOf(const Request& request, Instant now)
     }
     if (!request.isOpen() && request.outcome != Outcome::Succeeded && !path.failure) {
         path.failure = whyAnswered(tries.back(), true);
+        if (!m_in.hasMarks && !hasObstacles(path.failure) && request.outcome == Outcome::Refused) {
+            path.failure = whyTimedOut(path.legs, m_in.conditions);
+        }
     }
     return path;
 }
@@ -379,8 +403,9 @@ void Walk::followUnmarked(Way& way, const Try& each, EventId arrival)
     constexpr Duration shortest = std::chrono::milliseconds(20);
     const auto& trace = m_in.trace;
     const auto home = trace[arrival].node;
+    const auto silent = each.silentPeer();
     for (auto& leg : way.legs) {
-        if (leg.kind != Leg::Kind::Unknown || leg.length() < shortest) {
+        if (leg.kind != Leg::Kind::Unknown || (leg.length() < shortest && !silent)) {
             continue;
         }
         std::set<NodeId> asked;
@@ -397,6 +422,9 @@ void Walk::followUnmarked(Way& way, const Try& each, EventId arrival)
                 asked.erase(event.peer);
             }
         });
+        if (silent) {
+            asked = {silent};
+        }
         Stall stall{{.node = home, .needed = 1, .peers = {asked.begin(), asked.end()}},
                     trace[arrival].at};
         for (const auto& member : trace.about().members) {

@@ -244,6 +244,16 @@ Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Inst
         return found;
     }
     const auto asked = cluster.trace()[request->begin].peer;
+    // A follower passes a request on to the leader that it knows. The next leader never gets it.
+    if (!request->isAnswered() && request->tries <= 1) {
+        const auto atArrival = cluster.shortage(request->begun, request->begun).cause;
+        if (analysis::hasObstacles(atArrival)) {
+            found.cause = analysis::within(
+                {.node = request->id.client, .needed = 1, .peers = {asked}, .step = request->begin},
+                atArrival);
+            return found;
+        }
+    }
     for (const auto& cut : cluster.facts().conditions().during(
              from + (to - from) / 2, from + (to - from) / 2, analysis::Condition::Kind::Cut, asked,
              cluster.leader)) {

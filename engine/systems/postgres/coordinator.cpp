@@ -76,6 +76,7 @@ private:
         std::set<NodeId> awaited{}; ///< in this round of messages
         std::string refusal{}; ///< the first reason to abort
         Done done{};
+        RequestId request{};
     };
 
     struct Forwarder
@@ -151,12 +152,30 @@ private:
                                        {shard, dataClient(m_host.loop(), contactOfShard(shard))});
         }
         free->isBusy = true;
-        free->client->ask(request, m_set.lockTimeout + m_set.voteTimeout,
-                          [this, free, done = std::move(done)](Answer how, node::PayloadPtr what) {
-                              free->isBusy = false;
-                              m_host.after(
-                                  {}, [done, how, what = std::move(what)] { done(how, what); });
-                          });
+        auto reply = [this, shard, id = m_host.request(),
+                      done = std::move(done)](Answer how, const node::PayloadPtr& what) {
+            // Only the errors of a connection begin with its address.
+            const auto* refusal = node::payloadIf<node::Refusal>(what.get());
+            if (refusal != nullptr
+                && refusal->reason.starts_with(contactOfShard(shard).address.text())) {
+                m_host.missed(id, shard);
+            }
+            done(how, what);
+        };
+        free->client->ask(
+            request, m_set.lockTimeout + m_set.voteTimeout,
+            [this, free, reply = std::move(reply)](Answer how, node::PayloadPtr what) {
+                free->isBusy = false;
+                m_host.after({}, [reply, how, what = std::move(what)] { reply(how, what); });
+            });
+    }
+
+    void takeRefusal(Transaction& transaction, NodeId shard, const SqlAnswer& answer)
+    {
+        transaction.refusal = answer.error.empty() ? "rolled back" : reasonOf(answer.code);
+        if (!answer.error.empty() && answer.code.empty()) {
+            m_host.missed(transaction.request, shard);
+        }
     }
 
     std::unique_ptr<SqlConnection> borrow(NodeId shard)
@@ -191,7 +210,8 @@ private:
             refuse(done, "the coordinator cannot write its log");
             return;
         }
-        auto& transaction = m_transactions[number] = {.done = std::move(done)};
+        auto& transaction =
+            m_transactions[number] = {.done = std::move(done), .request = m_host.request()};
         const auto add = [&](const std::string& account, std::int64_t amount) {
             auto& work = transaction.branches[shardOf(account, m_set.shards)].work;
             work.transaction = number;
@@ -213,7 +233,7 @@ private:
                  auto& transaction = m_transactions.at(number);
                  const auto next = transaction.branches.upper_bound(shard);
                  if (!answer.error.empty()) {
-                     transaction.refusal = reasonOf(answer.code);
+                     takeRefusal(transaction, shard, answer);
                      decide(number);
                  } else if (next != transaction.branches.end()) {
                      work(number, next->first);
@@ -243,7 +263,7 @@ private:
         const bool agrees = answer.error.empty() && answer.tag == "PREPARE TRANSACTION";
         transaction.branches.at(shard).part.agreed = agrees;
         if (!agrees && transaction.refusal.empty()) {
-            transaction.refusal = answer.error.empty() ? "rolled back" : reasonOf(answer.code);
+            takeRefusal(transaction, shard, answer);
         }
         if (answer.isUncertain) {
             beginSweeps();

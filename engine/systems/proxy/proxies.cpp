@@ -151,7 +151,8 @@ private:
 
     void receive(std::size_t side, BytesView bytes)
     {
-        if (!m_open) {
+        // While a fault holds up the handshake, the dialler's messages are recorded as under way.
+        if (!m_open && m_sides[1].connection) {
             m_early += bytes;
             m_sides[0].connection->setReading(m_early.size() < mostQueued);
             return;
@@ -165,6 +166,9 @@ private:
         }
         for (auto& frame : m_frames) {
             enqueue(side, std::move(frame));
+        }
+        if (!m_open) {
+            m_sides[0].connection->setReading(m_sides[0].queued < mostQueued);
         }
         pump(side);
     }

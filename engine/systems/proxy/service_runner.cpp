@@ -29,10 +29,14 @@ public:
                 end(how, std::move(what));
             }
         };
-        m_runner.after({}, [&runner = m_runner, &request, reply = std::move(reply)] {
-            runner.m_service->ask(request, reply);
-        });
+        m_runner.after({},
+                       [&runner = m_runner, &request, id = m_request, reply = std::move(reply)] {
+                           runner.m_request = id;
+                           runner.m_service->ask(request, reply);
+                       });
     }
+
+    void identify(RequestId request) override { m_request = request; }
 
     void serviceHasCrashed()
     {
@@ -59,6 +63,7 @@ private:
 
     ServiceRunner& m_runner;
     Alarm m_alarm;
+    RequestId m_request{};
     std::shared_ptr<Done> m_open;
 };
 
@@ -136,6 +141,16 @@ void ServiceRunner::changed()
 void ServiceRunner::wrote(node::PayloadPtr record, node::Sync sync)
 {
     m_around.recorder.wrote(m_id, std::move(record), sync);
+}
+
+void ServiceRunner::missed(RequestId request, NodeId peer)
+{
+    m_around.recorder.add({.node = m_id,
+                           .peer = peer,
+                           .kind = trace::Kind::Note,
+                           .request = request,
+                           .payload = node::makePayload(node::Text{
+                               "gets no answer from " + layout().of(peer).member.name})});
 }
 
 void ServiceRunner::log(std::string_view line)

@@ -48,6 +48,8 @@ public:
     void after(Duration, std::function<void()>) override;
     void changed() override;
     void wrote(node::PayloadPtr, node::Sync) override;
+    [[nodiscard]] RequestId request() const override { return m_request; }
+    void missed(RequestId, NodeId) override;
     void log(std::string_view) override;
 
 private:
@@ -55,6 +57,7 @@ private:
 
     Dependencies m_around;
     NodeId m_id;
+    RequestId m_request{};
     std::multimap<Instant, std::function<void()>> m_steps;
     std::set<Caller*> m_callers;
     std::unique_ptr<Service> m_service;

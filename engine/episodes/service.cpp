@@ -509,7 +509,15 @@ std::vector<Episode> ServiceTracker::episodesOf(const Outage& outage) const
             return std::ranges::count(each.cause.faults, part.follows) > 0;
         });
         findJointFaults(part, *m_cluster, false);
-        if (i > 0) {
+        // The cluster had not recovered from the fault before, and that one still acts.
+        if (i > 0 && m_cluster->facts().hasMarks() && from - turns[i - 1].first > 500ms
+            && m_cluster->facts().conditions().lastsAt(turns[i - 1].second,
+                                                       from + (to - from) / 2)) {
+            auto both = part.parts;
+            analysis::addFaults(both, {fault, turns[i - 1].second});
+            analysis::addFaults(part.faults, both);
+            setJoint(part, both);
+        } else if (i > 0) {
             part.values.emplace_back("part", std::to_string(i + 1));
         }
     }

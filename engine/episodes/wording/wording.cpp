@@ -218,7 +218,13 @@ std::vector<std::string> Narrator::under(const Episode& parent,
             && std::ranges::any_of(parent.consequences, covers))) {
         return {};
     }
-    if (isPatchy(m_episode, parent)) {
+    // While several faults fail a part of the requests, a short gap between successes is chance.
+    const bool isChance = is(Type::Outage) && !m_episode.open && failuresIn(parent.cost) > 2
+        && !has(Type::Elected) && !has(Type::Failover)
+        && m_episode.cost.unserved
+            < std::min<Duration>(250ms * m_episode.count, (parent.to - parent.from) / 4)
+        && hasJointCosts(parent);
+    if (isChance || isPatchy(m_episode, parent)) {
         return hasJointCosts(parent) ? std::vector<std::string>()
                                      : std::vector{say("Other requests still succeeded.")};
     }

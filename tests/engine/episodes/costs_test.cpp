@@ -166,6 +166,28 @@ TEST(Costs, OfTwoNodesTheIsolatedOneIsCutOff)
     }
 }
 
+TEST(Costs, AFaultThatStillStopsTheServiceSharesTheRestOfItsOutage)
+{
+    const ExplainedRun run("cluster replication clientTimeout=300ms clientPatience=2s clients=62\n"
+                           "load loop=open rate=30/s arrivals=even keys=8 mix=\"put:1 get:2\"\n"
+                           "at #1083 +1.035954ms pause monitor\nat #1999 +596.988us crash n1\nat "
+                           "#3417 +2.439101ms resume monitor\nrun 6s\n");
+    EXPECT_THAT(textOf(run),
+                ContainsRegex("No answers for 2.0 s[^\n]*shares that with the crash of n1.*"
+                              "No answers for 2.0 s[^\n]*shares that with the pause of monitor"));
+}
+
+TEST(Costs, AChanceGapAmongFailuresIsNotChargedToOneFault)
+{
+    const ExplainedRun run(
+        "cluster partitioning tokens=6 clientTimeout=200ms clientPatience=500ms clients=42\n"
+        "load loop=open rate=80/s arrivals=even keys=64 mix=\"put:1 get:1\"\n"
+        "at #1317 +3.256829ms crash s1\nat #5376 +115.999us isolate r2\nrun 3800ms\nrestart "
+        "s1\nrun 1s\n");
+    EXPECT_FALSE(run.story.outages.empty());
+    EXPECT_THAT(textOf(run), testing::Not(ContainsRegex("No answers.*cut off r2")));
+}
+
 TEST(Costs, ALostQuorumIsJoint)
 {
     EXPECT_THAT(

@@ -264,6 +264,8 @@ void reviseRoutines(std::vector<Passage>& all, std::span<const Leg> legs, Durati
             absorbPassage(*beside, *each);
             each = all.erase(each);
             continue;
+        } else if (waited > each->length() / 2) {
+            each->told = each->length() - waited;
         }
         ++each;
     }

@@ -119,8 +119,11 @@ void countAlike(RequestStory& story, const analysis::Analysis& facts)
     const auto endOf = [&](const analysis::Request& request) {
         const auto harm = facts.harmOf(request, {});
         const auto& why = harm.failure;
-        return std::tuple(request.failure, harm.isStale, harm.isSlow() && !story.wentWrong(),
-                          why ? why->faults : harm.faults(),
+        const auto reason = request.outcome == analysis::Outcome::Refused
+            ? reasonOfRefusal(facts.trace()[request.end])
+            : "";
+        return std::tuple(reason, request.failure, harm.isStale,
+                          harm.isSlow() && !story.wentWrong(), why ? why->faults : harm.faults(),
                           why && !why->waits.empty() ? why->waits.back().row : 0);
     };
     const auto end = endOf(own);

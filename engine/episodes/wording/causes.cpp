@@ -156,7 +156,8 @@ std::string Narrator::clause(const analysis::Cause& cause) const
         }
     }
     extend(beliefs, "{one}, and {other}", lastBelief);
-    // Neither a try's second cause nor the stop of another node has kept the peer silent.
+    // These have not silenced the peer: a try's second cause, the stop of another node, and its own
+    // stop when it was silent already.
     std::span<const Obstacle> direct = obstacles;
     if (!waits.empty() && isClient(waits.back().node) && !obstacles.empty()) {
         direct = {direct.begin(), std::ranges::find_if(direct, [&](const Obstacle& each) {
@@ -164,9 +165,11 @@ std::string Narrator::clause(const analysis::Cause& cause) const
                   })};
     } else if (!waits.empty() && obstacles.size() > 1 && beliefs.empty()
                && obstacles.back().kind <= Obstacle::Kind::Paused
-               && std::ranges::none_of(cause.waits, [&](const auto& wait) {
-                      return std::ranges::count(wait.peers, obstacles.back().node) > 0;
-                  })) {
+               && ((waits.back().peers.size() == 1
+                    && obstacles.back().fault > obstacles.front().fault)
+                   || std::ranges::none_of(cause.waits, [&](const auto& wait) {
+                          return std::ranges::count(wait.peers, obstacles.back().node) > 0;
+                      }))) {
         direct = direct.first(direct.size() - 1);
     }
     extend(why, "{one}, and {other}", clause(direct));

@@ -495,7 +495,8 @@ private:
         const auto& words = m_sheet.words;
         std::vector<std::string> parts;
         if (m_folded > 0) {
-            parts.push_back(words.said(fmt::format("{} more keys", grouped(m_folded))));
+            parts.push_back(words.said(
+                m_folded == 1 ? "1 more key" : fmt::format("{} more keys", grouped(m_folded))));
         }
         if (m_foldedNodes > 0) {
             parts.push_back(words.said(fmt::format("{} more nodes", m_foldedNodes)));

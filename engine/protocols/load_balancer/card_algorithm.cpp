@@ -208,10 +208,10 @@ constexpr node::RuleRow operatorRules[] = {
      "{node} notes that {from} has version {message.version} of the settings.", "balancers!=1"},
     {"changesSpeed", "A backend is told a slowdown: apply it to requests that begin from now.",
      "That stands for a busy or weak machine.", "Lightcone's addition",
-     "{node} now takes {message.times} times its usual time. {from} has set that."},
+     "{node} now takes {message.times} times its usual time. An operator has set that."},
     {"changesFailures", "A backend is told a share of failures: apply it from now.",
      "That stands for a backend that runs but is broken.", "Lightcone's addition",
-     "{node} now fails requests with probability {message.share}. {from} has set that."},
+     "{node} now fails requests with probability {message.share}. An operator has set that."},
     {"refusesChange", "A change is for another kind of node, or out of range: refuse.",
      "A slip of the operator must not stop the service.", "Lightcone's addition",
      "{node} refuses the change of {from}. It is meant for another kind of node, or its value is "

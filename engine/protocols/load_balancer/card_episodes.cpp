@@ -14,7 +14,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"down", "{peers} counted as down"},
         {"ejected", "{peers} had been ejected for failed requests"},
         {"swamped", "{peers} had been ejected for time-outs after building up a queue"},
-        {"slowStart", "{peers} had just come back and got only a few requests at a time"},
+        {"slowStart", "{peers} had just come back with a slow start"},
         {"outOfUse", "{peers} had been drained"},
         {"failing", "an operator had made {node} fail requests"},
         {"service", "{node} worked on a request"},

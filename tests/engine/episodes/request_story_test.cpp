@@ -496,6 +496,22 @@ TEST(AStoryOfNewRun, TellsAFaultThatOnlyHitAnEarlierRequestApart)
     EXPECT_GT(told, 0);
 }
 
+TEST(AStoryOfNewRun, CountsOnlyRefusalsWithTheSameAnswerAsAlike)
+{
+    const NewRunStories run("load_balancer", {"pause b3", "crash b1", "", ""});
+    std::map<std::string, std::vector<EventId>> byAnswer;
+    for (const auto& request : run.requests.all()) {
+        if (request.outcome == analysis::Outcome::Refused) {
+            byAnswer[(*run.trace)[request.end].payload->describe().find("reason")->asText()]
+                .push_back(request.begin);
+        }
+    }
+    EXPECT_GT(byAnswer.size(), 1U);
+    for (const auto& [answer, all] : byAnswer) {
+        EXPECT_LT(run.tell({all.back()}).alike, all.size()) << answer;
+    }
+}
+
 TEST(AStoryOfNewRun, TellsNoSlowStartThatEndedWhileAQueueFilled)
 {
     const ToldRun run(R"(cluster load_balancer seed=1 service=logNormal spread=0.5 )"

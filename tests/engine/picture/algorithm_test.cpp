@@ -251,7 +251,7 @@ TEST_F(AccountOfFaults, ANodeBehindACutNamesThePauseOfItsLeaderToo)
                         "pause n3\nuntil applies == missesLeader and node == n2 within 1s\n"};
     const auto uses = both.trace->marks().rules().count("missesLeader", both.state.event);
     EXPECT_THAT(said(accountOfStep(both.source(), both.use("missesLeader", uses - 1)), Part::Lead),
-                HasSubstr("n3 was paused, and the link from n3 to n2 was cut"));
+                HasSubstr("the link from n3 to n2 was cut; besides, n3 was paused"));
 }
 
 TEST_F(AccountOfFaults, ABackendThatReturnsHasOnlyItsOwnPast)

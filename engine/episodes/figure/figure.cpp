@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <set>
 
 namespace lightcone::episodes {
 namespace {
@@ -81,9 +82,10 @@ Figure figureOf(const RequestStory& story, const trace::Trace& trace, const pict
     Figure figure{wording.title,
                   {{wording.outcome, {}, wording.ink}, {wording.remarks}},
                   picture::strandOf(trace, story.strand, words)};
+    std::set<EventId> linked;
     const auto add = [&](RequestWording::Part part, picture::Ink ink) {
         for (const auto& link : part.links) {
-            part.text += " (" + link.text + ")";
+            part.text += linked.insert(link.event).second ? " (" + link.text + ")" : "";
         }
         figure.lines.push_back({part.text, part.time, ink});
     };

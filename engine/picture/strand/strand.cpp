@@ -314,6 +314,21 @@ private:
         return found;
     }
 
+    /// Returns whether the wait goes on for long after its last row.
+    bool markGapsIn(const StrandEvents::Wait& wait)
+    {
+        const auto least = (wait.to - wait.from) / 4;
+        auto reached = wait.from;
+        for (auto& row : m_strand.rows) {
+            const auto at = row.kind != Row::Kind::Wait ? m_trace[row.event].at : wait.to;
+            if (at >= wait.from && at < wait.to) {
+                row.followsGap = at - reached > least;
+                reached = std::max(reached, m_trace[std::max(row.event, row.end)].at);
+            }
+        }
+        return wait.to - reached > least;
+    }
+
     void addWaits()
     {
         if (!trace::capabilitiesOf(m_trace.about()).seesTimes) {
@@ -322,13 +337,15 @@ private:
         auto& rows = m_strand.rows;
         for (const auto& wait : m_wanted.waits.empty() ? gaps() : m_wanted.waits) {
             const auto end = lastBefore(wait.to);
+            const bool endsWithGap = markGapsIn(wait);
             rows.insert(
                 std::ranges::find_if(rows, [&](const Row& row) { return row.event > end; }),
                 Row{.kind = Row::Kind::Wait,
                     .text = trace::durationText(wait.to - wait.from, trace::Precision::Running),
                     .ink = wait.ink,
                     .event = lastBefore(wait.from),
-                    .end = end});
+                    .end = end,
+                    .followsGap = endsWithGap});
         }
     }
 

@@ -61,6 +61,7 @@ struct Strand
         EventId event{}; ///< the first of them; for a wait, the event before it
         EventId end{}; ///< where that message arrived or was lost; a wait's last event
         bool isGuess = false; ///< the message or its cause
+        bool followsGap = false; ///< much of a wait passes before it; of a wait, before its end
     };
 
     /// A time in which a node was down, paused or cut off, or in which a client waited.

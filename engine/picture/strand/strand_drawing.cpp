@@ -142,6 +142,9 @@ private:
         for (auto& knot : m_knots) {
             const auto& row = m_strand.rows[knot.row];
             auto& place = m_places[knot.row];
+            if (row.followsGap && knot.isEnd == (row.kind == Row::Kind::Wait)) {
+                x += 0.8 * unit;
+            }
             if (row.kind == Row::Kind::Wait) {
                 const double least = m_measure.width(row.text, Typeface::UiBold, type) + 10;
                 x = knot.isEnd ? std::max({x + 2, reach + 8, place.from.x + std::max(least, unit)})

@@ -195,6 +195,17 @@ TEST(FigureOfEpisode, ShowsTheTimeBetweenTwoFaults)
     EXPECT_EQ(std::ranges::count(strand.rows, "700 ms", &picture::Strand::Row::text), 1);
 }
 
+TEST(FigureOfEpisode, AWaitGoesOnAfterTheElectionWithinIt)
+{
+    const ExplainedRun run(
+        "cluster raft clientTimeout=900ms\nload rate=30/s\nat 1s pause leader\nrun 2s\n");
+    const auto rows = figuresOfRun(run).named("", "1s").value().front().strand.rows;
+    EXPECT_TRUE(std::ranges::any_of(rows, [](const picture::Strand::Row& row) {
+        return row.kind == picture::Strand::Row::Kind::Wait && row.ink == picture::Ink::Bad
+            && row.followsGap;
+    }));
+}
+
 TEST(FigureOfEpisode, NoLineEndsBetweenANumberAndItsUnit)
 {
     EXPECT_THAT(

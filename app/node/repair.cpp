@@ -314,7 +314,10 @@ void snapshot(const Repair& repair)
         "The snapshot has the {} on the disk of {}. It lacks each write that did not reach "
         "this disk{}, also acknowledged ones, and it may have writes that were never acknowledged.",
         keys, settings.name, offline.data.damage ? " or that follows the damage" : "");
-    agreeTo(repair, loss);
+    agreeTo(repair,
+            std::filesystem::is_regular_file(target, ignored) ? fmt::format(
+                "{} It replaces the file {}, whose contents are lost.", loss, repair.output)
+                                                              : loss);
     required(writeFile(repair.output,
                        cluster::encodeSnapshot({settings.cluster, settings.protocol->card().id,
                                                 cluster::wallNow(), std::move(*contents)})));

@@ -229,6 +229,9 @@ TEST_F(BadDay, ADamagedLogIsReadUpToTheDamage)
     const auto said = succeed(commandFor("snapshot -o part", 1));
     EXPECT_THAT(said, HasSubstr("follows the damage"));
     EXPECT_THAT(said, HasSubstr("saved 1 key "));
+    EXPECT_THAT(said, Not(HasSubstr("replaces the file")));
+    EXPECT_THAT(type(commandFor("snapshot -o part", 1), "no").output,
+                HasSubstr("replaces the file part"));
 }
 
 TEST_F(BadDay, ARaftMemberGoesOnAloneAndGrowsAgain)

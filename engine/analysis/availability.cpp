@@ -30,6 +30,7 @@ void Availability::seeFault(Instant at, Duration lateBy)
 {
     m_faultAt = m_faultAt.value_or(at);
     if (m_source.seesStart) {
+        m_onset = Onset{at, at};
         return;
     }
     const auto lasting = outageOf(m_lull, at);
@@ -55,7 +56,7 @@ void Availability::seeFault(Instant at, Duration lateBy)
 
 void Availability::seeRecovery(Instant at)
 {
-    if (m_onset && !m_onset->mended) {
+    if (m_onset && (!m_onset->mended || m_source.seesStart)) {
         m_onset->mended = at;
     }
 }
@@ -173,7 +174,10 @@ void Availability::end(const Request& request)
     if (!m_firstTries.isFull()) {
         m_firstTries.add(request.ended - request.triedAt);
     }
-    m_lastTries.add(request.ended - request.triedAt);
+    // A try that has waited for a recovery does not show how long answers take now.
+    if (!m_onset || request.triedAt >= m_onset->mended.value_or(request.triedAt)) {
+        m_lastTries.add(request.ended - request.triedAt);
+    }
     // The quickest answers come first, so they say little while others are under way.
     if (m_servedAt || m_faultAt || m_open == 0 || m_firstTries.isFull()) {
         m_servedAt = request.ended;

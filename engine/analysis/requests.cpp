@@ -21,6 +21,12 @@ bool mayHarm(trace::Kind kind)
     return kind == Kind::Crash || kind == Kind::Pause || kind == Kind::Cut || kind == Kind::Rule;
 }
 
+bool mayMend(trace::Kind kind)
+{
+    using trace::Kind;
+    return kind == Kind::Restart || kind == Kind::Resume || kind == Kind::Heal;
+}
+
 } // namespace
 
 std::string_view toText(Outcome outcome)
@@ -68,7 +74,8 @@ const Request* Requests::see(EventId id, const trace::Event& event)
     if (!m_source.seesStart && event.at - m_sweptAt > Availability::leastPatience) {
         abandonSilent(event.at);
     }
-    if ((mayHarm(event.kind) || !m_source.seesStart) && tellChange(m_availability, event)) {
+    if ((mayHarm(event.kind) || mayMend(event.kind) || !m_source.seesStart)
+        && tellChange(m_availability, event)) {
         m_faults.push_back(id);
         return nullptr;
     }
@@ -112,7 +119,7 @@ bool Requests::tellChange(Availability& availability, const trace::Event& event)
     const bool isTold = note
         && (note->symptom.name == trace::disconnectedSymptom
             || note->symptom.name == trace::asideSymptom);
-    if (event.kind == Kind::Restart || event.kind == Kind::Resume || event.kind == Kind::Heal
+    if (mayMend(event.kind)
         || (!m_source.seesStart && event.kind == Kind::Rule && event.detail == 0)
         || (note && note->says == trace::SymptomNote::Says::Over
             && (isTold || note->symptom.name == trace::unreachedSymptom))) {

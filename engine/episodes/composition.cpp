@@ -203,8 +203,9 @@ private:
         }
         if (episode.is(Type::Outage) && m_relief != nullptr
             && episode.to - episode.from > leastObservation
-            && episode.from < m_relief->from + m_relief->servedAfter.value_or(0s) + 100ms) {
-            m_relief->servedAfter.reset(); // one answer is no service
+            && episode.from < m_relief->from + m_relief->servedAfter.value_or(0s)
+                    + (episode.follows < m_relief->id() ? 500ms : 100ms)) {
+            m_relief->servedAfter.reset(); // a few answers are no service
         }
         m_hasFailures = m_hasFailures || (episode.cost.failed > 0 && episode.follows);
         if (episode.is(Type::Outage) && episode.evidence.size() > 1) {

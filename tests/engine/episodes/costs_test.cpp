@@ -188,6 +188,13 @@ TEST(Costs, AChanceGapAmongFailuresIsNotChargedToOneFault)
     EXPECT_THAT(textOf(run), testing::Not(ContainsRegex("No answers.*cut off r2")));
 }
 
+TEST(Costs, LateAnswersAfterOneRecoveryDoNotHideTheOtherFault)
+{
+    const auto run = overlapping("saga", "crash mail", "pause hotels");
+    EXPECT_GE(run.story.outages.back().to, Instant(std::chrono::milliseconds(5800)));
+    EXPECT_THAT(textOf(run), testing::Not(ContainsRegex("mail is back\n +Clients were served")));
+}
+
 TEST(Costs, ALostQuorumIsJoint)
 {
     EXPECT_THAT(

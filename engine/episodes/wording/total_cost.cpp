@@ -22,11 +22,15 @@ TotalCost totalCostOf(const Story& story)
     TotalCost total;
     for (const auto& each : story.episodes) {
         if (each.kind != Kind::Start) {
-            total.failed += failuresIn(each.cost);
+            total.failed += each.cost.failed + each.cost.refused;
+            total.unanswered += each.cost.unanswered;
             total.stale += each.cost.stale;
             total.slow += each.cost.slow;
             total.waiting += waitingIn(each);
             total.unserved += each.cost.unserved;
+            for (const auto& part : each.consequences) {
+                total.unserved -= isPatchy(part, each) ? part.cost.unserved : Duration::zero();
+            }
         }
     }
     return total;
@@ -35,6 +39,7 @@ TotalCost totalCostOf(const Story& story)
 std::string differenceText(const TotalCost& with, const TotalCost& without,
                            const trace::About& about, const picture::Words& words)
 {
+    constexpr std::size_t mostParts = 4;
     const Episode none;
     const Narrator narrator(none, about, words);
     std::vector<std::string> parts;
@@ -43,17 +48,19 @@ std::string differenceText(const TotalCost& with, const TotalCost& without,
             parts.push_back(narrator.say(pattern, {{"one", one}, {"other", other}}));
         }
     };
+    add(without.unserved == Duration::zero()    ? "no outage"
+            : with.unserved == Duration::zero() ? "{one} of outage"
+                                                : "{one} instead of {other} of outage",
+        narrator.time(without.unserved), narrator.time(with.unserved));
     for (const auto& [count, pattern] :
-         {std::pair(&TotalCost::failed, "{one} instead of {other} failed requests"),
+         {std::pair(&TotalCost::unanswered, "{one} instead of {other} unanswered requests"),
+          std::pair(&TotalCost::failed, "{one} instead of {other} failed requests"),
           std::pair(&TotalCost::stale, "{one} instead of {other} stale reads"),
           std::pair(&TotalCost::slow, "{one} instead of {other} slow requests"),
           std::pair(&TotalCost::waiting, "{one} instead of {other} waiting requests")}) {
         add(pattern, picture::grouped(without.*count), picture::grouped(with.*count));
     }
-    add(without.unserved == Duration::zero()    ? "no outage"
-            : with.unserved == Duration::zero() ? "{one} of outage"
-                                                : "{one} instead of {other} of outage",
-        narrator.time(without.unserved), narrator.time(with.unserved));
+    parts.resize(std::min(parts.size(), mostParts));
     return narrator.say(parts.empty() ? "Without it, the run has as many failed and slow requests."
                                       : "Without it, the run has {list}.",
                         {{"list", narrator.listed(parts)}});

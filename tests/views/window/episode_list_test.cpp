@@ -96,9 +96,9 @@ TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsHasAdded)
     EXPECT_FALSE(list().rows().back()->text().contains("Without it"));
     const auto both = failuresWith(faults[0] + faults[1]);
     for (std::size_t i = 0; i < 2; ++i) {
-        EXPECT_THAT(list().rows().at(i + 1)->text().toStdString(),
-                    testing::HasSubstr(fmt::format(
-                        "Without it, the run has {} instead of {} failed", without.at(i), both)));
+        EXPECT_THAT(
+            list().rows().at(i + 1)->text().toStdString(),
+            testing::HasSubstr(fmt::format(" {} instead of {} unanswered", without.at(i), both)));
     }
 }
 

@@ -65,9 +65,11 @@ public:
             wording.passages.push_back({time(passage.length()), textOf(passage), linksTo(faults)});
         }
         if (m_story.alike > 0) {
-            wording.alike = say(m_story.alike == 1 ? "1 more request ended like this."
-                                                   : "{number} more requests ended like this.",
-                                {{"number", picture::grouped(m_story.alike)}});
+            wording.alike =
+                say(m_story.sequel ? "The same cause left {number} more without an answer."
+                        : m_story.alike == 1 ? "1 more request ended like this."
+                                             : "{number} more requests ended like this.",
+                    {{"number", picture::grouped(m_story.alike)}});
         }
         wording.mainFault = m_story.faults.empty() ? "" : titleOf(m_story.faults.front().second);
         return wording;

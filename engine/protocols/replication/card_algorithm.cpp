@@ -110,7 +110,7 @@ constexpr node::RuleRow failoverRules[] = {
      "{node} asks the monitor to admit {1}. That node has caught up to write {2}."},
     {"admits", "Asked to admit a node that reports: add it at the view's end.",
      "The cluster gets its number of copies back.", "van Renesse and Schneider 2004, §3",
-     "{node} admits {1} in view {2}. {from} has said that it has caught up."},
+     "{node} admits {1} in view {2}. {from} has said that {1} has caught up."},
 };
 
 constexpr node::RuleRow coordinatorRules[] = {

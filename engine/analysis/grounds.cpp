@@ -7,6 +7,26 @@ namespace lightcone::analysis {
 
 using node::MarkKind;
 
+namespace {
+
+bool isAboutNodes(const Wait& belief)
+{
+    return !belief.peers.empty();
+}
+
+bool hasBeliefsOfNodes(const CausePtr& cause)
+{
+    return cause && std::ranges::any_of(cause->beside, isAboutNodes);
+}
+
+CausePtr withoutBeliefsOfNodes(Cause cause)
+{
+    std::erase_if(cause.beside, isAboutNodes);
+    return std::make_shared<const Cause>(std::move(cause));
+}
+
+} // namespace
+
 CausePtr Walk::why(const Topic& topic, EventId event, Instant now)
 {
     auto entries = m_in.marks.before(topic, EventId(event.value + 1));
@@ -107,13 +127,12 @@ CausePtr Walk::groundOf(const Topic& topic, Entries entries)
          && rest.back().step == entries.back().step && isGround(markOf(rest.back()).kind);
          rest = rest.first(rest.size() - 1)) {
         const auto other = readGround(topic, rest);
-        const auto namesNodes = [](const Wait& wait) { return !wait.peers.empty(); };
-        if (markOf(entries.back()).kind == MarkKind::Learns && other
-            && std::ranges::any_of(other->beside, namesNodes)) {
+        if (markOf(entries.back()).kind == MarkKind::Learns && hasBeliefsOfNodes(other)) {
             // The message brings the present beliefs. Those that the node has kept are older.
-            auto kept = *other;
-            std::erase_if(kept.beside, namesNodes);
-            cause = joined(cause, std::make_shared<const Cause>(std::move(kept)));
+            cause = joined(cause, withoutBeliefsOfNodes(*other));
+        } else if (hasBeliefsOfNodes(other) && !other->waits.empty() && hasBeliefsOfNodes(cause)) {
+            // The beliefs are told with one wait. Those of another attempt held at another time.
+            cause = joined(other, withoutBeliefsOfNodes(*cause));
         } else {
             cause = joined(other, cause);
         }

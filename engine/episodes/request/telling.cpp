@@ -1,6 +1,7 @@
 #include "engine/episodes/request/telling.h"
 
 #include "engine/analysis/involvement.h"
+#include "engine/picture/drawing/label.h"
 #include "engine/picture/drawing/meaning.h"
 
 namespace lightcone::episodes {
@@ -116,12 +117,18 @@ void addEnding(RequestStory& story, const analysis::Analysis& facts)
 void countAlike(RequestStory& story, const analysis::Analysis& facts)
 {
     const auto& own = story.request;
+    const picture::Words words;
     const auto endOf = [&](const analysis::Request& request) {
         const auto harm = facts.harmOf(request, {});
         const auto& why = harm.failure;
-        const auto reason = request.outcome == analysis::Outcome::Refused
-            ? reasonOfRefusal(facts.trace()[request.end])
+        // Answers that differ only in the number of a saga or a transaction are alike.
+        auto reason = request.outcome == analysis::Outcome::Failed
+            ? picture::labelOf(facts.trace(), request.end, words).text
             : "";
+        std::erase_if(reason, [](char letter) { return letter >= '0' && letter <= '9'; });
+        if (request.outcome == analysis::Outcome::Refused) {
+            reason = reasonOfRefusal(facts.trace()[request.end]);
+        }
         return std::tuple(reason, request.failure, harm.isStale,
                           harm.isSlow() && !story.wentWrong(), why ? why->faults : harm.faults(),
                           why && !why->waits.empty() ? why->waits.back().row : 0);

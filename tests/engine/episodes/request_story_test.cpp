@@ -512,6 +512,18 @@ TEST(AStoryOfNewRun, CountsOnlyRefusalsWithTheSameAnswerAsAlike)
     }
 }
 
+TEST(AStoryOfNewRun, TellsNoBeliefOfAnEarlierAttempt)
+{
+    const ToldRun run(
+        "cluster load_balancer seed=1 service=logNormal spread=0.5 clientTimeout=1s "
+        "clientPatience=1s clients=242\nload loop=open rate=240/s keys=64\n"
+        "at #4191 +663.892us crash b1\nat #7880 +1.285187ms request slow 10 from c242 to b3\n"
+        "at #16549 +356.734us restart b1\nrun 6s\n");
+    EXPECT_THAT(run.text(run.tell({.name = "c37#11"})),
+                testing::AllOf(testing::HasSubstr("had been ejected"),
+                               testing::Not(testing::HasSubstr("b4 had just come back"))));
+}
+
 TEST(AStoryOfNewRun, TellsNoSlowStartThatEndedWhileAQueueFilled)
 {
     const ToldRun run(R"(cluster load_balancer seed=1 service=logNormal spread=0.5 )"

@@ -134,7 +134,8 @@ constexpr node::RuleRow backendRules[] = {
 constexpr node::RuleRow attemptRules[] = {
     {"attemptsAgain", "A further attempt begins: name the backends that have failed it.",
      "The balancer avoids them while it has others.", "Common practice",
-     "{node} sends attempt {2} to {1}. Backends to avoid: {3}.", "attempts!=1 and retryReserve"},
+     "{node} sends attempt {2} to {1}. No earlier attempt has succeeded. Backends to avoid: {3}.",
+     "attempts!=1 and retryReserve"},
     {"timesOutBalancer", "The balancer does not answer in time: prefer others for a while.",
      "It would have reported a silent backend by now.", "Common practice",
      "{node} gives up attempt {2}. No answer has come from {1} within {parameters.timeout}."},

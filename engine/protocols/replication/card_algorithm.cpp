@@ -80,8 +80,8 @@ constexpr node::RuleRow failoverRules[] = {
      "{node} stops serving. It has no valid lease from the monitor any more.", "", "noFencing"},
     {"removesMember", "A member's lease is surely over: make a view without it.",
      "Writes need not wait for it, and it cannot be serving.", "van Renesse and Schneider 2004, §3",
-     "{node} drops {1} from the view. It has not renewed that lease for "
-     "over {parameters.suspectAfter}.",
+     "{node} drops {1} from the view. It has granted {1} no lease for over "
+     "{parameters.suspectAfter}, as with any member that is silent or cut off from the others.",
      "", "noFencing"},
     {"beginsFailover", "The primary's lease is surely over: have the backups seal their logs.",
      "Logs can be compared only when they no longer grow.", "Common practice",
@@ -237,8 +237,8 @@ constexpr node::RuleRow leaseRules[] = {
      "{node} waits with view {1}. It hears none of its members, and no other node may take over."},
     {"countsOutage", "Nobody has reported service for a while: count an outage.",
      "That measures what a failure costs.", "Lightcone's addition",
-     "{node} counts the service as down. For over {parameters.suspectAfter}, the reports have not "
-     "shown that it works."},
+     "{node} counts the time up to now as an outage. For over {parameters.suspectAfter}, the "
+     "reports have not shown that writes finish."},
 };
 
 constexpr node::RuleRow clientRules[] = {

@@ -251,9 +251,22 @@ private:
         for (const auto id : strand.events) {
             instants.insert(m_trace[id].at);
         }
-        // The other faults of the figure begin between two gaps, and not within one.
+        // Faults begin and end between two gaps, and not within one.
+        const auto first = *instants.begin();
+        const auto& changes = m_trace.lanes();
+        std::set<NodeId> shown(strand.nodes.begin(), strand.nodes.end());
+        for (const auto id : strand.events) {
+            shown.insert({m_trace[id].node, m_trace[id].peer});
+        }
+        for (auto i = changes.after(strand.events.front());
+             i < changes.size() && changes[i].event < witness.request.first; ++i) {
+            if (const auto& event = m_trace[changes[i].event];
+                event.kind <= Is::Resume && shown.contains(event.node)) {
+                instants.insert(event.at);
+            }
+        }
         for (const auto& [id, fault] : witness.faults) {
-            if (m_trace[id].at > *instants.begin() && m_trace[id].at < begin) {
+            if (m_trace[id].at > first && m_trace[id].at < begin) {
                 instants.insert(m_trace[id].at);
             }
         }

@@ -315,14 +315,14 @@ private:
     }
 
     /// Returns whether the wait goes on for long after its last row.
-    bool markGapsIn(const StrandEvents::Wait& wait)
+    bool markGapsIn(const StrandEvents::Wait& wait, EventId end)
     {
         const auto least = (wait.to - wait.from) / 4;
         auto reached = wait.from;
         for (auto& row : m_strand.rows) {
-            const auto at = row.kind != Row::Kind::Wait ? m_trace[row.event].at : wait.to;
-            if (at >= wait.from && at < wait.to) {
-                row.followsGap = at - reached > least;
+            if (row.kind != Row::Kind::Wait && row.event <= end
+                && m_trace[row.event].at >= wait.from) {
+                row.followsGap = row.followsGap || m_trace[row.event].at - reached > least;
                 reached = std::max(reached, m_trace[std::max(row.event, row.end)].at);
             }
         }
@@ -337,7 +337,7 @@ private:
         auto& rows = m_strand.rows;
         for (const auto& wait : m_wanted.waits.empty() ? gaps() : m_wanted.waits) {
             const auto end = lastBefore(wait.to);
-            const bool endsWithGap = markGapsIn(wait);
+            const bool endsWithGap = markGapsIn(wait, end);
             rows.insert(
                 std::ranges::find_if(rows, [&](const Row& row) { return row.event > end; }),
                 Row{.kind = Row::Kind::Wait,

@@ -138,12 +138,13 @@ private:
     {
         double x = m_left + leadIn();
         double reach = x; // of the messages that do not arrive
+        EventId lost; // where the last of them was lost
         const Row* before = nullptr; // if it has just begun
         for (auto& knot : m_knots) {
             const auto& row = m_strand.rows[knot.row];
             auto& place = m_places[knot.row];
             if (row.followsGap && knot.isEnd == (row.kind == Row::Kind::Wait)) {
-                x += 0.8 * unit;
+                x += row.kind == Row::Kind::Note ? std::max(unit, 48.0) : 0.8 * unit;
             }
             if (row.kind == Row::Kind::Wait) {
                 const double least = m_measure.width(row.text, Typeface::UiBold, type) + 10;
@@ -156,7 +157,8 @@ private:
                     : isRetry(*before, row)                                ? unit
                     : before->node == row.node && before->text == row.text ? 2
                                                                            : 0.7 * unit;
-                x = row.kind == Row::Kind::Note ? std::max(x, reach + 6) : x;
+                x = row.kind == Row::Kind::Note && row.event > lost ? std::max(x, reach + 6) : x;
+                lost = row.fate == Row::Fate::Lost ? row.end : lost;
                 place.from.y = row.node ? m_y[row.node] : 0;
                 place.to = {x + 0.8 * unit, row.peer ? headOf(row) : place.from.y};
                 reach = row.fate != Row::Fate::Arrived ? place.to.x : reach;

@@ -17,7 +17,7 @@ struct TotalCost
 
 TotalCost totalCostOf(const Story&);
 
-/// "Without it, the run has 69 instead of 74 failed requests."
+/// A heading, and a line for each figure that differs: "• 69 instead of 74 failed requests".
 std::string differenceText(const TotalCost& with, const TotalCost& without, const trace::About&,
                            const picture::Words&);
 

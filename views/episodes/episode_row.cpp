@@ -40,7 +40,7 @@ Ink inkOfDot(describe::Tone tone)
 QString paragraphOf(const Account::Line& line)
 {
     const auto html = [](const std::string& text) {
-        return withWholeDurations(q(text)).toHtmlEscaped();
+        return withWholeDurations(q(text)).toHtmlEscaped().replace(u'\n', QStringLiteral("<br>"));
     };
     return QStringLiteral(
                "<p style='margin:3px 0 0 0'><span style='font-weight:%1'>%2</span> %3</p>")

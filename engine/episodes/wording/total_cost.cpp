@@ -39,13 +39,12 @@ TotalCost totalCostOf(const Story& story)
 std::string differenceText(const TotalCost& with, const TotalCost& without,
                            const trace::About& about, const picture::Words& words)
 {
-    constexpr std::size_t mostParts = 4;
     const Episode none;
     const Narrator narrator(none, about, words);
-    std::vector<std::string> parts;
+    std::string parts;
     const auto add = [&](const char* pattern, const std::string& one, const std::string& other) {
         if (one != other) {
-            parts.push_back(narrator.say(pattern, {{"one", one}, {"other", other}}));
+            parts += "\n• " + narrator.say(pattern, {{"one", one}, {"other", other}});
         }
     };
     add(without.unserved == Duration::zero()    ? "no outage"
@@ -60,10 +59,9 @@ std::string differenceText(const TotalCost& with, const TotalCost& without,
           std::pair(&TotalCost::waiting, "{one} instead of {other} waiting requests")}) {
         add(pattern, picture::grouped(without.*count), picture::grouped(with.*count));
     }
-    parts.resize(std::min(parts.size(), mostParts));
     return narrator.say(parts.empty() ? "Without it, the run has as many failed and slow requests."
-                                      : "Without it, the run has {list}.",
-                        {{"list", narrator.listed(parts)}});
+                                      : "The same run without it has:")
+        + parts;
 }
 
 } // namespace lightcone::episodes

@@ -93,7 +93,7 @@ TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsHasAdded)
     };
     const std::array<std::string, 2> faults{"at 1001ms pause s1\n", "at 2001ms crash r2\n"};
     const std::array without{failuresWith(faults[1]), failuresWith(faults[0])};
-    EXPECT_FALSE(list().rows().back()->text().contains("Without it"));
+    EXPECT_FALSE(list().rows().back()->text().contains("ithout it"));
     const auto both = failuresWith(faults[0] + faults[1]);
     for (std::size_t i = 0; i < 2; ++i) {
         EXPECT_THAT(

@@ -28,6 +28,9 @@ constexpr std::array typographic{
 
 const Typed* typographicAt(std::string_view text, std::size_t at)
 {
+    if (static_cast<unsigned char>(text[at]) < 0x80U) {
+        return nullptr;
+    }
     const auto rest = text.substr(at);
     const auto found = std::ranges::find_if(
         typographic, [&](const Typed& each) { return rest.starts_with(each.typed); });

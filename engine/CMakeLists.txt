@@ -61,7 +61,12 @@ lightcone_unit(NAME lightcone_picture TYPE OBJECT PROFILE warm FOLDERS engine/pi
                WITHOUT ${loops} ${cold})
 lightcone_unit(NAME lightcone_analysis TYPE OBJECT PROFILE warm FOLDERS engine/analysis engine/episodes
                WITHOUT ${cold})
-lightcone_unit(NAME lightcone_session TYPE OBJECT PROFILE cold
+# The fuzzers' build runs all tests under the sanitizers, and the long ones spend their time here.
+set(profile cold)
+if(LIGHTCONE_FUZZ)
+    set(profile warm)
+endif()
+lightcone_unit(NAME lightcone_session TYPE OBJECT PROFILE ${profile}
                FOLDERS engine/acts engine/scenario engine/lesson engine/session ${cold}
                WITHOUT engine/session/runner)
 lightcone_unit(NAME lightcone_course TYPE OBJECT PROFILE cold FOLDERS engine/course)

@@ -45,8 +45,9 @@ inline std::vector<std::string> scenarioNames()
 
 inline std::vector<std::string> lessonNames()
 {
+    static const auto all = library(scenarioFolder());
     std::vector<std::string> names;
-    for (const auto& entry : library(scenarioFolder())) {
+    for (const auto& entry : all) {
         if (isLesson(entry)) {
             names.push_back(scenarioName(entry));
         }

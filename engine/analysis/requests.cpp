@@ -1,5 +1,6 @@
 #include "engine/analysis/requests.h"
 
+#include "engine/trace/card_rows.h"
 #include "engine/trace/card_scope.h"
 #include "engine/trace/silence.h"
 #include "engine/trace/symptom_log.h"
@@ -25,6 +26,30 @@ bool mayMend(trace::Kind kind)
 {
     using trace::Kind;
     return kind == Kind::Restart || kind == Kind::Resume || kind == Kind::Heal;
+}
+
+/// The answer to a request that makes or mends a fault is no service, so it ends no outage.
+void tellEnd(Availability& availability, const Request& request, const trace::Trace& trace)
+{
+    const auto cause = trace[request.begin].cause;
+    const auto& payload = trace[request.end].payload;
+    const auto isItsRow = [&](const auto& row) {
+        auto reply = trace::meaningOf(row, "reply");
+        const auto is = trace::meaningOf(row, "is");
+        if (trace::takeUpTo(reply, " ") != payload->name()
+            || (is != "fault" && is != "mishap" && is != "recovery")) {
+            return false;
+        }
+        const auto value = payload->describe();
+        return trace::CardScope(trace.about(), &value, request.by).holds(reply);
+    };
+    if (payload && cause && trace[cause].kind == trace::Kind::Act
+        && trace[cause].at == request.wanted
+        && std::ranges::any_of(trace.about().card.pictures.episodes, isItsRow)) {
+        availability.abandon();
+    } else {
+        availability.end(request);
+    }
 }
 
 } // namespace
@@ -176,7 +201,7 @@ void Requests::end(Request& request, EventId id, const trace::Event& event)
     if (m_running.contains(request.number)) {
         m_availability.seeWaiting(event.at, oldest());
         m_running.erase(request.number);
-        m_availability.end(request);
+        tellEnd(m_availability, request, *m_trace);
     }
 }
 
@@ -268,7 +293,7 @@ std::vector<Outage> Requests::outages(Instant now,
         } else {
             availability.seeWaiting(request->ended, m_all[*open.begin()].wanted);
             open.erase(request->number);
-            availability.end(*request);
+            tellEnd(availability, *request, *m_trace);
         }
     }
     auto found = availability.ended();

@@ -195,6 +195,15 @@ TEST(Costs, LateAnswersAfterOneRecoveryDoNotHideTheOtherFault)
     EXPECT_THAT(textOf(run), testing::Not(ContainsRegex("mail is back\n +Clients were served")));
 }
 
+TEST(Costs, TheAnswerToAnOperatorEndsNoOutage)
+{
+    const ExplainedRun run(
+        "cluster saga clients=40 clientTimeout=5s clientPatience=9s\nload loop=open rate=5/s "
+        "arrivals=even\n"
+        "at 1s crash hotels\nat 2s request cancel 0 from c40 to cards\nrun 1s\n");
+    EXPECT_EQ(run.story.outages.size(), 1U);
+}
+
 TEST(Costs, ALostQuorumIsJoint)
 {
     EXPECT_THAT(

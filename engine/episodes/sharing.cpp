@@ -44,7 +44,7 @@ void alignWithOutages(std::vector<Episode>& findings, const Cluster& cluster)
     const auto& trace = cluster.trace();
     std::vector<const Episode*> outages;
     for (const auto& each : findings) {
-        if (each.is(Type::Outage) && each.follows && each.cost.unserved > settled) {
+        if (each.is(Type::Outage) && each.follows) {
             outages.push_back(&each);
         }
     }
@@ -61,6 +61,18 @@ void alignWithOutages(std::vector<Episode>& findings, const Cluster& cluster)
             continue;
         }
         const auto& outage = **found;
+        if (each.is(Type::Slow) && each.parts.empty() && each.follows < outage.follows
+            && first->wanted >= outage.from
+            && first->wanted + analysis::Availability::leastPatience < outage.to
+            && each.to - each.cost.latency <= outage.to && cluster.hasLeaders()) {
+            // They met an older fault, but all began while no node could have served them.
+            each.parts = {each.follows, outage.follows};
+            analysis::addFaults(each.faults, each.parts);
+            continue;
+        }
+        if (outage.cost.unserved <= settled) {
+            continue;
+        }
         const auto isItsOrLater = [&](EventId fault) {
             return fault == outage.follows
                 || (trace[fault].at > outage.from + settled && trace[fault].at < outage.to);

@@ -204,6 +204,17 @@ TEST(Costs, TheAnswerToAnOperatorEndsNoOutage)
     EXPECT_EQ(run.story.outages.size(), 1U);
 }
 
+TEST(Costs, ADetourDuringAnElectionCountsUnderBothFaults)
+{
+    const ExplainedRun run(
+        "cluster raft clientTimeout=300ms clientPatience=2s clients=62\n"
+        "load loop=open rate=30/s arrivals=even keys=8 mix=\"put:2 get:1\"\n"
+        "at #2850 +10.167002ms crash n1\nat #4072 +11.218511ms isolate n3\nrun 5s\n");
+    EXPECT_THAT(
+        textOf(run),
+        ContainsRegex("crashed n1\n[^\n]*All of them also count under the isolation of n3"));
+}
+
 TEST(Costs, ALostQuorumIsJoint)
 {
     EXPECT_THAT(

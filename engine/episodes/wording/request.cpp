@@ -66,7 +66,7 @@ public:
         }
         if (m_story.alike > 0) {
             wording.alike =
-                say(m_story.sequel ? "The same cause left {number} more without an answer."
+                say(m_story.sequel           ? "{number} more got no answer after the same waits."
                         : m_story.alike == 1 ? "1 more request ended like this."
                                              : "{number} more requests ended like this.",
                     {{"number", picture::grouped(m_story.alike)}});

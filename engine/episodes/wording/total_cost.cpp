@@ -47,8 +47,8 @@ std::string differenceText(const TotalCost& with, const TotalCost& without,
             parts += "\n• " + narrator.say(pattern, {{"one", one}, {"other", other}});
         }
     };
-    add(without.unserved == Duration::zero()    ? "no outage"
-            : with.unserved == Duration::zero() ? "{one} of outage"
+    add(without.unserved == Duration::zero()    ? "no outage instead of {other}"
+            : with.unserved == Duration::zero() ? "{one} of outage instead of none"
                                                 : "{one} instead of {other} of outage",
         narrator.time(without.unserved), narrator.time(with.unserved));
     for (const auto& [count, pattern] :

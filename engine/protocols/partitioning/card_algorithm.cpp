@@ -93,7 +93,7 @@ constexpr node::RuleRow moveRules[] = {
 constexpr node::RuleRow routingRules[] = {
     {"redirects", "A request reaches the wrong kind of node: name the right one.",
      "Routers take requests for data, and the map service those of operators.", "Common practice",
-     "{node} sends {from} on to {1}. That node is in charge of this request."},
+     "{node} sends {from} on to {1}. It does not take such requests itself."},
     {"refusesQuery", "Unknown columns, an empty range, or too large a result: refuse.",
      "No retry could succeed.", "Lightcone's addition",
      "{node} refuses a request. It names no stored column or range, or its result is too large."},

@@ -381,8 +381,8 @@ constexpr node::MeaningRow meaningRows[] = {
     {"Lease", "at!=none",
      "{from} promises {to} its place in view {message.view.epoch} for one more lease."},
     {"Lease", "",
-     "From the monitor: the view is {message.view.members}. To the monitor: the sender is stuck, "
-     "and proposes these members."},
+     "{from} names the members {message.view.members}, without a lease. Only the monitor decides "
+     "on a view; others can propose one."},
     {"Admit", "",
      "{from} asks the monitor to add {message.node} to the view, because it has caught up."},
     {"Seal", "",

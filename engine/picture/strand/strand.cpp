@@ -75,14 +75,16 @@ private:
     /// A message that arrives long after the strand counts as under way.
     void findEnds()
     {
-        const auto limit = m_trace[m_until].at + std::chrono::milliseconds(100);
+        static constexpr Duration grace = std::chrono::milliseconds(100);
+        const auto limit = m_trace[m_until].at + grace;
         trace::forEach(m_trace, first(), std::min(trace::eventAt(m_trace, limit), m_last),
                        [this](EventId id, const trace::Event& event) {
                            if (event.kind != Is::Deliver && event.kind != Is::Drop) {
                                return;
                            }
                            const auto send = m_events.find(event.cause);
-                           if (send != m_events.end() && !send->second) {
+                           if (send != m_events.end() && !send->second
+                               && (id <= m_until || event.at - m_trace[send->first].at <= grace)) {
                                send->second = id;
                            }
                        });

@@ -3,6 +3,7 @@
 #include "engine/picture/drawing/label.h"
 #include "engine/picture/drawing/staging.h"
 #include "views/run/glossary.h"
+#include "views/run/selection.h"
 #include "views/run/system_words.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
@@ -75,7 +76,8 @@ void Topology::placeNodeBar()
             }
         }
     }
-    if (card == nullptr || entries.empty()) {
+    // Somebody who follows a request selects nodes by their messages, and wants to see those.
+    if (card == nullptr || entries.empty() || (m_run.selection().request() && !hasFocus())) {
         m_nodeBar->hide();
         return;
     }

@@ -264,7 +264,7 @@ TEST_P(SeededCauses, HaveEvidenceInTheTrace)
     std::uint64_t causes = 0;
     const auto* only = std::getenv("LIGHTCONE_SEED");
     const auto first = only != nullptr ? std::strtoull(only, nullptr, 10) : 1;
-    const auto count = only != nullptr ? 1 : std::max<std::uint64_t>(test::scaledSeeds(40), 4);
+    const auto count = only != nullptr ? 1 : std::max<std::uint64_t>(test::scaledSeeds(40), 10);
     for (auto seed = first; seed < first + count && !HasFailure(); ++seed) {
         const auto text = randomFaults(GetParam(), seed);
         const ExplainedRun run(text);

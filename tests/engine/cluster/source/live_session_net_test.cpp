@@ -318,8 +318,10 @@ TEST(LiveSession, SeesACrashAndFindsTheNodeAgain)
     })) << nodesOf(run);
     ASSERT_TRUE(eventually([&] { return run.snapshot().nodes[1].state == LiveNode::State::Ended; }))
         << nodesOf(run);
-    EXPECT_THAT(run.whyNot("restart n2").value_or(""),
-                HasSubstr("was not started by this program"));
+    EXPECT_TRUE(eventually([&] {
+        return testing::Value(run.whyNot("restart n2").value_or(""),
+                              HasSubstr("was not started by this program"));
+    }));
     nodes.run([&] {
         nodes.cluster.start(NodeId(2));
         return 0;

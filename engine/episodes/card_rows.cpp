@@ -425,6 +425,12 @@ void RowTracker::end(const Key& key, EventId id, Instant at)
         episode.open = false;
         episode.to = at;
         episode.evidence.push_back(id);
+        const auto& facts = m_cluster->facts();
+        if (const auto last = facts.hasMarks() && episode.follows && !episode.keys.empty()
+                ? facts.why(std::get<1>(key), running.mapped().subject, EventId(id.value - 1), at)
+                : nullptr) {
+            analysis::addFaults(episode.faults, last->faults); // they have kept its locks
+        }
         if (!meaningOf(*m_rows[std::get<0>(key)].card, "band").empty()) {
             m_findings->addSpell(episode);
         }

@@ -265,6 +265,9 @@ Wording Narrator::ofProtocol() const
     }
     if (!episode.keys.empty() && !meaningOf(*row, "locks").empty()) {
         wording.lines.push_back(say("That kept {keys} locked.", {{"keys", listed(episode.keys)}}));
+        if (episode.faults.size() > 1) {
+            wording.lines.push_back(say("Part of that time is due to another fault."));
+        }
     }
     return wording;
 }

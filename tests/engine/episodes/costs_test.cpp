@@ -215,6 +215,20 @@ TEST(Costs, ADetourDuringAnElectionCountsUnderBothFaults)
         ContainsRegex("crashed n1\n[^\n]*All of them also count under the isolation of n3"));
 }
 
+TEST(Costs, LocksInDoubtTellOfAFaultThatKeptThemLonger)
+{
+    const auto textWith = [](const std::string& pause, const std::string& resume) {
+        return textOf(ExplainedRun(
+            "cluster two_phase_commit sync=5ms clientTimeout=1s clientPatience=2s clients=62\n"
+            "load loop=open rate=30/s arrivals=even keys=300 mix=\"{transact [write a 1, write b "
+            "1]}:1\"\n"
+            "at #1910 +4.474393ms crash tm1\nrun 2s\n"
+            + pause + "\nrun 1s\nrestart tm1\nrun 1s\n" + resume + "\nrun 1s\n"));
+    };
+    EXPECT_THAT(textWith("pause p3", "resume p3"), ContainsRegex("locked.\n +Part of that time"));
+    EXPECT_THAT(textWith("", ""), testing::Not(HasSubstr("Part of that time")));
+}
+
 TEST(Costs, ALostQuorumIsJoint)
 {
     EXPECT_THAT(

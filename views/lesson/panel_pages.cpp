@@ -62,7 +62,7 @@ void Panel::draw(const course::Entry& entry, const course::Column& column, Page&
     const auto text = q(entry.text);
     const auto add = [&](const char* form, Ink ink = Ink::Text) {
         page.more += QString::fromUtf8(form)
-                         .replace(u"INK"_qs, m_theme.colour(ink).name())
+                         .replace(QStringLiteral("INK"), m_theme.colour(ink).name())
                          .arg(text.toHtmlEscaped());
     };
     switch (entry.kind) {

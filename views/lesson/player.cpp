@@ -63,7 +63,9 @@ Player::~Player()
 void Player::setTranslate(const Translate& translate)
 {
     const auto named = [](QString pattern) {
-        return pattern.replace(u"%1"_qs, u"{}"_qs).replace(u"%2"_qs, u"{}"_qs).toStdString();
+        return pattern.replace(QStringLiteral("%1"), QStringLiteral("{}"))
+            .replace(QStringLiteral("%2"), QStringLiteral("{}"))
+            .toStdString();
     };
     m_offers = nullptr;
     input(&Machine::setWords,

@@ -127,8 +127,14 @@ void Canvas::pickRequest(const Subject& subject, double x)
     const bool isBundle = subject.kind == Subject::Kind::Bundle
         && (*m_run.trace())[subject.event].kind == trace::Kind::Request;
     if (isBundle || (subject.kind == Subject::Kind::Operation && m_overview)) {
+        // A label can stand beside the requests that it counts.
+        const auto named = m_run.timeOf(subject.event);
+        const auto near = m_scale.at(x + 3 * reach) - m_scale.at(x);
+        const bool isBeside = !isBundle && std::chrono::abs(named - m_scale.at(x)) > near;
         m_run.selection().pick(
-            {.from = m_scale.at(x - reach), .to = m_scale.at(x + reach), .prefersFailed = true});
+            {.from = isBeside ? std::min(named, m_scale.at(x)) : m_scale.at(x - reach),
+             .to = isBeside ? std::max(named + near, m_scale.at(x)) : m_scale.at(x + reach),
+             .prefersFailed = true});
     } else if (subject.kind == Subject::Kind::Operation) {
         m_run.selection().pick({subject.event});
     }

@@ -35,6 +35,7 @@ struct Asked
     std::string value{}; ///< written or read; empty: absent
     std::string result{}; ///< of the key-value store
     bool isStale = false;
+    bool spansRecovery = false; ///< its last try does, and no fault has followed
     bool hasSiblings = false; ///< its store has, so a deletion need not replace a value
 
     [[nodiscard]] Duration latency() const { return ended - wanted; }
@@ -55,6 +56,12 @@ public:
     {
         using trace::Kind;
         drops += event.kind == Kind::Drop ? 1 : 0;
+        if (event.kind == Kind::Restart || event.kind == Kind::Resume || event.kind == Kind::Heal) {
+            m_recovered = event.at;
+        } else if (event.kind == Kind::Crash || event.kind == Kind::Pause || event.kind == Kind::Cut
+                   || event.kind == Kind::Rule) {
+            m_recovered = {};
+        }
         if (!isClient(event.node)) {
             return;
         }
@@ -68,7 +75,9 @@ public:
             ++asked.tries;
             asked.tried = event.at;
         } else if (event.kind == Kind::Reply) {
-            end(m_all[m_ofClient.at(event.node)], id, event);
+            auto& asked = m_all[m_ofClient.at(event.node)];
+            end(asked, id, event);
+            asked.spansRecovery = asked.tried < m_recovered;
         }
     }
 
@@ -153,6 +162,7 @@ private:
     }
 
     std::vector<Asked> m_all;
+    Instant m_recovered{};
     std::map<EventId, std::size_t> m_inLine;
     std::map<NodeId, std::size_t> m_ofClient;
 };
@@ -185,7 +195,7 @@ inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked*
         }
         times.back().to = std::max(times.back().to, to);
         times.back().hasWaited |= to - from > patience;
-        times.back().failures += asked.end < last ? 1 : 0;
+        times.back().failures += asked.end < last && !asked.succeeded() ? 1 : 0;
         if (before == nullptr || asked.first > before->end) {
             times.back().firstNew = times.back().firstNew.value_or(asked.wanted);
         }
@@ -209,24 +219,28 @@ inline Spans outagesOf(const std::vector<Asked>& all)
 {
     std::map<std::uint64_t, const Asked*> successes{{Asked::never, nullptr}};
     for (const auto& asked : all) {
-        if (asked.succeeded()) {
+        if (asked.succeeded() && asked.isOfLoad()) {
             successes[asked.end] = &asked;
         }
     }
     Spans found;
     std::vector<Duration> tries;
+    std::vector<Duration> typical;
     const Asked* before = nullptr;
     for (const auto& [end, next] : successes) {
-        std::vector newest(tries.size() > 5 ? tries.end() - 5 : tries.begin(), tries.end());
+        std::vector newest(typical.size() > 5 ? typical.end() - 5 : typical.begin(), typical.end());
         std::ranges::sort(newest);
         std::vector first(tries.begin(), tries.size() > 9 ? tries.begin() + 9 : tries.end());
         std::ranges::sort(first);
         addOutages(found, all, before, next,
-                   tries.empty() ? 100ms
-                                 : std::max<Duration>(
-                                     {100ms, 4 * first[first.size() / 2], 2 * newest.front()}));
+                   typical.empty() ? 100ms
+                                   : std::max<Duration>(
+                                       {100ms, 4 * first[first.size() / 2], 2 * newest.front()}));
         if (next != nullptr) {
             tries.push_back(next->ended - next->tried);
+            if (!next->spansRecovery) {
+                typical.push_back(tries.back());
+            }
         }
         before = next;
     }

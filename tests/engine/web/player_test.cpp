@@ -2,6 +2,7 @@
 #include "engine/session/saving/saved_branches.h"
 #include "engine/web/play/page_session.h"
 #include "tests/engine/web/reader.h"
+#include "tests/support/sanitized.h"
 
 #include <boost/algorithm/string/replace.hpp>
 
@@ -325,6 +326,10 @@ TEST(Player, RefusesHostileLinksAndKeepsItsRun)
 
 TEST(Player, ALongRunStopsWithASentenceAndOpensAgain)
 {
+    if (isSanitized) {
+        GTEST_SKIP()
+            << "a page limits the time to open a run, and a sanitizer is too slow for that";
+    }
     const auto source = runOf("cluster raft nodes=9 clients=50\nload rate=20000/s\nrun 1ms\n");
     Reader reader(source);
     for (int i = 0; i < 200 && reader.texts("notice").empty(); ++i) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/core/time.h"
+#include "tests/support/sanitized.h"
 
 #include <cstdint>
 #include <ctime>
@@ -14,14 +15,6 @@ constexpr std::uint64_t hugeRun = 1'000'000;
 constexpr std::chrono::milliseconds longestStep(100);
 /// Another language builds the whole window again, however long the run is.
 constexpr std::chrono::milliseconds longestNewWindow(500);
-
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-constexpr bool isSanitized = true;
-#elif defined(__has_feature)
-constexpr bool isSanitized = __has_feature(address_sanitizer) || __has_feature(thread_sanitizer);
-#else
-constexpr bool isSanitized = false;
-#endif
 
 /// The processor time of the calling thread. Other programs and threads do not add to it.
 inline Duration threadTime()

@@ -146,6 +146,9 @@ private:
     {
         const auto now = steadyNow();
         while (!m_stopping && m_next <= now) {
+            if (m_plan.lasts != Duration::zero() && m_next - m_measured > m_plan.lasts) {
+                return std::nullopt; // This thread is late, and the timer of the end comes next.
+            }
             ask(leastBusy(), m_next);
             m_next += m_plan.loop == node::Loop::Poisson ? m_dice.exponential(m_plan.interval)
                                                          : m_plan.interval;

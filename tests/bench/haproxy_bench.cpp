@@ -53,6 +53,8 @@ public:
     void after(Duration, std::function<void()> step) override { m_loop.post(std::move(step)); }
     void changed() override { }
     void wrote(node::PayloadPtr, node::Sync) override { }
+    [[nodiscard]] RequestId request() const override { return {}; }
+    void missed(RequestId, NodeId) override { }
     void log(std::string_view) override { }
 
 private:

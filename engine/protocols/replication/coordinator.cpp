@@ -239,9 +239,10 @@ void Replication::beginWriting(const Moment& moment, std::uint64_t number, Coord
     operation.phase = Phase::Writing;
     operation.versions = {std::move(version)};
     operation.found.clear();
+    const auto request = operation.request; // with one replica, begin() ends the operation
     begin(moment, number, operation, out);
     out.applies("writesVersion");
-    out.infers({"effect", node::Subject(operation.request).number}, "spread");
+    out.infers({"effect", node::Subject(request).number}, "spread");
 }
 
 /// The timestamp is the start of the operation, or just after the newest version that was found.

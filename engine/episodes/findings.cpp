@@ -92,6 +92,10 @@ void fold(Episode& into, const Episode& repeat)
     into.isBound = into.isBound
         || (into.is(Type::Unwon)
             && std::chrono::abs(into.to - repeat.to) > std::chrono::milliseconds(300));
+    // A judge may name its findings in any order. The text must be that of the time which is shown.
+    if (into.kind == Kind::BrokenCheck && repeat.from < into.from) {
+        into.text = repeat.text;
+    }
     into.count += repeat.count;
     into.from = std::min(into.from, repeat.from);
     into.to = std::max(into.to, repeat.to);

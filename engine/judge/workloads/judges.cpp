@@ -173,6 +173,7 @@ public:
     [[nodiscard]] WorkloadResult verdict() const override
     {
         WorkloadResult verdict{breaches(), {}};
+        const auto firstLoss = std::ssize(verdict.breaches);
         std::size_t count = 0;
         for (const auto& [text, value] : m_values) {
             std::vector<NodeId> missing;
@@ -195,6 +196,8 @@ public:
             breach.nodes = std::move(missing);
             verdict.breaches.push_back(std::move(breach));
         }
+        std::ranges::stable_sort(verdict.breaches.begin() + firstLoss, verdict.breaches.end(), {},
+                                 &Verdict::event);
         verdict.summary = fmt::format("{} {} looked for in the last read of {} node{}", count,
                                       count == 1 ? "value was" : "values were", m_last.size(),
                                       m_last.size() == 1 ? "" : "s");

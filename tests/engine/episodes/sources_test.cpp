@@ -190,6 +190,16 @@ TEST(EpisodeSources, ARandomFaultIsTheNemesisAndNotYou)
                 testing::AllOf(HasSubstr("The nemesis crashed n1"), HasSubstr("You crashed n2")));
 }
 
+TEST(EpisodeSources, ABrokenCheckIsToldWithItsEarliestFinding)
+{
+    WrittenRun run(trace::programsOrigin);
+    const auto early = run.add(1s, trace::Kind::Timer, 1);
+    const auto late = run.add(4s, trace::Kind::Timer, 1);
+    run.add(9s, trace::Kind::Violation, 1, "100 is missing", late);
+    run.add(9s, trace::Kind::Violation, 1, "29 is missing", early);
+    EXPECT_THAT(run.told(), HasSubstr("29 is missing"));
+}
+
 TEST(EpisodeSources, ALessonsOwnCrashIsNotYours)
 {
     const ExplainedRun run("cluster raft nodes=5\nrun 1s\ncrash n1\nrun 2s\nsay \"Down.\"\n"

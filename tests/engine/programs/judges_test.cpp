@@ -86,6 +86,15 @@ TEST(Judges, FindAnIdThatComesTwice)
     EXPECT_THAT(trial.breaches(), HasSubstr("expected an \"id\""));
 }
 
+TEST(Judges, NameLostValuesInTheOrderOfTheirRequests)
+{
+    Trial trial("broadcast");
+    trial.ask(R"({"type":"broadcast","message":29})", "{}");
+    trial.ask(R"({"type":"broadcast","message":100})", "{}");
+    trial.readLast(R"({"messages":[]})", 2);
+    EXPECT_THAT(trial.breaches(), testing::StartsWith("no value is lost: 29 is missing"));
+}
+
 TEST(Judges, FindAValueThatIsLost)
 {
     Trial trial("broadcast");

@@ -140,7 +140,7 @@ void Conditions::seeAct(EventId id, const trace::Event& event)
         const auto node = act.nodes.empty() ? NodeId{} : act.nodes.front();
         begin(Wrong::Closed, id, node);
         end(event.at + faults::Network::reconnect, Wrong::Closed, node);
-    } else if (act.verb == acts::Verb::ReplaceDisk && m_source.seesStart && m_source.seesCauses) {
+    } else if (act.verb == acts::Verb::ReplaceDisk && m_source.seesCauses) {
         // A line can name its node by a query. The next event is always that node's.
         m_replacement = id;
     }

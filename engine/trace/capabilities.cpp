@@ -8,7 +8,7 @@ namespace lightcone::trace {
 Capabilities capabilitiesOf(const About& about)
 {
     const std::string_view origin = about.origin;
-    if (origin == realNodesOrigin) {
+    if (origin == realNodesOrigin || origin.starts_with(continuedOrigin)) {
         return {.seesStart = false};
     }
     if (origin == programsOrigin) {

@@ -2,6 +2,7 @@
 
 #include "engine/describe/text.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/origins.h"
 
 #include <algorithm>
 
@@ -158,7 +159,7 @@ bool CardScope::holdsAbout(std::string_view condition, NodeId node) const
     };
     const auto fits = [&](std::string_view term) {
         if (term == "simulated") {
-            return capabilitiesOf(about()).seesStart;
+            return capabilitiesOf(about()).seesStart || about().origin.starts_with(continuedOrigin);
         }
         if (!term.ends_with(membership)) {
             return holdsTerm(term);

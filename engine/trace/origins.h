@@ -8,6 +8,9 @@ namespace lightcone::trace {
 constexpr std::string_view realNodesOrigin = "live";
 constexpr std::string_view programsOrigin = "foreign";
 
+/// A simulation that goes on from a run of real nodes, and has its events. A name follows.
+constexpr std::string_view continuedOrigin = "what if: ";
+
 /// A real system that ran behind our proxies.
 constexpr std::string_view realSystemOrigin = "real system";
 

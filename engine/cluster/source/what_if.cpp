@@ -4,8 +4,12 @@
 #include "engine/session/sources/simulated/simulated_source.h"
 #include "engine/sim/actions.h"
 #include "engine/sim/world.h"
+#include "engine/trace/origins.h"
+#include "engine/trace/silence.h"
+#include "engine/trace/symptom_log.h"
 
 #include <algorithm>
+#include <map>
 #include <string>
 #include <utility>
 
@@ -63,6 +67,34 @@ judge::Monitor monitorOf(const mirror::World& live, sim::World& world, trace::Si
     return monitor;
 }
 
+/// A simulation polls no status, and hears each node whose state it has.
+void endWhatWasWatched(const mirror::World& live, sim::World& world, trace::Trace& trace)
+{
+    std::vector<trace::Symptom> symptoms;
+    std::map<NodeId, trace::Contact> contacts;
+    for (EventId id(1); id.value <= trace.size(); ++id.value) {
+        const auto& event = trace[id];
+        if (const auto note = trace::symptomNoteOf(trace.about(), event)) {
+            note->applyTo(symptoms);
+        } else if (const auto contact = trace::contactOf(trace.about(), event)) {
+            contacts[event.node] = *contact;
+        }
+    }
+    const auto note = [&](std::string_view text, NodeId node) {
+        const sim::Annotation told{trace::Kind::Note, std::string(text), {}, node};
+        const bool done = world.apply(told, {}, &trace).has_value();
+        check(done, "a remark can always be made");
+    };
+    for (const auto& symptom : symptoms) {
+        note(trace::SymptomNote{symptom, trace::SymptomNote::Says::Unseen}.text(), {});
+    }
+    for (const auto& [node, contact] : contacts) {
+        if (contact != trace::Contact::Heard && live.nodeOf(node) != nullptr) {
+            note(trace::heardAgainNote, node);
+        }
+    }
+}
+
 } // namespace
 
 /// Starts a simulated world with the nodes' states at that moment.
@@ -90,9 +122,10 @@ Result<Source::Fork> LiveSource::fork(EventId at, const std::string& name,
     const scenario::PlanPtr shared = std::move(plan);
     sim::World world(*shared->protocol, shared->setup, shared->settings, survivorsOf(frame->world),
                      frame->world.network(), at, frame->world.now());
-    const auto origin = "what if: " + name;
+    const auto origin = std::string(trace::continuedOrigin) + name;
     about.origin = origin;
     const auto trace = m_record.mirrored().trace()->fork(at, std::move(about));
+    endWhatWasWatched(frame->world, world, *trace);
     auto monitor = monitorOf(frame->world, world, *trace);
     const auto begins = world.last();
     auto run = std::make_unique<Runner>(shared, std::move(world), std::move(monitor));

@@ -236,8 +236,9 @@ TEST(EpisodeSources, ARealNodeThatEndsByItselfWasNotCrashedByYou)
 
 TEST(EpisodeSources, AClientThatWaitsForAPausedRealNodeIsNotSeen)
 {
-    const auto toldWithSilence = [](Duration silence) {
-        WrittenRun run(trace::realNodesOrigin);
+    const auto toldWithSilence = [](Duration silence,
+                                    std::string_view origin = trace::realNodesOrigin) {
+        WrittenRun run(origin);
         run.begin();
         run.serve(1s);
         run.add(2990ms, trace::Kind::Pause, 2);
@@ -245,6 +246,7 @@ TEST(EpisodeSources, AClientThatWaitsForAPausedRealNodeIsNotSeen)
         return run.told();
     };
     EXPECT_THAT(toldWithSilence(500ms), HasSubstr("No answers were seen for 512 ms"));
+    EXPECT_EQ(toldWithSilence(500ms, trace::continuedOrigin), toldWithSilence(500ms));
     EXPECT_THAT(toldWithSilence(0ms),
                 Not(testing::AnyOf(HasSubstr("No answers"), HasSubstr("noticed nothing"))));
 }

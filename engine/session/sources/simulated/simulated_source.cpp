@@ -2,6 +2,7 @@
 
 #include "engine/script/statement.h"
 #include "engine/session/line_results.h"
+#include "engine/trace/origins.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -179,7 +180,11 @@ Result<Source::Fork> SimulatedSource::fork(EventId at, const std::string& /*name
     }
     closeAnswered(*there, *inherited.answers);
     at = there->last();
-    auto simulation = std::make_unique<Simulation>(view, std::move(there), "branch of " + parent);
+    auto origin = "branch of " + parent;
+    if (view.trace->about().origin.starts_with(trace::continuedOrigin)) {
+        origin.insert(0, trace::continuedOrigin);
+    }
+    auto simulation = std::make_unique<Simulation>(view, std::move(there), origin);
     return Fork{std::make_unique<SimulatedSource>(std::move(simulation), std::move(inherited)), at};
 }
 

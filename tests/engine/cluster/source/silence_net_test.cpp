@@ -9,6 +9,19 @@
 namespace lightcone::session {
 namespace {
 
+std::string toldBy(const Session& session)
+{
+    const auto branch = session.snapshot().branch();
+    return textOf(episodes::storyOf(branch.trace, branch.states, EventId(branch.events), {}),
+                  branch.trace->about());
+}
+
+bool comesToTell(const Session& session, const char* text)
+{
+    return cluster::testing::eventually(
+        [&] { return toldBy(session).find(text) != std::string::npos; }, std::chrono::seconds(60));
+}
+
 TEST(SilentNodes, AreRecordedWhileTheirConnectionsStayOpen)
 {
     Nodes nodes({"raft", {{"nodes", "3"}}, false});
@@ -39,17 +52,7 @@ TEST(WatchedNodes, TellOfAnAlarmOfTheirProtocolAndOfItsEnd)
 {
     Nodes nodes({"load_balancer", {{"backends", "1"}}, true});
     const auto session = connect(nodes.plan(), {}).value();
-    const auto tells = [&](const char* text) {
-        return cluster::testing::eventually(
-            [&] {
-                const auto branch = session->snapshot().branch();
-                return textOf(episodes::storyOf(branch.trace, nullptr, EventId(branch.events), {}),
-                              branch.trace->about())
-                           .find(text)
-                    != std::string::npos;
-            },
-            std::chrono::seconds(60));
-    };
+    const auto tells = [&](const char* text) { return comesToTell(*session, text); };
     const auto backend = nodes.cluster.members.back().id;
     nodes.run([&] { nodes.cluster.stop(backend); });
     ASSERT_TRUE(tells(". Alarm: lb1: it has had no working backend"));
@@ -64,6 +67,27 @@ TEST(WatchedNodes, TellOfAnAlarmOfTheirProtocolAndOfItsEnd)
             .value();
     });
     EXPECT_TRUE(tells("Alarm: the cluster needs b1"));
+}
+
+TEST(WatchedNodes, KeepTheirStoryButNotTheirWarningsInASimulation)
+{
+    Nodes nodes({"raft", {{"nodes", "3"}}, true});
+    const auto session = connect(nodes.plan(), {}).value();
+    ASSERT_TRUE(comesToTell(*session, " leads."));
+    nodes.run([&] {
+        nodes.cluster.daemons.at(NodeId(2))
+            ->host()
+            .injectFault(faults::Pause{NodeId(2)}, "ann", "pause n2")
+            .value();
+    });
+    ASSERT_TRUE(comesToTell(*session, "injected by ann"));
+    for (const auto branches : {2U, 3U}) {
+        session->fork(EventId(session->snapshot().branch().events), std::to_string(branches));
+        ASSERT_TRUE(cluster::testing::eventually(
+            [&] { return session->snapshot().branches.size() == branches; }));
+        EXPECT_THAT(toldBy(*session), ::testing::HasSubstr("No requests are seen"));
+        EXPECT_THAT(toldBy(*session), ::testing::Not(::testing::HasSubstr("injected by ann")));
+    }
 }
 
 } // namespace

@@ -12,6 +12,8 @@ namespace {
 using describe::Facet;
 using namespace std::chrono_literals;
 
+constexpr Duration toleratedLag = 600ms;
+
 std::string fieldName(const trace::About& about, Facet facet)
 {
     const auto& state = about.card.state;
@@ -188,7 +190,7 @@ void ReplicaTracker::seeChange(const Episode& change)
 void ReplicaTracker::follow(NodeId node, Replica& replica, std::uint64_t position, EventId id,
                             Instant at)
 {
-    const Duration tolerance = m_cluster->source().seesEachState ? 600ms : 3s;
+    const Duration tolerance = m_cluster->source().seesEachState ? toleratedLag : 3s;
     const auto top = m_tops.back().second;
     auto& episode = replica.episode;
     if (episode && episode->type == Type::CatchUp) {
@@ -246,6 +248,11 @@ void ReplicaTracker::sample(EventId id, Instant at, const trace::MemberFields& f
         top = numberOf(fields.field(m_cluster->leader, m_position)).value_or(top);
     }
     for (const auto& member : m_cluster->members()) {
+        // A real node's record may begin late, with a restart after which it applies its log anew.
+        if (m_cluster->seesSilenceLate() && !m_replicas.contains(member.id)
+            && (!member.step || at - member.listensSince < toleratedLag)) {
+            continue;
+        }
         if (const auto position = numberOf(fields.field(member.id, m_position))) {
             positions.emplace_back(member.id, *position);
             auto& known = m_replicas[member.id].position;

@@ -90,5 +90,23 @@ TEST(WatchedNodes, KeepTheirStoryButNotTheirWarningsInASimulation)
     }
 }
 
+TEST(WatchedNodes, DoNotLagBeforeTheirRecordBegins)
+{
+    Nodes nodes({"raft", {{"nodes", "3"}}, false});
+    const auto hasApplied = [&](NodeId node) {
+        return cluster::testing::eventually([&] {
+            return nodes.run([&] { return nodes.cluster.field(node, "lastApplied") != "0"; });
+        });
+    };
+    ASSERT_TRUE(hasApplied(NodeId(3)));
+    std::this_thread::sleep_for(2 * trace::silentAfter + std::chrono::seconds(1));
+    nodes.run([&] { nodes.cluster.stop(NodeId(3)); });
+    nodes.run([&] { nodes.cluster.start(NodeId(3)); });
+    ASSERT_TRUE(hasApplied(NodeId(3)));
+    const auto session = connect(nodes.plan(), {}).value();
+    ASSERT_TRUE(comesToTell(*session, "n3 is back"));
+    EXPECT_THAT(toldBy(*session), ::testing::Not(::testing::HasSubstr("behind")));
+}
+
 } // namespace
 } // namespace lightcone::session

@@ -163,6 +163,13 @@ void InputMerge::closed(NodeId node, std::string why, Duration now)
     }
 }
 
+void InputMerge::excuse(NodeId node)
+{
+    if (auto* log = find(node)) {
+        log->expected = false;
+    }
+}
+
 void InputMerge::setSilent(NodeId node, bool isSilent, Duration now)
 {
     auto* log = find(node);

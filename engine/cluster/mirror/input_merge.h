@@ -58,6 +58,7 @@ public:
     // The state of its connection
     void opened(NodeId, Duration now);
     void closed(NodeId, std::string why, Duration now);
+    void excuse(NodeId); ///< the others do not wait for its first connection
 
     /// Whether nothing arrives from the node, although its connection has not failed.
     void setSilent(NodeId, bool isSilent, Duration now);

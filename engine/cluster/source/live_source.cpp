@@ -400,6 +400,10 @@ SourceViewPtr LiveSource::view(const Playback*)
         ? world().now() + (m_merge.quietUntil(world(), m_viewedAt) - world().inputTime())
         : now();
     view->nodes = nodes();
+    std::erase_if(view->nodes, [this](const LiveNode& node) {
+        const auto* member = m_report.health.value().member(node.name);
+        return member != nullptr && member->removed;
+    });
     return view;
 }
 

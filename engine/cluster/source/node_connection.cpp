@@ -60,6 +60,15 @@ void LiveSource::NodeConnection::dial()
     m_explorer->start();
 }
 
+/// A spare need not have started, and a removed member has stopped for good.
+bool LiveSource::NodeConnection::mayBeAbsent() const
+{
+    const auto* member = m_source->m_report.health.value().member(m_member.name);
+    const auto* card = m_source->m_plan->setup->member(id());
+    return member != nullptr
+        && (member->removed || (!member->votes && card != nullptr && card->spare));
+}
+
 void LiveSource::NodeConnection::takeStatus(const cluster::NodeStatus& status)
 {
     if (!m_source->m_full && !(m_explorer && m_explorer->isOpen())
@@ -197,8 +206,10 @@ void LiveSource::NodeConnection::onFailed(const std::string& why, bool absent, b
     const auto state = rejected ? LiveNode::State::Refused
         : absent                ? LiveNode::State::Ended
                                 : LiveNode::State::Unreachable;
-    if (m_status.state == LiveNode::State::Connecting
-        || m_status.state == LiveNode::State::Silent) {
+    if (m_status.state == LiveNode::State::Connecting && mayBeAbsent()) {
+        m_source->m_merge.excuse(id());
+    } else if (m_status.state == LiveNode::State::Connecting
+               || m_status.state == LiveNode::State::Silent) {
         m_subscription.end(why, realTime());
     }
     if (m_status.state != state || m_status.why != why) {
@@ -218,7 +229,8 @@ void LiveSource::NodeConnection::checkFollowed()
     if (const auto pause = now - std::exchange(m_checked, now); pause > trace::silentAfter / 4) {
         m_lastHeard = std::min(m_lastHeard + pause, now);
     }
-    const bool isAwaited = open || m_status.state == LiveNode::State::Connecting;
+    const bool isAwaited =
+        open || (m_status.state == LiveNode::State::Connecting && !mayBeAbsent());
     if (isAwaited && m_status.state != LiveNode::State::Silent
         && now - m_lastHeard > trace::silentAfter) {
         turn(LiveNode::State::Silent,

@@ -37,6 +37,7 @@ public:
 
 private:
     void dial();
+    [[nodiscard]] bool mayBeAbsent() const;
     Error giveUp(std::string why);
     void turn(LiveNode::State state, std::string why);
     Result<void> onTerms(const cluster::Terms&);

@@ -209,6 +209,10 @@ TEST_F(Operator, AddsRemovesAndReplacesMembersWithoutSpares)
     const auto members = succeed({"members", file});
     EXPECT_THAT(members, ::testing::ContainsRegex("n2 +removed"));
     EXPECT_THAT(members, ::testing::ContainsRegex("n5 +member"));
+    EXPECT_THAT(cli({"watch", file, "--for", "4s"}).output,
+                ::testing::AllOf(
+                    HasSubstr("Now: "),
+                    ::testing::Not(::testing::ContainsRegex("n[12] (stops?|do(es)? not) answer"))));
 }
 
 TEST_F(Operator, ARunningClientOutlivesAllMembersThatItKnew)

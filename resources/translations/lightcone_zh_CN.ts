@@ -3451,6 +3451,10 @@
         <translation>实时：故障会作用于真实节点</translation>
     </message>
     <message>
+        <source>Live: no node takes your faults</source>
+        <translation>实时：没有节点接受你注入的故障</translation>
+    </message>
+    <message>
         <source>Requests and faults come from seed %1</source>
         <translation>请求和故障由种子 %1 决定</translation>
     </message>

@@ -168,9 +168,12 @@ QString RunStatus::originText() const
         return limits;
     }
     if (run.showsRealNodes()) {
+        const bool takesFaults = std::ranges::any_of(
+            run.snapshot().nodes, [](const auto& node) { return node.whyNoFaults.empty(); });
         return !trace::capabilitiesOf(about).seesRequests
             ? tr("Live: Lightcone only reads the members' status")
-            : tr("Live: faults act on the real nodes");
+            : takesFaults || run.can().endProcesses ? tr("Live: faults act on the real nodes")
+                                                    : tr("Live: no node takes your faults");
     }
     if (run.can().endProcesses) {
         return tr("Requests and faults come from seed %1").arg(about.seed);

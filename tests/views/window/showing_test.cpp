@@ -184,6 +184,7 @@ TEST_F(Showing, AComparisonLeadsToTheFirstDifferentLeader)
     ASSERT_TRUE(compared.read(session::RunSoFar::of(run.snapshot().branch()),
                               session::RunSoFar::of(other)));
     ComparePage both(theme, std::move(compared));
+    EXPECT_EQ(both.findChild<QPushButton*>("divergence")->focusPolicy(), Qt::TabFocus);
     for (int round = 0; round < 2; ++round) {
         both.findChild<QPushButton*>("divergence")->click();
         EXPECT_EQ((*run.trace())[both.side(0).at()].node, NodeId(1));

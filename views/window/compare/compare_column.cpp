@@ -342,6 +342,7 @@ void CompareColumn::addDivergences()
         auto* link = new QPushButton(CompareWords::name(found.kind), m_results);
         link->setObjectName("divergence");
         link->setProperty("link", true);
+        link->setFocusPolicy(Qt::TabFocus); // Space still plays after a click
         link->setCursor(Qt::PointingHandCursor);
         link->setToolTip(m_compared->names[0] + ": " + CompareWords::side(*m_compared, found, 0)
                          + "\n" + m_compared->names[1] + ": "

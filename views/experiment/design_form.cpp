@@ -3,6 +3,7 @@
 #include "engine/scenario/named_nodes.h"
 
 #include <QMenu>
+#include <QStandardItemModel>
 #include <QVBoxLayout>
 
 namespace lightcone::experiments {
@@ -15,6 +16,17 @@ void fitToColumn(QComboBox& box, const QString& name)
     box.setAccessibleName(name);
     box.setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     box.setMaxVisibleItems(20);
+}
+
+/// Both lists have the same settings, and each can be varied only once.
+void disableChoiceOf(const QComboBox& other, QComboBox& box)
+{
+    const auto* items = static_cast<QStandardItemModel*>(box.model());
+    for (int place = 0; place < box.count(); ++place) {
+        if (box.itemData(place).isValid()) {
+            items->item(place)->setEnabled(place != other.currentIndex());
+        }
+    }
 }
 
 std::vector<acts::NodeReference*> targetsIn(scenario::Line& line)
@@ -296,6 +308,8 @@ void DesignForm::refresh()
         row.setting->setHidden(hasFork(m_design));
         row.values->setHidden(hasFork(m_design) || row.setting->currentIndex() <= 0);
     }
+    disableChoiceOf(*m_rows[0].setting, *m_rows[1].setting);
+    disableChoiceOf(*m_rows[1].setting, *m_rows[0].setting);
     m_query->setVisible(m_measure->currentData(takesQueryRole).toBool());
     m_proposal->setChecked(m_design.takesProposal);
     QStringList rows;

@@ -94,6 +94,8 @@ TEST_F(Experiments, AreChangedSavedAndOpened)
     auto* setting = page()->findChild<QComboBox*>("setting");
     setting->setCurrentText("regions");
     emit setting->activated(setting->currentIndex());
+    const auto* second = page()->findChildren<QComboBox*>("setting").at(1)->model();
+    EXPECT_FALSE(second->index(setting->currentIndex(), 0).flags().testFlag(Qt::ItemIsEnabled));
     emit page()->findChild<QLabel*>("lines")->linkActivated("1 0");
     page()->findChild<QMenu*>()->actions().at(1)->trigger();
     page()->findChild<QMenu*>()->close();

@@ -86,8 +86,25 @@ struct StageDirector::Progress
         const bool hasLeft = count > 0
             && ((told[count - 1].left && told[count - 1].left <= event)
                 || (finished && count == texts));
-        const auto moment = 2 * count + (hasLeft ? 1 : 0);
+        return stepOf(2 * count + (hasLeft ? 1 : 0));
+    }
+
+    [[nodiscard]] const StageStep& stepOf(std::size_t moment) const
+    {
         return *std::prev(std::ranges::upper_bound(steps, moment, {}, &StageStep::moment));
+    }
+
+    /// A counter that begins anew after the last text keeps its result until the run goes on.
+    [[nodiscard]] const GaugeSlot& shownFor(const GaugeSlot& slot, EventId event) const
+    {
+        const auto& gauge = *slot.choices.front();
+        if (slot.name.empty() || !gauge.countsEvents() || gauge.moment() <= 2 * texts
+            || told.empty() || (told.back().left && told.back().left <= event)) {
+            return slot;
+        }
+        const auto& before = stepOf(2 * texts).gauges;
+        const auto same = std::ranges::find(before, slot.name, &GaugeSlot::name);
+        return same != before.end() ? *same : slot;
     }
 };
 
@@ -144,7 +161,7 @@ std::vector<picture::Gauge> StageDirector::gaugesAt(const trace::ClusterState& s
     std::vector<picture::Gauge> gauges;
     for (const auto& slot : step.gauges) {
         std::set<NodeId> taken;
-        for (const auto& choice : slot.choices) {
+        for (const auto& choice : m_progress->shownFor(slot, state.event).choices) {
             const auto text = choice->moment() / 2;
             const auto begun = text > 0 ? m_progress->told.at(text - 1).event : EventId();
             for (auto& gauge : choice->read({trace, cluster, state.event, begun, about})) {

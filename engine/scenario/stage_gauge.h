@@ -39,6 +39,7 @@ public:
 
     [[nodiscard]] std::size_t moment() const { return m_moment; }
     [[nodiscard]] bool isMark() const { return m_blank.kind == picture::GaugeKind::Mark; }
+    [[nodiscard]] bool countsEvents() const { return m_events && !m_measuresTime; }
     [[nodiscard]] bool isOnNodes() const { return m_onMembers || m_client; }
     /// Whether it can ever stand on this member's card.
     [[nodiscard]] bool mayBeOn(const node::Member&) const;

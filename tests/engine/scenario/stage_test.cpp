@@ -118,6 +118,16 @@ TEST(StageLines, TakeEffectWithTheTextBelowOrAfterTheTextAbove)
     EXPECT_TRUE(at(0)->shows("timers")) << "going back restores a step";
 }
 
+TEST(StageLines, KeepACountAtTheEndUntilTheRunGoesOn)
+{
+    const std::string counter = "draw value \"{value}\" events (kind == request) as asked";
+    StagedStory story(stagedStory(counter, {}, {}, counter + "\nrun 100ms"));
+    story.director.setFinished(true);
+    EXPECT_THAT(gaugeTexts(story.gaugesAt(2)), ElementsAre("1"));
+    const auto later = story.recording.states->at(EventId(story.recording.trace->size()));
+    EXPECT_THAT(gaugeTexts(story.director.gaugesAt(later, later.now)), ElementsAre("0"));
+}
+
 TEST(StageLines, HideWhatTheyName)
 {
     StagedStory all(stagedStory("stage nodes"));

@@ -229,6 +229,11 @@ Result<void> checkClaim(const session::Recording& lesson, scenario::Control cont
         if (!worse) {
             return worse.error();
         }
+        if (seed == 0 && !better->number) {
+            return fail(
+                fmt::format("the run with {} has no {}: expected a load or requests that give one",
+                            claim.better, claim.figure));
+        }
         const bool holds = isBetter(*measure, *better, *worse);
         if (seed == 0 && !holds) {
             return fail(fmt::format("{} is not better than {} in {} with the lesson's seed",

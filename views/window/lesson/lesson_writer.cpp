@@ -33,6 +33,10 @@ ask "Who leads after a crash?" choices "Nobody" | "One of the others" answer "On
 at +20ms crash leader
 until count(role == leader and up) == 1 within 2s
 say "Another server leads now."
+restart (not up)
+load loop=open rate=20/s
+run 1s
+say "The old leader is back, and clients are served."
 )";
 
 } // namespace

@@ -37,7 +37,8 @@ void digestEvent(Digest& digest, EventId id, const trace::Event& event)
         return;
     }
     const auto logged = trace::loggedOf(event);
-    if (!logged || logged->inferred || logged->line == 0) {
+    // Both ends of an inferred message are marked. The one that a line says has its text.
+    if (!logged || (logged->inferred && logged->text.empty()) || logged->line == 0) {
         return;
     }
     digest.firstLine = digest.firstLine ? digest.firstLine : id;

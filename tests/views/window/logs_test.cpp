@@ -211,6 +211,16 @@ TEST_F(LogsInTheWindow, ShowTheLinesThatWereNotUnderstood)
     EXPECT_THAT(markedLine(), HasSubstr("<b>another</b>"));
 }
 
+TEST_F(LogsInTheWindow, ATopicCountsALineWhoseMessageHasNoOtherLine)
+{
+    open(write("raft.log",
+               "000100 TERM S0|T1 starts an election\n"
+               "000120 VOTE S1|T1 thinks\n"
+               "000130 VOTE S2|T1 <- S0 votes for S0\n"
+               "000160 LEAD S0|T1 becomes leader\n"));
+    EXPECT_TRUE(waitUntil([&] { return found().find("VOTE 2") != std::string::npos; })) << found();
+}
+
 TEST_F(LogsInTheWindow, TopicsAreFilters)
 {
     open(write("raft.log", logOfTwoLeaders));

@@ -61,6 +61,20 @@ void Availability::seeRecovery(Instant at)
     }
 }
 
+void Availability::seeLoadEnd(Instant at)
+{
+    m_successes.clear();
+    if (auto outage = outageOf(m_lull, at)) {
+        if (m_open > 0) {
+            return; // the requests that wait will end it
+        }
+        outage->open = false;
+        m_ended.push_back(*outage);
+        m_stretch.reset();
+    }
+    m_lull = {};
+}
+
 bool Availability::beginsAtFault(const Lull& lull) const
 {
     constexpr Duration untilAllWait = std::chrono::seconds(5);

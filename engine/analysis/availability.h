@@ -69,6 +69,8 @@ public:
     /// An observer notices some faults up to `lateBy` after they begin.
     void seeFault(Instant, Duration lateBy = {});
     void seeRecovery(Instant);
+    /// The load on real nodes was stopped, so a lack of answers says nothing from now on.
+    void seeLoadEnd(Instant);
 
     /// A wait that is longer than this is no routine.
     [[nodiscard]] Duration patience() const;

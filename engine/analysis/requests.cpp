@@ -1,5 +1,6 @@
 #include "engine/analysis/requests.h"
 
+#include "engine/acts/stored_act.h"
 #include "engine/trace/card_rows.h"
 #include "engine/trace/card_scope.h"
 #include "engine/trace/silence.h"
@@ -9,6 +10,13 @@
 
 namespace lightcone::analysis {
 namespace {
+
+bool stopsLoad(const trace::Event& event)
+{
+    const auto act = acts::writtenActOf(event);
+    const auto* load = act ? std::get_if<acts::Load>(&*act) : nullptr;
+    return load != nullptr && load->stop;
+}
 
 /// Some sources give their requests no ids. A client then has one at a time.
 std::uint64_t requestKeyOf(const trace::Event& event)
@@ -135,7 +143,7 @@ const Request* Requests::see(EventId id, const trace::Event& event)
     return nullptr;
 }
 
-/// Returns whether the event begins or ends a fault.
+/// Returns whether the event begins or ends a fault, or ends the load on real nodes.
 bool Requests::tellChange(Availability& availability, const trace::Event& event) const
 {
     using trace::Kind;
@@ -154,6 +162,8 @@ bool Requests::tellChange(Availability& availability, const trace::Event& event)
                               isTold                                  ? trace::disconnectedAfter
                                   : contact == trace::Contact::Silent ? trace::silentAfter
                                                                       : Duration::zero());
+    } else if (!m_source.seesStart && stopsLoad(event)) {
+        availability.seeLoadEnd(event.at);
     } else {
         return false;
     }

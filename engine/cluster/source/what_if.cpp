@@ -67,24 +67,30 @@ judge::Monitor monitorOf(const mirror::World& live, sim::World& world, trace::Si
     return monitor;
 }
 
-/// A simulation polls no status, and hears each node whose state it has.
+/// A simulation has no real clients, polls no status, and hears each node whose state it has.
 void endWhatWasWatched(const mirror::World& live, sim::World& world, trace::Trace& trace)
 {
     std::vector<trace::Symptom> symptoms;
     std::map<NodeId, trace::Contact> contacts;
+    bool hadClients = false;
     for (EventId id(1); id.value <= trace.size(); ++id.value) {
         const auto& event = trace[id];
+        hadClients = hadClients || event.kind == trace::Kind::Request;
         if (const auto note = trace::symptomNoteOf(trace.about(), event)) {
             note->applyTo(symptoms);
         } else if (const auto contact = trace::contactOf(trace.about(), event)) {
             contacts[event.node] = *contact;
         }
     }
-    const auto note = [&](std::string_view text, NodeId node) {
-        const sim::Annotation told{trace::Kind::Note, std::string(text), {}, node};
+    const auto note = [&](std::string_view text, NodeId node,
+                          trace::Kind kind = trace::Kind::Note) {
+        const sim::Annotation told{kind, std::string(text), {}, node};
         const bool done = world.apply(told, {}, &trace).has_value();
         check(done, "a remark can always be made");
     };
+    if (hadClients) {
+        note("load stop", {}, trace::Kind::Act);
+    }
     for (const auto& symptom : symptoms) {
         note(trace::SymptomNote{symptom, trace::SymptomNote::Says::Unseen}.text(), {});
     }

@@ -266,6 +266,18 @@ TEST(EpisodeSources, AnswersThatBreakOffAtAFrozenNodeAreAnOutage)
                                HasSubstr("Answers are seen."), Not(HasSubstr("served"))));
 }
 
+TEST(EpisodeSources, ALoadThatIsStoppedDuringAFaultIsNoOutage)
+{
+    WrittenRun run(trace::realNodesOrigin);
+    run.begin();
+    run.serve(1s);
+    run.add(2990ms, trace::Kind::Pause, 2);
+    run.serve(3s);
+    EXPECT_THAT(run.told(8s), HasSubstr("No answers were seen"));
+    run.add(5s, trace::Kind::Act, 0, "load stop");
+    EXPECT_THAT(run.told(8s), Not(HasSubstr("No answers")));
+}
+
 TEST(EpisodeSources, ASilenceWithoutClientsIsNoOutage)
 {
     WrittenRun run(trace::realNodesOrigin);

@@ -303,7 +303,7 @@ void MirroredStates::visit(
     const std::function<bool(EventId, const trace::ClusterState&)>& see) const
 {
     visitWorlds(events, [&](EventId event, const World& world) {
-        return see(event, m_view.stateOf(event, world));
+        return see(event, m_view.stateOf(std::min(event, EventId(m_view.events)), world));
     });
 }
 
@@ -320,11 +320,13 @@ void MirroredStates::visitWorlds(std::span<const EventId> events,
 {
     std::unique_ptr<Keyframe> frame;
     for (const auto event : events) {
-        const auto kept = nearestBefore(m_view, event);
+        // The first notes of a simulation that continues the run have the last real state.
+        const auto real = std::min(event, EventId(m_view.events));
+        const auto kept = nearestBefore(m_view, real);
         if (!frame || frame->world.last() < kept->world.last()) {
             frame = std::make_unique<Keyframe>(*kept);
         }
-        m_view.advance(*frame, event, [] { return false; });
+        m_view.advance(*frame, real, [] { return false; });
         if (!see(event, frame->world)) {
             return;
         }

@@ -99,6 +99,8 @@ void endWhatWasWatched(const mirror::World& live, sim::World& world, trace::Trac
             note(trace::heardAgainNote, node);
         }
     }
+    // An act is shown with the state before it, which the simulation would lack.
+    note("the simulation begins", {});
 }
 
 } // namespace

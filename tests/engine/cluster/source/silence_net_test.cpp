@@ -90,6 +90,26 @@ TEST(WatchedNodes, KeepTheirStoryButNotTheirWarningsInASimulation)
     }
 }
 
+TEST(WatchedNodes, HaveAStateAtEachEventWhereASimulationBegins)
+{
+    Nodes nodes({"raft", {{"nodes", "3"}}, true});
+    const auto session = connect(nodes.plan(), {}).value();
+    const auto last = [&] { return EventId(session->snapshot().branch().events); };
+    ASSERT_TRUE(comesToTell(*session, " leads."));
+    ASSERT_TRUE(session->act("load rate=20/s", last()));
+    ASSERT_TRUE(comesToTell(*session, "Clients are served"));
+    session->fork(last(), "what if");
+    ASSERT_TRUE(
+        cluster::testing::eventually([&] { return session->snapshot().branches.size() == 2; }));
+    const auto branch = session->snapshot().branch();
+    for (auto id = branch.forkedAt; id <= last(); ++id.value) {
+        branch.states->visit(std::span(&id, 1), [&](EventId, const trace::ClusterState& state) {
+            EXPECT_EQ(state.now, (*branch.trace)[id].at);
+            return true;
+        });
+    }
+}
+
 TEST(WatchedNodes, DoNotLagBeforeTheirRecordBegins)
 {
     Nodes nodes({"raft", {{"nodes", "3"}}, false});

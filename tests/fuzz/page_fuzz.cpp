@@ -21,7 +21,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         const auto input = rest.substr(0, rest.find('\f'));
         rest.remove_prefix(std::min(input.size() + 1, rest.size()));
         player.take(input);
-        boost::json::error_code problem;
+        boost::system::error_code problem;
         boost::json::parse(player.frame(std::chrono::milliseconds(50)), problem);
         check(!problem, "a frame that is JSON");
     }

@@ -655,7 +655,7 @@ std::string Player::Page::frame(Duration passed)
 
 Result<Player> Player::open(std::string_view opening)
 {
-    boost::json::error_code problem;
+    boost::system::error_code problem;
     const auto read = boost::json::parse(opening, problem);
     auto page = std::make_unique<Page>();
     const auto opened = read.is_object() ? page->open(read.get_object())

@@ -342,6 +342,34 @@ void InputMerge::placeAbsence(NodeLog& log)
     absence.reading = NodeClock::Reading(absence.time);
 }
 
+/// The checkpoint before a boot has no time, so it stands at the beginning of the run. If the
+/// others report messages of an earlier process, it moves to the boot: that process had another
+/// disk, and its messages may have the same names.
+void InputMerge::placeBoot(NodeLog& log)
+{
+    auto& first = log.items.front();
+    const auto* joined = std::get_if<NodeJoined>(&first.what);
+    if (joined == nullptr || !joined->checkpoint.state.empty() || first.placed) {
+        return;
+    }
+    const auto boot = std::find_if(log.items.begin() + 1, log.items.end(), isArrival);
+    const auto isEarlier = [&](const Item& item) {
+        const auto* message = messageOf(item);
+        return message != nullptr && message->from == log.node && item.time < boot->time;
+    };
+    if (boot == log.items.end() || std::ranges::none_of(m_logs, [&](const NodeLog& other) {
+            return std::ranges::any_of(other.items, isEarlier);
+        })) {
+        return;
+    }
+    first.time = boot->time;
+    first.reading = boot->reading;
+    first.placed = true;
+    log.items.push_front(
+        {first.time, first.came, first.past, Hint{Hint::Kind::NewProcess}.stored(), first.reading});
+    ++m_waiting;
+}
+
 /// Peers can find a restarted node before the explorer does. Its messages then wait for its boot.
 bool InputMerge::awaitsRestart(const Item& item, Duration now)
 {
@@ -441,6 +469,9 @@ std::optional<Input> InputMerge::next(const World& world, Duration now)
             continue;
         }
         placeAbsence(log);
+        if (world.incarnation(log.node) == 0) {
+            placeBoot(log);
+        }
         const auto& item = log.items.front();
         if (awaitsRestart(item, now)) {
             m_heldUntil = now;

@@ -92,7 +92,7 @@ private:
         bool past = false;
         decltype(Input::what) what{};
         NodeClock::Reading reading{};
-        bool placed = false; ///< for the end or absence of a process: its time is final
+        bool placed = false; ///< for the boot, end or absence of a process: its time is final
         Duration delay{}; ///< how much longer it was under way than the quickest entry
     };
 
@@ -129,6 +129,7 @@ private:
     [[nodiscard]] bool mayBegin(Duration now);
     [[nodiscard]] bool placeEnd(NodeLog&, const World&, Duration now);
     void placeAbsence(NodeLog&);
+    void placeBoot(NodeLog&);
     [[nodiscard]] bool awaitsRestart(const Item&, Duration now);
     [[nodiscard]] NodeLog& earliestByClock(NodeLog& byHybridTime, const World&);
     [[nodiscard]] std::int64_t timeOfNext(const NodeLog&) const;

@@ -295,8 +295,7 @@ void World::release(Member& member, trace::Sink* sink)
     }
 }
 
-Result<void> World::happen(Member& member, const cluster::MessageDropped& dropped,
-                           trace::Sink* sink)
+Result<void> World::happen(Member&, const cluster::MessageDropped& dropped, trace::Sink* sink)
 {
     letLeave(dropped.message, sink);
     auto flight = m_flights.extract(dropped.message);
@@ -304,7 +303,8 @@ Result<void> World::happen(Member& member, const cluster::MessageDropped& droppe
         return {}; // it was sent before this run began
     }
     record(sink, [&] {
-        Event event{flight.mapped().send, m_now, member.id, flight.mapped().to, Kind::Drop};
+        Event event{flight.mapped().send, m_now, dropped.message.from, flight.mapped().to,
+                    Kind::Drop};
         event.detail = static_cast<std::uint8_t>(dropped.reason);
         event.tag = flight.mapped().payload->tag();
         event.payload = flight.mapped().payload;

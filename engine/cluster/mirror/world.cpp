@@ -153,7 +153,11 @@ void World::take(Member& member, const NodeJoined& joined, trace::Sink* sink)
         restartInvariants();
         suspend(member, "was unreachable for a while", sink);
     }
-    if (member.isNewProcess && joined.checkpoint.incarnation <= member.incarnation) {
+    if (!seenBefore && (member.isNewProcess || m_latest <= joined.checkpoint.time)) {
+        endUnseenFlights(member.id, sink);
+    }
+    if (member.isNewProcess
+        && (!seenBefore || joined.checkpoint.incarnation <= member.incarnation)) {
         member.ahead = {}; // a replaced disk counts its boots anew
     }
     if (joined.checkpoint.state.empty()) {
@@ -162,7 +166,7 @@ void World::take(Member& member, const NodeJoined& joined, trace::Sink* sink)
         member.reveals = known != joined.checkpoint.disk;
         if (auto done = restore(member, joined.checkpoint); !done) {
             lose(member, done.error().message, sink);
-        } else if (!seenBefore && isUsed(*member.disk)) {
+        } else if (!seenBefore && (member.isNewProcess || isUsed(*member.disk))) {
             suspend(member, "has run before, and that part of its run is unknown", sink);
         }
         if (seenBefore) {
@@ -447,15 +451,28 @@ void World::crash(Member& member, trace::Sink* sink)
         suspend(member, "was killed, and its last inputs may be missing", sink);
     }
     m_sights[placeOf(member.id)].up = false;
-    forgetFlights(member.id, sink);
+    forgetFlights(member.id, Instant::max(), trace::DropReason::Down, sink);
 }
 
-/// Messages to an ended process are lost.
-void World::forgetFlights(NodeId to, trace::Sink* sink)
+/// No input tells what became of the messages to a node before its input log begins.
+void World::endUnseenFlights(NodeId to, trace::Sink* sink)
+{
+    const auto until = m_now - std::chrono::milliseconds(100); // later ones may be under way
+    if (std::ranges::any_of(m_flights, [&](const auto& each) {
+            return each.second.to == to && each.second.sent <= until;
+        })) {
+        note(to, {},
+             "its record begins here: earlier messages to it end as drops, but may have arrived",
+             sink);
+        forgetFlights(to, until, trace::DropReason::Loss, sink);
+    }
+}
+
+void World::forgetFlights(NodeId to, Instant sentUntil, trace::DropReason reason, trace::Sink* sink)
 {
     std::vector<std::pair<EventId, cluster::MessageName>> lost;
     for (const auto& [name, flight] : m_flights) {
-        if (flight.to == to) {
+        if (flight.to == to && flight.sent <= sentUntil) {
             lost.emplace_back(flight.send, name);
         }
     }
@@ -465,7 +482,7 @@ void World::forgetFlights(NodeId to, trace::Sink* sink)
         auto node = m_flights.extract(name);
         record(sink, [&] {
             Event event{node.mapped().send, m_now, name.from, to, Kind::Drop};
-            event.detail = static_cast<std::uint8_t>(trace::DropReason::Down);
+            event.detail = static_cast<std::uint8_t>(reason);
             event.tag = node.mapped().payload->tag();
             event.payload = node.mapped().payload;
             return event;

@@ -273,7 +273,8 @@ private:
     void judge(Member&, EventId event, bool boots, trace::Sink*);
     EventId arrived(NodeId from, const cluster::MessageName&, NodeId to, const node::PayloadPtr&,
                     trace::Sink*);
-    void forgetFlights(NodeId to, trace::Sink*);
+    void forgetFlights(NodeId to, Instant sentUntil, trace::DropReason, trace::Sink*);
+    void endUnseenFlights(NodeId to, trace::Sink*);
     static bool isBehind(const Member&);
     void isAhead(Member&, const cluster::MessageName&);
     void reveal(const cluster::HybridTime& at);

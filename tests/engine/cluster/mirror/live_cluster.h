@@ -36,6 +36,12 @@ public:
 
     void boot(bool again);
     void crash();
+    void replaceDisk()
+    {
+        m_disk.reset();
+        m_incarnation = 0;
+    }
+    void deafen() { m_isDeaf = true; }
     void setPaused(bool paused);
     void receive(const cluster::MessageName&, const cluster::HybridTime&, const Bytes& body);
     void ask(RequestId, const Bytes& body);
@@ -101,6 +107,7 @@ private:
     std::optional<Duration> m_syncDue;
     std::deque<Out> m_outbox;
     bool m_paused = false;
+    bool m_isDeaf = false;
     std::vector<std::function<void()>> m_waiting; ///< at the end of a pause
 };
 
@@ -251,6 +258,11 @@ inline void ClusterNode::receive(const cluster::MessageName& name, const cluster
     }
     if (m_paused) {
         m_waiting.emplace_back([this, name, time, body] { receive(name, time, body); });
+        return;
+    }
+    if (m_isDeaf) {
+        m_feed->append(cluster::MessageDropped{name, m_id, trace::DropReason::Cut},
+                       m_clock.merge(wall(), time), own());
         return;
     }
     const auto message =

@@ -138,6 +138,60 @@ TEST_F(WatchedRaft, ADeadNodeSendsNothing)
     });
 }
 
+class ReplacedBeforeTheWatch : public WatchedRaft, public testing::WithParamInterface<std::size_t>
+{
+protected:
+    ReplacedBeforeTheWatch()
+    {
+        bootAll();
+        watch(2s, true);
+        watcher.reset();
+        auto& node = *cluster.nodes[GetParam()];
+        node.crash();
+        node.replaceDisk();
+        cluster.pass(1s);
+        node.boot(false);
+        cluster.pass(1s);
+    }
+};
+
+TEST_P(ReplacedBeforeTheWatch, ThePastWaitsForNoStepOfTheNewProcess)
+{
+    watch(1s);
+    const auto sends = eventsOf(*watcher->trace, Kind::Send);
+    EXPECT_GT(
+        std::ranges::count_if(
+            sends, [](const auto& each) { return each.at > Instant(1s) && each.at < Instant(2s); }),
+        100);
+    for (const auto& violation : eventsOf(*watcher->trace, Kind::Violation)) {
+        EXPECT_GE(violation.at, Instant(3s));
+    }
+    EXPECT_TRUE(watcher->world.seesAll());
+}
+
+TEST_P(ReplacedBeforeTheWatch, NoMessageToTheEarlierProcessStaysInFlight)
+{
+    watch(1s);
+    EXPECT_THAT(notesOf(*watcher->trace), testing::HasSubstr("may have arrived"));
+    for (const auto& flight : watcher->world.state().flights) {
+        EXPECT_GT(flight.sent, Instant(2500ms));
+    }
+}
+
+INSTANTIATE_TEST_SUITE_P(EachNode, ReplacedBeforeTheWatch, testing::Values(0U, 1U, 2U));
+
+TEST_F(WatchedRaft, AMessageThatItsReceiverDropsKeepsItsSender)
+{
+    bootAll();
+    cluster.nodes[1]->deafen();
+    watch(2s);
+    const auto drops = eventsOf(*watcher->trace, Kind::Drop);
+    ASSERT_FALSE(drops.empty());
+    for (const auto& drop : drops) {
+        EXPECT_EQ(drop.node, (*watcher->trace)[drop.cause].node);
+    }
+}
+
 TEST_F(WatchedRaft, TheRunGoesOnIfARestartedNodeIsNeverReached)
 {
     bootAll();

@@ -313,8 +313,11 @@ private:
             // Real nodes show no client that waits for a node that is down or paused.
             const bool hidesClients =
                 !source.seesStart && !isDisturbance(fault) && !fault.is(Type::Cut, Type::Partition);
+            // A workload's answers may be as fast as before, but stale.
+            const bool isAsBefore =
+                !hidesClients && !source.hasWorkload && usual > Duration::zero();
             fault.calm = hidesClients && m_elections.touch(fault.from, end) ? Calm::Unknown
-                : !hidesClients && usual > Duration::zero()                 ? Calm::Unnoticed
+                : isAsBefore                                                ? Calm::Unnoticed
                                                                             : Calm::Served;
         } else if (fault.consequences.empty() && !m_elections.touch(fault.from, end)) {
             fault.calm = calmWithoutAnswers(fault, period.wanted);

@@ -251,6 +251,16 @@ TEST(EpisodeSources, AClientThatWaitsForAPausedRealNodeIsNotSeen)
                 Not(testing::AnyOf(HasSubstr("No answers"), HasSubstr("noticed nothing"))));
 }
 
+TEST(EpisodeSources, FastAnswersOfProgramsMayBeStale)
+{
+    WrittenRun run(trace::programsOrigin);
+    run.begin();
+    run.serve(1s);
+    run.add(2990ms, trace::Kind::Pause, 2);
+    run.serve(3s);
+    EXPECT_THAT(run.told(), HasSubstr("Clients were served throughout."));
+}
+
 TEST(EpisodeSources, AnswersThatBreakOffAtAFrozenNodeAreAnOutage)
 {
     WrittenRun run(trace::realNodesOrigin);

@@ -217,12 +217,13 @@ void print(const programs::Settings& settings, const Reported& reported,
 {
     const auto& run = *reported.run;
     const auto& breaches = run.verdict.breaches;
-    std::cout << fmt::format("{}: {} with {} nodes: {}\n",
+    std::cout << fmt::format("{}: {} with {} node{}: {}\n",
                              isUnknown(run, reporting)   ? "UNKNOWN"
                                  : !run.good()           ? "NOT GOOD"
                                  : run.counts.asked == 0 ? "not judged, because nothing was asked"
                                                          : "good",
-                             settings.workload->name, settings.nodes, settings.program.text());
+                             settings.workload->name, settings.nodes,
+                             settings.nodes == 1 ? "" : "s", settings.program.text());
     if (!run.problem.empty()) {
         std::cout << "  " << run.problem << '\n';
     }

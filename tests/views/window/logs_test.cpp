@@ -6,6 +6,7 @@
 #include "tests/views/window/real_window.h"
 #include "views/episodes/episode_list.h"
 #include "views/episodes/episode_row.h"
+#include "views/lesson/panel.h"
 #include "views/logs/findings.h"
 #include "views/logs/log_lines.h"
 #include "views/run/file_set.h"
@@ -436,6 +437,17 @@ TEST_F(LogsInTheWindow, OfferTheMappingAfterARefusal)
         },
         [](MappingDialog& dialog) { dialog.accept(); });
     EXPECT_EQ(nodes(), 1U);
+}
+
+TEST_F(LogsInTheWindow, ALaterLessonDoesNotWidenTheWindow)
+{
+    open(write("raft.log", logOfOneLeader));
+    window().resize(1100, 800);
+    trigger("startPage");
+    QCoreApplication::processEvents();
+    open(LIGHTCONE_SOURCE_DIR "/resources/scenarios/saga/asked_twice.scenario");
+    ASSERT_TRUE(waitUntil([&] { return window().findChild<lessons::Panel*>()->isVisible(); }));
+    EXPECT_EQ(window().width(), 1100);
 }
 
 TEST_F(LogsInTheWindow, NameAFormatThatCannotBeRead)

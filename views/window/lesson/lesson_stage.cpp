@@ -8,6 +8,7 @@
 
 #include <QHBoxLayout>
 #include <QShortcut>
+#include <QSplitter>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -220,6 +221,9 @@ void LessonStage::refresh()
     // The column comes after the panels have gone. Together they would enlarge a small window.
     m_panel->hide();
     emit narratingChanged(telling);
+    for (auto* splitter : m_stage.findChildren<QSplitter*>()) {
+        splitter->updateGeometry(); // or its layout remembers their width
+    }
     sizeColumn();
     showLegend();
 }

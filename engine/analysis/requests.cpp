@@ -3,6 +3,8 @@
 #include "engine/acts/stored_act.h"
 #include "engine/trace/card_rows.h"
 #include "engine/trace/card_scope.h"
+#include "engine/trace/event_text.h"
+#include "engine/trace/late_record.h"
 #include "engine/trace/silence.h"
 #include "engine/trace/symptom_log.h"
 
@@ -16,6 +18,11 @@ bool stopsLoad(const trace::Event& event)
     const auto act = acts::writtenActOf(event);
     const auto* load = act ? std::get_if<acts::Load>(&*act) : nullptr;
     return load != nullptr && load->stop;
+}
+
+bool beginsLateRecord(const trace::Event& event)
+{
+    return event.kind == trace::Kind::Note && trace::textOf(event) == trace::lateRecordNote;
 }
 
 /// Some sources give their requests no ids. A client then has one at a time.
@@ -104,7 +111,8 @@ const Request* Requests::see(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     m_size = id;
-    if (!m_source.seesStart && event.at - m_sweptAt > Availability::leastPatience) {
+    if (!m_source.seesStart
+        && (event.at - m_sweptAt > Availability::leastPatience || beginsLateRecord(event))) {
         abandonSilent(event.at);
     }
     if ((mayHarm(event.kind) || mayMend(event.kind) || !m_source.seesStart)
@@ -218,8 +226,18 @@ void Requests::end(Request& request, EventId id, const trace::Event& event)
 void Requests::abandonSilent(Instant now)
 {
     m_sweptAt = now;
+    // A node may have served a redirected client before its own record begins.
+    const bool wasUnseen = beginsLateRecord((*m_trace)[m_size]);
+    const auto hasLeft = [&](std::uint32_t number) {
+        if (m_all[number].tries >= m_trace->about().members.size() || m_newest[number] == 0) {
+            return false;
+        }
+        const auto& newest = (*m_trace)[EventId(m_exchanged[m_newest[number]].event)];
+        return newest.kind == trace::Kind::Deliver && isClient(newest.node);
+    };
     auto count = std::erase_if(m_running, [&](std::uint32_t number) {
-        return now - m_all[number].triedAt > Availability::abandonedAfter;
+        return now - m_all[number].triedAt > Availability::abandonedAfter
+            || (wasUnseen && hasLeft(number));
     });
     for (; count > 0; --count) {
         m_availability.abandon();

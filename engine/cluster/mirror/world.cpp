@@ -5,6 +5,7 @@
 #include "engine/core/check.h"
 #include "engine/core/hash.h"
 #include "engine/describe/described.h"
+#include "engine/trace/late_record.h"
 #include "engine/trace/silence.h"
 #include "engine/trace/symptom_log.h"
 #include "engine/trace/time_of_day.h"
@@ -461,9 +462,7 @@ void World::endUnseenFlights(NodeId to, trace::Sink* sink)
     if (std::ranges::any_of(m_flights, [&](const auto& each) {
             return each.second.to == to && each.second.sent <= until;
         })) {
-        note(to, {},
-             "its record begins here: earlier messages to it end as drops, but may have arrived",
-             sink);
+        note(to, {}, std::string(trace::lateRecordNote), sink);
         forgetFlights(to, until, trace::DropReason::Loss, sink);
     }
 }

@@ -2,6 +2,7 @@
 
 #include "engine/episodes/symptoms.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/late_record.h"
 #include "engine/trace/origins.h"
 #include "engine/trace/silence.h"
 #include "engine/trace/symptom_log.h"
@@ -259,6 +260,17 @@ TEST(EpisodeSources, FastAnswersOfProgramsMayBeStale)
     run.add(2990ms, trace::Kind::Pause, 2);
     run.serve(3s);
     EXPECT_THAT(run.told(), HasSubstr("Clients were served throughout."));
+}
+
+TEST(EpisodeSources, ARedirectToANodeBeforeItsRecordIsNoOutage)
+{
+    WrittenRun run(trace::realNodesOrigin);
+    run.begin();
+    run.add(1s, trace::Kind::Request, clientId(1).value);
+    run.add(1s, trace::Kind::Deliver, clientId(1).value);
+    EXPECT_THAT(run.told(6s), HasSubstr("No answers were seen"));
+    run.add(1100ms, trace::Kind::Note, 3, std::string(trace::lateRecordNote));
+    EXPECT_THAT(run.told(6s), Not(HasSubstr("No answers")));
 }
 
 TEST(EpisodeSources, AnswersThatBreakOffAtAFrozenNodeAreAnOutage)

@@ -124,6 +124,10 @@ void Availability::endLull(const Request& success)
                && success.ended - m_lull.outage.from > longLull(m_lull.pace)) {
         m_lastLull = m_lull;
     }
+    // A single request long after a load does not continue its pace.
+    if (!m_successes.empty() && success.ended - m_successes.back() > abandonedAfter) {
+        m_successes.clear();
+    }
     m_successes.push_back(success.ended);
     if (m_successes.size() > most) {
         m_successes.pop_front();

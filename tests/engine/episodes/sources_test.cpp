@@ -273,6 +273,17 @@ TEST(EpisodeSources, ARedirectToANodeBeforeItsRecordIsNoOutage)
     EXPECT_THAT(run.told(6s), Not(HasSubstr("No answers")));
 }
 
+TEST(EpisodeSources, ASingleRequestLongAfterALoadPromisesNoFurtherAnswers)
+{
+    WrittenRun run(trace::realNodesOrigin);
+    run.begin();
+    run.serve(1s);
+    const auto request = run.add(20s, trace::Kind::Request, clientId(1).value);
+    run.add(20002ms, trace::Kind::Reply, clientId(1).value, {}, request);
+    run.add(21s, trace::Kind::Crash, 2);
+    EXPECT_THAT(run.told(30s), Not(HasSubstr("No answers")));
+}
+
 TEST(EpisodeSources, AnswersThatBreakOffAtAFrozenNodeAreAnOutage)
 {
     WrittenRun run(trace::realNodesOrigin);

@@ -12,7 +12,10 @@ void Raft::becomeFollower(const Moment& moment, Term term, NodeId leader, Out& o
     const bool wasLeader = isLeader();
     if (term != m_term) {
         out.applies("takesHigherTerm", m_term, term);
-        out.learns(subjects::leader, "term");
+        // A pre-candidate lacks a leader for its own reasons. The term may be an old election's.
+        if (m_role != Role::PreCandidate || vote) {
+            out.learns(subjects::leader, "term");
+        }
     }
     if (wasLeader) {
         out.note("steps down as leader of term {}", m_term);

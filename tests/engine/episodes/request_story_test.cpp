@@ -586,5 +586,27 @@ TEST(ARequestsBoard, ShowsItsEntryAndSlotAfterLaterOnes)
     }
 }
 
+TEST(ARequestsBoard, ATermOfAnOldElectionDoesNotBringItsFaultsBack)
+{
+    const ToldRun run(R"(cluster raft seed=55 clientTimeout=300ms clientPatience=2s clients=62 )"
+                      R"(electionTimeoutLow=300ms electionTimeoutHigh=600ms
+until perhaps any(up and role == leader) within 26.12618759s
+load loop=open rate=30/s arrivals=even keys=8 mix="put:2 get:1"
+at 26.12618759s let leader_1 = leader
+crash leader_1
+at 30.770414383s let follower_1 = follower except leader_1
+let follower_2 = follower except leader_1 follower_1
+partition {follower_1 follower_2}
+at 33.195820472s heal
+at 34.743874168s restart leader_1
+at 34.743874168s let leader_2 = leader
+crash leader_2
+at 34.946933273s load loop=open rate=40/s duration=5s
+run 4s
+)");
+    EXPECT_THAT(run.text(run.tell({.name = "c1#950"})),
+                testing::AllOf(HasSubstr("waited for its next try"), Not(HasSubstr("cut off"))));
+}
+
 } // namespace
 } // namespace lightcone::episodes

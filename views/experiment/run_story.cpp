@@ -1,5 +1,6 @@
 #include "views/experiment/run_story.h"
 
+#include "engine/acts/stored_act.h"
 #include "engine/episodes/finder.h"
 #include "engine/episodes/overview.h"
 #include "views/theme/painter.h"
@@ -7,6 +8,24 @@
 #include <QPainter>
 
 namespace lightcone::experiments {
+
+namespace {
+
+/// All runs of a "What if not?" share the time before it.
+Instant timeOfReseed(const trace::Trace& trace)
+{
+    Instant time{};
+    trace::forEach(trace, EventId(1), EventId(trace.size()),
+                   [&](EventId, const trace::Event& event) {
+                       if (event.kind == trace::Kind::Act
+                           && acts::actOf(trace.about(), event).verb == acts::Verb::Reseed) {
+                           time = event.at;
+                       }
+                   });
+    return time;
+}
+
+} // namespace
 
 RunStory::RunStory(const Context& context)
     : m_context(context)
@@ -57,8 +76,10 @@ void RunStory::tell(const episodes::Story& story)
     m_options = {.now = story.now, .words = words};
     episodes::showInOverview(story, m_trace->about(), m_options);
     QStringList parts;
+    const auto fork = timeOfReseed(*m_trace);
     for (const auto& episode : story.episodes) {
-        if (episode.kind != episodes::Kind::Start || story.episodes.size() == 1) {
+        const bool isPast = !episode.open && episode.from < fork && episode.to <= fork;
+        if ((episode.kind != episodes::Kind::Start && !isPast) || story.episodes.size() == 1) {
             const auto wording = episodes::wordingOf(episode, m_trace->about(), words);
             QStringList lines;
             std::ranges::transform(wording.lines, std::back_inserter(lines), q);

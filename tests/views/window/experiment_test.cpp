@@ -139,6 +139,21 @@ TEST_F(Experiments, AWhatIfNotGoesOnWithManySeeds)
     EXPECT_THAT(run().session().asScenario().value(), HasSubstr(" reseed "));
 }
 
+TEST_F(Experiments, TheStoryOfARunBeginsAtItsFork)
+{
+    crashTheLeader();
+    const EventId act(run().events() + 1);
+    run().act("pause leader", EventId(run().events()));
+    runFor(1s);
+    window()
+        .findChild<CompareCommands*>()
+        ->whatIfNot(act)
+        ->findChild<QPushButton*>("seeds")
+        ->click();
+    stopAfter(20);
+    EXPECT_THAT(text("story"), testing::StartsWith("You paused"));
+}
+
 TEST_F(Experiments, StandOnTheStartPage)
 {
     Services services;

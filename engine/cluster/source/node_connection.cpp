@@ -65,8 +65,9 @@ bool LiveSource::NodeConnection::mayBeAbsent() const
 {
     const auto* member = m_source->m_report.health.value().member(m_member.name);
     const auto* card = m_source->m_plan->setup->member(id());
-    return member != nullptr
-        && (member->removed || (!member->votes && card != nullptr && card->spare));
+    const bool isSpare = card != nullptr && card->spare;
+    // The status learns of a new member later than the run does.
+    return member == nullptr ? isSpare : member->removed || (isSpare && !member->votes);
 }
 
 void LiveSource::NodeConnection::takeStatus(const cluster::NodeStatus& status)

@@ -215,6 +215,17 @@ TEST_F(Operator, AddsRemovesAndReplacesMembersWithoutSpares)
                     ::testing::Not(::testing::ContainsRegex("n[12] (stops?|do(es)? not) answer"))));
 }
 
+TEST_F(Operator, AWatchTellsNoFaultOfANewMemberBeforeItStarts)
+{
+    cluster.startAll();
+    untilHealthy();
+    const auto watch = launch({program, "watch", file});
+    ASSERT_TRUE(eventually([&] { return watch->output().find("Now: ") != std::string::npos; }));
+    EXPECT_THAT(cli({"member", "add", file, freeAddress(1), "--timeout", "6s"}).output,
+                HasSubstr("Waiting for n4"));
+    EXPECT_THAT(watch->output(), ::testing::Not(HasSubstr("n4 stops answering")));
+}
+
 TEST_F(Operator, ARunningClientOutlivesAllMembersThatItKnew)
 {
     cluster.startAll();

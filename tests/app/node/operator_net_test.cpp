@@ -221,8 +221,10 @@ TEST_F(Operator, AWatchTellsNoFaultOfANewMemberBeforeItStarts)
     untilHealthy();
     const auto watch = launch({program, "watch", file});
     ASSERT_TRUE(eventually([&] { return watch->output().find("Now: ") != std::string::npos; }));
-    EXPECT_THAT(cli({"member", "add", file, freeAddress(1), "--timeout", "6s"}).output,
-                HasSubstr("Waiting for n4"));
+    const auto add = launch({program, "member", "add", file, freeAddress(1)});
+    ASSERT_TRUE(
+        eventually([&] { return add->output().find("Waiting for n4") != std::string::npos; }));
+    EXPECT_FALSE(watch->wait(std::chrono::seconds(4)));
     EXPECT_THAT(watch->output(), ::testing::Not(HasSubstr("n4 stops answering")));
 }
 

@@ -146,6 +146,23 @@ TEST_F(RealNodes, TheWindowSaysWhenItOnlyPollsOrIsBehind)
     EXPECT_TRUE(run::Wording::status(late).startsWith("23 s behind"));
 }
 
+TEST_F(RealNodes, TheFooterPromisesFaultsOnlyWhileANodeTakesThem)
+{
+    const auto says = [&](const char* text) {
+        return testing_support::waitUntil([&] {
+            return std::ranges::any_of(window.findChildren<QLabel*>(), [&](const auto* label) {
+                return label->text().contains(text);
+            });
+        });
+    };
+    connectWindow();
+    EXPECT_TRUE(says("faults act on the real nodes"));
+    for (const auto node : {1U, 2U, 3U}) {
+        cluster.stop(NodeId(node));
+    }
+    EXPECT_TRUE(says("no node takes your faults"));
+}
+
 TEST_F(RealNodes, TrafficIsOneSwitch)
 {
     connectWindow();

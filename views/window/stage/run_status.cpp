@@ -172,8 +172,8 @@ QString RunStatus::originText() const
             run.snapshot().nodes, [](const auto& node) { return node.whyNoFaults.empty(); });
         return !trace::capabilitiesOf(about).seesRequests
             ? tr("Live: Lightcone only reads the members' status")
-            : takesFaults || run.can().endProcesses ? tr("Live: faults act on the real nodes")
-                                                    : tr("Live: no node takes your faults");
+            : takesFaults || run.snapshot().nodes.empty() ? tr("Live: faults act on the real nodes")
+                                                          : tr("Live: no node takes your faults");
     }
     if (run.can().endProcesses) {
         return tr("Requests and faults come from seed %1").arg(about.seed);

@@ -76,8 +76,9 @@ std::optional<TimeOfDay> beginningOf(const Trace& trace)
 
 std::optional<TimeOfDay> timeOfDay(std::optional<TimeOfDay> beginning, Instant at)
 {
-    // A file can contain any instant.
-    if (!beginning || at < Instant{} || at > Instant(std::chrono::years(50))) {
+    // A file can contain any instant. The episodes of earlier parts have negative ones.
+    if (!beginning || at < Instant(-std::chrono::years(10))
+        || at > Instant(std::chrono::years(50))) {
         return std::nullopt;
     }
     return *beginning + at.time_since_epoch();

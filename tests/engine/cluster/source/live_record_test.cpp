@@ -60,6 +60,9 @@ protected:
         EXPECT_EQ(state.links.size(), 2U);
         EXPECT_EQ(trace::timeOfDay(trace::beginningOf(*part.trace), state.now).value(),
                   trace::timeOfDay(trace::beginningOf(*watcher->trace), whole.now).value());
+        EXPECT_EQ(trace::timeOfDay(trace::beginningOf(*part.trace), Instant(state.now - whole.now))
+                      .value(),
+                  trace::beginningOf(*watcher->trace).value());
         EXPECT_TRUE(eventsOf(*part.trace, Kind::Gap).empty());
         EXPECT_TRUE(eventsOf(*part.trace, Kind::Violation).empty());
     }

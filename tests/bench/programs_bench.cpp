@@ -53,9 +53,10 @@ int main(int argc, char** argv)
     std::vector<Duration> ages; // of the state that the views show
     QTimer look;
     QObject::connect(&look, &QTimer::timeout, [&] {
-        const auto shown = run.state() ? run.state()->now : Instant{};
-        ages.push_back(Duration(clock.nsecsElapsed()) - shown.time_since_epoch());
-        if (run.snapshot().finished) {
+        if (run.state()) {
+            ages.push_back(Duration(clock.nsecsElapsed()) - run.state()->now.time_since_epoch());
+        }
+        if (run.snapshot().finished && run.state()) {
             QApplication::exit();
         }
     });

@@ -246,7 +246,10 @@ Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Inst
     const auto asked = cluster.trace()[request->begin].peer;
     // A follower passes a request on to the leader that it knows. The next leader never gets it.
     if (!request->isAnswered() && request->tries <= 1) {
-        const auto atArrival = cluster.shortage(request->begun, request->begun).cause;
+        auto atArrival = cluster.shortage(request->begun, request->begun).cause;
+        // The leader may also have gone while the request was on its way there.
+        const auto soon = std::min(to, request->begun + analysis::Availability::leastPatience);
+        atArrival = atArrival ? atArrival : cluster.shortage(soon, soon).cause;
         if (analysis::hasObstacles(atArrival)) {
             found.cause = analysis::within(
                 {.node = request->id.client, .needed = 1, .peers = {asked}, .step = request->begin},

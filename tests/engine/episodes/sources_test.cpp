@@ -284,6 +284,23 @@ TEST(EpisodeSources, ASingleRequestLongAfterALoadPromisesNoFurtherAnswers)
     EXPECT_THAT(run.told(30s), Not(HasSubstr("No answers")));
 }
 
+TEST(EpisodeSources, ARequestOnItsWayToALeaderThatCrashesHasACause)
+{
+    WrittenRun run(trace::realSystemOrigin);
+    run.begin();
+    run.serve(1s);
+    const EventId request(run.trace->size() + 1);
+    run.trace->record(request, {{}, Instant(3s), clientId(1), NodeId(2), trace::Kind::Request});
+    run.trace->lanes().append(
+        {run.add(3020ms, trace::Kind::Crash, 1), NodeId(1), trace::Life::Crashed});
+    run.report(4s, 3, true, 5);
+    trace::Event reply{request, Instant(8s), clientId(1), {}, trace::Kind::Reply};
+    reply.detail = static_cast<std::uint8_t>(node::Answer::Unknown);
+    run.trace->record(EventId(run.trace->size() + 1), std::move(reply));
+    run.serve(8s);
+    EXPECT_THAT(run.told(), HasSubstr("n1 had gone down"));
+}
+
 TEST(EpisodeSources, AnswersThatBreakOffAtAFrozenNodeAreAnOutage)
 {
     WrittenRun run(trace::realNodesOrigin);

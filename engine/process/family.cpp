@@ -97,7 +97,11 @@ bool gatherFamily(ProcessIds& sessions, ProcessIds& members, bool stops)
         }
         const auto threads =
             openForReading(openForReading(processes.number(), name).number(), "task");
-        forEachNumbered(threads, [&](int, const char* thread) {
+        forEachNumbered(threads, [&](int threadId, const char* thread) {
+            // A signal to a process goes to one thread, and the others run until that one takes it.
+            if (stops) {
+                ::tgkill(id, threadId, SIGSTOP);
+            }
             more =
                 addSessionsOfChildren(openForReading(threads.number(), thread), sessions) || more;
         });

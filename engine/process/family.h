@@ -17,7 +17,7 @@ void killFamily(int leader, std::time_t since);
 /// With the leader.
 std::vector<int> familyOf(int leader);
 
-/// Sends SIGSTOP, and returns to whom.
+/// Sends SIGSTOP to every thread, and returns the processes.
 std::vector<int> stopFamily(int leader);
 
 } // namespace lightcone::process

@@ -1,3 +1,4 @@
+#include "engine/process/family.h"
 #include "engine/process/process.h"
 #include "tests/support/waiting.h"
 
@@ -127,6 +128,34 @@ TEST(Processes, TakeTheirChildrenInOtherGroupsAlong)
         process.reset();
         EXPECT_TRUE(test::comesTrue([&] { return !stillRuns(child); })) << wrapper;
     }
+}
+
+// The main thread waits in the kernel (CLONE_VFORK), as it would for a disk, and takes no signal.
+TEST(Processes, AnswerOnNoThreadWhileTheyArePaused)
+{
+    const auto program =
+        shellProgram("exec python3 -uc 'import ctypes, os, threading\n"
+                     "libc, stack = ctypes.CDLL(None), ctypes.create_string_buffer(65536)\n"
+                     "threading.Thread(target=lambda: print(input())).start()\n"
+                     "print(os.getpid())\n"
+                     "libc.clone(libc.pause, ctypes.byref(stack, 32768), 0x4000, None)'");
+    const auto process = Process::start(program).value();
+    std::string line;
+    const auto answers = [&] {
+        Process::wait(std::array{process.get()}, 100ms);
+        line = process->nextLine().value_or("");
+        return !line.empty();
+    };
+    ASSERT_TRUE(test::comesTrue(answers));
+    ASSERT_TRUE(test::comesTrue([&] { return familyOf(std::stoi(line)).size() == 2; }));
+    process->pause();
+    process->send("tea\n");
+    for (int i = 0; i < 4; ++i) {
+        ASSERT_FALSE(answers()) << line;
+    }
+    process->resume();
+    EXPECT_TRUE(test::comesTrue(answers));
+    EXPECT_EQ(line, "tea");
 }
 
 // The program has started a child process that only it knows about.

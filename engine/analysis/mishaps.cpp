@@ -1,6 +1,7 @@
 #include "engine/analysis/mishaps.h"
 
 #include "engine/acts/stored_act.h"
+#include "engine/trace/late_record.h"
 
 #include <algorithm>
 
@@ -71,6 +72,8 @@ void Mishaps::see(EventId id, const trace::Event& event)
         seeSend(id, event);
     } else if (event.kind == Kind::Deliver && event.cause) {
         seeDeliver(event);
+    } else if (trace::hasUnknownFate(event)) {
+        m_links[{event.node, event.peer}][event.tag].underWay.erase(event.cause);
     } else if (event.kind == Kind::Drop && event.cause) {
         seeDrop(id, event);
     } else if (event.kind == Kind::Act) {

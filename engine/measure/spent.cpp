@@ -1,5 +1,6 @@
 #include "engine/measure/spent.h"
 
+#include "engine/trace/late_record.h"
 #include "engine/trace/request_index.h"
 
 #include <algorithm>
@@ -96,7 +97,7 @@ struct LegSorter
         bool hasAsked = false;
         for (EventId id(before.value + 1); id <= last && trace[id].at < leg.to; ++id.value) {
             const auto& event = trace[id];
-            const bool isDrop = event.kind == trace::Kind::Drop && !isClient(event.node);
+            const bool isDrop = trace::isLostMessage(event) && !isClient(event.node);
             const bool asks = !hasAsked && event.kind == trace::Kind::Send
                 && event.node == path.home && event.peer != path.home;
             if ((isDrop || asks) && !isClient(event.peer) && wasMadeFor(trace, id, request)) {

@@ -1,6 +1,7 @@
 #include "engine/measure/traffic.h"
 
 #include "engine/node/effects.h"
+#include "engine/trace/late_record.h"
 
 #include <algorithm>
 
@@ -94,7 +95,7 @@ void Traffic::add(const Event& event)
         delivered(event);
         break;
     case Kind::Drop:
-        ++m_dropped;
+        m_dropped += trace::isLostMessage(event) ? 1 : 0;
         break;
     case Kind::Write:
         if (static_cast<node::Sync>(event.detail) == node::Sync::Forced) {

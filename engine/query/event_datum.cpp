@@ -3,6 +3,7 @@
 #include "engine/describe/described.h"
 #include "engine/describe/skim.h"
 #include "engine/node/effects.h"
+#include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
 
 namespace lightcone::query {
@@ -35,9 +36,10 @@ Datum detailOf(const std::string_view name, const trace::Event& event)
     using trace::Kind;
     const auto kind = event.kind;
     if (name == "reason") {
-        return kind == Kind::Drop ? enumeratorDatum<trace::DropReason>(event.detail)
-            : kind == Kind::Crash ? enumeratorDatum<trace::CrashReason>(event.detail)
-                                  : Datum{};
+        return trace::hasUnknownFate(event) ? wordDatum(trace::unknownFateWord)
+            : kind == Kind::Drop            ? enumeratorDatum<trace::DropReason>(event.detail)
+            : kind == Kind::Crash           ? enumeratorDatum<trace::CrashReason>(event.detail)
+                                            : Datum{};
     }
     if (name == "channel") {
         return kind == Kind::Send || kind == Kind::Deliver

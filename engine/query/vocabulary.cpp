@@ -3,6 +3,7 @@
 #include "engine/describe/described.h"
 #include "engine/node/effects.h"
 #include "engine/query/sort.h"
+#include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
 
 #include <algorithm>
@@ -112,6 +113,7 @@ std::vector<std::string> wordsOf(std::string_view attribute, const node::Card& c
         addNames<trace::Kind>(words);
     } else if (attribute == "reason") {
         addNames<trace::DropReason>(words);
+        words.emplace_back(trace::unknownFateWord);
         addNames<trace::CrashReason>(words);
     } else if (attribute == "channel") {
         addNames<trace::Channel>(words);

@@ -1,11 +1,29 @@
 #pragma once
 
+#include "engine/trace/event.h"
+
 #include <string_view>
 
 namespace lightcone::trace {
 
 /// The note of a real node whose record begins later than that of its peers.
 constexpr std::string_view lateRecordNote =
-    "its record begins here: earlier messages to it end as drops, but may have arrived";
+    "its record begins here: earlier messages to it may have arrived";
+
+/// The detail of the Drop that ends such a message, and its word in exports and queries. It is no
+/// DropReason, because those are part of the wire.
+constexpr std::uint8_t unknownFate = 255;
+constexpr std::string_view unknownFateWord = "unknown";
+
+constexpr bool hasUnknownFate(const Event& event)
+{
+    return event.kind == Kind::Drop && event.detail == unknownFate;
+}
+
+/// Whether the event ends a message that is known not to have arrived.
+constexpr bool isLostMessage(const Event& event)
+{
+    return event.kind == Kind::Drop && event.detail != unknownFate;
+}
 
 } // namespace lightcone::trace

@@ -2486,6 +2486,14 @@
         <translation>一条消息规则</translation>
     </message>
     <message>
+        <source>not known whether it arrived</source>
+        <translation>不知是否送达</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 may have arrived</source>
+        <translation>%2 发给 %3 的 %1 可能已送达</translation>
+    </message>
+    <message>
         <source>dropped by hand</source>
         <translation>被手动丢弃</translation>
     </message>

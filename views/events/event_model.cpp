@@ -4,6 +4,7 @@
 #include "engine/describe/words.h"
 #include "engine/picture/drawing/label.h"
 #include "engine/trace/guessed_causes.h"
+#include "engine/trace/late_record.h"
 #include "views/run/evidence.h"
 #include "views/run/local_time.h"
 #include "views/run/wording.h"
@@ -36,7 +37,8 @@ Ink inkOf(const trace::Trace& trace, EventId id)
     if (voice == node::Voice::Refusal || trace.reasons().of(id)) {
         return Ink::Bad;
     }
-    if (voice == node::Voice::Routine && event.kind != Kind::Drop) {
+    if ((voice == node::Voice::Routine && event.kind != Kind::Drop)
+        || trace::hasUnknownFate(event)) {
         return Ink::Muted;
     }
     switch (event.kind) {
@@ -216,8 +218,7 @@ QString EventModel::cell(EventId id, int column) const
             text = words + QStringLiteral(" · ") + text;
         }
         if (event.kind == Kind::Drop) {
-            text += QStringLiteral(" · ")
-                + Wording::reason(static_cast<trace::DropReason>(event.detail));
+            text += QStringLiteral(" · ") + Wording::reason(event);
         }
         return text;
     }

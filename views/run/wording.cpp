@@ -7,6 +7,7 @@
 #include "engine/picture/drawing/sentence.h"
 #include "engine/picture/drawing/staging.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/late_record.h"
 #include "views/run/glossary.h"
 #include "views/theme/text.h"
 
@@ -150,9 +151,12 @@ QString Wording::life(trace::Life life)
     return {};
 }
 
-QString Wording::reason(trace::DropReason reason)
+QString Wording::reason(const trace::Event& drop)
 {
-    switch (reason) {
+    if (trace::hasUnknownFate(drop)) {
+        return tr("not known whether it arrived");
+    }
+    switch (static_cast<trace::DropReason>(drop.detail)) {
     case trace::DropReason::Loss:
         return tr("lost on the way");
     case trace::DropReason::Cut:
@@ -251,8 +255,9 @@ QString Wording::sentenceIn(const picture::Words* words, const trace::Trace& tra
     case Kind::Deliver:
         return tr("%1 gets %2 from %3").arg(node, what, peer);
     case Kind::Drop:
-        return tr("%1 from %2 to %3 is lost: %4")
-            .arg(what, node, peer, reason(static_cast<trace::DropReason>(event.detail)));
+        return trace::hasUnknownFate(event)
+            ? tr("%1 from %2 to %3 may have arrived").arg(what, node, peer)
+            : tr("%1 from %2 to %3 is lost: %4").arg(what, node, peer, reason(event));
     case Kind::Duplicate:
         return tr("a second copy of %1 from %2 to %3").arg(what, node, peer);
     case Kind::Timer:

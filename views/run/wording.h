@@ -35,7 +35,7 @@ public:
     static QString kind(trace::Kind kind);
     static QString life(trace::Life life);
     static QString life(const trace::Trace& trace, const trace::NodeState& node, EventId now);
-    static QString reason(trace::DropReason reason);
+    static QString reason(const trace::Event& drop);
 
     /// A short description of an event's payload: "RequestVote 3", "put x=7", or a note's text.
     static QString content(const trace::About& about, const trace::Event& event);

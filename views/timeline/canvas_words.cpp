@@ -2,6 +2,7 @@
 #include "engine/picture/drawing/label.h"
 #include "engine/picture/drawing/staging.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
 #include "views/run/evidence.h"
 #include "views/run/local_time.h"
@@ -114,11 +115,10 @@ QString Canvas::describeMessage(EventId send, EventId end) const
     if (end && end.value <= m_run.events()) {
         const auto& ended = trace[end];
         const auto took = Wording::time(ended.at - sent.at);
-        text += ended.kind == trace::Kind::Drop
+        text += trace::hasUnknownFate(ended) ? QStringLiteral(", ") + Wording::reason(ended)
+            : ended.kind == trace::Kind::Drop
             ? QStringLiteral(", ")
-                + tr("died %1 (%2)")
-                      .arg(Wording::at(ended.at),
-                           Wording::reason(static_cast<trace::DropReason>(ended.detail)))
+                + tr("died %1 (%2)").arg(Wording::at(ended.at), Wording::reason(ended))
             : QStringLiteral(", ") + tr("arrived %1 (%2 later)").arg(Wording::at(ended.at), took);
     } else {
         text += QStringLiteral(", ") + tr("under way");

@@ -452,7 +452,8 @@ void World::crash(Member& member, trace::Sink* sink)
         suspend(member, "was killed, and its last inputs may be missing", sink);
     }
     m_sights[placeOf(member.id)].up = false;
-    forgetFlights(member.id, Instant::max(), trace::DropReason::Down, sink);
+    forgetFlights(member.id, Instant::max(), static_cast<std::uint8_t>(trace::DropReason::Down),
+                  sink);
 }
 
 /// No input tells what became of the messages to a node before its input log begins.
@@ -463,11 +464,11 @@ void World::endUnseenFlights(NodeId to, trace::Sink* sink)
             return each.second.to == to && each.second.sent <= until;
         })) {
         note(to, {}, std::string(trace::lateRecordNote), sink);
-        forgetFlights(to, until, trace::DropReason::Loss, sink);
+        forgetFlights(to, until, trace::unknownFate, sink);
     }
 }
 
-void World::forgetFlights(NodeId to, Instant sentUntil, trace::DropReason reason, trace::Sink* sink)
+void World::forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, trace::Sink* sink)
 {
     std::vector<std::pair<EventId, cluster::MessageName>> lost;
     for (const auto& [name, flight] : m_flights) {
@@ -481,7 +482,7 @@ void World::forgetFlights(NodeId to, Instant sentUntil, trace::DropReason reason
         auto node = m_flights.extract(name);
         record(sink, [&] {
             Event event{node.mapped().send, m_now, name.from, to, Kind::Drop};
-            event.detail = static_cast<std::uint8_t>(reason);
+            event.detail = detail;
             event.tag = node.mapped().payload->tag();
             event.payload = node.mapped().payload;
             return event;

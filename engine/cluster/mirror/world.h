@@ -273,7 +273,7 @@ private:
     void judge(Member&, EventId event, bool boots, trace::Sink*);
     EventId arrived(NodeId from, const cluster::MessageName&, NodeId to, const node::PayloadPtr&,
                     trace::Sink*);
-    void forgetFlights(NodeId to, Instant sentUntil, trace::DropReason, trace::Sink*);
+    void forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, trace::Sink*);
     void endUnseenFlights(NodeId to, trace::Sink*);
     static bool isBehind(const Member&);
     void isAhead(Member&, const cluster::MessageName&);

@@ -3,6 +3,7 @@
 #include "engine/describe/described.h"
 #include "engine/import/json/json_files.h"
 #include "engine/import/members/member_log.h"
+#include "engine/trace/late_record.h"
 
 #include <algorithm>
 #include <charconv>
@@ -32,7 +33,9 @@ std::uint8_t exportedDetail(Kind kind, std::string_view word)
     case Kind::Duplicate:
         return exportedEnumerator<trace::Channel>(word).value_or(0);
     case Kind::Drop:
-        return exportedEnumerator<trace::DropReason>(word).value_or(0);
+        return word == trace::unknownFateWord
+            ? trace::unknownFate
+            : exportedEnumerator<trace::DropReason>(word).value_or(0);
     case Kind::Crash:
         return exportedEnumerator<trace::CrashReason>(word).value_or(0);
     case Kind::Write:

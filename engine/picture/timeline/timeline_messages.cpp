@@ -2,6 +2,7 @@
 #include "engine/picture/timeline/timeline_frame.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/guessed_causes.h"
+#include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
 
 #include <algorithm>
@@ -43,14 +44,16 @@ struct Arrow
     double x1 = 0;
     double x2 = 0;
     bool dead = false;
+    bool arrives = false;
     bool lit = true;
 };
 
 /// A log that lacks the arrival of a message does not say that it is still on its way.
 bool leavesTheLog(const Frame& frame, const Arrow& arrow)
 {
-    return !arrow.end && trace::capabilitiesOf(frame.trace.about()).readsLines
-        && frame.known.value == frame.trace.size();
+    return arrow.end ? !arrow.dead && !arrow.arrives
+                     : trace::capabilitiesOf(frame.trace.about()).readsLines
+            && frame.known.value == frame.trace.size();
 }
 
 Arrow arrowOf(const Frame& frame, EventId id)
@@ -61,15 +64,16 @@ Arrow arrowOf(const Frame& frame, EventId id)
     arrow.x2 = arrow.end    ? frame.xOf(arrow.end)
         : frame.scale.steps ? std::max(frame.right + 14, arrow.x1 + 36)
                             : std::max(frame.right, arrow.x1 + 8);
+    arrow.dead = arrow.end && trace::isLostMessage(frame.trace[arrow.end]);
+    arrow.arrives = arrow.end && frame.trace[arrow.end].kind != Kind::Drop;
     arrow.x2 = leavesTheLog(frame, arrow) ? arrow.x1 + 24 : arrow.x2;
-    arrow.dead = arrow.end && frame.trace[arrow.end].kind == Kind::Drop;
     if (frame.dims()) {
         arrow.lit = frame.lit(id) || (arrow.end && frame.lit(arrow.end));
         if (frame.options.lightCone && arrow.lit) {
             // An arrow belongs to the cone if both its ends do.
             const auto& cone = frame.options.cone;
             arrow.lit = cone.contains(frame.trace, id)
-                && (!arrow.end || arrow.dead || cone.contains(frame.trace, arrow.end));
+                && (!arrow.arrives || cone.contains(frame.trace, arrow.end));
         }
     }
     return arrow;
@@ -184,8 +188,9 @@ void drawArrow(Frame& frame, const Arrow& arrow, ArrowLook style)
     const auto selected = frame.options.selected;
     const bool chosen = selected && !hasWholeStage(frame.options)
         && (selected == arrow.begin || selected == arrow.end);
-    Stroke stroke{ink, style.width, arrow.end ? Dash::Solid : Dash::Dashed,
-                  arrow.end ? style.opacity : style.opacity * 0.75};
+    const bool hasEnded = arrow.arrives || arrow.dead;
+    Stroke stroke{ink, style.width, hasEnded ? Dash::Solid : Dash::Dashed,
+                  hasEnded ? style.opacity : style.opacity * 0.75};
     if (trace::isInferred(frame.trace, arrow.begin) || isGuessedInCone(frame, arrow)) {
         stroke.dash = Dash::Dotted;
     }
@@ -200,7 +205,7 @@ void drawArrow(Frame& frame, const Arrow& arrow, ArrowLook style)
         frame.line(tail, head, {Ink::Cursor, 7, Dash::Solid, 0.25}, false, subject, dimmed);
         stroke = {ink == Ink::Faint ? Ink::Muted : ink, std::max(stroke.width, 1.8), stroke.dash};
     }
-    const bool points = arrow.end ? !arrow.dead : frame.scale.steps != nullptr;
+    const bool points = arrow.end ? arrow.arrives : frame.scale.steps != nullptr;
     const bool seen = frame.line(tail, head, stroke, points, subject, dimmed);
     if (seen && arrow.dead && head.x >= frame.scale.gutter && head.x <= frame.scale.width) {
         frame.drawing.add(MarkItem{Mark::Death, head, 9, Ink::Bad}, subject, dimmed);

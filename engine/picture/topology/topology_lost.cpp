@@ -1,5 +1,6 @@
 #include "engine/picture/topology/topology_pill.h"
 #include "engine/picture/topology/topology_wires.h"
+#include "engine/trace/late_record.h"
 
 #include <algorithm>
 #include <array>
@@ -105,7 +106,7 @@ void drawLost(Wiring& wiring)
         if (event.at + options.falling < options.now) {
             break;
         }
-        if (event.kind == trace::Kind::Drop
+        if (trace::isLostMessage(event)
             && stagingOf(options.words).showsMessage(*wiring.trace, EventId(id))) {
             losses.fall(EventId(id), event);
             ++deaths;

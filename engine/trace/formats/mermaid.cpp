@@ -2,6 +2,7 @@
 #include "engine/trace/formats/wording.h"
 #include "engine/trace/formats/writers.h"
 #include "engine/trace/index.h"
+#include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
 
 #include <algorithm>
@@ -114,7 +115,7 @@ private:
             }
             return;
         case Kind::Drop:
-            arrow(event.node, "--x", event.peer,
+            arrow(event.node, hasUnknownFate(event) ? "--)" : "--x", event.peer,
                   fmt::format("{} ({})", m_wording.brief(event), m_wording.detail(event)));
             return;
         case Kind::Send: {

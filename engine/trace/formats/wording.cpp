@@ -2,6 +2,7 @@
 
 #include "engine/describe/described.h"
 #include "engine/node/effects.h"
+#include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
 
 #include <algorithm>
@@ -49,7 +50,8 @@ std::string Wording::detail(const Event& event) const
     case Kind::Duplicate:
         return named<Channel>(event.detail);
     case Kind::Drop:
-        return named<DropReason>(event.detail);
+        return hasUnknownFate(event) ? std::string(unknownFateWord)
+                                     : named<DropReason>(event.detail);
     case Kind::Crash:
         return named<CrashReason>(event.detail);
     case Kind::Write:
@@ -126,7 +128,8 @@ std::string Wording::aboutMessage(const Event& event) const
     case Kind::Deliver:
         return fmt::format("receives {} from {}", what, peer);
     case Kind::Drop:
-        return fmt::format("{} to {} dies: {}", what, peer, detail(event));
+        return hasUnknownFate(event) ? fmt::format("{} to {} may have arrived", what, peer)
+                                     : fmt::format("{} to {} dies: {}", what, peer, detail(event));
     case Kind::Duplicate:
         return fmt::format("{} to {} is doubled", what, peer);
     case Kind::Request:

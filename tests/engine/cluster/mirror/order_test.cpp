@@ -1,3 +1,5 @@
+#include "engine/trace/formats/wording.h"
+#include "engine/trace/late_record.h"
 #include "engine/trace/time_of_day.h"
 #include "tests/engine/cluster/mirror/watched_raft.h"
 
@@ -176,6 +178,20 @@ TEST_P(ReplacedBeforeTheWatch, NoMessageToTheEarlierProcessStaysInFlight)
     for (const auto& flight : watcher->world.state().flights) {
         EXPECT_GT(flight.sent, Instant(2500ms));
     }
+}
+
+TEST_P(ReplacedBeforeTheWatch, NoMessageToTheEarlierProcessCountsAsLost)
+{
+    watch(1s);
+    const trace::formats::Wording wording(watcher->trace->about());
+    std::set<std::string> reasons;
+    for (const auto& drop : eventsOf(*watcher->trace, Kind::Drop)) {
+        if ((*watcher->trace)[drop.cause].at < Instant(1900ms)) {
+            reasons.insert(wording.detail(drop));
+            EXPECT_FALSE(trace::isLostMessage(drop));
+        }
+    }
+    EXPECT_THAT(reasons, testing::ElementsAre("unknown"));
 }
 
 INSTANTIATE_TEST_SUITE_P(EachNode, ReplacedBeforeTheWatch, testing::Values(0U, 1U, 2U));

@@ -99,9 +99,7 @@ public:
         Story story{size, now, composed(std::move(findings), m_cluster, m_service, now),
                     m_analysis.requests().outages(now)};
         forAll(story.episodes, [this, grain = grain()](Episode& each) {
-            if (isOfLesson(each.act)) {
-                each.values.emplace_back("actor", "lesson");
-            }
+            nameActor(each);
             each.grain = each.logged && each.count == 1 ? each.grain : grain;
         });
         if (!m_inherited.empty()) {
@@ -134,9 +132,7 @@ public:
         m_faults.report(now, findings);
         auto told = tellRequest(m_analysis, m_service, *request, findings, now);
         for (auto& [id, fault] : told.faults) {
-            if (isOfLesson(fault.act)) {
-                fault.values.emplace_back("actor", "lesson");
-            }
+            nameActor(fault);
         }
         return std::make_shared<const RequestStory>(std::move(told));
     }
@@ -181,6 +177,22 @@ private:
         }
         const auto written = acts::writtenActOf((*m_trace)[act]);
         return written && std::ranges::count(m_scripted, *written) > 0;
+    }
+
+    void nameActor(Episode& episode) const
+    {
+        // Folded acts are left only as parts.
+        const auto act = episode.act || !isChange(episode) || episode.parts.empty()
+            ? episode.act
+            : episode.parts.front();
+        if (!act || (*m_trace)[act].kind != trace::Kind::Act) {
+            return;
+        }
+        if ((*m_trace)[act].detail == trace::actOfOperator) {
+            episode.values.emplace_back("actor", "operator");
+        } else if (isOfLesson(act)) {
+            episode.values.emplace_back("actor", "lesson");
+        }
     }
 
     /// An import knows more of elections than the lanes show, and of the nodes that log their end.

@@ -28,6 +28,9 @@ Capabilities capabilitiesOf(const About&);
 /// The detail of an Act that a test's nemesis has chosen at random, and no person or line.
 constexpr std::uint8_t actOfNemesis = 1;
 
+/// The detail of an Act that a real node reports, and that this explorer is not known to have sent.
+constexpr std::uint8_t actOfOperator = 2;
+
 /// A note that says what a poll of a member has found. Files keep only its text.
 std::string pollNoteText(std::string_view found);
 bool isPollNote(const About&, const Event&);

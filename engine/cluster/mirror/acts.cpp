@@ -2,6 +2,7 @@
 #include "engine/core/check.h"
 #include "engine/scenario/binding.h"
 #include "engine/sim/lines.h"
+#include "engine/trace/capabilities.h"
 
 #include <algorithm>
 #include <utility>
@@ -70,10 +71,11 @@ struct World::ActConsequences
     }
 };
 
-EventId World::recordAct(const std::string& line, trace::Sink* sink)
+EventId World::recordAct(const std::string& line, bool isOwn, trace::Sink* sink)
 {
     return record(sink, [&] {
         Event event{{}, m_now, {}, {}, Kind::Act};
+        event.detail = isOwn ? 0 : trace::actOfOperator;
         event.payload = node::makePayload(node::Text{line});
         return event;
     });
@@ -81,6 +83,14 @@ EventId World::recordAct(const std::string& line, trace::Sink* sink)
 
 EventId World::actOf(const std::string& line, NodeId reporter, trace::Sink* sink)
 {
+    bool isOwn = !reporter;
+    if (auto* member = find(reporter)) {
+        auto& sent = member->ownActs;
+        if (const auto found = std::ranges::find(sent, line); found != sent.end()) {
+            sent.erase(sent.begin(), found + 1); // the node has refused the earlier ones
+            isOwn = true;
+        }
+    }
     std::erase_if(m_acts, [&](const Recent& each) { return m_now - each.at > sameAct; });
     const auto known = std::ranges::find_if(m_acts, [&](const Recent& each) {
         return each.line == line && std::ranges::count(each.reporters, reporter) == 0;
@@ -89,7 +99,7 @@ EventId World::actOf(const std::string& line, NodeId reporter, trace::Sink* sink
         known->reporters.push_back(reporter);
         return known->act;
     }
-    const auto act = recordAct(line, sink);
+    const auto act = recordAct(line, isOwn, sink);
     m_acts.push_back({line, act, m_now, {reporter}});
     consequences(line, act, sink);
     return act;
@@ -122,7 +132,7 @@ void World::take(const UserActed& acted, trace::Sink* sink)
         return;
     }
     if (acted.request) {
-        const auto act = recordAct(acted.line, sink);
+        const auto act = recordAct(acted.line, true, sink);
         m_operations[acted.request].act = act;
         return;
     }

@@ -11,7 +11,7 @@ namespace lightcone::mirror {
 
 namespace {
 
-constexpr std::array<std::string_view, 3> hintWords{"settings:", "process:", "earlier:"};
+constexpr std::array<std::string_view, 4> hintWords{"settings:", "process:", "earlier:", "own:"};
 
 } // namespace
 
@@ -42,9 +42,12 @@ void World::take(Member& member, const Hint& hint, trace::Sink* sink)
     case Hint::Kind::NewProcess:
         member.isNewProcess = true;
         return;
+    case Hint::Kind::OwnAct:
+        member.ownActs.push_back(hint.text);
+        return;
     case Hint::Kind::EarlierAct:
         note({}, {}, "the next act was done earlier, while the node was not watched", sink);
-        const auto act = recordAct(hint.text, sink);
+        const auto act = recordAct(hint.text, false, sink);
         consequences(hint.text, act, sink);
         if (member.life == trace::Life::Paused
             && hint.text == acts::lineOf(acts::Verb::Pause, m_plan->about.nameOf(member.id))) {

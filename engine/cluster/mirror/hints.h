@@ -15,6 +15,7 @@ struct Hint
         Settings, ///< `text`: those with which its steps are repeated, where they are not the run's
         NewProcess, ///< its next checkpoint is of another process
         EarlierAct, ///< `text`: the line of an act that came before its checkpoint
+        OwnAct, ///< `text`: the line of a fault that the explorer has sent to it
     };
     Kind kind = Kind::Settings;
     std::string text{};

@@ -87,7 +87,9 @@ void InputMerge::told(NodeId node, std::vector<cluster::Entry> entries, Duration
 void InputMerge::hint(NodeId node, const Hint& hint, Duration now)
 {
     if (auto* log = find(node)) {
+        const auto lastHeard = hint.kind == Hint::Kind::OwnAct ? log->lastHeard : now;
         push(*log, log->known, now, hint.stored());
+        log->lastHeard = lastHeard;
     }
 }
 

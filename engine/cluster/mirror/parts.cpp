@@ -30,6 +30,7 @@ World World::withoutPast() const
         member.anchor = member.lastStep = member.act = {};
         member.toldOffset = {};
         member.whyUnheard.reset();
+        member.ownActs.clear();
         for (auto& alarm : member.alarms) {
             alarm = {alarm.id, {}, alarm.armed - passed, alarm.due - passed};
         }

@@ -411,6 +411,7 @@ void World::take(Member& member, const InputsLost& missed, trace::Sink* sink)
 void World::lose(Member& member, const std::string& why, trace::Sink* sink)
 {
     member.known = false;
+    member.ownActs.clear();
     member.outbox.clear();
     member.writing.clear();
     member.alarms.clear();
@@ -446,6 +447,7 @@ void World::crash(Member& member, trace::Sink* sink)
     member.outbox.clear();
     member.writing.clear();
     member.alarms.clear();
+    member.ownActs.clear();
     member.stopping = false;
     member.anchor = event;
     if (reason != trace::CrashReason::Stopped) {

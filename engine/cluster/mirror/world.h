@@ -188,6 +188,7 @@ private:
         node::SetupPtr setup{};
         std::string settings{}; ///< in which that differs from the plan
         bool isNewProcess = false; ///< until it boots or joins
+        std::vector<std::string> ownActs{}; ///< sent by the explorer, and not reported yet
     };
 
     struct Flight
@@ -291,7 +292,7 @@ private:
     void take(const UserActed&, trace::Sink*);
     void take(const RequestTimedOut&, trace::Sink*);
     EventId actOf(const std::string& line, NodeId reporter, trace::Sink*);
-    EventId recordAct(const std::string& line, trace::Sink*);
+    EventId recordAct(const std::string& line, bool isOwn, trace::Sink*);
     void consequences(const std::string& line, EventId act, trace::Sink*);
     struct ActConsequences;
 

@@ -188,6 +188,7 @@ void LiveSource::injectFault(NodeCommand command, const std::string& line)
         auto* connection = connectionOf(target);
         if (connection != nullptr && connection->inject({++m_ids, command.fault, line})) {
             m_pending[m_ids] = {line, target, {}};
+            m_merge.hint(target, {mirror::Hint::Kind::OwnAct, line}, realTime());
         } else if (!command.anyone) {
             unreached += (unreached.empty() ? "" : ", ") + m_plan->about.nameOf(target);
         }

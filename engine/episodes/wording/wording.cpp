@@ -71,7 +71,9 @@ std::string Narrator::place(std::string_view name, const Places& places) const
         return names(episode.groups.front());
     }
     if (name == "actor") {
-        return m_words.said(valueOf(name) == "lesson" ? "The lesson" : "You");
+        return m_words.said(valueOf(name) == "lesson"         ? "The lesson"
+                                : valueOf(name) == "operator" ? "An operator"
+                                                              : "You");
     }
     if (name == "duration") {
         return time(episode.to - episode.from);

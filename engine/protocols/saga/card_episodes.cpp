@@ -54,7 +54,7 @@ void describeEpisodes(node::Pictures& pictures)
          {{"reply", "Accepted saga=0"},
           {"is", "mishap"},
           {"band", "{node} fails a step"},
-          {"title", "You made {node} fail its next step"}}},
+          {"title", "{actor} made {node} fail its next step"}}},
         {"withdrawalWaits",
          "",
          {{"wait", "withdraw"},

@@ -191,6 +191,23 @@ TEST(EpisodeSources, ARandomFaultIsTheNemesisAndNotYou)
                 testing::AllOf(HasSubstr("The nemesis crashed n1"), HasSubstr("You crashed n2")));
 }
 
+TEST(EpisodeSources, AnotherOperatorIsNotYou)
+{
+    WrittenRun run(trace::realNodesOrigin);
+    run.begin();
+    const EventId act(run.trace->size() + 1);
+    run.trace->record(act, {{}, Instant(1s), {}, {}, trace::Kind::Act, trace::actOfOperator});
+    run.add(1s, trace::Kind::Pause, 2, {}, act);
+    EXPECT_THAT(run.told(), HasSubstr("An operator paused n2"));
+}
+
+TEST(EpisodeSources, ALessonsOwnFailedStepIsNotYours)
+{
+    const ExplainedRun run("cluster saga\nload rate=5/s\nat 1s request cancel 0 to cards\n"
+                           "run 2s\nsay \"Failed.\"\n");
+    EXPECT_THAT(textOf(run), HasSubstr("The lesson made cards fail"));
+}
+
 TEST(EpisodeSources, ABrokenCheckIsToldWithItsEarliestFinding)
 {
     WrittenRun run(trace::programsOrigin);

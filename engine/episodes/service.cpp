@@ -520,7 +520,7 @@ std::vector<Episode> ServiceTracker::episodesOf(const Outage& outage) const
             analysis::addFaults(both, {fault, turns[i - 1].second});
             analysis::addFaults(part.faults, both);
             setJoint(part, both);
-        } else if (i > 0) {
+        } else if (i > 0 && turns[i - 1].second < fault) { // it is told after the part before
             part.values.emplace_back("part", std::to_string(i + 1));
         }
     }

@@ -233,6 +233,15 @@ TEST(EpisodeSources, ALessonsOwnSlowBackendIsNotYours)
     EXPECT_THAT(textOf(run), HasSubstr("The lesson made b1 take"));
 }
 
+TEST(EpisodeSources, NoOutageGoesOnBeforeItIsTold)
+{
+    const ExplainedRun run("cluster paxos nodes=3 seed=13\nload rate=20/s\nat 1200ms crash n2\n"
+                           "at 1400ms crash n1\nat 1600ms pause n3\nat 1800ms restart n1\n"
+                           "at 2s resume n3\nat 3700ms restart n2\nrun 2s\n");
+    EXPECT_THAT(textOf(run),
+                testing::AllOf(HasSubstr("No answers for 604 ms"), Not(HasSubstr("went on"))));
+}
+
 TEST(EpisodeSources, ASecondLeaderOfOneTermIsNoSuccessor)
 {
     WrittenRun run(trace::importedOrigin);

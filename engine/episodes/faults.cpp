@@ -57,6 +57,7 @@ void FaultTracker::see(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     if (m_cluster->seesSilenceLate()) {
+        seeStopping(event);
         seeContact(id, event);
         tellSilences(id, event);
     } else if (event.kind == Kind::Note) {
@@ -162,6 +163,18 @@ Episode& FaultTracker::current(Kind kind, Type type, EventId id, const trace::Ev
     return *m_current;
 }
 
+void FaultTracker::seeStopping(const trace::Event& event)
+{
+    if (event.kind != trace::Kind::Note || event.cause) {
+        return;
+    }
+    if (const auto text = trace::textOf(event); text.starts_with(trace::stoppingPrefix)) {
+        // Advice may follow the reason.
+        m_whyStopping[event.node] =
+            text.substr(0, text.find("; ")).substr(trace::stoppingPrefix.size());
+    }
+}
+
 void FaultTracker::seeLife(EventId id, const trace::Event& event)
 {
     auto* member = m_cluster->find(event.node);
@@ -184,6 +197,10 @@ void FaultTracker::seeLife(EventId id, const trace::Event& event)
     if (const auto logged =
             m_cluster->source().readsLines ? trace::loggedOf(event) : std::nullopt) {
         episode.text = logged->inferred ? "" : logged->text.substr(0, logged->text.find('\n'));
+    }
+    if (auto why = m_whyStopping.extract(event.node); why && type == Type::Stop) {
+        const bool isOfAll = episode.nodes.size() == 1 || episode.text == why.mapped();
+        episode.text = isOfAll ? std::move(why.mapped()) : "";
     }
     if (const auto* full =
             type == Type::DiskFull ? m_conditions->find(Wrong::BadDisk, event.node) : nullptr) {
@@ -348,6 +365,9 @@ void FaultTracker::seePoll(const trace::LaneChange& before, const trace::LaneCha
     addNode(episode.nodes, after.node);
     setSilent(after.node, after.event, fails);
     episode.text = fails ? trace::textOf(event) : "";
+    if (fails && before.life != trace::Life::Up) {
+        episode.values = {{"answered", "never"}};
+    }
     finish();
 }
 

@@ -33,6 +33,7 @@ public:
 private:
     [[nodiscard]] bool joinsCuts(const trace::Event&) const;
     void seeAct(EventId, const trace::Event&);
+    void seeStopping(const trace::Event&);
     void seeLife(EventId, const trace::Event&);
     void seeCut(EventId, const trace::Event&);
     void seeCondition(EventId, const trace::Event&);
@@ -56,6 +57,7 @@ private:
     std::optional<Episode> m_current; ///< more of its events may follow
     std::vector<Episode> m_open;
     std::map<std::string, Episode> m_unseen; ///< of a watch: by address, or by member's name
+    std::map<NodeId, std::string> m_whyStopping;
 };
 
 } // namespace lightcone::episodes

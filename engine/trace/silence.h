@@ -80,6 +80,9 @@ inline bool isSilence(const Trace& trace, EventId begin)
     return !capabilitiesOf(trace.about()).seesCrashes || contactOf(trace.about(), trace[begin]);
 }
 
+/// How the note begins in which a real node says why it ends.
+constexpr std::string_view stoppingPrefix = "is about to stop: ";
+
 /// Why a member of a watched system is never polled.
 constexpr std::string_view addressNotGiven = "its address was not given";
 

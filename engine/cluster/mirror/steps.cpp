@@ -2,6 +2,7 @@
 #include "engine/cluster/mirror/world.h"
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
+#include "engine/trace/silence.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -344,7 +345,9 @@ Result<void> World::happen(Member& member, const cluster::LifeChanged& turned, t
     if (turned.pulse == cluster::LifeChange::Stopping) {
         member.stopping = true;
         note(member.id, std::exchange(member.act, {}),
-             turned.why.empty() ? "is about to stop" : "is about to stop: " + turned.why, sink);
+             turned.why.empty() ? "is about to stop"
+                                : std::string(trace::stoppingPrefix) + turned.why,
+             sink);
         return {};
     }
     const bool paused = turned.pulse == cluster::LifeChange::Paused;

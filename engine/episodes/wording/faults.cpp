@@ -43,6 +43,9 @@ Wording Narrator::fault() const
                                     m_episode.text, say("{text}")))
                                                   : say("Its log says: {text}"));
     }
+    if (is(Type::Stop) && !m_episode.text.empty() && !trace::capabilitiesOf(m_about).readsLines) {
+        wording.lines.push_back(sentence(say("The reason: {text}")));
+    }
     if (const auto& healed = m_episode.healed; !healed.empty()) {
         wording.lines.push_back(
             say(healed.size() == 1 ? "That healed the link between {who}."
@@ -66,6 +69,9 @@ std::string Narrator::noun() const
 
 std::string Narrator::lifeTitle() const
 {
+    if (is(Type::Silence) && valueOf("answered") == "never") {
+        return say(isOne() ? "{node} does not answer" : "{node} do not answer");
+    }
     if (is(Type::Silence)) {
         return say(isOne() ? "{node} stops answering" : "{node} stop answering");
     }

@@ -228,6 +228,21 @@ TEST_F(Operator, AWatchTellsNoFaultOfANewMemberBeforeItStarts)
     EXPECT_THAT(watch->output(), ::testing::Not(HasSubstr("n4 stops answering")));
 }
 
+TEST_F(Operator, AWatchTellsWhyAMemberStops)
+{
+    cluster.startAll();
+    untilHealthy();
+    const auto watch = launch({program, "watch", file});
+    const auto tells = [&](std::string_view text) {
+        return eventually([&] { return watch->output().find(text) != std::string::npos; });
+    };
+    ASSERT_TRUE(tells("Now: "));
+    succeed({"member", "remove", file, "n3", "--timeout", "30s"});
+    EXPECT_TRUE(tells("has removed this member.")) << watch->output();
+    cluster.node(2).send(SIGTERM);
+    EXPECT_TRUE(tells("The reason: SIGTERM.")) << watch->output();
+}
+
 TEST_F(Operator, ARunningClientOutlivesAllMembersThatItKnew)
 {
     cluster.startAll();

@@ -103,6 +103,14 @@ TEST(EpisodeSources, AWatchKnowsNeitherCrashesNorCauses)
               "Now: n2 leads.\n");
 }
 
+TEST(EpisodeSources, AMemberThatNeverAnsweredDoesNotStopAnswering)
+{
+    WrittenRun run(trace::watchedOrigin);
+    run.report(0s, 1, true, 4);
+    run.fallSilent(0s, 2);
+    EXPECT_THAT(run.told(), HasSubstr("0.0 s n2 does not answer\n"));
+}
+
 TEST(EpisodeSources, AWatchAccusesNoMemberThatItDoesNotAsk)
 {
     WrittenRun run(trace::watchedOrigin);

@@ -3,6 +3,7 @@
 #include "engine/picture/topology/topology_pill.h"
 #include "engine/picture/topology/topology_wires.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
 
 #include <algorithm>
@@ -32,7 +33,7 @@ std::optional<trace::Kind> endOfMessage(const trace::Trace& trace, EventId send,
     for (auto id = send.value + 1; id <= std::min(last, send.value + mostLater); ++id) {
         const auto& event = trace[EventId(id)];
         if (event.cause == send
-            && (event.kind == trace::Kind::Deliver || event.kind == trace::Kind::Drop)) {
+            && (event.kind == trace::Kind::Deliver || trace::isLostMessage(event))) {
             return event.kind;
         }
     }

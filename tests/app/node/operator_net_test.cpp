@@ -238,7 +238,7 @@ TEST_F(Operator, AWatchTellsWhyAMemberStops)
     };
     ASSERT_TRUE(tells("Now: "));
     succeed({"member", "remove", file, "n3", "--timeout", "30s"});
-    EXPECT_TRUE(tells("has removed this member.")) << watch->output();
+    EXPECT_TRUE(tells("an operator has removed")) << watch->output();
     cluster.node(2).send(SIGTERM);
     EXPECT_TRUE(tells("The reason: SIGTERM.")) << watch->output();
 }

@@ -2,6 +2,7 @@
 #include "engine/picture/timeline/timeline.h"
 #include "engine/trace/causality.h"
 #include "engine/trace/clock_walk.h"
+#include "engine/trace/late_record.h"
 #include "tests/engine/picture/sample.h"
 
 #include <gtest/gtest.h>
@@ -125,6 +126,32 @@ TEST(Timeline, AnArrowsEndsStandAtItsInstants)
         ++looked;
     }
     EXPECT_GT(looked, 20U);
+}
+
+TEST(Timeline, AMessageThatMayHaveArrivedIsAShortDashedLine)
+{
+    const Story run(100);
+    const auto own = std::make_shared<trace::Trace>(run.trace->about());
+    own->record(EventId(1), {{}, Instant(100ms), NodeId(1), NodeId(2), trace::Kind::Send});
+    own->record(
+        EventId(2),
+        {EventId(1), Instant(900ms), NodeId(1), NodeId(2), trace::Kind::Drop, trace::unknownFate});
+    TimelineIndex index(own);
+    index.grow();
+    const auto drawing =
+        timeline(index, run.scale.fitted({}, Instant(1s)), run.options, run.measure);
+    std::size_t lines = 0;
+    for (const auto& item : drawing.items) {
+        if (item.subject.kind == Subject::Kind::Message) {
+            const auto* line = std::get_if<LineItem>(&item.shape);
+            ASSERT_NE(line, nullptr) << "it has no cross";
+            EXPECT_FALSE(line->arrow);
+            EXPECT_EQ(line->stroke.dash, Dash::Dashed);
+            EXPECT_LT(line->to.x - line->from.x, 30);
+            ++lines;
+        }
+    }
+    EXPECT_EQ(lines, 1U);
 }
 
 TEST(Timeline, LostMessagesEndInACross)

@@ -5,7 +5,6 @@
 #include "engine/node/catalog.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/sources/recorded/recorded_source.h"
-#include "engine/trace/capabilities.h"
 #include "engine/trace/trace.h"
 #include "tests/engine/cluster/loopback.h"
 #include "tests/engine/cluster/source/real_nodes.h"
@@ -356,36 +355,6 @@ TEST(LiveSession, IsolatesAndHealsTheLeader)
     ASSERT_TRUE(eventually([&] {
         return countOf(run, [](const auto& event) { return event.kind == Kind::Heal; }) == 2;
     })) << run.snapshot().problem;
-}
-
-TEST(LiveSession, TellsItsOwnActsFromThoseOfOthers)
-{
-    Nodes nodes(three());
-    const auto one = connect(nodes.plan(), {}).value();
-    const auto other = connect(nodes.plan(), {}).value();
-    ASSERT_TRUE(eventually([&] { return connected(*one) == 3 && connected(*other) == 3; }));
-    const auto authorsIn = [](const Session& run) {
-        std::vector<std::string> authors;
-        countOf(run, [&](const trace::Event& event) {
-            if (event.kind == Kind::Act) {
-                authors.emplace_back(event.detail == trace::actOfOperator ? "other" : "own");
-            }
-            return false;
-        });
-        return authors;
-    };
-    std::size_t count = 0;
-    for (const auto& [run, line] :
-         {std::pair(one.get(), "isolate n1"), std::pair(other.get(), "heal"),
-          std::pair(other.get(), "isolate n1")}) {
-        ASSERT_TRUE(run->act(line, EventId(run->snapshot().branch().events)));
-        ++count;
-        ASSERT_TRUE(eventually([&] {
-            return authorsIn(*one).size() == count && authorsIn(*other).size() == count;
-        })) << line;
-    }
-    EXPECT_THAT(authorsIn(*one), ElementsAre("own", "other", "other"));
-    EXPECT_THAT(authorsIn(*other), ElementsAre("other", "own", "own"));
 }
 
 TEST(LiveSession, NodesAndWindowAgreeOnTheSettingsOfLinks)

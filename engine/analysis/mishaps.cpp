@@ -2,6 +2,7 @@
 
 #include "engine/acts/stored_act.h"
 #include "engine/trace/late_record.h"
+#include "engine/trace/origins.h"
 
 #include <algorithm>
 
@@ -62,12 +63,16 @@ EventId sendOf(const trace::Trace& trace, EventId arrival)
 Mishaps::Mishaps(const trace::Trace& trace, const Conditions& conditions)
     : m_trace(&trace)
     , m_conditions(&conditions)
+    , m_hasRealDisks(trace.about().origin == trace::realNodesOrigin)
 {
 }
 
 void Mishaps::see(EventId id, const trace::Event& event)
 {
     using trace::Kind;
+    if (m_hasRealDisks && !isClient(event.node)) {
+        seeRealDisk(id, event);
+    }
     if (event.kind == Kind::Send) {
         seeSend(id, event);
     } else if (event.kind == Kind::Deliver && event.cause) {
@@ -176,6 +181,49 @@ void Mishaps::seeDisk(EventId id, const trace::Event& event)
             mishap.to = event.at;
             m_forced.erase(forced);
         }
+    }
+}
+
+/// The sync of a frozen process takes long too. So the longest time without a step does not count.
+void Mishaps::seeRealDisk(EventId id, const trace::Event& event)
+{
+    using trace::Kind;
+    constexpr Duration slowSync = std::chrono::milliseconds(100);
+    auto& disk = m_realDisks[event.node];
+    const auto begin = [&] {
+        disk.since = disk.stepped = event.at;
+        disk.longestGap = {};
+    };
+    if (event.kind == Kind::Write && event.detail == static_cast<int>(node::Sync::Forced)
+        && !std::exchange(disk.newest, id)) {
+        begin();
+    }
+    const bool ends = event.kind == Kind::Sync;
+    const bool breaksOff =
+        event.kind == Kind::Crash || event.kind == Kind::Restart || event.kind == Kind::Gap;
+    if (!disk.newest || !(ends || breaksOff || trace::isStep(event))) {
+        return;
+    }
+    const auto isSlow = [&] { return !disk.slow.empty() && disk.slow.back().to == Instant::max(); };
+    if (!breaksOff) {
+        disk.longestGap =
+            std::max(disk.longestGap, event.at - std::exchange(disk.stepped, event.at));
+    }
+    const auto wasInjected = [&](Condition::Kind kind) {
+        return !m_conditions->during(disk.since, event.at, kind, event.node).empty();
+    };
+    if (!isSlow() && disk.stepped - disk.since - disk.longestGap >= slowSync
+        && !wasInjected(Condition::Kind::SlowDisk) && !wasInjected(Condition::Kind::BadDisk)) {
+        disk.slow.push_back(
+            {{Obstacle::Kind::SlowDisk, event.node, {}, {}, disk.newest}, disk.since, disk.since});
+    }
+    if (ends || breaksOff) {
+        if (isSlow()) {
+            disk.slow.back().to = disk.stepped;
+            disk.slow.back().delay = disk.stepped - disk.since;
+        }
+        disk.newest = ends && event.cause < disk.newest ? disk.newest : EventId{};
+        begin();
     }
 }
 
@@ -323,6 +371,9 @@ std::vector<Mishap> Mishaps::onDisk(NodeId node, Instant from, Instant to) const
     std::vector<Mishap> found;
     if (const auto disk = m_disks.find(node); disk != m_disks.end()) {
         addTouching(found, disk->second, from, to);
+    }
+    if (const auto disk = m_realDisks.find(node); found.empty() && disk != m_realDisks.end()) {
+        addTouching(found, disk->second.slow, from, to);
     }
     if (!found.empty() && found.back().to == Instant::max()) {
         found.back().delay = std::max(found.back().delay, to - found.back().last);

@@ -53,17 +53,30 @@ private:
     };
     using Link = std::map<std::uint16_t, OfType>;
 
+    /// The syncs of a real node, which can be slow without any act.
+    struct RealDisk
+    {
+        EventId newest{}; ///< of the forced writes that wait; none if none does
+        Instant since{}; ///< when the present sync began
+        Instant stepped{};
+        Duration longestGap{}; ///< between the node's steps since then
+        std::vector<Mishap> slow{};
+    };
+
     void seeSend(EventId, const trace::Event&);
     void seeDeliver(const trace::Event&);
     void seeDrop(EventId, const trace::Event&);
     void seeDisk(EventId, const trace::Event&);
+    void seeRealDisk(EventId, const trace::Event&);
     [[nodiscard]] EventId faultOfLoss(const trace::Event& send, Instant dropped) const;
     [[nodiscard]] bool mayDelay(const trace::Event& send) const;
 
     const trace::Trace* m_trace;
     const Conditions* m_conditions;
+    bool m_hasRealDisks;
     std::map<std::pair<NodeId, NodeId>, Link> m_links;
     std::map<NodeId, std::vector<Mishap>> m_disks;
+    std::map<NodeId, RealDisk> m_realDisks;
     std::map<NodeId, EventId> m_forced; ///< the newest forced write on a slow disk
     std::map<EventId, EventId> m_delayed; ///< the act, by the message that it has delayed
     std::map<EventId, std::vector<EventId>> m_hits; ///< by fault: the Drop or Deliver events

@@ -198,13 +198,17 @@ void Mishaps::seeRealDisk(EventId id, const trace::Event& event)
         && !std::exchange(disk.newest, id)) {
         begin();
     }
+    const auto isSlow = [&] { return !disk.slow.empty() && disk.slow.back().to == Instant::max(); };
+    if (event.kind == Kind::Send && disk.newest && event.cause
+        && (*m_trace)[event.cause].at > disk.since) {
+        disk.overtaking[disk.since].emplace(event.peer, event.tag);
+    }
     const bool ends = event.kind == Kind::Sync;
     const bool breaksOff =
         event.kind == Kind::Crash || event.kind == Kind::Restart || event.kind == Kind::Gap;
     if (!disk.newest || !(ends || breaksOff || trace::isStep(event))) {
         return;
     }
-    const auto isSlow = [&] { return !disk.slow.empty() && disk.slow.back().to == Instant::max(); };
     if (!breaksOff) {
         disk.longestGap =
             std::max(disk.longestGap, event.at - std::exchange(disk.stepped, event.at));
@@ -221,6 +225,8 @@ void Mishaps::seeRealDisk(EventId id, const trace::Event& event)
         if (isSlow()) {
             disk.slow.back().to = disk.stepped;
             disk.slow.back().delay = disk.stepped - disk.since;
+        } else {
+            disk.overtaking.erase(disk.since);
         }
         disk.newest = ends && event.cause < disk.newest ? disk.newest : EventId{};
         begin();
@@ -379,6 +385,18 @@ std::vector<Mishap> Mishaps::onDisk(NodeId node, Instant from, Instant to) const
         found.back().delay = std::max(found.back().delay, to - found.back().last);
     }
     return found;
+}
+
+bool Mishaps::haveOvertaken(const Mishap& sync, NodeId receiver, const MessageTypes& types) const
+{
+    const auto disk = m_realDisks.find(sync.obstacle.node);
+    if (disk == m_realDisks.end() || !disk->second.overtaking.contains(sync.from)) {
+        return false;
+    }
+    return std::ranges::any_of(disk->second.overtaking.at(sync.from), [&](const auto& sent) {
+        return sent.first == receiver
+            && (types.empty() || std::ranges::count(types, sent.second) > 0);
+    });
 }
 
 std::uint64_t Mishaps::hitsOf(EventId fault) const

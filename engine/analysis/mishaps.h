@@ -38,6 +38,10 @@ public:
                                              Instant from, Instant to) const;
     [[nodiscard]] std::vector<Mishap> onDisk(NodeId, Instant from, Instant to) const;
 
+    /// Whether messages of these types have left a real node during that slow sync.
+    [[nodiscard]] bool haveOvertaken(const Mishap& sync, NodeId receiver,
+                                     const MessageTypes&) const;
+
     /// How many messages a fault has dropped or delayed.
     [[nodiscard]] std::uint64_t hitsOf(EventId fault) const;
 
@@ -61,6 +65,9 @@ private:
         Instant stepped{};
         Duration longestGap{}; ///< between the node's steps since then
         std::vector<Mishap> slow{};
+        /// By the beginning of a slow or the present sync: the receivers and types of messages that
+        /// did not wait for it.
+        std::map<Instant, std::set<std::pair<NodeId, std::uint16_t>>> overtaking{};
     };
 
     void seeSend(EventId, const trace::Event&);

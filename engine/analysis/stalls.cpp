@@ -150,7 +150,11 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
     const auto addFrom = [&](NodeId sender, NodeId receiver) {
         std::ranges::for_each(
             m_in.mishaps.onLink(sender, receiver, stall.messages, stall.since, to), add);
-        std::ranges::for_each(m_in.mishaps.onDisk(sender, stall.since, to), add);
+        for (const auto& sync : m_in.mishaps.onDisk(sender, stall.since, to)) {
+            if (!m_in.mishaps.haveOvertaken(sync, receiver, stall.messages)) {
+                add(sync);
+            }
+        }
     };
     if (!stall.isOneWay && peer != self) {
         addFrom(self, peer);
@@ -167,7 +171,16 @@ void Walk::addBlocksOfWaits(std::vector<Block>& blocks, const Stall& stall, Node
     }
     Way theirs{std::max(stall.since, way.floor - Mishaps::reach), way.reached};
     spend(theirs, topic, {});
+    // A real node that stands still is not seen. Its peers then wait for each other's disks, which
+    // is not why it lacks a quorum.
+    const auto isOthersDisk = [&](const Obstacle& each) {
+        return each.kind == Obstacle::Kind::SlowDisk && !each.fault && each.node != peer;
+    };
     for (auto& leg : theirs.legs) {
+        if (leg.cause && stall.wait.peers.size() > stall.wait.needed
+            && std::ranges::any_of(leg.cause->obstacles, isOthersDisk)) {
+            continue;
+        }
         const bool isBusy = leg.kind >= Leg::Kind::Work && leg.kind <= Leg::Kind::Lock;
         if (leg.cause && leg.kind != Leg::Kind::Stopped) {
             const auto strength = isBusy                                ? Strength::Waiting

@@ -52,6 +52,16 @@ TEST_F(RealDisks, ASyncThatOutlastsManyStepsIsSlow)
     EXPECT_EQ(why(2s, 3s), "unknown");
 }
 
+TEST_F(RealDisks, ASyncThatHoldsNoMessageBackExplainsNoSilence)
+{
+    write(1s);
+    const auto step = run.add(1010ms, trace::Kind::Timer, 1);
+    run.trace->record(EventId(step.value + 1),
+                      {step, Instant(1010ms), NodeId(1), NodeId(2), trace::Kind::Send});
+    work(1050ms, 1400ms);
+    EXPECT_EQ(why(1s, 1400ms), "unknown");
+}
+
 TEST_F(RealDisks, AFrozenProcessIsNoSlowDisk)
 {
     const auto written = write(1s);

@@ -21,6 +21,16 @@ enum class Strength : std::uint8_t {
 /// Messages need about this long to meet a fault.
 constexpr Duration lead = std::chrono::milliseconds(20);
 
+namespace {
+
+/// Of a real node, without any act.
+bool isMeasuredDisk(const Obstacle& obstacle)
+{
+    return obstacle.kind == Obstacle::Kind::SlowDisk && !obstacle.fault;
+}
+
+} // namespace
+
 /// A time in which one peer was kept from answering.
 struct Walk::Block
 {
@@ -174,7 +184,7 @@ void Walk::addBlocksOfWaits(std::vector<Block>& blocks, const Stall& stall, Node
     // A real node that stands still is not seen. Its peers then wait for each other's disks, which
     // is not why it lacks a quorum.
     const auto isOthersDisk = [&](const Obstacle& each) {
-        return each.kind == Obstacle::Kind::SlowDisk && !each.fault && each.node != peer;
+        return isMeasuredDisk(each) && each.node != peer;
     };
     for (auto& leg : theirs.legs) {
         if (leg.cause && stall.wait.peers.size() > stall.wait.needed
@@ -220,6 +230,12 @@ Leg Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, Instant 
     if (blocked.size() < tooMany) {
         return leg;
     }
+    std::set<NodeId> hindered;
+    for (const auto* block : usable) {
+        if (hasObstacles(block->leg.cause)) {
+            hindered.insert(block->peer);
+        }
+    }
     for (blocked.clear(); blocked.size() < tooMany;) {
         std::map<Faults, std::set<NodeId>> reach;
         for (const auto* block : usable) {
@@ -240,6 +256,11 @@ Leg Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, Instant 
             }
         }
         std::erase_if(usable, [&](const Block* block) { return blocked.contains(block->peer); });
+    }
+    // Real disks are often slow. If they stop too few peers, the cause is one that was not seen.
+    if (hindered.size() < tooMany && hasObstacles(leg.cause)
+        && std::ranges::all_of(leg.cause->obstacles, isMeasuredDisk)) {
+        return {Leg::Kind::Silence, wait.node, {}, wait.step};
     }
     return leg;
 }

@@ -161,7 +161,10 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
         std::ranges::for_each(
             m_in.mishaps.onLink(sender, receiver, stall.messages, stall.since, to), add);
         for (const auto& sync : m_in.mishaps.onDisk(sender, stall.since, to)) {
-            if (!m_in.mishaps.haveOvertaken(sync, receiver, stall.messages)) {
+            // A node that waits for one peer, as for its leader, may have nothing to send.
+            const bool mayOnlyListen = sender != peer && stall.wait.peers.size() == 1;
+            if (!isMeasuredDisk(sync.obstacle)
+                || !(mayOnlyListen || m_in.mishaps.haveOvertaken(sync, receiver, stall.messages))) {
                 add(sync);
             }
         }

@@ -43,6 +43,9 @@ public:
     }
     void deafen() { m_isDeaf = true; }
     void setPaused(bool paused);
+    /// As by SIGSTOP: its input log does not tell.
+    void setFrozen(bool frozen);
+    void slowDisk(Duration extra) { m_extraSync = extra; }
     void receive(const cluster::MessageName&, const cluster::HybridTime&, const Bytes& body);
     void ask(RequestId, const Bytes& body);
     void tick();
@@ -107,7 +110,9 @@ private:
     std::optional<Duration> m_syncDue;
     std::deque<Out> m_outbox;
     bool m_paused = false;
+    bool m_isFrozen = false;
     bool m_isDeaf = false;
+    Duration m_extraSync{};
     std::vector<std::function<void()>> m_waiting; ///< at the end of a pause
 };
 
@@ -242,8 +247,14 @@ inline void ClusterNode::setPaused(bool paused)
     }
     append(cluster::LifeChanged{paused ? cluster::LifeChange::Paused : cluster::LifeChange::Resumed,
                                 {}});
-    m_paused = paused;
-    if (!paused) {
+    setFrozen(paused);
+    m_isFrozen = false; // its disk goes on
+}
+
+inline void ClusterNode::setFrozen(bool frozen)
+{
+    m_paused = m_isFrozen = frozen;
+    if (!frozen) {
         for (const auto& work : std::exchange(m_waiting, {})) {
             work();
         }
@@ -298,7 +309,7 @@ inline void ClusterNode::tick()
     if (!up()) {
         return;
     }
-    if (m_syncDue && *m_syncDue <= m_cluster->now) {
+    if (!m_isFrozen && m_syncDue && *m_syncDue <= m_cluster->now) {
         sync();
     }
     while (!m_paused) {
@@ -329,7 +340,8 @@ void ClusterNode::step(Handler handler)
                 m_forced = m_synced + m_writes.size();
             }
             if (!m_syncDue) {
-                m_syncDue = m_cluster->now + Duration(m_random.between(200'000, 4'000'000));
+                m_syncDue =
+                    m_cluster->now + m_extraSync + Duration(m_random.between(200'000, 4'000'000));
             }
         }
     }
@@ -371,7 +383,7 @@ inline void ClusterNode::sync()
     }
     append(cluster::WritesSynced{m_synced});
     if (!m_writes.empty()) {
-        m_syncDue = m_cluster->now + Duration(m_random.between(200'000, 4'000'000));
+        m_syncDue = m_cluster->now + m_extraSync + Duration(m_random.between(200'000, 4'000'000));
     }
     while (!m_outbox.empty() && m_outbox.front().barrier <= m_synced) {
         const auto out = m_outbox.front();

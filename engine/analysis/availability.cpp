@@ -75,6 +75,16 @@ void Availability::seeLoadEnd(Instant at)
     m_lull = {};
 }
 
+void Availability::seeUnrecordedNode(Instant at)
+{
+    m_lull = m_lastLull = {};
+    if (m_open == 0) {
+        m_stretch.reset();
+    } else if (m_stretch) {
+        m_stretch = Stretch{{at, at, false, m_stretch->outage.first}};
+    }
+}
+
 bool Availability::beginsAtFault(const Lull& lull) const
 {
     constexpr Duration untilAllWait = std::chrono::seconds(5);

@@ -71,6 +71,8 @@ public:
     void seeRecovery(Instant);
     /// The load on real nodes was stopped, so a lack of answers says nothing from now on.
     void seeLoadEnd(Instant);
+    /// A real node runs without a record, so it may have served clients up to now.
+    void seeUnrecordedNode(Instant);
 
     /// A wait that is longer than this is no routine.
     [[nodiscard]] Duration patience() const;

@@ -151,7 +151,7 @@ const Request* Requests::see(EventId id, const trace::Event& event)
     return nullptr;
 }
 
-/// Returns whether the event begins or ends a fault, or ends the load on real nodes.
+/// Returns whether the event begins or ends a fault, or hides the clients of real nodes.
 bool Requests::tellChange(Availability& availability, const trace::Event& event) const
 {
     using trace::Kind;
@@ -172,6 +172,8 @@ bool Requests::tellChange(Availability& availability, const trace::Event& event)
                                                                       : Duration::zero());
     } else if (!m_source.seesStart && stopsLoad(event)) {
         availability.seeLoadEnd(event.at);
+    } else if (!m_source.seesStart && trace::isOfUnrecordedNode(event)) {
+        availability.seeUnrecordedNode(event.at);
     } else {
         return false;
     }

@@ -1,6 +1,7 @@
 #include "engine/episodes/cluster.h"
 
 #include "engine/episodes/findings.h"
+#include "engine/trace/late_record.h"
 
 #include <algorithm>
 
@@ -139,6 +140,13 @@ void Cluster::see(EventId id, const trace::Event& event)
         member->step = id;
         member->steppedAt = event.at;
     }
+    if (!m_source.seesStart && trace::isOfUnrecordedNode(event)) {
+        if (!std::exchange(member->isUnrecorded, true)) {
+            review(event.at);
+        }
+    } else if (trace::isStep(event)) {
+        member->isUnrecorded = false;
+    }
     member->inGap = member->inGap || event.kind == Kind::Gap;
     if (event.kind <= Kind::Resume) {
         using Wrong = analysis::Condition::Kind;
@@ -181,7 +189,7 @@ std::vector<std::vector<NodeId>> Cluster::components(bool onlyUp) const
 {
     std::vector<NodeId> left;
     for (const auto& member : m_members) {
-        if (!onlyUp || member.isUp()) {
+        if (!onlyUp || member.isUp() || (member.isUnrecorded && !member.unheard)) {
             left.push_back(member.id);
         }
     }

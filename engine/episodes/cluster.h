@@ -41,6 +41,7 @@ public:
         EventId step{}; ///< its newest
         Instant steppedAt{};
         EventId unheard{}; ///< the note since which the explorer hears nothing from a real node
+        bool isUnrecorded = false; ///< only its peers' records show that it runs
 
         [[nodiscard]] bool isUp() const
         {

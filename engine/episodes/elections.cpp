@@ -78,6 +78,23 @@ void ElectionTracker::seeTimer(EventId id, const trace::Event& event)
     }
 }
 
+/// A node that addresses a follower in a later epoch may lead. Without its record, nobody knows.
+void ElectionTracker::seeUnrecordedSend(const trace::Event& send)
+{
+    const auto* receiver = m_cluster->find(send.peer);
+    if (receiver == nullptr || !m_cluster->hasFacet(describe::Facet::Votes)
+        || m_cluster->rankOf(receiver->lane) != Rank::Other
+        || receiver->lane.epoch <= m_cluster->leaderEpoch) {
+        return;
+    }
+    m_unrecordedEpoch = receiver->lane.epoch;
+    m_isDisturbed = std::exchange(m_cluster->leader, {}) || m_isDisturbed;
+    endStepDown(send.at);
+    if (const auto series = m_series.find(send.peer); series != m_series.end()) {
+        series->second.hasFollowed = true;
+    }
+}
+
 bool ElectionTracker::seeLane(const trace::LaneChange& before, const trace::LaneChange& after)
 {
     const auto& event = m_cluster->trace()[after.event];
@@ -131,7 +148,7 @@ bool ElectionTracker::isNewLeader(const trace::LaneChange& before,
     const bool isNewer = after.epoch > cluster.leaderEpoch;
     const bool keepsRole = before.event && before.role == after.role;
     if (!cluster.leader || m_series.contains(after.node)) {
-        return true;
+        return after.epoch >= m_unrecordedEpoch;
     }
     if (after.node == cluster.leader) { // a primary also stays through a change of the view
         return isNewer && (cluster.hasFacet(describe::Facet::Votes) || cluster.source().readsLines);
@@ -366,6 +383,7 @@ void ElectionTracker::win(const trace::LaneChange& lane, Instant at, bool isFirs
         m_findings->add(std::move(election));
     }
     if (!isFirstSight || lane.epoch >= cluster.leaderEpoch) {
+        m_unrecordedEpoch = 0;
         cluster.leader = lane.node;
         cluster.leaderEpoch = std::max(cluster.leaderEpoch, lane.epoch);
     }

@@ -15,6 +15,7 @@ public:
     void begin(EventId, Instant);
     /// A fault has happened, so a first leader is no longer part of the start.
     void seeChange(const Episode&);
+    void seeUnrecordedSend(const trace::Event&);
     void seeTimer(EventId, const trace::Event&);
     /// The cluster has `after` already. Returns whether its node has replaced another leader.
     bool seeLane(const trace::LaneChange& before, const trace::LaneChange& after);
@@ -54,6 +55,8 @@ private:
     Findings* m_findings;
     Episode m_start;
     bool m_isDisturbed = false;
+    std::uint64_t m_unrecordedEpoch =
+        0; ///< the newest in which a node without a record may have led
     std::map<NodeId, Series> m_series;
     std::optional<Episode> m_stepDown; ///< while nobody leads after it
 };

@@ -198,6 +198,9 @@ void FaultTracker::seeLife(EventId id, const trace::Event& event)
             m_cluster->source().readsLines ? trace::loggedOf(event) : std::nullopt) {
         episode.text = logged->inferred ? "" : logged->text.substr(0, logged->text.find('\n'));
     }
+    if (type == Type::Restart && member->isUnrecorded) {
+        episode.values = {{"past", "unknown"}};
+    }
     if (auto why = m_whyStopping.extract(event.node); why && type == Type::Stop) {
         const bool isOfAll = episode.nodes.size() == 1 || episode.text == why.mapped();
         episode.text = isOfAll ? std::move(why.mapped()) : "";

@@ -12,6 +12,7 @@
 #include "engine/episodes/stored/stored_episode.h"
 #include "engine/episodes/symptoms.h"
 #include "engine/trace/event_text.h"
+#include "engine/trace/late_record.h"
 #include "engine/trace/time_of_day.h"
 
 #include <algorithm>
@@ -267,6 +268,8 @@ private:
         m_service.see(id, event, request, m_rows.see(id, event, states.get()));
         if (event.kind == trace::Kind::Timer) {
             m_elections.seeTimer(id, event);
+        } else if (!m_cluster.source().seesStart && trace::isOfUnrecordedNode(event)) {
+            m_elections.seeUnrecordedSend(event);
         } else if (event.kind == trace::Kind::Note || event.kind == trace::Kind::Deliver) {
             m_symptoms.see(id, event);
         } else if (event.kind == trace::Kind::Violation) {

@@ -26,4 +26,12 @@ constexpr bool isLostMessage(const Event& event)
     return event.kind == Kind::Drop && event.detail != unknownFate;
 }
 
+/// In a run of real nodes: whether it is a message that only its receiver has reported. Its sender
+/// runs, but its record has not begun.
+constexpr bool isOfUnrecordedNode(const Event& event)
+{
+    return event.kind == Kind::Send && !event.cause && !isClient(event.node)
+        && !isClient(event.peer);
+}
+
 } // namespace lightcone::trace

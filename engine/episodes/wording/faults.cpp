@@ -201,7 +201,12 @@ Wording Narrator::recovery() const
                                                   : "{amount} message rules end";
     // A log can show a start without the end before it.
     const bool isBoot = is(Type::Restart) && trace::capabilitiesOf(m_about).readsLines;
-    return {say(isBoot ? "{node} started again" : pattern), {}, describe::Tone::Good};
+    Wording wording{say(isBoot ? "{node} started again" : pattern), {}, describe::Tone::Good};
+    if (valueOf("past") == "unknown") {
+        wording.lines.push_back(say("What {node} did before is not recorded, so earlier outages "
+                                    "and leaders may be missing."));
+    }
+    return wording;
 }
 
 Wording Narrator::digest() const

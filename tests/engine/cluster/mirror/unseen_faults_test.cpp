@@ -1,4 +1,4 @@
-/// Slow disks and frozen processes, of which no act tells the explorer.
+/// Slow disks, frozen processes and earlier restarts, of which no act tells the explorer.
 
 #include "engine/cluster/mirror/mirrored_run.h"
 #include "engine/trace/origins.h"
@@ -76,6 +76,28 @@ TEST_P(UnseenFaults, OneSlowDiskIsNotWhyAFrozenLeaderIsMissed)
     watch(1s + GetParam() * 70ms, true);
     freezeLeader();
     EXPECT_THAT(told(), testing::Not(testing::HasSubstr("because the disk")));
+}
+
+TEST_P(UnseenFaults, TheTimeOfALeaderWithoutARecordIsNoOutage)
+{
+    afterLeader(0).setPaused(true);
+    watch(2s, true);
+    afterLeader(0).setPaused(false);
+    watch(3s, true);
+    auto& successor = *cluster.nodes[story().present.leaders.at(0).value - 1];
+    successor.crash();
+    watch(1s, true);
+    successor.boot(true);
+    watch(1s, true);
+    watcher.reset();
+    watch(1s, true);
+    const auto late = story();
+    for (const auto& each : episodes::flattened(late.episodes)) {
+        EXPECT_LT(each.cost.unserved, 1s) << told();
+        EXPECT_FALSE(each.is(episodes::Type::Elected) && (each.former || each.follows)) << told();
+    }
+    EXPECT_THAT(told(), testing::HasSubstr("did before is not recorded"));
+    EXPECT_EQ(late.present.leaders.size(), 1U);
 }
 
 INSTANTIATE_TEST_SUITE_P(Shifted, UnseenFaults, testing::Range(0, 8));

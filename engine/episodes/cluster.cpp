@@ -140,7 +140,8 @@ void Cluster::see(EventId id, const trace::Event& event)
         member->step = id;
         member->steppedAt = event.at;
     }
-    if (!m_source.seesStart && trace::isOfUnrecordedNode(event)) {
+    if (!m_source.seesStart && member->lane.life == trace::Life::NotStarted
+        && trace::isOfUnrecordedNode(event)) {
         if (!std::exchange(member->isUnrecorded, true)) {
             review(event.at);
         }

@@ -128,12 +128,15 @@ void Wording::translate(picture::Words& words, const std::string& protocol)
 
 QString Wording::life(const trace::Trace& trace, const trace::NodeState& node, EventId now)
 {
-    if (node.life != trace::Life::Crashed) {
+    if (node.life == trace::Life::Up || node.life == trace::Life::Paused) {
         return life(node.life);
     }
     picture::Words words;
     translate(words);
-    return QString::fromStdString(absenceWords(trace.about(), &trace, node.id, now, words).state);
+    return QString::fromStdString(
+        node.life == trace::Life::NotStarted
+            ? unstartedWords(trace.about(), words)
+            : absenceWords(trace.about(), &trace, node.id, now, words).state);
 }
 
 QString Wording::life(trace::Life life)

@@ -4,6 +4,7 @@
 #include "engine/core/check.h"
 #include "engine/sim/lines.h"
 #include "engine/trace/symptom_log.h"
+#include "engine/trace/time_of_day.h"
 
 #include <algorithm>
 #include <set>
@@ -42,7 +43,10 @@ NodeState World::conditionOf(NodeId id) const
     }
     state.lastStep = member->lastStep;
     state.unsyncedWrites = member->writing.size();
-    state.clockOffset = member->offset + member->clock.offset;
+    // A busy connection makes a clock look a little behind.
+    const bool isOff =
+        member->offset > Duration::zero() || -member->offset >= trace::leastClockError;
+    state.clockOffset = (isOff ? member->offset : Duration::zero()) + member->clock.offset;
     state.clockRate = member->clock.rate;
     state.disk = sim::toText(member->diskCondition);
     for (const auto& each : m_symptoms) {

@@ -186,7 +186,7 @@ TextItem Sheet::roleText(const trace::NodeState& node) const
         return {{},
                 node.life == Life::Crashed      ? down
                     : node.life == Life::Paused ? words.isPaused
-                                                : words.notStarted,
+                                                : unstartedWords(about, words),
                 node.life == Life::Crashed ? Ink::Bad : Ink::Muted,
                 10.5};
     }

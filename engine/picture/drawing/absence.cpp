@@ -1,5 +1,6 @@
 #include "engine/picture/drawing/absence.h"
 
+#include "engine/trace/origins.h"
 #include "engine/trace/silence.h"
 
 namespace lightcone::picture {
@@ -30,6 +31,11 @@ AbsenceWords absenceWords(const trace::About& about, const trace::Trace* trace, 
         }
     }
     return absenceWords(about, {}, words);
+}
+
+std::string unstartedWords(const trace::About& about, const Words& words)
+{
+    return about.origin == trace::realNodesOrigin ? words.said("no record") : words.notStarted;
 }
 
 } // namespace lightcone::picture

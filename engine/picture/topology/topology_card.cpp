@@ -330,7 +330,8 @@ private:
         case Life::Paused:
             return line(m_words.isPaused, base, right, cardType, Ink::Strong);
         case Life::NotStarted:
-            return line(m_words.notStarted, base, right, cardType, Ink::Faint);
+            return line(unstartedWords(m_context.about, m_words), base, right, cardType,
+                        Ink::Faint);
         case Life::Up:
             break;
         }

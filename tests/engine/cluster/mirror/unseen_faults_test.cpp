@@ -1,6 +1,7 @@
 /// Slow disks, frozen processes and earlier restarts, of which no act tells the explorer.
 
 #include "engine/cluster/mirror/mirrored_run.h"
+#include "engine/picture/drawing/absence.h"
 #include "engine/trace/origins.h"
 #include "tests/engine/cluster/mirror/watched_raft.h"
 #include "tests/engine/episodes/explained_run.h"
@@ -98,6 +99,20 @@ TEST_P(UnseenFaults, TheTimeOfALeaderWithoutARecordIsNoOutage)
     }
     EXPECT_THAT(told(), testing::HasSubstr("did before is not recorded"));
     EXPECT_EQ(late.present.leaders.size(), 1U);
+}
+
+TEST_F(WatchedRaft, ACardClaimsNoMoreThanIsRecorded)
+{
+    auto about = plan->about;
+    EXPECT_EQ(picture::unstartedWords(about, {}), "not started");
+    about.origin = trace::realNodesOrigin;
+    EXPECT_EQ(picture::unstartedWords(about, {}), "no record");
+    cluster.nodes[0]->setSkew(-30ms); // as the delay of a busy connection makes it look
+    cluster.nodes[1]->setSkew(-3s);
+    bootAll();
+    watch(2s);
+    EXPECT_EQ(watcher->world.state().nodes[0].clockOffset, 0s);
+    EXPECT_LT(watcher->world.state().nodes[1].clockOffset, -2s);
 }
 
 INSTANTIATE_TEST_SUITE_P(Shifted, UnseenFaults, testing::Range(0, 8));

@@ -24,6 +24,8 @@ constexpr std::string_view connectedAgainNote = "the explorer is connected again
 constexpr std::string_view heardAgainNote = "the explorer hears it again";
 constexpr std::string_view unheardNote = "the explorer hears nothing from it";
 constexpr std::string_view lostConnectionPrefix = "the explorer lost the connection: ";
+/// With this reason a node asks its explorers to greet it again. That is no loss of contact.
+constexpr std::string_view newMemberReason = "the cluster has a new member: connect again";
 
 inline std::string contactNoteText(bool isHeard, std::string_view why)
 {
@@ -44,6 +46,9 @@ inline std::optional<Contact> contactOf(const About& about, const Event& event)
     const auto text = textOf(event);
     if (text.starts_with(lostConnectionPrefix)) { // Release 0.3 notes only the link's time-out.
         const auto why = std::string_view(text).substr(lostConnectionPrefix.size());
+        if (why.ends_with(newMemberReason)) {
+            return std::nullopt;
+        }
         return why.starts_with("silent for") ? Contact::Silent : Contact::Closed;
     }
     if (text == connectedAgainNote || text == heardAgainNote) {

@@ -19,6 +19,7 @@
 #include "engine/describe/described.h"
 #include "engine/describe/json.h"
 #include "engine/describe/text.h"
+#include "engine/trace/silence.h"
 
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -515,7 +516,7 @@ Result<void> Daemon::Inside::changeRoster(const Roster& roster)
         // answer.
         boost::asio::post(m_executor, [weak = weak_from_this()] {
             if (const auto self = weak.lock()) {
-                self->m_control.close("the cluster has a new member: connect again");
+                self->m_control.close(std::string(trace::newMemberReason));
             }
         });
     }

@@ -104,6 +104,17 @@ TEST(EpisodeSources, AClosedConnectionIsASilenceOnlyIfNothingFollowsSoon)
     EXPECT_THAT(run.told(), HasSubstr("Now: Nobody is known to lead."));
 }
 
+TEST(EpisodeSources, AnInvitationToConnectAgainIsNoSilence)
+{
+    WrittenRun run(trace::realNodesOrigin);
+    run.begin();
+    const auto note =
+        run.add(1s, trace::Kind::Note, 1,
+                trace::contactNoteText(false, "it said: " + std::string(trace::newMemberReason)));
+    EXPECT_THAT(run.told(), HasSubstr("Now: n1 leads."));
+    EXPECT_FALSE(trace::laneAtContact(*run.trace, note));
+}
+
 TEST(EpisodeSources, ALogIsNobodysActAndProvesNoSilence)
 {
     WrittenRun run(trace::importedOrigin);

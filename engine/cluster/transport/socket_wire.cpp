@@ -464,7 +464,11 @@ void SocketWire::setTimer()
     if (m_over || !m_link) {
         return;
     }
-    const auto due = m_link->due();
+    auto due = m_link->due();
+    if (!due && m_link->phase() == Link::Phase::Open) {
+        // While nothing is read, only the timer's handler keeps this object alive.
+        due = steadyNow() + std::chrono::hours(1);
+    }
     if (!due || (m_timerAt && *m_timerAt <= *due)) {
         return;
     }

@@ -247,6 +247,24 @@ TEST_F(Faulty, PausedLeaderIsReplaced)
     }));
 }
 
+TEST_F(Faulty, APausedNodeKeepsItsConnectionsAndTheirMessages)
+{
+    const auto leader = cluster.leaders().front();
+    const NodeId paused(leader.value % 3 + 1);
+    ASSERT_TRUE(cluster.runUntil([&] { return cluster.isLevelWithLeader(paused); }));
+    ASSERT_TRUE(
+        cluster.daemons.at(paused)->host().injectFault(faults::Pause{paused}, "test", "pause"));
+    io.restart();
+    io.run_for(LinkSettings().quiet + std::chrono::seconds(1));
+    const auto& feed = cluster.daemons.at(leader)->host().feed();
+    const auto entries = entriesOf(feed.read(feed.oldest(), feed.size())).value();
+    for (const auto& entry : entries) {
+        if (const auto* contact = std::get_if<ContactChanged>(&entry.what)) {
+            EXPECT_NE(contact->why, "the connection was reset");
+        }
+    }
+}
+
 TEST_F(Faulty, MessagesOfOneTypeAreDroppedInOneDirection)
 {
     const auto leader = cluster.leaders().front();

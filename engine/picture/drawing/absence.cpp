@@ -1,6 +1,5 @@
 #include "engine/picture/drawing/absence.h"
 
-#include "engine/trace/origins.h"
 #include "engine/trace/silence.h"
 
 namespace lightcone::picture {
@@ -35,7 +34,7 @@ AbsenceWords absenceWords(const trace::About& about, const trace::Trace* trace, 
 
 std::string unstartedWords(const trace::About& about, const Words& words)
 {
-    return about.origin == trace::realNodesOrigin ? words.said("no record") : words.notStarted;
+    return trace::capabilitiesOf(about).seesStart ? words.notStarted : words.said("no record");
 }
 
 } // namespace lightcone::picture

@@ -61,7 +61,7 @@ start::Protocol startable(const node::Card& card)
     start::Protocol made{
         QString::fromStdString(card.id), QString::fromStdString(card.title), {}, {}};
     for (const auto& parameter : card.parameters) {
-        if (parameter.name != "mistake") {
+        if (parameter.name != "mistake" && !parameter.forOldSteps) {
             made.settings.push_back({QString::fromStdString(parameter.name),
                                      QString::fromStdString(parameter.text),
                                      QString::fromStdString(describe::toText(parameter.byDefault)),

@@ -4,6 +4,7 @@
 #include "engine/describe/codec.h"
 #include "engine/describe/text.h"
 #include "engine/node/parameters.h"
+#include "engine/node/releases.h"
 
 #include <algorithm>
 #include <string_view>
@@ -39,79 +40,71 @@ constexpr ReleasedProtocol releasedProtocols[] = {
     {"load_balancer", 3, 46, "operated"},
     {"partitioning", 5, 22, "leaseUntil"},
     {"replication", 11, 34, "unacknowledged"},
+    // Release 0.5, where it differs
+    {"partitioning", 6, 24, "averages"},
+    {"paxos", 10, 27, "leaderless"},
+    {"raft", 9, 20, "feeds"},
+    {"replication", 14, 37, "untoldViews"},
+    {"saga", 2, 13, "accepted"},
+    {"two_phase_commit", 4, 17, "forgettable"},
 };
 
-/// A change of a protocol's steps since release 0.2. Each raise of Card::behaviour has a row.
-struct StepChange // NOLINT(clang-analyzer-optin.performance.Padding): in the order of reading
-{
-    std::string_view id;
-    std::uint32_t behaviour; ///< after the change
-    std::string_view when; ///< the settings under which steps differ; empty: any
-    std::string_view restoredBy; ///< the settings that take the old steps; empty: none do
-    bool onlyAddsInputs = false; ///< old steps are repeated as they are; old explorers lack the new
-};
-constexpr StepChange stepChanges[] = {
-    {"load_balancer", 2, "", "keepsTurns=false forgiveEvery=0s"},
-    {"load_balancer", 3, "", "passOnAfter=0"},
-    {"partitioning", 5, "", "cancelsMoves=false"},
-    {"partitioning", 6, "", "silentAfter=0 loadMemory=0"},
-    {"paxos", 8, "reads=lease", ""},
-    {"paxos", 9, "mode=multi", "catchUpWindow=0 preVote=false"},
-    {"paxos", 10, "", "", true},
-    {"raft", 7, "readMode=lease", "mistake=leaseGuardsOnlyHigherTerms"},
-    {"raft", 8, "", "catchUpWindow=0"},
-    {"raft", 9, "", "checksNewMajority=false"},
-    {"replication", 7, "", "fallBack=true dropAfter=0s"},
-    {"replication", 8, "", "catchUpWindow=0"},
-    {"replication", 9, "", "admitsUnderLoad=false"},
-    {"replication", 10, "strategy=primaryBackup", "repeatsSeal=false"},
-    {"replication", 11, "acknowledge=semiSync", "countsUnacknowledged=true"},
-    {"replication", 12, "", "dropsDeaf=false"},
-    {"replication", 13, "", "avoidsDeadViews=false"},
-    {"replication", 14, "strategy=quorum", "retiresOldDisk=false"},
-    {"saga", 2, "", "countsOnce=false logsSettles=false"},
-    {"two_phase_commit", 4, "", "checksGuesses=false"},
-};
+using Undo = node::StepChange::Undo;
 
-bool appliesTo(const StepChange& change, const describe::Value& parameters)
+/// The changes since that release that give other steps with these parameters.
+std::vector<node::StepChange> changesAfter(const node::Card& card, const ReleasedProtocol& released,
+                                           const describe::Value& parameters)
 {
-    const auto under = describe::parseFields(parameters, change.when);
-    return !under || *under == parameters;
+    auto changes = node::stepChangesOf(card);
+    std::erase_if(changes, [&](const node::StepChange& change) {
+        const auto under = describe::parseFields(parameters, change.when);
+        return change.behaviour <= released.behaviour || (under && *under != parameters);
+    });
+    return changes;
 }
 
-/// Nothing if no settings take the old steps, or if they would replace a mistake.
-std::optional<describe::Value> withOldSteps(const StepChange& change,
-                                            const describe::Value& parameters)
+/// The newest release with that behaviour; empty if this build has it too.
+std::string_view newestReleaseLike(const node::Card& card, const ReleasedProtocol& released)
 {
-    auto restored = describe::parseFields(parameters, change.restoredBy);
-    if (change.restoredBy.empty() || !restored) {
-        return std::nullopt;
-    }
-    const auto* mistake = parameters.find("mistake");
-    const bool replaces = mistake != nullptr && describe::toText(*mistake) != "none"
-        && *restored->find("mistake") != *mistake;
-    return replaces ? std::nullopt : std::optional(std::move(*restored));
+    const auto changes = node::stepChangesOf(card);
+    const auto next =
+        std::ranges::find(changes, released.behaviour + 1, &node::StepChange::behaviour);
+    return next == changes.end()
+        ? std::string_view()
+        : *std::prev(std::ranges::find(node::knownReleases(), next->release));
 }
 
+/// The parameters that the release had keep their values, and the others get its defaults.
 Repetition repetitionOfRelease(const node::Card& card, const ReleasedProtocol& released,
                                const describe::Value& parameters)
 {
-    Repetition repetition{parameters};
-    auto behaviour = released.behaviour;
-    for (const auto& change : stepChanges) {
-        if (change.id != card.id || change.behaviour != behaviour + 1
-            || change.behaviour > card.behaviour) {
-            continue;
-        }
-        behaviour = change.behaviour;
-        if (!change.onlyAddsInputs && appliesTo(change, parameters)) {
-            const auto restored = withOldSteps(change, repetition.parameters);
-            repetition.exact = repetition.exact && restored.has_value();
-            repetition.parameters = restored.value_or(repetition.parameters);
-        }
+    const auto changes = changesAfter(card, released, parameters);
+    if (changes.empty()) {
+        return {parameters};
     }
-    repetition.exact = repetition.exact && behaviour == card.behaviour;
-    return repetition;
+    const auto release = newestReleaseLike(card, released);
+    const auto& fields = parameters.shape()->fields;
+    auto values = parameters.children();
+    for (auto i = released.parameters; i < values.size(); ++i) {
+        const auto& parameter =
+            *std::ranges::find(card.parameters, fields[i].name, &node::ParameterCard::name);
+        values[i] = parameter.name == node::releaseParameter
+            ? describe::Value::text(values[i].shape(), std::string(release))
+            : node::defaultIn(card, parameter, release);
+    }
+    return {describe::Value::list(parameters.shape(), std::move(values)),
+            std::ranges::count(changes, Undo::Impossible, &node::StepChange::undo) == 0};
+}
+
+/// How many parameters are encoded. The parameter `release` is left out if it is last and empty, so
+/// that explorers of release 0.5 can read the others.
+std::size_t encodedCount(const node::Card& card, const describe::Value& parameters)
+{
+    const auto& values = parameters.children();
+    const bool endsEmpty = node::hasReleases(card)
+        && parameters.shape()->fields.back().name == node::releaseParameter
+        && values.back().asText().empty();
+    return values.size() - (endsEmpty ? 1 : 0);
 }
 
 describe::ShapePtr stateInRelease(const node::Card& card, const ReleasedProtocol& released)
@@ -185,11 +178,11 @@ std::optional<std::string> settingsOfRelease(const node::Card& card, const descr
             continue;
         }
         const auto setting = " " + field.name + "=";
-        const auto restores = [&](const StepChange& change) {
-            return change.id == card.id
-                && (" " + std::string(change.restoredBy)).find(setting) != std::string::npos;
+        const auto restores = [&](const node::StepChange& change) {
+            return (" " + std::string(change.old)).find(setting) != std::string::npos;
         };
-        if (std::ranges::none_of(stepChanges, restores)) {
+        const bool namesRelease = field.name == node::releaseParameter && node::hasReleases(card);
+        if (!namesRelease && std::ranges::none_of(node::stepChangesOf(card), restores)) {
             return std::nullopt;
         }
         settings += setting
@@ -202,20 +195,21 @@ std::optional<std::string> settingsOfRelease(const node::Card& card, const descr
 std::uint64_t announcedShapes(const node::Card& card, const describe::Value& parameters)
 {
     for (const auto& released : releasedProtocols) {
-        const auto addsInputs = [&](const StepChange& change) {
-            return change.id == card.id && change.behaviour > released.behaviour
-                && change.onlyAddsInputs;
-        };
-        if (released.id != card.id || released.parameters != card.parameters.size()
-            || std::ranges::any_of(stepChanges, addsInputs)) {
-            continue;
-        }
-        const auto repetition = repetitionOfRelease(card, released, parameters);
-        if (repetition.exact && repetition.parameters == parameters) {
+        if (released.id == card.id && released.parameters == encodedCount(card, parameters)
+            && changesAfter(card, released, parameters).empty()) {
             return shapesInRelease(card, released);
         }
     }
     return watchedShapes(card);
+}
+
+Bytes encodeParameters(const node::Card& card, const describe::Value& parameters)
+{
+    Bytes bytes;
+    for (std::size_t i = 0; i < encodedCount(card, parameters); ++i) {
+        describe::encode(parameters.children()[i], bytes);
+    }
+    return bytes;
 }
 
 Result<describe::Value> decodeParameters(const node::Protocol& protocol, std::uint64_t shapes,
@@ -229,7 +223,7 @@ Result<describe::Value> decodeParameters(const node::Protocol& protocol, std::ui
     const auto& defaults = (*setup)->parameters; // in the order of their encoding
     const auto* released = releasedOf(card, shapes);
     auto values = defaults.children();
-    const auto given = released != nullptr ? released->parameters : values.size();
+    const auto given = released != nullptr ? released->parameters : encodedCount(card, defaults);
     ByteReader reader(parameters);
     for (std::size_t i = 0; i < values.size() && (i < given || !reader.atEnd()); ++i) {
         values[i] = describe::decodeValue(values[i].shape(), reader);

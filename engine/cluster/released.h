@@ -8,7 +8,8 @@
 #include <cstdint>
 #include <optional>
 
-/// How this build takes the steps of releases 0.2 to 0.4, whose nodes give only their inputs.
+/// How this build takes the steps of earlier releases, whose nodes give only their inputs.
+/// node/releases.cpp lists how their steps differ.
 namespace lightcone::cluster {
 
 /// Whether a node that announces `shapes` to explorers has this build's types of state and writes,
@@ -26,6 +27,9 @@ Result<std::unique_ptr<node::Node>> decodeNode(const node::Protocol&, NodeId, co
 /// they differ in more than releases do.
 std::optional<std::string> settingsOfRelease(const node::Card&, const describe::Value& ours,
                                              const describe::Value& theirs);
+
+/// As a node tells them to explorers.
+Bytes encodeParameters(const node::Card&, const describe::Value& parameters);
 
 /// The parameters of such a node. Those that its release lacks get their defaults.
 Result<describe::Value> decodeParameters(const node::Protocol&, std::uint64_t shapes, BytesView);

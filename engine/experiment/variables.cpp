@@ -140,6 +140,9 @@ std::vector<Variable> singleVariables(const Design& design, const scenario::Plan
     for (const auto& each : cluster.about.card.parameters) {
         add(Variable::Of::Protocol, each.name, each.text,
             parameterText(*cluster.about.parameters.find(each.name)));
+        if (each.forOldSteps) {
+            all.back().isOffered = false;
+        }
     }
     for (const auto& each : sim::settingCards()) {
         add(Variable::Of::World, each.name, each.text,

@@ -14,6 +14,7 @@ struct Variable
     node::VariableCard card{}; ///< with at least one parameter; without words if few people ask
     std::string text{}; ///< a sentence on it
     std::string own{}; ///< its value in the scenario; empty if it has none
+    bool isOffered = true; ///< if not, only a `vary` line can name it
 };
 
 /// The plan of the cluster line alone.

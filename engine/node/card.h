@@ -36,6 +36,10 @@ struct ParameterCard
     describe::Value byDefault{}; ///< includes its shape; filled in from Parameters
     std::string live{}; ///< a better value for real nodes, if there is one
     Range range{}; ///< checked before members() is called
+
+    /// It only brings back the steps of an earlier release, so forms and manuals leave it out.
+    /// Files do not store this.
+    bool forOldSteps = false;
 };
 
 /// A setting that experiments offer first. Any other parameter can be varied by itself.
@@ -86,6 +90,14 @@ struct MistakeCard
     std::vector<std::string> requests{}; ///< the names of the requests to try; empty: all
 };
 
+/// An answer which promises that its request has no lasting effect, even if a copy arrives later.
+struct NoEffectCard
+{
+    std::string reply; ///< its type: "Aborted"
+    std::string when; ///< a condition about the reply, as in Pictures
+    std::string heldBy; ///< the name of the invariant that holds the promise, or "linearizable"
+};
+
 struct RoleCard
 {
     std::string name;
@@ -115,11 +127,13 @@ struct Card
     describe::ShapePtr write;
 
     /// Increase this with each change that can make a node take different steps. An explorer
-    /// repeats the steps of real nodes, so both must have the same number.
+    /// repeats the steps of real nodes, so both must have the same number. Shipped protocols
+    /// get it from their rows in node/releases.cpp.
     std::uint32_t behaviour = 1;
 
     Pictures pictures{};
     std::vector<VariableCard> variables{}; ///< files do not store these
+    std::vector<NoEffectCard> withoutEffect{}; ///< files do not store these
 };
 
 /// One node of a cluster.

@@ -1,6 +1,7 @@
 #include "engine/node/complete_card.h"
 
 #include "engine/node/parameters.h"
+#include "engine/node/releases.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -83,6 +84,9 @@ void completeCard(Card& card, const describe::Value& defaults,
     require(isProtocolId(card.id), "it has an id of letters, digits, '_' and '-'");
     completeParameters(card, defaults);
     completeRequests(card, requests);
+    if (const auto changes = stepChangesOf(card); !changes.empty()) {
+        card.behaviour = changes.back().behaviour;
+    }
 }
 
 } // namespace lightcone::node

@@ -34,6 +34,8 @@ struct Observation
     /// The members that have lost their disk and had not caught up at their last step. They may
     /// have confirmed more than they have now.
     std::span<const NodeId> replaced{};
+
+    std::optional<TimerId> timer{}; ///< the timer that ran out, if that began the step
 };
 
 /// A condition that must always hold. It sees every step in order and may remember earlier ones, so

@@ -3,6 +3,7 @@
 #include "engine/core/check.h"
 #include "engine/describe/shape.h"
 #include "engine/describe/text.h"
+#include "engine/node/releases.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -92,6 +93,12 @@ std::string phraseOf(const Range& range, TextOf textOf)
                               : std::string{};
 }
 
+std::string releaseIn(const Card& card, const describe::Value& parameters)
+{
+    const auto* release = hasReleases(card) ? parameters.find(releaseParameter) : nullptr;
+    return release != nullptr ? std::string(release->asText()) : std::string();
+}
+
 } // namespace
 
 std::string valuesText(const ParameterCard& parameter)
@@ -141,7 +148,7 @@ Result<void> checkRanges(const Card& card, const describe::Value& parameters)
             value->kind() == describe::ShapeKind::Duration ? "a duration " : "a number ",
             (expected.starts_with("from") ? "" : "of ") + expected, numberText(*value)));
     }
-    return {};
+    return checkRelease(releaseIn(card, parameters));
 }
 
 Result<describe::Value> parseParameter(const Card& card, std::string_view name,
@@ -151,7 +158,7 @@ Result<describe::Value> parseParameter(const Card& card, std::string_view name,
     if (parameter == nullptr) {
         std::string all;
         for (const auto& each : card.parameters) {
-            all += (all.empty() ? "" : ", ") + each.name;
+            all += each.forOldSteps ? "" : (all.empty() ? "" : ", ") + each.name;
         }
         return fail("'" + std::string(name) + "' is not a parameter of " + card.id
                     + ": expected one of " + all);
@@ -170,10 +177,8 @@ Result<describe::Value> parseParameter(const Card& card, std::string_view name,
 
 Parameters::Parameters(const Card& card)
     : m_card(&card)
+    , m_values(card.parameters.size())
 {
-    for (const auto& parameter : card.parameters) {
-        m_values.push_back(parameter.byDefault);
-    }
 }
 
 Result<void> Parameters::set(std::string_view name, const std::string& text)
@@ -192,19 +197,30 @@ describe::Value Parameters::value() const
     auto shape = std::make_shared<describe::Shape>();
     shape->kind = describe::ShapeKind::Record;
     shape->name = "Parameters";
-    for (const auto& parameter : m_card->parameters) {
-        shape->fields.push_back({parameter.name, parameter.byDefault.shape()});
+    const auto& cards = m_card->parameters;
+    std::string release;
+    if (hasReleases(*m_card)) {
+        const auto index = static_cast<std::size_t>(find(*m_card, releaseParameter) - cards.data());
+        release = m_values[index].exists() ? m_values[index].asText() : release;
     }
-    return describe::Value::list(describe::ShapePtr(std::move(shape)), m_values);
+    auto values = m_values;
+    for (std::size_t i = 0; i < cards.size(); ++i) {
+        shape->fields.push_back({cards[i].name, cards[i].byDefault.shape()});
+        if (!values[i].exists()) {
+            values[i] = defaultIn(*m_card, cards[i], release);
+        }
+    }
+    return describe::Value::list(describe::ShapePtr(std::move(shape)), std::move(values));
 }
 
 std::vector<std::pair<std::string, std::string>>
 changedParameters(const Card& card, const describe::Value& parameters)
 {
     std::vector<std::pair<std::string, std::string>> changed;
+    const auto release = releaseIn(card, parameters);
     for (const auto& parameter : card.parameters) {
         const auto* value = parameters.find(parameter.name);
-        if (value != nullptr && *value != parameter.byDefault) {
+        if (value != nullptr && *value != defaultIn(card, parameter, release)) {
             const bool isText = value->kind() == describe::ShapeKind::Text;
             changed.emplace_back(parameter.name,
                                  isText ? value->asText() : describe::toText(*value));

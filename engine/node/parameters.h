@@ -22,8 +22,8 @@ std::string valuesText(const ParameterCard&);
 /// the first parameter that is outside.
 Result<void> checkRanges(const Card&, const describe::Value& parameters);
 
-/// The complete parameter record for Protocol::setup: given values, and the card's defaults for the
-/// others.
+/// The complete parameter record for Protocol::setup: given values, and for the others the defaults
+/// of the card, or of the release that the parameter `release` names.
 class Parameters
 {
 public:
@@ -36,10 +36,10 @@ public:
 
 private:
     const Card* m_card;
-    describe::Value::List m_values;
+    describe::Value::List m_values; ///< those that were not given do not exist()
 };
 
-/// The parameters that differ from their defaults, as a configuration names them.
+/// The parameters that differ from the defaults of their release, as a configuration names them.
 std::vector<std::pair<std::string, std::string>>
 changedParameters(const Card&, const describe::Value& parameters);
 

@@ -233,6 +233,14 @@ public:
         return {Reconfiguration::Kind::Loses, "stored data may get another meaning"};
     }
 
+    /// What on this disk was written with other parameters, as a whole clause; empty if nothing
+    /// shows that. A directory of an earlier release has not kept its parameters.
+    [[nodiscard]] virtual std::string contradiction(const Setup&, const Disk&) const { return {}; }
+
+    /// Whether a directory that has not kept this parameter may take it as its own now. Not while
+    /// its data depends on the value and cannot show that it is the right one.
+    [[nodiscard]] virtual bool mayLearn(const FixedParameter&, const Disk&) const { return true; }
+
     /// The writes with which a cluster starts again from this node's data. `alone`: as its only
     /// member. The error says why that cannot be.
     [[nodiscard]] virtual Result<std::vector<PayloadPtr>> found(const Node&, bool /*alone*/) const

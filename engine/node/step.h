@@ -56,6 +56,7 @@ public:
     [[nodiscard]] std::size_t place() const { return m_place; }
     [[nodiscard]] Instant at() const { return m_observation->at; }
     [[nodiscard]] bool restarted() const { return m_observation->restarted; }
+    [[nodiscard]] std::optional<TimerId> timer() const { return m_observation->timer; }
     [[nodiscard]] const P& machine() const { return *m_machine; }
     [[nodiscard]] std::span<const Sight> nodes() const { return m_observation->nodes; }
     [[nodiscard]] const Effects& effects() const { return *m_observation->effects; }

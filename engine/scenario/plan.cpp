@@ -4,6 +4,7 @@
 #include "engine/describe/text.h"
 #include "engine/modules/modules.h"
 #include "engine/node/loss.h"
+#include "engine/node/parameters.h"
 #include "engine/scenario/binding.h"
 #include "engine/scenario/marks.h"
 #include "engine/scenario/named_nodes.h"
@@ -32,7 +33,9 @@ std::vector<std::string> namesOfCards(const std::vector<node::ParameterCard>& ca
     std::vector<std::string> names;
     names.reserve(cards.size() + more.size());
     for (const auto& each : cards) {
-        names.push_back(each.name);
+        if (!each.forOldSteps) {
+            names.push_back(each.name);
+        }
     }
     names.insert(names.end(), more.begin(), more.end());
     return names;
@@ -77,13 +80,6 @@ Error setupError(const Cluster& cluster, const Error& error, const std::string& 
     return settingError(*setting, error.message + column, file);
 }
 
-/// A text parameter takes the whole value. Its quotes were removed before.
-Result<describe::Value> readParameter(const describe::ShapePtr& shape, const std::string& value)
-{
-    return shape->kind == describe::ShapeKind::Text ? describe::Value::text(shape, value)
-                                                    : describe::parse(shape, value);
-}
-
 Result<void> findProtocolOf(Plan& plan, Protocols protocols)
 {
     const auto& cluster = plan.scenario.cluster;
@@ -121,23 +117,12 @@ Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
 {
     const auto& cluster = plan.scenario.cluster;
     const auto& card = plan.protocol->card();
-    describe::Value::List values;
-    auto shape = std::make_shared<describe::Shape>();
-    shape->kind = describe::ShapeKind::Record;
-    shape->name = "Parameters";
-    for (const auto& parameter : card.parameters) {
-        shape->fields.push_back({parameter.name, parameter.byDefault.shape()});
-        values.push_back(parameter.byDefault);
-    }
+    node::Parameters parameters(card);
     for (const auto& setting : cluster.settings) {
-        if (const auto* parameter = findParameter(card, setting.key)) {
-            auto value = readParameter(parameter->byDefault.shape(), setting.value);
-            if (!value) {
-                return settingError(setting, setting.key + ": " + value.error().message,
-                                    plan.scenario.file);
+        if (findParameter(card, setting.key) != nullptr) {
+            if (const auto set = parameters.set(setting.key, setting.value); !set) {
+                return settingError(setting, set.error().message, plan.scenario.file);
             }
-            const auto place = static_cast<std::size_t>(parameter - card.parameters.data());
-            values[place] = std::move(*value);
         } else if (std::ranges::find(others, setting.key) != others.end()) {
             const auto done = sim::isSetting(setting.key)
                 ? sim::assign(plan.settings, setting.key, setting.value)
@@ -155,8 +140,7 @@ Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
                 plan.scenario.file);
         }
     }
-    auto setup = plan.protocol->setup(
-        describe::Value::list(describe::ShapePtr(std::move(shape)), std::move(values)));
+    auto setup = plan.protocol->setup(parameters.value());
     if (!setup) {
         return setupError(cluster, setup.error(), plan.scenario.file);
     }

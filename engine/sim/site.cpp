@@ -125,6 +125,7 @@ std::optional<SiteRunner::Outcome> SiteRunner::perform(Slot place, const Action&
     if (m_world.m_step) {
         outcome.effects = m_world.m_effects;
         outcome.restarted = m_world.m_step->boots;
+        outcome.timer = m_world.m_step->timer;
     }
     return outcome;
 }

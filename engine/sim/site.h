@@ -55,6 +55,7 @@ public:
         std::vector<Packet> sent{};
         std::optional<node::Effects> effects{}; ///< if the protocol made a step
         bool restarted = false;
+        std::optional<node::TimerId> timer{}; ///< see node::Observation
     };
 
     /// For the sites of this world.

@@ -303,6 +303,7 @@ std::optional<node::Observation> World::observation() const
     seen.effects = &m_effects;
     seen.nodes = m_sights;
     seen.replaced = m_replaced;
+    seen.timer = m_step->timer;
     return seen;
 }
 

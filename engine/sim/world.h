@@ -421,6 +421,7 @@ private:
         Slot place = 0;
         bool boots = false;
         Instant at{};
+        std::optional<node::TimerId> timer{};
     };
     std::optional<Step> m_step;
     node::Effects m_effects;

@@ -273,6 +273,7 @@ void World::fireTimer(std::uint32_t slot, trace::Sink* sink)
     makeStep(place, event, false, sink, [&](node::Node& node, const node::Moment& moment) {
         node.onTimer(moment, id, m_effects);
     });
+    m_step->timer = id;
 }
 
 /// Timers run on the node's own clock, so the new rate changes their remaining time.

@@ -114,6 +114,11 @@ void DesignForm::addRow(std::size_t which)
     box.addItem(tr("nothing"));
     for (bool hadWords = true; const auto& each : m_variables) {
         const auto& card = each.card;
+        if (!each.isOffered
+            && std::ranges::count(m_design.variations, card.name, &experiment::Variation::key)
+                == 0) {
+            continue;
+        }
         if (std::exchange(hadWords, !card.words.empty()) && card.words.empty()) {
             box.insertSeparator(box.count());
         }

@@ -46,6 +46,7 @@ json::object toJson(const node::ParameterCard& parameter)
         values.emplace_back(each.name);
     }
     row["values"] = std::move(values);
+    row["forOldSteps"] = parameter.forOldSteps;
     return row;
 }
 
@@ -80,6 +81,11 @@ json::object toJson(const node::Card& card)
         mistakes.push_back(json::object{
             {"name", mistake.name}, {"text", mistake.text}, {"caughtBy", mistake.caughtBy}});
     }
+    auto& withoutEffect = object["withoutEffect"].emplace_array();
+    for (const auto& answer : card.withoutEffect) {
+        withoutEffect.push_back(json::object{
+            {"reply", answer.reply}, {"when", answer.when}, {"heldBy", answer.heldBy}});
+    }
     object["sources"] = std::move(sources);
     object["roles"] = std::move(roles);
     object["parameters"] = std::move(parameters);
@@ -112,6 +118,9 @@ void print(const node::Card& card)
               << '\n';
     std::cout << "  parameters\n";
     for (const auto& parameter : card.parameters) {
+        if (parameter.forOldSteps) {
+            continue;
+        }
         // The mistakes have their own list.
         const auto values = parameter.name == "mistake" ? "" : node::valuesText(parameter);
         std::cout << "    " << parameter.name << '=' << describe::toText(parameter.byDefault)
@@ -122,6 +131,11 @@ void print(const node::Card& card)
         std::cout << "    " << request.sample << "  " << request.text
                   << (request.needsOperator ? " Real nodes take it only from an operator." : "")
                   << '\n';
+    }
+    std::cout << (card.withoutEffect.empty() ? "" : "  answers that promise no lasting effect\n");
+    for (const auto& answer : card.withoutEffect) {
+        std::cout << "    " << answer.reply << (answer.when.empty() ? "" : " with " + answer.when)
+                  << ", held by the check '" << answer.heldBy << "'\n";
     }
     std::cout << "  checks\n";
     for (const auto& invariant : card.invariants) {

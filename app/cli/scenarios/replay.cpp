@@ -2,6 +2,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/logs/logs.h"
 #include "app/cli/nodes/load.h"
+#include "engine/session/saving/old_steps.h"
 #include "engine/trace/formats/event_line.h"
 #include "engine/trace/hash.h"
 
@@ -22,6 +23,7 @@ int replay(const Words& arguments)
     const auto& again = compared.again;
     const auto& first = compared.firstDifference;
     const bool identical = !first;
+    const auto release = session::releaseOf(again->about());
     const trace::formats::Wording wording(recording.trace->about());
     const auto line = [&](const trace::Trace& trace) {
         return first && first->value <= trace.size()
@@ -33,6 +35,9 @@ int replay(const Words& arguments)
             {"identical", identical},
             {"events", recording.trace->size()},
             {"hash", fmt::format("{:016x}", trace::traceHash(*recording.trace))}};
+        if (!release.empty()) {
+            object["release"] = release;
+        }
         if (first) {
             object["firstDifference"] = first->value;
             object["recorded"] = line(*recording.trace);
@@ -40,7 +45,8 @@ int replay(const Words& arguments)
         }
         std::cout << readable(object);
     } else if (identical) {
-        std::cout << fmt::format("identical{}: {} events, trace {:016x}\n",
+        std::cout << fmt::format("identical{}{}: {} events, trace {:016x}\n",
+                                 release.empty() ? "" : " with the steps of release " + release,
                                  recording.damage ? " up to where the file is damaged" : "",
                                  recording.trace->size(), trace::traceHash(*recording.trace));
     } else {

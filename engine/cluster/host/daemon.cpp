@@ -243,9 +243,7 @@ public:
     [[nodiscard]] std::int64_t wall() const override { return wallNow(); }
     [[nodiscard]] Bytes parameters() const override
     {
-        Bytes out;
-        describe::encode(m_plan.setup->parameters, out);
-        return out;
+        return encodeParameters(m_plan.protocol->card(), m_plan.setup->parameters);
     }
     [[nodiscard]] std::string configuration() const override;
     [[nodiscard]] bool allowsFaults() const override { return m_plan.allowFaults; }

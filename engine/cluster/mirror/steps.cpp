@@ -37,6 +37,7 @@ void World::makeStep(Member& member, EventId event, bool boots, trace::Sink* sin
     auto& node = member.node.own();
     m_sights[placeOf(member.id)].node = &node;
     m_effects.clear();
+    m_timer.reset();
     auto* marks = sink != nullptr ? sink->markerOf(event) : nullptr;
     handler(node, node::Moment{m_entryNow, member.dice, node::Notes::Read, marks});
     member.lastStep = event;
@@ -190,6 +191,7 @@ Result<void> World::happen(Member& member, const cluster::TimerFired& fired, tra
         return made;
     });
     makeStep(member, event, false, sink, [&](node::Node& node, const node::Moment& moment) {
+        m_timer = id;
         node.onTimer(moment, id, m_effects);
     });
     return {};
@@ -499,7 +501,8 @@ void World::judge(Member& member, EventId event, bool boots, trace::Sink* sink)
     if (!seesAll()) {
         return;
     }
-    const node::Observation observation{event, inputTime(), member.id, boots, &m_effects, m_sights};
+    const node::Observation observation{event,      inputTime(), member.id, boots,
+                                        &m_effects, m_sights,    {},        m_timer};
     for (const auto place : m_monitor.observe(observation)) {
         const auto violation = record(sink, [&] {
             Event made{event, m_now, member.id, {}, Kind::Violation};

@@ -326,6 +326,7 @@ private:
     const World* m_lender = nullptr; ///< of the current input
     cluster::HybridTime m_latest{}; ///< over all entries
     node::Effects m_effects;
+    std::optional<node::TimerId> m_timer; ///< that began the newest step
 };
 
 } // namespace lightcone::mirror

@@ -243,7 +243,7 @@ Result<FlightFile> FlightFile::create(cluster::Filesystem& files, const std::fil
     const auto& parameters = world.plan().setup->parameters;
     FlightHead head{
         inputShape(), card.id, cluster::announcedShapes(card, parameters), {}, continues};
-    describe::encode(parameters, head.parameters);
+    head.parameters = cluster::encodeParameters(card, parameters);
     FlightFile made;
     made.m_file = std::move(*file);
     made.m_transcriber = std::make_shared<Transcriber>(world.sharedPlan(), patience);

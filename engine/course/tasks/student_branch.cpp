@@ -1,5 +1,6 @@
 #include "engine/course/tasks/student_branch.h"
 
+#include "engine/node/releases.h"
 #include "engine/script/statement.h"
 #include "engine/session/runner/simulation_states.h"
 
@@ -175,6 +176,18 @@ std::set<std::size_t> solutionsIn(const std::vector<Statement>& added, bool only
     return shown;
 }
 
+/// A lesson names a setting whose default has changed, and the sessions of earlier releases do not.
+bool wasDefault(const std::string& protocolId, const std::string& key, const std::string& value)
+{
+    const auto* protocol = node::findProtocol(protocolId);
+    const auto setting = fmt::format(" {}={} ", key, value);
+    return protocol != nullptr
+        && std::ranges::any_of(node::stepChangesOf(protocol->card()), [&](const auto& change) {
+               return change.keepsBehaviour
+                   && fmt::format(" {} ", change.old).find(setting) != std::string::npos;
+           });
+}
+
 } // namespace
 
 std::optional<std::vector<scenario::Setting>> choicesIn(const scenario::Cluster& cluster,
@@ -195,7 +208,8 @@ std::optional<std::vector<scenario::Setting>> choicesIn(const scenario::Cluster&
             return control.setting == key
                 && std::ranges::count(control.choices, value, &scenario::Choice::value) != 0;
         };
-        if (value == each.second.first) {
+        if (value == each.second.first || key == node::releaseParameter
+            || (value.empty() && wasDefault(cluster.protocol, key, each.second.first))) {
             continue;
         }
         if (std::ranges::none_of(lesson.offers.controls, offersIt)) {

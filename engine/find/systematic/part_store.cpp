@@ -49,8 +49,11 @@ const SiteStep& PartStore::stepOnce(const SitePart& site, Instant now, const Inp
         return step;
     }
     if (auto outcome = m_runner.run(site.site, now, input)) {
-        step = {
-            keep(std::move(outcome->site)), {}, std::move(outcome->effects), outcome->restarted};
+        step = {keep(std::move(outcome->site)),
+                {},
+                std::move(outcome->effects),
+                outcome->restarted,
+                outcome->timer};
         for (auto& packet : outcome->sent) {
             step.sent.push_back(keep(std::move(packet)));
         }

@@ -17,6 +17,7 @@ struct SiteStep
     std::vector<const MessagePart*> sent{};
     std::optional<node::Effects> effects{};
     bool restarted = false;
+    std::optional<node::TimerId> timer{};
 };
 
 /// Owns the parts that one thread has made, each once, and remembers the steps between them. So the

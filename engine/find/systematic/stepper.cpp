@@ -190,8 +190,9 @@ bool Stepper::observe(State& state, sim::Slot place, const SiteStep& step)
 {
     look(state);
     ++m_event.value;
-    const node::Observation seen{m_event,        state.now,      m_sights[place].id,
-                                 step.restarted, &*step.effects, m_sights};
+    const node::Observation seen{
+        m_event,  state.now, m_sights[place].id, step.restarted, &*step.effects,
+        m_sights, {},        step.timer};
     bool changes = false;
     for (std::size_t i = 0; i < m_observers.size(); ++i) {
         auto& [invariant, hash] = m_observers[i];

@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/load_balancer/load_balancer.h"
 #include "engine/protocols/load_balancer/pictures.h"
 
@@ -54,7 +55,8 @@ std::vector<node::ParameterCard> balancerCards()
          .text = "The weights of the backends, such as \"5 1 1\", each from 0 to 1000; empty: 1."},
         {.name = "keepsTurns",
          .text = "Whether roundRobin and smoothWeighted remember whose turn it is when other "
-                 "backends come and go. Otherwise a healthy backend can starve."},
+                 "backends come and go. Otherwise a healthy backend can starve.",
+         .forOldSteps = true},
         {.name = "tolerance",
          .text = "With strategy performance or load: algorithms that ignore the cost leave out "
                  "backends that cost more than this many times the median.",
@@ -163,6 +165,7 @@ std::vector<node::ParameterCard> parameterCards()
     for (auto&& more : {balancerCards(), agentCards(), backendCards()}) {
         cards.insert(cards.end(), more.begin(), more.end());
     }
+    cards.push_back(node::releaseCard());
     cards.push_back({.name = "mistake", .text = "Enables a mistake that people really make."});
     return cards;
 }
@@ -254,7 +257,6 @@ node::Card LoadBalancer::card()
         {"full", "A backend whose queue is full."},
     };
     card.layout = node::Layout::Tiers;
-    card.behaviour = 3;
     card.variables = {
         {"algorithm", "algorithm", "p99"},
         {"backends", "number of backends", "p99"},

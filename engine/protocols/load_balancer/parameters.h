@@ -74,6 +74,7 @@ struct Parameters
     std::string weights{};
     std::string regions{};
     std::string distances{};
+    std::string release{};
     Duration latencyMemory = std::chrono::seconds(1);
     Duration timeout = std::chrono::milliseconds(300);
     Duration deadline = std::chrono::seconds(1);
@@ -126,7 +127,7 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        probeEvery, unhealthyAfter, healthyAfter, ejectAfter, ejectFor, mostEjected,
                        slowStart, service, serviceTime, spread, slowShare, slowTimes, concurrency,
                        queueLimit, warmUp, coldTimes, mistake, keepsTurns, forgiveEvery,
-                       passOnAfter))
+                       passOnAfter, release))
 
 /// The weights of that many backends from "5 1 1"; all 1 if the text is empty. The error says what
 /// was expected.

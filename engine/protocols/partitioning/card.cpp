@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/partitioning/partitioning.h"
 #include "engine/protocols/partitioning/pictures.h"
 
@@ -46,7 +47,8 @@ std::vector<node::ParameterCard> parameterCards()
          .range = {1, 1000}},
         {.name = "cancelsMoves",
          .text = "Whether a move is cancelled when its shard gets another destination before the "
-                 "handover. Otherwise a move to a dead node waits for that node."},
+                 "handover. Otherwise a move to a dead node waits for that node.",
+         .forOldSteps = true},
         {.name = "silentAfter",
          .text = "The number of missed reports after which no shard moves to or from a node; 0 for "
                  "never.",
@@ -80,6 +82,7 @@ std::vector<node::ParameterCard> parameterCards()
          .text = "The factor by which one node's clock may be faster than another's before a lease "
                  "becomes unsafe.",
          .range = {1, 10}},
+        node::releaseCard(),
         {.name = "mistake", .text = "Enables a mistake that people really make."},
     };
 }
@@ -176,7 +179,6 @@ node::Card Partitioning::card()
          "told to."},
     };
     card.layout = node::Layout::Tiers;
-    card.behaviour = 6;
     card.variables = {
         {"strategy", "strategy", "messages"},
         {"nodes", "number of nodes", "p50"},
@@ -184,6 +186,7 @@ node::Card Partitioning::card()
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.withoutEffect = {{"Result", "outcome=mismatch", "once only"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);
     describeEpisodes(card.pictures);

@@ -61,12 +61,13 @@ struct Parameters
     bool cancelsMoves = true;
     std::uint32_t silentAfter = 10;
     std::uint32_t loadMemory = 50;
+    std::string release{};
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (strategy, nodes, spares, routers, slots, tokens, weights, bounds, groups,
                        chunk, concurrentMoves, splitKeys, splitLoad, mergeKeys, balance, retry,
                        report, retention, lease, leaseDriftBound, mistake, cancelsMoves,
-                       silentAfter, loadMemory))
+                       silentAfter, loadMemory, release))
 
 /// Whether keys are placed by their hash, so that the set of nodes determines the owners.
 constexpr bool isHashed(Strategy strategy)

@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/paxos/paxos.h"
 #include "engine/protocols/paxos/pictures.h"
 
@@ -85,6 +86,7 @@ std::vector<node::ParameterCard> parameterCards()
         {.name = "catchUpLog",
          .text = "By how many bytes of log a snapshot is postponed while a node catches up, or by "
                  "twice the store if that is more; 0 for none."},
+        node::releaseCard(),
         {.name = "mistake", .text = "Enables a mistake that people really make."},
     };
 }
@@ -175,7 +177,6 @@ node::Card Paxos::card()
         {"proposing", "Gathers acceptances of a single decree: phase 2."},
         {"leader", "Did phase 1 once for all slots, and proposes each command in the next one."},
     };
-    card.behaviour = 10;
     card.variables = {
         {"electionTimeout",
          "election time-out",
@@ -189,6 +190,7 @@ node::Card Paxos::card()
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.withoutEffect = {{"Result", "outcome=mismatch", "linearizable"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);
     describeEpisodes(card.pictures);

@@ -87,13 +87,14 @@ struct Parameters
     std::uint32_t catchUpWindow = kv::FeedLimits::usualWindow;
     std::uint32_t catchUpLog = kv::FeedLimits::usualLog;
     bool preVote = false;
+    std::string release{};
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (mode, nodes, proposers, acceptors, learners, quorums, q1, q2, columns,
                        learning, electionTimeoutLow, electionTimeoutHigh, heartbeat, retry, backOff,
                        mostBackOff, catchUp, reads, leaseDriftBound, window, maxBatch,
                        snapshotThreshold, snapshotChunk, mistake, catchUpWindow, catchUpLog,
-                       preVote))
+                       preVote, release))
 
 /// The nodes of a list such as "n1 n3 n4"; all nodes if it is empty. The error names the parameter
 /// and the unknown word.

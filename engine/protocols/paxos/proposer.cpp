@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/paxos/paxos.h"
 
 #include <algorithm>
@@ -112,7 +113,8 @@ bool Paxos::mustForget(NodeId acceptor) const
     const auto tally = isSingle() ? m_tallies.find(1) : m_tallies.end();
     const bool counts = (m_role == Role::Preparing && m_votes.contains(acceptor))
         || (tally != m_tallies.end() && tally->second.acceptors.contains(acceptor));
-    return counts && !makes(Mistake::CountsLostVotes);
+    return counts && !makes(Mistake::CountsLostVotes)
+        && node::hasChange(parameters().release, "forgetsLostPromises");
 }
 
 /// The new disk has neither the promise nor the acceptance. The next retry asks its node again.

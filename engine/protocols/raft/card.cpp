@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/raft/pictures.h"
 #include "engine/protocols/raft/raft.h"
 
@@ -74,10 +75,12 @@ std::vector<node::ParameterCard> parameterCards()
                  "twice the store if that is more; 0 for none."},
         {.name = "checksNewMajority",
          .text = "Whether a leader refuses a change of members if half of the new voters have not "
-                 "answered for the longest election timeout."},
+                 "answered for the longest election timeout.",
+         .forOldSteps = true},
         {.name = "logs",
          .text = "The initial logs: a term for each entry and what it puts, if anything: \"n1: 1 1 "
                  "4:x=1; n2: 1\"; empty for none."},
+        node::releaseCard(),
         {.name = "mistake", .text = "Enables a mistake that people really make."},
     };
 }
@@ -188,7 +191,6 @@ node::Card Raft::card()
         {"learner", "Receives the log without a vote."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 9;
     card.variables = {
         {"electionTimeout",
          "election time-out",
@@ -200,6 +202,7 @@ node::Card Raft::card()
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.withoutEffect = {{"Result", "outcome=mismatch", "once only"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);
     describeEpisodes(card.pictures);

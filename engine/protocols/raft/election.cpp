@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/raft/quorum.h"
 #include "engine/protocols/raft/raft.h"
 
@@ -153,7 +154,8 @@ void Raft::suspectLeader(Out& out)
 
 bool Raft::mustForget(NodeId peer) const
 {
-    return m_role == Role::Candidate && m_votes.contains(peer) && !makes(Mistake::CountsLostVotes);
+    return m_role == Role::Candidate && m_votes.contains(peer) && !makes(Mistake::CountsLostVotes)
+        && node::hasChange(parameters().release, "forgetsLostVotes");
 }
 
 /// The new disk does not know this term, so its node may have helped an earlier leader since.
@@ -340,7 +342,8 @@ bool Raft::isBoundByLease(const Moment& moment) const
 /// term. Once the new term has a leader, a vote in it cannot elect anybody.
 bool Raft::isBoundByEarlierLease(const Moment& moment) const
 {
-    return isBoundByLease(moment) && !m_leader && !makes(Mistake::LeaseGuardsOnlyHigherTerms);
+    return isBoundByLease(moment) && !m_leader && !makes(Mistake::LeaseGuardsOnlyHigherTerms)
+        && node::hasChange(parameters().release, "leaseGuardsOwnTerm");
 }
 
 bool Raft::isUpToDate(Term lastLogTerm, Index lastLogIndex) const

@@ -67,12 +67,13 @@ struct Parameters
     std::uint32_t catchUpWindow = kv::FeedLimits::usualWindow;
     std::uint32_t catchUpLog = kv::FeedLimits::usualLog;
     bool checksNewMajority = true;
+    std::string release{};
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (nodes, spares, electionTimeoutLow, electionTimeoutHigh, heartbeat, preVote,
                        checkQuorum, readMode, leaseDriftBound, maxBatch, window, grouped,
                        thriftyDelay, snapshotThreshold, snapshotChunk, logs, mistake, catchUpWindow,
-                       catchUpLog, checksNewMajority))
+                       catchUpLog, checksNewMajority, release))
 
 /// The initial logs of the nodes, as the parameter `logs` gives them: "n1: 1 1 4 4:x=1; n2: 1 1". A
 /// word is the term of one entry, which is a no-op or a put of x=1. Checks that these logs are

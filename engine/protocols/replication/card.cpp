@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/replication/pictures.h"
 #include "engine/protocols/replication/replication.h"
 
@@ -77,19 +78,24 @@ std::vector<node::ParameterCard> viewParameterCards()
     return {
         {.name = "admitsUnderLoad",
          .text = "Whether a node is admitted that lacks only the writes that are on their way to "
-                 "it. Otherwise a distant node stays out while clients write."},
+                 "it. Otherwise a distant node stays out while clients write.",
+         .forOldSteps = true},
         {.name = "repeatsSeal",
          .text = "Whether the monitor asks a silent backup again before it chooses a primary. "
-                 "Otherwise one lost message can cost acknowledged writes."},
+                 "Otherwise one lost message can cost acknowledged writes.",
+         .forOldSteps = true},
         {.name = "countsUnacknowledged",
          .text = "Whether discarded writes also count as lost if they were certainly never "
-                 "acknowledged."},
+                 "acknowledged.",
+         .forOldSteps = true},
         {.name = "dropsDeaf",
          .text = "Whether a primary, head or tail that does not hear the monitor leaves the view. "
-                 "Otherwise a one-way cut stops the service."},
+                 "Otherwise a one-way cut stops the service.",
+         .forOldSteps = true},
         {.name = "avoidsDeadViews",
          .text = "Whether a view shrinks only to members that still report, and a last member "
-                 "that has lost data hands it to replicas that have the data."},
+                 "that has lost data hands it to replicas that have the data.",
+         .forOldSteps = true},
     };
 }
 
@@ -130,7 +136,9 @@ std::vector<node::ParameterCard> quorumParameterCards()
          .range = {1us, 24h}},
         {.name = "retiresOldDisk",
          .text = "Whether a replaced or restored node writes under a new name, and waits for the "
-                 "writes that its old disk confirmed. Otherwise writes can be lost (quorum)."},
+                 "writes that its old disk confirmed. Otherwise writes can be lost (quorum).",
+         .forOldSteps = true},
+        node::releaseCard(),
         {.name = "mistake", .text = "Enables a mistake that people really make."},
     };
 }
@@ -220,7 +228,6 @@ node::Card Replication::card()
         {"replica", "A replica in a quorum store, which has no leader."},
     };
     card.layout = node::Layout::Ring;
-    card.behaviour = 14;
     card.variables = {
         {"acknowledge", "acknowledgement", "p50", {}, "parameters.strategy=primaryBackup"},
         {"failoverTimeout",
@@ -238,6 +245,7 @@ node::Card Replication::card()
     }
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.withoutEffect = {{"Result", "outcome=mismatch", "linearizable"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);
     describeEpisodes(card.pictures);

@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/replication/replication.h"
 
 #include <algorithm>
@@ -336,6 +337,29 @@ void Replication::written(std::uint64_t number, NodeId from, Out& out)
         m_operations.erase(number);
         out.disarm(Timer::GiveUp, number);
         out.disarm(Timer::Hint, number);
+    }
+}
+
+bool Replication::mustForget(NodeId peer) const
+{
+    return node::hasChange(parameters().release, "forgetsLostCopies")
+        && std::ranges::any_of(m_operations, [&](const auto& each) {
+               return !each.second.answered && each.second.acks.contains(peer);
+           });
+}
+
+/// The new disk may have copied the key from replicas that did not have the write yet.
+void Replication::forgetCopies(NodeId peer, Out& out)
+{
+    if (!mustForget(peer)) {
+        return;
+    }
+    out.applies("forgetsLostCopy", peer);
+    out.note("no longer counts the copies on n{}", peer.value);
+    for (auto& [number, operation] : m_operations) {
+        if (!operation.answered) {
+            operation.acks.erase(peer);
+        }
     }
 }
 

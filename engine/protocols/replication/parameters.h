@@ -101,6 +101,7 @@ struct Parameters
     bool dropsDeaf = true;
     bool avoidsDeadViews = true;
     bool retiresOldDisk = true;
+    std::string release{};
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (strategy, nodes, acknowledge, k, reads, guarantees, maxStaleness, heartbeat,
@@ -108,7 +109,7 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        snapshotChunk, n, r, w, versions, sloppy, readRepair, hintAfter, handoff,
                        antiEntropy, merkleDepth, giveUpAfter, mistake, fallBack, dropAfter,
                        catchUpWindow, catchUpLog, admitsUnderLoad, repeatsSeal,
-                       countsUnacknowledged, dropsDeaf, avoidsDeadViews, retiresOldDisk))
+                       countsUnacknowledged, dropsDeaf, avoidsDeadViews, retiresOldDisk, release))
 
 /// Returns one sentence about the first parameter that is out of range.
 Result<void> validate(const Parameters&);

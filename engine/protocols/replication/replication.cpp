@@ -101,6 +101,9 @@ void Replication::onTimer(const Moment& moment, Timer timer, std::uint64_t about
     case Timer::AntiEntropy:
         compareNext(out);
         break;
+    case Timer::PeerReplaced:
+        forgetCopies(NodeId(static_cast<std::uint32_t>(about)), out);
+        break;
     }
 }
 

@@ -28,8 +28,10 @@ enum class Timer : std::uint8_t {
     GiveUp, ///< a quorum operation
     Handoff,
     AntiEntropy,
+    PeerReplaced, ///< never armed: a driver fires it, see node::Rescue::forgetting()
 };
-BOOST_DESCRIBE_ENUM(Timer, Heartbeat, Lease, Watch, Hint, GiveUp, Handoff, AntiEntropy)
+BOOST_DESCRIBE_ENUM(Timer, Heartbeat, Lease, Watch, Hint, GiveUp, Handoff, AntiEntropy,
+                    PeerReplaced)
 
 /// A node of a replicated key-value store: a primary or backup, a link of a chain, a replica of a
 /// quorum store, or the monitor that decides who serves. One source file for each part of the
@@ -93,6 +95,9 @@ public:
     {
         return m_operations;
     }
+
+    /// Whether a write that is not acknowledged yet counts a copy on this peer's disk.
+    [[nodiscard]] bool mustForget(NodeId peer) const;
 
     [[nodiscard]] std::uint64_t compared() const { return m_compared; }
 
@@ -253,6 +258,7 @@ private:
     void hearOf(const Siblings& versions);
     void forgetCallers();
     void written(std::uint64_t number, NodeId from, Out&);
+    void forgetCopies(NodeId peer, Out&);
     bool keep(const std::string& key, const Siblings& versions, Out&);
 
     // repair.cpp: quorums

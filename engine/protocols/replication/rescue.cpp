@@ -58,9 +58,10 @@ std::uint64_t diskNumberAt(Duration declared)
     return static_cast<std::uint64_t>(declared / second % 1'000'000 + (declared % second).count());
 }
 
-/// A coordinator counts what the old disk has confirmed until it gives up, and the write may reach
-/// the others only then. Their hashes get the same time to travel. The comparisons that the node
-/// has begun measure the time since its boot.
+/// A coordinator that gets no news of the new disk, such as one of release 0.5, counts what the old
+/// disk has confirmed until it gives up, and the write may reach the others only then. Their hashes
+/// get the same time to travel. The comparisons that the node has begun measure the time since its
+/// boot.
 bool hasOutlastedOldWrites(const Replication& machine)
 {
     const auto& settings = machine.parameters();
@@ -373,6 +374,15 @@ public:
     [[nodiscard]] std::unique_ptr<node::Rejoin> rejoin(const node::Arrival& arrival) const override
     {
         return std::make_unique<NodeRejoin>(arrival);
+    }
+
+    [[nodiscard]] std::optional<node::TimerId> forgetting(const node::Node& node,
+                                                          NodeId peer) const override
+    {
+        if (!node::machineOf<Replication>(node).mustForget(peer)) {
+            return std::nullopt;
+        }
+        return node::TimerId{static_cast<std::uint16_t>(Timer::PeerReplaced), peer.value};
     }
 
     [[nodiscard]] std::vector<node::FixedParameter>

@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/saga/pictures.h"
 #include "engine/protocols/saga/saga.h"
 
@@ -40,10 +41,13 @@ std::vector<node::ParameterCard> parameterCards()
              "sagas' numbers, so that restoring an old value undoes no other saga's change."},
         {.name = "countsOnce",
          .text = "Whether versionFile and commutative consider what a step has read. Otherwise a "
-                 "change can be lost or count twice."},
+                 "change can be lost or count twice.",
+         .forOldSteps = true},
         {.name = "logsSettles",
          .text = "Whether a retry of settle is recognised after a crash. Otherwise it can skip the "
-                 "compensation of another step."},
+                 "compensation of another step.",
+         .forOldSteps = true},
+        node::releaseCard(),
         {.name = "mistake", .text = "Enables a mistake that people really make."},
     };
 }
@@ -165,7 +169,6 @@ node::Card Saga::card()
         {"parked", "A compensation keeps failing and waits for a person."},
     };
     card.layout = node::Layout::Tiers;
-    card.behaviour = 2;
     card.variables = {
         {"timeout", "time-out of a step", "failed"},
         {"mode", "coordination", "p50"},
@@ -174,6 +177,7 @@ node::Card Saga::card()
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.withoutEffect = {{"Ended", "state=compensated", "an end is whole"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);
     describeEpisodes(card.pictures);

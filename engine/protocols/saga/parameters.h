@@ -52,10 +52,11 @@ struct Parameters
     Mistake mistake = Mistake::None;
     bool countsOnce = true;
     bool logsSettles = true;
+    std::string release{};
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (mode, script, timeout, retries, backOff, mostBackOff, semanticLock,
-                       commutative, reread, versionFile, mistake, countsOnce, logsSettles))
+                       commutative, reread, versionFile, mistake, countsOnce, logsSettles, release))
 
 /// Returns one sentence about the first parameter that is out of range; for the script with the
 /// column.

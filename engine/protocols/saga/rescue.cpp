@@ -85,6 +85,50 @@ std::map<SagaId, std::string> unfinishedSagas(const Durable& disk)
     return open;
 }
 
+/// Whether the operations can have changed this number, with the values that the step had.
+bool canChange(const LocalTransaction& action, const std::string& key, const Values& values)
+{
+    return std::ranges::any_of(action.operations, [&](const Operation& each) {
+        if (each.verb == Verb::Read || each.verb == Verb::Need) {
+            return false;
+        }
+        const auto named = values.find(each.key);
+        return each.keyIsParameter ? named == values.end() || named->second == key
+                                   : each.key == key;
+    });
+}
+
+std::string contradictionOf(const Run& run, const SagaPlan& plan)
+{
+    if (std::ranges::equal(run.steps, plan.steps, {}, &StepMark::step, &StepPlan::name)) {
+        return {};
+    }
+    std::string steps;
+    for (const auto& each : run.steps) {
+        steps += (steps.empty() ? "" : ", ") + each.step;
+    }
+    return fmt::format("saga {} is still open with the steps {}, and the script gives {} others",
+                       run.saga, steps, plan.name);
+}
+
+std::string contradictionOf(const Entry& entry, const SagaPlan& plan)
+{
+    if (entry.step >= plan.steps.size()) {
+        return fmt::format("saga {} is still open at step {}, which {} lacks in the script",
+                           entry.saga, entry.step + 1, plan.name);
+    }
+    const auto& step = plan.steps[entry.step];
+    for (const auto& touch : entry.touches) {
+        if (touch.changed && !canChange(step.action, touch.key, entry.values)
+            && !(step.undo && canChange(*step.undo, touch.key, entry.values))) {
+            return fmt::format("saga {} is still open and has changed {} in step {}, which that "
+                               "step of {} does not do in the script",
+                               entry.saga, touch.key, entry.step + 1, plan.name);
+        }
+    }
+    return {};
+}
+
 class SagaRescue final : public node::Rescue
 {
 public:
@@ -163,6 +207,41 @@ public:
             }
         }
         return {};
+    }
+
+    [[nodiscard]] std::string contradiction(const node::Setup& setup,
+                                            const node::Disk& stored) const override
+    {
+        const Plan plan(*static_cast<const Parameters*>(setup.typed.get()));
+        const auto& disk = node::durableOf<Saga>(stored);
+        for (const auto& [saga, type] : unfinishedSagas(disk)) {
+            const auto* own = plan.script.find(type);
+            if (own == nullptr) {
+                return fmt::format("saga {} is still open, and the script lacks {}", saga, type);
+            }
+            const auto* run = findRun(disk.runs, saga);
+            auto text = run != nullptr ? contradictionOf(*run, *own) : std::string();
+            for (const auto& entry : disk.entries) {
+                text = text.empty() && entry.saga == saga ? contradictionOf(entry, *own) : text;
+            }
+            if (!text.empty()) {
+                return text;
+            }
+        }
+        return {};
+    }
+
+    /// Only a saga's origin has the names of its steps. If it refuses the script, the services must
+    /// still be able to go back to the old one.
+    [[nodiscard]] bool mayLearn(const node::FixedParameter& fixed,
+                                const node::Disk& stored) const override
+    {
+        const auto& disk = node::durableOf<Saga>(stored);
+        return std::ranges::none_of(unfinishedSagas(disk), [&](const auto& open) {
+            return findRun(disk.runs, open.first) == nullptr
+                && (fixed.part == stepsPart + open.second
+                    || fixed.part == actionsPart + open.second);
+        });
     }
 };
 

@@ -182,6 +182,7 @@ public:
             }
         });
         m_ends.observe(step);
+        finding = finding ? finding : judgeRequests(step);
         step.forEachWritten<SagaEnds>([&](const SagaEnds& end) {
             std::erase_if(m_parked, [&](const auto& parked) { return parked.first == end.saga; });
         });
@@ -196,9 +197,29 @@ public:
         return finding;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_ledger, m_ends, m_parked); }
+    [[nodiscard]] auto remembered() const { return std::tie(m_ledger, m_ends, m_parked, m_undone); }
 
 private:
+    /// A late copy of the request of an undone saga must not begin another one.
+    Finding judgeRequests(const Step& step)
+    {
+        Finding finding;
+        step.forEachWritten<SagaBegins>([&](const SagaBegins& begins) {
+            const auto undone = m_undone.find({step.node(), begins.run.request.client});
+            if (undone != m_undone.end() && undone->second.first == begins.run.request.sequence) {
+                finding = fmt::format("saga {} begins for the request of saga {}, which was undone",
+                                      begins.run.saga, undone->second.second);
+            }
+        });
+        for (const auto& run : step.disk().runs) {
+            if (run.state == SagaState::Compensated && run.request) {
+                auto& newest = m_undone[{step.node(), run.request.client}];
+                newest = std::max(newest, std::pair(run.request.sequence, run.saga));
+            }
+        }
+        return finding;
+    }
+
     Finding judge(const Step& step, const SagaEnds& end, const SagaPlan& plan) const
     {
         for (std::size_t i = 0; i < plan.steps.size(); ++i) {
@@ -221,6 +242,9 @@ private:
     Ledger m_ledger;
     Ends m_ends;
     std::set<std::pair<SagaId, std::uint32_t>> m_parked; ///< steps that a person may have undone
+    /// By origin and client: the sequence of the newest request whose saga is undone, and that
+    /// saga.
+    std::map<std::pair<NodeId, NodeId>, std::pair<std::uint32_t, SagaId>> m_undone;
 };
 
 } // namespace

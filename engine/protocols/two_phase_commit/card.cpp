@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/two_phase_commit/pictures.h"
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
 
@@ -54,11 +55,12 @@ std::vector<node::ParameterCard> parameterCards()
          .range = {1us, 24h}},
         {.name = "logsAborts",
          .text = "Whether an abort is on disk before the client hears of it. Otherwise a late copy "
-                 "of the request can commit after a crash.",
-         .live = "true"},
+                 "of the request can commit after a crash."},
         {.name = "checksGuesses",
          .text = "Whether heuristic needs the transaction's number while a guess from before a "
-                 "restart is open. Otherwise a retry can decide a second transaction."},
+                 "restart is open. Otherwise a retry can decide a second transaction.",
+         .forOldSteps = true},
+        node::releaseCard(),
         {.name = "mistake", .text = "Enables a mistake that people really make."},
     };
 }
@@ -143,7 +145,6 @@ node::Card TwoPhaseCommit::card()
         {"committing", "Has decided to commit; not everybody has acknowledged."},
         {"aborting", "Has decided to abort; not everybody has acknowledged."},
     };
-    card.behaviour = 4;
     card.variables = {
         {"variant", "commit protocol", "forcedWrites"},
         {"voteTimeout", "time-out for votes", "failed"},
@@ -153,6 +154,7 @@ node::Card TwoPhaseCommit::card()
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.withoutEffect = {{"Aborted", "", "an abort is final"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);
     describeEpisodes(card.pictures);

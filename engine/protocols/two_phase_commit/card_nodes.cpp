@@ -56,6 +56,7 @@ void describeNodes(node::Pictures& pictures)
         {"acknowledged commits survive", "", {"transact", "transfer", "write"}},
         {"no lock leaks", "", {"Work"}},
         {"conflict serializability", "", {"transact", "transfer", "read", "write"}},
+        {"an abort is final", "", {"Abort", "VoteNo", "WorkFailed"}},
     };
 }
 

@@ -203,6 +203,7 @@ public:
             auto& known = m_known[work.transaction];
             known.begun = known.begun ? known.begun : step.at();
         });
+        noteTimeouts(step);
         step.forEachSent<VoteNo>(
             [&](NodeId, const VoteNo& vote) { m_known[vote.transaction].votedNo = true; });
         step.forEachSent<WorkFailed>(
@@ -234,13 +235,40 @@ private:
         bool failed = false; ///< a participant failed
         bool recovered = false; ///< its coordinator has crashed
         bool decided = false; ///< participants have aborted it without the coordinator
+        bool hasShortTimer = false; ///< one was armed for less than its time-out
+        bool timedOut = false;
     };
+
+    /// The time-out of a coordinator's timer; nothing for other timers.
+    static std::optional<Duration> timeoutOf(const Step& step, node::TimerId id)
+    {
+        const auto timer = describe::enumeratorAt<Timer>(id.kind);
+        const auto& parameters = step.machine().parameters();
+        if (timer == Timer::Work) {
+            return parameters.workTimeout;
+        }
+        return timer == Timer::Votes ? std::optional(parameters.voteTimeout) : std::nullopt;
+    }
+
+    /// A time-out passes on the coordinator's own clock, which may be fast.
+    void noteTimeouts(const Step& step)
+    {
+        if (const auto timer = step.timer(); timer && timeoutOf(step, *timer)) {
+            auto& known = m_known[timer->about];
+            known.timedOut = !known.hasShortTimer;
+        }
+        for (const auto& effect : step.effects()) {
+            const auto* arm = std::get_if<node::Arm>(&effect);
+            if (arm != nullptr && arm->after < timeoutOf(step, arm->timer).value_or(arm->after)) {
+                m_known[arm->timer.about].hasShortTimer = true;
+            }
+        }
+    }
 
     static bool isSo(const Step& step, const Known& known, Reason reason)
     {
-        // Its clock may be fast.
         const auto& parameters = step.machine().parameters();
-        const auto least = std::min(parameters.voteTimeout, parameters.workTimeout) / 2;
+        const auto timeout = std::min(parameters.voteTimeout, parameters.workTimeout);
         switch (reason) {
         case Reason::None:
             return false;
@@ -251,7 +279,8 @@ private:
         case Reason::Restarted:
             return known.failed;
         case Reason::Silence:
-            return known.failed || (known.begun && step.at() >= *known.begun + least);
+            return known.failed || known.timedOut
+                || (known.begun && step.at() >= *known.begun + timeout);
         case Reason::Recovered:
             return known.recovered || known.decided;
         }

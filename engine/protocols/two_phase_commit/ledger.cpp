@@ -8,6 +8,7 @@ std::vector<std::unique_ptr<node::Invariant>> TwoPhaseCommit::invariants(const n
     addCommitmentInvariants(list);
     addDurabilityInvariants(list);
     addIsolationInvariants(list);
+    addAnswerInvariants(list);
     return list;
 }
 

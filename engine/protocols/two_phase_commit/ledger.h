@@ -113,10 +113,11 @@ private:
     std::vector<TransactionId> m_order; ///< oldest first; empty while there are few
 };
 
-// These functions add the invariants of atomic commitment, of durability, and of isolation.
+// These functions add the invariants of atomic commitment, durability, isolation and answers.
 void addCommitmentInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addDurabilityInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addIsolationInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
+void addAnswerInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 
 template <class Checker>
 void addInvariant(std::vector<std::unique_ptr<node::Invariant>>& list, std::string name,

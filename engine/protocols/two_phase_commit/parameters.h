@@ -57,13 +57,14 @@ struct Parameters
     Duration retry = std::chrono::milliseconds(60);
     Duration inquiry = std::chrono::milliseconds(250);
     Mistake mistake = Mistake::None;
-    bool logsAborts = false;
+    bool logsAborts = true;
     bool checksGuesses = true;
+    std::string release{};
 };
 BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (variant, coordinators, participants, data, readOnlyVotes, cooperative,
                        deadlocks, lockTimeout, restarts, restartAfter, workTimeout, voteTimeout,
-                       retry, inquiry, mistake, logsAborts, checksGuesses))
+                       retry, inquiry, mistake, logsAborts, checksGuesses, release))
 
 /// Returns one sentence about the first parameter that is out of range.
 Result<void> validate(const Parameters&);

@@ -4,6 +4,7 @@
 #include "engine/session/library/real_lesson.h"
 #include "engine/session/runner/simulation.h"
 #include "engine/session/runner/simulation_states.h"
+#include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/realign.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/lightcone_file.h"
@@ -38,6 +39,33 @@ void takeStageLines(Recording& recording, const scenario::Scenario& lesson)
         about.scenario = lesson.text;
         recording.trace = recording.trace->fork(EventId(recording.trace->size()), std::move(about));
     }
+}
+
+Result<Replayed> replayWithPlan(const Recording& recording, const scenario::PlanPtr& plan,
+                                const Progress& work)
+{
+    Simulation simulation(plan);
+    std::uint64_t nextReport = betweenReports;
+    const auto end = recording.trace->size();
+    while (simulation.run().last().value < end && simulation.advance()) {
+        if (simulation.run().last().value >= nextReport) {
+            nextReport += betweenReports;
+            work.describe(fmt::format("{} of {} events", simulation.run().last().value, end));
+            if (work.cancelled()) {
+                return fail("cancelled");
+            }
+        }
+    }
+    Replayed replayed;
+    replayed.again = simulation.trace();
+    replayed.firstDifference = trace::firstDifference(
+        *recording.trace, EventId(end), *replayed.again, EventId(replayed.again->size()));
+    // A step makes several events. Events beyond the end of the recording are not a difference.
+    if (replayed.firstDifference && replayed.firstDifference->value == end + 1
+        && replayed.again->size() > end) {
+        replayed.firstDifference.reset();
+    }
+    return replayed;
 }
 
 } // namespace
@@ -144,28 +172,19 @@ Result<Replayed> replay(const Recording& recording, const Progress& work)
     if (!plan) {
         return plan.error();
     }
-    Simulation simulation(*plan);
-    std::uint64_t nextReport = betweenReports;
-    const auto end = recording.trace->size();
-    while (simulation.run().last().value < end && simulation.advance()) {
-        if (simulation.run().last().value >= nextReport) {
-            nextReport += betweenReports;
-            work.describe(fmt::format("{} of {} events", simulation.run().last().value, end));
-            if (work.cancelled()) {
-                return fail("cancelled");
+    auto today = replayWithPlan(recording, *plan, work);
+    if (!today || !today->firstDifference) {
+        return today;
+    }
+    for (const auto& old : withStepsOfEachRelease(*plan)) {
+        if (old != *plan) {
+            if (auto again = replayWithPlan(recording, old, work);
+                !again || !again->firstDifference) {
+                return again;
             }
         }
     }
-    Replayed replayed;
-    replayed.again = simulation.trace();
-    replayed.firstDifference = trace::firstDifference(
-        *recording.trace, EventId(end), *replayed.again, EventId(replayed.again->size()));
-    // A step makes several events. Events beyond the end of the recording are not a difference.
-    if (replayed.firstDifference && replayed.firstDifference->value == end + 1
-        && replayed.again->size() > end) {
-        replayed.firstDifference.reset();
-    }
-    return replayed;
+    return today;
 }
 
 } // namespace lightcone::session

@@ -1,6 +1,7 @@
 #include "engine/session/runner/simulation.h"
 
 #include "engine/core/check.h"
+#include "engine/node/releases.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/saving/saved_marks.h"
 
@@ -206,7 +207,9 @@ std::string scenarioOf(const scenario::Plan& plan, const SimulationView& view)
         }
     }
     text += fmt::format("at #{} stop\n", end.value);
-    return withMarks(text, marksOf(*view.trace, interventions, end));
+    auto marks = marksOf(*view.trace, interventions, end);
+    marks.release = node::hasReleases(plan.about.card) ? node::knownReleases().back() : "";
+    return withMarks(text, marks);
 }
 
 } // namespace lightcone::session

@@ -1,6 +1,7 @@
 #include "engine/session/saving/realign.h"
 
 #include "engine/session/runner/simulation.h"
+#include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/saved_marks.h"
 
 #include <algorithm>
@@ -13,8 +14,15 @@ namespace {
 
 constexpr EventId longestRealigned(5 * lastMarkedEvent.value);
 
-/// Where the run leaves the saved one, as the beginning of a sentence; empty if it does not.
-std::string differenceFromSaved(const scenario::PlanPtr& plan, const SavedMarks& marks)
+/// How far a plan repeats the saved run.
+struct Agreement
+{
+    scenario::PlanPtr plan;
+    EventId same{}; ///< the last event whose fingerprint is the saved one
+    std::string difference{}; ///< the beginning of a sentence; empty if there is none
+};
+
+Agreement agreementOf(const scenario::PlanPtr& plan, const SavedMarks& marks)
 {
     Simulation simulation(plan);
     const auto& trace = *simulation.trace();
@@ -22,13 +30,35 @@ std::string differenceFromSaved(const scenario::PlanPtr& plan, const SavedMarks&
     for (const auto& [event, print] : marks.fingerprints) {
         while (simulation.run().last() < event && simulation.advance()) { }
         if (simulation.run().last() < event || fingerprintOf(trace, same, event) != print) {
-            return fmt::format(
-                "this run differs from the saved one from an event between #{} ({}) and #{} on",
-                same.value + 1, toText(same ? trace[same].at : Instant{}), event.value);
+            return {plan, same,
+                    fmt::format("this run differs from the saved one from an event between #{} "
+                                "({}) and #{} on",
+                                same.value + 1, toText(same ? trace[same].at : Instant{}),
+                                event.value)};
         }
         same = event;
     }
-    return {};
+    return {plan, same};
+}
+
+/// With the steps of the session's release. If it names none, with those of the newest release that
+/// repeats most of it.
+Agreement bestAgreement(const scenario::PlanPtr& plan, const SavedMarks& marks)
+{
+    if (!marks.release.empty()) {
+        return agreementOf(withStepsOf(plan, marks.release), marks);
+    }
+    auto best = agreementOf(plan, marks);
+    if (best.difference.empty()) {
+        return best;
+    }
+    for (const auto& old : withStepsOfEachRelease(plan)) {
+        if (old != plan && !best.difference.empty()) {
+            auto next = agreementOf(old, marks);
+            best = next.same > best.same ? std::move(next) : best;
+        }
+    }
+    return best;
 }
 
 /// Runs the scenario, and gives each intervention its new place.
@@ -177,12 +207,15 @@ Result<scenario::PlanPtr> realigned(Result<scenario::PlanPtr> prepared)
     if (!prepared) {
         return prepared;
     }
-    const auto& plan = *prepared;
-    const auto marks = readMarks(plan->scenario.text);
-    const auto difference =
-        marks.fingerprints.empty() ? std::string() : differenceFromSaved(plan, marks);
-    if (difference.empty()) {
+    const auto marks = readMarks((*prepared)->scenario.text);
+    if (marks.fingerprints.empty()) {
         return prepared;
+    }
+    const auto agreement = bestAgreement(*prepared, marks);
+    const auto& plan = agreement.plan;
+    const auto& difference = agreement.difference;
+    if (difference.empty()) {
+        return plan;
     }
     Realignment realignment(plan, marks);
     auto text = textOf(plan->scenario, false);

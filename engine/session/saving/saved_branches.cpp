@@ -2,6 +2,7 @@
 
 #include "engine/script/statement.h"
 #include "engine/session/memory_limit.h"
+#include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/realign.h"
 #include "engine/session/saving/saved_marks.h"
 
@@ -139,12 +140,17 @@ Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
     if (!plan) {
         return plan.error();
     }
-    branch.plan = *plan;
-    branch.ownStory =
-        parent != nullptr && storyOf(parent->saved.scenario) != storyOf(branch.saved.scenario);
-    auto done = runToSavedEnd(branch, branch.ownStory ? nullptr : parent, progress);
-    if (done && branch.notice.empty()
-        && !runsAsSaved(*branch.simulation->trace(), readMarks(branch.saved.scenario))) {
+    const auto marks = readMarks(branch.saved.scenario);
+    // A branch of an unknown release is first tried with the steps of its parent.
+    const bool inherits = parent != nullptr && marks.release.empty() && !marks.fingerprints.empty();
+    branch.plan = withStepsOf(*plan, inherits ? releaseOf(parent->plan->about) : marks.release);
+    const auto differsFromParent = [&] {
+        return parent != nullptr
+            && (storyOf(parent->saved.scenario) != storyOf(branch.saved.scenario)
+                || releaseOf(parent->plan->about) != releaseOf(branch.plan->about));
+    };
+    auto done = runToSavedEnd(branch, differsFromParent() ? nullptr : parent, progress);
+    if (done && branch.notice.empty() && !runsAsSaved(*branch.simulation->trace(), marks)) {
         plan = realigned(plan);
         if (!plan) {
             return plan.error();
@@ -153,6 +159,7 @@ Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
         branch.notice = branch.plan->notice;
         done = runToSavedEnd(branch, nullptr, progress);
     }
+    branch.ownStory = differsFromParent();
     // A fork has the notes of its parent, but people may have changed them since.
     auto& notes = branch.simulation->trace()->annotations();
     for (const auto& each : notes.upTo(EventId(trace::Trace::mostEvents))) {

@@ -47,6 +47,11 @@ void readMark(std::string_view words, SavedMarks& marks)
         }
         return;
     }
+    if (verb == "release") {
+        const bool isNumber = words.find_first_not_of("0123456789.") == std::string_view::npos;
+        marks.release = isNumber ? words : marks.release;
+        return;
+    }
     auto event = takeEvent(words);
     if (verb == "open") {
         marks.opensAt = event;
@@ -90,8 +95,8 @@ std::string withMarks(std::string_view scenario, const SavedMarks& marks)
         const auto line = takeUpTo(scenario, '\n');
         const auto own = readMarks(line);
         if (own.annotations.empty() && !own.opensAt && own.steps.empty() && own.events.empty()
-            && own.fingerprints.empty() && own.answers.empty() && !line.starts_with("#: branch ")
-            && !line.starts_with("#: |")) {
+            && own.fingerprints.empty() && own.answers.empty() && own.release.empty()
+            && !line.starts_with("#: branch ") && !line.starts_with("#: |")) {
             text.append(line).append("\n");
         }
     }
@@ -114,6 +119,9 @@ std::string withMarks(std::string_view scenario, const SavedMarks& marks)
             text += fmt::format("#: {} #{} {} {:x}\n", verb, event.value,
                                 toScenarioText(anchor.at.time_since_epoch()), anchor.signature);
         }
+    }
+    if (!marks.release.empty()) {
+        text += fmt::format("#: release {}\n", marks.release);
     }
     std::string prints;
     for (const auto& [event, print] : marks.fingerprints) {

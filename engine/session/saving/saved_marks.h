@@ -27,6 +27,7 @@ struct SavedMarks
     std::map<EventId, Anchor> events{};
     std::map<EventId, std::uint32_t> fingerprints{}; ///< see fingerprintOf()
     std::map<std::size_t, std::string> answers{}; ///< by the question's index in Plan::lines
+    std::string release{}; ///< that saved the session; empty before 0.6
 };
 
 /// A saved session is compared and opened up to this event, which keeps opening quick.

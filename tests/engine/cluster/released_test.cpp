@@ -107,7 +107,6 @@ TEST(Fingerprints, NewParametersAndMistakesComeLast)
     }
 }
 
-// If this fails after a raise of Card::behaviour, add a row to stepChanges in released.cpp.
 TEST(ReleasedSteps, AreRepeatedForEachProtocol)
 {
     for (const auto& each : pinned) {
@@ -124,25 +123,26 @@ TEST(ReleasedSteps, NeedSettingsWhereAStepWasCorrected)
         EXPECT_TRUE(repetition.parameters == parametersOf(id, recorded + " " + added))
             << describe::toText(repetition.parameters);
     };
-    expect("raft", "nodes=3 mistake=forgetsVote", "catchUpWindow=0 checksNewMajority=false");
-    expect("paxos", "nodes=3", "catchUpWindow=0");
-    expect("raft", "readMode=lease",
-           "mistake=leaseGuardsOnlyHigherTerms catchUpWindow=0 checksNewMajority=false");
+    expect("raft", "nodes=3 mistake=forgetsVote",
+           "release=0.2 catchUpWindow=0 checksNewMajority=false");
+    expect("paxos", "nodes=3", "release=0.2 catchUpWindow=0");
+    expect("raft", "readMode=lease mistake=forgetsVote",
+           "release=0.2 catchUpWindow=0 checksNewMajority=false");
     expect("replication", "acknowledge=semiSync",
-           "fallBack=true dropAfter=0s catchUpWindow=0 admitsUnderLoad=false repeatsSeal=false "
-           "countsUnacknowledged=true dropsDeaf=false avoidsDeadViews=false");
-    expect("load_balancer", "backends=4", "keepsTurns=false forgiveEvery=0s passOnAfter=0");
-    expect("partitioning", "nodes=3", "cancelsMoves=false silentAfter=0 loadMemory=0");
-    expect("saga", "versionFile=true", "countsOnce=false logsSettles=false");
-    expect("two_phase_commit", "participants=2", "checksGuesses=false");
+           "release=0.2 fallBack=true dropAfter=0s catchUpWindow=0 admitsUnderLoad=false "
+           "repeatsSeal=false countsUnacknowledged=true dropsDeaf=false avoidsDeadViews=false "
+           "retiresOldDisk=false");
+    expect("load_balancer", "backends=4",
+           "release=0.2 keepsTurns=false forgiveEvery=0s passOnAfter=0");
+    expect("partitioning", "nodes=3", "release=0.3 cancelsMoves=false silentAfter=0 loadMemory=0");
+    expect("saga", "versionFile=true", "release=0.4 countsOnce=false logsSettles=false");
+    expect("two_phase_commit", "participants=2",
+           "release=0.4 checksGuesses=false logsAborts=false");
 }
 
 TEST(ReleasedSteps, MayDifferWhereNoSettingRestoresThem)
 {
     EXPECT_FALSE(repeated("paxos", "reads=lease").exact);
-    const auto mistaken = repeated("raft", "readMode=lease mistake=forgetsVote");
-    EXPECT_FALSE(mistaken.exact);
-    EXPECT_EQ(describe::toText(*mistaken.parameters.find("mistake")), "forgetsVote");
 }
 
 TEST(ReleasedSteps, OfRelease03AreRepeatedToo)
@@ -161,7 +161,8 @@ TEST(ReleasedSteps, OfRelease03AreRepeatedToo)
         repetition.parameters
         == parametersOf(
             "replication",
-            "acknowledge=semiSync dropAfter=1s admitsUnderLoad=false "
+            "release=0.3 acknowledge=semiSync dropAfter=1s admitsUnderLoad=false "
+            "retiresOldDisk=false "
             "repeatsSeal=false countsUnacknowledged=true dropsDeaf=false avoidsDeadViews=false"));
 }
 
@@ -188,17 +189,60 @@ TEST(ReleasedSteps, OfRelease04AreRepeatedToo)
     }
 }
 
-TEST(ReleasedSteps, AreAnnouncedByNodesThatStillTakeThem)
+// Explorers of release 0.5 can watch these nodes, unless their steps differ.
+TEST(ReleasedSteps, OfRelease05AreRepeatedAndAnnounced)
 {
-    const auto& card = node::findProtocol("load_balancer")->card();
-    EXPECT_EQ(announcedShapes(card, parametersOf(card.id, "")), 0xA25F149E163C0267);
-    auto later = card;
-    ++later.behaviour;
-    EXPECT_EQ(announcedShapes(later, parametersOf(card.id, "")), watchedShapes(later));
-    for (const auto* id : {"raft", "paxos", "replication"}) {
-        const auto& changed = node::findProtocol(id)->card();
-        EXPECT_EQ(announcedShapes(changed, parametersOf(id, "")), watchedShapes(changed));
-        EXPECT_NE(watchedShapes(changed), pinnedOf(id).watched);
+    const std::vector<std::tuple<std::string, std::size_t, std::uint64_t>> announcements{
+        {"load_balancer", 46, 0xA25F149E163C0267},
+        {"partitioning", 24, 0x1093DC0FC7798EB6},
+        {"paxos", 27, 0xF5DBAAA2184842B5},
+        {"raft", 20, 0x74096F383172C764},
+        {"replication", 37, 0xF80A1D9F8C2B56E9},
+        {"saga", 13, 0x4E680573D69FA036},
+        {"two_phase_commit", 17, 0x35C7DDFA4B856E82},
+    };
+    for (const auto& [id, count, announced] : announcements) {
+        const auto& protocol = *node::findProtocol(id);
+        const auto parameters = parametersOf(id, "");
+        Bytes bytes;
+        for (std::size_t i = 0; i < count; ++i) {
+            describe::encode(parameters.children()[i], bytes);
+        }
+        EXPECT_EQ(announcedShapes(protocol.card(), parameters), announced) << id;
+        EXPECT_EQ(encodeParameters(protocol.card(), parameters), bytes) << id;
+        const auto repetition = repetitionOf(protocol, announced, bytes).value();
+        EXPECT_TRUE(repetition.exact && repetition.parameters == parameters) << id;
+    }
+}
+
+TEST(ReleasedSteps, OfAQuorumStoreDifferFromRelease05)
+{
+    const auto& protocol = *node::findProtocol("replication");
+    const auto& card = protocol.card();
+    const auto quorum = parametersOf(card.id, "strategy=quorum");
+    const auto old = announcedShapes(card, parametersOf(card.id, ""));
+    EXPECT_EQ(announcedShapes(card, quorum), watchedShapes(card));
+    EXPECT_NE(old, watchedShapes(card));
+    const auto theirs = repetitionOf(protocol, old, encodeParameters(card, quorum)).value();
+    EXPECT_TRUE(theirs.parameters == parametersOf(card.id, "strategy=quorum release=0.5"));
+
+    // A mirror follows an upgrade in both directions.
+    for (const auto& [from, to] :
+         {std::pair(quorum, theirs.parameters), std::pair(theirs.parameters, quorum)}) {
+        const auto settings = settingsOfRelease(card, from, to).value();
+        EXPECT_TRUE(describe::parseFields(from, settings).value() == to) << settings;
+    }
+}
+
+TEST(ReleasedSteps, ThatANodeWasToldToTakeReachItsExplorers)
+{
+    for (const auto& each : pinned) {
+        const auto& protocol = *node::findProtocol(each.id);
+        const auto parameters = parametersOf(each.id, "release=0.3");
+        const auto announced = announcedShapes(protocol.card(), parameters);
+        const auto bytes = encodeParameters(protocol.card(), parameters);
+        EXPECT_TRUE(repetitionOf(protocol, announced, bytes).value().parameters == parameters)
+            << each.id;
     }
 }
 

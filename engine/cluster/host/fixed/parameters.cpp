@@ -53,7 +53,22 @@ Result<void> checkParameters(Filesystem& files, const std::string& directory,
     if (!footing) {
         return footing.error();
     }
-    const auto wanted = fixedParametersOf(protocol, setup);
+    auto wanted = fixedParametersOf(protocol, setup);
+    const auto& rescue = node::rescueOf(protocol);
+    const auto isNew = [&](const node::FixedParameter& fixed) {
+        return std::ranges::none_of(stored->fixed, [&](const auto& each) {
+            return each.part == fixed.part && each.name == fixed.name;
+        });
+    };
+    if (const auto why = std::ranges::any_of(wanted.fixed, isNew)
+            ? rescue.contradiction(setup, disk)
+            : std::string();
+        !why.empty() && harmfulChanges(protocol, disk, *stored, wanted).empty()) {
+        return fail(fmt::format("{} was written with other parameters, because {}: put them back",
+                                directory, printable(why)));
+    }
+    std::erase_if(wanted.fixed,
+                  [&](const auto& each) { return isNew(each) && !rescue.mayLearn(each, disk); });
     if (stored->fixed == wanted.fixed) {
         return {};
     }

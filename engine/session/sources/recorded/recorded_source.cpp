@@ -3,6 +3,7 @@
 #include "engine/scenario/real_systems.h"
 #include "engine/session/branching_session.h"
 #include "engine/session/library/real_lesson.h"
+#include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 #include "engine/trace/event_text.h"
@@ -59,7 +60,7 @@ Result<scenario::PlanPtr> planOfRecorded(const std::string& text, scenario::Prot
 }
 
 /// Simulates a recorded run again. The error says where it differs.
-Result<std::unique_ptr<Simulation>> repeatRecorded(const trace::Trace& recorded,
+Result<std::unique_ptr<Simulation>> repeatWithPlan(const trace::Trace& recorded,
                                                    const scenario::PlanPtr& plan,
                                                    const Progress& progress)
 {
@@ -95,6 +96,25 @@ Result<std::unique_ptr<Simulation>> repeatRecorded(const trace::Trace& recorded,
     }
     notes.put(recorded.annotations().upTo(simulation->run().last()));
     return simulation;
+}
+
+/// A recording does not name its release, so each one is tried. The error is that of today's steps.
+Result<std::unique_ptr<Simulation>> repeatRecorded(const trace::Trace& recorded,
+                                                   const scenario::PlanPtr& plan,
+                                                   const Progress& progress)
+{
+    auto today = repeatWithPlan(recorded, plan, progress);
+    if (today) {
+        return today;
+    }
+    for (const auto& old : withStepsOfEachRelease(plan)) {
+        if (old != plan && !progress.cancelled()) {
+            if (auto simulation = repeatWithPlan(recorded, old, progress)) {
+                return simulation;
+            }
+        }
+    }
+    return progress.cancelled() ? fail("cancelled") : today.error();
 }
 
 struct RecordedView final : SourceView

@@ -1,5 +1,6 @@
 #include "engine/cluster/host/fixed/parameters.h"
 #include "engine/session/runner/recording.h"
+#include "tests/engine/cluster/memory_filesystem.h"
 
 #include <boost/algorithm/string/replace.hpp>
 #include <gtest/gtest.h>
@@ -80,6 +81,55 @@ TEST(FixedParameters, LetAScriptChangeWhileNoSagaIsOpen)
             Harm::Works);
         EXPECT_EQ(harmOfChange(over, cluster("step look on till: nothing", "1 pivot")),
                   mode == "orchestrated" ? Harm::Works : Harm::Breaks);
+    }
+}
+
+/// Gives each member a directory without parameters, as release 0.4 left it, with its disk after
+/// the scenario. Returns who refuses to start with each of the cluster lines, one after the other.
+std::vector<std::string> refusersAfterUpgrade(const std::string& before,
+                                              const std::vector<std::string>& starts)
+{
+    const auto planOf = [](const std::string& text) {
+        return prepare(scenario::parseScenario("cluster " + text + "\n").value()).value();
+    };
+    const auto first = planOf(before);
+    const auto recording = session::recordScenario(first).value();
+    std::vector<std::string> refusers(starts.size());
+    for (const auto& sight : recording.run->world().sights()) {
+        test::MemoryFilesystem files;
+        EXPECT_TRUE(files.makeDirectory("data"));
+        for (std::size_t i = 0; i < starts.size(); ++i) {
+            if (!checkParameters(files, "data", *first->protocol, *planOf(starts[i])->setup,
+                                 *sight.disk)) {
+                refusers[i] += first->setup->member(sight.id)->name + " ";
+            }
+        }
+    }
+    return refusers;
+}
+
+TEST(FixedParameters, ThatWereNotKeptMustAgreeWithTheOpenSagas)
+{
+    using Names = std::vector<std::string>;
+    for (const std::string mode : {"orchestrated", "choreographed"}) {
+        SCOPED_TRACE(mode);
+        const auto old = "saga mode=" + mode
+            + " script=\"service desk seen=0 service shop left=5 gifts=5 service till cash=0 saga "
+              "sell step look on desk: nothing step pack on shop: take left 1 undo add left 1 step "
+              "pay on till: add cash 1 pivot\"";
+        const auto changed = [&](const char* from, const char* to) {
+            return boost::replace_all_copy(old, from, to);
+        };
+        const auto open = old + "\ncrash till\nrequest start sell\nrun 50ms";
+        const auto longer = changed("step pack", "step log on desk: nothing step pack");
+        const std::string origin = mode == "orchestrated" ? "orchestrator " : "desk ";
+        EXPECT_EQ(refusersAfterUpgrade(open, {longer, longer, old, old}),
+                  (Names{origin + "shop ", origin + "shop ", "", ""}));
+        EXPECT_EQ(refusersAfterUpgrade(open, {changed("step pay", "step bill"), old}),
+                  (Names{origin, ""}));
+        EXPECT_EQ(refusersAfterUpgrade(open, {changed("left 1", "gifts 1")}), Names{"shop "});
+        EXPECT_EQ(refusersAfterUpgrade(open, {changed("sell", "trade")}), Names{origin + "shop "});
+        EXPECT_EQ(refusersAfterUpgrade(old + "\nrequest start sell\nrun 5s", {longer}), Names{""});
     }
 }
 

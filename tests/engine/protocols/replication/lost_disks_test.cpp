@@ -97,12 +97,14 @@ TEST(ReplacedWriter, IsSafeFromADotInAHint)
     EXPECT_EQ(cluster.get("k"), "a b");
 }
 
+// A coordinator of release 0.5 does not forget the old disk.
 TEST(ReplacedKeeper, GetsAWriteThatCountsItsOldDisk)
 {
     for (const bool retires : {false, true}) {
         auto parameters = quorumOf(4);
         parameters.antiEntropy = 20ms;
         parameters.retiresOldDisk = retires;
+        parameters.release = "0.5";
         const auto keeper = nodeOnRing(parameters, 0);
         Cluster cluster(parameters);
         cluster.drop("StoreVersions", 0, nodeOnRing(parameters, 1));

@@ -226,5 +226,17 @@ TEST(SagaInvariants, NothingFollowsTheEnd)
               "seat of saga 1 on flights is done after the saga was compensated");
 }
 
+TEST(SagaInvariants, TheRequestOfAnUndoneSagaBeginsNoOther)
+{
+    Watched watched("an end is whole");
+    const auto request = watched.ask(orchestrator, Start{});
+    watched.receive(orchestrator, flights,
+                    Failed{1, "seat", "trip", Verdict::Declined, "", 1, 0, 0});
+    watched.ask(orchestrator, Start{});
+    EXPECT_EQ(watched.problem(), "");
+    watched.claimWritten(orchestrator, SagaBegins{{.saga = 3, .type = "trip", .request = request}});
+    EXPECT_EQ(watched.problem(), "saga 3 begins for the request of saga 1, which was undone");
+}
+
 } // namespace
 } // namespace lightcone::protocols::saga

@@ -171,6 +171,35 @@ TEST(TwoPhaseCommitInvariants, AbortNeedsAReason)
     EXPECT_EQ(problemOf(Reason::Recovered, [](Watched& watched) { watched.start(tm); }), "");
 }
 
+TEST(TwoPhaseCommitInvariants, AnAbortIsFinalOnceItHasLeft)
+{
+    const RequestId request{clientId(1), 1};
+    const auto problemOf = [&](bool logs, bool isDurable, RequestId committed) {
+        Watched watched("an abort is final");
+        watched.pretend(
+            tm,
+            [&](Out& out) {
+                if (logs) {
+                    out.write(DecisionRecord{
+                        1, Outcome::Aborted, {}, request, finalAbort(Reason::VotedNo)});
+                }
+                out.reply(request, Aborted{1, Reason::VotedNo});
+            },
+            isDurable);
+        watched.start(tm);
+        watched.pretend(tm, [&](Out& out) {
+            out.write(DecisionRecord{2, Outcome::Committed, {}, committed, {}});
+        });
+        return watched.problem();
+    };
+    EXPECT_EQ(problemOf(false, true, request),
+              "tm1 commits a request as transaction 2, and has answered it with the abort of "
+              "transaction 1");
+    EXPECT_NE(problemOf(true, true, request), "");
+    EXPECT_EQ(problemOf(true, false, request), "") << "the crash has taken the answer back";
+    EXPECT_EQ(problemOf(true, true, {clientId(1), 2}), "");
+}
+
 TEST(TwoPhaseCommitInvariants, DoubtIsAsked)
 {
     Watched watched("AC5: doubt asks");

@@ -1,5 +1,6 @@
 #include "tests/engine/protocols/two_phase_commit/business.h"
 #include "tests/support/noting_protocol.h"
+#include "tests/support/watched_protocol.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -134,6 +135,18 @@ const Parameters& parametersOf(const SeedPlan& plan)
     return *static_cast<const Parameters*>(plan.setup->typed.get());
 }
 
+/// Without logsAborts, a late copy of an aborted request may commit.
+const node::Protocol& withoutFinalAborts()
+{
+    static const test::WatchedProtocol watched(theProtocol(), [](const node::SetupPtr& setup) {
+        auto all = theProtocol().invariants(setup);
+        std::erase_if(all,
+                      [](const auto& each) { return each->card().name == "an abort is final"; });
+        return all;
+    });
+    return watched;
+}
+
 void vary(SeedPlan& plan, Dice& dice)
 {
     auto parameters = parametersOf(plan);
@@ -143,7 +156,10 @@ void vary(SeedPlan& plan, Dice& dice)
     parameters.cooperative = dice.chance(0.5);
     parameters.deadlocks = dice.chance(0.5) ? Deadlocks::WaitDie : Deadlocks::Timeout;
     parameters.restarts = static_cast<std::uint32_t>(dice.below(4));
-    parameters.logsAborts = parameters.restarts == 1;
+    parameters.logsAborts = parameters.restarts != 1 || plan.protocol != &theProtocol();
+    if (!parameters.logsAborts) {
+        plan.protocol = &withoutFinalAborts();
+    }
     plan.setup = setupOf(rich(parameters));
 }
 

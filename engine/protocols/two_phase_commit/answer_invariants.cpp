@@ -1,0 +1,110 @@
+#include "engine/protocols/two_phase_commit/ledger.h"
+
+#include <algorithm>
+
+// What a client may conclude from an answer.
+namespace lightcone::protocols::two_phase_commit {
+namespace {
+
+class AbortIsFinal
+{
+public:
+    static constexpr bool needsWholeRun = true;
+
+    Verdict observe(const node::Observation& observation)
+    {
+        const Step step(observation);
+        if (!step.there() || !step.machine().coordinates()) {
+            return std::nullopt;
+        }
+        followDisk(step);
+        Verdict verdict;
+        step.forEachWritten<DecisionRecord>([&](const DecisionRecord& record) {
+            if (record.outcome != Outcome::Committed) {
+                return;
+            }
+            const auto sent = std::ranges::find(m_sent, record.request, &Answer::request);
+            if (sent != m_sent.end()) {
+                verdict = fmt::format("{} commits a request as transaction {}, and has answered it "
+                                      "with the abort of transaction {}",
+                                      step.name(), record.transaction, sent->transaction);
+            }
+        });
+        step.forEachReply<Aborted>([&](RequestId request, const Aborted& reply) {
+            noteAnswer(step, {request, reply.transaction});
+        });
+        return verdict;
+    }
+
+    [[nodiscard]] auto remembered() const { return std::tie(m_waiting, m_sent); }
+
+private:
+    struct Answer
+    {
+        RequestId request{};
+        TransactionId transaction = 0;
+    };
+
+    void noteAnswer(const Step& step, const Answer& answer)
+    {
+        const auto has = [&](const std::vector<Answer>& answers) {
+            return std::ranges::count(answers, answer.transaction, &Answer::transaction) != 0;
+        };
+        if (has(m_waiting) || has(m_sent)) {
+            return;
+        }
+        bool waits = false;
+        step.forEachWritten<DecisionRecord>([&](const DecisionRecord& record) {
+            waits = waits || record.transaction == answer.transaction;
+        });
+        remember(waits ? m_waiting : m_sent, answer);
+    }
+
+    /// An answer leaves when its record is durable. A crash before that takes it back.
+    void followDisk(const Step& step)
+    {
+        std::erase_if(m_waiting, [&](const Answer& answer) {
+            if (step.machine().placement().coordinatorOf(answer.transaction) != step.node()) {
+                return false;
+            }
+            const bool isSent = isDurable(step.disk(), answer);
+            if (isSent) {
+                remember(m_sent, answer);
+            }
+            return isSent || step.restarted();
+        });
+    }
+
+    static bool isDurable(const Durable& disk, const Answer& answer)
+    {
+        const auto session = disk.sessions.find(answer.request.client);
+        const auto pact = disk.pacts.find(answer.transaction);
+        return (session != disk.sessions.end()
+                && session->second.sequence >= answer.request.sequence)
+            || (pact != disk.pacts.end() && pact->second.outcome);
+    }
+
+    static void remember(std::vector<Answer>& answers, const Answer& answer)
+    {
+        constexpr std::size_t maxAnswers = 512; // so that a step costs no more late in a run
+        if (answers.size() == maxAnswers) {
+            answers.erase(answers.begin());
+        }
+        answers.push_back(answer);
+    }
+
+    std::vector<Answer> m_waiting; ///< for their records
+    std::vector<Answer> m_sent;
+};
+
+} // namespace
+
+void addAnswerInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
+{
+    addInvariant<AbortIsFinal>(list, "an abort is final",
+                               "A request that was answered with an abort never commits, however "
+                               "late a copy of it arrives. This needs logsAborts.",
+                               "Lightcone's addition");
+}
+
+} // namespace lightcone::protocols::two_phase_commit

@@ -25,7 +25,10 @@ struct VerbOfForm
     Verb operator()(const SetClock&) const { return Verb::SetClock; }
     Verb operator()(const SetDisk& act) const
     {
-        return act.state == DiskState::Replaced ? Verb::ReplaceDisk : Verb::SetDisk;
+        return act.state == DiskState::Replaced ? Verb::ReplaceDisk
+            : act.state == DiskState::Saved     ? Verb::SaveDisk
+            : act.state == DiskState::Restored  ? Verb::RestoreDisk
+                                                : Verb::SetDisk;
     }
     Verb operator()(const Request&) const { return Verb::Request; }
     Verb operator()(const Load&) const { return Verb::Load; }

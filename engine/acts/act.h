@@ -45,6 +45,8 @@ enum class Verb : std::uint8_t {
     SetClock,
     SetDisk,
     ReplaceDisk,
+    SaveDisk,
+    RestoreDisk,
     Request,
     Load, ///< also its end
     Reseed,
@@ -153,7 +155,7 @@ struct SetClock
     friend bool operator==(const SetClock&, const SetClock&) = default;
 };
 
-enum class DiskState : std::uint8_t { Ok, Full, Slow, Forgets, Replaced };
+enum class DiskState : std::uint8_t { Ok, Full, Slow, Forgets, Replaced, Saved, Restored };
 struct SetDisk
 {
     NodeReference node;

@@ -134,6 +134,10 @@ struct ActNarrator
                 : fmt::format("{} becomes {} times slower.", disk, act.factor);
         case DiskState::Replaced:
             return disk + " is replaced by an empty one.";
+        case DiskState::Saved:
+            return disk + " is saved.";
+        case DiskState::Restored:
+            return disk + " is restored from its saved copy.";
         case DiskState::Forgets:
             break;
         }

@@ -136,6 +136,10 @@ std::string argumentsText(const SetDisk& act)
         return text + fmt::format(" forgets={}", act.writes);
     case DiskState::Replaced:
         return text + " replace";
+    case DiskState::Saved:
+        return text + " save";
+    case DiskState::Restored:
+        return text + " restore";
     case DiskState::Slow:
         break;
     }

@@ -130,6 +130,8 @@ std::span<const VerbCard> verbCards()
         {.verb = Verb::ReplaceDisk,
          .word = "disk",
          .titles = {"{actor} replaced a disk", "{actor} replaced the disk of {node}"}},
+        {Verb::SaveDisk, "disk"},
+        {Verb::RestoreDisk, "disk"},
         {Verb::Request, "request", forms::request, {}, "Send “{request}”"},
         {Verb::Load, "load", forms::load, {}, "Set the traffic: {load}"},
         {Verb::Reseed, "reseed", forms::reseed},

@@ -13,17 +13,19 @@
 namespace lightcone::find {
 
 /// What clients can suffer although no invariant breaks.
-enum class Anomaly : std::uint8_t { None, LostWrite, NotLinearizable };
+enum class Anomaly : std::uint8_t { None, LostWrite, NotLinearizable, ErasedWrite };
 
 constexpr std::string_view expectsNoWriteLost = "expect no write lost";
+constexpr std::string_view expectsNoWriteErased = "expect no write erased";
 constexpr std::string_view expectsLinearizable = "expect history linearizable";
 
 /// The anomaly on which this line of a scenario fails.
 constexpr Anomaly anomalyOf(std::string_view line)
 {
-    return line == expectsNoWriteLost ? Anomaly::LostWrite
-        : line == expectsLinearizable ? Anomaly::NotLinearizable
-                                      : Anomaly::None;
+    return line == expectsNoWriteLost  ? Anomaly::LostWrite
+        : line == expectsLinearizable  ? Anomaly::NotLinearizable
+        : line == expectsNoWriteErased ? Anomaly::ErasedWrite
+                                       : Anomaly::None;
 }
 
 /// The error says why no run of this protocol can be judged for it.

@@ -25,6 +25,7 @@ struct Budget
     std::uint32_t narrow = 0; ///< it shows little without a load
     std::uint32_t closed = 0;
     std::uint32_t replaced = 0; ///< papers assume that no disk is lost
+    std::uint32_t restored = 0; ///< or put back from an older copy
 };
 
 constexpr Budget noBudget{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};

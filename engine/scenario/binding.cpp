@@ -226,6 +226,10 @@ public:
             break;
         case DiskState::Replaced:
             return sim::ReplaceDisk{member(act.node)};
+        case DiskState::Saved:
+            return sim::SaveDisk{member(act.node)};
+        case DiskState::Restored:
+            return sim::RestoreDisk{member(act.node)};
         }
         return sim::SetDisk{member(act.node), condition};
     }

@@ -96,7 +96,8 @@ struct Expect
         Eventually,
         Broken,
         Linearizable,
-        NoWriteLost
+        NoWriteLost,
+        NoWriteErased
     };
     When when = When::Now;
     SourceText query{}; ///< for Broken: the invariant's name

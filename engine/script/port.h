@@ -89,6 +89,12 @@ public:
     {
         return judge::Verdict::notJudged("nothing watches the writes of this run");
     }
+
+    /// Whether the nodes have kept each acknowledged write that restored disks have left them.
+    virtual judge::Verdict judgeErasures()
+    {
+        return judge::Verdict::notJudged("only a simulation saves and restores disks");
+    }
 };
 
 } // namespace lightcone::script

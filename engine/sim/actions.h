@@ -71,6 +71,19 @@ struct ReplaceDisk
     NodeId node;
 };
 
+/// Keeps a copy of what is durable on a member's disk, in place of an earlier copy.
+struct SaveDisk
+{
+    NodeId node;
+};
+
+/// Puts the saved copy back. A member that runs is stopped for that and started again. Nobody is
+/// told: only the guard of its peers can notice.
+struct RestoreDisk
+{
+    NodeId node;
+};
+
 /// Closes a connection: messages under way on it are lost, and its sender notices. It opens again
 /// after faults::Network::reconnect. Without `to`: all connections of that node.
 struct Close
@@ -168,7 +181,7 @@ using Action =
                  Partition, Isolate, Rejoin, HealAll, ChangeNetwork, ChangeLink, ResetLink,
                  ResetNetwork, AddRule, RemoveRule, ClearRules, SetClock, SetDisk, DeliverMessage,
                  DropMessage, DuplicateMessage, DelayMessage, FireTimer, FinishSync, WakeClient,
-                 Arrive, Annotation, Close, ReplaceDisk, OnRegion, Reseed>;
+                 Arrive, Annotation, Close, ReplaceDisk, OnRegion, Reseed, SaveDisk, RestoreDisk>;
 
 /// The verb of an action that has only a node, or only the ends of a link. Such an action is bound
 /// and printed by its members.

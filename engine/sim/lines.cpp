@@ -149,6 +149,14 @@ struct Writer
     {
         return toText(acts::SetDisk{of(act.node), acts::DiskState::Replaced});
     }
+    std::string operator()(const SaveDisk& act) const
+    {
+        return toText(acts::SetDisk{of(act.node), acts::DiskState::Saved});
+    }
+    std::string operator()(const RestoreDisk& act) const
+    {
+        return toText(acts::SetDisk{of(act.node), acts::DiskState::Restored});
+    }
     std::string operator()(const DeliverMessage& act) const
     {
         return onMessage(act.when == When::Now ? Verb::DeliverMessage : Verb::Pick, act.message);

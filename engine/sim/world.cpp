@@ -2,6 +2,7 @@
 
 #include "engine/acts/regions.h"
 #include "engine/core/check.h"
+#include "engine/sim/backups.h"
 
 #include <algorithm>
 
@@ -127,6 +128,17 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
             arm(place, timer, left, survivor.lastStep);
         }
     }
+}
+
+World::World(const World&) = default;
+World::World(World&&) noexcept = default;
+World& World::operator=(const World&) = default;
+World& World::operator=(World&&) noexcept = default;
+World::~World() = default;
+
+const Backups* World::backups() const
+{
+    return m_backups.get();
 }
 
 /// The new dice are forks of those that the run began with, so that no seed repeats its beginning.

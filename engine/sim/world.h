@@ -32,6 +32,8 @@
 
 namespace lightcone::sim {
 
+class Backups;
+
 /// A possible next event, for running a world by hand.
 struct Pending
 {
@@ -73,6 +75,12 @@ public:
     /// started. Messages under way and writes that were not durable are lost.
     World(const node::Protocol&, node::SetupPtr, const Settings&, std::vector<ResumedMember>,
           const faults::Network&, EventId last, Instant now);
+
+    World(const World&);
+    World(World&&) noexcept;
+    World& operator=(const World&);
+    World& operator=(World&&) noexcept;
+    ~World();
 
     [[nodiscard]] const node::Protocol& protocol() const { return *m_plan->protocol; }
     [[nodiscard]] const node::SetupPtr& setup() const { return m_plan->setup; }
@@ -154,6 +162,9 @@ public:
     /// Whether the member's disk was replaced, and the member has not caught up yet.
     [[nodiscard]] bool isRejoining(NodeId member) const;
 
+    /// The saved disks, and the guard against them. nullptr until a disk is saved.
+    [[nodiscard]] const Backups* backups() const;
+
     /// Whether a client has been told that this operation is done. The id is as the nodes know it.
     [[nodiscard]] bool wasDone(RequestId) const;
 
@@ -173,6 +184,7 @@ public:
     [[nodiscard]] std::size_t bytesBesideMembers() const;
 
 private:
+    friend class Backups;
     friend class Site;
     friend class SiteRunner;
 
@@ -412,6 +424,7 @@ private:
     std::vector<node::Sight> m_sights;
     std::vector<NodeId> m_replaced; ///< see node::Observation; includes all that have a Comeback
     bool m_hasDiskNews = false;
+    Shared<Backups> m_backups;
     std::optional<std::uint64_t> m_newSeed; ///< of the last Reseed, for later loads
 
     // The last step, and buffers that are reused.

@@ -42,6 +42,9 @@ public:
 
     /// Returns false when the peer is not connected or its queue is full. The message is then lost.
     virtual bool send(NodeId to, const MessageHeader&, const node::PayloadPtr&) = 0;
+
+    /// Writes have become durable of which that peer has heard in advance.
+    virtual void confirmWrites(NodeId /*to*/) { }
 };
 
 /// Receives the answer to a request.
@@ -309,6 +312,8 @@ private:
     ArmedTimers m_alarms;
     std::deque<NodeSnapshot::Waiting> m_unsynced;
     std::deque<Outgoing> m_outbox;
+    std::map<NodeId, std::uint64_t>
+        m_sentAhead; ///< the write that a peer's newest message overtook
     std::multimap<Instant, Outgoing> m_delayed;
     std::map<NodeId, Instant> m_lastArrival; ///< of delayed messages: a link keeps their order
     std::vector<HeldMessage> m_held;

@@ -130,6 +130,15 @@ public:
                     "simulation to try it");
     }
 
+    Result<NodeCommand> operator()(const sim::SaveDisk&) const
+    {
+        return fail("only a simulation saves and restores disks: continue as one to try it");
+    }
+    Result<NodeCommand> operator()(const sim::RestoreDisk&) const
+    {
+        return (*this)(sim::SaveDisk{});
+    }
+
     Result<NodeCommand> operator()(const sim::Reseed&) const
     {
         return fail("only a simulation can be reseeded");

@@ -97,6 +97,10 @@ struct Hello
     std::string token{}; ///< without TLS, where the port requires a token
     SenderIdentity belongs{};
     std::optional<Origin> origin{};
+
+    /// The newest boots of a peer's disk, an encoded ancestry::Ancestry. It follows the Origin.
+    /// Releases up to 0.5 neither send nor read it.
+    Bytes ancestry{};
 };
 BOOST_DESCRIBE_STRUCT(Hello, (),
                       (oldest, newest, purpose, software, cluster, protocol, shapes, from, to,

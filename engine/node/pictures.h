@@ -134,6 +134,31 @@ struct RuleGroupCard
     bool isFolded = false; ///< it is beyond the core: snapshots, membership, rescue
 };
 
+/// What the parameters plan for the board "steps". Members go by their names.
+struct StepPlans
+{
+    struct Step
+    {
+        std::string name;
+        std::string member{};
+        bool isUndoable = false;
+        bool isPivot = false;
+    };
+    struct Chain
+    {
+        std::string type;
+        std::vector<Step> steps{};
+    };
+    struct InitialValue
+    {
+        std::string member;
+        std::string key;
+        std::string value;
+    };
+    std::vector<Chain> chains{};
+    std::vector<InitialValue> values{};
+};
+
 struct Pictures
 {
     std::vector<BoardCard> boards{}; ///< the first whose condition holds is shown first
@@ -153,6 +178,9 @@ struct Pictures
     std::vector<WordsCard> meanings{};
     std::vector<TrafficCard> traffic{};
     std::vector<MeterCard> meters{}; ///< a node has the first that fits it
+    /// The protocol's own parser of the `plan` of its board "steps". It must accept any text. Files
+    /// do not store this.
+    StepPlans (*parseStepPlans)(const std::string& text) = nullptr;
 
     [[nodiscard]] bool empty() const
     {

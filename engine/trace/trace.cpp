@@ -134,6 +134,15 @@ node::MarkSink* Trace::markerOf(EventId step)
     return &m_marks->at(step);
 }
 
+std::shared_ptr<void> Trace::model(std::shared_ptr<void> (*make)(const Trace&)) const
+{
+    const std::lock_guard lock(m_ownersMutex);
+    if (!m_model) {
+        m_model = make(*this);
+    }
+    return m_model;
+}
+
 std::span<const Event> Trace::run(EventId first, EventId last) const
 {
     check(first.value >= 1 && first <= last && last.value <= size(), "events that the trace has");

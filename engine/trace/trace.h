@@ -103,6 +103,10 @@ public:
     /// People's notes and arrows. Readers of the trace may change them.
     [[nodiscard]] Annotations& annotations() const { return m_annotations; }
 
+    /// Storage for analysis::Model, which all readers of this trace share. The first call makes it.
+    /// A fork has its own.
+    [[nodiscard]] std::shared_ptr<void> model(std::shared_ptr<void> (*make)(const Trace&)) const;
+
     /// A new trace that begins with the first `last` events of this one.
     [[nodiscard]] std::shared_ptr<Trace> fork(EventId last, std::string origin) const;
 
@@ -132,6 +136,7 @@ private:
     std::unique_ptr<Marks> m_marks;
     std::unique_ptr<Losses> m_losses;
     mutable Annotations m_annotations;
+    mutable std::shared_ptr<void> m_model; ///< guarded by m_ownersMutex
 };
 
 using TracePtr = std::shared_ptr<const Trace>;

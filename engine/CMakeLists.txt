@@ -104,8 +104,10 @@ lightcone_unit(NAME lightcone_hosting TYPE SHARED PROFILE warm FOLDERS engine/ho
 lightcone_unit(NAME lightcone_find TYPE SHARED PROFILE warm FOLDERS engine/find LIBRARIES lightcone_runs)
 lightcone_unit(NAME lightcone_experiment TYPE SHARED PROFILE warm FOLDERS engine/experiment
                LIBRARIES lightcone_runs)
+lightcone_unit(NAME lightcone_incidents TYPE SHARED PROFILE warm FOLDERS engine/incidents
+               LIBRARIES lightcone_runs)
 lightcone_unit(NAME lightcone_web TYPE SHARED PROFILE cold FOLDERS engine/web WITHOUT engine/web/wasm
-               LIBRARIES lightcone_runs ZLIB::ZLIB)
+               LIBRARIES lightcone_incidents ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_import TYPE SHARED PROFILE warm FOLDERS engine/import
                LIBRARIES lightcone_judges PkgConfig::pcre2 ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_programs TYPE SHARED PROFILE warm FOLDERS engine/programs
@@ -161,7 +163,7 @@ target_sources(lightcone_systems PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/system_lis
 
 add_library(lightcone_modules INTERFACE)
 target_link_libraries(lightcone_modules INTERFACE lightcone_catalog)
-foreach(name find experiment web import programs systems cluster)
+foreach(name incidents find experiment web import programs systems cluster)
     lightcone_publish(${name})
     add_dependencies(lightcone_modules module_${name})
     # These modules have no mark that says whether they fit, so they go when their ground changes.

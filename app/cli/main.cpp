@@ -49,7 +49,7 @@ constexpr std::array theVerbs{
          "Runs a scenario with several values of a setting and many seeds, and says which does "
          "better.",
          &runExperiment},
-    Verb{inspectingJob, "explain", "explain FILE… [--request NAME] [--json]",
+    Verb{inspectingJob, "explain", "explain FILE… [--all] [--no-reruns] [--request NAME] [--json]",
          "Tells what happened in a run, what it cost the clients, and why.", &explain},
     Verb{inspectingJob, "show", "show FILE [--where QUERY] [--limit N] [--json]",
          "Lists the events of a trace or of a scenario's run.", &show},

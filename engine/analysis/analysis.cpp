@@ -38,9 +38,7 @@ Faults Harm::faults() const
 {
     Faults all = failure ? failure->faults : Faults{};
     for (const auto& share : shares) {
-        if (isSlow()
-            && (share.cause == delay
-                || share.time > std::max({Availability::leastPatience, usual, lost / 10}))) {
+        if (isSlow()) {
             addFaults(all, share.cause->faults);
         }
     }
@@ -106,17 +104,8 @@ void Analysis::begin(const Request& request)
 void Analysis::end(const Request& request)
 {
     const auto replacedBy = m_stale.end(request);
-    const auto usual = usualLatency();
-    const bool isCalm = m_conditions.isCalmSince(request.begun);
     const bool succeeded = request.outcome == Outcome::Succeeded;
-    // Only a fault that slows things down can hide in a latency that looks usual.
-    using Is = Condition::Kind;
-    const bool maySlow = !isCalm
-        && (m_conditions.hasHad(Is::SlowLink) || m_conditions.hasHad(Is::SlowDisk)
-            || m_conditions.hasHad(Is::OfCard) || m_conditions.hasHad(Is::Rule)
-            || request.latency() > 2 * usual);
-    if (!succeeded || replacedBy
-        || request.latency() > (maySlow ? usual + usual / 3 : slowAfter())) {
+    if (!succeeded || replacedBy || request.latency() > slowAfter()) {
         auto walker = walk();
         const auto path = pathOf(request, {}, walker);
         m_grounds.merge(walker.found);
@@ -149,13 +138,21 @@ void Analysis::end(const Request& request)
             m_harms.emplace(request.number, std::move(harm));
         }
     }
-    // Queues and ejections outlast their fault.
-    constexpr Duration aftermath = std::chrono::seconds(5);
-    const bool hasSettled = m_conditions.empty() || !m_usual.isFull()
-        || (m_conditions.isCalmSince(request.begun - aftermath)
-            && harmOf(request, {}).shares.empty());
-    if (succeeded && isCalm && hasSettled) {
-        m_usual.add(request.ended - request.triedAt);
+    if (succeeded) {
+        learnUsual(request);
+    }
+}
+
+/// The samples come from one stretch without faults, and then stay. So neither an overload nor the
+/// aftermath of a fault becomes usual.
+void Analysis::learnUsual(const Request& success)
+{
+    m_firstSuccess = m_firstSuccess.value_or(success.ended);
+    // Earlier requests may have waited for the cluster to start.
+    if (!m_usual.isFull() && success.wanted >= *m_firstSuccess
+        && m_conditions.isCalmSince(m_firstUsual.value_or(success.begun))) {
+        m_firstUsual = m_firstUsual.value_or(success.begun);
+        m_usual.add(success.ended - success.triedAt);
     }
 }
 

@@ -17,8 +17,7 @@ struct Harm
 
     [[nodiscard]] bool isSlow() const { return lost > Duration::zero(); }
 
-    /// The faults that are named for it: those of `delay` and `failure`, and of each further share
-    /// that would alone have made it slow.
+    /// The faults that it met on its path.
     [[nodiscard]] Faults faults() const;
 };
 
@@ -47,8 +46,8 @@ public:
     /// Whether the protocol says what its nodes wait for.
     [[nodiscard]] bool hasMarks() const { return !m_trace->about().card.pictures.waits.empty(); }
 
-    /// The median over the newest 25 requests that succeeded with no fault or aftermath, from their
-    /// last try. Zero: not known.
+    /// The median last try of the first successes without a fault; README.md has the definition.
+    /// Zero: not known.
     [[nodiscard]] Duration usualLatency() const { return m_usual.value(); }
 
     /// A request that takes longer than this is slow.
@@ -89,6 +88,7 @@ private:
                                                   const std::vector<Share>& running) const;
     void begin(const Request&);
     void end(const Request&);
+    void learnUsual(const Request& success);
 
     const trace::Trace* m_trace;
     trace::Capabilities m_source;
@@ -100,6 +100,8 @@ private:
     mutable MarkIndex m_marks; ///< read only when a path is needed
     Grounds m_grounds;
     RecentMedian<25> m_usual;
+    std::optional<Instant> m_firstSuccess;
+    std::optional<Instant> m_firstUsual; ///< when the first request of m_usual began
     Backlog m_backlog;
     mutable std::tuple<EventId, Instant, std::vector<Share>> m_runningNow; ///< for those in line
     // By the request's number.

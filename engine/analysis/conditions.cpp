@@ -1,5 +1,6 @@
 #include "engine/analysis/conditions.h"
 
+#include "engine/acts/planned_link.h"
 #include "engine/acts/stored_act.h"
 #include "engine/describe/described.h"
 #include "engine/faults/network.h"
@@ -26,6 +27,20 @@ std::optional<T> settingOf(const trace::Event& event)
     }
     auto setting = describe::fromValue<T>(event.payload->describe());
     return setting ? std::optional(std::move(*setting)) : std::nullopt;
+}
+
+std::optional<faults::LinkModel> linkModelOf(const trace::Event& event)
+{
+    const auto body = event.payload ? event.payload->describe() : describe::Value();
+    if (!body.exists() || body.find("bandwidth") == nullptr) {
+        return settingOf<faults::LinkModel>(event);
+    }
+    const auto narrow = settingOf<faults::NarrowLinkModel>(event);
+    const auto bandwidth = faults::parseBandwidth(narrow ? narrow->bandwidth : "");
+    return narrow && bandwidth
+        ? std::optional(faults::LinkModel{narrow->latency, narrow->loss, narrow->duplicate,
+                                          narrow->reorder, narrow->reorderBy, *bandwidth})
+        : std::nullopt;
 }
 
 std::vector<std::pair<NodeId, NodeId>> directionsOf(const trace::Event& event)
@@ -192,16 +207,28 @@ void Conditions::shareCuts(EventId fault)
     }
 }
 
+bool Conditions::restores(const trace::Event& event) const
+{
+    const auto model = linkModelOf(event);
+    return model
+        && model
+        == (event.node && m_network ? m_network : acts::plannedLinkOf(m_trace->about().scenario));
+}
+
 /// The event has all settings of the link. Only the act says which of them it has changed.
 void Conditions::seeLink(EventId id, const trace::Event& event)
 {
     const auto act = acts::actOf(m_trace->about(), (*m_trace)[faultOf(id)]);
     const auto links = directionsOf(event);
-    if (act.verb == acts::Verb::ResetLink || act.verb == acts::Verb::ResetNetwork
-        || act.verb == acts::Verb::Heal) {
+    const bool resets = act.verb == acts::Verb::ResetLink || act.verb == acts::Verb::ResetNetwork
+        || act.verb == acts::Verb::Heal;
+    if (!event.node) {
+        m_network = linkModelOf(event);
+    }
+    if (resets || restores(event)) {
         for (const auto& each : present()) {
             if (each.kind >= Wrong::LossyLink && each.kind <= Wrong::OddLink
-                && (!event.node
+                && ((resets && !event.node)
                     || std::ranges::count(links, std::pair(each.node, each.peer)) > 0)) {
                 end(event.at, each.kind, each.node, each.peer);
             }

@@ -2,6 +2,7 @@
 
 #include "engine/analysis/cause.h"
 #include "engine/faults/conditions.h"
+#include "engine/faults/link_model.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/symptom.h"
 
@@ -112,6 +113,9 @@ public:
     /// Whether a fault that slows messages does so whoever the peer of this node is.
     [[nodiscard]] bool hitsAllLinks(EventId fault, NodeId, Instant) const;
 
+    /// Whether a Link event gives the links their settings from before any fault.
+    [[nodiscard]] bool restores(const trace::Event&) const;
+
     /// The act that made this event, or else the event itself.
     [[nodiscard]] EventId faultOf(EventId) const;
 
@@ -148,6 +152,7 @@ private:
     std::map<EventId, std::size_t> m_lasting; ///< how many of each fault
     std::map<EventId, Instant> m_ends; ///< by fault
     Instant m_endedAt = Instant::min();
+    std::optional<faults::LinkModel> m_network; ///< the newest settings of all links
     EventId m_newestCut{};
     EventId m_replacement{}; ///< the act that has just replaced a disk
     unsigned m_kinds = 0;

@@ -93,13 +93,14 @@ void addWaits(WaitsFor& graph, const trace::About& about, const Value::List& loc
     }
 }
 
-std::vector<std::string> keysLockedBy(std::uint64_t owner, const Value& locks,
+std::vector<std::string> keysLockedBy(const std::set<std::uint64_t>& owners, const Value& locks,
                                       const trace::About& about)
 {
     std::set<std::string> keys;
     for (const auto& lock : picture::elementsOf(locks.exists() ? &locks : nullptr)) {
         const auto* key = lock.findFacet(describe::Facet::Key);
-        if (key != nullptr && picture::entryEpoch(lock) == owner) {
+        if (key != nullptr && owners.contains(picture::entryEpoch(lock))
+            && !Scope(about, &lock).holds("waits")) {
             keys.insert(picture::shownText(*key, about, {}));
         }
     }
@@ -305,7 +306,6 @@ std::optional<Episode> RowTracker::see(EventId id, const trace::Event& event,
         }
         if (is == "fault" || is == "mishap" || is == "recovery") {
             const auto fault = m_cluster->facts().conditions().faultOf(id);
-            setJoint(*episode, {});
             episode->kind = is == "recovery" ? Kind::Recovery : Kind::Fault;
             episode->act = fault != id ? fault : EventId{};
             m_changed(std::move(*episode));
@@ -425,12 +425,6 @@ void RowTracker::end(const Key& key, EventId id, Instant at)
         episode.open = false;
         episode.to = at;
         episode.evidence.push_back(id);
-        const auto& facts = m_cluster->facts();
-        if (const auto last = facts.hasMarks() && episode.follows && !episode.keys.empty()
-                ? facts.why(std::get<1>(key), running.mapped().subject, EventId(id.value - 1), at)
-                : nullptr) {
-            analysis::addFaults(episode.faults, last->faults); // they have kept its locks
-        }
         if (!meaningOf(*m_rows[std::get<0>(key)].card, "band").empty()) {
             m_findings->addSpell(episode);
         }
@@ -482,13 +476,41 @@ void RowTracker::tick(Instant now, Duration patience)
     }
 }
 
+/// A role shows one owner of locks. A row of the same name with `each` finds all that are like it.
+void RowTracker::sampleLocks(const Key& key, Running& running, EventId id,
+                             const trace::MemberFields& fields) const
+{
+    const auto& about = m_cluster->about();
+    const auto& card = *m_rows[std::get<0>(key)].card;
+    const auto node = std::get<1>(key);
+    std::set<std::uint64_t> owners;
+    bool listsOwners = false;
+    for (const auto& row : about.card.pictures.episodes) {
+        if (row.name != card.name || meaningOf(row, "each").empty()) {
+            continue;
+        }
+        listsOwners = true;
+        const auto map = fields.field(node, meaningOf(row, "each"));
+        const auto& pairs = picture::elementsOf(map.exists() ? &map : nullptr);
+        for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
+            if (Scope(about, &pairs[i + 1], node).holds(meaningOf(row, "state"))) {
+                owners.insert(picture::numberIn(&pairs[i]).value_or(0));
+            }
+        }
+    }
+    auto keys = keysLockedBy(listsOwners ? owners : std::set{running.subject.number},
+                             fields.field(node, meaningOf(card, "locks")), about);
+    if (keys.size() > running.episode.keys.size()) {
+        running.episode.keys = std::move(keys);
+        running.episode.sample = listsOwners ? id : EventId{};
+    }
+}
+
 void RowTracker::sample(EventId id, Instant at, const trace::MemberFields& fields)
 {
     for (auto& [key, running] : m_running) {
-        const auto path = meaningOf(*m_rows[std::get<0>(key)].card, "locks");
-        if (running.isTold && !path.empty() && running.episode.keys.empty()) {
-            running.episode.keys = keysLockedBy(
-                running.subject.number, fields.field(std::get<1>(key), path), m_cluster->about());
+        if (running.isTold && !meaningOf(*m_rows[std::get<0>(key)].card, "locks").empty()) {
+            sampleLocks(key, running, id, fields);
         }
     }
     for (std::size_t i = 0; i < m_rows.size(); ++i) {

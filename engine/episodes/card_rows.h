@@ -80,6 +80,7 @@ private:
     void explain(Running&, NodeId, Instant now) const;
     [[nodiscard]] bool isDeadlocked(const Row&, EventId, const trace::Event&,
                                     const trace::StateSource*);
+    void sampleLocks(const Key&, Running&, EventId, const trace::MemberFields&) const;
     void sampleRow(std::size_t row, NodeId, EventId, Instant, const trace::MemberFields&);
     void end(const Key&, EventId, Instant);
 

@@ -2,10 +2,7 @@
 
 #include "engine/acts/stored_act.h"
 #include "engine/episodes/card_rows.h"
-#include "engine/episodes/faults.h"
-#include "engine/episodes/sharing.h"
 #include "engine/episodes/symptoms.h"
-#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 #include <charconv>
@@ -17,31 +14,6 @@ using namespace std::chrono_literals;
 
 constexpr std::size_t mostEpisodes = 40;
 constexpr std::size_t changesSearched = 64;
-
-/// A fault is said to have changed nothing only after it was observed for this long.
-constexpr Duration leastObservation = 400ms;
-
-/// Whether any of some stretches of time touches another one.
-class Stretches
-{
-public:
-    /// In the order of their beginnings.
-    void add(const Episode& episode)
-    {
-        m_all.emplace_back(episode.from,
-                           m_all.empty() ? episode.to : std::max(m_all.back().second, episode.to));
-    }
-
-    [[nodiscard]] bool touch(Instant from, Instant to) const
-    {
-        const auto after =
-            std::ranges::upper_bound(m_all, to, {}, [](auto each) { return each.first; });
-        return after != m_all.begin() && std::prev(after)->second >= from;
-    }
-
-private:
-    std::vector<std::pair<Instant, Instant>> m_all; ///< with the latest end so far
-};
 
 bool isEarlier(const Episode& one, const Episode& other)
 {
@@ -96,26 +68,37 @@ void explainLosses(std::vector<Episode>& findings, const trace::Trace& trace)
     }
 }
 
+/// Adds an effect to a list, or folds it into its like.
+void addEffect(std::vector<Episode>& effects, Episode effect)
+{
+    // Nodes that have caught up are not told together with those that have not.
+    const auto same = std::ranges::find_if(effects, [&](const Episode& each) {
+        return isRepeatOf(each, effect) && (each.kind != Kind::CatchUp || each.open == effect.open)
+            && (!isCost(effect) || each.parts == effect.parts);
+    });
+    if (same != effects.end()) {
+        fold(*same, effect);
+    } else {
+        effects.push_back(std::move(effect));
+    }
+}
+
 class Composer
 {
 public:
-    Composer(std::vector<Episode> findings, const Cluster& cluster, const ServiceTracker& service,
-             Instant now)
+    Composer(std::vector<Episode> findings, const Cluster& cluster)
         : m_cluster(cluster)
-        , m_service(service)
-        , m_now(now)
     {
-        explainLosses(findings, cluster.trace());
-        addRequests(findings, cluster.trace());
-        std::ranges::stable_sort(findings, isEarlier);
-        alignWithOutages(findings, cluster);
         for (auto& each : findings) {
             const bool isParent =
                 isChange(each) && !each.is(Type::Earlier) && !each.logged && !each.follows;
-            for (const auto part : isParent ? each.parts : analysis::Faults{}) {
-                m_places.emplace(part, m_changes.size());
-            }
             (isParent ? m_changes : m_others).push_back(std::move(each));
+        }
+        foldSimultaneous();
+        for (std::size_t i = 0; i < m_changes.size(); ++i) {
+            for (const auto part : m_changes[i].parts) {
+                m_places.emplace(part, i);
+            }
         }
     }
 
@@ -123,32 +106,28 @@ public:
     {
         std::vector<Episode> list;
         for (auto& each : m_others) {
-            note(each);
-            doubtAfterReturn(each);
-            if (auto* parent = parentOf(each)) {
-                shareOut(each, *parent, m_changes, m_places);
-                adopt(*parent, std::move(each));
-            } else {
-                list.push_back(std::move(each));
+            if (each.is(Type::CatchUp)) {
+                m_catchUps[each.nodes.front()] = {each.to, each.follows};
             }
-        }
-        for (std::size_t i = 0; i < m_changes.size(); ++i) {
-            if (m_changes[i].kind == Kind::Fault) {
-                judge(i);
+            m_hasFailures = m_hasFailures || (each.cost.failed > 0 && each.follows);
+            doubtAfterReturn(each);
+            if (auto* parent = parentOf(each); parent == nullptr) {
+                list.push_back(std::move(each));
+            } else if (isCost(each)) {
+                addToFaults(std::move(each), *parent);
+            } else {
+                addEffect(parent->consequences, std::move(each));
             }
         }
         if (m_cluster.seesSilenceLate()) {
             std::erase_if(list, isHiccup);
         }
         nestCosts(list);
-        foldSimultaneous();
         std::ranges::move(m_changes, std::back_inserter(list));
         std::ranges::stable_sort(list, isEarlier);
         list = folded(std::move(list));
         dropTrifles(list);
         shorten(list);
-        noteStrayCosts(list);
-        std::ranges::for_each(list, [this](Episode& each) { sumUpParts(each); });
         return list;
     }
 
@@ -181,182 +160,6 @@ private:
                 episode.reasons.clear();
             }
         }
-    }
-
-    /// Keeps what speaks against a calm, wherever it is told.
-    void note(const Episode& episode)
-    {
-        if (isCost(episode) || episode.kind == Kind::BrokenCheck) {
-            m_costs.add(episode);
-            if (episode.faults.empty()) {
-                m_unexplained.add(episode);
-            }
-            if (episode.is(Type::Outage, Type::Hanging)
-                && episode.to - episode.from > leastObservation) {
-                m_outages.add(episode);
-            }
-            m_named.insert(episode.faults.begin(), episode.faults.end());
-        } else if (episode.is(Type::Elected, Type::Failover)) {
-            m_elections.add(episode);
-        } else if (episode.is(Type::CatchUp)) {
-            m_catchUps[episode.nodes.front()] = {episode.to, episode.follows};
-        }
-        if (episode.is(Type::Outage) && m_relief != nullptr
-            && episode.to - episode.from > leastObservation
-            && episode.from < m_relief->from + m_relief->servedAfter.value_or(0s)
-                    + (episode.follows < m_relief->id() ? 500ms : 100ms)) {
-            m_relief->servedAfter.reset(); // a few answers are no service
-        }
-        m_hasFailures = m_hasFailures || (episode.cost.failed > 0 && episode.follows);
-        if (episode.is(Type::Outage) && episode.evidence.size() > 1) {
-            noteRelief(episode);
-        }
-    }
-
-    /// The outage has ended with a success. Finds the last recovery from one of its faults.
-    void noteRelief(const Episode& outage)
-    {
-        for (auto i = changesUntil(outage.to - 1ns);
-             i > 0 && m_changes[i - 1].from > outage.from + 100ms; --i) {
-            auto& change = m_changes[i - 1];
-            if (change.kind == Kind::Recovery
-                && std::ranges::find_first_of(change.faults, outage.faults)
-                    != change.faults.end()) {
-                change.servedAfter = outage.to - change.from;
-                m_relief = &change;
-                return;
-            }
-        }
-    }
-
-    /// The delay of a fault, and of those of its type that began with it.
-    [[nodiscard]] Duration delayAround(const Episode& fault) const
-    {
-        Duration delay{};
-        const auto first = changesUntil(fault.from - 100ms);
-        for (auto i = first;
-             i < std::min(changesUntil(fault.from + 100ms), first + changesSearched); ++i) {
-            delay += isRepeatOf(m_changes[i], fault) ? m_service.delayOf(m_changes[i])
-                                                     : Duration::zero();
-        }
-        return delay;
-    }
-
-    /// Whether another fault has just taken the work from its nodes. Then a calm says little.
-    [[nodiscard]] bool isMasked(std::size_t place) const
-    {
-        const auto& fault = m_changes[place];
-        const auto displaces = [&](const Episode& each) {
-            return each.is(Type::Elected, Type::Failover)
-                ? fault.nodes.empty() || std::ranges::count(fault.nodes, each.former) > 0
-                : each.kind == Kind::OfProtocol && each.cost.failed == 0 && each.from <= fault.to;
-        };
-        const auto earlier =
-            std::span(m_changes).first(place).last(std::min(place, changesSearched));
-        return std::ranges::any_of(earlier, [&](const Episode& other) {
-            return other.to + 1s >= fault.from
-                && std::ranges::any_of(other.consequences, displaces);
-        });
-    }
-
-    /// Says what is known of the whole time in which a fault acts. One of a single moment is
-    /// followed until the next change.
-    void judge(std::size_t place)
-    {
-        auto& fault = m_changes[place];
-        const auto next = changesUntil(fault.from);
-        const auto end = fault.to > fault.from ? fault.to
-            : next < m_changes.size()          ? m_changes[next].from
-                                               : m_now;
-        const auto period = m_service.period(fault.from, end);
-        const auto count = static_cast<std::int64_t>(period.answered);
-        const auto usual = count >= 3 ? m_service.usualBefore(fault, end) : Duration::zero();
-        const auto excess = period.total - usual * count;
-        const auto notable = std::max<Duration>(2ms, usual / (count >= 20 ? 3 : 1)) * count;
-        const bool isSlower = usual > Duration::zero() && excess >= notable;
-        const auto delay = m_service.delayOf(fault);
-        const bool hasStopped =
-            std::ranges::count(fault.consequences, Type::DiskFull, &Episode::type) > 0;
-        if (isSlower && isDisturbance(fault) && !hasStopped && !hasJointCosts(fault)
-            && delay >= excess / 8 && delayAround(fault) >= excess / 3 * 2) {
-            auto slower = episodeAt(Kind::Outage, Type::Slower, fault.event, fault.from, end);
-            slower.open = fault.open;
-            slower.follows = fault.id();
-            slower.faults = {fault.id()};
-            slower.cost = {.latency = period.total / count, .usualLatency = usual};
-            adopt(fault, std::move(slower));
-        } else if (const auto slow = static_cast<std::int64_t>(fault.cost.slow);
-                   isDisturbance(fault) && slow > 0 && failuresIn(fault.cost) == 0
-                   && fault.sharedWith.empty() && delay > 2 * slow * fault.cost.latency) {
-            // Most requests that it delayed stayed just below the limit of slow ones.
-            fault.values.emplace_back("lostTime", trace::roundedText(delay, {}));
-        }
-        if (std::ranges::any_of(fault.consequences, isCost)) {
-            return;
-        }
-        const auto& source = m_cluster.source();
-        if (m_named.contains(fault.id())) {
-            fault.calm = Calm::Shared;
-        } else if (end - fault.from < leastObservation * (source.seesEachState ? 1 : 10)
-                   || !source.seesTimes || fault.is(Type::Request, Type::Condition)
-                   || isMasked(place)) {
-            fault.calm = Calm::Unknown;
-        } else if (isSlower || m_unexplained.touch(end, end + 1s)
-                   || (delay > 20ms && delay > period.total / 4)
-                   || m_costs.touch(fault.from, end + analysis::Availability::leastPatience)) {
-            // While clients hang, they send nothing that it could hit.
-            const bool isIdle = fault.is(Type::Cut, Type::Partition) && source.seesStart
-                && source.seesCauses && m_cluster.facts().mishaps().hitsOf(fault.id()) == 0
-                && !m_outages.touch(fault.from, end);
-            fault.calm = isIdle && fault.healed.empty() ? Calm::NoMessage : Calm::Unknown;
-        } else if (count > 0) {
-            // Real nodes show no client that waits for a node that is down or paused.
-            const bool hidesClients =
-                !source.seesStart && !isDisturbance(fault) && !fault.is(Type::Cut, Type::Partition);
-            // A workload's answers may be as fast as before, but stale.
-            const bool isAsBefore =
-                !hidesClients && !source.hasWorkload && usual > Duration::zero();
-            fault.calm = hidesClients && m_elections.touch(fault.from, end) ? Calm::Unknown
-                : isAsBefore                                                ? Calm::Unnoticed
-                                                                            : Calm::Served;
-        } else if (fault.consequences.empty() && !m_elections.touch(fault.from, end)) {
-            fault.calm = calmWithoutAnswers(fault, period.wanted);
-        }
-        if (fault.calm == Calm::Unknown && source.seesStart && m_cluster.facts().hasMarks()
-            && !fault.is(Type::Request) && m_now - fault.from >= leastObservation
-            && (period.wanted > 0 || m_costs.touch(fault.from, end))) {
-            fault.calm = Calm::Untraced;
-        }
-        if ((fault.calm == Calm::Untraced || (fault.calm == Calm::Unknown && !fault.open))
-            && delay >= 1ms && !m_costs.touch(fault.from, end) && source.seesStart) {
-            fault.values.emplace_back("lostTime", trace::roundedText(delay, {}));
-        }
-    }
-
-    /// A fault to which nothing was traced may have caused the costs that stand alone.
-    static void noteStrayCosts(std::vector<Episode>& list)
-    {
-        for (auto& fault : list) {
-            const auto isStray = [&](const Episode& each) {
-                return (isCost(each) || each.kind == Kind::BrokenCheck) && each.to >= fault.from
-                    && each.from <= fault.to + 1s;
-            };
-            if (fault.calm == Calm::Untraced && std::ranges::any_of(list, isStray)) {
-                fault.values.emplace_back("costs", "stray");
-            }
-        }
-    }
-
-    [[nodiscard]] Calm calmWithoutAnswers(const Episode& fault, std::uint64_t wanted) const
-    {
-        const auto& source = m_cluster.source();
-        if (source.seesRequests) {
-            return wanted == 0 && !source.readsLines && !fault.is(Type::Silence) ? Calm::NoRequests
-                                                                                 : Calm::Unknown;
-        }
-        const bool isSpared =
-            !m_cluster.hasShards && std::ranges::count(fault.nodes, m_cluster.leader) == 0;
-        return m_cluster.leader && isSpared ? Calm::SameLeader : Calm::Unknown;
     }
 
     /// A leader can be replaced before its silence is noticed. A real node's evidence begins with
@@ -452,19 +255,32 @@ private:
                 continue;
             }
             auto& first = result.back();
-            for (auto& consequence : each.consequences) {
-                adopt(first, std::move(consequence));
-            }
-            if (first.sharedWith.empty()) { // otherwise both may have the same requests
-                first.sharedWith = std::move(each.sharedWith);
-            }
-            each.cost = {};
             fold(first, each);
+            analysis::addFaults(first.parts, each.parts);
             first.act = first.kind == Kind::Fault ? EventId{} : first.act;
-            first.calm = first.calm == each.calm ? each.calm : Calm::Unknown;
-            first.servedAfter = each.servedAfter ? each.servedAfter : first.servedAfter;
         }
         m_changes = std::move(result);
+    }
+
+    /// A cost counts for each fault that its requests met. It is the consequence of only one.
+    void addToFaults(Episode cost, Episode& parent)
+    {
+        std::vector met{&parent};
+        for (const auto id : cost.faults) {
+            const auto found = m_places.find(id);
+            if (found != m_places.end()
+                && std::ranges::count(met, &m_changes[found->second]) == 0) {
+                met.push_back(&m_changes[found->second]);
+            }
+        }
+        cost.parts = met.size() > 1 ? cost.faults : analysis::Faults{};
+        for (auto* fault : met) {
+            addRequestsOf(*fault, cost);
+            if (met.size() > 1) {
+                addEffect(fault->shared, cost);
+            }
+        }
+        addEffect(parent.consequences, std::move(cost));
     }
 
     static void adopt(Episode& parent, Episode child)
@@ -506,58 +322,6 @@ private:
             }
         }
         std::erase_if(list, [](const Episode& each) { return each.count == 0; });
-    }
-
-    /// Of the clients that a fault has hit, while it lasted.
-    [[nodiscard]] Duration longestOutageOf(const Episode& fault) const
-    {
-        Duration longest{};
-        if (fault.clients.empty()) {
-            return longest;
-        }
-        const auto isHit = [&](const analysis::Request& request) {
-            return request.wanted < fault.to + 10s && request.wanted > fault.from - 1s
-                && std::ranges::binary_search(fault.clients, request.id.client);
-        };
-        for (const auto& outage : m_cluster.facts().requests().outages(m_now, isHit)) {
-            longest = outage.to > fault.from && outage.from < fault.to
-                ? std::max(longest, outage.to - outage.from)
-                : longest;
-        }
-        return longest;
-    }
-
-    /// Which clients and keys its costs have hit. All clients are not worth a word.
-    void sumUpParts(Episode& episode) const
-    {
-        Episode all;
-        auto hangsSince = m_now;
-        for (auto& each : episode.sharedWith) {
-            each.keys.clear(); // they are those of the main cause
-            fold(all, each);
-            each.clients.clear();
-        }
-        for (auto& each : episode.consequences) {
-            if (isCost(each) && !each.is(Type::Slower)) {
-                fold(all, each);
-            }
-            hangsSince = each.is(Type::Hanging) ? each.from : hangsSince;
-            each.clients.clear();
-        }
-        // Which clients of a large pool happened to take the requests is chance.
-        const bool isPool = m_service.hasOpenLoad() && m_cluster.about().clients.size() > 8;
-        const bool isFew = !isPool && all.clients.size() < m_service.clients()
-            && all.cost.unserved == Duration::zero()
-            && (all.cost.latency >= 1s || all.cost.unanswered > 0 || m_now - hangsSince >= 1s);
-        episode.clients.clear();
-        if (episode.kind == Kind::Fault && !episode.is(Type::Earlier)) {
-            episode.clients = isFew ? all.clients : std::vector<NodeId>();
-            episode.ofClients = episode.clients.empty() ? 0 : m_service.clients();
-            episode.unservedClients = longestOutageOf(episode);
-            episode.keys = all.keys;
-            episode.ofKeys = all.keys.empty() ? 0 : m_service.keys();
-            episode.isBound = all.isBound;
-        }
     }
 
     /// Folds repeats between which no fault or recovery lies.
@@ -632,28 +396,26 @@ private:
     }
 
     const Cluster& m_cluster;
-    const ServiceTracker& m_service;
-    Instant m_now;
     std::vector<Episode> m_changes;
     std::vector<Episode> m_others;
     std::map<EventId, std::size_t> m_places; ///< in m_changes
-    std::set<EventId> m_named; ///< the causes of costs
     std::map<NodeId, std::pair<Instant, EventId>>
         m_catchUps; ///< the newest: its end and its recovery
-    Episode* m_relief = nullptr; ///< the newest recovery that has ended an outage
     bool m_hasFailures = false; ///< under a fault; then all are told, so that they add up
-    Stretches m_costs;
-    Stretches m_unexplained; ///< any fault shortly before may have caused these
-    Stretches m_outages;
-    Stretches m_elections;
 };
 
 } // namespace
 
-std::vector<Episode> composed(std::vector<Episode> findings, const Cluster& cluster,
-                              const ServiceTracker& service, Instant now)
+void completeFindings(std::vector<Episode>& findings, const trace::Trace& trace)
 {
-    return Composer(std::move(findings), cluster, service, now).compose();
+    explainLosses(findings, trace);
+    addRequests(findings, trace);
+    std::ranges::stable_sort(findings, isEarlier);
+}
+
+std::vector<Episode> composed(std::vector<Episode> findings, const Cluster& cluster)
+{
+    return Composer(std::move(findings), cluster).compose();
 }
 
 void shorten(std::vector<Episode>& list)

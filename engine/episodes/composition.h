@@ -1,13 +1,15 @@
 #pragma once
 
-#include "engine/episodes/service.h"
+#include "engine/episodes/cluster.h"
 
 namespace lightcone::episodes {
 
-/// Nests the findings under the faults and recoveries that their evidence leads to, says which
-/// faults changed nothing, and folds repeats.
-std::vector<Episode> composed(std::vector<Episode> findings, const Cluster&, const ServiceTracker&,
-                              Instant now);
+/// Adds what only all findings together show, and orders them by time.
+void completeFindings(std::vector<Episode>&, const trace::Trace&);
+
+/// Nests the findings under the faults and recoveries that their evidence leads to, and folds
+/// repeats.
+std::vector<Episode> composed(std::vector<Episode> findings, const Cluster&);
 
 /// Replaces the oldest episodes of a long list by one digest.
 void shorten(std::vector<Episode>&);

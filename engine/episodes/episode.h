@@ -74,7 +74,6 @@ enum class Type : std::uint8_t {
     Unanswered,
     Hanging,
     Slow,
-    Slower,
     Overload,
     Backlog,
     Stale,
@@ -145,22 +144,10 @@ struct Cost
     std::uint64_t failed = 0; ///< requests that were answered with a failure
     std::uint64_t slow = 0; ///< requests that succeeded late
     std::uint64_t stale = 0; ///< reads
-    Duration latency{}; ///< the longest of late answers; the mean, if all have become slower
+    Duration latency{}; ///< the longest of late answers
     Duration usualLatency{}; ///< before them; zero if it is not known
 
     friend bool operator==(const Cost&, const Cost&) = default;
-};
-
-/// What is known of the whole time in which a fault acted, if no cost is told under it.
-enum class Calm : std::uint8_t {
-    Unknown, ///< something changed, or it was not observed for long enough
-    NoRequests, ///< nothing followed, but no client asked
-    Served, ///< clients were served; their latency before is not known
-    Unnoticed, ///< clients were served as fast as before
-    SameLeader, ///< the source sees no clients, and the leader stayed
-    NoMessage, ///< a fault of links has hit no message, while other faults had costs
-    Shared, ///< it is a cause of a cost that is told under another fault
-    Untraced, ///< no evidence leads to it, but other faults or costs may hide its own
 };
 
 struct Episode
@@ -171,7 +158,6 @@ struct Episode
     Instant to{};
     bool open = false; ///< it has not ended; a fault ends when it is mended
     bool dropped = false; ///< the trace no longer has its events, and `event` is only its identity
-    Calm calm = Calm::Unknown;
     std::uint64_t count = 1; ///< of folded repeats
     std::vector<NodeId> nodes{};
     EventId event{}; ///< where it begins; with kind and name, its identity while the run grows
@@ -179,11 +165,8 @@ struct Episode
     std::vector<EventId> evidence{}; ///< the few events that show it, in order
     std::vector<Episode> consequences{}; ///< told under its title, and not again in the list
 
-    /// Of a joint effect: its other faults, without their effects. Of a fault: its joint costs that
-    /// count under another one; and with Calm::Shared, the `count` of requests that it only
-    /// delayed.
-    std::vector<Episode> sharedWith{};
-
+    std::vector<Episode> shared{}; ///< of a fault: the costs that met it and another fault too
+    std::vector<Episode> first{}; ///< of a card's row with repeats: the first one alone
     std::string label{}; ///< of Type::Labelled: "inDoubt"
     acts::Verb verb{}; ///< of `act`
     analysis::Faults parts{}; ///< of a fault: all ids by which the analysis knows it; of a
@@ -191,10 +174,9 @@ struct Episode
     Trigger trigger{};
     std::vector<Reason> reasons{}; ///< the largest first
     analysis::Faults faults{}; ///< all that its evidence leads to; of a change, those that it ends
-    Cost cost{}; ///< with that of its consequences
+    Cost cost{}; ///< with that of its consequences; of a fault, that of the requests that met it
     EventId
         follows{}; ///< id() of the fault or recovery under which it is told; none: it stands alone
-    std::optional<Duration> servedAfter{}; ///< a recovery after which an outage ended
 
     NodeId former{}; ///< the leader before an election
     std::uint64_t epoch = 0; ///< that an election began; 0 if it is not known
@@ -203,11 +185,9 @@ struct Episode
     std::string text{}; ///< quoted: a fault's settings, a check's explanation, a line of a log
     std::vector<std::pair<std::string, std::string>> values{}; ///< for the words of a card's row
 
-    std::vector<NodeId> clients{}; ///< whose requests it has held up, if that is only a part
-    Duration unservedClients{}; ///< the longest outage of these clients
-    std::uint64_t ofClients = 0; ///< how many have asked at all
-    std::vector<std::string> keys{}; ///< of those requests, where nodes own keys; in order
-    std::uint64_t ofKeys = 0; ///< how many were asked for at all; 0: not known
+    std::vector<NodeId> clients{}; ///< whose requests it has held up
+    std::vector<std::string> keys{}; ///< of those requests, or that were locked; in order
+    EventId sample{}; ///< the event after which states showed `amount` or `keys`
     std::map<NodeId, Duration> spent{}; ///< by its requests, if spans tell it; no node: travel
     std::vector<std::pair<NodeId, NodeId>> healed{}; ///< the cut links that a partition heals
 
@@ -276,6 +256,12 @@ struct Story
     std::vector<Episode> episodes{}; ///< by time; short also for a run of hours
     std::vector<Outage> outages{}; ///< by time; for the timeline's strip of answers
     Present present{};
+
+    /// What `episodes` are made of: by time, and neither nested nor shortened.
+    std::vector<Episode> findings{};
+    /// Where nodes own keys: for how many each has answered. Empty if they are too many to count.
+    std::map<NodeId, std::uint64_t> keysAnswered{};
+    std::uint64_t keysAsked = 0;
 
     // For the overview.
     std::vector<Episode> spells{}; ///< the newest states of single nodes, not folded

@@ -247,7 +247,7 @@ void FaultTracker::seeCondition(EventId id, const trace::Event& event)
     if (event.kind == trace::Kind::Link) {
         type = event.node ? Type::Link : Type::Network;
         mends = act.verb == acts::Verb::ResetLink || act.verb == acts::Verb::ResetNetwork
-            || act.verb == acts::Verb::Heal;
+            || act.verb == acts::Verb::Heal || m_conditions->restores(event);
         text = act.settings.empty() ? text : act.settings;
     } else if (event.kind != trace::Kind::Rule) {
         type = event.kind == trace::Kind::Clock ? Type::Clock : Type::Disk;

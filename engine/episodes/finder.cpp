@@ -29,7 +29,8 @@ void forAll(std::vector<Episode>& episodes, const std::function<void(Episode&)>&
     for (auto& each : episodes) {
         change(each);
         forAll(each.consequences, change);
-        forAll(each.sharedWith, change);
+        forAll(each.shared, change);
+        forAll(each.first, change);
     }
 }
 
@@ -97,18 +98,24 @@ public:
             explainByLateFaults(findings, now);
         }
         auto stuck = stuckIn(findings, m_trace->about());
-        Story story{size, now, composed(std::move(findings), m_cluster, m_service, now),
-                    m_analysis.requests().outages(now)};
-        forAll(story.episodes, [this, grain = grain()](Episode& each) {
+        completeFindings(findings, *m_trace);
+        forAll(findings, [this, grain = grain()](Episode& each) {
             nameActor(each);
             each.grain = each.logged && each.count == 1 ? each.grain : grain;
         });
+        Story story{size, now, composed(findings, m_cluster), m_analysis.requests().outages(now)};
+        story.findings = std::move(findings);
+        for (auto& each : story.episodes) {
+            each.grain = each.logged && each.count == 1 ? each.grain : grain();
+        }
         if (!m_inherited.empty()) {
             // This trace's first events only repeat the condition in which the run was.
-            std::erase_if(story.episodes, [&](const Episode& each) {
+            const auto repeatsPast = [&](const Episode& each) {
                 return each.kind == Kind::Start
                     || ((isChange(each) || each.is(Type::Condition)) && each.from == m_begin);
-            });
+            };
+            std::erase_if(story.episodes, repeatsPast);
+            std::erase_if(story.findings, repeatsPast);
             story.episodes.insert(story.episodes.begin(), m_inherited.begin(), m_inherited.end());
         }
         shorten(story.episodes);
@@ -165,6 +172,8 @@ public:
             each.parts.clear();
         });
     }
+
+    [[nodiscard]] const analysis::Analysis& facts() const { return m_analysis; }
 
     std::shared_ptr<const trace::StateSource> states;
     EventId size{};
@@ -404,6 +413,11 @@ void Finder::grow(EventId last)
 EventId Finder::size() const
 {
     return m_trackers->size;
+}
+
+const analysis::Analysis& Finder::facts() const
+{
+    return m_trackers->facts();
 }
 
 Story Finder::story(Instant now) const

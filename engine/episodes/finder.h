@@ -6,6 +6,10 @@
 
 #include <memory>
 
+namespace lightcone::analysis {
+class Analysis;
+}
+
 namespace lightcone::episodes {
 
 struct RequestPick;
@@ -33,6 +37,9 @@ public:
     /// Callers pass a bounded number of new events if they must stay responsive.
     void grow(EventId last);
     [[nodiscard]] EventId size() const;
+
+    /// Of the events that were read.
+    [[nodiscard]] const analysis::Analysis& facts() const;
 
     /// `now` may be later than the newest event.
     [[nodiscard]] Story story(Instant now) const;

@@ -44,14 +44,6 @@ void blame(Episode& episode, const analysis::CausePtr& cause, Duration weight)
         analysis::addFaults(episode.faults, cause->faults);
         const auto& faults = episode.reasons.front().cause.faults;
         episode.follows = faults.empty() ? EventId{} : faults.back();
-        setJoint(episode, faults);
-    }
-}
-
-void setJoint(Episode& episode, const analysis::Faults& faults)
-{
-    if (mayBeJoint(episode)) {
-        episode.parts = faults.size() > 1 ? faults : analysis::Faults{};
     }
 }
 
@@ -85,10 +77,26 @@ void addCost(Cost& into, const Cost& cost)
     }
 }
 
+void addRequestsOf(Episode& into, const Episode& other)
+{
+    constexpr std::size_t mostKeys = 100;
+    addCost(into.cost, other.cost);
+    for (const auto client : other.clients) {
+        addNode(into.clients, client);
+    }
+    for (const auto& key : other.keys) {
+        const auto place = std::ranges::lower_bound(into.keys, key);
+        if (place == into.keys.end() || *place != key) {
+            into.keys.insert(place, key);
+        }
+    }
+    into.isBound = into.isBound || into.keys.size() > mostKeys;
+    into.keys.resize(std::min(into.keys.size(), mostKeys));
+}
+
 void fold(Episode& into, const Episode& repeat)
 {
     constexpr std::size_t mostEvidence = 8;
-    constexpr std::size_t mostKeys = 100;
     into.isBound = into.isBound
         || (into.is(Type::Unwon)
             && std::chrono::abs(into.to - repeat.to) > std::chrono::milliseconds(300));
@@ -109,26 +117,15 @@ void fold(Episode& into, const Episode& repeat)
     for (const auto& reason : repeat.reasons) {
         addReason(into, reason.cause, reason.weight);
     }
-    for (const auto client : repeat.clients) {
-        addNode(into.clients, client);
-    }
     for (const auto& [node, time] : repeat.spent) {
         into.spent[node] += time;
     }
-    for (const auto& key : repeat.keys) {
-        const auto place = std::ranges::lower_bound(into.keys, key);
-        if (place == into.keys.end() || *place != key) {
-            into.keys.insert(place, key);
-        }
-    }
-    into.isBound = into.isBound || into.keys.size() > mostKeys;
-    into.keys.resize(std::min(into.keys.size(), mostKeys));
     if (into.type == Type::Outage
         && (into.trigger.kind != repeat.trigger.kind || into.trigger.node != repeat.trigger.node)) {
         into.trigger = {};
     }
     into.amount = isLevel ? std::max(into.amount, repeat.amount) : into.amount + repeat.amount;
-    addCost(into.cost, repeat.cost);
+    addRequestsOf(into, repeat);
     for (const auto node : repeat.nodes) {
         addNode(into.nodes, node);
     }
@@ -168,8 +165,8 @@ void addToDigest(Episode& digest, const Episode& episode)
     part.cost = ownCostOf(episode);
     part.reasons.clear();
     part.faults.clear();
-    part.sharedWith.clear();
-    setJoint(part, {});
+    part.shared.clear();
+    part.first.clear();
     part.clients.clear();
     part.keys.clear();
     part.trigger = {};
@@ -183,22 +180,6 @@ void addToDigest(Episode& digest, const Episode& episode)
     } else {
         digest.consequences.push_back(std::move(part));
     }
-}
-
-bool isPatchy(const Episode& outages, const Episode& fault)
-{
-    using namespace std::chrono_literals;
-    if (!outages.is(Type::Outage) || fault.is(Type::Earlier) || outages.count == 0
-        || !outages.sharedWith.empty()) {
-        return false;
-    }
-    const auto failuresEach = failuresIn(fault.cost) / outages.count;
-    const auto mean = outages.cost.unserved / static_cast<std::int64_t>(outages.count);
-    if (outages.count >= 8 && mean < 1s && failuresEach > 0) { // few clients, which ask in turn
-        return true;
-    }
-    return mean < (outages.count > 1 ? 500ms : 150ms)
-        && failuresEach >= (outages.count > 2 ? 2U : 20U);
 }
 
 void Findings::addSpell(const Episode& episode)
@@ -231,11 +212,14 @@ void Findings::add(Episode episode)
 void Findings::addRepeat(Episode episode)
 {
     const std::tuple key(episode.type, episode.label, episode.follows,
-                         mayBeJoint(episode) ? episode.parts : analysis::Faults{},
+
                          isCost(episode) ? episode.faults : analysis::Faults{});
     if (const auto known = m_repeats.find(key); known != m_repeats.end()) {
         auto& previous = m_all[known->second];
         if (episode.from - previous.to <= repeatGap) {
+            if (previous.kind == Kind::OfProtocol && previous.count == 1) {
+                previous.first = {previous};
+            }
             fold(previous, episode);
             return;
         }

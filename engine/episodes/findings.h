@@ -19,6 +19,9 @@ Episode episodeAt(Kind, Type, EventId, Instant from, Instant to);
 
 void addCost(Cost& into, const Cost&);
 
+/// Adds the cost, the clients and the keys of another episode.
+void addRequestsOf(Episode& into, const Episode&);
+
 /// Inserts into an ordered list without duplicates.
 void addNode(std::vector<NodeId>& nodes, NodeId);
 
@@ -34,15 +37,6 @@ inline bool isCost(const Episode& episode)
         || (episode.cost.failed > 0 && !isChange(episode));
 }
 
-/// Whether its `parts` are the faults of a joint cause.
-inline bool mayBeJoint(const Episode& episode)
-{
-    return isCost(episode) || (episode.kind == Kind::OfProtocol && episode.is(Type::Labelled));
-}
-
-/// Notes the faults that have caused it together, if these are several.
-void setJoint(Episode&, const analysis::Faults&);
-
 inline std::uint64_t failuresIn(const Cost& cost)
 {
     return cost.failed + cost.refused + cost.unanswered;
@@ -52,9 +46,6 @@ inline bool isRepeatOf(const Episode& first, const Episode& second)
 {
     return first.kind == second.kind && first.type == second.type && first.label == second.label;
 }
-
-/// Whether these outages are only the gaps between the requests that a fault has spared.
-bool isPatchy(const Episode& outages, const Episode& fault);
 
 /// Adds an episode and its consequences to a digest, folded by kind and name.
 void addToDigest(Episode& digest, const Episode&);
@@ -83,10 +74,8 @@ private:
 
     std::vector<Episode> m_all;
     std::deque<Episode> m_spells;
-    /// Places in m_all, by name, by what they follow, and by their joint and other faults.
-    std::map<std::tuple<Type, std::string, EventId, analysis::Faults, analysis::Faults>,
-             std::size_t>
-        m_repeats;
+    /// Indices of m_all, by name, by what they follow, and by the faults that a cost has met.
+    std::map<std::tuple<Type, std::string, EventId, analysis::Faults>, std::size_t> m_repeats;
 };
 
 } // namespace lightcone::episodes

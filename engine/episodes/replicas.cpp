@@ -108,6 +108,7 @@ void ReplicaTracker::close(std::optional<Episode>& episode, Instant at)
     if (episode) {
         episode->open = false;
         episode->to = at;
+        episode->sample = m_sample;
         m_findings->addSpell(*episode);
         m_findings->add(std::move(*episode));
         episode.reset();
@@ -274,7 +275,13 @@ void ReplicaTracker::sample(EventId id, Instant at, const trace::MemberFields& f
     while (m_tops.size() > 2 && at - m_tops[1].first > 5s) {
         m_tops.pop_front();
     }
+    m_sample = id;
+    std::uint64_t highest = 0;
     for (const auto& [node, position] : positions) {
+        highest = std::max(highest, position);
+    }
+    for (const auto& [node, position] : positions) {
+        m_replicas[node].behind = m_log.empty() ? 0 : highest - position;
         follow(node, m_replicas[node], position, id, at);
     }
     compareLogs(id, at, fields);
@@ -301,15 +308,14 @@ void ReplicaTracker::compareLogs(EventId id, Instant at, const trace::MemberFiel
     if (std::ranges::none_of(m_replicas, mayDiverge)) {
         return;
     }
-    const auto lastOld = [&](NodeId node) -> std::optional<std::uint64_t> {
+    const auto lastOld = [&](NodeId node, std::uint64_t epoch) -> std::optional<std::uint64_t> {
         const auto log = fields.field(node, m_log);
         const auto start = numberOf(fields.field(node, m_logStart));
-        return log.exists() && start
-            ? lastBefore(picture::elementsOf(&log), *start, m_cluster->leaderEpoch)
-            : std::nullopt;
+        return log.exists() && start ? lastBefore(picture::elementsOf(&log), *start, epoch)
+                                     : std::nullopt;
     };
     if (!m_inherited && m_cluster->leads(m_cluster->leader)) {
-        m_inherited = lastOld(m_cluster->leader);
+        m_inherited = lastOld(m_cluster->leader, m_cluster->leaderEpoch);
     }
     for (auto& [node, replica] : m_replicas) {
         const auto position = numberOf(fields.field(node, m_position));
@@ -317,21 +323,28 @@ void ReplicaTracker::compareLogs(EventId id, Instant at, const trace::MemberFiel
             || std::ranges::count(fields.changed(), node) == 0) {
             continue;
         }
-        const auto last = lastOld(node).value_or(0);
-        if (last <= *m_inherited || *position > *m_inherited) {
-            close(replica.divergence, at);
+        // A later leader does not change which entries the first one lacked.
+        auto& divergence = replica.divergence;
+        const auto epoch = divergence ? divergence->epoch : m_cluster->leaderEpoch;
+        replica.common = divergence ? replica.common : *m_inherited;
+        const auto last = lastOld(node, epoch).value_or(0);
+        if (last <= replica.common || *position > replica.common) {
+            if (last > replica.common) { // a later leader has kept them
+                divergence.reset();
+            }
+            close(divergence, at);
             replica.mayDiverge = m_cluster->find(node)->lane.epoch < m_cluster->leaderEpoch
                 && *position <= *m_inherited;
             continue;
         }
-        if (!replica.divergence) {
-            replica.divergence = Episode{Kind::CatchUp, Type::Divergence, at, at, true};
-            replica.divergence->event = id;
-            replica.divergence->nodes = {node};
-            replica.divergence->evidence = {id};
-            blame(*replica.divergence, m_failover);
+        if (!divergence) {
+            divergence = episodeAt(Kind::CatchUp, Type::Divergence, id, at, at);
+            divergence->open = true;
+            divergence->nodes = {node};
+            divergence->epoch = epoch;
+            blame(*divergence, m_failover);
         }
-        replica.divergence->amount = last - *m_inherited;
+        divergence->amount = last - replica.common;
     }
 }
 
@@ -382,6 +395,9 @@ void ReplicaTracker::report(Instant now, std::vector<Episode>& episodes) const
             if (*episode) {
                 episodes.push_back(**episode);
                 episodes.back().to = now;
+                episodes.back().sample = m_sample;
+                episodes.back().amount =
+                    episode == &replica.episode ? replica.behind : (*episode)->amount;
             }
         }
     }

@@ -38,7 +38,9 @@ private:
         std::optional<Episode> episode{}; ///< it lags, or catches up
         std::uint64_t target = 0; ///< where that ends
         bool mayDiverge = false; ///< it has not committed an entry of the newest leader
-        std::optional<Episode> divergence{};
+        std::optional<Episode> divergence{}; ///< its `epoch` is that of the leader who lacks them
+        std::uint64_t common = 0; ///< the last entry before that divergence
+        std::uint64_t behind = 0; ///< in the newest sample
     };
 
     void follow(NodeId, Replica&, std::uint64_t position, EventId, Instant);
@@ -56,6 +58,7 @@ private:
     std::string m_quorum;
     bool m_tellsDivergence = false;
     std::map<NodeId, Replica> m_replicas;
+    EventId m_sample{};
     std::deque<std::pair<Instant, std::uint64_t>> m_tops; ///< the highest position, by sample
     analysis::CausePtr m_failover; ///< why the newest leader has replaced another
     std::optional<std::uint64_t> m_inherited; ///< the leader's last entry of an earlier epoch

@@ -1,6 +1,5 @@
 #include "engine/episodes/service.h"
 
-#include "engine/acts/stored_act.h"
 #include "engine/analysis/stated_path.h"
 #include "engine/describe/text.h"
 #include "engine/picture/drawing/meaning.h"
@@ -14,8 +13,6 @@ namespace {
 using analysis::Outcome;
 using analysis::Request;
 using namespace std::chrono_literals;
-
-constexpr std::size_t requestsInBlock = 256;
 
 /// A client's try in vain, until its next one. Unknown for another event.
 Trigger triggerOfTry(const analysis::Requests& requests, const trace::Trace& trace, EventId id,
@@ -47,49 +44,6 @@ analysis::CausePtr widenedToQuorum(const analysis::CausePtr& cause, const Explai
             && std::ranges::includes(shortage.cause->faults, cause->faults)
         ? shortage.cause
         : cause;
-}
-
-/// The crashes and pauses of the nodes that its client waited for, whatever held it up before.
-analysis::Faults stopsMetBy(const Request& request, const analysis::Analysis& facts)
-{
-    using Wrong = analysis::Condition::Kind;
-    analysis::Faults faults;
-    const auto exchange = facts.requests().exchangeOf(request);
-    auto until = request.ended;
-    for (auto id = exchange.rbegin(); id != exchange.rend(); ++id) {
-        const auto& sent = facts.trace()[*id];
-        if (sent.kind != trace::Kind::Send || !isClient(sent.node)) {
-            continue;
-        }
-        for (const auto kind : {Wrong::Down, Wrong::Paused}) {
-            for (const auto& stop : facts.conditions().during(sent.at, until, kind, sent.peer)) {
-                if (std::min(stop.to, until) - std::max(stop.from, sent.at)
-                    > request.latency() / 4) {
-                    analysis::addFaults(faults, {stop.fault});
-                }
-            }
-        }
-        until = sent.at;
-    }
-    return faults;
-}
-
-/// The faults without which an outage would not have begun. Where no leader serves all requests,
-/// each fault can stop a part of them.
-void findJointFaults(Episode& outage, const Cluster& cluster, bool isWhole)
-{
-    if (!outage.follows || outage.reasons.empty()) {
-        return;
-    }
-    // A short gap in which most requests waited for one fault says little of the others.
-    const auto& main = outage.reasons.front();
-    const bool isMixed = outage.cost.unserved > 500ms || 3 * main.weight < 2 * outage.cost.unserved;
-    auto faults = isWhole && isMixed && !cluster.hasLeaders() ? outage.faults : main.cause.faults;
-    std::erase_if(faults, [&](EventId fault) {
-        return cluster.trace()[fault].at > outage.from + analysis::Availability::leastPatience;
-    });
-    analysis::addFaults(faults, {outage.follows});
-    setJoint(outage, faults);
 }
 
 } // namespace
@@ -126,13 +80,6 @@ void ServiceTracker::see(EventId id, const trace::Event& event, const Request* r
     if (event.kind == trace::Kind::Crash || event.kind == trace::Kind::Pause
         || event.kind == trace::Kind::Cut) {
         m_untestedFault = id; // seeChange() hears of it only once another event has followed
-    } else if (event.kind == trace::Kind::Act) {
-        const auto act = acts::writtenActOf(event);
-        if (const auto* load = act ? std::get_if<acts::Load>(&*act) : nullptr) {
-            m_newLoads.push_back(event.at);
-            m_hasOpenLoad = m_hasOpenLoad
-                || std::ranges::count(load->settings, acts::Setting{"loop", "open"}) > 0;
-        }
     }
     for (const auto& outages = m_requests->availability().ended(); m_outages < outages.size();
          ++m_outages) {
@@ -142,31 +89,34 @@ void ServiceTracker::see(EventId id, const trace::Event& event, const Request* r
             && event.at - outage.to < analysis::Availability::settlesAfter) {
             break;
         }
-        for (auto& part : episodesOf(outage)) {
-            m_findings->add(std::move(part));
-        }
+        m_findings->add(episodeOf(outage));
     }
     if (request != nullptr && request->end == id) {
+        noteOwner(*request);
         end(*request, std::move(failure));
-    } else if (request != nullptr) {
-        m_sums.resize(m_requests->all().size() / requestsInBlock + 1);
-        if (request->begin && m_cluster->source().seesStart) {
-            m_clients.insert(request->id.client);
-        }
-        if (auto key =
-                !m_owners.empty() && m_keys.size() <= mostKeys ? keyOf(*request) : std::nullopt) {
-            m_keys.insert(std::move(*key));
-        }
-        if (request->first != request->begin) {
-            queue(id, *request);
-        }
+    } else if (request != nullptr && request->first != request->begin) {
+        queue(id, *request);
     }
+}
+
+/// The owner that has answered is the last one in the chain of the answer's causes.
+void ServiceTracker::noteOwner(const Request& request)
+{
+    const auto key = m_keys.size() <= mostKeys ? keyOf(request) : std::nullopt;
+    if (!key) {
+        return;
+    }
+    const auto& trace = m_cluster->trace();
+    auto id = request.outcome == Outcome::Succeeded ? m_requests->answerOf(request) : EventId{};
+    while (id > request.begin && !m_owners.contains(trace[id].node)) {
+        id = trace[id].cause;
+    }
+    addNode(m_keys[*key], id > request.begin ? trace[id].node : NodeId{});
 }
 
 void ServiceTracker::seeChange(const Episode& change)
 {
     m_failedAt.reset();
-    m_changes.push_back(change.from);
     if (change.kind == Kind::Fault) {
         m_untestedFault = change.event;
         // A line that was long before the fault is not its doing.
@@ -175,7 +125,6 @@ void ServiceTracker::seeChange(const Episode& change)
             m_findings->addRepeat(std::move(*line));
             m_line.reset();
         }
-        m_usual[change.event] = m_cluster->facts().usualLatency();
     }
 }
 
@@ -289,34 +238,19 @@ void ServiceTracker::blameFor(Episode& episode, const Request& request, const an
             || episode.to - request.begun > m_cluster->facts().slowAfter());
     blame(episode, cause, isHit ? std::max(episode.to - request.begun, Duration(1)) : Duration(1));
     analysis::addFaults(episode.faults, harm.faults());
-    if (episode.is(Type::Unanswered) && episode.follows) {
-        analysis::addFaults(episode.faults, stopsMetBy(request, m_cluster->facts()));
-    }
-    if (episode.is(Type::Slow, Type::Hanging, Type::Unanswered)) { // delays add up
-        setJoint(episode, episode.faults);
-    }
     addNode(episode.clients, request.id.client);
-    const auto isOfOwner = [&](const analysis::Wait& wait) {
-        return m_owners.contains(wait.node)
-            || (!wait.peers.empty() && m_owners.contains(wait.peers.front()));
-    };
     if (m_cluster->source().readsLines) {
         episode.spent = analysis::timeAtServices(m_cluster->trace(), request);
     }
-    const auto isAtOwner = [&](const analysis::Obstacle& each) {
-        return m_owners.contains(each.node) || m_owners.contains(each.peer);
-    };
-    const bool isOfKey = isHit && cause && cause->faults.size() < 2
-        && std::ranges::any_of(cause->waits, isOfOwner)
-        && std::ranges::any_of(cause->obstacles, isAtOwner);
-    if (auto key = isOfKey ? keyOf(request) : std::nullopt) {
+    if (auto key = isHit ? keyOf(request) : std::nullopt) {
         episode.keys = {std::move(*key)};
     }
 }
 
 std::optional<std::string> ServiceTracker::keyOf(const Request& request) const
 {
-    const auto payload = request.begin ? m_cluster->trace()[request.begin].payload : nullptr;
+    const auto payload =
+        request.begin && !m_owners.empty() ? m_cluster->trace()[request.begin].payload : nullptr;
     const auto body = payload ? payload->describe() : describe::Value();
     const auto* key = body.exists() ? picture::findDeep(body, describe::Facet::Key) : nullptr;
     return key != nullptr ? std::optional(describe::brief(*key, m_cluster->about().names()))
@@ -326,15 +260,6 @@ std::optional<std::string> ServiceTracker::keyOf(const Request& request) const
 void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
 {
     const auto harm = m_cluster->facts().harmOf(request, {});
-    if (request.isAnswered()) {
-        auto& sum = m_sums[request.number / requestsInBlock];
-        ++sum.answered;
-        sum.total += request.latency();
-        for (const auto& share : harm.shares) {
-            std::ranges::for_each(share.cause->faults,
-                                  [&](EventId fault) { m_delays[fault] += share.time; });
-        }
-    }
     const auto outcome = request.outcome;
     if (outcome == Outcome::Succeeded) {
         m_servedAt = request.ended;
@@ -389,16 +314,17 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
 
 /// What clients met at some evenly spread instants, as legs of equal length. Between quick
 /// failures, the cause of the next one counts.
-std::vector<analysis::Leg> ServiceTracker::legsIn(const Outage& outage, Paths& paths) const
+std::vector<analysis::Leg> ServiceTracker::legsIn(const Outage& outage) const
 {
     constexpr int instants = 16;
     constexpr std::size_t mostRunning = 3;
     const auto& all = m_requests->all();
     const auto& ended = m_requests->ended();
+    std::map<std::uint32_t, analysis::Path> paths;
     const auto causeAt = [&](const Request& request, Instant at) {
-        auto [known, isNew] = paths.known.try_emplace(request.number);
+        auto [known, isNew] = paths.try_emplace(request.number);
         if (isNew) {
-            known->second = m_cluster->facts().pathOf(request, paths.until);
+            known->second = m_cluster->facts().pathOf(request, outage.to);
         }
         const auto& path = known->second;
         const auto leg = std::ranges::upper_bound(path.legs, at, {}, &analysis::Leg::to);
@@ -444,90 +370,7 @@ std::vector<analysis::Leg> ServiceTracker::legsIn(const Outage& outage, Paths& p
     return legs;
 }
 
-Outage ServiceTracker::partOf(const Outage& whole, Instant from, Instant to) const
-{
-    const auto& all = m_requests->all();
-    const auto endedBefore = [&](Instant at) {
-        return std::ranges::lower_bound(m_requests->ended(), at, {},
-                                        [&](auto number) { return all[number].ended; });
-    };
-    const auto answers = std::count_if(endedBefore(from), endedBefore(to), [&](auto number) {
-        return all[number].isAnswered() && all[number].outcome != Outcome::Succeeded;
-    });
-    return {from,
-            to,
-            whole.open && to == whole.to,
-            from == whole.from ? whole.first : trace::eventAt(m_cluster->trace(), from),
-            to == whole.to ? whole.last : EventId{},
-            static_cast<std::uint64_t>(answers)};
-}
-
-/// One fault can begin an outage, and another one prolong it. Then each gets its part. The blame
-/// passes on only at a fault or a recovery, and only for a time that matters.
-std::vector<Episode> ServiceTracker::episodesOf(const Outage& outage) const
-{
-    constexpr std::size_t mostParts = 8;
-    constexpr auto shortest = analysis::Availability::leastPatience;
-    Paths paths{outage.to};
-    std::vector borders{outage.from};
-    for (auto at = std::ranges::upper_bound(m_changes, outage.from);
-         at != m_changes.end() && *at + shortest < outage.to && borders.size() < mostParts; ++at) {
-        if (*at > borders.back() + shortest) {
-            borders.push_back(*at);
-        }
-    }
-    borders.push_back(outage.to);
-    const auto notable = std::min<Duration>(500ms, (outage.to - outage.from) / 3);
-    std::vector<std::pair<Instant, EventId>> turns; // from when, and whose
-    for (std::size_t i = 0; borders.size() > 2 && i + 1 < borders.size(); ++i) {
-        const auto part = episodeOf(partOf(outage, borders[i], borders[i + 1]), paths);
-        const auto keepsIt = [&](EventId fault) {
-            return fault == part.follows || part.cost.unserved < notable
-                || (std::ranges::count(part.faults, fault) > 0
-                    && m_cluster->facts().conditions().lastsAt(fault, part.from));
-        };
-        if (part.follows && (turns.empty() || !keepsIt(turns.back().second))) {
-            turns.emplace_back(turns.empty() ? outage.from : part.from, part.follows);
-        }
-    }
-    if (turns.size() < 2) {
-        auto whole = episodeOf(outage, paths);
-        // The fault that kept the blame throughout goes before one that came later.
-        if (!turns.empty() && whole.follows > turns.front().second
-            && m_cluster->trace()[whole.follows].at > outage.from + notable) {
-            whole.follows = turns.front().second;
-            analysis::addFaults(whole.faults, {whole.follows});
-            findJointFaults(whole, *m_cluster, true);
-        }
-        return {whole};
-    }
-    std::vector<Episode> parts;
-    for (std::size_t i = 0; i < turns.size(); ++i) {
-        const auto [from, fault] = turns[i];
-        const auto to = i + 1 < turns.size() ? turns[i + 1].first : outage.to;
-        auto& part = parts.emplace_back(episodeOf(partOf(outage, from, to), paths));
-        part.follows = fault;
-        analysis::addFaults(part.faults, {fault});
-        std::stable_partition(part.reasons.begin(), part.reasons.end(), [&](const Reason& each) {
-            return std::ranges::count(each.cause.faults, part.follows) > 0;
-        });
-        findJointFaults(part, *m_cluster, false);
-        // The cluster had not recovered from the fault before, and that one still acts.
-        if (i > 0 && m_cluster->facts().hasMarks() && from - turns[i - 1].first > 500ms
-            && m_cluster->facts().conditions().lastsAt(turns[i - 1].second,
-                                                       from + (to - from) / 2)) {
-            auto both = part.parts;
-            analysis::addFaults(both, {fault, turns[i - 1].second});
-            analysis::addFaults(part.faults, both);
-            setJoint(part, both);
-        } else if (i > 0 && turns[i - 1].second < fault) { // it is told after the part before
-            part.values.emplace_back("part", std::to_string(i + 1));
-        }
-    }
-    return parts;
-}
-
-Episode ServiceTracker::episodeOf(const Outage& outage, Paths& paths) const
+Episode ServiceTracker::episodeOf(const Outage& outage) const
 {
     auto episode = episodeAt(Kind::Outage, Type::Outage, outage.first, outage.from, outage.to);
     episode.open = outage.open;
@@ -537,15 +380,10 @@ Episode ServiceTracker::episodeOf(const Outage& outage, Paths& paths) const
         episode.evidence.push_back(outage.last);
     }
     episode.trigger = m_cluster->shortage(outage.from, outage.to).trigger;
-    const auto legs = legsIn(outage, paths);
-    const auto shares = analysis::sharesOf(legs);
+    const auto legs = legsIn(outage);
     const bool isHindered = analysis::hasObstacles(analysis::mainCauseOf(legs));
     for (const auto& leg : legs) {
-        const bool matters = std::ranges::any_of(shares, [&](const analysis::Share& each) {
-            return analysis::hasObstacles(leg.cause) && each.cause->faults == leg.cause->faults
-                && each.time > shares.front().time / 4;
-        });
-        if (isHindered ? matters : !analysis::hasObstacles(leg.cause)) {
+        if (analysis::hasObstacles(leg.cause) == isHindered) {
             blame(episode, leg.cause, leg.length());
         }
     }
@@ -554,71 +392,21 @@ Episode ServiceTracker::episodeOf(const Outage& outage, Paths& paths) const
                       [&](const Reason& each) { return each.weight < episode.cost.unserved / 3; });
         return episode;
     }
-    // Of joint faults, the outage belongs to the one with which it began.
     const auto& trace = m_cluster->trace();
     const auto& main = episode.reasons.front().cause;
-    EventId first;
-    for (const auto& reason : episode.reasons) {
-        const auto& faults = reason.cause.faults;
-        for (const auto fault :
-             std::ranges::includes(faults, main.faults) ? faults : analysis::Faults{}) {
-            first = trace[fault].at <= outage.from + analysis::Availability::leastPatience
-                ? std::max(first, fault)
-                : first;
-        }
-    }
-    episode.follows = first && episode.follows ? first : episode.follows;
-    findJointFaults(episode, *m_cluster, true);
     if (episode.trigger.kind == Trigger::Kind::Unknown && !main.waits.empty()) {
         episode.trigger = triggerOfTry(*m_requests, trace, main.waits.front().step, outage.to);
     }
     return episode;
 }
 
-ServiceTracker::Period ServiceTracker::period(Instant from, Instant to) const
-{
-    const auto& all = m_requests->all();
-    const auto placeOf = [&](Instant at) {
-        return static_cast<std::size_t>(std::ranges::lower_bound(all, at, {}, &Request::wanted)
-                                        - all.begin());
-    };
-    const auto first = placeOf(from);
-    const auto end = std::max(first, placeOf(to));
-    Period found{end - first};
-    for (auto i = first; i < end;) {
-        const bool isBlock = i % requestsInBlock == 0 && i + requestsInBlock <= end;
-        const auto part = isBlock ? m_sums[i / requestsInBlock]
-            : all[i].isAnswered() ? Period{1, 1, all[i].latency()}
-                                  : Period{};
-        found.answered += part.answered;
-        found.total += part.total;
-        i += isBlock ? requestsInBlock : 1;
-    }
-    return found;
-}
-
-Duration ServiceTracker::delayOf(const Episode& fault) const
-{
-    const auto found = m_delays.find(fault.id());
-    return found != m_delays.end() ? found->second : Duration::zero();
-}
-
-Duration ServiceTracker::usualBefore(const Episode& fault, Instant until) const
-{
-    const auto found = m_usual.find(fault.event);
-    const auto load = std::ranges::upper_bound(m_newLoads, fault.from);
-    return found != m_usual.end() && (load == m_newLoads.end() || *load >= until)
-        ? found->second
-        : Duration::zero();
-}
-
 void ServiceTracker::report(Instant now, std::vector<Episode>& episodes) const
 {
     for (const auto& outage : std::span(m_requests->availability().ended()).subspan(m_outages)) {
-        std::ranges::move(episodesOf(outage), std::back_inserter(episodes));
+        episodes.push_back(episodeOf(outage));
     }
     if (const auto outage = m_requests->currentOutage(now)) {
-        std::ranges::move(episodesOf(*outage), std::back_inserter(episodes));
+        episodes.push_back(episodeOf(*outage));
     }
     if (auto line = episodeOfLine(now)) {
         episodes.push_back(std::move(*line));
@@ -643,6 +431,12 @@ void ServiceTracker::describe(Instant now, Story& story) const
 {
     story.slow = m_slow;
     story.stale = m_stale;
+    if (m_keys.size() <= mostKeys) {
+        story.keysAsked = m_keys.size();
+        for (const auto& [key, owners] : m_keys) {
+            std::ranges::for_each(owners, [&](NodeId owner) { ++story.keysAnswered[owner]; });
+        }
+    }
     auto& present = story.present;
     using Service = Present::Service;
     const auto isRecent = [&](std::optional<Instant> at) {

@@ -3,6 +3,7 @@
 #include "engine/episodes/focus.h"
 #include "engine/episodes/overview.h"
 #include "engine/episodes/wording.h"
+#include "engine/incidents/wording.h"
 #include "engine/judge/checks.h"
 #include "engine/language/pairs.h"
 #include "engine/picture/drawing/label.h"
@@ -53,8 +54,20 @@ public:
         }
         auto out = "<body class=\"report\">\n" + element("h1", title())
             + element("p", origin(), R"( class="place")") + overviewOf(story, from);
-        for (std::size_t i = 0; i < story.episodes.size(); ++i) {
-            out += sectionOf(story.episodes[i], (*pictures)[i]);
+        const auto outline = incidents::outlineOf(m_figures.finder(), story);
+        for (const auto& entry : outline.entries) {
+            const auto* incident = std::get_if<incidents::Incident>(&entry);
+            if (incident == nullptr) {
+                const auto& episode = std::get<Episode>(entry);
+                const auto index =
+                    std::ranges::find(story.episodes, episode) - story.episodes.begin();
+                out += sectionOf(episode, pictures->at(static_cast<std::size_t>(index)));
+            } else if (incident->range.to >= from) {
+                out += sectionOf(*incident, story, *pictures, progress);
+            }
+        }
+        if (progress.cancelled()) {
+            return fail("cancelled");
         }
         out += element("h2", m_own("At the end"))
             + element(
@@ -236,6 +249,60 @@ private:
             out += element("p", line);
         }
         return out + evidenceOf(episode) + pictures + "</section>\n";
+    }
+
+    static std::string tableOf(const incidents::TableText& table)
+    {
+        std::string rows;
+        const auto add = [&](const std::string& label, const std::vector<std::string>& cells,
+                             const char* tag) {
+            rows += "<tr><th>" + escaped(label) + "</th>";
+            for (const auto& cell : cells) {
+                rows += element(tag, cell);
+            }
+            rows += "</tr>\n";
+        };
+        add({}, table.columns, "th");
+        for (const auto& row : table.rows) {
+            add(row.label, row.cells, "td");
+        }
+        return element("p", table.conclusion, R"( class="conclusion")")
+            + (table.rows.empty() ? "" : "<table>" + rows + "</table>\n")
+            + element("p", table.seeds, R"( class="place")");
+    }
+
+    /// Its episodes add only their evidence and their pictures.
+    [[nodiscard]] std::string sectionOf(const incidents::Incident& incident,
+                                        const episodes::Story& story,
+                                        const std::vector<std::string>& pictures,
+                                        const Progress& progress) const
+    {
+        const auto text = textOf(incident, m_about, m_words);
+        auto out = "<section>\n<h2>" + escaped(text.headline)
+            + element("time",
+                      timeOfDayAt(incident.begins)
+                          + episodes::instantText(incident.begins, m_about))
+            + "</h2>\n" + element("p", fmt::to_string(fmt::join(text.summary, " "))) + "<ol>\n";
+        for (const auto& line : text.lines) {
+            out += "<li><time>" + escaped(line.time) + "</time>" + escaped(line.text)
+                + element("small", fmt::to_string(fmt::join(line.details, " "))) + "</li>\n";
+        }
+        out += "</ol>\n" + element("p", text.typical);
+        if (hasTable(incident)) {
+            const auto run = session::RunSoFar::of(m_run.recording);
+            out += tableOf(textOf(incident,
+                                  costTableOf(run, incident, {.cancelled = progress.cancelled}),
+                                  m_about, m_words));
+        }
+        for (const auto index : incident.episodes) {
+            const auto& episode = story.episodes[index];
+            if (episode.kind != episodes::Kind::Outage) {
+                out += "<h3>" + escaped(episodes::wordingOf(episode, m_about, m_words).title)
+                    + element("time", timeOf(episode)) + "</h3>\n";
+            }
+            out += evidenceOf(episode) + pictures[index];
+        }
+        return out + "</section>\n";
     }
 
     [[nodiscard]] std::string checksOf(EventId last) const

@@ -7278,6 +7278,10 @@
 <context>
     <name>lightcone::episodes::EpisodeRow</name>
     <message>
+        <source>Show fewer</source>
+        <translation>收起</translation>
+    </message>
+    <message>
         <source>Copy as a picture</source>
         <translation>复制为图片</translation>
     </message>

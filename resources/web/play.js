@@ -138,7 +138,7 @@ function readTheme() {
 
 /** @param {Block} block @returns {HTMLElement} */
 function create({kind, input}) {
-    const tags = {list: "select", field: "input", slider: "input", file: "button", heading: "h2"};
+    const tags = {list: "select", field: "input", slider: "input", file: "button", heading: "h2", costs: "table"};
     const made = document.createElement(Reflect.get(tags, kind) ?? (input ? "button" : "p"));
     if (made instanceof HTMLSelectElement) {
         made.onchange = () => {
@@ -181,6 +181,12 @@ function update(shown, {kind, text, input, on, enabled, label, value, options}) 
     } else if (shown instanceof HTMLInputElement) {
         shown.placeholder = text;
         shown.value = value;
+    } else if (shown instanceof HTMLTableElement) {
+        shown.replaceChildren();
+        for (const line of text.split("\n")) {
+            const row = shown.insertRow();
+            line.split("\t").forEach((cell) => row.insertCell().append(cell));
+        }
     } else {
         shown.textContent = text;
         shown.style.setProperty("--share", `${value || 0}%`);

@@ -20,13 +20,13 @@ constexpr std::size_t maximumLines = 700;
 const std::map<std::string, int>& engineFloors()
 {
     static const std::map<std::string, int> floors{
-        {"core", 0},     {"asio", 0},     {"describe", 1},    {"language", 1},  {"process", 2},
-        {"kv", 2},       {"node", 3},     {"trace", 4},       {"protocols", 4}, {"modules", 4},
-        {"faults", 5},   {"history", 5},  {"acts", 6},        {"analysis", 7},  {"query", 8},
-        {"judge", 8},    {"sim", 8},      {"picture", 8},     {"measure", 8},   {"lesson", 9},
-        {"scenario", 9}, {"episodes", 9}, {"script", 10},     {"session", 11},  {"hosting", 12},
-        {"find", 13},    {"cluster", 13}, {"programs", 13},   {"systems", 13},  {"web", 13},
-        {"import", 13},  {"course", 12},  {"experiment", 13},
+        {"core", 0},     {"asio", 0},     {"describe", 1},    {"language", 1},   {"process", 2},
+        {"kv", 2},       {"node", 3},     {"trace", 4},       {"protocols", 4},  {"modules", 4},
+        {"faults", 5},   {"history", 5},  {"acts", 6},        {"analysis", 7},   {"query", 8},
+        {"judge", 8},    {"sim", 8},      {"picture", 8},     {"measure", 8},    {"lesson", 9},
+        {"scenario", 9}, {"episodes", 9}, {"script", 10},     {"session", 11},   {"hosting", 12},
+        {"find", 13},    {"cluster", 13}, {"programs", 13},   {"systems", 13},   {"web", 13},
+        {"import", 13},  {"course", 12},  {"experiment", 13}, {"incidents", 12},
     };
     return floors;
 }
@@ -204,7 +204,7 @@ const std::vector<Ban>& bans()
     const std::set<std::string> pure{"core",     "describe", "kv",       "node",     "protocols",
                                      "faults",   "history",  "query",    "judge",    "sim",
                                      "script",   "picture",  "lesson",   "episodes", "acts",
-                                     "analysis", "measure",  "scenario", "course"};
+                                     "analysis", "measure",  "scenario", "course",   "incidents"};
     const std::set<std::string> machines{"kv", "protocols", "faults", "sim"};
     static const std::vector<Ban> list{
         {std::regex(R"(\b(random_device|mt19937|\w+_distribution|drand48)\b|\bs?rand\s*\()"), pure,

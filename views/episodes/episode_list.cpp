@@ -1,9 +1,9 @@
 #include "views/episodes/episode_list.h"
 
 #include "engine/episodes/focus.h"
-#include "engine/episodes/sharing.h"
+#include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
-#include "views/episodes/added_costs.h"
+#include "views/episodes/cost_worker.h"
 #include "views/episodes/episode_row.h"
 #include "views/run/local_time.h"
 #include "views/run/selection.h"
@@ -27,11 +27,36 @@ using theme::Space;
 namespace {
 
 /// A live run has the time of day, which people can look up in their own logs.
-QString beginningText(const trace::Trace& trace, const Episode& episode)
+QString timeOfRow(const trace::Trace& trace, Instant at)
 {
-    const auto local = run::localTime(trace, episode.from);
-    return local.isEmpty() ? q(instantText(episode.from, trace.about()))
-                           : local.section(u'.', 0, 0);
+    const auto local = run::localTime(trace, at);
+    return local.isEmpty() ? q(instantText(at, trace.about())) : local.section(u'.', 0, 0);
+}
+
+/// None for an episode whose events are gone.
+EventId identityOf(const incidents::Outline::Entry& entry)
+{
+    const auto* episode = std::get_if<Episode>(&entry);
+    return episode == nullptr ? std::get<incidents::Incident>(entry).event
+        : episode->dropped    ? EventId{}
+                              : episode->event;
+}
+
+void presentEntry(EpisodeRow& row, const incidents::Outline::Entry& entry,
+                  const trace::Trace& trace, const picture::Words& words)
+{
+    if (const auto* episode = std::get_if<Episode>(&entry)) {
+        auto [title, lines, tone] = wordingOf(*episode, trace.about(), words);
+        return row.present({std::move(title), tone, std::move(lines)},
+                           timeOfRow(trace, episode->from));
+    }
+    const auto& incident = std::get<incidents::Incident>(entry);
+    auto text = modules::loaded<incidents::Module>().incidentText(incident, trace.about(), words);
+    for (std::size_t i = 0; i < text.lines.size(); ++i) {
+        auto& time = text.lines[i].time;
+        time = time.empty() ? time : timeOfRow(trace, incident.lines[i].at).toStdString();
+    }
+    row.present(text, timeOfRow(trace, incident.begins));
 }
 
 } // namespace
@@ -42,7 +67,7 @@ EpisodeList::EpisodeList(const theme::Theme& theme, run::RunView& run,
     , m_theme(theme)
     , m_run(run)
     , m_canUndo(std::move(canUndo))
-    , m_added(std::make_unique<AddedCosts>())
+    , m_costs(std::make_unique<CostWorker>())
     , m_scroll(new QScrollArea(this))
     , m_list(new QVBoxLayout)
     , m_empty(new QLabel(this))
@@ -162,90 +187,110 @@ void EpisodeList::addRow()
     m_list->insertWidget(static_cast<int>(place), row);
     // A new widget would get the focus last in the whole window.
     QWidget* before = this;
-    for (auto* link : row->findChildren<QToolButton*>()) {
+    for (auto* link : row->findChildren<QWidget*>()) {
+        const auto policy = link->focusPolicy();
+        link->setFocusPolicy(Qt::TabFocus); // a label gets the focus only in the current row
         setTabOrder(std::exchange(before, link), link);
+        link->setFocusPolicy(policy);
     }
     connect(row, &EpisodeRow::chosen, this, [this, place] { choose(place); });
+    connect(row, &EpisodeRow::lineChosen, this,
+            [this, place](std::size_t line) { chooseLine(place, line); });
     connect(row, &EpisodeRow::requestWanted, this, [this, place] {
-        const auto& all = m_shown->episodes;
-        if (const auto pick =
-                place < all.size() ? pickOf(all[place], m_run.trace()->about()) : std::nullopt) {
+        const auto* incident = incidentOf(place);
+        const auto* episode = episodeOf(place);
+        if (incident != nullptr && incident->typical) {
+            m_run.selection().pick({incident->typical->request.begin});
+        } else if (const auto pick = episode != nullptr ? pickOf(*episode, m_run.trace()->about())
+                                                        : std::nullopt) {
             m_run.selection().pick(*pick);
         }
     });
     connect(row, &EpisodeRow::copyWanted, this, [this, place] {
-        if (place < m_shown->episodes.size()) {
-            m_run.selection().selectEpisode(m_shown->episodes[place]);
+        if (const auto* episode = episodeOf(place)) {
+            m_run.selection().selectEpisode(*episode);
             emit copyWanted();
         }
     });
     connect(row, &EpisodeRow::whatIfWanted, this, [this, place] {
-        if (place < m_shown->episodes.size()) {
-            emit whatIfWanted(m_shown->episodes[place].act);
+        if (const auto act = undoableActOf(place)) {
+            emit whatIfWanted(act);
+        }
+    });
+    connect(row, &EpisodeRow::rerunWanted, this, [this, place](EventId act) {
+        if (incidentOf(place) != nullptr && m_canUndo(act)) {
+            emit whatIfWanted(act);
         }
     });
 }
 
-/// The newest first.
-std::vector<EventId> EpisodeList::actsWithJointCosts(const Story& story) const
+const incidents::Incident* EpisodeList::incidentOf(std::size_t row) const
 {
-    const auto& all = story.episodes;
-    std::vector<EventId> acts;
-    for (auto each = all.rbegin(); each != all.rend() && acts.size() < AddedCosts::mostFaults;
-         ++each) {
-        const auto sharesMeanwhile = [&](const Episode& other) {
-            return other.kind == Kind::Fault && other.from <= each->to && other.to >= each->from
-                && (!other.sharedWith.empty() || hasJointCosts(other));
-        };
-        if (each->kind == Kind::Fault && each->count == 1 && each->act
-            && std::ranges::any_of(all, sharesMeanwhile) && m_canUndo(each->act)) {
-            acts.push_back(each->act);
-        }
-    }
-    return acts;
+    const auto& all = m_shown->entries;
+    return row < all.size() ? std::get_if<incidents::Incident>(&all[row]) : nullptr;
 }
 
-/// Only while the run stands still: the figures of a playing run would always be out of date.
-std::map<EventId, std::string> EpisodeList::findDifferences(const Story* story,
-                                                            const picture::Words& words)
+/// Of an incident, the first one that it tells.
+const Episode* EpisodeList::episodeOf(std::size_t row) const
 {
-    const auto& snapshot = m_run.snapshot();
-    const bool stands = story != nullptr && !snapshot.running && !snapshot.question
-        && story->last.value == snapshot.branch().events
-        && story->last.value <= AddedCosts::mostEvents;
-    const auto acts = stands ? actsWithJointCosts(*story) : std::vector<EventId>();
-    m_added->ask(acts.empty() ? session::Branch{} : snapshot.branch(), acts);
-    std::map<EventId, std::string> differences;
-    if (!stands || acts.empty()) {
-        return differences;
+    const auto& all = m_shown->entries;
+    if (const auto* incident = incidentOf(row)) {
+        return incident->episodes.empty() ? nullptr
+                                          : &m_shown->story->episodes[incident->episodes.front()];
     }
-    if (!m_added->idle()) {
+    return row < all.size() ? &std::get<Episode>(all[row]) : nullptr;
+}
+
+/// Of several faults, each has its link in the table.
+EventId EpisodeList::undoableActOf(std::size_t row) const
+{
+    const auto* incident = incidentOf(row);
+    const auto* episode = incident == nullptr ? episodeOf(row)
+        : incident->suspects.size() == 1 ? &incident->lines[incident->suspects.front().line].episode
+                                         : nullptr;
+    const bool isFault = episode != nullptr && episode->kind == Kind::Fault && episode->count == 1;
+    return isFault && episode->act && m_canUndo(episode->act) ? episode->act : EventId{};
+}
+
+/// Of the current incident, or else of the newest one. An open one is measured only while the run
+/// stands still, because its figures would always be out of date.
+void EpisodeList::showTable(const picture::Words& words)
+{
+    auto row = currentRow();
+    for (auto i = m_rows.size(); i > 0 && incidentOf(row) == nullptr; --i) {
+        row = i - 1;
+    }
+    const auto* incident = incidentOf(row);
+    const auto& snapshot = m_run.snapshot();
+    const bool isMeasured = incident != nullptr && hasTable(*incident) && isVisible()
+        && !snapshot.question && snapshot.branch().trace == m_run.trace()
+        && (!incident->open
+            || (!snapshot.running && m_shown->story->last.value == snapshot.branch().events));
+    m_costs->ask(isMeasured ? snapshot.branch() : session::Branch{},
+                 isMeasured ? incident : nullptr);
+    if (isMeasured && !m_costs->idle()) {
         m_stale = true;
         m_rest.start();
-        return differences;
     }
-    for (const auto act : acts) {
-        if (const auto without = m_added->without(act)) {
-            differences[act] =
-                differenceText(totalCostOf(*story), *without, m_run.trace()->about(), words);
-        }
+    for (std::size_t i = 0; i < m_rows.size(); ++i) {
+        m_rows[i]->presentTable(isMeasured && i == row
+                                    ? std::optional(modules::loaded<incidents::Module>().tableText(
+                                        *incident, m_costs->table(), m_run.trace()->about(), words))
+                                    : std::nullopt);
     }
-    return differences;
 }
 
 void EpisodeList::refresh()
 {
-    using LineRole = Account::Line::Role;
     m_stale = false;
     const auto& trace = m_run.trace();
-    const auto story = m_run.story();
+    const auto story = m_shown->story = m_run.story();
     picture::Words words;
     run::Wording::translate(words, trace ? trace->about().card.id : std::string());
     const auto before =
-        std::exchange(m_shown->episodes, story ? story->episodes : std::vector<Episode>());
-    const auto& all = m_shown->episodes;
-    const auto differences = findDifferences(story.get(), words);
-    const bool haveChanged = std::exchange(m_shown->differences, differences) != differences;
+        std::exchange(m_shown->entries,
+                      story ? m_run.outline()->entries : std::vector<incidents::Outline::Entry>());
+    const auto& all = m_shown->entries;
     while (m_rows.size() > all.size()) {
         m_rows.back()->hide();
         m_list->removeWidget(m_rows.back());
@@ -256,18 +301,11 @@ void EpisodeList::refresh()
         if (i == m_rows.size()) {
             addRow();
         }
-        if (i >= before.size() || before[i] != all[i] || haveChanged) {
-            auto account = accountOf(all[i], trace->about(), words);
-            if (const auto found = differences.find(all[i].act); found != differences.end()) {
-                // The joint costs are details now.
-                for (auto& line : account.lines) {
-                    line.role = line.role == LineRole::Cost ? LineRole::Cause : line.role;
-                }
-                account.lines.insert(account.lines.begin(), {found->second, LineRole::Cost});
-            }
-            m_rows[i]->present(account, beginningText(*trace, all[i]));
+        if (i >= before.size() || before[i] != all[i]) {
+            presentEntry(*m_rows[i], all[i], *trace, words);
         }
     }
+    showTable(words);
     m_empty->setText(!trace                    ? tr("Start a new run, or drop a file here.")
                          : m_run.events() == 0 ? tr("Nothing has happened yet.")
                          : story               ? tr("Nothing but routine.")
@@ -303,44 +341,68 @@ void EpisodeList::showPresent(const Story* story, const picture::Words& words)
 
 std::size_t EpisodeList::currentRow() const
 {
-    const auto& all = m_shown->episodes;
-    const auto found = std::ranges::find_if(all, [event = m_shown->chosen](const Episode& each) {
-        return !each.dropped && each.event == event;
-    });
+    const auto& all = m_shown->entries;
+    const auto found =
+        m_shown->chosen ? std::ranges::find(all, m_shown->chosen, identityOf) : all.end();
     return found != all.end() ? static_cast<std::size_t>(found - all.begin()) : all.size() - 1;
 }
 
 void EpisodeList::markCurrent()
 {
-    const auto& all = m_shown->episodes;
     const auto current = currentRow();
-    for (std::size_t i = 0; i < std::min(all.size(), m_rows.size()); ++i) {
-        const auto& episode = all[i];
-        const bool hasEvents = i == current && !episode.dropped;
+    for (std::size_t i = 0; i < std::min(m_shown->entries.size(), m_rows.size()); ++i) {
+        const auto* episode = episodeOf(i);
+        const auto& about = m_run.trace()->about();
+        const bool hasEvents = i == current && episode != nullptr && !episode->dropped;
         m_rows[i]->setCurrent(
             i == current,
-            {hasEvents && trace::capabilitiesOf(m_run.trace()->about()).seesRequests,
-             hasEvents && episode.kind == Kind::Fault && episode.act && m_canUndo(episode.act),
-             pickOf(episode, m_run.trace()->about()).has_value()});
+            {hasEvents && trace::capabilitiesOf(about).seesRequests, hasEvents && undoableActOf(i),
+             incidentOf(i) == nullptr && episode != nullptr && pickOf(*episode, about)});
     }
 }
 
 void EpisodeList::choose(std::size_t row)
 {
-    if (row >= m_shown->episodes.size()) {
+    if (const auto* episode = episodeOf(row)) {
+        goTo(row, *episode, focusOf(*episode, *m_run.trace()).event);
+    }
+}
+
+void EpisodeList::chooseLine(std::size_t row, std::size_t line)
+{
+    const auto* incident = incidentOf(row);
+    if (incident == nullptr || line >= incident->lines.size()) {
         return;
     }
-    const auto focus = focusOf(m_shown->episodes[row], *m_run.trace());
-    if (!m_run.has(focus.event)) {
+    // The story has a fault together with what followed it.
+    const auto& chosen = incident->lines[line];
+    const auto& all = m_shown->story->episodes;
+    const auto whole = std::ranges::find_if(all, [&](const Episode& each) {
+        return each.event == chosen.episode.event && each.type == chosen.episode.type;
+    });
+    goTo(row, whole != all.end() ? *whole : chosen.episode, chosen.event);
+}
+
+void EpisodeList::goTo(std::size_t row, const Episode& shown, EventId step)
+{
+    if (!m_run.has(step)) {
         return;
     }
-    m_shown->chosen = m_shown->episodes[row].event;
-    m_run.selection().selectEpisode(m_shown->episodes[row]);
+    const auto episode = shown; // the signals below can make the list anew
+    m_shown->chosen = identityOf(m_shown->entries[row]);
     m_followsEnd = false;
     markCurrent();
     m_scroll->ensureWidgetVisible(m_rows[row], 0, 0);
-    m_run.cursor().setEvent(focus.event, m_run.timeOf(focus.event));
-    emit messagesWanted(focus.from, focus.to);
+    // A change of the load and the end of an incident have no figure.
+    const bool hasFigure = episode.kind != Kind::Start || !episode.evidence.empty();
+    hasFigure ? m_run.selection().selectEpisode(episode) : m_run.selection().clear();
+    const auto focus = focusOf(episode, *m_run.trace());
+    const auto at = m_run.timeOf(step);
+    m_run.cursor().setEvent(step, at);
+    if (hasFigure && focus.from <= at && at <= focus.to) {
+        emit messagesWanted(focus.from, focus.to);
+    }
+    invalidate();
 }
 
 void EpisodeList::keyPressEvent(QKeyEvent* event)

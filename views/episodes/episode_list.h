@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/episodes/episode.h"
+#include "engine/incidents/module.h"
 #include "engine/picture/drawing/words.h"
 #include "views/run/of_trace.h"
 #include "views/theme/theme.h"
@@ -18,7 +18,7 @@ class QVBoxLayout;
 
 namespace lightcone::episodes {
 
-class AddedCosts;
+class CostWorker;
 class EpisodeRow;
 
 /// What has happened in the run, and how things stand at its end.
@@ -53,27 +53,31 @@ private:
     /// What the rows were made of.
     struct Shown
     {
-        std::vector<Episode> episodes{};
-        std::map<EventId, std::string> differences{}; ///< by act: the run without it
-        EventId chosen{}; ///< Episode::event; none: the newest one is current
+        std::shared_ptr<const Story> story{};
+        std::vector<incidents::Outline::Entry> entries{};
+        EventId chosen{}; ///< the identity of an entry; none: the newest one is current
     };
 
     void makePresent(QVBoxLayout& column);
     void invalidate();
     void refresh();
-    [[nodiscard]] std::vector<EventId> actsWithJointCosts(const Story&) const;
-    std::map<EventId, std::string> findDifferences(const Story* story, const picture::Words& words);
+    void showTable(const picture::Words& words);
+    [[nodiscard]] const Episode* episodeOf(std::size_t row) const;
+    [[nodiscard]] const incidents::Incident* incidentOf(std::size_t row) const;
+    [[nodiscard]] EventId undoableActOf(std::size_t row) const;
     void showPresent(const Story* story, const picture::Words& words);
     void addRow();
     [[nodiscard]] std::size_t currentRow() const;
     void markCurrent();
     void choose(std::size_t row);
+    void chooseLine(std::size_t row, std::size_t line);
+    void goTo(std::size_t row, const Episode&, EventId step);
 
     const theme::Theme& m_theme;
     run::RunView& m_run;
     std::function<bool(EventId)> m_canUndo;
     run::OfTrace<Shown> m_shown{m_run};
-    std::unique_ptr<AddedCosts> m_added;
+    std::unique_ptr<CostWorker> m_costs;
     std::vector<EpisodeRow*> m_rows;
     QScrollArea* m_scroll;
     QVBoxLayout* m_list;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/episodes/account.h"
+#include "engine/incidents/module.h"
 #include "views/theme/theme.h"
 
 #include <QFrame>
@@ -13,7 +13,7 @@ namespace lightcone::episodes {
 /// Keeps each duration on one line with its unit.
 QString withWholeDurations(QString text);
 
-/// One episode in the list: a dot, its title and time, and what followed.
+/// One incident or episode in the list: a dot, its title and time, and what followed.
 class EpisodeRow final : public QFrame
 {
     Q_OBJECT
@@ -29,15 +29,19 @@ public:
 
     EpisodeRow(const theme::Theme& theme, QWidget* parent);
 
-    void present(const Account& account, const QString& time);
+    /// An episode has only a headline and a summary.
+    void present(const incidents::IncidentText& text, const QString& time);
+    void presentTable(const std::optional<incidents::TableText>& table);
     void setCurrent(bool current, Links links);
 
-    /// The title and the lines, as plain text.
+    /// All that it has, also what is folded, as plain text.
     [[nodiscard]] QString text() const;
 
 signals:
     void chosen();
+    void lineChosen(std::size_t line);
     void whatIfWanted();
+    void rerunWanted(lightcone::EventId act);
     void requestWanted();
     void copyWanted();
 
@@ -46,14 +50,21 @@ protected:
     void mouseReleaseEvent(QMouseEvent* event) override;
 
 private:
-    void showLines();
+    void showSteps();
+    void follow(const QString& link);
+    [[nodiscard]] QString linkTo(const QString& target, const QString& html, picture::Ink) const;
 
     const theme::Theme& m_theme;
-    Account m_account;
+    incidents::IncidentText m_text;
+    std::optional<incidents::TableText> m_table;
+    bool m_unfolded = false;
     bool m_current = false;
     QLabel* m_title;
     QLabel* m_time;
     QLabel* m_lines;
+    QLabel* m_steps;
+    QLabel* m_costs;
+    QLabel* m_typical;
     QToolButton* m_messages;
     QToolButton* m_whatIf;
     QToolButton* m_request;

@@ -270,8 +270,9 @@ void RunView::judge()
     branch.events = m_shown.events;
     branch.now = m_shown.now;
     m_storyWorker->look(branch);
-    if (auto story = m_storyWorker->newest(); story != m_shown.happened) {
+    if (auto [story, outline] = m_storyWorker->newest(); story != m_shown.happened) {
         m_shown.happened = std::move(story);
+        m_shown.outline = std::move(outline);
         emit storyChanged();
     }
     m_selection->take();
@@ -284,7 +285,7 @@ bool RunView::judged() const
     }
     const bool isTold = !m_shown.trace
         || (m_storyWorker->settled() && m_shown.happened
-            && m_shown.happened == m_storyWorker->newest());
+            && m_shown.happened == m_storyWorker->newest().story);
     return isTold && m_desk->settled() && m_shown.linearizability == m_desk->newest();
 }
 

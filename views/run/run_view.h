@@ -19,6 +19,10 @@ namespace lightcone::episodes {
 struct Story;
 }
 
+namespace lightcone::incidents {
+struct Outline;
+}
+
 namespace lightcone::picture {
 struct Staging;
 }
@@ -131,6 +135,12 @@ public:
     {
         return m_shown.happened;
     }
+    /// The incidents of story(), with the episodes outside of them; nullptr like story().
+    [[nodiscard]] const std::shared_ptr<const incidents::Outline>& outline() const
+    {
+        return m_shown.outline;
+    }
+
     /// Whether linearizability() and story() cover all events.
     [[nodiscard]] bool judged() const;
 
@@ -212,6 +222,7 @@ private:
         session::StatePtr before{};
         session::LinearizabilityPtr linearizability{};
         std::shared_ptr<const episodes::Story> happened{};
+        std::shared_ptr<const incidents::Outline> outline{};
         EventId wanted{};
         EventId wantedBefore{};
         bool haveState = false;

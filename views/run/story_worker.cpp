@@ -1,5 +1,6 @@
 #include "views/run/story_worker.h"
 
+#include "engine/modules/modules.h"
 #include "views/run/wording.h"
 
 namespace lightcone::run {
@@ -67,19 +68,24 @@ bool StoryWorker::work(const Order& order)
     if (order.question && story->last.value >= order.question->events) {
         tell(*order.question, *branch.trace, story->now);
     }
+    // Until the module is built, each episode stands alone.
+    const auto module = modules::load<incidents::Module>();
+    auto outline = std::make_shared<const incidents::Outline>(
+        module ? (*module)->outlineOf(m_reader.finder(), *story)
+               : incidents::Outline{{story->episodes.begin(), story->episodes.end()}});
     const std::scoped_lock lock(m_mutex);
     m_trace = branch.trace;
-    m_story = std::move(story);
+    m_told = {std::move(story), std::move(outline)};
     return !isDone;
 }
 
-std::shared_ptr<const episodes::Story> StoryWorker::newest() const
+StoryWorker::Told StoryWorker::newest() const
 {
     const std::scoped_lock lock(m_mutex);
-    return m_story && m_trace == m_asked.branch.trace
-            && m_story->last.value <= m_asked.branch.events
-        ? m_story
-        : nullptr;
+    return m_told.story && m_trace == m_asked.branch.trace
+            && m_told.story->last.value <= m_asked.branch.events
+        ? m_told
+        : Told{};
 }
 
 } // namespace lightcone::run

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/episodes/figure/figure.h"
+#include "engine/incidents/module.h"
 #include "engine/session/story_reader.h"
 #include "views/run/worker.h"
 
@@ -20,8 +21,14 @@ public:
     /// The branch has the events and the time that are shown.
     void look(const session::Branch& branch);
 
-    /// The newest story of the last look()'s trace; nullptr if there is none yet.
-    [[nodiscard]] std::shared_ptr<const episodes::Story> newest() const;
+    struct Told
+    {
+        std::shared_ptr<const episodes::Story> story{};
+        std::shared_ptr<const incidents::Outline> outline{};
+    };
+
+    /// The newest of the last look()'s trace; nullptr if there is none yet.
+    [[nodiscard]] Told newest() const;
     [[nodiscard]] bool settled() const { return m_worker.idle(); }
 
     using Topic = std::variant<episodes::RequestPick, episodes::Episode>;
@@ -58,7 +65,7 @@ private:
     session::StoryReader m_reader; ///< for the worker's thread
     mutable std::mutex m_mutex; ///< guards the next two members
     trace::TracePtr m_trace;
-    std::shared_ptr<const episodes::Story> m_story;
+    Told m_told;
     Worker<Order> m_worker; ///< last, because it uses the members above
 };
 

@@ -72,10 +72,8 @@ boost::json::object episodeJson(const episodes::Episode& episode, const trace::A
         consequences.emplace_back(episodeJson(each, about));
     }
     boost::json::array shared;
-    for (const auto& each : episode.sharedWith) {
-        if (episode.kind == episodes::Kind::Fault && each.calm != episodes::Calm::Shared) {
-            shared.emplace_back(episodeJson(each, about));
-        }
+    for (const auto& each : episode.shared) {
+        shared.emplace_back(episodeJson(each, about));
     }
     const auto& cost = episode.cost;
     return {{"kind", episodes::toText(episode.kind)},

@@ -4,6 +4,7 @@
 #include "app/cli/nodes/load.h"
 #include "app/cli/traces/cause_json.h"
 #include "app/cli/traces/episode_output.h"
+#include "app/cli/traces/incident_output.h"
 #include "app/wrong_input.h"
 #include "engine/analysis/requests.h"
 #include "engine/describe/printable.h"
@@ -19,10 +20,23 @@
 namespace lightcone::cli {
 namespace {
 
-void printStory(const episodes::Story& story, const trace::About& about)
+/// Nothing for an incident that is not to be measured.
+using TableOf = std::function<std::optional<incidents::CostTable>(const incidents::Incident&)>;
+
+void printStory(const episodes::Story& story, const incidents::Outline& outline,
+                const TableOf& tableOf, const trace::About& about, bool isUnfolded)
 {
-    for (const auto& episode : story.episodes) {
-        std::cout << episodeText(episode, about);
+    bool needsGap = false;
+    for (const auto& entry : outline.entries) {
+        const auto* incident = std::get_if<incidents::Incident>(&entry);
+        if (std::exchange(needsGap, incident != nullptr)
+            || (incident != nullptr && &entry != outline.entries.data())) {
+            std::cout << '\n';
+        }
+        std::cout << (incident != nullptr
+                          ? incidentText(*incident, tableOf(*incident), about, isUnfolded)
+                          : episodeText(std::get<episodes::Episode>(entry), about))
+                  << std::flush;
     }
     const auto present = episodes::presentOf(story, about, {});
     if (!present.empty()) {
@@ -33,8 +47,15 @@ void printStory(const episodes::Story& story, const trace::About& about)
 }
 
 boost::json::object storyJson(const std::string& file, const episodes::Story& story,
+                              const incidents::Outline& outline, const TableOf& tableOf,
                               const trace::About& about)
 {
+    boost::json::array told;
+    for (const auto& entry : outline.entries) {
+        if (const auto* incident = std::get_if<incidents::Incident>(&entry)) {
+            told.emplace_back(incidentJson(*incident, tableOf(*incident), about));
+        }
+    }
     boost::json::array all;
     for (const auto& episode : story.episodes) {
         all.emplace_back(episodeJson(episode, about));
@@ -48,6 +69,7 @@ boost::json::object storyJson(const std::string& file, const episodes::Story& st
             {"protocol", about.card.id},
             {"events", story.last.value},
             {"nanoseconds", story.now.time_since_epoch().count()},
+            {"incidents", std::move(told)},
             {"episodes", std::move(all)},
             {"outages", std::move(outages)},
             {"present", presentJson(story, about)}};
@@ -121,6 +143,8 @@ int explain(const Words& arguments)
     given.add()("json", "as JSON: an object");
     given.add()("request", options::value<std::string>(),
                 "tells one request: its name (c2#4), or the number of its event");
+    given.add()("all", "every line of each incident");
+    given.add()("no-reruns", "does not measure what each fault of a simulation cost");
     addLogOptions(given);
     given.words("file");
     given.read(arguments);
@@ -134,11 +158,20 @@ int explain(const Words& arguments)
                           given.has("json"));
         return statusOf(recording);
     }
-    const auto story = episodes::storyOf(trace, recording.states, last, now);
+    episodes::Finder finder(trace, recording.states);
+    finder.grow(last);
+    const auto story = finder.story(now);
+    const auto outline = incidents::outlineOf(finder, story);
+    const auto tableOf = [&](const incidents::Incident& incident) {
+        return hasTable(incident) && !given.has("no-reruns")
+            ? std::optional(costTableOf(session::RunSoFar::of(recording), incident))
+            : std::nullopt;
+    };
     if (given.has("json")) {
-        std::cout << readable(storyJson(given.list("file").front(), story, trace->about()));
+        std::cout << readable(
+            storyJson(given.list("file").front(), story, outline, tableOf, trace->about()));
     } else {
-        printStory(story, trace->about());
+        printStory(story, outline, tableOf, trace->about(), given.has("all"));
     }
     return statusOf(recording);
 }

@@ -48,7 +48,7 @@ std::optional<RequestPick> witnessOf(const Episode& episode, const trace::Trace&
     auto pick = pickOf(episode, trace.about());
     const Episode* longest = nullptr;
     for (const auto& each : episode.consequences) {
-        if (each.is(Type::Outage) && each.sharedWith.empty()
+        if (each.is(Type::Outage)
             && (longest == nullptr || each.to - each.from > longest->to - longest->from)) {
             longest = &each;
         }
@@ -166,11 +166,21 @@ Result<std::vector<Figure>> Figures::named(const std::string& request,
     const auto time = episode.ends_with('s') || episode.ends_with("min") ? parseDuration(episode)
                                                                          : fail("no time");
     const auto when = time ? instantText(Instant(*time), m_trace->about()) : episode;
+    const auto isThen = [&](Instant at) {
+        return !when.empty() && when == instantText(at, m_trace->about());
+    };
+    const auto beginsThen = [&](const Episode& each) { return isThen(each.from); };
+    const auto endsThen = [&](const Episode& each) { return isThen(each.to); };
     std::vector<Figure> figures;
     for (std::size_t i = 0; i < all.size(); ++i) {
-        if (episode == "all" || episode == std::to_string(i + 1)
-            || (!when.empty() && when == instantText(all[i].from, m_trace->about()))) {
+        if (episode == "all" || episode == std::to_string(i + 1) || beginsThen(all[i])) {
             figures.push_back(of(all[i]));
+        }
+    }
+    for (auto each = all.begin(); each != all.end() && figures.empty(); ++each) {
+        if (std::ranges::any_of(each->consequences, beginsThen)
+            || std::ranges::any_of(each->consequences, endsThen)) {
+            figures.push_back(of(*each));
         }
     }
     if (figures.empty()) {

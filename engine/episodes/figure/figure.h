@@ -41,6 +41,7 @@ public:
             picture::Words, const Progress& = {});
 
     [[nodiscard]] const Story& story() const { return m_story; }
+    [[nodiscard]] const Finder& finder() const { return m_finder; }
 
     /// The episodes that have not ended before that event.
     [[nodiscard]] std::vector<Episode> episodesFrom(EventId first) const;

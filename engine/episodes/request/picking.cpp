@@ -22,7 +22,7 @@ void addTimeOfCosts(const Episode& episode, const trace::About& about,
     for (const auto& each : episode.consequences) {
         addTimeOfCosts(each, about, pick);
     }
-    for (const auto& each : episode.sharedWith) {
+    for (const auto& each : episode.shared) {
         addTimeOfCosts(each, about, pick);
     }
 }
@@ -53,9 +53,6 @@ std::optional<RequestPick> pickOf(const Episode& episode, const trace::About& ab
     std::optional<RequestPick> pick;
     if (episode.kind != Kind::Start) {
         addTimeOfCosts(episode, about, pick);
-    }
-    if (episode.calm == Calm::Shared && !episode.dropped) {
-        pick = RequestPick{.from = episode.from, .to = Instant::max()};
     }
     if (pick) {
         pick->prefersFailed = true;

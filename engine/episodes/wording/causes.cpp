@@ -214,38 +214,10 @@ std::vector<std::string> Narrator::reasons(std::vector<const analysis::Cause*>& 
     return lines;
 }
 
-std::vector<std::string> Narrator::parts() const
+std::string Narrator::waitClause(const analysis::Cause& cause) const
 {
-    std::vector<std::string> lines;
-    if (auto keys = m_episode.keys; !keys.empty() && m_episode.kind == Kind::Fault) {
-        std::ranges::stable_sort(keys, {}, [](const std::string& key) { return key.size(); });
-        lines.push_back(say(m_episode.isBound ? "It hit over {number} keys."
-                                : keys.size() > 4 && m_episode.ofKeys >= keys.size()
-                                ? "It hit {number} of {all} keys."
-                                : keys.size() == 1 ? "It hit the key {keys}."
-                                                   : "It hit the keys {keys}.",
-                            {{"keys", listed(keys)},
-                             {"all", picture::grouped(m_episode.ofKeys)},
-                             {"number", picture::grouped(keys.size())}}));
-        if (std::ranges::count(m_episode.consequences, Type::Backlog, &Episode::type)
-                + std::ranges::count(m_episode.sharedWith, Type::Backlog, &Episode::type)
-            > 0) {
-            lines.push_back(
-                say("That kept all clients busy, so requests for any key waited in line."));
-        }
-    }
-    if (!m_episode.clients.empty()) {
-        lines.push_back(say("It hit {number} of {all} clients: {who}.",
-                            {{"number", picture::grouped(m_episode.clients.size())},
-                             {"all", picture::grouped(m_episode.ofClients)},
-                             {"who", names(m_episode.clients)}}));
-    }
-    if (m_episode.unservedClients >= std::chrono::seconds(1)) {
-        lines.push_back(
-            say("No request of {who} succeeded for {time}.",
-                {{"who", names(m_episode.clients)}, {"time", time(m_episode.unservedClients)}}));
-    }
-    return lines;
+    const auto waits = tellingWaitsOf(cause);
+    return waits.empty() ? "" : clause(waits.front());
 }
 
 std::string Narrator::spent() const

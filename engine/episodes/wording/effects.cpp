@@ -121,7 +121,7 @@ Wording Narrator::outage() const
     const auto* pattern = episode.count > 1
         ? (hasAnswers ? "No request succeeded for a total of {time}, in {count} stretches"
                       : "No answers for a total of {time}, in {count} stretches")
-        : !valueOf("part").empty() ? "The outage went on for another {time}"
+
         : episode.open
         ? (hasAnswers ? "No request has succeeded for {time}" : "No answers for {time} so far")
         : (hasAnswers ? "No request succeeded for {time}" : "No answers for {time}");
@@ -149,12 +149,11 @@ Wording Narrator::requests() const
     const auto& episode = m_episode;
     const bool isSingle = episode.count == 1;
     const Places times{{"time", time(episode.cost.latency)},
-                       {"usual", time(episode.cost.usualLatency)},
+
                        {"failure", m_words.said(episode.label)}};
-    const auto* pattern = is(Type::Slower)
-        ? "While it lasted, answers took {time} on average; {usual} is usual"
-        : is(Type::Stale) ? (isSingle ? "A client read an old value from {node}"
-                                      : "{count} reads from {node} returned an old value")
+    const auto* pattern = is(Type::Stale)
+        ? (isSingle ? "A client read an old value from {node}"
+                    : "{count} reads from {node} returned an old value")
         : is(Type::Failed)
         ? (isSingle ? "A request was {failure}" : "{count} requests were {failure}")
         : is(Type::Slow)
@@ -192,17 +191,18 @@ Wording Narrator::replica(bool isNested) const
         {"entries",
          episode.isBound ? say("as many as {entries}", {{"entries", entries}}) : entries}};
     if (is(Type::Divergence)) {
-        const auto* pattern = episode.open ? "The new leader will replace {entries} on {node}"
+        const auto* pattern = episode.open ? "The new leader lacks {entries} of {node}"
                                            : "The new leader replaced {entries} on {node}";
         return {say(pattern, places), {}, Tone::Busy};
     }
-    if (is(Type::Lag)) {
+    if (is(Type::Lag) && !episode.open) {
         return {say(amount > 0 ? "{node} fell {entries} behind" : "{node} fell behind", places),
                 {},
                 Tone::Busy};
     }
     if (episode.open) {
-        return {say(amount > 0    ? "{node} fell {entries} behind, not caught up yet"
+        return {say(amount > 0
+                        ? (isOne() ? "{node} is {entries} behind" : "{node} are {entries} behind")
                         : isOne() ? "{node} has not caught up yet"
                                   : "{node} have not caught up yet",
                     places),
@@ -265,9 +265,6 @@ Wording Narrator::ofProtocol() const
     }
     if (!episode.keys.empty() && !meaningOf(*row, "locks").empty()) {
         wording.lines.push_back(say("That kept {keys} locked.", {{"keys", listed(episode.keys)}}));
-        if (episode.faults.size() > 1) {
-            wording.lines.push_back(say("Part of that time is due to another fault."));
-        }
     }
     return wording;
 }

@@ -57,16 +57,6 @@ Wording Narrator::fault() const
     return wording;
 }
 
-std::string Narrator::noun() const
-{
-    return say(is(Type::Crash)                                           ? "the crash of {node}"
-                   : is(Type::Pause)                                     ? "the pause of {node}"
-                   : is(Type::Partition) && m_episode.groups.size() == 2 ? "the isolation of {node}"
-                   : is(Type::Cut) && m_episode.amount == 1              ? "the cut between {node}"
-                                                                         : "“{fault}”",
-               {{"fault", told(false).title}});
-}
-
 std::string Narrator::lifeTitle() const
 {
     if (is(Type::Silence) && valueOf("answered") == "never") {

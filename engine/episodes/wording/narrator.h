@@ -15,6 +15,9 @@ public:
 
     Narrator(const Episode&, const trace::About&, const picture::Words&);
 
+    /// Without its consequences and its causes.
+    [[nodiscard]] Wording told(bool isNested) const;
+
     /// Without its consequences.
     [[nodiscard]] Wording alone() const;
 
@@ -26,16 +29,13 @@ public:
     // causes.cpp
     [[nodiscard]] std::string clause(const analysis::Cause&) const;
 
+    /// Only what was waited for; empty if that is not known.
+    [[nodiscard]] std::string waitClause(const analysis::Cause&) const;
+
     /// The few words of its bar in the overview; empty if it has none.
     [[nodiscard]] std::string band() const;
 
-    /// What is known to have stayed as it was, and when clients were served again.
-    [[nodiscard]] std::string verdict() const;
     [[nodiscard]] std::vector<std::string> reasons(std::vector<const analysis::Cause*>& said) const;
-    /// The keys and clients that a fault has hit.
-    [[nodiscard]] std::vector<std::string> parts() const;
-    /// A fault within a sentence: "the crash of b1".
-    [[nodiscard]] std::string noun() const;
 
     /// Fills `places`, and {node}, {former}, {count}, {amount}, {duration}, {epoch} and {text} from
     /// the episode.
@@ -85,7 +85,6 @@ private:
     [[nodiscard]] Wording lostWrite() const;
     [[nodiscard]] Wording ofProtocol() const;
     [[nodiscard]] std::string because() const;
-    [[nodiscard]] Wording told(bool isNested) const;
 
     [[nodiscard]] std::string place(std::string_view name, const Places&) const;
     [[nodiscard]] std::string epochText(std::uint64_t) const;

@@ -20,15 +20,9 @@ void showInOverview(const Story& story, const trace::About& about,
                  std::move(text)});
         }
     };
-    std::vector<const Episode*> patches;
     for (const auto& episode : story.episodes) {
         if (episode.kind == Kind::Fault && episode.is(Type::Labelled)) {
             add(options.faults, episode);
-        }
-        for (const auto& each : episode.consequences) {
-            if (isPatchy(each, episode)) {
-                patches.push_back(&each);
-            }
         }
     }
     for (const auto& spell : story.spells) {
@@ -50,8 +44,7 @@ void showInOverview(const Story& story, const trace::About& about,
         // On real nodes, a short wait without a fault is routine.
         const bool isTold =
             trace::capabilitiesOf(about).seesStart || std::ranges::any_of(story.episodes, tellsIt);
-        if (length >= std::chrono::seconds(1)
-            || (isTold && std::ranges::none_of(patches, covers))) {
+        if (length >= std::chrono::seconds(1) || isTold) {
             options.gaps.push_back(
                 {outage.from, outage.to, durationText(length, about, options.words)});
         }

@@ -1,7 +1,6 @@
 #include "engine/describe/utf8.h"
 #include "engine/episodes/card_rows.h"
 #include "engine/episodes/findings.h"
-#include "engine/episodes/sharing.h"
 #include "engine/episodes/wording/narrator.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/duration_text.h"
@@ -216,19 +215,8 @@ std::vector<std::string> Narrator::under(const Episode& parent,
     const bool addsLittle = is(Type::Hanging) || (is(Type::Slow) && m_episode.count == 1);
     if (parent.kind == Kind::Start || (is(Type::Backlog) && !m_episode.open && has(Type::Slow))
         || (m_episode.is(Type::Slow, Type::Hanging) && covers(parent))
-        || (addsLittle && m_episode.sharedWith.empty()
-            && std::ranges::any_of(parent.consequences, covers))) {
+        || (addsLittle && std::ranges::any_of(parent.consequences, covers))) {
         return {};
-    }
-    // While several faults fail a part of the requests, a short gap between successes is chance.
-    const bool isChance = is(Type::Outage) && !m_episode.open && failuresIn(parent.cost) > 2
-        && !has(Type::Elected) && !has(Type::Failover)
-        && m_episode.cost.unserved
-            < std::min<Duration>(250ms * m_episode.count, (parent.to - parent.from) / 4)
-        && hasJointCosts(parent);
-    if (isChance || isPatchy(m_episode, parent)) {
-        return hasJointCosts(parent) ? std::vector<std::string>()
-                                     : std::vector{say("Other requests still succeeded.")};
     }
     auto wording = told(true);
     auto lines = std::move(wording.lines);
@@ -240,13 +228,9 @@ std::vector<std::string> Narrator::under(const Episode& parent,
     }
     lines.insert(lines.begin(), sentence(wording.title));
     if (hasFailed && m_episode.cost.latency > Duration::zero()) {
-        const bool isMixed =
-            m_episode.count > 1 && m_episode.sharedWith.empty() && m_episode.faults.size() > 1;
-        lines.front() =
-            say(isMixed ? "{sentence} They took up to {time}; some also met another fault."
-                    : m_episode.count == 1 ? "{sentence} It took {time}."
-                                           : "{sentence} They took up to {time}.",
-                {{"sentence", lines.front()}, {"time", time(m_episode.cost.latency)}});
+        lines.front() = say(m_episode.count == 1 ? "{sentence} It took {time}."
+                                                 : "{sentence} They took up to {time}.",
+                            {{"sentence", lines.front()}, {"time", time(m_episode.cost.latency)}});
     }
     // The title of its fault is cause enough for what the cluster did about it.
     const auto why = m_episode.trigger.kind;
@@ -263,48 +247,7 @@ std::vector<std::string> Narrator::under(const Episode& parent,
     } else if (std::vector<const analysis::Cause*> none; !isPlain) {
         std::ranges::move(reasons(none), std::back_inserter(lines));
     }
-    if (isChange(parent) && parent.type != Type::Earlier && m_episode.sharedWith.empty()
-        && !m_episode.is(Type::Hanging, Type::Slow)
-        && m_episode.from - parent.from > (m_episode.kind == Kind::Outage ? 3s : 10s)
-        && trace::capabilitiesOf(m_about).seesTimes) {
-        lines.front() =
-            say("{time} later: {sentence}",
-                {{"time", time(m_episode.from - parent.from)}, {"sentence", lines.front()}});
-    }
     return lines;
-}
-
-std::string Narrator::verdict() const
-{
-    const bool seesClients = trace::capabilitiesOf(m_about).seesStart;
-    if (!valueOf("lostTime").empty()) {
-        return say("It delayed requests by {lostTime} in all.");
-    }
-    switch (m_episode.calm) {
-    case Calm::NoRequests:
-        return say(seesClients ? "Nothing else changed. No client asked."
-                               : "No requests were seen.");
-    case Calm::Served:
-        return say(seesClients ? "Clients were served throughout." : "Answers were still seen.");
-    case Calm::Unnoticed:
-        return say(seesClients ? "Clients noticed nothing."
-                               : "The answers that were seen were as fast as before.");
-    case Calm::SameLeader:
-        return say("The leader stayed.");
-    case Calm::NoMessage:
-        return say("It changed nothing: no message took that way.");
-    case Calm::Untraced:
-        return say(valueOf("costs").empty()
-                       ? "No failed or slow request was traced to it."
-                       : "No cost was traced to it, but some in its time were traced to no fault.");
-    case Calm::Shared:
-        return m_episode.sharedWith.empty() ? say("It held up requests.") : "";
-    case Calm::Unknown:
-        break;
-    }
-    return m_episode.servedAfter
-        ? say("Clients were served again {time} later.", {{"time", time(*m_episode.servedAfter)}})
-        : "";
 }
 
 std::vector<std::string> presentOf(const Story& story, const trace::About& about,

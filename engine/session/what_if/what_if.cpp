@@ -63,6 +63,8 @@ bool isIdleIn(const sim::World& world, const sim::Action& action)
         action);
 }
 
+} // namespace
+
 /// An act of the run as it was, with the nodes that its roles and queries selected then.
 struct PastAct
 {
@@ -70,7 +72,10 @@ struct PastAct
     sim::Action action;
     bool wasIdle = false;
     std::uint32_t rule = 0; ///< the id of the rule that it added or removed
+    EventId event{};
 };
+
+namespace {
 
 /// Reads the acts of a run in order. For that it repeats the run, from keyframe to keyframe.
 class PastActs
@@ -94,7 +99,8 @@ public:
         if (!action) {
             return action.error();
         }
-        return PastAct{withNames(act, *action), *action, isIdleIn(world, *action), ruleOf(*action)};
+        return PastAct{withNames(act, *action), *action, isIdleIn(world, *action), ruleOf(*action),
+                       id};
     }
 
 private:
@@ -128,21 +134,28 @@ private:
     std::unique_ptr<Runner> m_run;
 };
 
-/// Does the acts of a run again in a simulation that lacks one of them.
+/// Does the acts of a run again in a simulation that lacks some of them.
 class Reenactment
 {
 public:
-    Reenactment(const trace::Trace& past, Simulation& simulation, const PastAct& omitted)
+    Reenactment(const trace::Trace& past, Simulation& simulation, std::uint64_t maxEvents)
         : m_past(past)
         , m_simulation(simulation)
-        , m_omittedRule(std::holds_alternative<sim::AddRule>(omitted.action) ? omitted.rule : 0)
+        , m_maxEvents(maxEvents)
     {
+    }
+
+    void omit(const PastAct& past)
+    {
+        if (std::holds_alternative<sim::AddRule>(past.action)) {
+            m_omittedRules.push_back(past.rule);
+        }
     }
 
     /// Runs up to an instant, and within it as far as the past run had come by that event.
     Result<void> approach(Instant at, EventId reached, const Progress& progress)
     {
-        if (auto done = runThrough(m_simulation, at - Duration(1), progress); !done) {
+        if (auto done = runThrough(m_simulation, at - Duration(1), progress, m_maxEvents); !done) {
             return done;
         }
         const auto before = ownEventsAt(m_past, reached, at);
@@ -185,9 +198,11 @@ private:
         } else if (auto* remove = std::get_if<scenario::RemoveRule>(&act);
                    remove != nullptr && past.rule != 0) {
             const auto& rules = run().world().network().rules();
-            const auto id = past.rule - (m_omittedRule != 0 && past.rule > m_omittedRule ? 1 : 0);
+            const auto earlier =
+                std::ranges::lower_bound(m_omittedRules, past.rule) - m_omittedRules.begin();
+            const auto id = past.rule - static_cast<std::uint32_t>(earlier);
             const auto rule = std::ranges::find(rules, id, &faults::Network::ActiveRule::id);
-            if (past.rule == m_omittedRule || rule == rules.end()) {
+            if (std::ranges::binary_search(m_omittedRules, past.rule) || rule == rules.end()) {
                 return fail("there is no such message rule");
             }
             remove->name =
@@ -213,7 +228,8 @@ private:
 
     const trace::Trace& m_past;
     Simulation& m_simulation;
-    std::uint32_t m_omittedRule; ///< 0 unless the omitted act added a rule
+    std::uint64_t m_maxEvents;
+    std::vector<std::uint32_t> m_omittedRules; ///< their ids in the past run, in order
 };
 
 bool isActOf(const trace::Trace& trace, std::uint64_t events, EventId id)
@@ -221,46 +237,83 @@ bool isActOf(const trace::Trace& trace, std::uint64_t events, EventId id)
     return id && id.value <= events && trace[id].kind == trace::Kind::Act;
 }
 
-Result<WhatIf> reenactWithout(const RunSoFar& run, const Resumable& source, EventId act,
-                              const Progress& progress)
+} // namespace
+
+struct Reruns::Stretch
 {
-    PastActs acts(source.view);
-    const auto omitted = acts.read(act);
-    if (!omitted) {
-        return omitted.error();
+    RunSoFar past;
+    Resumable source;
+    Instant until;
+    std::vector<PastAct> acts{}; ///< never empty
+};
+
+Result<Reruns> Reruns::of(const RunSoFar& run, const Resumable& source, EventId first,
+                          Instant until)
+{
+    if (!isActOf(run.trace(), run.last().value, first)) {
+        return fail("event " + std::to_string(first.value) + " is not an act");
     }
-    WhatIf whatIf{.fork = EventId(act.value - 1), .omitted = omitted->act};
-    const auto simulation = source.forkAt(whatIf.fork);
+    if (first <= source.prior.end) {
+        return fail("that part ran on real nodes, so it cannot be run again");
+    }
+    Stretch stretch{run, source, std::max(until, run.trace()[first].at)};
+    PastActs acts(source.view);
+    for (auto id = first; id <= run.last() && run.trace()[id].at <= stretch.until; ++id.value) {
+        if (run.trace()[id].kind == trace::Kind::Act) {
+            auto past = acts.read(id);
+            if (!past) {
+                return past.error();
+            }
+            stretch.acts.push_back(std::move(*past));
+        }
+    }
+    Reruns reruns;
+    reruns.m_stretch = std::make_shared<const Stretch>(std::move(stretch));
+    return reruns;
+}
+
+Result<WhatIf> Reruns::run(const Variant& variant, const Progress& progress) const
+{
+    const auto& past = m_stretch->past;
+    const auto& all = m_stretch->acts;
+    const auto until = m_stretch->until;
+    WhatIf whatIf{.fork = EventId(all.front().event.value - 1), .omitted = all.front().act};
+    const auto simulation = m_stretch->source.forkAt(whatIf.fork);
     simulation->leaveScript();
-    Reenactment again(run.trace(), *simulation, *omitted);
+    Reenactment again(past.trace(), *simulation, variant.maxEvents);
     Progress betweenActs = progress;
     betweenActs.report = [&](double) {
         progress.report(static_cast<double>(simulation->run().now().time_since_epoch().count())
-                        / static_cast<double>(run.end.time_since_epoch().count() + 1));
+                        / static_cast<double>(until.time_since_epoch().count() + 1));
     };
-    for (EventId id(act.value + 1); id <= run.last(); ++id.value) {
-        if (run.trace()[id].kind != trace::Kind::Act) {
-            continue;
+    for (const auto& each : all) {
+        const auto at = past.trace()[each.event].at;
+        auto done = again.approach(at, EventId(each.event.value - 1), betweenActs);
+        if (done && variant.seed != 0 && &each == &all.front()) {
+            done = again.perform({acts::Reseed{variant.seed}, sim::Reseed{variant.seed}});
         }
-        const auto past = acts.read(id);
-        const auto at = run.trace()[id].at;
-        const auto there =
-            past ? again.approach(at, EventId(id.value - 1), betweenActs) : past.error();
-        if (!there) {
-            return there.error();
+        if (!done) {
+            return done.error();
         }
-        if (const auto done = again.perform(*past); !done) {
-            whatIf.skipped.push_back({id, at, toText(past->act), done.error().message});
+        // A later seed of the past run would give all variants the same chance again.
+        if (std::ranges::count(variant.omitted, each.event) > 0
+            || (variant.seed != 0 && std::holds_alternative<acts::Reseed>(each.act))) {
+            again.omit(each);
+        } else if (done = again.perform(each); !done) {
+            whatIf.skipped.push_back({each.event, at, toText(each.act), done.error().message});
         }
     }
-    if (const auto done = again.approach(run.end, run.last(), betweenActs); !done) {
+    // The past run may have stopped between two steps of its last instant.
+    const auto done = until >= past.end
+        ? again.approach(until, past.last(), betweenActs)
+        : runThrough(*simulation, until, betweenActs, variant.maxEvents);
+    if (!done) {
         return done.error();
     }
-    whatIf.run = source.resultOf(*simulation);
+    simulation->waitUntil(std::max(until, simulation->run().now()));
+    whatIf.run = m_stretch->source.resultOf(*simulation);
     return whatIf;
 }
-
-} // namespace
 
 std::optional<NoWhatIf> whyNoWhatIf(const Branch& branch, EventId act)
 {
@@ -280,13 +333,8 @@ Result<WhatIf> runWithout(const RunSoFar& run, EventId act, const Progress& prog
         return fail("event " + std::to_string(act.value) + " is not an act");
     }
     const auto source = Resumable::of(run, progress);
-    if (!source) {
-        return source.error();
-    }
-    if (act <= source->prior.end) {
-        return fail("that part ran on real nodes, so it cannot be run again");
-    }
-    return reenactWithout(run, *source, act, progress);
+    const auto reruns = source ? Reruns::of(run, *source, act, run.end) : source.error();
+    return reruns ? reruns->run({{act}}, progress) : reruns.error();
 }
 
 bool keepWhatIf(Session& session, const trace::TracePtr& parent, const WhatIf& whatIf,

@@ -4,6 +4,7 @@
 #include "engine/session/what_if/run_so_far.h"
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -40,6 +41,30 @@ std::optional<NoWhatIf> whyNoWhatIf(const Branch&, EventId act);
 /// times, and hit the nodes and rules that they hit before, whether a person or a scenario's line
 /// made them. The scenario's other later lines, such as texts and expectations, are left out.
 Result<WhatIf> runWithout(const RunSoFar&, EventId act, const Progress& = {});
+
+struct Resumable;
+
+/// Simulates one stretch of a run again and again, as runWithout() does once.
+class Reruns
+{
+public:
+    struct Variant
+    {
+        std::vector<EventId> omitted{}; ///< Act events
+        std::uint64_t seed = 0; ///< of all chance from the stretch's beginning; 0: as it was
+        std::uint64_t maxEvents = trace::Trace::mostEvents; ///< with those before the stretch
+    };
+
+    /// The stretch begins just before the Act event `first`, and includes the instant `until`.
+    static Result<Reruns> of(const RunSoFar&, const Resumable&, EventId first, Instant until);
+
+    /// The error says that this was cancelled, or that the run has too many events.
+    [[nodiscard]] Result<WhatIf> run(const Variant&, const Progress& = {}) const;
+
+private:
+    struct Stretch;
+    std::shared_ptr<const Stretch> m_stretch;
+};
 
 /// Adds the what-if to a session as a fork of the branch with that trace, and switches to it. False
 /// if the session no longer has such a branch.

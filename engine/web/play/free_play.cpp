@@ -2,6 +2,7 @@
 #include "engine/course/node_menu.h"
 #include "engine/episodes/focus.h"
 #include "engine/episodes/wording.h"
+#include "engine/incidents/wording.h"
 #include "engine/picture/algorithm/account.h"
 #include "engine/scenario/mistake_needs.h"
 #include "engine/web/play/page_state.h"
@@ -103,9 +104,15 @@ private:
             return;
         }
         const auto& words = m_page.wording.pictures;
-        const auto& all = m_page.story.episodes;
-        const auto newest =
-            all.empty() ? episodes::Wording{} : wordingOf(all.back(), m_about, words);
+        const auto& all = m_page.outline.entries;
+        episodes::Wording newest;
+        if (const auto* incident =
+                all.empty() ? nullptr : std::get_if<incidents::Incident>(&all.back())) {
+            const auto text = textOf(*incident, m_about, words);
+            newest = {text.headline, text.summary};
+        } else if (!all.empty()) {
+            newest = wordingOf(std::get<episodes::Episode>(all.back()), m_about, words);
+        }
         m_blocks.push_back(
             {"present",
              fmt::format("{} ", fmt::join(presentOf(m_page.story, m_about, words), " "))});
@@ -171,17 +178,57 @@ private:
             return;
         }
         m_blocks.push_back({"heading", m_page.own("What happened")});
-        const auto& all = m_page.story.episodes;
+        const auto& all = m_page.outline.entries;
         for (auto each = all.rbegin();
              each != all.rend() && std::cmp_less(each - all.rbegin(), mostListedEpisodes); ++each) {
-            const auto wording = wordingOf(*each, m_about, m_page.wording.pictures);
-            const auto focus = episodes::focusOf(*each, *m_session.branch().trace);
-            m_blocks.push_back(
-                {wording.tone == describe::Tone::Bad ? "episode bad" : "episode",
-                 episodes::instantText(each->from, m_about) + "  " + wording.title,
-                 fmt::format("show {}", (focus.event ? focus.event : each->event).value)});
-            m_blocks.push_back({"note", fmt::to_string(fmt::join(wording.lines, " "))});
+            std::visit([this](const auto& entry) { add(entry); }, *each);
         }
+    }
+
+    void addHeadline(Instant at, const std::string& title, describe::Tone tone, EventId event,
+                     const std::vector<std::string>& sentences)
+    {
+        m_blocks.push_back({tone == describe::Tone::Bad ? "episode bad" : "episode",
+                            episodes::instantText(at, m_about) + "  " + title,
+                            fmt::format("show {}", event.value)});
+        m_blocks.push_back({"note", fmt::to_string(fmt::join(sentences, " "))});
+    }
+
+    void add(const episodes::Episode& episode)
+    {
+        const auto wording = wordingOf(episode, m_about, m_page.wording.pictures);
+        const auto focus = episodes::focusOf(episode, *m_session.branch().trace);
+        addHeadline(episode.from, wording.title, wording.tone,
+                    focus.event ? focus.event : episode.event, wording.lines);
+    }
+
+    void add(const incidents::Incident& incident)
+    {
+        const auto& words = m_page.wording.pictures;
+        const auto text = textOf(incident, m_about, words);
+        addHeadline(incident.begins, text.headline, text.tone, incident.event, text.summary);
+        for (std::size_t i = 0; i < std::min(text.lines.size(), mostListedEpisodes); ++i) {
+            m_blocks.push_back({"episode step", text.lines[i].time + "  " + text.lines[i].text,
+                                fmt::format("show {}", incident.lines[i].event.value)});
+        }
+        if (text.lines.size() > mostListedEpisodes) {
+            m_blocks.push_back(
+                {"note",
+                 picture::fill(words.more,
+                               {std::to_string(text.lines.size() - mostListedEpisodes)})});
+        }
+        m_blocks.push_back({"note", text.typical});
+        if (!m_page.costs || &incident != m_page.newestIncident()) {
+            return;
+        }
+        const auto table = textOf(incident, m_page.costs->table(), m_about, words);
+        m_blocks.push_back({"episode", table.conclusion});
+        auto cells = table.rows.empty() ? "" : fmt::format("\t{}", fmt::join(table.columns, "\t"));
+        for (const auto& row : table.rows) {
+            cells += fmt::format("\n{}\t{}", row.label, fmt::join(row.cells, "\t"));
+        }
+        m_blocks.push_back({"costs", std::move(cells)});
+        m_blocks.push_back({"note", table.seeds});
     }
 
     void addKeeping()

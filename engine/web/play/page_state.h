@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/incidents/cost_table.h"
 #include "engine/session/story_reader.h"
 #include "engine/web/play/blocks.h"
 #include "engine/web/play/live_stage.h"
@@ -21,6 +22,8 @@ struct PageState
     std::optional<std::size_t> mistake{}; ///< that the current branch shows, of the card's
     bool hasTraffic = false;
     episodes::Story story{}; ///< only while showsStory()
+    incidents::Outline outline{}; ///< of `story`
+    std::optional<incidents::Measurement> costs{}; ///< of the newest incident, while the run stands
     std::string notice{};
 
     [[nodiscard]] const course::LessonMachine& machine() const { return session->machine(); }
@@ -37,6 +40,9 @@ struct PageState
         return picture::fill(wording.own(pattern), values);
     }
     [[nodiscard]] std::string nameOf(NodeId) const;
+
+    /// nullptr if there is none.
+    [[nodiscard]] const incidents::Incident* newestIncident() const;
     /// Of the open question, translated.
     [[nodiscard]] std::vector<std::string> answers() const;
 };

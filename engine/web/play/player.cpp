@@ -74,6 +74,16 @@ std::string PageState::nameOf(NodeId node) const
     return course::shownName(session->about(), node, stage.words());
 }
 
+const incidents::Incident* PageState::newestIncident() const
+{
+    const incidents::Incident* newest = nullptr;
+    for (const auto& entry : outline.entries) {
+        const auto* incident = std::get_if<incidents::Incident>(&entry);
+        newest = incident != nullptr ? incident : newest;
+    }
+    return newest;
+}
+
 class Player::Page : PageState
 {
 public:
@@ -105,6 +115,7 @@ private:
     void save();
 
     void readRun();
+    [[nodiscard]] bool isMeasuring() const;
     void addColumn(std::string& json);
     [[nodiscard]] std::string clockText() const;
 
@@ -121,6 +132,7 @@ private:
     picture::Point m_tapped{};
     Duration m_sinceColumn{};
     session::StoryReader m_reader;
+    std::pair<trace::TracePtr, incidents::Incident> m_measured; ///< by `costs`
     scenario::LoadWatch m_loads;
     trace::TracePtr m_loadsOf;
     std::map<std::string_view, std::string> m_sent; ///< the parts of the column, by their names
@@ -564,7 +576,24 @@ void Player::Page::readRun()
     if (showsStory()) {
         while (!m_reader.read(shown)) { }
         story = m_reader.story();
+        outline = incidents::outlineOf(m_reader.finder(), story);
     }
+    const auto* incident = showsStory() && !session->plays() ? newestIncident() : nullptr;
+    if (incident == nullptr || !hasTable(*incident)) {
+        costs.reset();
+    } else if (!costs || m_measured.first != shown.trace
+               || !haveOneTable(m_measured.second, *incident)) {
+        m_measured = {shown.trace, *incident};
+        const auto source = session::Resumable::behind(shown.states.get());
+        costs.emplace(session::RunSoFar::of(shown),
+                      source ? Result<session::Resumable>(*source) : fail("it is no simulation"),
+                      *incident);
+    }
+}
+
+bool Player::Page::isMeasuring() const
+{
+    return costs && isFree() && costs->table().state == incidents::CostTable::State::Measuring;
 }
 
 std::string Player::Page::clockText() const
@@ -629,6 +658,9 @@ std::string Player::Page::frame(Duration passed)
     if (!m_hasInput || session->plays()) {
         session->advance(passed);
     }
+    if (!m_hasInput && !session->plays() && isMeasuring()) {
+        costs->step();
+    }
     if (auto problem = session->takeProblem(); !problem.empty()) {
         notice = wording.own.find(problem).value_or(wording.told(problem));
         m_hasInput = true;
@@ -650,7 +682,7 @@ std::string Player::Page::frame(Duration passed)
         addColumn(json);
     }
     return fmt::format(R"({},"clock":{},"needsTime":{}{}}})", json, jsonText(clockText()),
-                       needsTime, std::exchange(m_once, {}));
+                       needsTime || isMeasuring(), std::exchange(m_once, {}));
 }
 
 Result<Player> Player::open(std::string_view opening)

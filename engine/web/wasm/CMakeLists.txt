@@ -64,6 +64,7 @@ unit(pictures picture WITHOUT "picture/(drawing|timeline)/")
 unit(episodes episodes WITHOUT "stored/|figure/")
 unit(sessions session
      WITHOUT "runner/|watching/|what_if/|recorded/|opening|session/(open|branching_session|memory_limit|state_worker|thread_pool)\\.")
+unit(incidents incidents session/what_if WITHOUT "module|aligned_runs|episode_pairs|run_comparison")
 unit(course course WITHOUT "lesson_schedule|search")
 unit(stored history/jepsen episodes/stored WITHOUT "jepsen_")
 unit(player web WITHOUT "web/(wasm/|film|html|module|page|playable|reel|report|site|slides|story)")
@@ -88,6 +89,6 @@ std::span<const lightcone::node::Protocol* const> lightcone::node::catalog()
     add_executable(${name})
     target_link_libraries(${name} PRIVATE protocol_${name} basics traces simulation questions scenarios
                                           drawings pictures episodes sessions stored player platform
-                                          course libraries)
+                                          course incidents libraries)
     set_target_properties(${name} PROPERTIES SUFFIX .wasm RUNTIME_OUTPUT_DIRECTORY engines)
 endforeach()

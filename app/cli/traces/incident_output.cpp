@@ -1,0 +1,120 @@
+#include "app/cli/traces/incident_output.h"
+
+#include "app/cli/traces/cause_json.h"
+#include "engine/describe/printable.h"
+#include "engine/incidents/wording.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::cli {
+
+namespace {
+
+boost::json::object impactJson(const incidents::Impact& impact)
+{
+    boost::json::object json{{"failed", impact.tally.failed},
+                             {"refused", impact.tally.refused},
+                             {"unanswered", impact.tally.unanswered}};
+    for (const auto column : incidents::allColumns) {
+        json[toText(column)] = impact.of(column);
+    }
+    return json;
+}
+
+boost::json::array eventsOfSuspects(const incidents::Incident& incident,
+                                    const std::vector<std::size_t>& suspects)
+{
+    std::vector<EventId> acts;
+    for (const auto index : suspects) {
+        std::ranges::copy(incident.suspects[index].acts, std::back_inserter(acts));
+    }
+    return eventNumbersJson(acts);
+}
+
+boost::json::object tableJson(const incidents::Incident& incident,
+                              const incidents::CostTable& table, const trace::About& about)
+{
+    const auto text = textOf(incident, table, about, {});
+    boost::json::array rows;
+    for (std::size_t i = 0; i < text.rows.size(); ++i) {
+        boost::json::array others;
+        for (const auto& seed : std::span(table.seeds).subspan(1)) {
+            others.emplace_back(impactJson(seed[i]));
+        }
+        rows.emplace_back(
+            boost::json::object{{"label", text.rows[i].label},
+                                {"without", eventsOfSuspects(incident, table.rows[i])},
+                                {"figures", impactJson(table.seeds.front()[i])},
+                                {"otherSeeds", std::move(others)}});
+    }
+    boost::json::value conclusion;
+    if (!table.seeds.empty()) {
+        const auto found = conclusionOf(incident, table);
+        conclusion = {{"kind", toText(found.kind)},
+                      {"column", toText(found.column)},
+                      {"needed", eventsOfSuspects(incident, found.needed)},
+                      {"agreeing", found.agreeing}};
+    }
+    return {{"state", toText(table.state)},
+            {"text", text.conclusion},
+            {"conclusion", std::move(conclusion)},
+            {"rows", std::move(rows)}};
+}
+
+} // namespace
+
+std::string incidentText(const incidents::Incident& incident,
+                         const std::optional<incidents::CostTable>& table,
+                         const trace::About& about, bool isUnfolded)
+{
+    const auto words = textOf(incident, about, {});
+    const auto tableWords = table ? textOf(incident, *table, about, {}) : incidents::TableText{};
+    auto text = fmt::format("{:>9}  {}\n", episodes::instantText(incident.begins, about),
+                            describe::printableLine(words.headline));
+    for (const auto& line : plainLinesOf(words, table ? &tableWords : nullptr, isUnfolded)) {
+        text += line.empty() ? "\n" : fmt::format("{:11}{}\n", "", describe::printableLine(line));
+    }
+    return text;
+}
+
+boost::json::object incidentJson(const incidents::Incident& incident,
+                                 const std::optional<incidents::CostTable>& table,
+                                 const trace::About& about)
+{
+    const auto text = textOf(incident, about, {});
+    boost::json::array lines;
+    for (std::size_t i = 0; i < text.lines.size(); ++i) {
+        const auto& line = incident.lines[i];
+        lines.emplace_back(
+            boost::json::object{{"kind", toText(line.kind)},
+                                {"at", line.at.time_since_epoch().count()},
+                                {"event", eventNumberJson(line.event)},
+                                {"text", text.lines[i].text},
+                                {"details", boost::json::value_from(text.lines[i].details)}});
+    }
+    boost::json::array episodes;
+    for (const auto index : incident.episodes) {
+        episodes.emplace_back(index + 1);
+    }
+    const auto& typical = incident.typical;
+    return {{"headline", text.headline},
+            {"summary", boost::json::value_from(text.summary)},
+            {"from", incident.range.from.time_since_epoch().count()},
+            {"to", incident.range.to.time_since_epoch().count()},
+            {"open", incident.open},
+            {"event", eventNumberJson(incident.event)},
+            {"figures", impactJson(incident.impact)},
+            {"slowAfter", incident.range.slowAfter.count()},
+            {"usualLatency", incident.usual.count()},
+            {"medianLatency", incident.median.count()},
+            {"lines", std::move(lines)},
+            {"typical",
+             typical
+                 ? boost::json::value{{"operation", analysis::nameOf(typical->request.id, about)},
+                                      {"text", text.typical}}
+                 : nullptr},
+            {"episodes", std::move(episodes)},
+            {"table", table ? boost::json::value(tableJson(incident, *table, about)) : nullptr}};
+}
+
+} // namespace lightcone::cli

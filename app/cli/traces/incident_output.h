@@ -1,0 +1,17 @@
+#pragma once
+
+#include "engine/incidents/cost_table.h"
+
+#include <boost/json.hpp>
+
+/// Incidents on the command line. A table is nothing if it was not measured.
+namespace lightcone::cli {
+
+/// Its time and headline, and its lines below them. It ends with a newline.
+std::string incidentText(const incidents::Incident&, const std::optional<incidents::CostTable>&,
+                         const trace::About&, bool isUnfolded);
+
+boost::json::object incidentJson(const incidents::Incident&,
+                                 const std::optional<incidents::CostTable>&, const trace::About&);
+
+} // namespace lightcone::cli

@@ -564,6 +564,7 @@ void RowTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant 
     std::ranges::for_each(over, [&](const Key& key) { end(key, id, at); });
     for (auto& [subject, episode] : found) {
         episode.open = true;
+        episode.sample = id;
         Running running{std::move(episode), subject};
         if (!meaningOf(*row.card, "subject").empty()) {
             running.subject = subjectOf(row, nullptr, subject != node ? subject.value : 0);

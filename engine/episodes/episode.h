@@ -187,7 +187,7 @@ struct Episode
 
     std::vector<NodeId> clients{}; ///< whose requests it has held up
     std::vector<std::string> keys{}; ///< of those requests, or that were locked; in order
-    EventId sample{}; ///< the event after which states showed `amount` or `keys`
+    EventId sample{}; ///< the event after which states showed it, or its figures
     std::map<NodeId, Duration> spent{}; ///< by its requests, if spans tell it; no node: travel
     std::vector<std::pair<NodeId, NodeId>> healed{}; ///< the cut links that a partition heals
 

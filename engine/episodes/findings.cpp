@@ -217,8 +217,9 @@ void Findings::addRepeat(Episode episode)
     if (const auto known = m_repeats.find(key); known != m_repeats.end()) {
         auto& previous = m_all[known->second];
         if (episode.from - previous.to <= repeatGap) {
-            if (previous.kind == Kind::OfProtocol && previous.count == 1) {
-                previous.first = {previous};
+            if (previous.kind == Kind::OfProtocol
+                && (previous.count == 1 || episode.from < previous.from)) {
+                previous.first = {episode.from < previous.from ? episode : previous};
             }
             fold(previous, episode);
             return;

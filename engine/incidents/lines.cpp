@@ -49,6 +49,10 @@ std::optional<Line> lineOf(const Episode& finding, const trace::About& about, Ev
     if (row == nullptr || (finding.faults.empty() && !episodes::meaningOf(*row, "times").empty())) {
         return std::nullopt;
     }
+    // A state that only the newest event shows may end before a regular sample sees it.
+    if (finding.sample == last && finding.keys.empty() && finding.open) {
+        return std::nullopt;
+    }
     const auto& first = finding.first.empty() ? finding : finding.first.front();
     return Line{Line::Kind::Reaction, first.from, first.event, first, finding.count > 1};
 }
@@ -67,6 +71,23 @@ void addSuspects(Incident& incident, const trace::Trace& trace)
             incident.suspects.push_back({i, std::move(acts)});
         }
     }
+}
+
+/// A state of the card has one line for each fault that leads to it, however its repeats fold.
+bool repeatsEarlier(std::vector<Line>& lines, const Line& line)
+{
+    const auto isState = [](const Line& each) {
+        return each.episode.kind == Kind::OfProtocol && each.episode.is(Type::Labelled)
+            && (each.episode.open || each.episode.evidence.size() > 1);
+    };
+    const auto earlier = std::ranges::find_if(lines, [&](const Line& each) {
+        return isState(line) && isState(each) && isRepeatOf(each.episode, line.episode)
+            && each.episode.follows == line.episode.follows;
+    });
+    if (earlier != lines.end()) {
+        earlier->hasRepeats = true;
+    }
+    return earlier != lines.end();
 }
 
 /// Links that are changed at one instant are one line, and so are the nodes that return at one.
@@ -136,7 +157,7 @@ void addLines(Incident& incident, const analysis::Analysis& facts, const episode
             && story.keysAnswered.contains(finding.nodes.front())) {
             line->keys = story.keysAnswered.at(finding.nodes.front());
         }
-        if (lines.empty() || !joins(lines.back(), *line)) {
+        if (lines.empty() || !(joins(lines.back(), *line) || repeatsEarlier(lines, *line))) {
             lines.push_back(std::move(*line));
         }
     }

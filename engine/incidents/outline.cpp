@@ -153,14 +153,17 @@ private:
 
     void addEnd(Incident& incident, const Stretch& stretch) const
     {
-        const bool hasRepair = std::ranges::any_of(incident.lines, [](const Line& each) {
-            return each.episode.kind == episodes::Kind::Recovery;
+        const bool endsWithRepair = std::ranges::any_of(incident.lines, [&](const Line& each) {
+            return each.episode.kind == episodes::Kind::Recovery && each.at == stretch.repaired;
         });
-        if (hasRepair && stretch.repaired && !stretch.hasOpenFault
+        if (endsWithRepair && !stretch.hasOpenFault
             && stretch.to > *stretch.repaired + settlingTime) {
             const bool hasErrors = stretch.lastError > *stretch.repaired + settlingTime;
-            incident.aftermath = {(hasErrors ? *stretch.lastError : stretch.to) - *stretch.repaired,
-                                  hasErrors};
+            const auto errors = endedIn(incident.range, [](const Request& each) {
+                return each.outcome != Outcome::Succeeded;
+            });
+            incident.aftermath = {
+                (hasErrors ? errors.back()->ended : stretch.to) - *stretch.repaired, hasErrors};
         }
         // Only an answer to a later request shows that, and clients of real nodes wait unseen.
         const auto later =

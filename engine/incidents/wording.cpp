@@ -196,12 +196,13 @@ private:
         IncidentText::Row row{.text = std::move(wording.title), .tone = wording.tone};
         if (line.kind == Line::Kind::Change) {
             row.details = std::move(wording.lines);
-        } else if (episode.kind == episodes::Kind::CatchUp && line.kind != Line::Kind::State) {
-            // Samples of states do not know the exact figures.
-            row.text = narrator.say(episode.is(Type::CatchUp)
-                                        ? "{node} caught up"
-                                        : "The new leader replaced entries of {node}");
-        } else if (episode.kind == episodes::Kind::OfProtocol && episode.sample) {
+        } else if (episode.is(
+                       Type::Divergence)) { // samples of states do not know the exact figures
+            row.text = narrator.say(episode.open ? "{node} has entries that the new leader lacks"
+                                                 : "The new leader replaced entries of {node}");
+        } else if (episode.is(Type::CatchUp) && !episode.open) {
+            row.text = narrator.say("{node} caught up");
+        } else if (episode.is(Type::Labelled) && episode.sample && !episode.keys.empty()) {
             row.text = say(episode.keys.size() == 1 ? "{what}, on 1 key"
                                                     : "{what}, on {number} keys at once",
                            {{"what", row.text}, {"number", picture::grouped(episode.keys.size())}});

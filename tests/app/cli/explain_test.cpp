@@ -1,6 +1,6 @@
 #include "tests/app/cli/program.h"
 
-#include <boost/json/parse.hpp>
+#include <boost/json.hpp>
 
 #include <regex>
 
@@ -21,9 +21,10 @@ TEST_F(ExplainTest, TellsTheEpisodesOfAScenarioAndOfItsRecording)
 {
     const auto told = cli("explain " + at("crash.scenario"));
     EXPECT_EQ(told.status, 0) << told.err;
-    EXPECT_THAT(told.out,
-                testing::ContainsRegex("1.0 s  You crashed n.\n +No answers for [0-9]+ ms.*"
-                                       "n. took over in term 2"));
+    EXPECT_THAT(
+        told.out,
+        testing::ContainsRegex("1.0 s  No answers for [0-9]+ ms\n.*1.0 s  You crashed n.\n.*"
+                               "n. took over in term 2.*without the crash of n. +0 "));
     EXPECT_THAT(told.out,
                 testing::ContainsRegex("At the end, at 3.0 s: n. leads. Clients are served."));
     ASSERT_EQ(cli("run --record " + at("a.lightcone") + " " + at("crash.scenario")).status, 0);
@@ -64,6 +65,51 @@ TEST_F(ExplainTest, JsonHasTheValues)
     EXPECT_EQ(election->at("faults").at(0), crash.at("act"));
 }
 
+TEST_F(ExplainTest, TheFiguresOfAnIncidentAreThoseOfStatsForItsRange)
+{
+    put("two.scenario",
+        "cluster partitioning clientTimeout=200ms clientPatience=500ms clients=30\nload loop=open "
+        "rate=40/s keys=64\n"
+        "at 1s pause s1\nat 1500ms crash r2\nat 2s isolate r1\nat 3s resume s1\nat 3100ms restart "
+        "r2\nat 3200ms heal\nrun 3s\n");
+    const auto incident =
+        boost::json::parse(cli("explain --json " + at("two.scenario")).out).at("incidents").at(0);
+    const auto range = " --from " + serialize(incident.at("from")) + "ns --to "
+        + serialize(incident.at("to")) + "ns";
+    const auto stats =
+        boost::json::parse(cli("stats --json " + at("two.scenario") + range).out).at("operations");
+    const auto& figures = incident.at("figures");
+    EXPECT_GT(figures.at("unanswered").as_int64(), 0);
+    EXPECT_EQ(figures.at("unanswered"), stats.at("unknown"));
+    EXPECT_EQ(figures.at("refused"), stats.at("refused"));
+    EXPECT_EQ(figures.at("successes"), stats.at("succeeded"));
+    EXPECT_EQ(figures.at("outage"), stats.at("unavailable").at("nanoseconds"));
+    EXPECT_EQ(incident.at("table").at("rows").at(0).at("figures"), figures);
+    EXPECT_EQ(incident.at("table").at("rows").as_array().size(), 5U);
+
+    const auto brief = cli("explain --no-reruns " + at("two.scenario")).out;
+    EXPECT_THAT(brief,
+                testing::AllOf(testing::HasSubstr(" more (--all)"),
+                               testing::Not(testing::HasSubstr("as it ran")),
+                               testing::Not(testing::HasSubstr("healed"))));
+    EXPECT_THAT(cli("explain --no-reruns --all " + at("two.scenario")).out,
+                testing::HasSubstr("healed"));
+}
+
+TEST_F(ExplainTest, SaysOnlyWhatActedMeanwhileIfNoCauseIsKnown)
+{
+    put("history.edn",
+        "{:process 0, :type :invoke, :f :write, :value 1, :time 1000000}\n"
+        "{:process 0, :type :ok, :f :write, :value 1, :time 3000000}\n"
+        "{:process 0, :type :invoke, :f :write, :value 2, :time 1610000000}\n"
+        "{:process :nemesis, :type :info, :f :pause, :value {\"n1\" \"\"}, :time 1710000000}\n"
+        "{:process :nemesis, :type :info, :f :resume, :value {\"n1\" \"\"}, :time 4810000000}\n"
+        "{:process 0, :type :ok, :f :write, :value 2, :time 4820000000}\n");
+    EXPECT_THAT(cli("explain " + at("history.edn")).out,
+                testing::AllOf(testing::HasSubstr("took 3.2 s, while n1 was paused"),
+                               testing::Not(testing::HasSubstr("without"))));
+}
+
 TEST_F(ExplainTest, TakesAHistoryOfJepsen)
 {
     put("history.edn",
@@ -73,7 +119,8 @@ TEST_F(ExplainTest, TakesAHistoryOfJepsen)
         "{:process 0, :type :invoke, :f :write, :value 2, :time 1000000000}\n"
         "{:process 0, :type :ok, :f :write, :value 2, :time 3500000000}\n");
     const auto told = cli("explain " + at("history.edn"));
-    EXPECT_THAT(told.out, testing::ContainsRegex("n1 went down\n.*No answers for 2.5 s"))
+    EXPECT_THAT(told.out,
+                testing::ContainsRegex("No answers for 2.5 s.*n1 went down\n.*while n1 was down"))
         << told.err;
 }
 

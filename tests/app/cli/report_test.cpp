@@ -17,8 +17,13 @@ TEST_F(CliTest, AReportHasEachEpisodeWithItsPicturesAndEvidence)
     ASSERT_EQ(report.status, 0) << report.err;
     const auto story = boost::json::parse(cli("explain --json " + at("run.scenario")).out);
     for (const auto& episode : story.at("episodes").as_array()) {
-        EXPECT_THAT(report.out, HasSubstr("<h2>" + std::string(episode.at("title").as_string())));
+        EXPECT_THAT(report.out,
+                    HasSubstr(">" + std::string(episode.at("title").as_string()) + "<time>"));
     }
+    const auto& incident = story.at("incidents").at(0);
+    EXPECT_THAT(report.out, HasSubstr("<h2>" + std::string(incident.at("headline").as_string())));
+    EXPECT_THAT(report.out, HasSubstr(std::string(incident.at("table").at("text").as_string())));
+    EXPECT_THAT(report.out, HasSubstr("<th>without both</th>"));
     for (const auto* part : {"<title>Overview</title>", "<title>Nodes</title>", "<summary>Evidence",
                              "fresh reads: not judged"}) {
         EXPECT_THAT(report.out, HasSubstr(part));

@@ -30,36 +30,29 @@ struct AnalysedRun
     Analysis analysis;
 };
 
-TEST(Requests, OneClientCanHaveAnOutageWhileOthersAreServed)
+TEST(Analysis, TheUsualLatencyDoesNotFollowAnOverload)
 {
-    const AnalysedRun run("cluster load_balancer clients=2 service=constant\nload rate=60/s\n"
-                          "at 1s cut c2 a1\nat 2s heal\nat 4s stop\n");
-    const auto& requests = run.analysis.requests();
-    const auto ofClient = [&](std::uint32_t number) {
-        return requests.outages(Instant(4s), [&](const Request& request) {
-            return request.id.client == clientId(number);
-        });
-    };
-    EXPECT_TRUE(requests.outages(Instant(4s)).empty());
-    EXPECT_TRUE(ofClient(1).empty());
-    const auto outages = ofClient(2);
-    ASSERT_EQ(outages.size(), 1U);
-    EXPECT_LT(std::chrono::abs(outages[0].from - Instant(1s)), 50ms);
-    EXPECT_GT(outages[0].to, Instant(2s));
-    EXPECT_EQ(outages[0].to, run.analysis.trace()[outages[0].last].at);
-    EXPECT_FALSE(outages[0].open);
+    const std::string calm =
+        "cluster load_balancer seed=2 clients=80\nload loop=open rate=30/s\nrun 2s\n";
+    const auto usual = AnalysedRun(calm).analysis.usualLatency();
+    EXPECT_GT(usual, 0ms);
+    EXPECT_EQ(AnalysedRun(calm + "load loop=open rate=500/s\nrun 1s\n").analysis.usualLatency(),
+              usual);
 }
 
-TEST(Requests, ThePartThatHasAllRequestsHasTheOutagesOfTheRun)
+TEST(Conditions, AChangeBackToThePlannedLinksIsARepair)
 {
-    const AnalysedRun run("cluster two_phase_commit clients=3\nload loop=open rate=20/s keys=99\n"
-                          "at 1s pause tm1\nat 1500ms resume tm1\nat 3s crash tm1\nat 4s stop\n");
-    const auto& requests = run.analysis.requests();
-    const auto outages = requests.outages(Instant(4s));
-    ASSERT_EQ(outages.size(), 2U);
-    EXPECT_TRUE(outages[1].open);
-    EXPECT_FALSE(requests.inLine().empty());
-    EXPECT_EQ(requests.outages(Instant(4s), [](const Request&) { return true; }), outages);
+    for (const std::string links : {"network", "link n1 n2"}) {
+        const auto lasting = [&](const char* bandwidth) {
+            const AnalysedRun run(
+                fmt::format("cluster raft bandwidth=1MB/s latency=\"exp 2ms\"\nat 1s {0} "
+                            "bandwidth=9kB/s\nat 2s {0} bandwidth={1}\n",
+                            links, bandwidth));
+            return run.analysis.conditions().present().size();
+        };
+        EXPECT_EQ(lasting("1MB/s"), 0U) << links;
+        EXPECT_GT(lasting("500kB/s"), 0U) << links;
+    }
 }
 
 TEST(Conditions, EachLastsFromItsActUntilItIsMended)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/trace/sink.h"
+#include "engine/trace/trace.h"
 
 #include <algorithm>
 #include <map>
@@ -55,7 +55,6 @@ public:
     void record(EventId id, trace::Event event) override
     {
         using trace::Kind;
-        drops += event.kind == Kind::Drop ? 1 : 0;
         if (event.kind == Kind::Restart || event.kind == Kind::Resume || event.kind == Kind::Heal) {
             m_recovered = event.at;
         } else if (event.kind == Kind::Crash || event.kind == Kind::Pause || event.kind == Kind::Cut
@@ -91,8 +90,6 @@ public:
         }
         return std::move(m_all);
     }
-
-    int drops = 0;
 
 private:
     static std::string textAt(const describe::Value& body, std::string_view field)
@@ -247,18 +244,13 @@ inline Spans outagesOf(const std::vector<Asked>& all)
     return found;
 }
 
-/// Over the answered requests that were wanted in this time; zero without any.
-inline Duration meanLatency(const std::vector<Asked>& all, Instant from, Instant to)
+/// Up to that instant, at which the run then ends.
+inline std::vector<Asked> askedIn(const trace::Trace& trace, Instant until)
 {
-    Duration sum{};
-    std::int64_t count = 0;
-    for (const auto& asked : all) {
-        if (asked.isAnswered() && asked.wanted >= from && asked.wanted < to) {
-            sum += asked.latency();
-            ++count;
-        }
-    }
-    return sum / std::max<std::int64_t>(count, 1);
+    PlainCount count;
+    trace::forEach(trace, EventId(1), trace::eventAt(trace, until),
+                   [&](EventId id, const trace::Event& event) { count.record(id, event); });
+    return count.finish(until);
 }
 
 } // namespace lightcone::test

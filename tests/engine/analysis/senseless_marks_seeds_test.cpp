@@ -1,7 +1,7 @@
 #include "engine/analysis/analysis.h"
 #include "engine/episodes/finder.h"
 #include "engine/episodes/wording.h"
-#include "tests/engine/analysis/experiment.h"
+#include "tests/engine/analysis/trials.h"
 #include "tests/support/seeds.h"
 
 namespace lightcone::test {
@@ -43,7 +43,7 @@ TEST(SenselessMarks, LeavePathsWholeAndOutagesAsTheyAre)
 {
     const std::array protocols{"raft", "two_phase_commit", "saga", "load_balancer", "replication"};
     for (std::uint64_t seed = 1; seed <= scaledSeeds(20); ++seed) {
-        const auto trial = Experiment(protocols.at(seed % protocols.size()), seed).trial();
+        const auto trial = TrialMaker(protocols.at(seed % protocols.size()), seed).nextWhole();
         SCOPED_TRACE(trial.text(trial.all()));
         const auto real = recorded(trial.text(trial.all()));
         const auto trace = withSenselessMarks(*real.trace, Dice(seed));

@@ -2,9 +2,11 @@
 
 #include "engine/session/runner/recording.h"
 #include "tests/engine/analysis/plain_count.h"
+#include "tests/support/seeds.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <numeric>
 
 /// Random scenarios with up to three overlapping faults, any of which can be left out.
 namespace lightcone::test {
@@ -22,6 +24,30 @@ inline scenario::PlanPtr planOfText(const std::string& text)
 inline session::Recording recorded(const std::string& text)
 {
     return session::recordScenario(planOfText(text)).value();
+}
+
+/// The number of the first line that could not be done.
+inline std::optional<std::size_t> refusedLineOf(const session::Runner& run)
+{
+    for (const auto& failure : run.failures()) {
+        if (failure.line != 0) {
+            return failure.line;
+        }
+    }
+    return std::nullopt;
+}
+
+inline const std::vector<std::string> trialProtocols{
+    "raft", "paxos", "replication", "partitioning", "two_phase_commit", "saga", "load_balancer"};
+
+/// LIGHTCONE_SEED runs only that one, and LIGHTCONE_FIRST_SEED moves all to seeds that are new.
+inline std::vector<std::uint64_t> trialSeeds(std::uint64_t count)
+{
+    const auto* only = std::getenv("LIGHTCONE_SEED");
+    const auto* first = only != nullptr ? only : std::getenv("LIGHTCONE_FIRST_SEED");
+    std::vector<std::uint64_t> seeds(only != nullptr ? 1 : scaledSeeds(count));
+    std::iota(seeds.begin(), seeds.end(), first != nullptr ? std::strtoull(first, nullptr, 10) : 1);
+    return seeds;
 }
 
 /// One bit for each fault of a trial.
@@ -52,17 +78,6 @@ struct Trial
             text += fmt::format("at {}ms {}\n", at.time_since_epoch() / 1ms, line);
         }
         return text;
-    }
-
-    /// The fault that this Act event begins or mends.
-    [[nodiscard]] std::optional<std::size_t> faultOf(const trace::Event& event) const
-    {
-        for (std::size_t i = 0; i < faults.size(); ++i) {
-            if (event.kind == trace::Kind::Act && faults[i].contains(event.at)) {
-                return i;
-            }
-        }
-        return std::nullopt;
     }
 };
 
@@ -135,7 +150,8 @@ inline std::vector<std::pair<std::string, std::string>> modesOf(const std::strin
 class TrialMaker
 {
 public:
-    TrialMaker(const std::string& protocol, std::uint64_t seed)
+    TrialMaker(const std::string& protocol, std::uint64_t seed,
+               std::string_view loop = "loop=open duration=3500ms")
         : m_dice(Dice(seed).fork(protocol.size() * 256 + static_cast<std::size_t>(protocol[0])))
         , m_hasBackends(protocol == "load_balancer")
         , m_clients(m_dice.chance(0.5) ? 6 : 30) // with few, requests wait in line
@@ -147,9 +163,22 @@ public:
         if (protocol == "raft" || (protocol == "paxos" && !cluster.ends_with("single"))) {
             m_opening += "at 149ms fire n1 election\n"; // so n1 leads with other seeds too
         }
-        m_opening += fmt::format("at 300ms load loop=open clients={} duration=3500ms {}{}\n",
-                                 m_clients, load.starts_with("rate") ? "" : "rate=25/s ", load);
+        m_opening += fmt::format(
+            "at 300ms load {} clients={} {}{}\n", loop, m_clients,
+            load.starts_with("rate") ? "" : "rate=25/s ",
+            loop.starts_with("loop=open") ? load : load.substr(0, load.find(" arrivals")));
         readTraffic(*recorded(Trial{m_opening}.text(0, Instant(1s))).trace);
+    }
+
+    /// One of which the simulator refuses no line.
+    Trial nextWhole()
+    {
+        while (true) {
+            auto trial = next();
+            if (!refusedLineOf(*recorded(trial.text(trial.all())).run)) {
+                return trial;
+            }
+        }
     }
 
     /// The simulator may refuse one of its lines, such as a second crash of one node.
@@ -266,7 +295,7 @@ private:
         return drawn(m_hasBackends && m_dice.chance(0.25) ? ofBackends : ofAll, number);
     }
 
-    /// Only the experiment tells whether it is one.
+    /// A fault that is likely to cost nothing.
     Lines likelyDecoy(int number)
     {
         static const std::vector<Lines> kinds{

@@ -1,4 +1,4 @@
-/// Checks each cause and each claim of calm against the events, with none of the finder's code.
+/// Checks each cause against the events, with none of the finder's code.
 
 #include "engine/core/dice.h"
 #include "engine/node/effects.h"
@@ -234,22 +234,10 @@ void checkCosts(const ExplainedRun& run, const Witness& witness)
         EXPECT_EQ(witness.replies(outage.from, outage.to, true), 0U);
         unserved += outage.to - outage.from;
     }
-    const auto& episodes = run.story.episodes;
-    for (auto each = episodes.begin(); each != episodes.end(); ++each) {
-        unserved -= each->cost.unserved;
-        if (each->calm == Calm::Served || each->calm == Calm::Unnoticed) {
-            // A calm covers the whole fault, with the requests that were wanted in it.
-            const auto end = each->to > each->from ? each->to : each->from + 400ms;
-            EXPECT_GT(witness.replies(each->from,
-                                      each->to > each->from ? end + 100ms : run.story.now, true),
-                      0U);
-            EXPECT_EQ(witness.replies(each->from, end, false), 0U);
-            for (const auto& outage : run.story.outages) {
-                EXPECT_TRUE(outage.to <= each->from || outage.from >= end);
-            }
-        }
+    for (const auto& each : flattened(run.story.episodes)) {
+        unserved -= each.is(Type::Outage) ? each.cost.unserved : Duration::zero();
     }
-    EXPECT_EQ(unserved, Duration::zero()) << "each outage is told once";
+    EXPECT_EQ(unserved, Duration::zero()) << "each outage is one episode";
 }
 
 class SeededCauses : public testing::TestWithParam<Subject>

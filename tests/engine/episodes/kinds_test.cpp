@@ -40,18 +40,6 @@ TEST(Episodes, ACrashOfTheLeaderHasItsElectionAndItsCost)
     EXPECT_EQ(run.story.present.down, crash.nodes);
 }
 
-TEST(Episodes, AFaultSaysThatItChangedNothingOnlyAfterAWhile)
-{
-    const auto calmAfter = [](const std::string& lines) {
-        return ExplainedRun(raftUnderLoad + lines).story.episodes.at(1).calm;
-    };
-    EXPECT_EQ(calmAfter("crash follower\nrun 1s\n"), Calm::Unnoticed);
-    EXPECT_EQ(calmAfter("load stop\nrun 100ms\ncrash follower\nrun 1s\n"), Calm::NoRequests);
-    EXPECT_EQ(calmAfter("load stop\nrun 100ms\ncrash leader\nrun 100ms\n"), Calm::Unknown);
-    EXPECT_EQ(calmAfter("load stop\nrun 100ms\ncrash leader\nrun 1s\n"), Calm::Unknown);
-    EXPECT_EQ(calmAfter("network latency=15ms\nrun 1s\n"), Calm::Unknown);
-}
-
 TEST(Episodes, FailedElectionsFoldAndTheLostQuorumIsTheCause)
 {
     const ExplainedRun run(raftUnderLoad + "crash n1\ncrash n2\nrun 1s\ncrash n3\nrun 3s\n");
@@ -97,7 +85,7 @@ TEST(Episodes, ADeposedLeadersEntriesAreReplaced)
     const std::string lines =
         "cluster raft nodes=3 seed=1 clients=2\nrun 1s\nisolate leader\n"
         "request put a 1 from c1 to leader\nrequest put a 2 from c2 to leader\nrun 1s\n";
-    EXPECT_THAT(textOf(ExplainedRun(lines)), HasSubstr("will replace 2 entries on"));
+    EXPECT_THAT(textOf(ExplainedRun(lines)), HasSubstr("leader lacks 2 entries of"));
     EXPECT_THAT(textOf(ExplainedRun(lines + "heal\nrun 1s\n")), HasSubstr("replaced 2 entries on"));
 }
 

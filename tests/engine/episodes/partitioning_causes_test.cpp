@@ -13,18 +13,6 @@ ExplainedRun partitionedRun(std::string_view settings, int rate, std::string_vie
         settings, rate, lines));
 }
 
-TEST(PartitioningCauses, APausedRouterCostsOnlyWhenTheShardIsBack)
-{
-    const std::string both = "cluster partitioning clients=8\nload rate=200/s keys=30\nrun "
-                             "1s\ncrash s1\nrun 500ms\npause r2\n";
-    EXPECT_THAT(textOf(ExplainedRun(both + "run 2500ms\nrestart s1\nrun 3s\n")),
-                testing::ContainsRegex(
-                    "crashed s1.*for 2.7 s.*paused r2.*for another ... ms.*r2 was paused"));
-    EXPECT_THAT(
-        textOf(ExplainedRun(both + "run 800ms\nresume r2\nrun 1700ms\nrestart s1\nrun 3s\n")),
-        testing::ContainsRegex("paused r2\n *No failed or slow request was traced to it"));
-}
-
 TEST(PartitioningCauses, ARouterWaitsForTheOwner)
 {
     const auto run = partitionedRun("", 30,

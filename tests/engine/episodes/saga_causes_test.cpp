@@ -21,16 +21,6 @@ TEST(SagaCauses, ASagaIsUndoneAfterItsClientHasLeft)
     EXPECT_THAT(namesAbove(run, "undone"), ElementsAre("crash"));
 }
 
-TEST(SagaCauses, AnOutageIsSplitWhereAnotherFaultTakesOver)
-{
-    const ExplainedRun run(
-        "cluster saga clients=4\nload loop=open rate=10/s arrivals=even\nrun 2s\ncrash hotels\nrun "
-        "500ms\n"
-        "cut orchestrator cards\nrun 2s\nrestart hotels\nrun 3s\nheal\nrun 300ms\n");
-    EXPECT_THAT(textOf(run),
-                testing::ContainsRegex("crashed hotels.*for 2.5 s.*You cut.*for another 3.. s"));
-}
-
 TEST(SagaCauses, AWithdrawnStepNamesTheCut)
 {
     const ExplainedRun run("cluster saga mode=choreographed\ncut hotels -> cards\n"

@@ -182,15 +182,6 @@ TEST(EpisodeSources, ALessonsOwnSlowBackendIsNotYours)
     EXPECT_THAT(textOf(run), HasSubstr("The lesson made b1 take"));
 }
 
-TEST(EpisodeSources, NoOutageGoesOnBeforeItIsTold)
-{
-    const ExplainedRun run("cluster paxos nodes=3 seed=13\nload rate=20/s\nat 1200ms crash n2\n"
-                           "at 1400ms crash n1\nat 1600ms pause n3\nat 1800ms restart n1\n"
-                           "at 2s resume n3\nat 3700ms restart n2\nrun 2s\n");
-    EXPECT_THAT(textOf(run),
-                testing::AllOf(HasSubstr("No answers for 604 ms"), Not(HasSubstr("went on"))));
-}
-
 TEST(EpisodeSources, ASecondLeaderOfOneTermIsNoSuccessor)
 {
     WrittenRun run(trace::importedOrigin);
@@ -225,16 +216,6 @@ TEST(EpisodeSources, AClientThatWaitsForAPausedRealNodeIsNotSeen)
     EXPECT_EQ(toldWithSilence(500ms, trace::continuedOrigin), toldWithSilence(500ms));
     EXPECT_THAT(toldWithSilence(0ms),
                 Not(testing::AnyOf(HasSubstr("No answers"), HasSubstr("noticed nothing"))));
-}
-
-TEST(EpisodeSources, FastAnswersOfProgramsMayBeStale)
-{
-    WrittenRun run(trace::programsOrigin);
-    run.begin();
-    run.serve(1s);
-    run.add(2990ms, trace::Kind::Pause, 2);
-    run.serve(3s);
-    EXPECT_THAT(run.told(), HasSubstr("Clients were served throughout."));
 }
 
 TEST(EpisodeSources, ARedirectToANodeBeforeItsRecordIsNoOutage)

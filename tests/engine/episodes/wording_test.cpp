@@ -41,10 +41,11 @@ TEST(EpisodeWording, EachPatternHasItsChinese)
     const std::regex isPattern(R"([a-zA-Z]{2} [a-zA-Z{]|\{[a-z]+\}.|^1 entry|^messages$)");
     const auto words = chineseWords("raft");
     std::size_t patterns = 0;
-    for (const auto* file : {"account", "wording", "effects", "faults", "request", "logs",
-                             "symptoms", "causes", "total_cost"}) {
-        const auto source =
-            readFile(fmt::format("{}/engine/episodes/wording/{}.cpp", LIGHTCONE_SOURCE_DIR, file));
+    for (const auto* file :
+         {"episodes/wording/wording", "episodes/wording/effects", "episodes/wording/faults",
+          "episodes/wording/request", "episodes/wording/logs", "episodes/wording/symptoms",
+          "episodes/wording/causes", "incidents/wording", "incidents/table_wording"}) {
+        const auto source = readFile(fmt::format("{}/engine/{}.cpp", LIGHTCONE_SOURCE_DIR, file));
         const auto code = std::regex_replace(std::regex_replace(source, comment, ""), joint, "");
         for (const auto& text : matchesIn(code, literal)) {
             if (std::regex_search(text, isPattern)) {

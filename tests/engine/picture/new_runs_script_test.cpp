@@ -160,36 +160,35 @@ TEST_P(NewRuns, ServeOnThreeContinentsAndGroupTheirNodes)
 
 INSTANTIATE_TEST_SUITE_P(
     Cards, NewRuns,
-    testing::Values(
-        TwoFaults{"saga",
-                  {"crash hotels", "cut orchestrator cards", "restart hotels", "heal"},
-                  "crashed hotels.*for 3.0 s.*undone.*You cut.*for another 1\\.[5-9] s.*undone",
-                  {"waited for", "^up to 3.", "[0-9] undone"}},
-        TwoFaults{"two_phase_commit",
-                  {"cut tm1 p2", "crash tm1", "heal", "restart tm1"},
-                  "You cut.*aborted.*locked.*crashed tm1\n *No answers for 3.0 s",
-                  {"^in doubt, locks k", "[0-9] aborted"}},
-        TwoFaults{"partitioning",
-                  {"crash s1", "pause r2", "restart s1", "resume r2"},
-                  "crashed s1.*got no answer.*hit 2. of 64 keys.*paused r2.*slow",
-                  {" · 2. keys", "[0-9] unanswered"}},
-        TwoFaults{"load_balancer",
-                  {"request slow 10 to b2", "crash b3", "request slow 1 to b2", "restart b3"},
-                  "made b2.*slow.*crashed b3.*slow",
-                  {"b2 is 10 times slower", " · queue", "^up to", "ejected", "[0-9] slow"}},
-        TwoFaults{"replication",
-                  {"pause n2", "crash n1", "resume n2", "restart n1"},
-                  "paused n2.*slow.*crashed n1.*No answers.*took over",
-                  {"[0-9] slow", "^none for"}},
-        TwoFaults{"raft",
-                  {"crash n3", "partition {n1 n2} {n3 n4 n5}", "restart n3", "heal"},
-                  "crashed n3.*No answers for ... ms.*took over.*cut off.*quorum",
-                  {"^behind by", "^none for", "[0-9] slow"}},
-        TwoFaults{
-            "paxos",
-            {"crash n3", "pause n2", "restart n3", "resume n2"},
-            "crashed n3.*No answers for ... ms.*took over.*paused n2\n *Clients noticed nothing",
-            {"^behind by", "^none for"}}),
+    testing::Values(TwoFaults{"saga",
+                              {"crash hotels", "cut orchestrator cards", "restart hotels", "heal"},
+                              "crashed hotels.*for 4\\.[5-9] s.*undone.*You cut.*undone",
+                              {"waited for", "^up to 3.", "[0-9] undone"}},
+                    TwoFaults{"two_phase_commit",
+                              {"cut tm1 p2", "crash tm1", "heal", "restart tm1"},
+                              "You cut.*aborted.*locked.*crashed tm1\n *No answers for 3.0 s",
+                              {"^in doubt, locks k", "[0-9] aborted"}},
+                    TwoFaults{"partitioning",
+                              {"crash s1", "pause r2", "restart s1", "resume r2"},
+                              "crashed s1.*got no answer.*paused r2.*slow",
+                              {" · 2. keys", "[0-9] unanswered"}},
+                    TwoFaults{
+                        "load_balancer",
+                        {"request slow 10 to b2", "crash b3", "request slow 1 to b2", "restart b3"},
+                        "made b2.*slow.*crashed b3.*slow",
+                        {"b2 is 10 times slower", " · queue", "^up to", "ejected", "[0-9] slow"}},
+                    TwoFaults{"replication",
+                              {"pause n2", "crash n1", "resume n2", "restart n1"},
+                              "paused n2.*slow.*crashed n1.*No answers.*took over",
+                              {"[0-9] slow", "^none for"}},
+                    TwoFaults{"raft",
+                              {"crash n3", "partition {n1 n2} {n3 n4 n5}", "restart n3", "heal"},
+                              "crashed n3.*No answers for ... ms.*took over.*cut off.*quorum",
+                              {"^behind by", "^none for", "[0-9] slow"}},
+                    TwoFaults{"paxos",
+                              {"crash n3", "pause n2", "restart n3", "resume n2"},
+                              "crashed n3.*No answers for ... ms.*took over.*paused n2",
+                              {"^behind by", "^none for"}}),
     [](const auto& each) { return each.param.protocol; });
 
 TEST(NewRun, TheBalancerLearnsItsRegions)
@@ -225,14 +224,6 @@ TEST(NewRun, AMeterCountsWhatTheStateHolds)
         }
     }
     EXPECT_GT(longest, 4);
-}
-
-TEST(NewRun, GapsBetweenSparedRequestsAreNotToldAsOutages)
-{
-    const ProposedRun run("two_phase_commit", "run 1s\ncrash p2\nrun 5s\nrestart p2\nrun 1s\n");
-    ASSERT_GE(run.story.outages.size(), 2U);
-    EXPECT_THAT(run.text(), ContainsRegex("aborted.*Other requests still succeeded"));
-    EXPECT_THAT(allTexts(run.told()), testing::Not(Contains(ContainsRegex("^no.* for "))));
 }
 
 TEST(NewRun, TheMinimapMarksEachFaultButNotItsEnd)

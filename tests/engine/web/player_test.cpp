@@ -54,6 +54,20 @@ TEST(Player, TellsALessonAndJudgesItsQuestion)
     }
 }
 
+TEST(Player, MeasuresAnIncidentWhileTheRunStands)
+{
+    auto reader = inFreePlay();
+    for (const auto* input : {"pause", "traffic", "skip", "act crash n1", "act crash n2", "skip"}) {
+        reader.send(input);
+    }
+    for (int frame = 0; frame < 100 && reader.last.at("needsTime") == true; ++frame) {
+        reader.pass({});
+    }
+    EXPECT_THAT(reader.texts("tools"),
+                AllOf(HasSubstr("You crashed n2"), HasSubstr("\nwithout the crash of n1\t"),
+                      HasSubstr("other seeds agree.")));
+}
+
 TEST(Player, MovesThePicturesOnTheWayToTheNextText)
 {
     Reader reader(quiz());

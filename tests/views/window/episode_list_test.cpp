@@ -66,16 +66,16 @@ TEST_F(WhatHappened, TellsAFaultWithWhatFollowed)
     perform(crash);
     ASSERT_EQ(list().rows().size(), 2U);
     EXPECT_THAT(list().rows().back()->text().toStdString(),
-                testing::ContainsRegex("^You crashed n1\nNo answers for.*took over in term 2"));
+                testing::ContainsRegex("^No answers for.*You crashed n1\n.*took over in term 2"));
     QString shown;
     for (const auto* label : list().rows().back()->findChildren<QLabel*>()) {
         shown += label->text();
     }
-    EXPECT_THAT(shown.toStdString(), testing::ContainsRegex("600'>No answers for [0-9]+\u00A0ms"));
+    EXPECT_THAT(shown.toStdString(), testing::ContainsRegex("No answers for [0-9]+\u00A0ms"));
     EXPECT_TRUE(nowHas("Clients are served. n1 is down."));
 }
 
-TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsHasAdded)
+TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsCost)
 {
     const auto failuresWith = [this](const std::string& faults) {
         perform("cluster partitioning clientTimeout=200ms clientPatience=500ms clients=30\n"
@@ -93,13 +93,37 @@ TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsHasAdded)
     };
     const std::array<std::string, 2> faults{"at 1001ms pause s1\n", "at 2001ms crash r2\n"};
     const std::array without{failuresWith(faults[1]), failuresWith(faults[0])};
-    EXPECT_FALSE(list().rows().back()->text().contains("ithout it"));
     const auto both = failuresWith(faults[0] + faults[1]);
-    for (std::size_t i = 0; i < 2; ++i) {
+    ASSERT_EQ(list().rows().size(), 2U);
+    const auto text = list().rows().back()->text().toStdString();
+    for (const auto& [label, errors] : {std::pair("as it ran", both),
+                                        {"without the pause of s1", without[0]},
+                                        {"without the crash of r2", without[1]},
+                                        {"without both", 0}}) {
         EXPECT_THAT(
-            list().rows().at(i + 1)->text().toStdString(),
-            testing::HasSubstr(fmt::format(" {} instead of {} unanswered", without.at(i), both)));
+            text, testing::ContainsRegex(fmt::format("\n{}[^\n]*, errors {}[,\n]", label, errors)));
     }
+    EXPECT_THAT(text, testing::HasSubstr("8 other seeds"));
+}
+
+TEST_F(WhatHappened, EachLineOfAnIncidentLeadsToItsStep)
+{
+    perform(crash);
+    const auto follow = [&](const char* label, const QString& link) {
+        emit list().rows().back()->findChild<QLabel*>(label)->linkActivated(link);
+        QCoreApplication::processEvents();
+    };
+    const auto incident = std::get<incidents::Incident>(run().outline()->entries.back());
+    ASSERT_GE(incident.lines.size(), 2U);
+    for (std::size_t i = 0; i < incident.lines.size(); ++i) {
+        follow("incidentLines", QStringLiteral("l%1").arg(i));
+        EXPECT_EQ(run().cursor().event(), incident.lines[i].event);
+    }
+    follow("typicalRequest", "request");
+    ASSERT_TRUE(waitUntil([&] { return run().selection().request() != nullptr; }));
+    EXPECT_EQ(run().selection().request()->request.begin, incident.typical.value().request.begin);
+    follow("costTable", QStringLiteral("a%1").arg(incident.suspects.at(0).acts.at(0).value));
+    EXPECT_TRUE(waitUntil([&] { return window().findChild<ComparePage*>() != nullptr; }));
 }
 
 TEST_F(WhatHappened, TheBarOfANodeCoversNoNodeAndNoneOfItsLinks)

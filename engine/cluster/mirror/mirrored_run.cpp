@@ -273,16 +273,16 @@ Transcript::Transcript(const scenario::PlanPtr& plan)
 {
 }
 
-void Transcript::take(const Input& input, trace::StateRecorder* states, const World* lender)
+void Transcript::take(const Input& input, trace::StateRecorder& states, const World* lender)
 {
     const auto before = m_world.last();
-    if (!before && states != nullptr) {
-        states->cluster(m_world.state());
+    if (!before) {
+        states.cluster(m_world.state());
     }
     m_world.take(input, &m_trace, lender);
     markLanes(m_lanes, m_trace, m_world, input, before);
-    if (m_world.last() != before && states != nullptr) {
-        tellChanges(*states, m_trace, m_world, input, EventId(before.value + 1), m_world.last());
+    if (m_world.last() != before) {
+        tellChanges(states, m_trace, m_world, input, EventId(before.value + 1), m_world.last());
     }
 }
 

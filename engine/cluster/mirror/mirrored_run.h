@@ -107,9 +107,9 @@ class Transcript
 public:
     explicit Transcript(const scenario::PlanPtr&);
 
-    /// Appends the input's events to the trace and reports the states that it changes, if there is
-    /// a recorder. For the lender see World::take().
-    void take(const Input&, trace::StateRecorder*, const World* lender);
+    /// Appends the input's events to the trace and reports the states that it changes. For the
+    /// lender see World::take().
+    void take(const Input&, trace::StateRecorder&, const World* lender);
 
     /// Adds the lost writes, which a file has at its end.
     void finish() { m_losses.update(m_world, m_trace); }

@@ -233,7 +233,8 @@ std::filesystem::path partBefore(const std::filesystem::path& path)
 } // namespace
 
 Result<FlightFile> FlightFile::create(cluster::Filesystem& files, const std::filesystem::path& path,
-                                      const mirror::World& world, bool continues, Duration patience)
+                                      const mirror::World& world, bool continues,
+                                      std::uint64_t maxBacklog)
 {
     auto file = files.create(path.string());
     if (!file) {
@@ -246,7 +247,7 @@ Result<FlightFile> FlightFile::create(cluster::Filesystem& files, const std::fil
     head.parameters = cluster::encodeParameters(card, parameters);
     FlightFile made;
     made.m_file = std::move(*file);
-    made.m_transcriber = std::make_shared<Transcriber>(world.sharedPlan(), patience);
+    made.m_transcriber = std::make_shared<Transcriber>(world.sharedPlan(), maxBacklog);
     const auto bytes = Bytes(flightMark)
         + formats::makeBlock(formats::BlockKind::About, {}, 0, describe::toBytes(head));
     if (world.last()) {
@@ -299,6 +300,11 @@ Result<void> FlightFile::finish()
     return written ? write(std::exchange(m_transcriber, {})->finish()) : written;
 }
 
+bool FlightFile::isFull() const
+{
+    return m_transcriber->isFull();
+}
+
 bool FlightFile::finishesSlowly() const
 {
     return m_transcriber->mayLag();
@@ -325,6 +331,7 @@ Result<Recording> openFlight(const std::filesystem::path& path, const Progress& 
         !transcript.file.empty() && !(exact && transcript.hasLargeStates)) {
         auto opened = formats::readLightcone(std::move(transcript.file), path.string(), progress);
         if (opened && !opened->damage && transcript.lastState.value < opened->trace->size()) {
+            // Release 0.5 left the states out when it was 30 s behind.
             opened->damage = fmt::format("the recorder fell behind, so only the release that "
                                          "recorded it has the nodes' states after event {}",
                                          transcript.lastState.value);

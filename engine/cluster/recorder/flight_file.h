@@ -18,11 +18,11 @@ class Transcriber;
 class FlightFile
 {
 public:
-    /// continues: no input is missing between the previous part and this one. For patience see
-    /// Transcriber.
+    /// continues: no input is missing between the previous part and this one. For maxBacklog see
+    /// Transcriber; the default is the work of some ten seconds.
     static Result<FlightFile> create(cluster::Filesystem&, const std::filesystem::path&,
                                      const mirror::World&, bool continues,
-                                     Duration patience = std::chrono::seconds(30));
+                                     std::uint64_t maxBacklog = std::uint64_t{16} << 30);
 
     /// The world has just taken the input.
     void append(const mirror::Input&, const mirror::World&);
@@ -32,6 +32,9 @@ public:
 
     /// The same, with the events and states that are ready. It may wait for small ones.
     Result<void> flush();
+
+    /// Whether so many inputs wait for their states that flush() must wait before the next one.
+    [[nodiscard]] bool isFull() const;
 
     /// Writes the remaining inputs, events and states. Nothing may follow.
     Result<void> finish();

@@ -40,7 +40,7 @@ void FlightRecorder::record(const mirror::Input& input, const mirror::World& wor
 {
     if (m_part) {
         m_part->append(input, world);
-        if (m_part->waitingBytes() > mostUnflushed) {
+        if (m_part->waitingBytes() > mostUnflushed || m_part->isFull()) {
             flush();
         }
     }

@@ -1,6 +1,6 @@
 #include "engine/cluster/recorder/transcriber.h"
 
-#include "engine/cluster/clocks.h"
+#include "engine/cluster/state_size.h"
 #include "engine/describe/described.h"
 #include "engine/trace/formats/blocks.h"
 
@@ -13,10 +13,26 @@ namespace {
 
 constexpr std::size_t mostAwaitedState = std::size_t{2} << 20;
 
+/// An input costs this much even if its node's state is all shared.
+constexpr std::uint64_t minCostPerInput = std::uint64_t{64} << 10;
+
+/// After each step, the writer compares all of the node's state that is not in shared runs.
+std::uint64_t costPerInputOf(const mirror::World& world)
+{
+    std::uint64_t compared = 0;
+    for (const auto& sight : world.sights()) {
+        if (sight.node != nullptr) {
+            compared = std::max<std::uint64_t>(
+                compared, cluster::estimatedBytes(sight.node->object(), cluster::SizeOf::Copy));
+        }
+    }
+    return minCostPerInput + compared;
+}
+
 } // namespace
 
-Transcriber::Transcriber(const scenario::PlanPtr& plan, Duration patience)
-    : m_patience(patience)
+Transcriber::Transcriber(const scenario::PlanPtr& plan, std::uint64_t maxBacklog)
+    : m_maxBacklog(maxBacklog)
     , m_transcript(plan)
     , m_writer(m_out, m_transcript.trace())
 {
@@ -29,26 +45,47 @@ void Transcriber::add(const mirror::Input& input, const mirror::World& world)
     if (mirror::stateBytesIn(input) > mostAwaitedState) {
         if (const auto light = world.withoutStates(input)) {
             seal();
-            m_added = describe::toBytes(*light);
+            append(*light, world);
             seal();
             m_waiting.back().lender = std::make_shared<const mirror::World>(world);
             return;
         }
     }
-    ByteWriter writer(m_added);
+    append(input, world);
+}
+
+void Transcriber::append(const mirror::Input& input, const mirror::World& world)
+{
+    if (m_added.inputs.empty()) {
+        m_added.costPerInput = costPerInputOf(world);
+    }
+    ByteWriter writer(m_added.inputs);
     describe::encode(input, writer);
+    m_backlog += m_added.costPerInput;
 }
 
 void Transcriber::seal()
 {
-    if (!m_added.empty()) {
-        m_waiting.push_back({cluster::steadyNow() + m_patience, std::exchange(m_added, {})});
+    if (!m_added.inputs.empty()) {
+        m_waiting.push_back(std::exchange(m_added, {}));
     }
 }
 
 Bytes Transcriber::flush()
 {
     seal();
+    const bool wasFull = isFull();
+    auto blocks = advance();
+    // Room for many inputs, so that each does not get a block of its own.
+    while (wasFull && m_work.valid() && m_backlog > m_maxBacklog - m_maxBacklog / 64) {
+        static_cast<void>(m_work.wait_for(std::chrono::milliseconds(1)));
+        blocks += advance();
+    }
+    return blocks;
+}
+
+Bytes Transcriber::advance()
+{
     if (m_work.valid()) {
         if (m_mayLag && m_work.wait_for(Duration{}) == std::future_status::timeout) {
             return {};
@@ -88,12 +125,9 @@ void Transcriber::transcribe(std::vector<Batch> batches)
     for (auto& each : batches) {
         const auto batch = std::move(each);
         for (ByteReader reader(batch.inputs); reader.ok() && !reader.atEnd();) {
-            if (m_writesStates && cluster::steadyNow() >= batch.due && hasLargeState()) {
-                m_writesStates = false;
-                m_writer.endStates(world.last());
-            }
-            m_transcript.take(describe::decode<mirror::Input>(reader),
-                              m_writesStates ? &m_writer.states() : nullptr, batch.lender.get());
+            m_transcript.take(describe::decode<mirror::Input>(reader), m_writer.states(),
+                              batch.lender.get());
+            m_backlog -= batch.costPerInput;
         }
         m_writer.flush(world.last());
     }

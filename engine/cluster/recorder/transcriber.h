@@ -3,6 +3,8 @@
 #include "engine/cluster/mirror/mirrored_run.h"
 #include "engine/trace/formats/lightcone_file.h"
 
+#include <atomic>
+#include <cstdint>
 #include <future>
 #include <memory>
 #include <sstream>
@@ -15,15 +17,17 @@ namespace lightcone::session {
 class Transcriber
 {
 public:
-    /// If an input waits longer than `patience` while a state is large, only events follow.
-    Transcriber(const scenario::PlanPtr&, Duration patience);
+    /// maxBacklog: how much work may wait, as the bytes of states that its steps will compare.
+    Transcriber(const scenario::PlanPtr&, std::uint64_t maxBacklog);
 
     /// The world has the states that the input brings. Large ones are shared with it.
     void add(const mirror::Input&, const mirror::World&);
 
     /// Returns the blocks that are ready, and goes on with the new inputs. While the states are
-    /// small, it waits for those of the last call.
+    /// small, it waits for those of the last call. If it is full, it waits for room.
     Bytes flush();
+
+    [[nodiscard]] bool isFull() const { return m_backlog > m_maxBacklog; }
 
     [[nodiscard]] bool mayLag() const { return m_mayLag; }
 
@@ -33,18 +37,21 @@ public:
 private:
     struct Batch
     {
-        Instant due{};
+        std::uint64_t costPerInput = 0;
         Bytes inputs{};
         std::shared_ptr<const mirror::World> lender{}; ///< then there is one input, without states
     };
 
+    void append(const mirror::Input&, const mirror::World&);
     void seal();
+    Bytes advance();
     void transcribe(std::vector<Batch>);
     [[nodiscard]] bool hasLargeState() const;
     Bytes written();
 
-    Duration m_patience;
-    Bytes m_added;
+    std::uint64_t m_maxBacklog;
+    std::atomic<std::uint64_t> m_backlog = 0; ///< the cost of the inputs that have no events yet
+    Batch m_added;
     std::vector<Batch> m_waiting;
     bool m_mayLag = false;
 
@@ -52,7 +59,6 @@ private:
     std::ostringstream m_out;
     mirror::Transcript m_transcript;
     trace::formats::LightconeWriter m_writer;
-    bool m_writesStates = true;
 
     std::future<void> m_work; ///< the last member, because its destructor waits
 };

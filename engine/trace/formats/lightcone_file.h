@@ -64,9 +64,6 @@ public:
     /// ones.
     void checkpoint(EventId last);
 
-    /// The events after that one get no states.
-    void endStates(EventId last);
-
     /// Writes the rest and completes the file. The error is the stream's.
     Result<void> finish(EventId last);
 

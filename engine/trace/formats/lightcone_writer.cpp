@@ -209,11 +209,6 @@ void LightconeWriter::checkpoint(EventId last)
     m_work->checkpoint(last);
 }
 
-void LightconeWriter::endStates(EventId last)
-{
-    m_work->states().end(last);
-}
-
 Result<void> LightconeWriter::finish(EventId last)
 {
     return m_work->finish(last);

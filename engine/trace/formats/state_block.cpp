@@ -133,13 +133,6 @@ void StateEncoder::finish(EventId last)
     }
 }
 
-void StateEncoder::end(EventId last)
-{
-    finish(last);
-    m_told = false;
-    m_parts.clear();
-}
-
 std::vector<StateEncoder::Segment> StateEncoder::takeReady()
 {
     return std::exchange(m_ready, {});

@@ -61,9 +61,6 @@ public:
     /// Ends the current range at that event.
     void finish(EventId last);
 
-    /// The same, if the later events have no states.
-    void end(EventId last);
-
     /// The ranges that were completed since the last call.
     std::vector<Segment> takeReady();
 

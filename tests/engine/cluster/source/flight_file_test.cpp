@@ -213,7 +213,7 @@ protected:
     }
 
     /// Records a part that begins with that input.
-    void recordFrom(std::size_t first, Duration patience = 1h)
+    void recordFrom(std::size_t first, std::uint64_t maxBacklog = UINT64_MAX)
     {
         std::filesystem::create_directories(settings.folder / "demo");
         mirror::World world(plan);
@@ -222,13 +222,15 @@ protected:
             if (i == first) {
                 file = FlightFile::create(cluster::posixFilesystem(),
                                           settings.folder / "demo" / flightPartName(1), world,
-                                          false, patience)
+                                          false, maxBacklog)
                            .value();
             }
             world.take(watcher->inputs[i], nullptr);
             if (file) {
                 file->append(watcher->inputs[i], world);
-                ASSERT_TRUE(i % 100 != 0 || file->flush());
+                timesFull += file->isFull() ? 1U : 0U;
+                ASSERT_TRUE((i % 100 != 0 && !file->isFull()) || file->flush());
+                ASSERT_FALSE(file->isFull());
             }
         }
         ASSERT_GT(world.largestState(), std::size_t{2} << 20);
@@ -269,6 +271,7 @@ protected:
     Recording repeated;
     Recording stored;
     EventId last;
+    std::size_t timesFull = 0;
 };
 
 TEST_F(LargeFlight, OpensWholeAndIsSavedWithoutTheCodeOfItsProtocol)
@@ -323,12 +326,12 @@ TEST_F(LargeFlight, ALaterPartOpensWholeToo)
     expectTheRepeatedStates(*stored.states);
 }
 
-TEST_F(LargeFlight, ARecorderThatFallsBehindKeepsAllEventsAndSaysWhatIsMissing)
+TEST_F(LargeFlight, ARecorderThatFallsBehindIsWaitedForAndKeepsAllStates)
 {
-    recordFrom(0, {});
-    expectTheWholeRun(repeated);
-    EXPECT_THAT(stored.damage.value(), HasSubstr("has the nodes' states after event"));
-    EXPECT_FALSE(stored.states->at(last).nodes.at(0).state.exists());
+    recordFrom(0, std::uint64_t{1} << 20);
+    EXPECT_GT(timesFull, 10U);
+    expectTheWholeRun(stored);
+    expectTheRepeatedStates(*stored.states);
 }
 
 TEST_F(LargeFlight, HasItsStatesOnceSoThatDamageThereCostsAllOfThem)

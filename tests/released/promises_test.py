@@ -121,6 +121,14 @@ class Promises(unittest.TestCase):
         for file, content in self.then["traces"].items():
             self.assertEqual(content_of(file), content, file)
 
+    def test_flights_have_their_last_states(self):
+        """Also one whose recorder left them out, so that they come from the release's steps."""
+        for file, content in self.then["traces"].items():
+            if file.endswith(".flight"):
+                done = run("lightcone-cli", "state", file, "--at", content.split()[0], "--json")
+                self.assertEqual(done.stderr, "", file)
+                self.assertTrue(any(each.get("state") for each in json.loads(done.stdout)), file)
+
     def test_lessons_and_sessions_pass(self):
         files = list(Path().glob("scenarios/*/*.scenario"))
         self.assertGreater(len(files), 50)

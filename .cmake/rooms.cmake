@@ -121,11 +121,11 @@ function(lightcone_publish name)
     set_property(GLOBAL APPEND PROPERTY LIGHTCONE_MODULES ${name})
 endfunction()
 
-# lightcone_program(NAME <program> FOLDER <folder> PROFILE <profile> LIBRARIES … [LINKS …])
+# lightcone_program(NAME <program> FOLDERS … PROFILE <profile> LIBRARIES … [LINKS …])
 # Only the linker waits for LINKS, so the sources compile while modules are still being built.
 function(lightcone_program)
-    cmake_parse_arguments(ARG "" "NAME;FOLDER;PROFILE" "LIBRARIES;LINKS" ${ARGN})
-    lightcone_sources(sources ${ARG_FOLDER})
+    cmake_parse_arguments(ARG "" "NAME;PROFILE" "FOLDERS;LIBRARIES;LINKS" ${ARGN})
+    lightcone_sources(sources ${ARG_FOLDERS})
     set(objects ${ARG_NAME}_objects)
     add_library(${objects} OBJECT ${sources})
     target_compile_definitions(${objects} PRIVATE

@@ -22,15 +22,15 @@ add_library(lightcone_version STATIC "${versionSource}")
 set_target_properties(lightcone_version PROPERTIES UNITY_BUILD OFF)
 add_dependencies(lightcone_version lightcone_commit)
 
-lightcone_program(NAME lightcone-cli FOLDER app/cli PROFILE cold
+lightcone_program(NAME lightcone-cli FOLDERS app/cli app/output PROFILE cold
                   LIBRARIES lightcone_find lightcone_programs lightcone_systems lightcone_cluster
                             lightcone_web lightcone_import lightcone_experiment Boost::program_options
                   LINKS lightcone_allocator lightcone_modules lightcone_version)
-lightcone_program(NAME lightcone-node FOLDER app/node PROFILE cold
+lightcone_program(NAME lightcone-node FOLDERS app/node app/output PROFILE cold
                   LIBRARIES lightcone_cluster PkgConfig::spdlog Boost::program_options
                   LINKS lightcone_allocator lightcone_catalog lightcone_version)
 # The window waits for no module. The target `programs` builds them all.
 if(LIGHTCONE_WINDOW)
-    lightcone_program(NAME lightcone FOLDER app/desktop PROFILE views LIBRARIES lightcone_views_window
-                      LINKS lightcone_resources lightcone_version)
+    lightcone_program(NAME lightcone FOLDERS app/desktop app/output PROFILE views
+                      LIBRARIES lightcone_views_window LINKS lightcone_resources lightcone_version)
 endif()

@@ -1,6 +1,6 @@
 #include "app/cli/long_work.h"
 
-#include "app/cli/printable_output.h"
+#include "app/output/printable_output.h"
 
 #include <atomic>
 #include <csignal>

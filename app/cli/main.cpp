@@ -1,7 +1,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/memory_guard.h"
-#include "app/cli/printable_output.h"
 #include "app/cli/verbs.h"
+#include "app/output/printable_output.h"
 #include "app/version.h"
 #include "engine/modules/modules.h"
 #include "engine/scenario/picture_flaws.h"
@@ -203,9 +203,9 @@ std::span<const Verb> verbs()
 int main(int argc, char** argv)
 {
     const lightcone::cli::Words arguments(argv + 1, argv + argc);
-    const lightcone::cli::Passwords passwords(arguments);
-    const lightcone::cli::PrintableOutput output(std::cout, passwords);
-    const lightcone::cli::PrintableOutput errors(std::cerr, passwords);
+    const lightcone::Passwords passwords(arguments);
+    const lightcone::PrintableOutput output(std::cout, passwords);
+    const lightcone::PrintableOutput errors(std::cerr, passwords);
     try {
         const int status = lightcone::cli::dispatch(arguments);
         if (!std::cout.flush()) {

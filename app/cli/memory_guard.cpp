@@ -1,8 +1,8 @@
 #include "app/cli/memory_guard.h"
 
 #include "app/allocation_watcher.h"
-#include "app/cli/passwords.h"
 #include "app/cli/verbs.h"
+#include "app/output/passwords.h"
 #include "engine/core/control_groups.h"
 #include "engine/describe/printable.h"
 #include "engine/session/resident_memory.h"

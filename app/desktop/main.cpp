@@ -1,5 +1,6 @@
 // lightcone: the window.
 
+#include "app/output/printable_output.h"
 #include "app/version.h"
 #include "engine/cluster/module.h"
 #include "engine/describe/text.h"
@@ -20,11 +21,13 @@
 
 #include <QApplication>
 #include <QCommandLineParser>
+#include <QFileInfo>
 #include <QStandardPaths>
 
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
+#include <iostream>
 #include <iterator>
 
 namespace {
@@ -174,7 +177,7 @@ window::Services makeServices()
 
 int wrongUse(const QString& sentence)
 {
-    std::fprintf(stderr, "lightcone: %s\n", sentence.toUtf8().constData());
+    std::cerr << "lightcone: " << sentence.toStdString() << '\n';
     return 2;
 }
 
@@ -211,7 +214,12 @@ struct Options
 QString understand(const QCommandLineParser& parser, const Options& options,
                    window::CommandLine& commandLine)
 {
-    const auto files = parser.positionalArguments();
+    auto files = parser.positionalArguments();
+    for (auto& file : files) {
+        if (!QFileInfo::exists(file)) { // A dialog will repeat its name.
+            file = QString::fromStdString(withoutPassword(file.toStdString()));
+        }
+    }
     const auto isOwn = [](const QString& file) {
         return file.endsWith(QStringLiteral(".scenario"))
             || file.endsWith(QStringLiteral(".lightcone"));
@@ -372,6 +380,8 @@ void sayWithoutDisplay(QtMsgType type, const QMessageLogContext& context, const 
 
 int main(int argc, char** argv)
 {
+    const Passwords passwords(std::vector<std::string>(argv + 1, argv + argc));
+    const PrintableOutput errors(std::cerr, passwords);
     CommandLine line;
     const bool opensWindow = line.opensWindow(withoutQtOptions(argc, argv));
     if (!opensWindow) {
@@ -401,11 +411,11 @@ int main(int argc, char** argv)
         return wrongUse(QString::fromStdString(started.error().text()));
     }
     for (const auto& refusal : modules::refusals()) {
-        std::fprintf(stderr, "lightcone: %s\n", refusal.text().c_str());
+        std::cerr << "lightcone: " << refusal.text() << '\n';
     }
     if (!commandLine.picture.isEmpty()) {
         for (const auto& flaw : scenario::flawsOfPictures()) {
-            std::fprintf(stderr, "lightcone: %s\n", flaw.c_str());
+            std::cerr << "lightcone: " << flaw << '\n';
         }
         // Ignores the user's settings, so that a picture looks the same for everybody.
         commandLine.settings = QStringLiteral("/nonexistent/lightcone.ini");

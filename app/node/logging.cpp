@@ -56,7 +56,7 @@ std::string asJson(std::string_view what, std::span<const cluster::LogField> fie
 
 } // namespace
 
-cluster::Log openLog(const Settings& settings)
+cluster::Log openLog(const Settings& settings, const Passwords& passwords)
 {
     auto sink = std::make_shared<spdlog::sinks::stderr_sink_mt>();
     auto logger = std::make_shared<spdlog::logger>(settings.name, std::move(sink));
@@ -66,11 +66,11 @@ cluster::Log openLog(const Settings& settings)
                         spdlog::pattern_time_type::utc);
     logger->set_level(spdlog::level::from_str(settings.logLevel));
     logger->flush_on(spdlog::level::debug);
-    return cluster::Log([logger, json](cluster::LogLevel level, std::string_view what,
-                                       std::span<const cluster::LogField> fields) {
+    return cluster::Log([logger, json, passwords](cluster::LogLevel level, std::string_view what,
+                                                  std::span<const cluster::LogField> fields) {
         const auto at = levelOf(level);
         if (logger->should_log(at)) {
-            logger->log(at, json ? asJson(what, fields) : asText(what, fields));
+            logger->log(at, passwords.hiddenIn(json ? asJson(what, fields) : asText(what, fields)));
         }
     });
 }

@@ -1,12 +1,13 @@
 #pragma once
 
 #include "app/node/settings.h"
+#include "app/output/passwords.h"
 #include "engine/cluster/log.h"
 
 namespace lightcone::node_program {
 
 /// Writes log lines to stderr, as text (time, level, message, key=value …) or as one JSON object
 /// per line.
-cluster::Log openLog(const Settings&);
+cluster::Log openLog(const Settings&, const Passwords&);
 
 } // namespace lightcone::node_program

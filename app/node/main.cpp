@@ -3,6 +3,7 @@
 #include "app/node/logging.h"
 #include "app/node/repair.h"
 #include "app/node/settings.h"
+#include "app/output/printable_output.h"
 #include "app/version.h"
 #include "app/wrong_input.h"
 #include "engine/cluster/admin/cluster_file.h"
@@ -349,7 +350,7 @@ Error withWayOut(Error error, const Settings& settings, const std::string& again
 }
 
 /// Runs the node until a signal arrives or its disk fails.
-int serve(const Settings& settings, const std::string& again)
+int serve(const Settings& settings, const std::string& again, const Passwords& passwords)
 {
     std::set_new_handler(endWithoutMemory);
     static_cast<void>(std::signal(SIGPIPE, SIG_IGN)); // The reader of the log may end first.
@@ -357,7 +358,7 @@ int serve(const Settings& settings, const std::string& again)
     if (const auto hasData = checkFirstStart(settings, again); !hasData) {
         return complain(hasData.error());
     }
-    const auto log = openLog(settings);
+    const auto log = openLog(settings, passwords);
     // All work except disk syncs runs on one thread.
     boost::asio::io_context io(1);
     keepDescriptorsForTheDisk(plan.transport);
@@ -417,7 +418,7 @@ int serve(const Settings& settings, const std::string& again)
 }
 
 /// `verb`: nullptr runs the node.
-int run(const options::variables_map& given, const RepairVerb* verb)
+int run(const options::variables_map& given, const RepairVerb* verb, const Passwords& passwords)
 {
     WantedSettings wanted;
     if (given.count("config") != 0) {
@@ -432,7 +433,7 @@ int run(const options::variables_map& given, const RepairVerb* verb)
     const auto again = optionsAgain(textOf(given, "config"), textOf(given, "data"));
     if (verb == nullptr) {
         try {
-            return serve(settings, again);
+            return serve(settings, again, passwords);
         } catch (const std::exception& error) {
             // Such as a thread that the system has no memory for. The configuration is not wrong.
             complain(fail(std::string("the node cannot continue: ") + error.what()));
@@ -508,7 +509,43 @@ int init(const options::variables_map& given)
     return fine;
 }
 
-int main(const Words& arguments)
+/// Whether the option's value may look as if it had a password. If not, it is wrong anyway.
+bool needsWholeValue(const std::string& option, const std::string& value)
+{
+    if (option == "member") { // A member's name may be "password".
+        const auto addresses = value.substr(value.find('=') + 1);
+        return withoutPassword(addresses) == addresses && value.find('@') == std::string::npos
+            && cluster::parseAddress(addresses.substr(0, addresses.find(',')));
+    }
+    std::error_code ignored;
+    return option == "set" || option == "data" || option == "state-dir" || option == "dir"
+        || option == "output" || std::filesystem::exists(value, ignored);
+}
+
+/// An error may repeat only a part of a value, in which no filter would know the password.
+options::variables_map readOptions(const Words& words, const options::options_description& known)
+{
+    options::variables_map given;
+    try {
+        // Positional arguments are errors.
+        const options::positional_options_description none;
+        auto parsed = options::command_line_parser(words).options(known).positional(none).run();
+        for (auto& option : parsed.options) {
+            for (auto& value : option.value) {
+                value = needsWholeValue(option.string_key, value) ? value : withoutPassword(value);
+            }
+        }
+        options::store(parsed, given);
+    } catch (const options::unknown_option& error) {
+        refuse("unrecognised option '" + shownUnknownWord(error.get_option_name())
+               + "'; --help shows the options");
+    } catch (const options::error& error) {
+        refuse(std::string(error.what()) + "; --help shows the options");
+    }
+    return given;
+}
+
+int main(const Words& arguments, const Passwords& passwords)
 {
     auto words = required(modules::start(arguments));
     for (const auto& refusal : modules::refusals()) {
@@ -522,17 +559,7 @@ int main(const Words& arguments)
     const auto known = initializes ? initOptions()
         : repair != nullptr        ? repairOptions(*repair)
                                    : nodeOptions();
-    options::variables_map given;
-    try {
-        // Positional arguments are errors.
-        options::store(options::command_line_parser(words)
-                           .options(known)
-                           .positional(options::positional_options_description())
-                           .run(),
-                       given);
-    } catch (const options::error& error) {
-        refuse(std::string(error.what()) + "; --help shows the options");
-    }
+    const auto given = readOptions(words, known);
     if (given.count("help") != 0) {
         std::cout << (initializes ? "Usage: lightcone-node init --dir DIR [OPTION…]\nWrites the "
                                     "configurations and certificates of a new cluster.\n\n"
@@ -555,7 +582,7 @@ int main(const Words& arguments)
     if (!initializes && words.empty()) {
         refuse("expected --config FILE, or flags; --help shows them");
     }
-    return initializes ? init(given) : run(given, repair);
+    return initializes ? init(given) : run(given, repair, passwords);
 }
 
 } // namespace
@@ -563,8 +590,12 @@ int main(const Words& arguments)
 
 int main(int argc, char** argv)
 {
+    const std::vector<std::string> arguments(argv + 1, argv + argc);
+    const lightcone::Passwords passwords(arguments);
+    const lightcone::PrintableOutput output(std::cout, passwords);
+    const lightcone::PrintableOutput errors(std::cerr, passwords);
     try {
-        return lightcone::node_program::main({argv + 1, argv + argc});
+        return lightcone::node_program::main(arguments, passwords);
     } catch (const lightcone::WrongInput& refused) {
         return lightcone::node_program::complain(refused.error);
     } catch (const std::exception& error) {

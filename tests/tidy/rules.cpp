@@ -160,8 +160,8 @@ Complaint arrow(const std::string& path, const Include& include)
 {
     const SourcePath from = sourcePathOf(path);
     const bool withoutQt = from.side == "engine" || path.starts_with("app/cli/")
-        || path.starts_with("app/node/") || path.starts_with("tests/engine/")
-        || path.starts_with("tests/support/");
+        || path.starts_with("app/node/") || path.starts_with("app/output/")
+        || path.starts_with("tests/engine/") || path.starts_with("tests/support/");
     if (withoutQt && isQt(include)) {
         return "no Qt here: <" + include.target + ">";
     }

@@ -21,7 +21,7 @@
 
 #include <array>
 #include <csignal>
-#include <cstdio>
+#include <iostream>
 
 namespace lightcone::window {
 namespace {
@@ -45,7 +45,7 @@ constexpr int settleTime = 400; ///< the time for views to redraw, in millisecon
 
 void tell(const QString& sentence)
 {
-    std::fprintf(stderr, "lightcone: %s\n", sentence.toUtf8().constData());
+    std::cerr << "lightcone: " << sentence.toStdString() << '\n';
 }
 
 int statusOfPicture(const Result<void>& written)

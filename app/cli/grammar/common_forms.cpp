@@ -2,7 +2,7 @@
 
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/nodes/load.h"
-#include "app/cli/passwords.h"
+#include "app/output/passwords.h"
 #include "engine/session/library/library.h"
 
 #include <algorithm>

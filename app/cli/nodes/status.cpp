@@ -1,7 +1,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/nodes/operator_link.h"
 #include "app/cli/numbers.h"
-#include "app/cli/printable_output.h"
+#include "app/output/printable_output.h"
 #include "engine/cluster/clocks.h"
 #include "engine/trace/symptom_log.h"
 

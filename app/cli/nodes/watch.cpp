@@ -4,7 +4,7 @@
 #include "app/cli/nodes/cluster.h"
 #include "app/cli/nodes/episode_feed.h"
 #include "app/cli/numbers.h"
-#include "app/cli/passwords.h"
+#include "app/output/passwords.h"
 #include "engine/cluster/admin/cluster_file.h"
 #include "engine/cluster/source/connect.h"
 #include "engine/session/story_reader.h"

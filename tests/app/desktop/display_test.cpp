@@ -114,6 +114,15 @@ TEST_F(WithoutDisplay, ComplainsOfWrongWords)
     expectComplaint("--picture " + at("no.png") + " " + at("nowhere.scenario"), 2, "nowhere");
 }
 
+TEST_F(WithoutDisplay, RepeatsNoPassword)
+{
+    const auto picture = "--picture " + at("no.png") + " ";
+    for (const std::string before :
+         {"--theme ", "--protocol-module ", "--picture ", picture.c_str()}) {
+        expectComplaint(before + "db://me:secret@127.0.0.1:x", 2, "me:***@127.0.0.1:x");
+    }
+}
+
 TEST_F(WithoutDisplay, SaysThatAWindowNeedsOne)
 {
     expectComplaint("", 3, "there is no display to open a window on");

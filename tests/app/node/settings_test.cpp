@@ -157,5 +157,23 @@ TEST_F(NodeSettings, RejectsAnotherNodesCertificateAndData)
     expectComplaint({"--config", at("c/n2/node.toml"), "--data", at("c/n1/data")}, "c/n1/data");
 }
 
+// Each piece of these passwords has "Zq" in it. Nothing starts, because a member's name is missing.
+TEST_F(NodeProgramTest, NoOptionRepeatsAPassword)
+{
+    const std::string odd = "any://me:Zq,Zq Zq@Zq/Zq?Zq:Zq=Zq\"Zq\\Zq'Zq\nZq@127.0.0.1:x";
+    for (const auto& secret : {std::string("postgresql://me:Zq@127.0.0.1:x/db"), odd,
+                               std::string("host=127.0.0.1 password=Zq,Zq")}) {
+        for (const auto* option : {"--config", "--protocol", "--protocol-module", "--member",
+                                   "--set", "--peer", "--data", "--log-level", "--key"}) {
+            const auto outcome = run({option, secret});
+            EXPECT_EQ(outcome.status, 2) << option;
+            EXPECT_THAT(outcome.output, ::testing::Not(::testing::HasSubstr("Zq"))) << option;
+        }
+    }
+    expectComplaint({"--config", "postgresql://me:Zq@127.0.0.1:x/db"}, "postgresql://me:***@");
+    expectComplaint({"init", "--dir", at("new"), "--set", "nodes=db://me:Zq@x"}, "db://me:***@x");
+    expectComplaint({"--pasword=Zq"}, "unrecognised option '--pasword';");
+}
+
 } // namespace
 } // namespace lightcone::node_program

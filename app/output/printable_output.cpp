@@ -1,11 +1,11 @@
-#include "app/cli/printable_output.h"
+#include "app/output/printable_output.h"
 
 #include "engine/describe/printable.h"
 
 #include <bit>
 #include <utility>
 
-namespace lightcone::cli {
+namespace lightcone {
 
 namespace {
 
@@ -79,4 +79,4 @@ int PrintableOutput::sync()
     return m_target->pubsync();
 }
 
-} // namespace lightcone::cli
+} // namespace lightcone

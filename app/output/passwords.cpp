@@ -1,9 +1,9 @@
-#include "app/cli/passwords.h"
+#include "app/output/passwords.h"
 
 #include <algorithm>
 #include <cctype>
 
-namespace lightcone::cli {
+namespace lightcone {
 
 namespace {
 
@@ -140,4 +140,4 @@ std::string Passwords::hiddenIn(std::string_view text) const
     return shown;
 }
 
-} // namespace lightcone::cli
+} // namespace lightcone

@@ -6,7 +6,7 @@
 
 /// Keeps the passwords of a command line out of all output. Words that have no use for one lose it
 /// before a verb sees them. The others, such as a program's arguments, lose it when printed.
-namespace lightcone::cli {
+namespace lightcone {
 
 /// "postgresql://me:***@host", "host=a password=***". Where the end of a password is in doubt, more
 /// is hidden.
@@ -36,4 +36,4 @@ private:
     std::vector<Password> m_all;
 };
 
-} // namespace lightcone::cli
+} // namespace lightcone

@@ -1,13 +1,13 @@
 #pragma once
 
-#include "app/cli/passwords.h"
+#include "app/output/passwords.h"
 
 #include <ostream>
 #include <streambuf>
 #include <string>
 #include <string_view>
 
-namespace lightcone::cli {
+namespace lightcone {
 
 /// While it exists, all that is written to the stream is made printable. So no verb can pass a
 /// file's control characters to a terminal, directly or through a pipe, or repeat a password.
@@ -34,4 +34,4 @@ private:
     std::string m_open; ///< the beginning of a character or of "\r\n", which waits for its end
 };
 
-} // namespace lightcone::cli
+} // namespace lightcone

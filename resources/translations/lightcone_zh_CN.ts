@@ -4729,6 +4729,22 @@
 <context>
     <name>lightcone::window::RecoveryDialog</name>
     <message>
+        <source>The recording, with its notes</source>
+        <translation>记录及其笔记</translation>
+    </message>
+    <message>
+        <source>The run opens as it was read, with your notes.</source>
+        <translation>运行将按读取时的样子打开，并带有你的笔记。</translation>
+    </message>
+    <message>
+        <source>Save the recorded run</source>
+        <translation>保存记录的运行</translation>
+    </message>
+    <message>
+        <source>Recorded runs (*.lightcone)</source>
+        <translation>记录的运行 (*.lightcone)</translation>
+    </message>
+    <message>
         <source>&amp;Recover</source>
         <translation>恢复(&amp;R)</translation>
     </message>
@@ -4831,6 +4847,18 @@
 </context>
 <context>
     <name>lightcone::window::FileCommands</name>
+    <message>
+        <source>%1 has changed on disk since this window opened or saved it. If you overwrite it, those changes are lost.</source>
+        <translation>本窗口打开或保存 %1 之后，磁盘上的文件已被修改。如果覆盖它，这些修改将会丢失。</translation>
+    </message>
+    <message>
+        <source>&amp;Overwrite</source>
+        <translation>覆盖(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Save as…</source>
+        <translation>另存为(&amp;S)…</translation>
+    </message>
     <message>
         <source>Recover unsaved work…</source>
         <translation>恢复未保存的工作…</translation>

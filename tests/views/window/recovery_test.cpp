@@ -5,14 +5,10 @@
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_branches.h"
 #include "tests/support/views/fake_session.h"
-#include "tests/views/real_run.h"
-#include "views/window/desktop.h"
+#include "tests/views/window/recovery.h"
 #include "views/window/dialogs/program_dialogs.h"
-#include "views/window/recovery/recovery_dialog.h"
 
-#include <QDirIterator>
 #include <QProcess>
-#include <QTemporaryDir>
 #include <QTest>
 #include <QThread>
 
@@ -20,214 +16,10 @@
 
 #include <atomic>
 #include <csignal>
-#include <deque>
 #include <sys/resource.h>
 
 namespace lightcone::window::recovery_test {
 namespace {
-
-using namespace std::chrono_literals;
-using testing::HasSubstr;
-using testing_support::waitUntil;
-
-/// Set in the process that a test kills: the folder of that test.
-constexpr const char* victimVariable = "LIGHTCONE_TEST_VICTIM";
-
-class Recovery : public testing::Test
-{
-protected:
-    Recovery()
-    {
-        services.open = [](const std::string& path, const Progress& progress) {
-            return session::openFile(path, {}, progress);
-        };
-        services.shelves = [this](const QString&) {
-            return std::vector{library::ProtocolGroup{
-                "Consensus", "Raft", {}, {{"A lesson", {}, at("lesson.scenario")}}}};
-        };
-        services.unsaved = at("data/unsaved");
-        QObject::connect(&m_user, &QTimer::timeout, &m_user, [this] { answerDialog(); });
-        m_user.start(5);
-    }
-
-    void TearDown() override
-    {
-        EXPECT_TRUE(m_answers.empty()) << "a dialog has not come";
-        desktop.reset();
-        QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
-    }
-
-    /// Answers the next modal dialog. One that no test expects is a failure.
-    template <class Dialog, class Answer>
-    void expectDialog(Answer answer)
-    {
-        m_answers.emplace_back([answer](QDialog& dialog) {
-            auto* expected = qobject_cast<Dialog*>(&dialog);
-            if (expected == nullptr) {
-                ADD_FAILURE() << "another dialog: " << dialog.windowTitle().toStdString();
-                dialog.reject();
-            } else {
-                answer(*expected);
-            }
-        });
-    }
-
-    void expectOfferAndPress(const char* name)
-    {
-        expectDialog<RecoveryDialog>([name](QDialog& dialog) { press(dialog, name); });
-    }
-
-    void expectQuestion(QMessageBox::StandardButton answer)
-    {
-        expectDialog<QMessageBox>([answer](QMessageBox& box) { box.button(answer)->click(); });
-    }
-
-    void expectFileDialog(const QString& path)
-    {
-        expectDialog<QFileDialog>([path](QDialog& dialog) {
-            dialog.findChild<QLineEdit*>("fileNameEdit")->setText(path);
-            dialog.accept();
-        });
-    }
-
-    static QPushButton& button(const QDialog& dialog, const char* name)
-    {
-        return *dialog.findChild<QPushButton*>(name);
-    }
-
-    static void press(QDialog& dialog, const char* name)
-    {
-        EXPECT_TRUE(button(dialog, name).isEnabled()) << name;
-        button(dialog, name).click();
-        if (dialog.isVisible()) {
-            dialog.reject();
-        }
-    }
-
-    static std::string detailOf(const QDialog& dialog)
-    {
-        return dialog.findChild<QLabel*>("detail")->text().toStdString();
-    }
-
-    /// Starts the program, and waits until its offer is answered. The one before it ends without
-    /// closing its window.
-    void start(const QString& file = {})
-    {
-        desktop.reset();
-        desktop = std::make_unique<Desktop>(
-            services,
-            CommandLine{
-                .file = file, .picture = {}, .language = "en", .settings = at("settings.ini")});
-        desktop->start();
-        QCoreApplication::processEvents();
-    }
-
-    /// Leaves a copy of a run with one act.
-    void crashWithWork(const QString& name = "own.scenario")
-    {
-        start(write(name, "cluster raft nodes=3\n"));
-        act("crash n1");
-        desktop->autosave().flush();
-        desktop.reset();
-        ASSERT_EQ(copies().size(), 1);
-    }
-
-    void act(const std::string& line) const
-    {
-        runFor(300ms);
-        const auto before = run().events();
-        run().act(line);
-        ASSERT_TRUE(waitUntil([&] { return run().events() > before; }));
-    }
-
-    void runFor(Duration time) const
-    {
-        const auto until = run().now() + time;
-        run().session().runFor(time);
-        run().soon();
-        ASSERT_TRUE(waitUntil([&] { return run().now() >= until && !run().snapshot().running; }));
-    }
-
-    void fork(EventId event, const std::string& name) const
-    {
-        run().session().fork(event, name);
-        run().soon();
-        ASSERT_TRUE(waitUntil([&] { return run().snapshot().branch().name == name; }));
-    }
-
-    [[nodiscard]] QString at(const QString& name) const { return m_root + u'/' + name; }
-
-    QString write(const QString& name, const std::string& text) const
-    {
-        EXPECT_TRUE(writeFile(at(name).toStdString(), text));
-        return at(name);
-    }
-
-    static std::string textOf(const QString& path)
-    {
-        QFile file(path);
-        return file.exists() && file.open(QIODevice::ReadOnly) ? file.readAll().toStdString()
-                                                               : std::string();
-    }
-
-    /// The scenarios of all copies.
-    [[nodiscard]] QStringList copies() const
-    {
-        QStringList found;
-        for (QDirIterator each(services.unsaved, {"*.scenario"}, QDir::Files,
-                               QDirIterator::Subdirectories);
-             each.hasNext();) {
-            found << each.next();
-        }
-        return found;
-    }
-
-    [[nodiscard]] bool copyComesWith(const std::string& part) const
-    {
-        return waitUntil([&] { return textOf(copies().value(0)).find(part) != std::string::npos; });
-    }
-
-    [[nodiscard]] bool copiesGo() const
-    {
-        return waitUntil([&] { return QDir(services.unsaved).isEmpty(); });
-    }
-
-    void leaveCopy(const UnsavedCopy::Content& content) const
-    {
-        ASSERT_TRUE(UnsavedCopy::create(services.unsaved).value()->write(content));
-    }
-
-    [[nodiscard]] MainWindow& window() const { return desktop->window(); }
-    [[nodiscard]] run::RunView& run() const { return desktop->runView(); }
-    [[nodiscard]] FileCommands& files() const { return *window().findChild<FileCommands*>(); }
-
-    Services services;
-    std::unique_ptr<Desktop> desktop;
-
-private:
-    void answerDialog()
-    {
-        auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
-        if (dialog == nullptr || dialog->inherits("QProgressDialog")
-            || dialog->property("answered").toBool()) {
-            return;
-        }
-        dialog->setProperty("answered", true);
-        if (m_answers.empty()) {
-            ADD_FAILURE() << "asks: " << dialog->windowTitle().toStdString();
-            dialog->reject();
-            return;
-        }
-        // Not from this timer, which must answer the dialogs that the answer opens.
-        QTimer::singleShot(0, dialog, [dialog, answer = m_answers.front()] { answer(*dialog); });
-        m_answers.pop_front();
-    }
-
-    QTemporaryDir m_folder;
-    QString m_root = qEnvironmentVariable(victimVariable, m_folder.path());
-    std::deque<std::function<void(QDialog&)>> m_answers;
-    QTimer m_user;
-};
 
 // The test runs a second time in a process of its own, which does the work and is killed.
 TEST_F(Recovery, AWindowThatIsKilledWhileItPlaysComesBackWithThreeBranches)
@@ -399,14 +191,90 @@ TEST_F(Recovery, SaveWritesToTheSameFileUnlessThatHasChanged)
 
     act("crash n3");
     desktop->autosave().flush();
-    QFile kept(at("kept.scenario"));
-    ASSERT_TRUE(kept.open(QIODevice::ReadWrite));
-    kept.setFileTime(QDateTime::currentDateTime().addSecs(60), QFile::FileModificationTime);
+    write("kept.scenario", textOf(at("kept.scenario")) + "# from an editor\n");
+    act("restart n3");
+    desktop->autosave().flush(); // the copy is newer than the editor's change
     expectOfferAndPress("recover");
     start();
+    expectDialog<QMessageBox>([](QDialog& box) { press(box, "saveAs"); });
     expectFileDialog(at("another.scenario"));
     window().actions()["saveScenario"]->trigger();
     EXPECT_THAT(textOf(at("another.scenario")), HasSubstr("crash n3"));
+}
+
+TEST_F(Recovery, SaveAsksBeforeItOverwritesWhatAnotherHasSaved)
+{
+    const auto file = at("kept.scenario");
+    const auto save = [&] { window().actions()["saveScenario"]->trigger(); };
+    start(write("own.scenario", "cluster raft nodes=3\n"));
+    act("crash n1");
+    expectFileDialog(file);
+    save();
+    auto other = std::move(desktop);
+    start(file);
+    act("crash n2");
+    save(); // asks nothing
+    const auto theirs = textOf(file);
+    ASSERT_THAT(theirs, HasSubstr("crash n2"));
+
+    desktop = std::move(other);
+    act("crash n3");
+    expectQuestion(QMessageBox::Cancel);
+    save();
+    expectQuestion(QMessageBox::Save);
+    expectQuestion(QMessageBox::Cancel);
+    EXPECT_FALSE(window().close());
+    EXPECT_EQ(textOf(file), theirs);
+    expectDialog<QMessageBox>([](QDialog& box) { press(box, "overwrite"); });
+    save();
+    EXPECT_THAT(textOf(file), HasSubstr("crash n3"));
+    save(); // asks nothing
+
+    start(file);
+    const auto edited = textOf(file) + "# from an editor\n";
+    write("kept.scenario", edited);
+    expectDialog<QMessageBox>([](QDialog& box) { QTest::keyClick(&box, Qt::Key_Return); });
+    expectFileDialog(at("mine.scenario"));
+    save();
+    EXPECT_EQ(textOf(file), edited);
+    EXPECT_THAT(textOf(at("mine.scenario")), HasSubstr("crash n3"));
+}
+
+TEST_F(Recovery, NotesOnALogComeBackWithoutTheLog)
+{
+    const auto log = write("nodes.log",
+                           "000300 LEAD S2 became leader in term 4\n"
+                           "000450 TERM S0 became follower in term 4\n");
+    const std::vector<trace::Annotation> notes{{EventId(1), {}, "why?"},
+                                               {EventId(1), EventId(2), "because"}};
+    start(log);
+    ASSERT_TRUE(waitUntil([&] { return run().trace() != nullptr; }));
+    const auto events = run().events();
+    desktop->autosave().flush();
+    EXPECT_FALSE(QFile::exists(services.unsaved)) << "reading a log is no work";
+    run().trace()->annotations().put(notes[0]);
+    ASSERT_TRUE(waitUntil([&] { return copies().size() == 1; }));
+    ASSERT_TRUE(QFile::remove(log));
+
+    expectOfferAndPress("recover");
+    start();
+    EXPECT_EQ(run().events(), events);
+    EXPECT_EQ(UnsavedWork::notesOf(run().snapshot().branch()), std::vector{notes[0]});
+    EXPECT_TRUE(files().hasUnsavedWork());
+    run().trace()->annotations().put(notes[1]);
+    desktop->autosave().flush();
+
+    expectOfferAndPress("save");
+    expectFileDialog(at("kept.lightcone"));
+    start();
+    EXPECT_TRUE(copiesGo());
+    start(at("kept.lightcone"));
+    EXPECT_EQ(UnsavedWork::notesOf(run().snapshot().branch()), notes);
+    run().trace()->annotations().remove(EventId(1), {});
+    ASSERT_TRUE(waitUntil([&] { return copies().size() == 1; }));
+    expectFileDialog(at("again.lightcone"));
+    window().actions()["saveRun"]->trigger();
+    EXPECT_TRUE(copiesGo());
 }
 
 TEST_F(Recovery, EachWindowHasAPrivateCopyThatOneOfferOwns)

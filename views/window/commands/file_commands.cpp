@@ -17,10 +17,12 @@
 #include "views/window/stage/injected_faults.h"
 
 #include <QApplication>
+#include <QCryptographicHash>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QMessageBox>
+#include <QPushButton>
 #include <QScopedValueRollback>
 
 #include <algorithm>
@@ -28,13 +30,35 @@
 namespace lightcone::window {
 namespace {
 
-bool isSavedSession(const QString& path)
+/// Empty unless Save may write to that file. A scenario that somebody wrote by hand is never
+/// replaced without a question.
+SessionFile savedSessionAt(const QString& path)
 {
+    const QFileInfo file(path);
+    if (!file.isFile() || !file.isWritable()) {
+        return {};
+    }
     const auto text = session::scenarioTextOf(path.toStdString());
-    return text && !session::readMarks(*text).fingerprints.empty();
+    return text && !session::readMarks(*text).fingerprints.empty()
+        ? SessionFile{path, checksumOf(*text)}
+        : SessionFile{};
+}
+
+bool hasChangedOnDisk(const SessionFile& file)
+{
+    if (!QFileInfo(file.path).isFile()) {
+        return false;
+    }
+    const auto text = session::scenarioTextOf(file.path.toStdString());
+    return !text || checksumOf(*text) != file.checksum;
 }
 
 } // namespace
+
+QString checksumOf(QByteArrayView bytes)
+{
+    return QString::fromLatin1(QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex());
+}
 
 QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
                  const QString& filter)
@@ -130,7 +154,9 @@ void FileCommands::open(const QString& wanted)
         return;
     }
     std::optional<programs::Repeated> repeated;
+    SessionFile saved;
     const auto read = [&](const Progress& progress) -> Result<std::unique_ptr<session::Session>> {
+        saved = savedSessionAt(path); // first, because an editor may save while the run opens
         if (startSystem) {
             return startSystem(progress);
         }
@@ -148,10 +174,8 @@ void FileCommands::open(const QString& wanted)
         return m_shared.services.open(path.toStdString(), progress);
     };
     if (replaceRun({path, tr("Opening %1…").arg(name), tr("Cannot open %1").arg(name), read})) {
-        // A scenario that somebody wrote by hand is never replaced without a question.
-        if (m_shared.run.snapshot().opensAt && !isLesson(path) && QFileInfo(path).isWritable()
-            && isSavedSession(path)) {
-            m_sessionPath = path;
+        if (m_shared.run.snapshot().opensAt && !isLesson(path)) {
+            m_sessionFile = saved;
         }
         m_shared.settings.repeated = std::move(repeated);
         addRecent(path);
@@ -170,7 +194,7 @@ void FileCommands::reload()
 
 void FileCommands::takeOver(const FileCommands& old)
 {
-    m_sessionPath = old.m_sessionPath;
+    m_sessionFile = old.m_sessionFile;
     m_unsaved = old.m_unsaved;
     setPath(old.m_path);
 }
@@ -200,15 +224,15 @@ bool FileCommands::replaceRun(const Source& source)
     emit replacing();
     m_shared.run.open(std::move(*result));
     m_unsaved.begin(m_shared.run);
-    m_sessionPath.clear();
+    m_sessionFile = {};
     setPath(source.path);
     return true;
 }
 
-void FileCommands::markRecovered(const QString& sessionPath)
+void FileCommands::markRecovered(const SessionFile& file)
 {
     m_unsaved.recovered();
-    m_sessionPath = sessionPath;
+    m_sessionFile = file;
 }
 
 void FileCommands::setOpening(bool opening)
@@ -297,6 +321,37 @@ bool FileCommands::saveBranches()
                                [this](const auto& each) { return saveBranch(each); });
 }
 
+/// Empty if the user cancels.
+QString FileCommands::chooseSessionPath(bool askName)
+{
+    const auto title = tr("Save the session");
+    const auto known = m_sessionFile.path;
+    auto suggested = known.isEmpty() ? suggestedFile(m_path) + ".scenario" : known;
+    if (!askName && !known.isEmpty()) {
+        if (!hasChangedOnDisk(m_sessionFile)) {
+            return known;
+        }
+        const QFileInfo file(known);
+        QMessageBox box(QMessageBox::Warning, title, {}, QMessageBox::Cancel, &m_window);
+        box.setTextFormat(Qt::PlainText);
+        box.setText(tr("%1 has changed on disk since this window opened or saved it. If you "
+                       "overwrite it, those changes are lost.")
+                        .arg(file.fileName()));
+        box.button(QMessageBox::Cancel)->setText(tr("Cancel"));
+        auto* overwrite = box.addButton(tr("&Overwrite"), QMessageBox::DestructiveRole);
+        auto* saveAs = box.addButton(tr("&Save as…"), QMessageBox::AcceptRole);
+        overwrite->setObjectName("overwrite");
+        saveAs->setObjectName("saveAs");
+        box.setDefaultButton(saveAs);
+        box.exec();
+        if (box.clickedButton() != saveAs) {
+            return box.clickedButton() == overwrite ? known : QString();
+        }
+        suggested = file.dir().filePath(file.completeBaseName() + "-copy.scenario");
+    }
+    return askWhere(&m_window, title, suggested, tr("Scenarios (*.scenario)"));
+}
+
 bool FileCommands::saveSession(bool askName)
 {
     const auto title = tr("Save the session");
@@ -306,15 +361,9 @@ bool FileCommands::saveSession(bool askName)
                        "branch, or save each as a recorded run.")
                         .toStdString());
     }
-    auto path = m_sessionPath;
-    if (text && (askName || path.isEmpty())) {
-        path =
-            askWhere(&m_window, title,
-                     m_sessionPath.isEmpty() ? suggestedFile(m_path) + ".scenario" : m_sessionPath,
-                     tr("Scenarios (*.scenario)"));
-        if (path.isEmpty()) {
-            return false;
-        }
+    const auto path = text ? chooseSessionPath(askName) : QString();
+    if (text && path.isEmpty()) {
+        return false;
     }
     const auto written = text ? writeFile(path.toStdString(), *text) : text.error();
     if (!written) {
@@ -322,7 +371,7 @@ bool FileCommands::saveSession(bool askName)
         return false;
     }
     m_unsaved.savedScenario(*text);
-    m_sessionPath = path;
+    m_sessionFile = {path, checksumOf(*text)};
     const bool several = m_shared.run.snapshot().branches.size() > 1;
     if (m_shared.run.can().repeat) {
         announce(path,

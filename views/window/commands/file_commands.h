@@ -21,10 +21,21 @@ namespace lightcone::window {
 /// A name in the home directory for a file that belongs to this one, without an extension.
 QString suggestedFile(const QString& path);
 
+/// SHA-256, in hexadecimal digits.
+QString checksumOf(QByteArrayView bytes);
+
 /// Asks for a file name; empty if the user cancels. Adds a missing extension before asking whether
 /// to overwrite.
 QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
                  const QString& filter);
+
+/// Where Save writes without asking, as long as nobody else has changed that file.
+struct SessionFile
+{
+    QString path{}; ///< may be empty
+    QString checksum{}; ///< of its content when it was opened or saved; empty if that is not known
+    friend bool operator==(const SessionFile&, const SessionFile&) = default;
+};
 
 /// The commands that open and save runs. Knows the file of the open run and whether it has unsaved
 /// actions.
@@ -51,11 +62,10 @@ public:
     /// The file to which the session was saved; before that, path().
     [[nodiscard]] const QString& shownPath() const
     {
-        return m_sessionPath.isEmpty() ? m_path : m_sessionPath;
+        return m_sessionFile.path.isEmpty() ? m_path : m_sessionFile.path;
     }
 
-    /// Where Save writes without asking; may be empty.
-    [[nodiscard]] const QString& sessionPath() const { return m_sessionPath; }
+    [[nodiscard]] const SessionFile& sessionFile() const { return m_sessionFile; }
 
     /// Continues with the files and the unsaved work of another window.
     void takeOver(const FileCommands& old);
@@ -82,7 +92,7 @@ public:
     [[nodiscard]] const UnsavedWork& unsaved() const { return m_unsaved; }
 
     /// Marks the run that was just opened as unsaved work of that file, which may be empty.
-    void markRecovered(const QString& sessionPath);
+    void markRecovered(const SessionFile& file);
 
     struct Source
     {
@@ -130,6 +140,7 @@ private:
     void save();
     bool saveBranches();
     bool saveSession(bool askName);
+    QString chooseSessionPath(bool askName);
     bool saveBranch(const session::Branch& branch);
     void announce(const QString& path, const QString& sentence);
     void setOpening(bool opening);
@@ -138,7 +149,7 @@ private:
     Actions& m_actions;
     QWidget& m_window;
     QString m_path;
-    QString m_sessionPath;
+    SessionFile m_sessionFile;
     UnsavedWork m_unsaved;
     bool m_opening = false;
     bool m_saving = false; ///< another thread uses the session

@@ -130,7 +130,7 @@ void LessonWriter::read()
     }
     const auto text = session::scenarioTextOf(m_path.toStdString());
     // The window itself may have saved its session there.
-    if (!text || std::exchange(m_text, *text) == *text || m_files.sessionPath() == m_path) {
+    if (!text || std::exchange(m_text, *text) == *text || m_files.sessionFile().path == m_path) {
         return;
     }
     const auto plan = session::planOf(m_path.toStdString());

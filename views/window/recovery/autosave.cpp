@@ -1,5 +1,6 @@
 #include "views/window/recovery/autosave.h"
 
+#include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_branches.h"
 #include "views/run/file_set.h"
 #include "views/theme/text.h"
@@ -73,15 +74,24 @@ Autosave::Order Autosave::order() const
     Order order;
     order.content.simulated = m_run.takesActs()
         && std::ranges::all_of(snapshot.branches, [](const auto& each) { return each.can.repeat; });
-    order.mayHaveWork = (order.content.simulated || (can.grow && can.writeScenario))
-        && UnsavedWork::mayHaveAny(m_run);
+    order.content.recorded = !order.content.simulated && !can.grow;
+    order.mayHaveWork = order.content.recorded
+        ? std::ranges::count(m_files->unsaved().branches(m_run), snapshot.current,
+                             &session::Branch::id)
+            != 0
+        : (order.content.simulated || can.writeScenario) && UnsavedWork::mayHaveAny(m_run);
     if (!order.mayHaveWork) {
         return order;
     }
-    order.revision = snapshot.revision;
-    order.running = snapshot.running;
-    order.shown =
-        m_run.cursor().followsEnd() ? EventId(trace::Trace::mostEvents) : m_run.cursor().event();
+    if (order.content.recorded) {
+        order.trace = snapshot.branch().trace;
+        order.states = snapshot.branch().states;
+    } else {
+        order.revision = snapshot.revision;
+        order.running = snapshot.running;
+        order.shown = m_run.cursor().followsEnd() ? EventId(trace::Trace::mostEvents)
+                                                  : m_run.cursor().event();
+    }
     for (const auto& branch : snapshot.branches) {
         order.notes.push_back(UnsavedWork::notesOf(branch));
     }
@@ -89,7 +99,7 @@ Autosave::Order Autosave::order() const
     order.content.name = m_files->shownPath().isEmpty() ? q(m_run.trace()->about().card.title)
                                                         : run::nameOfFileSet(m_files->shownPath());
     order.content.path = m_files->path();
-    order.content.sessionPath = m_files->sessionPath();
+    order.content.sessionFile = m_files->sessionFile();
     return order;
 }
 
@@ -155,6 +165,12 @@ Result<void> Autosave::update(const Order& order)
     if (!order.mayHaveWork) {
         return removeCopy();
     }
+    if (m_copy && !m_copy->exists()) {
+        (void)removeCopy();
+    }
+    if (order.content.recorded) {
+        return updateRecording(order);
+    }
     std::unique_lock lock(m_mutex);
     if (m_session == nullptr) {
         return {};
@@ -168,12 +184,47 @@ Result<void> Autosave::update(const Order& order)
     if (work == order.savedWork) {
         return removeCopy();
     }
-    if (m_copy && !m_copy->exists()) {
-        (void)removeCopy();
-    }
     if (order.running && work == m_writtenWork && !m_progressDue.hasExpired()) {
         return {};
     }
+    if (auto made = makeCopy(); !made) {
+        return made;
+    }
+    auto content = order.content;
+    content.session = *text;
+    auto written = m_copy->write(content);
+    m_writtenWork = written ? std::move(work) : std::string();
+    m_progressDue.setRemainingTime(autosaveProgressInterval);
+    return written;
+}
+
+/// The whole run, because its logs may have been rotated, or only pasted.
+Result<void> Autosave::updateRecording(const Order& order)
+{
+    auto work = order.trace->annotations().encode(EventId(order.trace->size()));
+    if (m_copy && !work.empty() && work == m_writtenWork) {
+        return {};
+    }
+    if (auto made = makeCopy(); !made) {
+        return made;
+    }
+    const auto isDiscarded = [this] {
+        const std::scoped_lock lock(m_mutex);
+        return m_session == nullptr;
+    };
+    auto written =
+        session::saveRecording({order.trace, order.states}, m_copy->recordingFile().toStdString(),
+                               {.cancelled = isDiscarded});
+    if (isDiscarded()) {
+        return {};
+    }
+    written = written ? m_copy->write(order.content) : written;
+    m_writtenWork = written ? std::move(work) : std::string();
+    return written;
+}
+
+Result<void> Autosave::makeCopy()
+{
     if (!m_copy) {
         const auto made = UnsavedCopy::create(m_folder);
         if (!made) {
@@ -181,13 +232,8 @@ Result<void> Autosave::update(const Order& order)
         }
         m_copy = *made;
     }
-    auto content = order.content;
-    content.session = *text;
     m_copy->markOpening(false);
-    auto written = m_copy->write(content);
-    m_writtenWork = written ? std::move(work) : std::string();
-    m_progressDue.setRemainingTime(autosaveProgressInterval);
-    return written;
+    return {};
 }
 
 Result<void> Autosave::removeCopy()

@@ -56,6 +56,8 @@ private:
         EventId shown{};
         std::vector<std::vector<trace::Annotation>> notes{};
         std::string savedWork{};
+        trace::TracePtr trace{}; ///< these two only if the content is `recorded`
+        std::shared_ptr<const trace::StateSource> states{};
         UnsavedCopy::Content content{}; ///< without the session
         friend bool operator==(const Order&, const Order&) = default;
     };
@@ -68,6 +70,8 @@ private:
 
     // On the other thread:
     Result<void> update(const Order&);
+    Result<void> updateRecording(const Order&);
+    Result<void> makeCopy();
     Result<void> removeCopy();
 
     const QString m_folder;

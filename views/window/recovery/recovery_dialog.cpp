@@ -1,12 +1,14 @@
 #include "views/window/recovery/recovery_dialog.h"
 
 #include "engine/core/output_file.h"
+#include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_branches.h"
+#include "engine/session/sources/recorded/recorded_source.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 #include "views/theme/text.h"
 #include "views/theme/theme.h"
 
-#include <QFileInfo>
+#include <QFile>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QVBoxLayout>
@@ -14,6 +16,41 @@
 #include <utility>
 
 namespace lightcone::window {
+namespace {
+
+/// whole: becomes whether the session has all that the copy has.
+Result<std::unique_ptr<session::Session>> sessionOfCopy(const UnsavedCopy& copy,
+                                                        const UnsavedCopy::Content& content,
+                                                        const Progress& progress, bool& whole)
+{
+    if (content.recorded) {
+        const auto recording = session::openRecording(copy.recordingFile().toStdString(), progress);
+        if (!recording) {
+            return recording.error();
+        }
+        whole = !recording->damage;
+        return session::recordedSession(*recording);
+    }
+    auto branches = session::restoreBranches(content.session, copy.file().toStdString(), progress);
+    if (!branches) {
+        return branches.error();
+    }
+    whole = std::ranges::all_of(*branches, [](const auto& each) { return each.notice.empty(); });
+    return session::restoredSession(std::move(*branches));
+}
+
+Result<void> saveRecordingOfCopy(const UnsavedCopy& copy, const QString& path)
+{
+    QFile in(copy.recordingFile());
+    const auto bytes = in.open(QIODevice::ReadOnly) ? in.readAll() : QByteArray();
+    if (in.error() != QFile::NoError) {
+        return Error{"cannot be read: " + in.errorString().toStdString(),
+                     in.fileName().toStdString()};
+    }
+    return writeFile(path.toStdString(), {bytes.data(), static_cast<std::size_t>(bytes.size())});
+}
+
+} // namespace
 
 RecoveryDialog::RecoveryDialog(std::vector<std::shared_ptr<UnsavedCopy>> copies, Autosave& autosave,
                                FileCommands& files, QWidget* parent)
@@ -85,16 +122,17 @@ void RecoveryDialog::addRow(const Offer& offer)
             names << q(branch.name);
         }
     }
-    const auto summary = content.damaged ? tr("Damaged")
-        : content.simulated              ? tr("Branches: %1").arg(names.join(QStringLiteral(", ")))
-                                         : tr("Only the scenario");
+    const auto summary = content.recorded ? tr("The recording, with its notes")
+        : content.damaged                 ? tr("Damaged")
+        : content.simulated               ? tr("Branches: %1").arg(names.join(QStringLiteral(", ")))
+                                          : tr("Only the scenario");
     auto* item = new QTreeWidgetItem(
         m_list,
         QStringList{content.damaged ? tr("Unknown") : content.name,
                     offer.copy->writtenAt().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss")),
                     summary});
-    item->setToolTip(0,
-                     plainTip(content.sessionPath.isEmpty() ? content.path : content.sessionPath));
+    const auto& saved = content.sessionFile.path;
+    item->setToolTip(0, plainTip(saved.isEmpty() ? content.path : saved));
     item->setToolTip(2, plainTip(summary));
 }
 
@@ -120,7 +158,7 @@ void RecoveryDialog::refresh()
     (opens && !suspect ? m_recover : m_later)->setDefault(true);
     if (offer == nullptr) {
         m_detail->clear();
-    } else if (offer->content.damaged) {
+    } else if (offer->content.damaged && !opens) {
         m_detail->setText(tr("This copy is incomplete or was changed. You can save what is left "
                              "of it, and repair it in a text editor."));
     } else if (!opens) {
@@ -129,6 +167,8 @@ void RecoveryDialog::refresh()
     } else if (suspect) {
         m_detail->setText(tr("Lightcone ended while it opened this copy, and that may happen "
                              "again. You can save the copy without opening it."));
+    } else if (offer->content.recorded) {
+        m_detail->setText(tr("The run opens as it was read, with your notes."));
     } else {
         m_detail->setText(tr("The session opens with its branches, actions and notes."));
     }
@@ -141,26 +181,21 @@ void RecoveryDialog::recover()
     bool whole = false;
     const auto open = [&](const Progress& progress) -> Result<std::unique_ptr<session::Session>> {
         offer.copy->markOpening(true);
-        auto branches =
-            session::restoreBranches(content.session, offer.copy->file().toStdString(), progress);
-        if (!branches) {
+        auto opened = sessionOfCopy(*offer.copy, content, progress, whole);
+        if (!opened) {
             offer.copy->markOpening(false);
-            return branches.error();
         }
-        whole =
-            std::ranges::all_of(*branches, [](const auto& each) { return each.notice.empty(); });
-        return session::restoredSession(std::move(*branches));
+        return opened;
     };
-    // Save must not overwrite what was written to the file after the crash.
-    const QFileInfo saved(content.sessionPath);
-    const bool unchanged = saved.isFile() && saved.lastModified() <= offer.copy->writtenAt();
+    // A copy of release 0.5 cannot tell whether the file has changed, so Save asks for a name.
+    const bool knowsFile = !content.sessionFile.checksum.isEmpty();
     if (!m_files.replaceRun({content.path, tr("Recovering %1…").arg(content.name),
                              tr("Cannot recover %1").arg(content.name), open})) {
         offer.copy->markOpening(false);
         refresh();
         return;
     }
-    m_files.markRecovered(unchanged ? content.sessionPath : QString());
+    m_files.markRecovered(knowsFile ? content.sessionFile : SessionFile());
     if (whole) {
         m_autosave.adopt(offer.copy);
     } else {
@@ -173,13 +208,17 @@ void RecoveryDialog::recover()
 void RecoveryDialog::saveAs()
 {
     const auto& content = chosen()->content;
-    const auto path = askWhere(this, tr("Save the session"),
-                               suggestedFile(content.path) + QStringLiteral("-recovered.scenario"),
-                               tr("Scenarios (*.scenario)"));
+    const auto name = suggestedFile(content.path) + "-recovered";
+    const auto path = content.recorded
+        ? askWhere(this, tr("Save the recorded run"), name + ".lightcone",
+                   tr("Recorded runs (*.lightcone)"))
+        : askWhere(this, tr("Save the session"), name + ".scenario", tr("Scenarios (*.scenario)"));
     if (path.isEmpty()) {
         return;
     }
-    if (const auto written = writeFile(path.toStdString(), content.session); !written) {
+    const auto written = content.recorded ? saveRecordingOfCopy(*chosen()->copy, path)
+                                          : writeFile(path.toStdString(), content.session);
+    if (!written) {
         m_detail->setText(q(written.error().text()));
         return;
     }

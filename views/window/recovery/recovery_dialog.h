@@ -15,7 +15,7 @@
 namespace lightcone::window {
 
 /// Offers the copies that windows have left behind. It owns them while it exists, so no other
-/// window offers them too. It opens only simulations, and never starts a program.
+/// window offers them too. It opens only simulations and recordings, and never starts a program.
 class RecoveryDialog final : public QDialog
 {
     Q_OBJECT
@@ -30,7 +30,10 @@ private:
         std::shared_ptr<UnsavedCopy> copy;
         UnsavedCopy::Content content;
 
-        [[nodiscard]] bool opens() const { return content.simulated && !content.damaged; }
+        [[nodiscard]] bool opens() const
+        {
+            return content.recorded || (content.simulated && !content.damaged);
+        }
     };
 
     void addRow(const Offer&);

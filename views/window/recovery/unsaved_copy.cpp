@@ -2,7 +2,6 @@
 
 #include "engine/core/output_file.h"
 
-#include <QCryptographicHash>
 #include <QDir>
 #include <QFileInfo>
 #include <QJsonDocument>
@@ -22,12 +21,6 @@ constexpr const char* copyTrailer = "# unsaved ";
 constexpr qint64 mostCopyBytes = qint64{64} << 20;
 constexpr auto ownerOnly = QFile::ReadOwner | QFile::WriteOwner;
 
-QString checksumOfCopy(const QByteArray& session)
-{
-    return QString::fromLatin1(
-        QCryptographicHash::hash(session, QCryptographicHash::Sha256).toHex());
-}
-
 } // namespace
 
 UnsavedCopy::UnsavedCopy(const QString& folder)
@@ -39,6 +32,11 @@ UnsavedCopy::UnsavedCopy(const QString& folder)
 QString UnsavedCopy::file() const
 {
     return m_folder + QStringLiteral("/session.scenario");
+}
+
+QString UnsavedCopy::recordingFile() const
+{
+    return m_folder + QStringLiteral("/run.lightcone");
 }
 
 QDateTime UnsavedCopy::writtenAt() const
@@ -119,15 +117,18 @@ Result<void> UnsavedCopy::write(const Content& content)
     }
     const QJsonObject about{{"name", content.name},
                             {"path", content.path},
-                            {"sessionPath", content.sessionPath},
+                            {"sessionPath", content.sessionFile.path},
+                            {"sessionSha256", content.sessionFile.checksum},
+                            {"recorded", content.recorded},
                             {"simulated", content.simulated},
-                            {"sha256", checksumOfCopy(bytes)}};
+                            {"sha256", checksumOf(bytes)}};
     bytes += copyTrailer + QJsonDocument(about).toJson(QJsonDocument::Compact) + '\n';
     if (bytes.size() > mostCopyBytes) {
         return fail("the session needs more than the 64 MiB that a copy can have");
     }
     auto written = writeFile(file().toStdString(), bytes.toStdString());
     QFile::setPermissions(file(), ownerOnly);
+    QFile::setPermissions(recordingFile(), ownerOnly);
     return written;
 }
 
@@ -140,11 +141,17 @@ UnsavedCopy::Content UnsavedCopy::read() const
     const auto at = bytes.lastIndexOf(start);
     const auto session = at < 0 ? bytes : bytes.left(at + 1);
     const auto about = QJsonDocument::fromJson(bytes.mid(at + start.size())).object();
-    if (about["sha256"].toString() != checksumOfCopy(session)) {
-        return {.session = session.toStdString(), .damaged = true};
+    if (about["sha256"].toString() != checksumOf(session)) {
+        // A recording has checksums of its own.
+        const bool recorded = QFileInfo(recordingFile()).isFile();
+        return {.session = session.toStdString(), .recorded = recorded, .damaged = true};
     }
-    return {session.toStdString(), about["name"].toString(), about["path"].toString(),
-            about["sessionPath"].toString(), about["simulated"].toBool()};
+    return {session.toStdString(),
+            about["name"].toString(),
+            about["path"].toString(),
+            {about["sessionPath"].toString(), about["sessionSha256"].toString()},
+            about["simulated"].toBool(),
+            about["recorded"].toBool()};
 }
 
 Result<void> UnsavedCopy::remove()

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/core/error.h"
+#include "views/window/commands/file_commands.h"
 
 #include <QDateTime>
 #include <QFile>
@@ -12,8 +13,9 @@
 
 namespace lightcone::window {
 
-/// A copy of an unsaved session: a private folder with one scenario and a lock. An object holds the
-/// lock until it is destroyed or its process ends, so a copy has at most one owner.
+/// A copy of an unsaved session: a private folder with one scenario and a lock, and with a
+/// recording if no scenario can repeat the run. An object holds the lock until it is destroyed or
+/// its process ends, so a copy has at most one owner.
 class UnsavedCopy
 {
 public:
@@ -25,8 +27,9 @@ public:
         std::string session{}; ///< from Session::asSession()
         QString name{}; ///< what the user knows the run by
         QString path{}; ///< the file that was opened; may be empty
-        QString sessionPath{}; ///< where Save wrote without asking; may be empty
+        SessionFile sessionFile{};
         bool simulated = true; ///< otherwise the scenario starts real processes
+        bool recorded = false; ///< the work is in recordingFile(), not in `session`
         bool damaged = false; ///< `session` is what is left, and the other members are unknown
         friend bool operator==(const Content&, const Content&) = default;
     };
@@ -45,6 +48,9 @@ public:
     /// False if somebody has deleted the copy or its lock.
     [[nodiscard]] bool exists() const { return m_lock.exists(); }
     [[nodiscard]] QString file() const;
+
+    /// Write it ahead of a content that is `recorded`.
+    [[nodiscard]] QString recordingFile() const;
     [[nodiscard]] QDateTime writtenAt() const;
 
     /// The mark outlives a crash, so the next start knows that this copy may have caused it.

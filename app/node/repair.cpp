@@ -12,6 +12,7 @@
 #include "engine/cluster/storage/storage.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/json.h"
+#include "engine/describe/words.h"
 #include "engine/node/rescue.h"
 
 #include <boost/json.hpp>
@@ -169,6 +170,30 @@ Result<void> keepConfiguration(const Repair& repair, const Offline& offline)
     return kept ? keepMembers(files, repair.settings.directory, offline.configured) : kept;
 }
 
+/// Ends with a line break, unless it is empty.
+std::string unprovenEndText(const Offline& offline)
+{
+    return offline.data.unprovenEnd ? offline.data.unprovenEnd->message + ".\n" : "";
+}
+
+/// After readmit(), so that an interruption does not let the node start as if it had all its data.
+Result<void> acceptUnprovenEnd(const Repair& repair, const Offline& offline)
+{
+    return offline.data.unprovenEnd
+        ? acceptEnd(cluster::posixFilesystem(), repair.settings.directory, offline.data.recovered)
+        : Result<void>();
+}
+
+/// One line for each.
+std::string changesText(const Offline& offline)
+{
+    std::string text;
+    for (const auto& change : offline.changes) {
+        text += fmt::format("So far the node refuses {}.\n", change.text);
+    }
+    return text;
+}
+
 std::string footingText(node::Footing footing)
 {
     switch (footing) {
@@ -238,6 +263,9 @@ void printWaysOut(const Repair& repair, const Offline& offline, bool hasKeys)
     }
     if (isUsable && !offline.identity.outdated.empty() && !offline.hasOtherHistory()) {
         offer("to go on with this data although it is outdated", commandFor(repair, "unmark"));
+    } else if (isUsable && offline.data.unprovenEnd && !offline.hasOtherHistory()) {
+        offer("to go on with this data although its last writes may be lost",
+              commandFor(repair, "unmark"));
     }
 }
 
@@ -281,8 +309,10 @@ void inspect(const Repair& repair)
     if (!offline.identity.outdated.empty()) {
         printRow("marked", offline.identity.outdated);
     }
-    if (const auto& damage = offline.data.damage) {
-        printRow("damaged", damage->message);
+    for (const auto& damage : {offline.data.damage, offline.data.unprovenEnd}) {
+        if (damage) {
+            printRow("damaged", damage->message);
+        }
     }
     printWaysOut(repair, offline, contents && !contents->empty());
     if (repair.dump) {
@@ -313,7 +343,8 @@ void snapshot(const Repair& repair)
     const auto loss = fmt::format(
         "The snapshot has the {} on the disk of {}. It lacks each write that did not reach "
         "this disk{}, also acknowledged ones, and it may have writes that were never acknowledged.",
-        keys, settings.name, offline.data.damage ? " or that follows the damage" : "");
+        keys, settings.name,
+        offline.data.damage || offline.data.unprovenEnd ? " or that follows the damage" : "");
     agreeTo(repair,
             std::filesystem::is_regular_file(target, ignored) ? fmt::format(
                 "{} It replaces the file {}, whose contents are lost.", loss, repair.output)
@@ -426,11 +457,12 @@ void recover(const Repair& repair)
         settings.name, last == 0 ? "" : fmt::format(", whose log ends at entry {}", last),
         offline.footing.footing == node::Footing::CatchingUp ? ", and which has not caught up"
                                                              : "");
-    agreeTo(repair, loss);
+    agreeTo(repair, unprovenEndText(offline) + changesText(offline) + loss);
     const auto now = cluster::wallNow();
     const cluster::FolderFooting next{node::Footing::Founder,
                                       std::max(now, offline.footing.lineage + 1)};
     required(cluster::readmit(cluster::posixFilesystem(), settings.directory, next, now));
+    required(acceptUnprovenEnd(repair, offline));
     offline.lock.reset();
     const auto storage = cluster::Storage::open(settings.directory, *settings.protocol,
                                                 {settings.cluster, settings.self});
@@ -455,7 +487,8 @@ void unmark(const Repair& repair)
 {
     const auto& settings = repair.settings;
     const auto offline = readUndamaged(repair);
-    if (offline.identity.outdated.empty()) {
+    const bool isMarked = !offline.identity.outdated.empty();
+    if (!isMarked && !offline.data.unprovenEnd) {
         refuse(settings.directory + " has no mark; start the node: " + commandFor(repair, ""));
     }
     if (offline.hasOtherHistory()) {
@@ -466,14 +499,17 @@ void unmark(const Repair& repair)
     const auto [kind, text] =
         node::rescueOf(*settings.protocol).replacement(*offline.setup, settings.self);
     const auto loss = fmt::format(
-        "{0} was marked: {1}.\nIts peers will accept this data again. What {0} confirmed after "
-        "this "
-        "copy was taken is lost, unless another member has it. {2}",
-        settings.name, cluster::printable(offline.identity.outdated),
+        "{1}Its peers will accept this data again. What {0} confirmed {2} is lost, unless another "
+        "member has it. {3}",
+        settings.name,
+        isMarked ? fmt::format("{} was marked: {}.\n", settings.name,
+                               cluster::printable(offline.identity.outdated))
+                 : "",
+        isMarked ? "after this copy was taken" : "beyond the end of this log",
         kind == node::Replacement::Kind::Breaks
             ? fmt::format("For that time it is as with a lost disk: {} {}.", settings.name, text)
             : "If the others have all data, 'lightcone-node replace' loses nothing.");
-    agreeTo(repair, loss);
+    agreeTo(repair, unprovenEndText(offline) + loss);
     // A copy from the middle of a replacement lacks more than its last writes.
     auto next = offline.footing;
     next.without.clear();
@@ -482,7 +518,41 @@ void unmark(const Repair& repair)
     }
     required(
         cluster::readmit(cluster::posixFilesystem(), settings.directory, next, cluster::wallNow()));
-    std::cout << "The mark is lifted. Start the node:\n  " << commandFor(repair, "") << '\n';
+    required(acceptUnprovenEnd(repair, offline));
+    std::cout << (isMarked ? "The mark is lifted. " : "") << "Start the node:\n  "
+              << commandFor(repair, "") << '\n';
+}
+
+/// "3 keys ("a", "b", "c")"
+std::string keysText(const node::Rescue::Contents& contents)
+{
+    constexpr std::size_t maxNamed = 10;
+    std::string names;
+    auto entry = contents.begin();
+    for (std::size_t i = 0; i < maxNamed && entry != contents.end(); ++i, ++entry) {
+        names += (i == 0 ? "" : ", ") + describe::quoted(entry->first);
+    }
+    return fmt::format("{} key{} ({}{})", contents.size(), contents.size() == 1 ? "" : "s", names,
+                       entry == contents.end() ? "" : ", …");
+}
+
+std::string otherMembersText(const Repair& repair, const cluster::FolderMembers& before,
+                             const cluster::FolderMembers& now)
+{
+    auto text = fmt::format(
+        "{} belongs to a cluster of {}, and will belong to one of {}. No data moves: the cluster "
+        "loses each key whose place depends on the members.\n",
+        repair.settings.directory, cluster::membersText(before), cluster::membersText(now));
+    auto leaving = before;
+    std::erase_if(leaving.members, [&](const auto& each) {
+        return std::ranges::count(now.members, each.name, &cluster::MemberAddress::name) != 0;
+    });
+    if (!leaving.members.empty()) {
+        text += fmt::format("It also loses all that is only on {}: save those keys there with "
+                            "'lightcone-node snapshot'.\n",
+                            cluster::membersText(leaving));
+    }
+    return text;
 }
 
 void reconfigure(const Repair& repair)
@@ -497,18 +567,25 @@ void reconfigure(const Repair& repair)
         refuse("the quorums of the new members need not overlap those of the old ones; next: "
                + commandFor(repair, "inspect"));
     }
-    std::string loss;
-    if (offline.before) {
-        loss = fmt::format(
-            "{} belongs to a cluster of {}, and will belong to one of {}. No data moves: the "
-            "cluster loses each key whose place depends on the members.\n",
-            settings.directory, cluster::membersText(*offline.before),
-            cluster::membersText(offline.configured));
-    }
-    for (const auto& change : offline.changes) {
-        loss += fmt::format("So far the node refuses {}.\n", change.text);
+    auto loss =
+        (offline.before ? otherMembersText(repair, *offline.before, offline.configured) : "")
+        + changesText(offline);
+    const auto& stored = offline.data.recovered;
+    auto contents = node::rescueOf(*settings.protocol)
+                        .contents(*stored.disk)
+                        .value_or(node::Rescue::Contents());
+    const auto copy = fmt::format("before-reconfigure-{}.snapshot", stored.incarnation);
+    if (!contents.empty()) {
+        loss += fmt::format("On {} that puts {} at risk. A copy stays in {}/{}.\n", settings.name,
+                            keysText(contents), settings.directory, copy);
     }
     agreeTo(repair, loss + "Do the same on each member.");
+    if (!contents.empty()) {
+        required(cluster::replaceFile(
+            cluster::posixFilesystem(), settings.directory, copy,
+            cluster::encodeSnapshot({settings.cluster, settings.protocol->card().id,
+                                     cluster::wallNow(), std::move(contents)})));
+    }
     required(keepConfiguration(repair, offline));
     std::cout << "Start the node:\n  " << commandFor(repair, "") << '\n';
 }
@@ -530,7 +607,7 @@ constexpr std::array repairVerbs{
     RepairVerb{"snapshot", "saves the keys of its data directory in a file", snapshot},
     RepairVerb{"replace", "prepares an empty data directory in place of a lost one", replace},
     RepairVerb{"recover", "starts the cluster again from this member's data alone", recover},
-    RepairVerb{"unmark", "lets it start on data that its peers have refused", unmark},
+    RepairVerb{"unmark", "lets it start on data that is outdated, or may be", unmark},
     RepairVerb{"reconfigure", "lets it start with other members or parameters than before",
                reconfigure},
     RepairVerb{"reset", "prepares an empty data directory for a new, empty cluster", reset},

@@ -242,12 +242,17 @@ Bytes encodeWitness(const Witness& witness)
     writer.fixed64(witness.segment);
     writer.fixed64(witness.bytes);
     writer.fixed64(witness.durable);
-    return framed(witnessMagic, body);
+    const auto copy = framed(witnessMagic, body);
+    return copy + copy;
 }
 
 Result<Witness> decodeWitness(BytesView file)
 {
-    const auto body = unframed(witnessMagic, file);
+    auto body = unframed(witnessMagic, file);
+    if (!body) {
+        const auto second = unframed(witnessMagic, file.substr(file.size() / 2));
+        body = second ? second : body;
+    }
     if (!body) {
         return body.error();
     }

@@ -111,7 +111,8 @@ struct Witness
     std::uint64_t durable = 0; ///< the number of the newest durable record
 };
 
-/// The encoding has a fixed size, so the file can be overwritten in place.
+/// The encoding has a fixed size, so the file can be overwritten in place. It has two copies, so
+/// that a torn write leaves one. Releases up to 0.5 write and read only the first.
 Bytes encodeWitness(const Witness&);
 Result<Witness> decodeWitness(BytesView file);
 

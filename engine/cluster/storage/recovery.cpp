@@ -1,5 +1,6 @@
 #include "engine/cluster/storage/recovery.h"
 
+#include "engine/cluster/storage/folder.h"
 #include "engine/describe/described.h"
 
 #include <algorithm>
@@ -64,6 +65,8 @@ public:
             if (const auto read = readWitness(); !read) {
                 return read.error();
             }
+        } else if (hasHadWitness()) {
+            m_whyNoWitness = "is missing";
         }
         const auto begun = m_listing.checkpoints.empty() ? begin() : readCheckpoint();
         if (!begun) {
@@ -87,9 +90,27 @@ public:
                                       "and the log ends with record {}",
                                       m_witness->durable, m_record - 1));
         }
+        if (!m_whyNoWitness.empty() && m_listing.checkpoints.empty()) {
+            return damage(witnessName, m_whyNoWitness + ", and there is no checkpoint");
+        }
+        if (!m_whyNoWitness.empty() && m_isClosed) {
+            m_out.notice = fmt::format("{}/{} {}, but the log is whole: it ends with a clean stop",
+                                       m_directory, witnessName, m_whyNoWitness);
+        }
         m_out.nextSegment = m_expected;
         m_out.nextRecord = m_record;
         return std::move(m_out);
+    }
+
+    /// After run() has succeeded.
+    [[nodiscard]] std::optional<Error> unprovenEnd() const
+    {
+        if (m_whyNoWitness.empty() || m_isClosed) {
+            return std::nullopt;
+        }
+        return fail(fmt::format("{}/{} {}, and the log does not end with a clean stop, so "
+                                "acknowledged writes after its record {} may be lost",
+                                m_directory, witnessName, m_whyNoWitness, m_record - 1));
     }
 
     /// What run() had read when it failed.
@@ -114,8 +135,13 @@ private:
                                 text(m_owner)));
     }
 
-    /// Older builds wrote no witness file. An unreadable witness proves nothing, because its last
-    /// update may have failed.
+    /// Release 0.1 wrote none. Each release that stores the members writes a witness first.
+    [[nodiscard]] bool hasHadWitness() const
+    {
+        const auto members = storedMembers(*m_files, m_directory);
+        return !members || members->has_value();
+    }
+
     Result<void> readWitness()
     {
         const auto bytes = m_files->read(m_directory + "/" + witnessName);
@@ -126,9 +152,7 @@ private:
         if (witness) {
             m_witness = *witness;
         } else {
-            m_out.notice =
-                fmt::format("{}/{} cannot be read ({}), so nothing shows whether the log is whole",
-                            m_directory, witnessName, witness.error().message);
+            m_whyNoWitness = "cannot be read (" + witness.error().message + ")";
         }
         return {};
     }
@@ -284,6 +308,7 @@ private:
             return end.error();
         }
         std::size_t position = segmentHeadBytes;
+        m_isClosed = false;
         while (*end != m_record) {
             const auto found = recordAt(file, position, number);
             if (!found || found->head.number != m_record) {
@@ -297,6 +322,7 @@ private:
                               fmt::format("has an invalid record {} at byte {} ({})", m_record,
                                           position, applied.error().message));
             }
+            m_isClosed = found->head.kind == RecordKind::Close;
             position = found->end;
             ++m_record;
         }
@@ -361,6 +387,8 @@ private:
     Owner m_owner;
     std::uint64_t m_leastSegment;
     std::optional<Witness> m_witness;
+    std::string m_whyNoWitness; ///< empty if there is one, or never was
+    bool m_isClosed = false; ///< the last record that was read is a Close
     Listing m_listing;
     Recovered m_out;
     StoredShapes m_shapes;
@@ -378,7 +406,13 @@ Result<Recovered> recover(Filesystem& files, const std::string& directory,
                           const node::Protocol& protocol, const Owner& owner,
                           std::uint64_t leastSegment)
 {
-    return Recovery(files, directory, protocol, owner, leastSegment).run();
+    Recovery recovery(files, directory, protocol, owner, leastSegment);
+    auto whole = recovery.run();
+    if (const auto unproven = whole ? recovery.unprovenEnd() : std::nullopt) {
+        return fail(unproven->message
+                    + ": replace the member, or accept that with 'lightcone-node unmark'");
+    }
+    return whole;
 }
 
 Result<Salvaged> salvage(Filesystem& files, const std::string& directory,
@@ -388,13 +422,27 @@ Result<Salvaged> salvage(Filesystem& files, const std::string& directory,
     Recovery recovery(files, directory, protocol, owner, leastSegment);
     auto whole = recovery.run();
     if (whole) {
-        return Salvaged{std::move(*whole), {}};
+        return Salvaged{std::move(*whole), {}, recovery.unprovenEnd()};
     }
     auto part = recovery.rest();
     if (part.incarnation == 0) {
         return whole.error();
     }
     return Salvaged{std::move(part), whole.error()};
+}
+
+Result<void> acceptEnd(Filesystem& files, const std::string& directory, const Recovered& recovered)
+{
+    const auto path = directory + "/" + recovered.last;
+    const auto segment = files.open(path);
+    const auto synced = segment ? (*segment)->sync() : segment.error();
+    const auto bytes = synced ? files.size(path) : synced.error();
+    if (!bytes) {
+        return bytes.error();
+    }
+    return replaceFile(
+        files, directory, witnessName,
+        encodeWitness({recovered.nextSegment - 1, *bytes, recovered.nextRecord - 1}));
 }
 
 StoredShapes shapesOf(const node::Protocol& protocol)

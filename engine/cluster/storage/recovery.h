@@ -41,10 +41,17 @@ struct Salvaged
 {
     Recovered recovered{};
     std::optional<Error> damage{};
+
+    /// The log can be read, but it may have lost its end: its witness is damaged or gone, and the
+    /// node did not stop in order. recover() fails with this until acceptEnd().
+    std::optional<Error> unprovenEnd{};
 };
 Result<Salvaged> salvage(Filesystem& files, const std::string& directory,
                          const node::Protocol& protocol, const Owner& owner,
                          std::uint64_t leastSegment);
+
+/// Writes a new witness for the log as it is. The directory must be locked.
+Result<void> acceptEnd(Filesystem& files, const std::string& directory, const Recovered&);
 
 /// The types of a protocol's disk and writes, as a checkpoint stores them.
 struct StoredShapes

@@ -360,13 +360,50 @@ TEST_F(Mistake, WithoutQuorumsAnOperatorCanAcceptOtherMembers)
     begin("--protocol replication --set strategy=quorum --set n=1 --set r=1 --set w=1");
     nodes->startAll();
     untilHealthy();
+    for (int key = 0; key < 12; ++key) {
+        ask(fmt::format("put k{} old", key));
+    }
     killAll();
     cutDown();
     EXPECT_THAT(refusalOf(1), HasSubstr("'lightcone-node reconfigure'"));
-    EXPECT_THAT(type(commandFor("reconfigure", 1), "no").output, HasSubstr("No data moves"));
+    const auto asked = type(commandFor("reconfigure", 1), "no").output;
+    EXPECT_THAT(asked, HasSubstr("No data moves"));
+    EXPECT_THAT(asked, HasSubstr("all that is only on n2 and n3"));
     refusalOf(1);
     follow("The members have changed");
     ask("put x 1");
+    const auto copy =
+        cluster::decodeSnapshot(testing::contentsOf(dataOf(1) + "/before-reconfigure-1.snapshot"));
+    ASSERT_TRUE(copy && !copy->entries.empty());
+    EXPECT_THAT(asked,
+                ContainsRegex(fmt::format(R"(puts {} keys? \("{}")", copy->entries.size(),
+                                          copy->entries.begin()->first)));
+    EXPECT_EQ(copy->entries.begin()->second, "old");
+}
+
+TEST_F(Mistake, RecoverNamesTheParametersThatItAccepts)
+{
+    beginWithData("--protocol paxos");
+    killAll();
+    edit(1, R"(nodes = "3")", "$&\nq1 = \"3\"");
+    EXPECT_THAT(type(commandFor("recover", 1), "no").output, HasSubstr(R"('q1' from "2" to "3")"));
+}
+
+TEST_F(Mistake, ADamagedLogWithADamagedWitnessNeedsTheOperatorsWord)
+{
+    beginWithData("");
+    nodes->kill(2);
+    const auto segment = newestFile(2, "log");
+    auto log = testing::contentsOf(segment);
+    std::fill(log.begin() + cluster::segmentHeadBytes, log.end(), '\0');
+    std::ofstream(segment, std::ios::binary) << log;
+    std::ofstream(dataOf(2) + "/witness") << "damaged";
+    EXPECT_THAT(refusalOf(2), HasSubstr("after its record 0 may be lost"));
+    EXPECT_THAT(succeed(commandFor("inspect", 2)), HasSubstr(commandFor("unmark", 2)));
+    EXPECT_THAT(type(commandFor("unmark", 2), "no").output, HasSubstr("record 0 may be lost"));
+    refusalOf(2);
+    follow("A witness is damaged");
+    untilCompared();
 }
 
 TEST_F(Mistake, RecoverAsksWithTheNodesCertificateAndGoesOnBesideAMinority)

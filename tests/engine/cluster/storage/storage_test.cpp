@@ -1,3 +1,4 @@
+#include "engine/cluster/storage/recovery.h"
 #include "engine/cluster/storage/storage.h"
 #include "tests/engine/cluster/memory_filesystem.h"
 #include "tests/engine/cluster/notebook.h"
@@ -275,11 +276,53 @@ TEST_F(StorageTest, ADirectoryWithoutAWitnessOpensWhole)
     EXPECT_FALSE(storage->notice());
 }
 
-TEST_F(StorageTest, SaysThatItsWitnessCannotBeRead)
+TEST_F(StorageTest, EitherCopyInTheWitnessShowsALostEnd)
 {
     commit(*opened(), {"one"});
-    files.bytes(home + "/" + witnessName)[20] ^= 1;
-    const auto storage = opened();
+    auto& log = files.bytes(home + "/" + segmentName(1));
+    log[log.find_last_not_of('\0')] ^= 1;
+    const auto image = files.image();
+    for (std::size_t byte = 0; byte < image.at(home + "/" + witnessName).size(); ++byte) {
+        files.become(image);
+        files.bytes(home + "/" + witnessName)[byte] ^= 1;
+        EXPECT_THAT(refusal(), HasSubstr("record 1 was durable")) << byte;
+    }
+}
+
+TEST_F(StorageTest, ALogWithoutItsWitnessOpensOnlyOnceItsEndIsAccepted)
+{
+    const auto witness = home + "/" + witnessName;
+    for (const bool isMissing : {false, true}) {
+        files.become({});
+        auto storage = opened();
+        ASSERT_TRUE(keepMembers(files, home, {}));
+        commit(*storage, {"one"});
+        const auto shorter = files.bytes(home + "/" + segmentName(1));
+        commit(*storage, {"acknowledged"});
+        ASSERT_TRUE(storage->close());
+        storage.reset();
+        files.bytes(home + "/" + segmentName(1)) = shorter;
+        std::ranges::fill(files.bytes(witness), 'x');
+        ASSERT_TRUE(!isMissing || files.remove(witness));
+        const auto damaged = files.image();
+        EXPECT_THAT(refusal(), HasSubstr("acknowledged writes after its record 1 may be lost"));
+        EXPECT_EQ(files.image(), damaged);
+        const Owner owner{"library", notebook().card().id, NodeId(1)};
+        const auto rest = salvage(files, home, notebook(), owner, 0);
+        ASSERT_TRUE(rest && rest->unprovenEnd && !rest->damage);
+        ASSERT_TRUE(acceptEnd(files, home, rest->recovered));
+        EXPECT_THAT(linesOn(opened()->disk()), ElementsAre("one"));
+    }
+}
+
+TEST_F(StorageTest, ALogThatWasClosedNeedsNoWitness)
+{
+    auto storage = opened();
+    commit(*storage, {"one"});
+    ASSERT_TRUE(storage->close());
+    storage.reset();
+    std::ranges::fill(files.bytes(home + "/" + witnessName), 'x');
+    storage = opened();
     EXPECT_EQ(linesOn(storage->disk()).size(), 1U);
     ASSERT_TRUE(storage->notice());
     EXPECT_THAT(*storage->notice(), HasSubstr("data/witness cannot be read"));

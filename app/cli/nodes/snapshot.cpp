@@ -1,5 +1,6 @@
 #include "app/cli/nodes/operator_link.h"
 #include "engine/cluster/clocks.h"
+#include "engine/cluster/host/restore_fence.h"
 #include "engine/cluster/released.h"
 #include "engine/cluster/storage/filesystem.h"
 #include "engine/cluster/storage/log_format.h"
@@ -143,7 +144,7 @@ ReadStore readStoreOf(OperatorLink& link, const std::string& name)
 }
 
 /// The node that answers a read has applied every write that was acknowledged before.
-ReadStore readStore(OperatorLink& link)
+ReadStore readStore(OperatorLink& link, std::string_view key = "snapshot")
 {
     const auto& health = link.health();
     const auto* protocol = node::findProtocol(health.protocol);
@@ -153,43 +154,61 @@ ReadStore readStore(OperatorLink& link)
     if (protocol == nullptr || !protocol->card().state->fieldIndex("leader")) {
         refuse(unsuited);
     }
-    const auto read = required(link.request("get snapshot"));
+    const auto read = required(link.request(fmt::format("get {}", key)));
     std::string source;
     const auto state = required(stateAfterRead(link, protocol->card(), read.by, source));
     return storeIn(state, health, std::move(source), unsuited);
 }
 
-/// Many clients at once, so that they share commits.
-Result<void> putAll(OperatorLink& link, const std::map<std::string, std::string>& entries)
+/// Closes the cluster to all but new clients of this connection. They are many, so that their
+/// writes share commits.
+void closeForRestore(OperatorLink& link, cluster::ClusterClient& client)
 {
-    const auto cluster = required(link.client());
+    constexpr std::size_t count = 64;
+    // A client's id shows with its first request.
+    const auto read = required(requestFor(client, fmt::format("get {}", cluster::restoreKey)));
+    std::vector<NodeId> ids;
+    while (ids.size() < count) {
+        ids.push_back(client.submit(client.addClient(), read, [](const auto&) {}).client);
+    }
+    const auto put = required(putRequest(client.protocol(), std::string(cluster::restoreKey),
+                                         cluster::restoreValue(ids)));
+    const auto answered = askAndWait(link.context(), client, put);
+    if (answered.answer != node::Answer::Done) {
+        refuse("the restore cannot begin (" + whyNotDone(answered) + "): repeat this command");
+    }
+}
+
+Result<void> putAll(OperatorLink& link, cluster::ClusterClient& client,
+                    const std::map<std::string, std::string>& entries)
+{
     Result<void> result;
     auto next = entries.begin();
     int open = 0;
-    const std::function<void(std::size_t)> putNext = [&](std::size_t client) {
+    const std::function<void(std::size_t)> putNext = [&](std::size_t index) {
         if (next == entries.end() || !result) {
             return;
         }
-        const auto request = putRequest(cluster->protocol(), next->first, next->second);
+        const auto request = putRequest(client.protocol(), next->first, next->second);
         if (!request) {
             result = request.error();
             return;
         }
         ++next;
         ++open;
-        cluster->submit(client, *request, [&, client](const cluster::Answered& answered) {
+        client.submit(index, *request, [&, index](const cluster::Answered& answered) {
             --open;
             if (answered.answer != node::Answer::Done) {
                 result = fail("some keys are missing (" + whyNotDone(answered)
-                              + "): repeat this command to go on");
+                              + "), so the cluster serves nobody: repeat this command to go on");
             }
-            putNext(client);
+            putNext(index);
         });
     };
-    constexpr int clients = 64;
-    for (int i = 0; i < clients; ++i) {
-        putNext(cluster->addClient());
+    for (std::size_t index = 0; index < client.clients(); ++index) {
+        putNext(index);
     }
+    link.context().restart();
     while (open > 0) {
         link.context().run_one();
     }
@@ -232,19 +251,42 @@ int restoreCluster(const Words& arguments)
 {
     Options given("restore");
     const auto [where, file] = clusterAndFile(given, arguments);
-    const auto snapshot = cluster::decodeSnapshot(required(cluster::posixFilesystem().read(file)));
+    auto snapshot = cluster::decodeSnapshot(required(cluster::posixFilesystem().read(file)));
     if (!snapshot) {
         refuse("expected a snapshot, but " + snapshot.error().message, file);
     }
     OperatorLink link(given, where);
-    const auto present = readStore(link).snapshot;
+    const std::string key(cluster::restoreKey);
+    const bool isPartial = snapshot->entries.erase(key) != 0;
     // An interrupted restore leaves a part of the snapshot, and nothing else.
-    if (!std::ranges::includes(snapshot->entries, present.entries)) {
-        refuse("cluster " + present.cluster + " has data of its own: expected a new cluster");
+    const auto hasOwnData = [&](std::map<std::string, std::string> entries) {
+        entries.erase(key);
+        return !std::ranges::includes(snapshot->entries, entries);
+    };
+    const auto name = link.health().cluster;
+    const auto isNotNew = "cluster " + name + " has data of its own: expected a new cluster";
+    auto present = readStore(link, key).snapshot.entries;
+    const bool wasOpen = !present.contains(key);
+    if (hasOwnData(std::move(present))) {
+        refuse(isNotNew);
     }
-    required(putAll(link, snapshot->entries));
+    const auto client = required(link.client());
+    closeForRestore(link, *client);
+    const auto reopen = [&] { required(execute(link.context(), *client, "delete " + key)); };
+    if (wasOpen && hasOwnData(readStore(link, key).snapshot.entries)) { // A client was quicker.
+        reopen();
+        refuse(isNotNew);
+    }
+    required(putAll(link, *client, snapshot->entries));
+    if (isPartial) {
+        refuse("its keys are restored, but it was taken in the middle of another restore: to serve "
+               "without the keys that it lacks, send the request 'delete "
+                   + key + "'",
+               file);
+    }
+    reopen();
     std::cout << fmt::format("restored {} key{} into cluster {}\n", snapshot->entries.size(),
-                             snapshot->entries.size() == 1 ? "" : "s", present.cluster);
+                             snapshot->entries.size() == 1 ? "" : "s", name);
     return fine;
 }
 

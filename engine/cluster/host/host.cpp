@@ -331,6 +331,17 @@ void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded)
         answer({0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
         return;
     }
+    if (!m_fence.admitsRequest(node(), id, *body)) {
+        // Only the leader is sure that the restore has not just ended.
+        if (m_roles.leads(node())) {
+            ++m_counters.refused;
+            const auto refusal = node::makePayload(node::Refusal{whyRestoreIsUnfinished()});
+            answer({0, {}, {}, refusal, id, node::Answer::Refused});
+        } else {
+            answer({0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
+        }
+        return;
+    }
     step(RequestReceived{id, std::move(encoded)}, tick(),
          [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
              node.onRequest(moment, id, *body, effects);

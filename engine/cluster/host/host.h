@@ -4,6 +4,7 @@
 #include "engine/cluster/host/faults.h"
 #include "engine/cluster/host/injected/ledger.h"
 #include "engine/cluster/host/input_log.h"
+#include "engine/cluster/host/restore_fence.h"
 #include "engine/cluster/host/role_watch.h"
 #include "engine/cluster/log.h"
 #include "engine/cluster/storage/committer.h"
@@ -120,6 +121,8 @@ public:
     void startAfter(const std::vector<node::PayloadPtr>& writes);
     void endRejoin() { m_rejoin = nullptr; }
     [[nodiscard]] bool hasBooted() const { return m_node != nullptr; }
+
+    [[nodiscard]] bool hasUnfinishedRestore() const { return m_node && m_fence.isClosed(*m_node); }
 
     /// The peer has another disk. The node forgets the votes of the old one before its next
     /// message, and votes for the old one no longer leave.
@@ -303,6 +306,7 @@ private:
     bool m_isAside = false;
     std::string m_whyFilesAreLost;
     RoleWatch m_roles;
+    RestoreFence m_fence{*m_plan.protocol};
     Counters m_counters;
     std::map<NodeId, PeerReport> m_fullPeers;
     std::string m_alarm;

@@ -172,6 +172,9 @@ void Host::dropped(const Outgoing& outgoing, trace::DropReason reason)
 
 void Host::answer(const Outgoing& outgoing)
 {
+    if (outgoing.answer == node::Answer::Done && !m_fence.admitsReply(node(), outgoing.request)) {
+        return; // A refusal would deny that the request was executed.
+    }
     // Update the witness first, so that the next boot notices if an acknowledged write is lost.
     m_committer->witness();
     const auto once = m_answered.find(outgoing.request);

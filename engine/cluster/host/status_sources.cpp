@@ -66,6 +66,9 @@ void describeHost(const Host& host, NodeStatus& status)
             status,
             {.name = "diskFull", .text = "the cluster refuses writes, because " + host.alarm()});
     }
+    if (host.hasUnfinishedRestore()) {
+        addCondition(status, {.name = "restoring", .text = whyRestoreIsUnfinished()});
+    }
     if (host.paused()) {
         addCondition(status,
                      {pausedCondition, "", "", "an operator has paused the node",

@@ -1,4 +1,6 @@
+#include "engine/cluster/host/restore_fence.h"
 #include "engine/cluster/storage/log_format.h"
+#include "engine/cluster/wire/link.h"
 #include "tests/app/node/bad_day.h"
 
 #include <boost/json.hpp>
@@ -404,6 +406,40 @@ TEST_F(Mistake, ADamagedLogWithADamagedWitnessNeedsTheOperatorsWord)
     refusalOf(2);
     follow("A witness is damaged");
     untilCompared();
+}
+
+TEST_P(MistakeWithALog, AnUnfinishedRestoreServesNobodyUntilItEndsOrIsGivenUp)
+{
+    ask("delete x");
+    const auto restore = [&](std::map<std::string, std::string> entries) {
+        put("backup", cluster::encodeSnapshot({"old", "raft", 0, std::move(entries)}));
+        return type(fmt::format("lightcone-cli restore {} backup --timeout 30s", operatorFile));
+    };
+    const auto expectClosed = [&] {
+        for (const auto* words : {"get z", "put a 2"}) {
+            const auto asked = type(
+                fmt::format("lightcone-cli request {} '{}' --timeout 30s", operatorFile, words));
+            EXPECT_EQ(asked.status, 1) << words;
+            EXPECT_THAT(asked.output, HasSubstr("a restore has not finished")) << words;
+        }
+        untilStatus("a restore has not finished");
+    };
+    const std::string tooLarge(cluster::LinkSettings{}.mostFrame - 2048, 'v');
+    EXPECT_THAT(restore({{"a", "1"}, {"z", tooLarge}}).output, HasSubstr("some keys are missing"));
+    expectClosed();
+    killAll();
+    nodes->startAll();
+    expectClosed();
+    const auto whole = restore({{"a", "1"}, {"z", "2"}});
+    EXPECT_EQ(whole.status, 0) << whole.output;
+    EXPECT_THAT(ask("get z"), HasSubstr("value 2"));
+    untilHealthy();
+
+    const std::string key(cluster::restoreKey);
+    EXPECT_THAT(restore({{"a", "1"}, {"z", "2"}, {key, ""}}).output, HasSubstr("another restore"));
+    expectClosed();
+    ask("delete " + key);
+    EXPECT_THAT(ask("get a"), HasSubstr("value 1"));
 }
 
 TEST_F(Mistake, RecoverAsksWithTheNodesCertificateAndGoesOnBesideAMinority)

@@ -148,12 +148,19 @@ void Analysis::end(const Request& request)
 void Analysis::learnUsual(const Request& success)
 {
     m_firstSuccess = m_firstSuccess.value_or(success.ended);
-    // Earlier requests may have waited for the cluster to start.
-    if (!m_usual.isFull() && success.wanted >= *m_firstSuccess
-        && m_conditions.isCalmSince(m_firstUsual.value_or(success.begun))) {
+    auto& samples = success.wanted >= *m_firstSuccess ? m_usual : m_early;
+    if (!samples.isFull() && m_conditions.isCalmSince(m_firstUsual.value_or(success.begun))) {
         m_firstUsual = m_firstUsual.value_or(success.begun);
-        m_usual.add(success.ended - success.triedAt);
+        samples.add(success.ended - success.triedAt);
     }
+}
+
+/// Early requests may have waited for the cluster to start, so they count only if a fault has come
+/// before any other.
+Duration Analysis::usualLatency() const
+{
+    return m_usual.value() > Duration::zero() || m_conditions.empty() ? m_usual.value()
+                                                                      : m_early.value();
 }
 
 Duration Analysis::slowAfter() const

@@ -48,7 +48,7 @@ public:
 
     /// The median last try of the first successes without a fault; README.md has the definition.
     /// Zero: not known.
-    [[nodiscard]] Duration usualLatency() const { return m_usual.value(); }
+    [[nodiscard]] Duration usualLatency() const;
 
     /// A request that takes longer than this is slow.
     [[nodiscard]] Duration slowAfter() const;
@@ -100,8 +100,9 @@ private:
     mutable MarkIndex m_marks; ///< read only when a path is needed
     Grounds m_grounds;
     RecentMedian<25> m_usual;
+    RecentMedian<25> m_early; ///< of requests that were wanted before the first success
     std::optional<Instant> m_firstSuccess;
-    std::optional<Instant> m_firstUsual; ///< when the first request of m_usual began
+    std::optional<Instant> m_firstUsual; ///< when the request of the first sample began
     Backlog m_backlog;
     mutable std::tuple<EventId, Instant, std::vector<Share>> m_runningNow; ///< for those in line
     // By the request's number.

@@ -55,7 +55,7 @@ private:
     std::size_t m_count = 0;
 };
 
-/// Finds the outages of all requests, or of a part of them. Tell it what happens in order.
+/// Finds outages. Tell it what happens in order.
 class Availability
 {
 public:

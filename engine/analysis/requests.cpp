@@ -96,7 +96,6 @@ std::string nameOf(RequestId id, const trace::About& about)
 Requests::Requests(const trace::Trace& trace, std::optional<Duration> patience)
     : m_trace(&trace)
     , m_source(trace::capabilitiesOf(trace.about()))
-    , m_patience(patience)
     , m_availability(m_source, patience)
 {
 }
@@ -115,9 +114,7 @@ const Request* Requests::see(EventId id, const trace::Event& event)
         && (event.at - m_sweptAt > Availability::leastPatience || beginsLateRecord(event))) {
         abandonSilent(event.at);
     }
-    if ((mayHarm(event.kind) || mayMend(event.kind) || !m_source.seesStart)
-        && tellChange(m_availability, event)) {
-        m_faults.push_back(id);
+    if ((mayHarm(event.kind) || mayMend(event.kind) || !m_source.seesStart) && tellChange(event)) {
         return nullptr;
     }
     const bool isOfClient = isClient(event.node);
@@ -152,7 +149,7 @@ const Request* Requests::see(EventId id, const trace::Event& event)
 }
 
 /// Returns whether the event begins or ends a fault, or hides the clients of real nodes.
-bool Requests::tellChange(Availability& availability, const trace::Event& event) const
+bool Requests::tellChange(const trace::Event& event)
 {
     using trace::Kind;
     const auto contact = trace::contactOf(m_trace->about(), event);
@@ -164,16 +161,16 @@ bool Requests::tellChange(Availability& availability, const trace::Event& event)
         || (!m_source.seesStart && event.kind == Kind::Rule && event.detail == 0)
         || (note && note->says == trace::SymptomNote::Says::Over
             && (isTold || note->symptom.name == trace::unreachedSymptom))) {
-        availability.seeRecovery(event.at);
+        m_availability.seeRecovery(event.at);
     } else if (mayHarm(event.kind) || (contact && contact != trace::Contact::Heard) || isTold) {
-        availability.seeFault(event.at,
-                              isTold                                  ? trace::disconnectedAfter
-                                  : contact == trace::Contact::Silent ? trace::silentAfter
-                                                                      : Duration::zero());
+        m_availability.seeFault(event.at,
+                                isTold                                  ? trace::disconnectedAfter
+                                    : contact == trace::Contact::Silent ? trace::silentAfter
+                                                                        : Duration::zero());
     } else if (!m_source.seesStart && stopsLoad(event)) {
-        availability.seeLoadEnd(event.at);
+        m_availability.seeLoadEnd(event.at);
     } else if (!m_source.seesStart && trace::isOfUnrecordedNode(event)) {
-        availability.seeUnrecordedNode(event.at);
+        m_availability.seeUnrecordedNode(event.at);
     } else {
         return false;
     }
@@ -290,45 +287,6 @@ std::vector<Outage> Requests::outages(Instant now) const
 {
     auto found = m_availability.ended();
     if (const auto current = currentOutage(now)) {
-        found.push_back(*current);
-    }
-    return found;
-}
-
-std::vector<Outage> Requests::outages(Instant now,
-                                      const std::function<bool(const Request&)>& part) const
-{
-    std::vector<std::pair<EventId, const Request*>> events;
-    for (const auto fault : m_faults) {
-        events.emplace_back(fault, nullptr);
-    }
-    for (const auto& request : m_all) {
-        const bool isAbandoned =
-            request.isOpen() && request.begin && !m_running.contains(request.number);
-        if (!isAbandoned && part(request)) {
-            events.emplace_back(request.first, &request);
-            if (request.end) {
-                events.emplace_back(request.end, &request);
-            }
-        }
-    }
-    std::ranges::sort(events, {}, [](const auto& each) { return each.first; });
-    Availability availability(m_source, m_patience);
-    std::set<std::uint32_t> open;
-    for (const auto& [id, request] : events) {
-        if (request == nullptr) {
-            tellChange(availability, (*m_trace)[id]);
-        } else if (open.insert(request->number).second) {
-            availability.want(*request);
-        } else {
-            availability.seeWaiting(request->ended, m_all[*open.begin()].wanted);
-            open.erase(request->number);
-            tellEnd(availability, *request, *m_trace);
-        }
-    }
-    auto found = availability.ended();
-    if (const auto current =
-            availability.current(now, open.empty() ? now : m_all[*open.begin()].wanted)) {
         found.push_back(*current);
     }
     return found;

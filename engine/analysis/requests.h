@@ -4,7 +4,6 @@
 
 #include <boost/unordered/unordered_flat_map.hpp>
 
-#include <functional>
 #include <map>
 #include <set>
 
@@ -53,10 +52,6 @@ public:
     [[nodiscard]] std::optional<Outage> currentOutage(Instant now) const;
     [[nodiscard]] std::vector<Outage> outages(Instant now) const;
 
-    /// The same for a part of the requests, such as those of one client or key.
-    [[nodiscard]] std::vector<Outage>
-    outages(Instant now, const std::function<bool(const Request&)>& part) const;
-
 private:
     struct Exchanged
     {
@@ -68,12 +63,11 @@ private:
     Request& begin(EventId, const trace::Event&);
     void end(Request&, EventId, const trace::Event&);
     void abandonSilent(Instant now);
-    bool tellChange(Availability&, const trace::Event&) const;
+    bool tellChange(const trace::Event&);
     [[nodiscard]] Instant oldest() const;
 
     const trace::Trace* m_trace;
     trace::Capabilities m_source;
-    std::optional<Duration> m_patience;
     Availability m_availability;
     EventId m_size{};
     std::vector<Request> m_all;
@@ -83,7 +77,6 @@ private:
     boost::unordered_flat_map<std::uint64_t, std::uint32_t> m_numbers; ///< only for look-ups
     std::vector<Exchanged> m_exchanged{{}};
     std::vector<std::uint32_t> m_newest; ///< by request: a place in m_exchanged
-    std::vector<EventId> m_faults;
     Instant m_sweptAt{};
 };
 

@@ -16,9 +16,9 @@ enum class Column : std::uint8_t {
     Waiting,
     Successes
 };
-constexpr std::array allColumns{Column::LostWrites, Column::Outage, Column::Errors,
-                                Column::StaleReads, Column::Slow,   Column::Waiting,
-                                Column::Successes};
+inline constexpr std::array allColumns{Column::LostWrites, Column::Outage, Column::Errors,
+                                       Column::StaleReads, Column::Slow,   Column::Waiting,
+                                       Column::Successes};
 
 /// A range of time with both its bounds, and the latency above which a request is slow in it.
 struct Range

@@ -19,7 +19,7 @@ using episodes::Type;
 
 /// Each has its own share, so that a new line never displaces one that is shown.
 constexpr std::size_t shownChanges = 4;
-constexpr std::size_t shownReactions = 2;
+constexpr std::size_t shownReactions = 1;
 
 class IncidentWriter
 {
@@ -213,7 +213,7 @@ private:
                                                 {"all", picture::grouped(m_incident.keysAsked)}}));
         }
         row.text =
-            line.hasRepeats ? say("{what}, and more like it", {{"what", row.text}}) : row.text;
+            line.hasRepeats ? say("{what} (first of several)", {{"what", row.text}}) : row.text;
         return row;
     }
 

@@ -49,18 +49,19 @@ inline Duration medianOf(std::vector<Duration> all)
 }
 
 /// The median last try of the first 25 successes that were wanted after the very first one, and
-/// came before the event `fault`.
+/// came before the event `fault`. Without such, the earlier ones count.
 inline Duration usualOf(std::vector<Asked> all, std::uint64_t fault)
 {
     std::erase_if(all, [&](const Asked& each) { return !each.succeeded() || each.end >= fault; });
     std::ranges::sort(all, {}, &Asked::end);
-    std::vector<Duration> tries;
+    std::array<std::vector<Duration>, 2> tries;
     for (const auto& asked : all) {
-        if (asked.wanted >= all.front().ended && tries.size() < 25) {
-            tries.push_back(asked.ended - asked.tried);
+        auto& some = tries.at(asked.wanted >= all.front().ended ? 0 : 1);
+        if (some.size() < 25) {
+            some.push_back(asked.ended - asked.tried);
         }
     }
-    return medianOf(tries);
+    return medianOf(tries.at(tries.front().empty() ? 1 : 0));
 }
 
 /// Runs the trial's text without the lines of some instants, and without those that then no longer

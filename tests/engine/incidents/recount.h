@@ -184,7 +184,7 @@ private:
         static const std::regex election(R"((\w+) (?:took over in|won|leads in) \w+ (\d+))");
         static const std::regex lag(R"((\w+) is ([0-9,]+) entr(?:y|ies) behind)");
         static const std::regex doubt(
-            R"((\w+) held locks in doubt for (.*? m?s)(?:, on (\d+) keys?(?: at once)?)?(?:, and more like it)?)");
+            R"((\w+) held locks in doubt for (.*? m?s)(?:, on (\d+) keys?(?: at once)?)?(?: \(first of several\))?)");
         static const std::regex wait(R"((.*) ([0-9.]+ m?s)\b(.*))");
         SCOPED_TRACE(row.text);
         const auto& trace = m_run.trace();

@@ -119,6 +119,39 @@ TEST(StepsOfALongSaga, FoldAroundTheOneUnderWay)
     EXPECT_THAT(played.texts(), IsSupersetOf({"+7", "s10", "s11", "+9"}));
 }
 
+PlayedBoard shopWith(std::string_view values, std::string_view step)
+{
+    return PlayedBoard(fmt::format(
+        "cluster saga script=\"service shop {} service bank cash=50 saga buy {}take items 1 undo "
+        "add items 1 step pay on bank: take cash 5 pivot\"\nrequest start buy\nrun 50ms\n",
+        values, step));
+}
+
+TEST(StepsOfAScript, AreThoseThatTheSagaReads)
+{
+    auto plain = shopWith("items=5 held=2", "step hold on shop: ");
+    const auto texts = plain.texts();
+    EXPECT_THAT(plain.cellsOf("shop"), ElementsAre("hold", "items 5→4", "held 2"));
+    EXPECT_EQ(shopWith("items=5 held=2", "step\u3000hold on shop: ").texts(), texts);
+    EXPECT_EQ(shopWith("items＝5 held＝2", "step hold on shop：").texts(), texts);
+    EXPECT_EQ(shopWith("items=005 held=2", "step hold on shop: ").texts(), texts);
+    plain.about.card.pictures.parseStepPlans = nullptr;
+    EXPECT_EQ(plain.texts(), texts) << "by the card's words, for a protocol without a parser";
+}
+
+TEST(StepsUnderLoad, CountAttemptsFromLongAgo)
+{
+    PlayedBoard played(
+        "cluster saga seed=1 clientTimeout=2s clientPatience=10s clients=102 script=\"service "
+        "flights seats=1000000 service hotels rooms=1000000 service cards balance=120000000 "
+        "service mail sent=0 saga trip(price=120) step seat on flights: take seats 1 undo add "
+        "seats 1 step room on hotels: take rooms 1 undo add rooms 1 step pay on cards: take "
+        "balance price pivot step ticket on mail: add sent 1 retriable\"\n"
+        "load loop=open rate=10/s arrivals=even\nat 3.2s crash cards\nat 6.084s stop\n");
+    EXPECT_THAT(played.texts(), Contains("asked 10×"));
+    EXPECT_THAT(played.texts(), Not(Contains("asked 2×")));
+}
+
 TEST(StepsWithoutAPlan, ComeFromTheFacetProgress)
 {
     PlayedBoard played("cluster two_phase_commit\nrequest write a 1\n"

@@ -1,10 +1,10 @@
+#include "engine/analysis/card_texts.h"
 #include "engine/describe/text.h"
 #include "engine/picture/boards/ballots_history.h"
 
 #include <algorithm>
 #include <cmath>
 #include <fmt/format.h>
-#include <sstream>
 
 // The board of ballots: a row for each node and a column for each ballot of one slot.
 namespace lightcone::picture {
@@ -31,15 +31,9 @@ public:
         const auto* given = scope.find(sheet.path("acceptors"));
         const bool isText =
             given != nullptr && given->exists() && given->kind() == describe::ShapeKind::Text;
-        auto list = isText ? given->asText() : std::string();
-        std::ranges::replace(list, ',', ' ');
-        std::set<std::string> names;
-        std::istringstream words(list);
-        for (std::string name; words >> name;) {
-            names.insert(name);
-        }
+        const auto names = analysis::namesIn(isText ? given->asText() : std::string());
         for (const auto* node : sheet.members("rows")) {
-            if (names.empty() || names.contains(sheet.ownNameOf(node->id))) {
+            if (names.empty() || std::ranges::count(names, sheet.ownNameOf(node->id)) > 0) {
                 acceptors.push_back(node->id);
             }
         }

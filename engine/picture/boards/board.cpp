@@ -45,13 +45,14 @@ constexpr std::array boardKinds{
         "byHand outcomes overruled locks key waits shared store start startValues begin givesUp "
         "ask yes no readOnly preCommit preCommitted commit abort commitByHand abortByHand other",
         "committed", "legend conclusions disks votes decisions locks cost"},
-    BoardKind{"steps", "Steps", drawSteps, Facet::Progress,
-              "plan progress locks services store pending warning chains entries attempts number "
-              "type step reason tries isCompleted isCompensated marks isAsked isDone isRefused "
-              "isWithdrawn isUndoing isUndone isParked isUndo touches value isKept isDirty begin "
-              "end begun ask askUndo fails lockedOut undoFails record entry changes key rows",
-              "serviceWord chainWord stepWord nodeWord undoWord pivotWord",
-              "legend conclusions disks undo pivot"},
+    BoardKind{
+        "steps", "Steps", drawSteps, Facet::Progress,
+        "plan progress locks services store pending warning chains entries attempts number "
+        "type step reason tries isCompleted isCompensated marks isAsked isDone isRefused "
+        "isWithdrawn isUndoing isUndone isParked isUndo touches value isKept isDirty begin "
+        "end begun ask askUndo fails lockedOut undoFails record entry changes key rows attempt",
+        "serviceWord chainWord stepWord nodeWord undoWord pivotWord",
+        "legend conclusions disks undo pivot"},
     BoardKind{"keys", "Keys", drawKeys, Facet::KeySpace,
               "rows parts number planned copy store shards arriving entries owned leaving groups "
               "changed joins moved load lease leaseIf found asked",

@@ -1,3 +1,4 @@
+#include "engine/analysis/card_texts.h"
 #include "engine/picture/boards/per_node.h"
 #include "engine/picture/boards/queue_lane.h"
 
@@ -5,7 +6,6 @@
 #include <cmath>
 #include <fmt/format.h>
 #include <map>
-#include <sstream>
 
 // Queues in regions: an area for each, and below them the distances.
 namespace lightcone::picture {
@@ -31,13 +31,12 @@ public:
         : m_sheet(sheet)
         , m_queues(queues)
     {
-        std::istringstream names(regionText(sheet, "regions"));
-        std::string name;
-        for (std::size_t i = 0; i < queues.lanes.size() && names >> name; ++i) {
-            const auto region = indexOf(name);
+        const auto names = analysis::namesIn(regionText(sheet, "regions"));
+        for (std::size_t i = 0; i < std::min(queues.lanes.size(), names.size()); ++i) {
+            const auto region = indexOf(names[i]);
             m_regionOf[queues.lanes[i].node->id] = region;
             if (region == m_names.size()) {
-                m_names.push_back(name);
+                m_names.push_back(names[i]);
             }
         }
         std::map<std::string, std::size_t> dealt;
@@ -67,17 +66,11 @@ public:
         for (std::size_t region = 0; region < m_names.size(); ++region) {
             drawArea(region);
         }
-        std::istringstream distances(regionText(m_sheet, "distances"));
-        for (std::string each; std::getline(distances, each, ',');) {
-            std::string from;
-            std::string to;
-            std::string far;
-            std::istringstream(each) >> from >> to >> far;
-            const auto one = indexOf(from);
-            const auto other = indexOf(to);
-            const auto distance = parseDuration(far);
-            if (one != other && std::max(one, other) < m_names.size() && distance) {
-                drawDistance(std::min(one, other), std::max(one, other), *distance);
+        for (const auto& each : analysis::distancesIn(regionText(m_sheet, "distances"))) {
+            const auto one = indexOf(each.from);
+            const auto other = indexOf(each.to);
+            if (one != other && std::max(one, other) < m_names.size()) {
+                drawDistance(std::min(one, other), std::max(one, other), each.distance);
             }
         }
         return true;

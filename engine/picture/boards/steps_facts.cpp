@@ -1,35 +1,24 @@
 #include "engine/picture/boards/steps_facts.h"
 
+#include "engine/analysis/card_texts.h"
+
 #include <algorithm>
 
 namespace lightcone::picture {
 
 namespace {
 
-/// What the plan's text says.
+/// The plans, with the members that they name.
 struct StepPlans
 {
     std::vector<StepChain> chains{};
     std::map<std::pair<NodeId, std::string>, std::string> values{}; ///< at the first start
 };
 
-std::vector<std::string_view> wordsOfPlan(std::string_view text)
-{
-    constexpr std::string_view between = " \t\r\n:,;=()";
-    std::vector<std::string_view> words;
-    for (auto at = text.find_first_not_of(between); at != std::string_view::npos;) {
-        const auto end = std::min(text.find_first_of(between, at), text.size());
-        words.push_back(text.substr(at, end - at));
-        at = text.find_first_not_of(between, end);
-    }
-    return words;
-}
-
-/// The card names the words that introduce the parts of a plan. All other words are skipped.
 StepPlans stepPlansOf(const Sheet& sheet)
 {
     const auto text = CardValue(sheet, &sheet.about.parameters)["plan"].text();
-    const auto words = wordsOfPlan(text);
+    const auto parsed = analysis::stepPlansIn(text, sheet.about.card.pictures, sheet.card);
     const auto nodeNamed = [&](std::string_view name) {
         const auto found =
             std::ranges::find_if(sheet.about.members, [&](const node::Member& member) {
@@ -37,37 +26,16 @@ StepPlans stepPlansOf(const Sheet& sheet)
             });
         return found != sheet.about.members.end() ? found->id : NodeId{};
     };
-    const auto service = sheet.path("serviceWord");
-    const auto chain = sheet.path("chainWord");
-    const auto stepWord = sheet.path("stepWord");
-    const auto on = sheet.path("nodeWord");
-    const auto undo = sheet.path("undoWord");
-    const auto pivot = sheet.path("pivotWord");
     StepPlans plans;
-    NodeId owner;
-    ChainStep* step = nullptr;
-    for (std::size_t i = 0; i < words.size(); ++i) {
-        const auto word = words[i];
-        const auto next = i + 1 < words.size() ? words[i + 1] : std::string_view();
-        if (word == service || word == chain) {
-            owner = word == service ? nodeNamed(next) : NodeId{};
-            step = nullptr;
-            if (word == chain) {
-                plans.chains.push_back({std::string(next)});
-            }
-            ++i;
-        } else if (owner) {
-            plans.values[{owner, std::string(word)}] = next;
-            ++i;
-        } else if (word == stepWord && !plans.chains.empty()) {
-            step = &plans.chains.back().steps.emplace_back(ChainStep{std::string(next)});
-        } else if (step != nullptr) {
-            step->node = word == on ? nodeNamed(next) : step->node;
-            step->undoable = step->undoable || word == undo;
-            step->pivot = step->pivot || word == pivot;
+    for (const auto& chain : parsed.chains) {
+        auto& steps = plans.chains.emplace_back(StepChain{chain.type}).steps;
+        for (const auto& step : chain.steps) {
+            steps.push_back({step.name, nodeNamed(step.member), step.isUndoable, step.isPivot});
         }
     }
-    std::erase_if(plans.chains, [](const StepChain& each) { return each.steps.empty(); });
+    for (const auto& each : parsed.values) {
+        plans.values[{nodeNamed(each.member), each.key}] = each.value;
+    }
     return plans;
 }
 
@@ -186,11 +154,13 @@ private:
             written.fate = event.fate;
             return;
         }
+        // Earlier attempts may lie before the events that are read.
+        const auto attempt = value["attempt"].number();
         if (meaning == "ask" || meaning == "askUndo") {
-            ++action.asks;
+            action.asks = std::max(action.asks + 1, attempt);
             action.is = action.is == Is::Ahead ? Is::Asked : action.is;
         } else {
-            ++action.failures;
+            action.failures = std::max(action.failures + 1, attempt);
             action.lockedOut = meaning == "lockedOut";
             action.reason = value["reason"].text();
         }
@@ -271,6 +241,7 @@ private:
     void readStates(StepChain& chain) const
     {
         std::vector<CardValue> marks;
+        std::uint64_t tries = 0;
         for (const auto& node : m_sheet.state.nodes) {
             const CardValue state(m_sheet, &node.state);
             for (const auto* meaning : {"entries", "attempts", "chains"}) {
@@ -281,6 +252,7 @@ private:
                     auto* step = stepOf(chain, each);
                     if (meaning == std::string_view("chains")) {
                         marks = each["marks"].elements();
+                        tries = each["tries"].number();
                     } else if (step != nullptr && meaning == std::string_view("entries")) {
                         takeEntry(*step, each);
                     } else if (step != nullptr) {
@@ -292,24 +264,27 @@ private:
             }
         }
         for (std::size_t i = 0; i < std::min(marks.size(), chain.steps.size()); ++i) {
-            takeMark(chain.steps[i], marks[i]);
+            takeMark(chain.steps[i], marks[i], tries);
         }
         if (marks.empty()) {
             conclude(chain);
         }
     }
 
-    /// What the chain's leader knows fills the gaps in what the services say.
-    static void takeMark(ChainStep& step, const CardValue& mark)
+    /// What the chain's leader knows fills the gaps in what the services say. `tries` are its
+    /// attempts at the step that is under way.
+    static void takeMark(ChainStep& step, const CardValue& mark, std::uint64_t tries)
     {
         auto& action = step.action;
         auto& undo = step.undo;
         if (mark.is("isAsked")) {
+            action.asks = std::max(action.asks, tries);
             action.unanswered = action.is == Is::Done;
             action.is = action.is == Is::Ahead ? Is::Asked : action.is;
         } else if (mark.is("isParked")) {
             undo.is = undo.is == Is::Done ? Is::Done : Is::Parked;
         } else if (mark.is("isUndoing")) {
+            undo.asks = std::max(undo.asks, tries);
             undo.is = undo.is == Is::Ahead ? Is::Asked : undo.is;
         } else if (mark.is("isRefused") && action.is <= Is::Asked) {
             action.is = Is::Refused;

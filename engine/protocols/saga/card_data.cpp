@@ -1,4 +1,5 @@
 #include "engine/protocols/saga/pictures.h"
+#include "engine/protocols/saga/script.h"
 
 namespace lightcone::protocols::saga {
 namespace {
@@ -49,6 +50,7 @@ node::BoardCard stepsBoard()
              // Messages and records.
              {"begin", "SagaBegins"},
              {"begun", "run"},
+             {"attempt", "tryNumber"},
              {"ask", "Execute"},
              {"askUndo", "Compensate|Withdraw"},
              {"lockedOut", "Failed verdict=busy"},
@@ -60,12 +62,36 @@ node::BoardCard stepsBoard()
              {"end", "SagaEnds"}}};
 }
 
+node::StepPlans stepPlansOf(const std::string& text)
+{
+    node::StepPlans plans;
+    const auto script = parseScript(text);
+    if (!script) {
+        return plans;
+    }
+    for (const auto& service : script->services) {
+        for (const auto& [key, amount] : service.data) {
+            plans.values.push_back({service.name, key, std::to_string(amount)});
+        }
+    }
+    for (const auto& saga : script->sagas) {
+        plans.chains.push_back({saga.name});
+        for (const auto& step : saga.steps) {
+            plans.chains.back().steps.push_back({step.name, script->services[step.service].name,
+                                                 step.undo.has_value(),
+                                                 step.kind == StepKind::Pivot});
+        }
+    }
+    return plans;
+}
+
 } // namespace
 
 void describeData(node::Pictures& pictures)
 {
     using node::Voice;
     pictures.boards = {stepsBoard()};
+    pictures.parseStepPlans = stepPlansOf;
     pictures.messages = {
         {"Execute", "tryNumber=1", "do {step}"},
         {"Execute", "", "do {step}, attempt {tryNumber}"},

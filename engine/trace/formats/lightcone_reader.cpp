@@ -180,9 +180,11 @@ public:
         } else if (protocol != nullptr && card.pictures.failures.empty()) {
             card.pictures.failures = protocol->card().pictures.failures;
         }
-        if (const auto* protocol = node::findProtocol(card.id);
-            protocol != nullptr && card.pictures.meanings.empty()) {
-            card.pictures.meanings = protocol->card().pictures.meanings;
+        if (const auto* protocol = node::findProtocol(card.id)) {
+            card.pictures.parseStepPlans = protocol->card().pictures.parseStepPlans;
+            if (card.pictures.meanings.empty()) {
+                card.pictures.meanings = protocol->card().pictures.meanings;
+            }
         }
         if (card.pictures.failures.empty()) {
             card.pictures.failures = failuresOfEpisodes(about->about);

@@ -62,7 +62,7 @@ constexpr std::array theVerbs{
          "operations FILE [--sort latency] [--where QUERY] [--percentile P] [--limit N] [--json]",
          "Lists the clients' operations: how long each took, and where the time went.",
          &operations},
-    Verb{inspectingJob, "stats", "stats FILE [--percentiles] [--json]",
+    Verb{inspectingJob, "stats", "stats FILE [--from TIME] [--to TIME] [--percentiles] [--json]",
          "Measures a run: latencies, throughput, messages, bytes, writes, unavailable time.",
          &stats},
     Verb{inspectingJob, "compare",

@@ -1,7 +1,6 @@
 #include "engine/course/controls.h"
 
-#include "engine/analysis/requests.h"
-#include "engine/core/histogram.h"
+#include "engine/measure/measures.h"
 #include "engine/session/runner/recording.h"
 
 #include <algorithm>
@@ -18,6 +17,15 @@ constexpr Duration longestSpan = std::chrono::seconds(60);
 
 /// In the order of Measure::Kind.
 constexpr std::array<std::string_view, 5> plainFigures{"p50", "p99", "done", "failed", "broken"};
+
+/// nullptr for a figure that is not about requests.
+const measure::Definition* tableRowOf(Measure::Kind kind)
+{
+    constexpr std::array rows{measure::Measure::P50, measure::Measure::P99, measure::Measure::Done,
+                              measure::Measure::Unsuccessful};
+    const auto index = static_cast<std::size_t>(kind);
+    return index < rows.size() ? &measure::definitionOf(rows.at(index)) : nullptr;
+}
 
 Result<Measure> measureOf(const scenario::Figure& figure)
 {
@@ -37,7 +45,9 @@ Result<Measure> measureOf(const scenario::Figure& figure)
     if (plain != plainFigures.end()) {
         measure.kind = static_cast<Measure::Kind>(plain - plainFigures.begin());
         if (measure.better == Measure::Better::Neither) {
-            measure.better = *plain == "done" ? Measure::Better::More : Measure::Better::Less;
+            const auto* row = tableRowOf(measure.kind);
+            const bool isMore = row != nullptr && row->better == measure::Better::More;
+            measure.better = isMore ? Measure::Better::More : Measure::Better::Less;
         }
         return measure;
     }
@@ -61,13 +71,11 @@ public:
         : m_recording(recording)
         , m_from(from)
     {
-        analysis::Requests requests(*recording.trace);
-        requests.grow(recording.run->last());
-        for (const auto& request : requests.all()) {
-            if (request.wanted >= from && request.isDone()) {
-                m_latency.record(request.latency());
-            } else if (request.wanted >= from && !request.isOpen()) {
-                ++m_failed;
+        // A request from before the choice says nothing about it.
+        const analysis::Model model(*recording.trace);
+        for (const auto& request : model.ended()) {
+            if (request.wanted >= from) {
+                m_totals.add(request);
             }
         }
     }
@@ -88,26 +96,18 @@ public:
 private:
     [[nodiscard]] Result<Reading> valueOf(const Measure& measure) const
     {
-        const auto count = [](std::uint64_t number) {
-            return Reading{static_cast<double>(number)};
-        };
-        switch (measure.kind) {
-        case Measure::Kind::Done:
-            return count(m_latency.count());
-        case Measure::Kind::Failed:
-            return count(m_failed);
-        case Measure::Kind::Broken:
-            return count(brokenInvariants());
-        case Measure::Kind::State:
-            return amountOf(measure.query);
-        case Measure::Kind::Events:
-            return eventsOf(measure.query);
-        default:
-            break;
+        if (const auto* row = tableRowOf(measure.kind)) {
+            Reading reading{row->read(m_totals), row->unit == measure::Unit::Time};
+            if (measure.kind == Measure::Kind::Failed && measure.label.empty()) {
+                reading.whole = static_cast<double>(m_totals.ended());
+            }
+            return reading;
         }
-        const auto time = m_latency.quantile(measure.kind == Measure::Kind::P50 ? 0.5 : 0.99);
-        return m_latency.count() == 0 ? Reading{}
-                                      : Reading{static_cast<double>(time.count()), true};
+        if (measure.kind == Measure::Kind::Broken) {
+            return Reading{static_cast<double>(brokenInvariants())};
+        }
+        return measure.kind == Measure::Kind::State ? amountOf(measure.query)
+                                                    : eventsOf(measure.query);
     }
 
     [[nodiscard]] std::size_t brokenInvariants() const
@@ -148,8 +148,7 @@ private:
 
     const session::Recording& m_recording;
     Instant m_from;
-    Histogram m_latency;
-    std::uint64_t m_failed = 0;
+    measure::Totals m_totals;
 };
 
 Result<Figures> measureRun(const std::string& text, const scenario::Control& control,
@@ -264,6 +263,12 @@ Result<std::vector<Measure>> measuresOf(const scenario::Control& control)
         measures.push_back(std::move(*measure));
     }
     return measures;
+}
+
+std::string_view labelOf(Measure::Kind kind)
+{
+    const auto* row = tableRowOf(kind);
+    return row != nullptr ? row->label : "Broken checks";
 }
 
 Result<Duration> spanOf(const scenario::Control& control)

@@ -43,6 +43,9 @@ struct Figures
 /// The control's own figures, or else broken promises, latencies and answers.
 Result<std::vector<Measure>> measuresOf(const scenario::Control&);
 
+/// Of a figure without a label of its own.
+std::string_view labelOf(Measure::Kind);
+
 /// How long a choice runs on while it is measured.
 Result<Duration> spanOf(const scenario::Control&);
 

@@ -76,11 +76,12 @@ std::string readingInWords(const picture::Words& words, const Reading& reading)
 ComparedFigure comparedFigure(const TrialWording& wording, const Measure& measure,
                               std::size_t index, const std::optional<std::array<Figures, 2>>& all)
 {
-    constexpr std::array titles{"Typical answer", "Slowest 1 %", "Answered", "Failed",
-                                "Broken checks"};
-    ComparedFigure figure{measure.label.empty() ? phrased(
-                              wording.words, titles.at(static_cast<std::size_t>(measure.kind)))
-                                                : wording.told(measure.label)};
+    auto title = measure.label.empty() ? phrased(wording.words, labelOf(measure.kind))
+                                       : wording.told(measure.label);
+    if (measure.label.empty() && title[0] >= 'a' && title[0] <= 'z') {
+        title[0] = static_cast<char>(title[0] - 'a' + 'A');
+    }
+    ComparedFigure figure{std::move(title)};
     for (std::size_t side = 0; side < 2; ++side) {
         auto& reading = figure.readings.at(side);
         if (all && index < all->at(side).readings.size()) {

@@ -1,7 +1,6 @@
 #include "engine/experiment/measures.h"
 
 #include "engine/acts/stored_act.h"
-#include "engine/analysis/stale_reads.h"
 #include "engine/history/trace_history.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/runner.h"
@@ -24,6 +23,7 @@ struct MeasuredRun
 namespace {
 
 using Figure = std::optional<double>;
+using measure::Measure;
 using measure::Unit;
 
 double nanosecondsOf(Duration time)
@@ -31,86 +31,38 @@ double nanosecondsOf(Duration time)
     return static_cast<double>(time.count());
 }
 
-/// What became of the requests that had not ended when measuring began.
-struct Served
+/// The last event before measuring begins.
+EventId eventBefore(const MeasuredRun& run)
 {
-    double succeeded = 0;
-    double unserved = 0; ///< refused or given up
-    double all = 0;
-    Histogram waits{}; ///< of the others; one that hangs at the end has waited until then
-    Duration unavailable{};
-};
-
-Served servedIn(const MeasuredRun& run)
-{
-    const auto end = run.runner.now();
-    analysis::Requests requests(*run.trace);
-    requests.grow(run.runner.last());
-    Served served;
-    for (const auto& request : requests.all()) {
-        if (request.isOpen() ? request.latency(end) <= requests.availability().patience()
-                             : request.ended < run.from) {
-            continue;
-        }
-        ++served.all;
-        served.succeeded += request.outcome == analysis::Outcome::Succeeded ? 1 : 0;
-        if (request.isOpen() || request.isDone()) {
-            served.waits.record(request.latency(end));
-        } else {
-            ++served.unserved;
-        }
-    }
-    for (const auto& outage : requests.outages(end)) {
-        served.unavailable += std::max(outage.to, run.from) - std::max(outage.from, run.from);
-    }
-    return served;
+    return trace::eventAt(*run.trace, run.from - Duration(1));
 }
 
-template <double (*Read)(const Served&, Duration)>
+template <Measure Row>
 Figure ofRequests(const MeasuredRun& run)
 {
-    const auto served = servedIn(run);
-    const auto time = run.runner.now() - run.from;
-    return served.all > 0 && time > Duration::zero() ? Figure(Read(served, time)) : std::nullopt;
+    const auto totals = measure::requestTotalsOf(analysis::Model(*run.trace), eventBefore(run),
+                                                 run.from, run.runner.now());
+    return totals.decided() > 0 && totals.time > Duration::zero()
+        ? measure::definitionOf(Row).read(totals)
+        : std::nullopt;
 }
 
-double unavailableTime(const Served& served, Duration)
-{
-    return nanosecondsOf(served.unavailable);
-}
-
-template <int Percent>
-double latencyPercentile(const Served& served, Duration)
-{
-    const auto rank = std::ceil(served.all * Percent / 100);
-    const auto known = served.all - served.unserved;
-    return rank > known ? never : nanosecondsOf(served.waits.quantile((rank - 0.5) / known));
-}
-
-double meanLatency(const Served& served, Duration)
-{
-    return served.unserved > 0 ? never : nanosecondsOf(served.waits.mean());
-}
-
-double successRate(const Served& served, Duration time)
-{
-    return served.succeeded * 1e9 / nanosecondsOf(time);
-}
-
-double failedShare(const Served& served, Duration)
-{
-    return 1 - served.succeeded / served.all;
-}
-
-template <std::uint64_t measure::Totals::*Count>
+template <Measure Row>
 Figure perRequest(const MeasuredRun& run)
 {
-    const auto totals = measure::totalsBetween(
-        run.trace, trace::eventAt(*run.trace, run.from - Duration(1)), run.from, run.runner.now());
-    if (totals.done == 0) {
-        return totals.wanted == 0 ? std::nullopt : Figure(never);
-    }
-    return static_cast<double>(totals.*Count) / static_cast<double>(totals.done);
+    const auto totals =
+        measure::totalsBetween(run.trace, eventBefore(run), run.from, run.runner.now());
+    return totals.wanted > 0 ? Figure(measure::definitionOf(Row).read(totals).value_or(never))
+                             : std::nullopt;
+}
+
+/// A measure of the table, which gives its label and its unit.
+template <Measure Row, Figure (*Read)(const MeasuredRun&) = ofRequests<Row>>
+MeasureCard cardOfRow(std::string_view name, MeasureCard::Needs needs,
+                      std::string_view incidence = {})
+{
+    const auto& row = measure::definitionOf(Row);
+    return {name, row.label, row.unit, needs, Read, incidence, row.better == measure::Better::More};
 }
 
 Figure lostWriteCount(const MeasuredRun& run)
@@ -128,24 +80,14 @@ Figure lostWriteCount(const MeasuredRun& run)
 
 Figure staleReadCount(const MeasuredRun& run)
 {
-    analysis::Requests requests(*run.trace);
-    analysis::StaleReads stale(*run.trace);
-    const auto& cards = run.trace->about().card.requests;
-    Figure count;
-    trace::forEach(*run.trace, EventId(1), run.runner.last(),
-                   [&](EventId id, const trace::Event& event) {
-                       const auto* request = requests.see(id, event);
-                       if (request != nullptr && request->begin == id) {
-                           stale.begin(*request);
-                       } else if (request != nullptr && request->end == id) {
-                           const bool isStale = stale.end(*request).has_value();
-                           if (event.at >= run.from && request->isDone()
-                               && (isStale || cards.at(request->kind).readOnly)) {
-                               count = count.value_or(0) + (isStale ? 1 : 0);
-                           }
-                       }
-                   });
-    return count;
+    const analysis::Model model(*run.trace);
+    const auto count = measure::countStaleReads(*run.trace, eventBefore(run), model.size());
+    const auto isRead = [&](const analysis::Request& request) {
+        return request.isDone() && run.trace->about().card.requests.at(request.kind).readOnly;
+    };
+    return count > 0 || std::ranges::any_of(model.endedAfter(eventBefore(run)), isRead)
+        ? Figure(static_cast<double>(count))
+        : std::nullopt;
 }
 
 Figure timeUntilMatch(const MeasuredRun& run)
@@ -250,28 +192,23 @@ std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner)
 std::span<const MeasureCard> measureCards()
 {
     using Needs = MeasureCard::Needs;
-    static constexpr MeasureCard cards[]{
-        {"unavailable", "time without answers", Unit::Time, Needs::Requests,
-         ofRequests<unavailableTime>},
-        {"p50", "typical latency (p50)", Unit::Time, Needs::OpenLoad,
-         ofRequests<latencyPercentile<50>>},
-        {"p90", "latency of the slowest 10 % (p90)", Unit::Time, Needs::OpenLoad,
-         ofRequests<latencyPercentile<90>>},
-        {"p99", "latency of the slowest 1 % (p99)", Unit::Time, Needs::OpenLoad,
-         ofRequests<latencyPercentile<99>>},
-        {"latency", "mean latency", Unit::Time, Needs::OpenLoad, ofRequests<meanLatency>},
-        {"throughput", "successful requests per second", Unit::PerSecond, Needs::Requests,
-         ofRequests<successRate>, "", true},
-        {"failed", "failed requests", Unit::Share, Needs::Requests, ofRequests<failedShare>,
-         "{a} of {b} runs have a failed request"},
+    static const MeasureCard cards[]{
+        cardOfRow<Measure::Unavailable>("unavailable", Needs::Requests),
+        cardOfRow<Measure::WaitP50>("p50", Needs::OpenLoad),
+        cardOfRow<Measure::WaitP90>("p90", Needs::OpenLoad),
+        cardOfRow<Measure::WaitP99>("p99", Needs::OpenLoad),
+        cardOfRow<Measure::MeanWait>("latency", Needs::OpenLoad),
+        cardOfRow<Measure::SuccessRate>("throughput", Needs::Requests),
+        cardOfRow<Measure::FailedShare>("failed", Needs::Requests,
+                                        "{a} of {b} runs have a failed request"),
         {"lostWrites", "lost writes", Unit::Count, Needs::LossWitness, lostWriteCount,
          "{a} of {b} runs lose a write"},
-        {"staleReads", "stale reads", Unit::Count, Needs::Keys, staleReadCount,
-         "{a} of {b} runs have a stale read"},
-        {"messages", "messages for each request", Unit::Ratio, Needs::Requests,
-         perRequest<&measure::Totals::messages>},
-        {"forcedWrites", "forced writes for each request", Unit::Ratio, Needs::Requests,
-         perRequest<&measure::Totals::forced>},
+        cardOfRow<Measure::StaleReads, staleReadCount>("staleReads", Needs::Keys,
+                                                       "{a} of {b} runs have a stale read"),
+        cardOfRow<Measure::MessagesPerOperation, perRequest<Measure::MessagesPerOperation>>(
+            "messages", Needs::Requests),
+        cardOfRow<Measure::ForcedPerOperation, perRequest<Measure::ForcedPerOperation>>(
+            "forcedWrites", Needs::Requests),
         {"until", "time until a query holds", Unit::Time, Needs::Query, timeUntilMatch},
         {"count", "how often a query holds", Unit::Count, Needs::Query, matchCount},
         {"ever", "whether a query ever holds", Unit::Share, Needs::Query, anyMatch,
@@ -338,8 +275,8 @@ Result<Sample> sampleOf(const scenario::PlanPtr& plan, const MeasureCard& card,
         sample.figure = rounded(*figure, card.unit);
         if (card.needs == MeasureCard::Needs::OpenLoad
             && !plan->about.card.pictures.failures.empty()) {
-            sample.failedPercent =
-                static_cast<std::uint8_t>(std::lround(100 * failedShare(servedIn(run), {})));
+            const auto share = ofRequests<Measure::FailedShare>(run).value_or(0);
+            sample.failedPercent = static_cast<std::uint8_t>(std::lround(100 * share));
         }
     }
     return sample;

@@ -1,6 +1,6 @@
 #include "engine/measure/divergence.h"
 
-#include "engine/analysis/requests.h"
+#include "engine/analysis/model.h"
 
 #include <algorithm>
 #include <map>
@@ -18,8 +18,10 @@ struct Outcomes
         : trace(whole)
         , expectations(judged)
         , last(whole.size())
-        , requests(whole)
     {
+        for (const auto& request : analysis::Model(trace, last).requests()) {
+            calls[trace[request.begin].node].push_back(request);
+        }
         forEach(trace, EventId(1), last,
                 [this](EventId id, const trace::Event& event) { take(id, event); });
         const auto& lanes = trace.lanes();
@@ -40,10 +42,7 @@ struct Outcomes
     void take(EventId id, const trace::Event& event)
     {
         using trace::Kind;
-        if (const auto* request = requests.see(id, event);
-            request != nullptr && request->begin == id) {
-            calls[event.node].push_back(request->number);
-        } else if (event.kind == Kind::Violation) {
+        if (event.kind == Kind::Violation) {
             failures.emplace(std::to_string(event.tag), id);
         } else if (event.kind == Kind::Expect && event.detail == 0
                    && expectations == Expectations::Compared) {
@@ -69,8 +68,7 @@ struct Outcomes
     const trace::Trace& trace;
     Expectations expectations;
     EventId last;
-    analysis::Requests requests;
-    std::map<NodeId, std::vector<std::uint32_t>> calls; ///< by client: places in Requests::all()
+    std::map<NodeId, std::vector<analysis::Request>> calls; ///< by client
     std::map<std::uint16_t, std::vector<trace::LaneChange>> leaders; ///< by role
     std::map<std::string, EventId> failures;
 };
@@ -90,7 +88,7 @@ public:
         for (const auto& [client, calls] : m_left.calls) {
             const auto& others = m_right.calls[client];
             for (std::size_t i = 0; i < std::min(calls.size(), others.size()); ++i) {
-                compareCalls(m_left.requests.all()[calls[i]], m_right.requests.all()[others[i]]);
+                compareCalls(calls[i], others[i]);
             }
         }
         if (m_sameKind) {

@@ -1,13 +1,11 @@
 #include "engine/measure/meter.h"
 
-#include "engine/analysis/analysis.h"
 #include "engine/describe/naming.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/formats/wording.h"
 
 #include <algorithm>
 #include <map>
-#include <span>
 
 namespace lightcone::measure {
 
@@ -76,27 +74,28 @@ std::uint32_t hopsBetween(const trace::Trace& trace, EventId request, EventId an
 
 } // namespace
 
-Meter::Meter(trace::TracePtr trace, std::optional<Duration> patience)
+Meter::Meter(trace::TracePtr trace, std::optional<Duration> patience, EventId after)
     : m_trace(std::move(trace))
-    , m_requests(*m_trace, patience)
+    , m_model(*m_trace, after, patience)
 {
 }
 
 void Meter::grow(EventId last)
 {
-    if (last <= size()) {
+    const auto known = size();
+    if (last <= known) {
         return;
     }
-    if (!size()) {
-        m_traffic = Traffic((*m_trace)[EventId(1)].at);
+    if (!m_now) {
+        m_traffic = Traffic((*m_trace)[EventId(known.value + 1)].at);
     }
-    trace::forEach(*m_trace, EventId(size().value + 1), last, [&](EventId id, const Event& event) {
-        const auto* request = m_requests.see(id, event);
-        if (request != nullptr && request->begin == id) {
-            m_begun.push_back(event.at);
-        } else if (request != nullptr && request->end == id) {
-            m_hops.push_back(hopsBetween(*m_trace, request->begin, m_requests.answerOf(*request)));
-        }
+    m_model.grow(last);
+    for (const auto& request : m_model.endedAfter(known)) {
+        const auto hops = hopsBetween(*m_trace, request.begin, request.delivery);
+        m_hops += hops;
+        m_answers += hops > 0 ? 1 : 0;
+    }
+    trace::forEach(*m_trace, EventId(known.value + 1), last, [&](EventId id, const Event& event) {
         m_traffic.add(event);
         if (isFault(event.kind)) {
             mark(id, event);
@@ -105,14 +104,9 @@ void Meter::grow(EventId last)
     m_now = (*m_trace)[last].at;
 }
 
-std::span<const std::uint32_t> Meter::endedIn(const Window& window) const
+double Meter::roundTrips() const
 {
-    const auto firstFrom = [this](Instant at) {
-        return std::ranges::partition_point(m_requests.ended(), [&](std::uint32_t number) {
-            return m_requests.all()[number].ended < at;
-        });
-    };
-    return {firstFrom(window.from), firstFrom(std::max(window.from, window.to))};
+    return m_answers > 0 ? static_cast<double>(m_hops) / 2 / static_cast<double>(m_answers) : 0;
 }
 
 /// One mark for everything that an act causes.
@@ -133,6 +127,16 @@ void Meter::mark(EventId id, const Event& event)
     m_marks.push_back({id, event.at, std::move(text), weightOf(event.kind)});
 }
 
+void Totals::add(const analysis::Request& request)
+{
+    ++(request.isDone() ? done : request.isAnswered() ? refused : unknown);
+    failed += request.outcome == analysis::Outcome::Failed ? 1 : 0;
+    retries += request.tries > 1 ? request.tries - 1U : 0;
+    if (request.isDone()) {
+        latency.record(request.latency());
+    }
+}
+
 double Totals::throughput() const
 {
     const auto seconds = std::chrono::duration<double>(time).count();
@@ -141,8 +145,7 @@ double Totals::throughput() const
 
 double Totals::errors() const
 {
-    const auto ended = done + refused + unknown;
-    return ended > 0 ? static_cast<double>(ended - succeeded()) / static_cast<double>(ended) : 0;
+    return ended() > 0 ? static_cast<double>(unsuccessful()) / static_cast<double>(ended()) : 0;
 }
 
 std::uint64_t Totals::answeredBy(NodeId node) const
@@ -153,64 +156,36 @@ std::uint64_t Totals::answeredBy(NodeId node) const
 
 namespace {
 
-/// skipped: how many of the first operations that ended are left out.
-void countOperations(const Meter& meter, std::size_t skipped, Totals& totals)
+void countEnded(std::span<const analysis::EndedRequest> ended, const trace::About& about,
+                Totals& totals)
 {
-    const auto& requests = meter.requests();
-    const auto& failures = meter.trace()->about().card.pictures.failures;
     std::map<std::uint16_t, KindTotals> kinds;
     std::map<NodeId, std::uint64_t> answers;
-    std::uint64_t hops = 0;
-    std::uint64_t answered = 0;
-    std::uint64_t tries = 0;
-    for (auto i = skipped; i < requests.ended().size(); ++i) {
-        const auto& request = requests.all()[requests.ended()[i]];
+    for (const auto& request : ended) {
+        totals.add(request);
         auto& kind = kinds[request.kind];
         ++kind.asked;
-        tries += request.tries > 1 ? request.tries - 1U : 0;
-        hops += meter.hops()[i];
-        answered += meter.hops()[i] > 0 ? 1 : 0;
         if (request.isDone()) {
             ++kind.done;
-            ++totals.done;
             kind.latency.record(request.latency());
             ++answers[request.by];
-        } else {
-            ++(request.isAnswered() ? totals.refused : totals.unknown);
         }
         if (request.outcome == analysis::Outcome::Failed) {
             ++kind.failed;
-            ++totals.failed;
-            ++totals.failures[failures[request.failure].words];
+            ++totals.failures[about.card.pictures.failures[request.failure].words];
         }
     }
     for (auto& [tag, kind] : kinds) {
-        kind.name = requestName(meter.trace()->about(), tag);
-        totals.latency.merge(kind.latency);
+        kind.name = requestName(about, tag);
         totals.kinds.push_back(std::move(kind));
     }
     totals.answers.assign(answers.begin(), answers.end());
-    totals.wanted = requests.all().size() - skipped;
-    totals.open = requests.all().size() - requests.ended().size();
-    totals.retries = tries;
-    totals.roundTrips =
-        answered > 0 ? static_cast<double>(hops) / 2 / static_cast<double>(answered) : 0;
-    totals.patience = requests.availability().patience();
 }
 
-void countUnavailable(const Meter& meter, Instant from, Instant to, Totals& totals)
+void countTraffic(const Meter& meter, Totals& totals)
 {
-    for (const auto& outage : meter.requests().outages(to)) {
-        if (outage.to > from) {
-            const Window stretch{std::max(outage.from, from), outage.to};
-            totals.unavailable.push_back(stretch);
-            totals.unavailableTime += stretch.to - stretch.from;
-        }
-    }
-}
-
-void countTraffic(const Traffic& traffic, Totals& totals)
-{
+    const auto& traffic = meter.traffic();
+    totals.roundTrips = meter.roundTrips();
     totals.messageKinds = traffic.kinds();
     std::ranges::stable_sort(totals.messageKinds, [](const auto& a, const auto& b) {
         return a.channel != b.channel ? a.channel < b.channel : a.sent.total > b.sent.total;
@@ -228,65 +203,55 @@ void countTraffic(const Traffic& traffic, Totals& totals)
     }
 }
 
-void subtractTraffic(const Totals& earlier, Totals& totals)
-{
-    for (auto& kind : totals.messageKinds) {
-        const auto before = std::ranges::find_if(earlier.messageKinds, [&](const auto& each) {
-            return each.channel == kind.channel && each.name == kind.name;
-        });
-        const bool known = before != earlier.messageKinds.end();
-        kind.sent = {kind.sent.total - (known ? before->sent.total : 0)};
-        kind.bytes = {kind.bytes.total - (known ? before->bytes.total : 0)};
-    }
-    std::erase_if(totals.messageKinds, [](const auto& kind) { return kind.sent.total == 0; });
-    totals.messages -= earlier.messages;
-    totals.bytes -= earlier.bytes;
-    totals.dropped -= earlier.dropped;
-    totals.forced -= earlier.forced;
-    totals.lazy -= earlier.lazy;
-    totals.syncs -= earlier.syncs;
-    totals.nodes.clear();
-}
-
 } // namespace
+
+Totals requestTotalsOf(const analysis::Model& model, EventId after, Instant from, Instant to,
+                       Instant end)
+{
+    Totals totals{.time = to - from, .events = model.size().value - after.value};
+    countEnded(model.endedAfter(after), model.trace().about(), totals);
+    totals.patience = model.patience();
+    for (const auto& request : model.open()) {
+        ++totals.open;
+        if (request.latency(to) > totals.patience) {
+            totals.hanging.record(request.latency(to));
+        }
+    }
+    totals.wanted = totals.ended() + totals.open;
+    for (const auto& outage : model.outages(std::max(to, end))) {
+        const Window part{std::max(outage.from, from), std::min(outage.to, to)};
+        // In a log without times, an outage has no length.
+        if (part.from < part.to || part == Window{outage.from, outage.to}) {
+            totals.unavailable.push_back(part);
+            totals.unavailableTime += part.to - part.from;
+        }
+    }
+    return totals;
+}
 
 Totals totalsOf(const Meter& meter, Instant end)
 {
-    Totals totals;
-    totals.events = meter.size().value;
-    if (totals.events > 0) {
-        totals.time = meter.now() - (*meter.trace())[EventId(1)].at;
-    }
-    countOperations(meter, 0, totals);
-    countUnavailable(meter, Instant::min(), std::max(end, meter.now()), totals);
-    countTraffic(meter.traffic(), totals);
+    const auto begin = meter.size() ? (*meter.trace())[EventId(1)].at : Instant{};
+    auto totals = requestTotalsOf(meter.model(), {}, begin, std::max(end, meter.now()));
+    totals.time = meter.now() - begin;
+    countTraffic(meter, totals);
     return totals;
 }
 
 Totals totalsBetween(const trace::TracePtr& trace, EventId after, Instant from, Instant to,
-                     std::optional<Duration> patience)
+                     std::optional<Duration> patience, Instant end)
 {
-    Meter meter(trace, patience);
-    meter.grow(after);
-    Totals earlier;
-    countTraffic(meter.traffic(), earlier);
-    const auto ended = meter.requests().ended().size();
+    Meter meter(trace, patience, after);
     meter.grow(trace::eventAt(*trace, to));
-    Totals totals{.time = to - from, .events = meter.size().value - after.value};
-    countOperations(meter, ended, totals);
-    countUnavailable(meter, from, to, totals);
-    countTraffic(meter.traffic(), totals);
-    subtractTraffic(earlier, totals);
+    auto totals = requestTotalsOf(meter.model(), after, from, to, end);
+    countTraffic(meter, totals);
     return totals;
 }
 
 std::uint64_t countStaleReads(const trace::Trace& trace, EventId after, EventId last)
 {
-    analysis::Analysis analysis(trace);
-    analysis.grow(after);
-    const auto earlier = analysis.staleReads();
-    analysis.grow(last);
-    return analysis.staleReads() - earlier;
+    const auto stale = analysis::Model(trace, last).staleReads();
+    return static_cast<std::uint64_t>(stale.end() - std::ranges::upper_bound(stale, after));
 }
 
 } // namespace lightcone::measure

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/requests.h"
+#include "engine/analysis/model.h"
 #include "engine/core/histogram.h"
 #include "engine/measure/standing.h"
 #include "engine/measure/traffic.h"
@@ -36,39 +36,33 @@ struct Mark
 class Meter
 {
 public:
-    /// `patience`: see analysis::Availability.
-    explicit Meter(trace::TracePtr, std::optional<Duration> patience = {});
+    /// `patience`: see analysis::Availability. It leaves out the events up to `after`.
+    explicit Meter(trace::TracePtr, std::optional<Duration> patience = {}, EventId after = {});
 
     /// Adds the events up to that one.
     void grow(EventId last);
 
     [[nodiscard]] const trace::TracePtr& trace() const { return m_trace; }
-    [[nodiscard]] EventId size() const { return m_requests.size(); }
+    [[nodiscard]] EventId size() const { return m_model.size(); }
 
     /// The time of the newest added event.
-    [[nodiscard]] Instant now() const { return m_now; }
+    [[nodiscard]] Instant now() const { return m_now.value_or(Instant{}); }
 
-    [[nodiscard]] const analysis::Requests& requests() const { return m_requests; }
+    [[nodiscard]] const analysis::Model& model() const { return m_model; }
     [[nodiscard]] const Traffic& traffic() const { return m_traffic; }
     [[nodiscard]] const std::vector<Mark>& marks() const { return m_marks; }
 
-    /// The requests that ended from `from` on and before `to`, as places in Requests::all().
-    [[nodiscard]] std::span<const std::uint32_t> endedIn(const Window&) const;
-
-    /// When clients began their requests, in order.
-    [[nodiscard]] const std::vector<Instant>& begun() const { return m_begun; }
-
-    /// For each of Requests::ended(): the messages in sequence, from the request to its answer.
-    [[nodiscard]] const std::vector<std::uint32_t>& hops() const { return m_hops; }
+    /// The mean over answered requests. A round trip is two messages in sequence.
+    [[nodiscard]] double roundTrips() const;
 
 private:
     void mark(EventId, const trace::Event&);
 
     trace::TracePtr m_trace;
-    Instant m_now{};
-    analysis::Requests m_requests;
-    std::vector<Instant> m_begun;
-    std::vector<std::uint32_t> m_hops;
+    std::optional<Instant> m_now;
+    analysis::Model m_model;
+    std::uint64_t m_hops = 0;
+    std::uint64_t m_answers = 0; ///< that have hops
     Traffic m_traffic;
     std::vector<Mark> m_marks;
     EventId m_markedAct{};
@@ -84,7 +78,7 @@ struct KindTotals
     Histogram latency{}; ///< of those that are done
 };
 
-/// The totals of a run.
+/// What a run, or a range of its time, adds up to. measures.h defines the measures on this.
 struct Totals
 {
     Duration time{}; ///< from the first to the newest event
@@ -100,8 +94,8 @@ struct Totals
     std::uint64_t open = 0; ///< running, or waiting for a client
     std::uint64_t retries = 0;
     Histogram latency{}; ///< of those that are done
-    double roundTrips = 0; ///< the mean over answered operations; a round trip is two messages in
-                           ///< sequence
+    Histogram hanging{}; ///< the waits of open ones that are longer than the patience
+    double roundTrips = 0;
     std::vector<KindTotals> kinds{}; ///< in the order of the card
     std::vector<Window> unavailable{};
     Duration unavailableTime{};
@@ -119,7 +113,14 @@ struct Totals
     /// From the nodes' states, which are expensive: empty until requested.
     OfStates ofStates{};
 
+    /// Counts a request that has ended, by its outcome.
+    void add(const analysis::Request&);
+
     [[nodiscard]] std::uint64_t succeeded() const { return done - failed; }
+    [[nodiscard]] std::uint64_t unsuccessful() const { return failed + refused + unknown; }
+    [[nodiscard]] std::uint64_t ended() const { return done + refused + unknown; }
+    /// Those that have ended or hang.
+    [[nodiscard]] std::uint64_t decided() const { return ended() + hanging.count(); }
 
     /// Operations done in each second of the run's time.
     [[nodiscard]] double throughput() const;
@@ -136,11 +137,15 @@ struct Totals
 Totals totalsOf(const Meter&, Instant end = {});
 
 /// The totals of the events after `after`, over the time from `from` to `to`. An operation counts
-/// if it had not ended by then. `nodes` stays empty.
+/// if it had not ended by then.
 Totals totalsBetween(const trace::TracePtr&, EventId after, Instant from, Instant to,
-                     std::optional<Duration> patience = {});
+                     std::optional<Duration> patience = {}, Instant end = {});
 
-/// Those that ended after `after`, up to `last`. It reads the trace again, with all values.
+/// The same for a model that ends at `to`, without traffic and round trips. It reads no events.
+Totals requestTotalsOf(const analysis::Model&, EventId after, Instant from, Instant to,
+                       Instant end = {});
+
+/// Those that ended after `after`, up to `last`. It reads the values of all requests.
 std::uint64_t countStaleReads(const trace::Trace&, EventId after, EventId last);
 
 } // namespace lightcone::measure

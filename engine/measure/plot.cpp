@@ -134,8 +134,7 @@ std::vector<Line> latencies(const Meter& meter, const Cut& cut)
         values.clear();
     };
     const auto window = windowOf(cut);
-    for (const auto number : meter.endedIn(window)) {
-        const auto& request = meter.requests().all()[number];
+    for (const auto& request : meter.model().endedIn(window.from, window.to)) {
         const auto here = bucketOf(cut, request.ended);
         if (here != bucket) {
             close();
@@ -169,8 +168,7 @@ std::vector<Line> throughput(const Meter& meter, const Cut& cut)
     for (const auto& row : rows) {
         failed.push_back(placeOf(row.words));
     }
-    for (const auto number : meter.endedIn(windowOf(cut))) {
-        const auto& request = meter.requests().all()[number];
+    for (const auto& request : meter.model().endedIn(cut.begin(0), cut.begin(cut.count))) {
         const auto bucket = bucketOf(cut, request.ended);
         if (!bucket) {
             continue;
@@ -190,7 +188,7 @@ std::vector<Line> throughput(const Meter& meter, const Cut& cut)
 
 std::vector<Line> waiting(const Meter& meter, const Cut& cut)
 {
-    const auto& all = meter.requests().all();
+    const auto& model = meter.model();
     Line open{runningOperations, std::vector<double>(cut.count, nothing)};
     Line inLine{queuedOperations, std::vector<double>(cut.count, nothing)};
     for (std::size_t i = 0; i < cut.count; ++i) {
@@ -199,9 +197,10 @@ std::vector<Line> waiting(const Meter& meter, const Cut& cut)
             break;
         }
         const auto wanted =
-            std::ranges::lower_bound(all, end, {}, &analysis::Request::wanted) - all.begin();
-        const auto begun = std::ranges::lower_bound(meter.begun(), end) - meter.begun().begin();
-        const auto ended = std::ssize(meter.endedIn({Instant::min(), end}));
+            std::ranges::upper_bound(model.wanted(), eventAt(model.trace(), end - Duration(1)))
+            - model.wanted().begin();
+        const auto begun = std::ssize(model.begun()) - std::ssize(model.begunSince(end));
+        const auto ended = std::ssize(model.endedIn(Instant::min(), end));
         open.values[i] = static_cast<double>(wanted - ended);
         inLine.values[i] = static_cast<double>(wanted - begun);
     }
@@ -329,8 +328,7 @@ Plot plotOf(const Meter& meter, Chart chart, const Cut& cut)
 Histogram latencyIn(const Meter& meter, const Window& window)
 {
     Histogram latency;
-    for (const auto number : meter.endedIn(window)) {
-        const auto& request = meter.requests().all()[number];
+    for (const auto& request : meter.model().endedIn(window.from, window.to)) {
         if (request.isDone()) {
             latency.record(request.latency());
         }
@@ -352,8 +350,7 @@ std::vector<Share> sharesIn(const Meter& meter, const Window& window)
         return static_cast<std::uint64_t>(all);
     };
     std::map<NodeId, std::uint64_t> answered;
-    for (const auto number : meter.endedIn(window)) {
-        const auto& request = meter.requests().all()[number];
+    for (const auto& request : meter.model().endedIn(window.from, window.to)) {
         answered[request.by] += request.isDone() ? 1 : 0;
     }
     std::vector<Share> shares;

@@ -124,110 +124,6 @@
 <context>
     <name>lightcone::charts::MeasureWords</name>
     <message>
-        <source>of these, succeeded</source>
-        <translation>其中成功</translation>
-    </message>
-    <message>
-        <source>of these, %1</source>
-        <translation>其中%1</translation>
-    </message>
-    <message>
-        <source>stale reads</source>
-        <translation>过期读取</translation>
-    </message>
-    <message>
-        <source>requests</source>
-        <translation>请求</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>完成</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>被拒绝</translation>
-    </message>
-    <message>
-        <source>never answered</source>
-        <translation>从未得到答复</translation>
-    </message>
-    <message>
-        <source>under way at the end</source>
-        <translation>结束时仍在进行</translation>
-    </message>
-    <message>
-        <source>retries</source>
-        <translation>重试</translation>
-    </message>
-    <message>
-        <source>done per second</source>
-        <translation>每秒完成</translation>
-    </message>
-    <message>
-        <source>errors</source>
-        <translation>错误</translation>
-    </message>
-    <message>
-        <source>p50 latency</source>
-        <translation>p50 延迟</translation>
-    </message>
-    <message>
-        <source>p90 latency</source>
-        <translation>p90 延迟</translation>
-    </message>
-    <message>
-        <source>p99 latency</source>
-        <translation>p99 延迟</translation>
-    </message>
-    <message>
-        <source>p99.9 latency</source>
-        <translation>p99.9 延迟</translation>
-    </message>
-    <message>
-        <source>longest latency</source>
-        <translation>最长延迟</translation>
-    </message>
-    <message>
-        <source>round trips per request</source>
-        <translation>每个请求的往返次数</translation>
-    </message>
-    <message>
-        <source>time without service</source>
-        <translation>无服务的时间</translation>
-    </message>
-    <message>
-        <source>messages</source>
-        <translation>消息</translation>
-    </message>
-    <message>
-        <source>messages per request</source>
-        <translation>每个请求的消息数</translation>
-    </message>
-    <message>
-        <source>bytes</source>
-        <translation>字节</translation>
-    </message>
-    <message>
-        <source>bytes per request</source>
-        <translation>每个请求的字节数</translation>
-    </message>
-    <message>
-        <source>lost messages</source>
-        <translation>丢失的消息</translation>
-    </message>
-    <message>
-        <source>forced writes</source>
-        <translation>强制写入</translation>
-    </message>
-    <message>
-        <source>forced writes per request</source>
-        <translation>每个请求的强制写入</translation>
-    </message>
-    <message>
-        <source>lazy writes</source>
-        <translation>惰性写入</translation>
-    </message>
-    <message>
         <source>%1 B</source>
         <translation>%1 B</translation>
     </message>
@@ -238,14 +134,6 @@
     <message>
         <source>%1 MB</source>
         <translation>%1 MB</translation>
-    </message>
-    <message>
-        <source>%1, the most</source>
-        <translation>%1，最大值</translation>
-    </message>
-    <message>
-        <source>time in %1</source>
-        <translation>%1 停留时间</translation>
     </message>
 </context>
 <context>
@@ -3617,10 +3505,6 @@
         <translation>成功</translation>
     </message>
     <message>
-        <source>stale reads</source>
-        <translation>过期读取</translation>
-    </message>
-    <message>
         <source>0 s</source>
         <translation>0 s</translation>
     </message>
@@ -3647,10 +3531,6 @@
     <message>
         <source>answered</source>
         <translation>已应答</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>失败</translation>
     </message>
     <message>
         <source>slowest 1 %</source>

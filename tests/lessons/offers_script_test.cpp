@@ -1,6 +1,6 @@
+#include "engine/analysis/model.h"
 #include "engine/course/controls.h"
 #include "engine/course/offer_checks.h"
-#include "engine/measure/meter.h"
 #include "tests/resources/lessons.h"
 
 #include <gmock/gmock.h>
@@ -48,6 +48,31 @@ constexpr std::string_view threeNodes = "cluster raft nodes=3 seed=1\n"
 std::vector<std::string> flawsWith(std::string_view opening)
 {
     return flawsIn(planOfText(fmt::format("# Title\n{}{}", opening, threeNodes)));
+}
+
+TEST(Offers, AnAbortIsAFailedRequest)
+{
+    const auto plan = planOfText(R"(# Every transaction aborts
+# control: Time for votes
+#   set: voteTimeout
+#   switch: 1ms* | 100ms
+#   figure: failed
+#   better: 100ms than 1ms in failed
+cluster two_phase_commit participants=2 voteTimeout=1ms data="p1: a=9999; p2: b=0"
+load rate=10/s mix="{transfer a b 1}:1" keys=written
+run 2s
+say "Choose."
+)");
+    EXPECT_THAT(flawsIn(plan), IsEmpty());
+    const auto lesson = recordScenario(plan).value();
+    for (const std::size_t choice : {0U, 1U}) {
+        const auto failed =
+            course::figuresOf(plan->scenario, {lesson.run->last(), lesson.run->now()}, {},
+                              plan->scenario.offers.controls.at(0), choice)
+                .readings.at(0);
+        EXPECT_GT(failed.whole.value(), 30);
+        EXPECT_EQ(failed.number.value(), choice == 0 ? *failed.whole : 0);
+    }
 }
 
 TEST(Offers, AreReadFromTheOpening)
@@ -112,10 +137,8 @@ TEST(Offers, AChoiceKeepsTheArrivalsAndTheTime)
         const auto run = recordScenario(planOfText(text)).value();
         EXPECT_EQ(run.run->now(), lesson.run->now() + Duration(1));
         EXPECT_EQ(run.run->plan().scenario.offers.controls.size(), 1U);
-        measure::Meter meter(run.trace);
-        meter.grow(run.run->last());
         std::vector<Instant> wanted;
-        for (const auto& request : meter.requests().all()) {
+        for (const auto& request : analysis::Model(*run.trace).requests()) {
             wanted.push_back(request.wanted);
         }
         return wanted;

@@ -316,8 +316,10 @@ std::vector<Finding> checkDeterminism(const Source& source)
 {
     std::vector<Finding> findings;
     const SourcePath place = sourcePathOf(source.path);
-    // The pacer belongs to the allocator, and changes no result.
-    if (place.side != "engine" || source.path.starts_with("engine/core/free_pacer.")) {
+    // The pacer belongs to the allocator, and threads share a trace's model. Neither changes a
+    // result.
+    if (place.side != "engine" || source.path.starts_with("engine/core/free_pacer.")
+        || source.path == "engine/analysis/model.cpp") {
         return findings;
     }
     if (place.room == "protocols" || place.room == "sim" || place.room == "kv"
@@ -344,11 +346,20 @@ std::vector<Finding> checkSourceNeutrality(const Source& source)
     if (!source.path.starts_with("views/") && !source.path.starts_with("engine/picture/")) {
         return findings;
     }
-    static const std::regex origin(R"([aA]bout(\(\))?(\.|->)origin\b|engine/trace/origins\.h)");
+    static const std::array<std::pair<std::regex, const char*>, 3> banned{{
+        {std::regex(R"([aA]bout(\(\))?(\.|->)origin\b|engine/trace/origins\.h)"),
+         "views and pictures know no source: ask trace::capabilitiesOf()"},
+        {std::regex(R"(\b(actOf|writtenActOf|parseAct|istringstream|getline|sscanf)\b)"),
+         "views and pictures parse no act and no parameter: ask engine/analysis"},
+        {std::regex(R"(\banalysis::(Requests|StaleReads|Availability)\b(?!::)|\bAnswer::Done\b)"
+                    R"(|(\+=|\+\+|count_if).*\bKind::(Request|Reply)\b)"),
+         "views and pictures neither pair nor count requests: ask analysis::Model"},
+    }};
     for (std::size_t i = 0; i < source.directives.size(); ++i) {
-        if (std::regex_search(source.directives[i], origin)) {
-            findings.push_back({source.path, static_cast<int>(i) + 1,
-                                "views and pictures know no source: ask trace::capabilitiesOf()"});
+        for (const auto& [pattern, sentence] : banned) {
+            if (std::regex_search(source.directives[i], pattern)) {
+                findings.push_back({source.path, static_cast<int>(i) + 1, sentence});
+            }
         }
     }
     return findings;

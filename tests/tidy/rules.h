@@ -21,7 +21,8 @@ std::vector<Finding> checkArrows(const Source& source);
 /// Protocols and the simulation must not use anything that differs between machines.
 std::vector<Finding> checkDeterminism(const Source& source);
 
-/// Views and pictures ask capabilities and values, never the origin of a run.
+/// Views and pictures ask capabilities and the model. They test no origin of a run, parse no acts
+/// or parameters, and count no requests.
 std::vector<Finding> checkSourceNeutrality(const Source& source);
 
 /// Only the listed readers search a text for words, compare it with words, or match it with them.

@@ -90,6 +90,14 @@ INSTANTIATE_TEST_SUITE_P(
                     Sample{"engine/programs/a.cpp", "#include \"engine/systems/system.h\"\n"}));
 
 INSTANTIATE_TEST_SUITE_P(
+    OneModel, Broken,
+    testing::Values(Sample{"engine/picture/a.cpp", "analysis::Requests requests(trace);\n"},
+                    Sample{"engine/picture/a.cpp", "n += event.kind == Kind::Request ? 1 : 0;\n"},
+                    Sample{"engine/picture/a.cpp", "std::istringstream words(script);\n"},
+                    Sample{"views/window/a.cpp", "bool ok = answer == node::Answer::Done;\n"},
+                    Sample{"views/window/a.cpp", "auto act = acts::actOf(about, event);\n"}));
+
+INSTANTIATE_TEST_SUITE_P(
     Determinism, Broken,
     testing::Values(Sample{"engine/protocols/raft/a.cpp", "#include <random>\n"},
                     Sample{"engine/sim/a.cpp", "#include <thread>\n"},

@@ -12,67 +12,12 @@ using measure::Unit;
 
 QString MeasureWords::name(const measure::Reading& reading, const std::string& protocol)
 {
-    switch (reading.measure) {
-    case Measure::Operations:
-        return tr("requests");
-    case Measure::Done:
-        return tr("done");
-    case Measure::Succeeded:
-        return tr("of these, succeeded");
-    case Measure::Failed:
-        return tr("of these, %1").arg(run::Glossary::text(protocol, reading.of));
-    case Measure::StaleReads:
-        return tr("stale reads");
-    case Measure::Refused:
-        return tr("refused");
-    case Measure::Unknown:
-        return tr("never answered");
-    case Measure::Open:
-        return tr("under way at the end");
-    case Measure::Retries:
-        return tr("retries");
-    case Measure::Throughput:
-        return tr("done per second");
-    case Measure::Errors:
-        return tr("errors");
-    case Measure::P50:
-        return tr("p50 latency");
-    case Measure::P90:
-        return tr("p90 latency");
-    case Measure::P99:
-        return tr("p99 latency");
-    case Measure::P999:
-        return tr("p99.9 latency");
-    case Measure::Most:
-        return tr("longest latency");
-    case Measure::RoundTrips:
-        return tr("round trips per request");
-    case Measure::Unavailable:
-        return tr("time without service");
-    case Measure::Messages:
-        return tr("messages");
-    case Measure::MessagesOfKind:
-        return QString::fromStdString(reading.of);
-    case Measure::MessagesPerOperation:
-        return tr("messages per request");
-    case Measure::Bytes:
-        return tr("bytes");
-    case Measure::BytesPerOperation:
-        return tr("bytes per request");
-    case Measure::Dropped:
-        return tr("lost messages");
-    case Measure::Forced:
-        return tr("forced writes");
-    case Measure::ForcedPerOperation:
-        return tr("forced writes per request");
-    case Measure::Lazy:
-        return tr("lazy writes");
-    case Measure::Highest:
-        return tr("%1, the most").arg(run::Glossary::field(protocol, reading.of));
-    case Measure::Standing:
-        return tr("time in %1").arg(run::Glossary::field(protocol, reading.of));
-    }
-    return {};
+    const auto label = measure::definitionOf(reading.measure).label;
+    const auto of = reading.measure == Measure::MessagesOfKind ? QString::fromStdString(reading.of)
+        : reading.measure == Measure::Failed ? run::Glossary::text(protocol, reading.of)
+                                             : run::Glossary::field(protocol, reading.of);
+    return QString::fromStdString(measure::labelOf(
+        run::Glossary::text(protocol, std::string(label)).toStdString(), of.toStdString()));
 }
 
 QString MeasureWords::value(Unit unit, const std::optional<double>& value)

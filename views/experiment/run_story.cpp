@@ -1,6 +1,6 @@
 #include "views/experiment/run_story.h"
 
-#include "engine/acts/stored_act.h"
+#include "engine/analysis/model.h"
 #include "engine/episodes/finder.h"
 #include "engine/episodes/overview.h"
 #include "views/theme/painter.h"
@@ -15,13 +15,10 @@ namespace {
 Instant timeOfReseed(const trace::Trace& trace)
 {
     Instant time{};
-    trace::forEach(trace, EventId(1), EventId(trace.size()),
-                   [&](EventId, const trace::Event& event) {
-                       if (event.kind == trace::Kind::Act
-                           && acts::actOf(trace.about(), event).verb == acts::Verb::Reseed) {
-                           time = event.at;
-                       }
-                   });
+    const analysis::Model model(trace);
+    for (const auto& act : model.acts()) {
+        time = act.verb == acts::Verb::Reseed ? trace[act.event].at : time;
+    }
     return time;
 }
 

@@ -77,7 +77,7 @@ void LoadChart::refresh()
     }
     const auto seen = window();
     const auto end = seen.to + Duration(1);
-    if (std::ssize(m_meter->endedIn({seen.from, end})) < manyRequests) {
+    if (std::ssize(m_meter->model().endedIn(seen.from, end)) < manyRequests) {
         hide();
         return;
     }

@@ -21,77 +21,11 @@ namespace lightcone::cli {
 namespace {
 
 using measure::ComparedRow;
-using measure::Measure;
 using measure::Unit;
 using session::AlignedRuns;
 using session::RunComparison;
 
 constexpr std::array sideNames{"left", "right"};
-
-std::string labelOf(const measure::Reading& row)
-{
-    switch (row.measure) {
-    case Measure::Operations:
-        return "operations wanted";
-    case Measure::Done:
-        return "done";
-    case Measure::Succeeded:
-        return "  succeeded";
-    case Measure::Failed:
-        return "  " + row.of;
-    case Measure::StaleReads:
-        return "stale reads";
-    case Measure::Refused:
-        return "refused";
-    case Measure::Unknown:
-        return "unknown";
-    case Measure::Open:
-        return "under way at the end";
-    case Measure::Retries:
-        return "retries";
-    case Measure::Throughput:
-        return "done a second";
-    case Measure::Errors:
-        return "errors";
-    case Measure::P50:
-        return "latency, 50 %";
-    case Measure::P90:
-        return "latency, 90 %";
-    case Measure::P99:
-        return "latency, 99 %";
-    case Measure::P999:
-        return "latency, 99.9 %";
-    case Measure::Most:
-        return "latency, maximum";
-    case Measure::RoundTrips:
-        return "round trips per operation";
-    case Measure::Unavailable:
-        return "unavailable";
-    case Measure::Messages:
-        return "messages";
-    case Measure::MessagesOfKind:
-        return "  " + row.of;
-    case Measure::MessagesPerOperation:
-        return "messages per operation";
-    case Measure::Bytes:
-        return "bytes";
-    case Measure::BytesPerOperation:
-        return "bytes per operation";
-    case Measure::Dropped:
-        return "lost on the way";
-    case Measure::Forced:
-        return "forced writes";
-    case Measure::ForcedPerOperation:
-        return "forced writes per operation";
-    case Measure::Lazy:
-        return "lazy writes";
-    case Measure::Highest:
-        return row.of + ", the most";
-    case Measure::Standing:
-        return "time in " + row.of;
-    }
-    return {};
-}
 
 std::string valueText(Unit unit, double value)
 {
@@ -283,11 +217,12 @@ void print(const Side& left, const Side& right, const RunComparison& comparison)
     }
     printOwnEpisodes(comparison);
     printDivergences(comparison.divergences, aligned);
-    std::cout << fmt::format("\n  {:<28}", "") << padded("left", wide) << padded("right", wide)
+    std::cout << fmt::format("\n  {:<32}", "") << padded("left", wide) << padded("right", wide)
               << padded("difference", wide) << '\n';
     for (const auto& row : comparedRows(comparison)) {
         const auto difference = differenceText(row);
-        std::cout << fmt::format("  {:<28}", labelOf(row.left))
+        const std::string label(measure::definitionOf(row.left.measure).label);
+        std::cout << fmt::format("  {:<32}", measure::labelOf(label, row.left.of))
                   << padded(valueText(row.left.unit, row.left.value), wide)
                   << padded(valueText(row.left.unit, row.right), wide)
                   << (difference.empty() ? "" : padded(difference, wide)) << '\n';

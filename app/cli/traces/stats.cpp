@@ -120,12 +120,17 @@ void printLevels(const Totals& totals, const trace::About& about)
     }
 }
 
-void print(const std::string& file, const session::Recording& recording, const Totals& totals)
+void print(const std::string& file, const session::Recording& recording, const Totals& totals,
+           const std::optional<measure::Window>& range)
 {
     const auto& about = recording.trace->about();
     std::cout << fmt::format("{}: {}, {} nodes, {} clients, {} events in {}\n", file, about.card.id,
                              about.members.size(), about.clients.size(), totals.events,
                              toText(totals.time));
+    if (range) {
+        std::cout << fmt::format("  measured from {} to {}\n", toText(range->from),
+                                 toText(range->to));
+    }
     printOperations(totals);
     printMessages(totals);
     printNodes(totals, about);
@@ -232,6 +237,25 @@ boost::json::object toJson(const std::string& file, const session::Recording& re
             {"levels", std::move(levels)}};
 }
 
+/// The range that --from and --to ask for, within the run. Nothing without them.
+std::optional<measure::Window> rangeOf(const Options& given, const session::Recording& recording,
+                                       Instant end)
+{
+    if (!given.has("from") && !given.has("to")) {
+        return std::nullopt;
+    }
+    const auto begin = recording.trace->size() > 0 ? (*recording.trace)[EventId(1)].at : Instant{};
+    const auto from = given.has("from") ? Instant(durationOf(given, "from")) : begin;
+    const auto to = given.has("to") ? Instant(durationOf(given, "to")) : end;
+    if (from > to || from > end || to < begin) {
+        refuse(
+            fmt::format("the range from {} to {} has nothing of the run: expected times in order "
+                        "between {} and {}",
+                        toText(from), toText(to), toText(begin), toText(end)));
+    }
+    return measure::Window{std::max(from, begin), std::min(to, end)};
+}
+
 } // namespace
 
 int stats(const Words& arguments)
@@ -240,7 +264,9 @@ int stats(const Words& arguments)
     given.add()(
         "patience", options::value<std::string>(),
         "the time without a success after which the cluster counts as unavailable (100ms, or "
-        "four times the usual latency)")(
+        "four times the usual latency)")("from", options::value<std::string>(),
+                                         "count only what ended at this time or later: 2.5s")(
+        "to", options::value<std::string>(), "count only what ended at this time or earlier")(
         "percentiles", "the latencies' whole distribution, as HdrHistogram writes it")(
         "json", "as JSON: an object");
     addLogOptions(given);
@@ -249,20 +275,38 @@ int stats(const Words& arguments)
     const auto patience =
         given.has("patience") ? std::optional(durationOf(given, "patience")) : std::nullopt;
     const auto recording = withRightClocks(loadOne(given), given);
-    measure::Meter meter(recording.trace, patience);
-    meter.grow(EventId(recording.trace->size()));
-    auto totals = measure::totalsOf(meter, recording.run ? recording.run->now() : Instant{});
-    totals.staleReads = measure::countStaleReads(*recording.trace, {}, meter.size());
+    const auto& trace = recording.trace;
+    auto last = EventId(trace->size());
+    const auto end = std::max(last ? (*trace)[last].at : Instant{},
+                              recording.run ? recording.run->now() : Instant{});
+    const auto range = rangeOf(given, recording, end);
+    EventId after;
+    Totals totals;
+    if (range) {
+        after = trace::eventAt(*trace, range->from - Duration(1));
+        last = trace::eventAt(*trace, range->to);
+        totals = measure::totalsBetween(trace, after, range->from, range->to, patience, end);
+    } else {
+        measure::Meter meter(trace, patience);
+        meter.grow(last);
+        totals = measure::totalsOf(meter, end);
+    }
+    totals.staleReads = measure::countStaleReads(*trace, after, last);
     if (recording.states) {
-        totals.ofStates = measure::ofStates(*recording.trace, *recording.states, meter.size());
+        totals.ofStates = measure::ofStates(*trace, *recording.states, last, after);
     }
     const auto file = given.list("file").front();
     if (given.has("json")) {
-        std::cout << readable(toJson(file, recording, totals));
+        auto json = toJson(file, recording, totals);
+        if (range) {
+            json["from"] = countOf(range->from);
+            json["to"] = countOf(range->to);
+        }
+        std::cout << readable(json);
     } else if (given.has("percentiles")) {
         printPercentiles(totals.latency);
     } else {
-        print(file, recording, totals);
+        print(file, recording, totals, range);
     }
     return statusOf(recording);
 }

@@ -1,3 +1,4 @@
+#include "engine/analysis/model.h"
 #include "engine/describe/text.h"
 #include "engine/picture/boards/per_node.h"
 #include "engine/picture/boards/queue_lane.h"
@@ -407,30 +408,36 @@ private:
     double m_height = 0;
 };
 
-/// How many of the clients' events of this kind happen in a second, judged by the newest ones.
-/// Nothing if there were only a few. A request that has failed has not left through a server.
+/// How many requests begin or are answered in a second, judged by the newest ones. Nothing if there
+/// were only a few. A request that was refused has not left through a server.
 std::optional<std::int64_t> recentRate(const Sheet& sheet, trace::Kind kind)
 {
-    constexpr int leastEvents = 8;
-    constexpr int mostEvents = 60;
-    const auto since = sheet.state.now - std::chrono::milliseconds(500);
-    int count = 0;
-    Instant newest{};
-    Instant oldest{};
-    sheet.lookBack(1500, [&](EventId, const trace::Event& event) {
-        const bool hasFailed = event.kind == trace::Kind::Reply
-            && event.detail != static_cast<std::uint8_t>(node::Answer::Done);
-        if (event.kind == kind && event.at >= since && !hasFailed) {
-            newest = count++ == 0 ? event.at : newest;
-            oldest = event.at;
-        }
-        return event.at >= since && count < mostEvents;
-    });
-    const std::chrono::duration<double> span = newest - oldest;
-    if (count < leastEvents || span < std::chrono::milliseconds(10)) {
+    constexpr std::size_t minCount = 8;
+    constexpr std::size_t maxCount = 60;
+    if (sheet.trace == nullptr) {
         return std::nullopt;
     }
-    return std::llround((count - 1) / span.count());
+    const analysis::Model model(*sheet.trace, sheet.state.event);
+    const auto since = sheet.state.now - std::chrono::milliseconds(500);
+    std::vector<Instant> times;
+    if (kind == trace::Kind::Request) {
+        for (const auto id : model.begunSince(since)) {
+            times.push_back((*sheet.trace)[id].at);
+        }
+    } else {
+        for (const auto& request : model.endedIn(since, Instant::max())) {
+            if (request.isDone()) {
+                times.push_back(request.ended);
+            }
+        }
+    }
+    const auto count = std::min(times.size(), maxCount);
+    const std::chrono::duration<double> span =
+        count < minCount ? Duration{} : times.back() - times[times.size() - count];
+    if (span < std::chrono::milliseconds(10)) {
+        return std::nullopt;
+    }
+    return std::llround(static_cast<double>(count - 1) / span.count());
 }
 
 /// The counters of the nodes that send the requests, as far as they are above zero. Then how

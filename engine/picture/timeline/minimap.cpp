@@ -1,6 +1,5 @@
 #include "engine/picture/timeline/minimap.h"
 
-#include "engine/acts/stored_act.h"
 #include "engine/picture/drawing/sentence.h"
 
 #include <algorithm>
@@ -15,7 +14,7 @@ constexpr double margin = 4;
 constexpr double minimapStep = 7;
 constexpr double rowHeight = 20;
 
-bool beginsTrouble(const trace::Trace& trace, const trace::Event& event)
+bool beginsTrouble(const analysis::Model& model, const trace::Event& event)
 {
     using trace::Kind;
     switch (event.kind) {
@@ -31,8 +30,7 @@ bool beginsTrouble(const trace::Trace& trace, const trace::Event& event)
     case Kind::Disk:
         return !restoresCondition(event);
     case Kind::Link: {
-        const auto verb =
-            event.cause ? acts::actOf(trace.about(), trace[event.cause]).verb : acts::Verb::Heal;
+        const auto verb = event.cause ? model.actAt(event.cause).verb : acts::Verb::Heal;
         return verb != acts::Verb::ResetLink && verb != acts::Verb::ResetNetwork
             && verb != acts::Verb::Heal;
     }
@@ -111,7 +109,7 @@ Drawing minimap(const TimelineIndex& index, const MinimapScale& scale, Instant v
     for (std::size_t i = 0; i < index.landmarks().size();) {
         const auto& event = index.trace()[EventId(index.landmarks()[i])];
         const double x = scale.x(event.at);
-        if (x >= free && beginsTrouble(index.trace(), event)) {
+        if (x >= free && beginsTrouble(index.model(), event)) {
             drawing.add(RectItem{{std::round(x) - 1, 2, 2, scale.height - 4}, 0, {Ink::Bad}},
                         subject);
             free = x + 3;

@@ -1,6 +1,5 @@
 #include "engine/picture/timeline/overview_index.h"
 
-#include "engine/acts/stored_act.h"
 #include "engine/picture/drawing/meaning.h"
 #include "engine/picture/drawing/names.h"
 #include "engine/picture/timeline/overview_meters.h"
@@ -69,6 +68,11 @@ OverviewIndex::OverviewIndex(trace::TracePtr trace)
 void OverviewIndex::grow(EventId last)
 {
     last = std::max(m_size, std::min(last, EventId(m_trace->size())));
+    m_model.grow(last);
+    for (const auto& request : m_model.endedAfter(m_size)) {
+        takeRequest(request);
+    }
+    m_meters->setRequestCount(m_model.begun().size());
     const auto takeLanes = [this](EventId upTo) {
         const auto& changes = m_trace->lanes();
         for (const auto end = changes.after(upTo); m_laneChanges < end; ++m_laneChanges) {
@@ -103,9 +107,6 @@ void OverviewIndex::take(EventId id, const trace::Event& event)
         }
     };
     switch (event.kind) {
-    case Kind::Request:
-    case Kind::Reply:
-        return takeRequest(id, event);
     case Kind::Start:
         m_started.insert(event.node);
         return;
@@ -158,19 +159,14 @@ void OverviewIndex::take(EventId id, const trace::Event& event)
     }
 }
 
-void OverviewIndex::takeRequest(EventId id, const trace::Event& event)
+void OverviewIndex::takeRequest(const analysis::Request& request)
 {
-    const auto* request = m_requests.see(id, event);
-    if (request == nullptr || request->isOpen()) {
-        return;
-    }
-    if (!request->isAnswered()) {
-        m_unanswered.push_back(event.at);
-    } else if (request->outcome == analysis::Outcome::Failed) {
-        m_failures[about().card.pictures.failures[request->failure].words].push_back(event.at);
-    } else {
-        (request->isDone() ? m_answers : m_refusals).push_back(event.at);
-    }
+    auto& ends = request.outcome == analysis::Outcome::Failed
+        ? m_failures[about().card.pictures.failures[request.failure].words]
+        : request.isDone()     ? m_answers
+        : request.isAnswered() ? m_refusals
+                               : m_unanswered;
+    ends.push_back(request.ended);
 }
 
 void OverviewIndex::takeCut(EventId id, const trace::Event& event)
@@ -243,8 +239,7 @@ std::vector<std::vector<NodeId>> OverviewIndex::sides() const
 /// scenario tells whether they are restored.
 void OverviewIndex::takeLink(EventId id, const trace::Event& event)
 {
-    const auto verb =
-        event.cause ? acts::actOf(trace().about(), trace()[event.cause]).verb : acts::Verb::Other;
+    const auto verb = m_model.actAt(event.cause).verb;
     const bool isReset = verb == acts::Verb::ResetLink || verb == acts::Verb::ResetNetwork;
     const bool bothWays = event.detail != static_cast<std::uint8_t>(trace::Direction::OneWay);
     for (auto& [target, spans] : m_faults) {

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "engine/analysis/requests.h"
-#include "engine/trace/index.h"
+#include "engine/analysis/model.h"
 
 #include <map>
 #include <optional>
@@ -88,7 +87,7 @@ public:
     /// For the span with this index in faultsOf(Kind::Cut).
     [[nodiscard]] const CutLinks& cutsOf(std::size_t span) const { return m_cuts[span]; }
 
-    [[nodiscard]] bool hasRequests() const { return !m_requests.all().empty(); }
+    [[nodiscard]] bool hasRequests() const { return !m_model.begun().empty(); }
 
     /// When requests succeeded, were refused, and failed. Failures are by the card's word.
     [[nodiscard]] const std::vector<Instant>& answers() const { return m_answers; }
@@ -105,7 +104,7 @@ public:
 
 private:
     void take(EventId, const trace::Event&);
-    void takeRequest(EventId, const trace::Event&);
+    void takeRequest(const analysis::Request&);
     void takeCut(EventId, const trace::Event&);
     void takeLink(EventId, const trace::Event&);
     void takeLane(const trace::LaneChange&);
@@ -123,7 +122,7 @@ private:
     std::vector<CutLinks> m_cuts;
     std::set<std::pair<NodeId, NodeId>> m_cutLinks;
     EventId m_unsettledCut{}; ///< the first of the cuts and heals of one instant
-    analysis::Requests m_requests{*m_trace}; ///< sees only Request and Reply events
+    analysis::Model m_model{*m_trace, EventId{}};
     std::vector<Instant> m_answers;
     std::vector<Instant> m_refusals;
     std::map<std::string, std::vector<Instant>> m_failures;

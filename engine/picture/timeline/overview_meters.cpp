@@ -78,7 +78,6 @@ void OverviewMeters::take(EventId id, const trace::Event& event)
     for (; m_countsWaits && m_marks < marks.size() && marks[m_marks].step < id.value; ++m_marks) {
         takeMark(marks[m_marks]);
     }
-    m_requests += event.kind == trace::Kind::Request ? 1 : 0;
     if (event.kind == trace::Kind::Deliver && !m_tracks.empty()) {
         takeMessage(event);
     } else if (event.kind == trace::Kind::Crash || event.kind == trace::Kind::Gap) {

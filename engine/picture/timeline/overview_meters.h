@@ -49,6 +49,7 @@ public:
     explicit OverviewMeters(const trace::Trace&);
 
     void take(EventId, const trace::Event&);
+    void setRequestCount(std::uint64_t count) { m_requests = count; }
 
     /// nullptr if the node has no meter, and before the twentieth request: until then, roles say
     /// more.

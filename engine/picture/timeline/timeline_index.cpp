@@ -67,6 +67,7 @@ void TimelineIndex::grow(EventId last)
 {
     m_index.grow(last);
     const auto end = m_index.size();
+    m_model.grow(EventId(end));
     m_blockEnd.resize(end / blockSize + 1);
     for (auto number = m_size + 1; number <= end; ++number) {
         const auto& event = trace()[EventId(number)];
@@ -95,9 +96,10 @@ void TimelineIndex::takeIn(EventId id, const trace::Event& event)
         m_open.push_back(number);
         break;
     case Kind::Request:
-        if (m_paired.see(id, event) != nullptr) {
+        if (isClient(event.node)) {
             m_requestsByClient[event.node].push_back(number);
             m_requests.push_back(number);
+            m_ends.push_back(0);
             m_open.push_back(number);
         }
         break;
@@ -106,8 +108,11 @@ void TimelineIndex::takeIn(EventId id, const trace::Event& event)
         end(event.cause, id);
         break;
     case Kind::Reply:
-        if (const auto* request = m_paired.see(id, event)) {
-            end(request->begin, id);
+        if (const auto next = m_model.ended().subspan(m_endCount);
+            !next.empty() && next.front().end == id) {
+            const auto begin = next.front().begin;
+            m_ends[between(m_requests, begin, begin).first] = ++m_endCount;
+            end(begin, id);
         }
         break;
     case Kind::Note:
@@ -322,7 +327,7 @@ std::vector<EventId> TimelineIndex::underWayAt(EventId first) const
 const analysis::Request* TimelineIndex::requestAt(EventId id) const
 {
     const auto [low, high] = between(m_requests, id, id);
-    return low < high ? &m_paired.all()[low] : nullptr;
+    return low < high && m_ends[low] != 0 ? &m_model.ended()[m_ends[low] - 1] : nullptr;
 }
 
 EventId TimelineIndex::replyOf(EventId request) const

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/requests.h"
+#include "engine/analysis/model.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/trace/index.h"
@@ -57,6 +57,7 @@ public:
 
     [[nodiscard]] const trace::Trace& trace() const { return *m_index.trace(); }
     [[nodiscard]] const trace::Index& index() const { return m_index; }
+    [[nodiscard]] const analysis::Model& model() const { return m_model; }
 
     /// The trace's, with short names for long ones.
     [[nodiscard]] const trace::About& about() const
@@ -98,7 +99,7 @@ public:
         return m_lanes;
     }
 
-    /// The request that this event began; nullptr if it began none.
+    /// The request that this event began; nullptr unless it has ended.
     [[nodiscard]] const analysis::Request* requestAt(EventId) const;
 
     /// The event that ended the operation; none while it is under way.
@@ -146,9 +147,11 @@ private:
     std::map<Route, std::vector<std::uint32_t>> m_routes;
     std::vector<std::uint32_t> m_landmarks;
     std::vector<std::uint32_t> m_notes;
-    analysis::Requests m_paired{trace()}; ///< sees only Request and Reply events
+    analysis::Model m_model{trace(), EventId{}};
     std::map<NodeId, std::vector<std::uint32_t>> m_requestsByClient;
-    std::vector<std::uint32_t> m_requests; ///< in the order of m_paired.all()
+    std::vector<std::uint32_t> m_requests;
+    std::vector<std::uint32_t> m_ends; ///< for each of them: its index in Model::ended(), from 1
+    std::uint32_t m_endCount = 0;
     std::map<NodeId, std::vector<trace::LaneChange>> m_lanes;
     std::uint64_t m_laneChanges = 0; ///< how many lane changes of the trace are indexed
     bool m_lanesFromEvents = false;

@@ -81,11 +81,12 @@ std::string ruleWords(const trace::About& about, const trace::Event& event, cons
                                                     : text;
 }
 
-std::string diskWords(const trace::Event& event, const Words& words)
+std::string diskWords(const trace::About& about, const trace::Event& event, const Words& words)
 {
-    const auto condition = conditionOf(event);
-    return condition.starts_with("forgets=") ? words.said("the disk will forget in a crash")
-                                             : words.said("disk") + ": " + condition;
+    const auto disk = event.payload ? event.payload->describe() : describe::Value{};
+    return Scope(about, &disk).holds("kind=forgetful")
+        ? words.said("the disk will forget in a crash")
+        : words.said("disk") + ": " + conditionOf(event);
 }
 
 } // namespace
@@ -118,7 +119,7 @@ std::string landmarkWords(const trace::About& about, const trace::Event& event, 
     case Kind::Clock:
         return words.said("clock") + ": " + conditionOf(event);
     case Kind::Disk:
-        return diskWords(event, words);
+        return diskWords(about, event, words);
     case Kind::Gap:
         return words.said("events are missing");
     case Kind::Violation:

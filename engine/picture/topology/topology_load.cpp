@@ -1,5 +1,6 @@
 #include "engine/picture/topology/topology_load.h"
 
+#include "engine/analysis/model.h"
 #include "engine/analysis/requests.h"
 #include "engine/describe/described.h"
 #include "engine/node/effects.h"
@@ -19,7 +20,7 @@ using namespace std::chrono_literals;
 /// How many events are searched for the beginnings of requests; a few seconds of a busy run.
 constexpr std::uint64_t mostSearched = 20'000;
 constexpr Duration lately = 100ms;
-constexpr int manyRequests = 10; ///< this many recent requests count as load
+constexpr std::size_t manyRequests = 10; ///< this many recent requests count as load
 constexpr int mostHops = 3; ///< between a message and the one that named its request
 
 } // namespace
@@ -105,16 +106,8 @@ std::optional<RequestStatus> RequestStatuses::of(const trace::Flight& flight)
 
 bool RequestStatuses::isUnderLoad() const
 {
-    auto id = m_trace != nullptr ? std::min(m_event.value, m_trace->size()) : 0;
-    int requests = 0;
-    for (int looked = 0; id > 0 && looked < 5000 && requests < manyRequests; --id, ++looked) {
-        const auto& event = (*m_trace)[EventId(id)];
-        if (event.at + lately < m_now) {
-            break;
-        }
-        requests += event.kind == Kind::Request ? 1 : 0;
-    }
-    return requests >= manyRequests;
+    return m_trace != nullptr
+        && analysis::Model(*m_trace, m_event).begunSince(m_now - lately).size() >= manyRequests;
 }
 
 RequestId RequestStatuses::requestIn(const node::PayloadPtr& payload)

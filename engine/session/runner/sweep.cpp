@@ -1,6 +1,6 @@
 #include "engine/session/runner/sweep.h"
 
-#include "engine/analysis/requests.h"
+#include "engine/analysis/model.h"
 #include "engine/describe/text.h"
 #include "engine/scenario/binding.h"
 #include "engine/session/runner/simulation.h"
@@ -69,12 +69,10 @@ private:
 void count(const trace::Trace& trace, SweepRow& row)
 {
     const describe::NodeNames names = trace.about().names();
-    analysis::Requests requests(trace);
-    requests.grow(EventId(trace.size()));
-    for (const auto& request : requests.all()) {
+    for (const auto& request : analysis::Model(trace).requests()) {
         if (request.isDone() && trace[request.end].payload) {
             row.answers.push_back(describe::brief(trace[request.end].payload->describe(), names));
-        } else if (request.begin) {
+        } else {
             row.answers.emplace_back(request.isOpen() ? "no answer"
                                                       : describe::nameOf(request.answer));
         }

@@ -1,6 +1,6 @@
 #include "engine/session/runner/unserved.h"
 
-#include "engine/analysis/requests.h"
+#include "engine/analysis/model.h"
 #include "engine/describe/text.h"
 
 #include <algorithm>
@@ -46,13 +46,12 @@ public:
 
     std::vector<Unserved> find()
     {
-        analysis::Requests requests(*m_trace);
-        requests.grow(EventId(m_trace->size()));
-        for (const auto number : requests.ended()) {
-            see(requests.all()[number]);
+        const analysis::Model model(*m_trace);
+        for (const auto& request : model.ended()) {
+            see(request);
         }
-        for (const auto number : requests.running()) {
-            see(requests.all()[number]);
+        for (const auto& request : model.open()) {
+            see(request);
         }
         for (const auto& [act, asking] : m_requestLines) {
             if (!asking.begun && !asking.isLoad) {
@@ -96,7 +95,7 @@ private:
     {
         const auto act = (*m_trace)[request.first].cause;
         const auto asking = m_requestLines.find(act);
-        if (asking == m_requestLines.end()) {
+        if (asking == m_requestLines.end() || !request.begin) {
             return;
         }
         asking->second.begun = true;

@@ -61,6 +61,32 @@ TEST_F(MeasureTest, RecordingHasTheSameNumbersAsItsScenario)
     EXPECT_EQ(recorded, simulated);
 }
 
+TEST_F(MeasureTest, StatsOfTwoRangesAddUpToTheWholeRun)
+{
+    const auto stats = [&](const std::string& range) {
+        return boost::json::parse(cli("stats --json " + range + " " + at("load.scenario")).out);
+    };
+    const auto whole = stats("");
+    const auto& outage = whole.at_pointer("/operations/unavailable/stretches/0");
+    const auto middle = (outage.at(0).as_int64() + outage.at(1).as_int64()) / 2;
+    const auto early = stats("--to " + std::to_string(middle) + "ns");
+    const auto late = stats("--from " + std::to_string(middle) + "ns --to 1h");
+    EXPECT_EQ(early.at("to"), middle);
+    EXPECT_EQ(late.at("from"), middle);
+    EXPECT_LT(late.at("to").as_int64(), 20'000'000'000) << "the end of the run";
+    for (const auto* path : {"/events", "/operations/done", "/operations/unavailable/nanoseconds",
+                             "/messages/sent", "/writes/forced", "/nodes/0/steps"}) {
+        EXPECT_GT(early.at_pointer(path).as_int64(), 0) << path;
+        EXPECT_EQ(early.at_pointer(path).as_int64() + late.at_pointer(path).as_int64(),
+                  whole.at_pointer(path).as_int64())
+            << path;
+    }
+    EXPECT_THAT(cli("stats --from 1s --to 1.5s " + at("load.scenario")).out,
+                HasSubstr("measured from 1 s to 1.5 s"));
+    expectComplaint("stats --from 2s --to 1s " + at("load.scenario"), "expected times in order");
+    expectComplaint("stats --from 1h " + at("load.scenario"), "has nothing of the run");
+}
+
 TEST_F(MeasureTest, PatienceDefinesUnavailability)
 {
     const auto strict = cli("stats --patience 1us " + at("load.scenario"));
@@ -88,8 +114,8 @@ TEST_F(MeasureTest, FindsTheFirstDifferenceOfTwoRuns)
     const auto outcome =
         cli("compare " + at("load.scenario") + " " + at("load.scenario") + " --right seed=8");
     EXPECT_EQ(outcome.status, 0) << outcome.err;
-    for (const auto* word : {"load.scenario with seed=8: ", "operations wanted", "latency, 99 %",
-                             "forced writes per operation", "AppendEntries",
+    for (const auto* word : {"load.scenario with seed=8: ", "requests wanted", "slowest 1 % (p99)",
+                             "forced writes for each request", "AppendEntries",
                              "the first event that differs: #", "    left   ", "    right  "}) {
         EXPECT_THAT(outcome.out, HasSubstr(word));
     }
@@ -211,7 +237,7 @@ TEST_F(MeasureTest, SaysWhatCannotBeCompared)
     const auto outcome = cli("compare " + at("b.lightcone") + " " + at("load.scenario"));
     EXPECT_EQ(outcome.status, 2);
     EXPECT_THAT(outcome.err, HasSubstr("b.lightcone"));
-    EXPECT_THAT(outcome.out, HasSubstr("operations wanted")) << "what is whole is compared";
+    EXPECT_THAT(outcome.out, HasSubstr("requests wanted")) << "what is whole is compared";
 }
 
 } // namespace

@@ -62,6 +62,7 @@ TEST(ShippedExperiments, CoverEachProtocolAndSpeakChinese)
     }
     EXPECT_EQ(protocols.size(), node::catalog().size());
     for (const auto& card : measureCards()) {
+        EXPECT_EQ(std::ranges::count(measureCards(), card.words, &MeasureCard::words), 1);
         texts.insert({std::string(card.words), std::string(card.incidence)});
     }
     const std::regex said(R"re(say\(\s*"([^"]+)")re");

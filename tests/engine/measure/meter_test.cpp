@@ -43,12 +43,12 @@ TEST(Operations, CountFromWhenTheyArrivedThoughTheyWaitedInLine)
     const RequestId id{c1, 1};
     const auto begun = run.request(40ms, id, note);
     auto meter = run.meter();
-    EXPECT_EQ(meter.requests().all().at(0).wanted, at(5ms));
-    EXPECT_EQ(meter.begun(), std::vector{at(40ms)});
+    EXPECT_EQ(meter.model().open().at(0).wanted, at(5ms));
+    EXPECT_THAT(meter.model().begun(), ElementsAre(begun));
     run.reply(45ms, id, begun);
     meter.grow(EventId(run.trace()->size()));
-    ASSERT_EQ(meter.requests().ended().size(), 1U);
-    EXPECT_EQ(meter.requests().all()[0].latency(), 40ms);
+    ASSERT_EQ(meter.model().ended().size(), 1U);
+    EXPECT_EQ(meter.model().ended()[0].latency(), 40ms);
     EXPECT_EQ(totalsOf(meter).open, 0U);
 }
 
@@ -83,8 +83,7 @@ TEST(Operations, RoundTripsAreTheMessagesOneAfterTheOther)
     run.trace()->record(EventId(run.trace()->size() + 1), answer);
     run.reply(4ms, id, begun);
     const auto meter = run.meter();
-    ASSERT_EQ(meter.requests().ended().size(), 1U);
-    EXPECT_EQ(meter.hops().at(0), 4U);
+    ASSERT_EQ(meter.model().ended().size(), 1U);
     EXPECT_DOUBLE_EQ(totalsOf(meter).roundTrips, 2);
 }
 

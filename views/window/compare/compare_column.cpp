@@ -175,17 +175,13 @@ void CompareColumn::addFigures()
               right.totals.succeeded(), Better::More);
     }
     for (const auto& [own, other] : measure::compareTotals(left.totals, right.totals)) {
-        if (own.measure == measure::Measure::Failed
-            || own.measure == measure::Measure::StaleReads) {
-            count(own.of.empty() ? tr("stale reads")
+        if (own.measure >= measure::Measure::Failed && own.measure <= measure::Measure::Unknown
+            && (own.value > 0 || other > 0)) {
+            count(own.of.empty() ? charts::MeasureWords::name(own)
                                  : q(m_words.at(own.value > 0 ? 0 : 1).said(own.of)),
                   static_cast<std::uint64_t>(own.value.value_or(0)),
                   static_cast<std::uint64_t>(other.value_or(0)), Better::Less);
         }
-    }
-    const auto failed = [](const auto& side) { return side.totals.refused + side.totals.unknown; };
-    if (failed(left) + failed(right) > 0) {
-        count(tr("failed"), failed(left), failed(right), Better::Less);
     }
     if (!left.totals.latency.empty() && !right.totals.latency.empty()) {
         constexpr double slowest = 0.99;

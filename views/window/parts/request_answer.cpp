@@ -1,7 +1,6 @@
 #include "views/window/parts/request_answer.h"
 
-#include "engine/acts/stored_act.h"
-#include "engine/analysis/requests.h"
+#include "engine/analysis/model.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
@@ -53,10 +52,11 @@ void RequestAnswer::read()
         startOver();
     }
     const auto& trace = *m_run.trace();
+    const analysis::Model model(trace, EventId(m_run.events()));
     while (!m_seen->reply && m_seen->read.value < m_run.events()) {
         m_seen->read = EventId(m_seen->read.value + 1);
         const auto& event = trace[m_seen->read];
-        if (!m_seen->act && acts::actOf(trace.about(), event).verb == acts::Verb::Request) {
+        if (!m_seen->act && model.actAt(m_seen->read).verb == acts::Verb::Request) {
             m_seen->act = m_seen->read;
         } else if (m_seen->act && event.kind == Kind::Request && event.cause == m_seen->act) {
             m_seen->request = m_seen->read;
@@ -65,9 +65,8 @@ void RequestAnswer::read()
         }
     }
     if (m_seen->reply) {
-        const auto& reply = trace[m_seen->reply];
-        const bool done = reply.detail == static_cast<std::uint8_t>(node::Answer::Done)
-            && !(reply.payload && analysis::failureOf(trace.about(), *reply.payload));
+        const auto ended = model.endedAfter(EventId(m_seen->reply.value - 1));
+        const bool done = !ended.empty() && ended.front().outcome == analysis::Outcome::Succeeded;
         say(tr("Answer: %1").arg(run::Wording::words(trace, m_seen->reply)),
             done ? Ink::Good : Ink::Bad);
     } else if (m_seen->act) {

@@ -43,6 +43,19 @@ bool mayMend(trace::Kind kind)
     return kind == Kind::Restart || kind == Kind::Resume || kind == Kind::Heal;
 }
 
+/// Where requests make and mend faults, a simulated operator does not ask for service.
+bool isOfOperator(const trace::Trace& trace, const trace::Event& request)
+{
+    const auto makesFault = [](const auto& row) {
+        return trace::meaningOf(row, "is") == "fault" && !trace::meaningOf(row, "reply").empty();
+    };
+    const auto& about = trace.about();
+    return request.cause && trace[request.cause].at == request.at
+        && trace[request.cause].kind == trace::Kind::Act && trace::capabilitiesOf(about).seesStart
+        && std::ranges::any_of(about.card.pictures.episodes, makesFault)
+        && acts::actOf(about, trace[request.cause]).isOfOperator;
+}
+
 /// The answer to a request that makes or mends a fault is no service, so it ends no outage.
 void tellEnd(Availability& availability, const Request& request, const trace::Trace& trace)
 {
@@ -184,7 +197,9 @@ Request& Requests::want(EventId id, const trace::Event& event)
                      .number = static_cast<std::uint32_t>(m_all.size()),
                      .kind = event.tag});
     m_newest.push_back(0);
-    m_availability.want(m_all.back());
+    if (!isOfOperator(*m_trace, event)) {
+        m_availability.want(m_all.back());
+    }
     return m_all.back();
 }
 
@@ -218,7 +233,9 @@ void Requests::end(Request& request, EventId id, const trace::Event& event)
     if (m_running.contains(request.number)) {
         m_availability.seeWaiting(event.at, oldest());
         m_running.erase(request.number);
-        tellEnd(m_availability, request, *m_trace);
+        if (!isOfOperator(*m_trace, (*m_trace)[request.first])) {
+            tellEnd(m_availability, request, *m_trace);
+        }
     }
 }
 
@@ -245,7 +262,10 @@ void Requests::abandonSilent(Instant now)
 
 Instant Requests::oldest() const
 {
-    const auto running = m_running.empty() ? Instant::max() : m_all[*m_running.begin()].wanted;
+    const auto first = std::ranges::find_if(m_running, [this](std::uint32_t number) {
+        return !isOfOperator(*m_trace, (*m_trace)[m_all[number].first]);
+    });
+    const auto running = first == m_running.end() ? Instant::max() : m_all[*first].wanted;
     return m_inLine.empty() ? running : std::min(running, m_all[m_inLine.begin()->second].wanted);
 }
 

@@ -182,7 +182,8 @@ inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked*
     Spans times;
     const auto last = next != nullptr ? next->end : Asked::never;
     for (const auto& asked : all) {
-        if (asked.first > last || (before != nullptr && asked.end <= before->end)) {
+        if (!asked.isOfLoad() || asked.first > last
+            || (before != nullptr && asked.end <= before->end)) {
             continue;
         }
         const auto from = before != nullptr ? std::max(asked.wanted, before->ended) : asked.wanted;

@@ -146,21 +146,21 @@ private:
         // An outage leads, unless more requests failed outside of it than it has hit.
         const bool outageLeads =
             tally.errors() <= 2 * m_incident.errorsInOutages + impact.slow + impact.waiting;
-        std::vector all{
-            m_incident.open ? aftermath() : "",
-            counted(impact.lostWrites, "An acknowledged write is lost",
-                    "{number} acknowledged writes are lost"),
-            outageLeads ? outage() : "",
-            errors[0].second,
-            errors[1].second,
-            errors[2].second,
-            outageLeads ? "" : outage(),
-            counted(impact.staleReads, "A read returned an old value",
-                    "{number} reads returned an old value"),
-            counted(impact.slow, "A request took over {time}",
-                    "{number} requests took over {time}"),
-            counted(impact.waiting, "A request still waits", "{number} requests still wait"),
-            m_incident.open ? "" : aftermath()};
+        std::vector all{m_incident.open ? aftermath() : "",
+                        counted(impact.lostWrites, "An acknowledged write is lost",
+                                "{number} acknowledged writes are lost"),
+                        outageLeads ? outage() : "",
+                        errors[0].second,
+                        errors[1].second,
+                        errors[2].second,
+                        outageLeads ? "" : outage(),
+                        counted(impact.staleReads, "A read returned an old value",
+                                "{number} reads returned an old value"),
+                        counted(impact.slow, "A request took over {time}",
+                                "{number} requests took over {time}"),
+                        counted(impact.waiting, "A request was still waiting",
+                                "{number} requests were still waiting"),
+                        m_incident.open ? "" : aftermath()};
         std::erase(all, "");
         return all;
     }

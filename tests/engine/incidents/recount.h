@@ -130,7 +130,7 @@ private:
              std::regex(
                  "(A|[0-9,]+) requests? (?:was|were) (?:aborted|undone|answered with a failure).")},
             {"slow", std::regex("(A|[0-9,]+) requests? took over (.*).")},
-            {"waiting", std::regex("(A|[0-9,]+) requests? still waits?.")},
+            {"waiting", std::regex("(A|[0-9,]+) requests? (?:was|were) still waiting.")},
             {"stale reads", std::regex("(A|[0-9,]+) reads? returned an old value.")},
             {"lost writes", std::regex("(An|[0-9,]+) acknowledged writes? (?:is|are) lost.")}};
         static const std::regex outage(

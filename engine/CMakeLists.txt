@@ -51,7 +51,7 @@ lightcone_unit(NAME lightcone_loops TYPE OBJECT PROFILE hot FOLDERS ${loops})
 lightcone_unit(NAME lightcone_trace TYPE OBJECT PROFILE warm FOLDERS engine/trace WITHOUT ${loops}
                LIBRARIES PkgConfig::zstd ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_simulation TYPE OBJECT PROFILE warm
-               FOLDERS engine/faults engine/sim engine/script engine/session/runner)
+               FOLDERS engine/ancestry engine/faults engine/sim engine/script engine/session/runner)
 lightcone_unit(NAME lightcone_questions TYPE OBJECT PROFILE warm
                FOLDERS engine/query engine/history engine/judge engine/measure
                WITHOUT ${loops} engine/judge/raft engine/judge/transactions engine/judge/workloads)

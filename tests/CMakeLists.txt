@@ -37,7 +37,7 @@ foreach(room core describe language kv)
     lightcone_test(NAME test_${room} FOLDER tests/engine/${room} LIBRARIES lightcone_engine)
 endforeach()
 lightcone_test(NAME test_process FOLDER tests/engine/process LIBRARIES lightcone_process)
-foreach(room trace faults)
+foreach(room ancestry trace faults)
     lightcone_test(NAME test_${room} FOLDER tests/engine/${room} LIBRARIES lightcone_test_support)
 endforeach()
 set(protocols lightcone_test_support lightcone_catalog)
@@ -66,6 +66,9 @@ lightcone_test(NAME test_cli FOLDER tests/app/cli PROGRAM lightcone-cli DEFINE L
 lightcone_test(NAME test_node_program FOLDER tests/app/node PROGRAM lightcone-node
                DEFINE LIGHTCONE_NODE_PATH LIBRARIES ${everything} lightcone_cluster)
 add_dependencies(test_node_program lightcone-cli)
+add_test(NAME "node_program: older disks" WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
+         COMMAND python3 -B app/node/older_disks_storm.py "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+set_tests_properties("node_program: older disks" PROPERTIES LABELS net COST 512)
 
 if(LIGHTCONE_WINDOW)
     set(window ${everything} lightcone_resources lightcone_views_window lightcone_cluster)

@@ -26,7 +26,7 @@ const std::map<std::string, int>& engineFloors()
         {"judge", 8},    {"sim", 8},      {"picture", 8},     {"measure", 8},    {"lesson", 9},
         {"scenario", 9}, {"episodes", 9}, {"script", 10},     {"session", 11},   {"hosting", 12},
         {"find", 13},    {"cluster", 13}, {"programs", 13},   {"systems", 13},   {"web", 13},
-        {"import", 13},  {"course", 12},  {"experiment", 13}, {"incidents", 12},
+        {"import", 13},  {"course", 12},  {"experiment", 13}, {"incidents", 12}, {"ancestry", 2},
     };
     return floors;
 }
@@ -201,11 +201,11 @@ struct Ban
 
 const std::vector<Ban>& bans()
 {
-    const std::set<std::string> pure{"core",     "describe", "kv",       "node",     "protocols",
-                                     "faults",   "history",  "query",    "judge",    "sim",
-                                     "script",   "picture",  "lesson",   "episodes", "acts",
-                                     "analysis", "measure",  "scenario", "course",   "incidents"};
-    const std::set<std::string> machines{"kv", "protocols", "faults", "sim"};
+    const std::set<std::string> pure{
+        "core",  "describe", "kv",      "node",     "protocols", "faults",    "history",
+        "query", "judge",    "sim",     "script",   "picture",   "lesson",    "episodes",
+        "acts",  "analysis", "measure", "scenario", "course",    "incidents", "ancestry"};
+    const std::set<std::string> machines{"kv", "protocols", "faults", "sim", "ancestry"};
     static const std::vector<Ban> list{
         {std::regex(R"(\b(random_device|mt19937|\w+_distribution|drand48)\b|\bs?rand\s*\()"), pure,
          "chance comes from the dice of engine/core, whose numbers are the same everywhere"},

@@ -29,7 +29,8 @@ Comeback::Comeback(Filesystem& files, const Storage& storage, PeerNews news, Log
 }
 
 Result<std::unique_ptr<Comeback>> Comeback::open(Filesystem& files, const Storage& storage,
-                                                 const node::Setup& setup, NodeId self, Log log)
+                                                 const node::Setup& setup, NodeId self,
+                                                 std::uint64_t boot, Log log)
 {
     const auto disks = storedNews(files, storage.directory());
     const auto stored = disks ? storedFooting(files, storage.directory()) : disks.error();
@@ -46,6 +47,11 @@ Result<std::unique_ptr<Comeback>> Comeback::open(Filesystem& files, const Storag
         && !comeback->keep(node::Footing::Blank)) {
         return fail(comeback->m_whyNotKept);
     }
+    auto guard = DiskGuard::open(files, storage, comeback->m_footing, self, boot, comeback->m_log);
+    if (!guard) {
+        return guard.error();
+    }
+    comeback->m_guard = std::move(*guard);
     return comeback;
 }
 
@@ -97,8 +103,11 @@ PeerStatus Comeback::presence() const
     return {hasData, hasData && m_host->roles().leads(m_host->node())};
 }
 
-std::optional<Rejected> Comeback::whyOtherLineage(const std::string& name, const Hello& hello) const
+std::optional<Rejected> Comeback::whyOtherData(const std::string& name, const Hello& hello)
 {
+    if (auto why = m_guard->judge(name, hello); !why.empty()) {
+        return Rejected{Rejection::Data, std::move(why)};
+    }
     const auto theirs = hello.origin.value_or(Origin{});
     if (theirs.blank || origin().blank || theirs.lineage == m_footing.lineage) {
         return std::nullopt;
@@ -117,10 +126,24 @@ std::optional<Rejected> Comeback::whyOtherLineage(const std::string& name, const
 void Comeback::meet(const Hello& hello)
 {
     m_peers.byNode.erase(hello.from); // What it told before may be of another disk.
+    m_guard->meet(nameOf(hello.from), hello);
     passOn(m_news.meet(hello));
     if (!hello.origin && m_footing.lineage == 0) {
         m_peers.byNode[hello.from].known = false;
         advance();
+    }
+}
+
+void Comeback::hearDurable(NodeId peer, std::uint64_t durable)
+{
+    if (m_guard->advance(peer, durable)) {
+        passOn({});
+    }
+    // Otherwise a peer that has heard less would accept an older copy, and be ignored for it.
+    if (durable != 0) {
+        m_heardPeers.insert(peer);
+    } else if (m_heardPeers.erase(peer) != 0) {
+        onNews();
     }
 }
 
@@ -171,10 +194,21 @@ Result<BytesView> Comeback::hear(NodeId peer, BytesView dataReport)
                         "nodes has data from that");
         }
         m_footing.lineage = lineage;
+        m_guard->joinLineage(lineage);
         std::erase_if(m_peers.byNode,
                       [](const auto& each) { return each.second.footing != node::Footing::Blank; });
     }
     const auto rest = dataReport.substr(reader.position());
+    // What a blank peer knows of another lineage is void as soon as it joins this one.
+    const auto disks = lineage == m_footing.lineage ? PeerNews::beyond(rest) : BytesView();
+    if (const auto heard = hearDisks(peer, disks, position); !heard) {
+        return heard.error();
+    }
+    if (m_guard->forkOf(peer)) {
+        m_peers.byNode.erase(peer);
+        passOn({});
+        return BytesView();
+    }
     const auto replaced = m_news.hear(peer, rest);
     if (!replaced) {
         return replaced.error();
@@ -189,9 +223,36 @@ Result<BytesView> Comeback::hear(NodeId peer, BytesView dataReport)
     return rest;
 }
 
+Result<void> Comeback::hearDisks(NodeId peer, BytesView disks, const node::Position& position)
+{
+    const auto hasNewBoots = m_guard->hear(nameOf(peer), peer, disks, position.last != 0);
+    if (!hasNewBoots) {
+        return hasNewBoots.error();
+    }
+    if (*hasNewBoots) {
+        storeBoots();
+        onNews();
+    }
+    return {};
+}
+
+/// A full disk has its own alarm, and retry() comes back to this.
+void Comeback::storeBoots()
+{
+    if (!m_guard->isStored() && m_host->checkFiles()) {
+        static_cast<void>(m_guard->store());
+    }
+}
+
 void Comeback::passOn(const std::vector<NodeId>& replaced)
 {
-    m_host->distrust(m_news.distrusted());
+    auto distrusted = m_news.distrusted();
+    for (const auto& member : m_membership->members) {
+        if (m_guard->forkOf(member.id)) {
+            distrusted[member.id] = Host::Distrust::Messages;
+        }
+    }
+    m_host->distrust(std::move(distrusted));
     for (const auto peer : replaced) {
         m_host->peerReplaced(peer);
     }
@@ -214,6 +275,7 @@ bool Comeback::storeNews()
 void Comeback::retry()
 {
     storeNews();
+    storeBoots();
     advance();
 }
 
@@ -321,6 +383,31 @@ std::string Comeback::whyWaiting() const
                        m_opening.why.empty() ? "the data of " : m_opening.why + ": ", peers);
 }
 
+void Comeback::addPeerAlarms(NodeStatus& status) const
+{
+    for (const auto& member : m_membership->members) {
+        if (std::ranges::count(m_membership->roster.removed, member.id) != 0) {
+            continue;
+        }
+        const auto add = [&](const char* verb, const std::string& rest) {
+            addCondition(status,
+                         {.name = verb,
+                          .peer = member.name,
+                          .text = fmt::format("it {} {}{}", verb, member.name, rest)});
+        };
+        if (const auto refusal = m_guard->refusalOf(member.id); !refusal.empty()) {
+            add("refuses", ": " + refusal);
+        } else if (const auto fork = m_guard->forkOf(member.id)) {
+            add("ignores",
+                fmt::format(", which has worked with another copy of the data of {}, so {}: stop "
+                            "all nodes, and choose one",
+                            nameOf(fork), twoHistories));
+        } else if (const auto why = m_news.whyIgnored(member.id); !why.empty()) {
+            add("ignores", ", which " + why);
+        }
+    }
+}
+
 void Comeback::addTo(NodeStatus& status) const
 {
     const auto footing = m_footing.footing;
@@ -364,15 +451,7 @@ void Comeback::addTo(NodeStatus& status) const
                                                              : "was replaced",
                           m_opening.waitsFor.empty() ? "" : ": it " + whyWaiting())});
     }
-    for (const auto& member : m_membership->members) {
-        const auto why = m_news.whyIgnored(member.id);
-        if (!why.empty() && std::ranges::count(m_membership->roster.removed, member.id) == 0) {
-            addCondition(status,
-                         {.name = "ignores",
-                          .peer = member.name,
-                          .text = fmt::format("it ignores {}, which {}", member.name, why)});
-        }
-    }
+    addPeerAlarms(status);
     if (!m_host->hasBooted()) {
         status.role = "waiting";
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/cluster/host/disk_guard.h"
 #include "engine/cluster/host/host.h"
 #include "engine/cluster/host/peer_news.h"
 #include "engine/cluster/host/roster.h"
@@ -14,6 +15,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace lightcone::cluster {
@@ -31,12 +33,12 @@ const node::Rescue* watchfulRescue(const node::Protocol&, const node::Setup&);
 
 /// Brings a node back whose data an operator has replaced, restored or declared the only one, by
 /// the rules of its protocol. It also tells the peers what they need for that, and keeps data of
-/// different lineages apart.
+/// different lineages and histories apart.
 class Comeback
 {
 public:
     static Result<std::unique_ptr<Comeback>> open(Filesystem&, const Storage&, const node::Setup&,
-                                                  NodeId self, Log);
+                                                  NodeId self, std::uint64_t boot, Log);
 
     /// Called when dataReport() has news that must reach each peer before the next message.
     std::function<void()> onNews;
@@ -52,9 +54,15 @@ public:
     /// The DataReport, these encoded Digests, and the News.
     [[nodiscard]] Bytes dataReport(Bytes digests) const;
 
-    [[nodiscard]] std::optional<Rejected> whyOtherLineage(const std::string& name,
-                                                          const Hello&) const;
+    [[nodiscard]] const DiskGuard& guard() const { return *m_guard; }
+    [[nodiscard]] Bytes knownDisks() { return m_guard->knownDisks(m_host->report().durable); }
+
+    /// Why a peer must not take part, because of its data.
+    std::optional<Rejected> whyOtherData(const std::string& name, const Hello&);
     void meet(const Hello&);
+
+    /// A peer has so many durable records; 0 also when its connection has ended.
+    void hearDurable(NodeId peer, std::uint64_t durable);
 
     /// A peer has accepted this node's data.
     void acceptedBy(NodeId peer);
@@ -64,7 +72,7 @@ public:
     [[nodiscard]] std::string whatItDidWithout(NodeId peer) const;
 
     /// Returns the bytes after the DataReport. The error: they begin with none, or with one of
-    /// another lineage.
+    /// another lineage. None are returned of a peer that knows another history of a disk.
     Result<BytesView> hear(NodeId peer, BytesView dataReport);
 
     /// The node's history is not that of the others. It keeps its data, and takes no more part.
@@ -84,6 +92,9 @@ private:
     void advance();
     void passOn(const std::vector<NodeId>& replaced);
     bool storeNews();
+    void storeBoots();
+    Result<void> hearDisks(NodeId peer, BytesView, const node::Position&);
+    void addPeerAlarms(NodeStatus&) const;
     void tryToBoot();
     bool keep(node::Footing);
     Result<void> store(const FolderFooting&);
@@ -96,6 +107,8 @@ private:
     std::int64_t m_declared; ///< FolderIdentity::replaced
     Log m_log;
     PeerNews m_news;
+    std::unique_ptr<DiskGuard> m_guard;
+    std::set<NodeId> m_heardPeers; ///< whose connection has reported records
     FolderFooting m_footing;
     Host* m_host = nullptr;
     const Membership* m_membership = nullptr;

@@ -13,7 +13,6 @@
 #include "engine/cluster/random_seed.h"
 #include "engine/cluster/released.h"
 #include "engine/cluster/round_trip.h"
-#include "engine/cluster/storage/peer_records.h"
 #include "engine/cluster/transport/gatekeepers.h"
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
@@ -70,11 +69,6 @@ public:
         if ((*storage)->notice()) {
             m_log(LogLevel::Warning, "storage repaired", {{"what", *(*storage)->notice()}});
         }
-        auto records = PeerRecords::open(files, m_plan.directory);
-        if (!records) {
-            return records.error();
-        }
-        m_records = std::move(*records);
         auto roster = loadRoster(files, m_plan.directory);
         if (!roster) {
             return roster.error();
@@ -87,13 +81,14 @@ public:
         m_belongs.boot = randomSeed();
         m_belongs.durable = (*storage)->durable();
         m_belongs.exchanged = messageShapes(m_plan.protocol->card());
-        auto comeback = Comeback::open(files, **storage, *m_plan.setup, m_plan.self, m_log);
+        auto comeback =
+            Comeback::open(files, **storage, *m_plan.setup, m_plan.self, m_belongs.boot, m_log);
         if (!comeback) {
             return comeback.error();
         }
         m_comeback = std::move(*comeback);
         auto fits = checkMembers(files, m_plan.directory, *m_plan.protocol, m_plan.setup,
-                                 m_plan.self, m_records->peers());
+                                 m_plan.self, m_comeback->guard().peers());
         fits = fits ? checkParameters(files, m_plan.directory, *m_plan.protocol, *m_plan.setup,
                                       (*storage)->disk())
                     : fits;
@@ -118,19 +113,13 @@ public:
             }
         });
         m_peerGatekeeper->whyOtherData = [this](const MemberAddress& peer, const Hello& hello) {
-            auto why = m_records->whyNot(peer.name, hello);
-            return why.empty() ? m_comeback->whyOtherLineage(peer.name, hello)
-                               : Rejected{Rejection::Data, std::move(why)};
+            return m_comeback->whyOtherData(peer.name, hello);
         };
         // Earlier releases do not say which boot answers.
         m_peerGatekeeper->isAtItsAddress = [this](const Hello& hello) {
             return !hello.origin || m_peers->bootOf(hello.from) == hello.belongs.boot;
         };
-        m_peerGatekeeper->onMet = [this](const MemberAddress& peer, const Hello& hello) {
-            if (const auto kept = m_records->meet(hello); !kept) {
-                m_log(LogLevel::Warning, "cannot keep what a peer says about its data",
-                      {{"peer", peer.name}, {"why", kept.error().text()}});
-            }
+        m_peerGatekeeper->onMet = [this](const MemberAddress&, const Hello& hello) {
             m_comeback->meet(hello);
             m_replicas.meet(hello.from, m_host->node());
         };
@@ -140,11 +129,7 @@ public:
             return rest ? m_replicas.hear(*m_plan.setup->member(peer), *rest) : rest.error();
         };
         m_peerGatekeeper->onReport = [this](NodeId peer, const PeerReport& report) {
-            m_records->advance(peer, report.durable);
-            if (report == PeerReport{}) {
-                // The peer may come back on an older copy, and this node may be killed before.
-                static_cast<void>(m_records->flush());
-            }
+            m_comeback->hearDurable(peer, report.durable);
             const bool isRemoved = std::ranges::count(m_stored.removed, peer) != 0;
             m_host->setPeerReport(peer, isRemoved ? PeerReport{} : report);
         };
@@ -170,6 +155,8 @@ public:
         plan.hello.from = m_plan.self;
         plan.hello.incarnation = m_incarnation;
         plan.hello.belongs = m_belongs;
+        plan.hello.ancestry = m_comeback->guard().newestBoots();
+        plan.knownDisks = [this] { return m_comeback->knownDisks(); };
         plan.report = [this] { return m_host->report(); };
         plan.origin = [this] { return m_comeback->origin(); };
         plan.dataReport = [this] { return m_comeback->dataReport(m_replicas.digests()); };
@@ -232,7 +219,6 @@ public:
         m_flushing.cancel();
         m_reporting.cancel();
         m_metrics.reset();
-        static_cast<void>(m_records->flush());
     }
 
     std::function<void(const Error&)> onDisowned;
@@ -279,6 +265,7 @@ private:
         {
             return peers != nullptr && peers->send(to, header, message);
         }
+        void confirmWrites(NodeId to) override { peers->confirmWrites(to); }
     };
 
     /// The ids by which a data directory can match this cluster.
@@ -372,7 +359,6 @@ private:
         checkData();
         m_comeback->retry();
         m_peers->reportToAll();
-        static_cast<void>(m_records->flush()); // the next round tries again
         if (m_recentCommits.size() > reportsInStall) {
             m_recentCommits.pop_front();
         }
@@ -455,7 +441,6 @@ private:
     Log m_log;
     std::uint64_t m_incarnation = 0;
     SenderIdentity m_belongs;
-    std::unique_ptr<PeerRecords> m_records;
     std::unique_ptr<Comeback> m_comeback;
     ReplicaCheck m_replicas;
     CardAlarms m_alarms;

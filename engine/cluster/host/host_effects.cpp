@@ -69,6 +69,9 @@ void Host::say(Outgoing outgoing, node::Leaves leaves)
 {
     const bool isFree = m_outbox.empty() && m_committer->synced() >= outgoing.barrier;
     if (isFree || leaves == node::Leaves::AtOnce) {
+        if (outgoing.to && m_committer->synced() < outgoing.barrier) {
+            m_sentAhead[outgoing.to] = outgoing.barrier;
+        }
         leave(outgoing);
     } else {
         m_outbox.push_back(std::move(outgoing));
@@ -78,6 +81,13 @@ void Host::say(Outgoing outgoing, node::Leaves leaves)
 void Host::flushOutbox()
 {
     const auto durable = m_committer->synced();
+    // Without this, a copy of the disk from before these writes would look like a crash to a peer.
+    for (auto& [peer, write] : m_sentAhead) {
+        if (write != 0) {
+            m_outlet->confirmWrites(peer);
+            write = write > durable ? write : 0;
+        }
+    }
     while (!m_outbox.empty() && m_outbox.front().barrier <= durable) {
         auto outgoing = std::move(m_outbox.front());
         m_outbox.pop_front();

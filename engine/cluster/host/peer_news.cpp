@@ -85,6 +85,14 @@ Result<std::vector<NodeId>> PeerNews::hear(NodeId peer, BytesView bytes)
     return news ? learn(news->disks.replaced) : std::vector<NodeId>();
 }
 
+BytesView PeerNews::beyond(BytesView bytes)
+{
+    ByteReader reader(bytes);
+    static_cast<void>(describe::decode<Digests>(reader));
+    static_cast<void>(describe::decode<News>(reader));
+    return reader.ok() ? bytes.substr(reader.position()) : BytesView();
+}
+
 std::vector<NodeId> PeerNews::learn(const std::map<NodeId, std::int64_t>& replaced)
 {
     std::vector<NodeId> members;

@@ -42,6 +42,9 @@ public:
     std::vector<NodeId> meet(const Hello&);
     Result<std::vector<NodeId>> hear(NodeId peer, BytesView);
 
+    /// The bytes that follow what a peer's after() gave; none if that is invalid.
+    [[nodiscard]] static BytesView beyond(BytesView);
+
     /// What must be written to the data directory; nullptr if nothing.
     [[nodiscard]] const FolderNews* unstored() const
     {

@@ -15,6 +15,7 @@ constexpr const char* footingName = "footing";
 constexpr const char* membersName = "fixed-members";
 constexpr const char* parametersName = "fixed-parameters";
 constexpr const char* newsName = "replaced-disks";
+constexpr const char* ancestryName = "ancestry";
 
 /// Nothing if the directory has no such file.
 template <class T>
@@ -118,6 +119,21 @@ Result<FolderNews> storedNews(Filesystem& files, const std::string& directory)
 Result<void> keepNews(Filesystem& files, const std::string& directory, const FolderNews& news)
 {
     return replaceFile(files, directory, newsName, encodeFolderNews(news));
+}
+
+Result<FolderAncestry> storedAncestry(Filesystem& files, const std::string& directory)
+{
+    const auto stored = readIfThere(files, directory, ancestryName, decodeFolderAncestry);
+    if (!stored) {
+        return stored.error();
+    }
+    return stored->value_or(FolderAncestry{});
+}
+
+Result<void> keepAncestry(Filesystem& files, const std::string& directory,
+                          const FolderAncestry& ancestry)
+{
+    return replaceFile(files, directory, ancestryName, encodeFolderAncestry(ancestry));
 }
 
 bool isUnused(Filesystem& files, const std::string& directory)

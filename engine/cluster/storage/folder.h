@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/ancestry/guard.h"
 #include "engine/cluster/storage/filesystem.h"
 #include "engine/cluster/wire/messages.h"
 #include "engine/core/error.h"
@@ -102,6 +103,18 @@ BOOST_DESCRIBE_STRUCT(FolderNews, (), (replaced, listeners))
 Result<FolderNews> storedNews(Filesystem&, const std::string& directory);
 Result<void> keepNews(Filesystem&, const std::string& directory, const FolderNews&);
 
+/// What a node knows of the boots of all disks, its own included. Earlier builds ignore its file.
+struct FolderAncestry
+{
+    std::int64_t lineage = 0; ///< FolderFooting::lineage, when it learned that
+    ancestry::Knowledge known{};
+};
+BOOST_DESCRIBE_STRUCT(FolderAncestry, (), (lineage, known))
+
+/// Empty if the directory has none.
+Result<FolderAncestry> storedAncestry(Filesystem&, const std::string& directory);
+Result<void> keepAncestry(Filesystem&, const std::string& directory, const FolderAncestry&);
+
 /// Whether the directory is missing, or neither a node nor an operator has prepared it.
 bool isUnused(Filesystem&, const std::string& directory);
 
@@ -119,8 +132,8 @@ Result<FolderIdentity> identityOf(Filesystem&, const std::string& directory,
 /// Makes the identity durable, unless it is there already.
 Result<void> keepIdentity(Filesystem&, const std::string& directory, const FolderIdentity&);
 
-/// Prevents further boots on this directory. Each boot adds records, so an old copy would otherwise
-/// look new enough after some attempts.
+/// Prevents further boots on this directory. The peer that knows better may be down at the next
+/// one.
 Result<void> markOutdated(Filesystem&, const std::string& directory, const std::string& why);
 
 /// Prepares an empty directory whose node replaces a member that has lost its data. `now` is

@@ -24,6 +24,7 @@ constexpr BytesView footingMagic{"LCFTG\r\n\x1A", 8};
 constexpr BytesView membersMagic{"LCFIX\r\n\x1A", 8};
 constexpr BytesView parametersMagic{"LCPAR\r\n\x1A", 8};
 constexpr BytesView newsMagic{"LCREP\r\n\x1A", 8};
+constexpr BytesView ancestryMagic{"LCANC\r\n\x1A", 8};
 constexpr BytesView peerMagic{"LCPER\r\n\x1A", 8};
 constexpr BytesView rosterMagic{"LCMEM\r\n\x1A", 8};
 constexpr BytesView snapshotMagic{"LCSNP\r\n\x1A", 8};
@@ -309,6 +310,20 @@ Bytes encodeFolderNews(const FolderNews& news)
 Result<FolderNews> decodeFolderNews(BytesView file)
 {
     return decodeFramed<FolderNews>(newsMagic, file);
+}
+
+Bytes encodeFolderAncestry(const FolderAncestry& ancestry)
+{
+    return framed(ancestryMagic, describe::toBytes(ancestry));
+}
+
+Result<FolderAncestry> decodeFolderAncestry(BytesView file)
+{
+    auto found = decodeFramed<FolderAncestry>(ancestryMagic, file);
+    if (found && !ancestry::isValid(found->known)) {
+        return fail("expected disks in order, each with a boot");
+    }
+    return found;
 }
 
 Bytes encodePeerRecord(const PeerRecord& record)

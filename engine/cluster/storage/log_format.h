@@ -139,6 +139,10 @@ struct FolderNews;
 Bytes encodeFolderNews(const FolderNews&);
 Result<FolderNews> decodeFolderNews(BytesView file);
 
+struct FolderAncestry;
+Bytes encodeFolderAncestry(const FolderAncestry&);
+Result<FolderAncestry> decodeFolderAncestry(BytesView file);
+
 struct PeerRecord;
 Bytes encodePeerRecord(const PeerRecord&);
 Result<PeerRecord> decodePeerRecord(BytesView file);

@@ -1,9 +1,9 @@
 #include "engine/cluster/storage/peer_records.h"
 
+#include "engine/ancestry/ancestry.h"
 #include "engine/cluster/storage/log_format.h"
 
 #include <algorithm>
-#include <fmt/format.h>
 
 namespace lightcone::cluster {
 
@@ -13,6 +13,11 @@ constexpr const char* recordsName = "peers";
 
 // A record fills a sector, which a disk writes completely or not at all.
 constexpr std::size_t recordBytes = 512;
+
+ancestry::Counts countsOf(std::uint64_t incarnation, const SenderIdentity& data)
+{
+    return {data.folder, data.replaced, incarnation, data.boot, data.durable};
+}
 
 } // namespace
 
@@ -55,28 +60,11 @@ std::string PeerRecords::whyNot(const std::string& name, const Hello& hello) con
     if (now.folder.size() > recordBytes / 2) {
         return "the id of its data directory is too long";
     }
-    if (now.folder.empty() || found == m_records.end()
-        || now.replaced > found->second.data.replaced) {
+    if (now.folder.empty() || found == m_records.end()) {
         return {};
     }
-    const auto& [peer, incarnation, before] = found->second;
-    if (now.folder != before.folder) {
-        return fmt::format("{} comes with another data directory than before, so it has forgotten "
-                           "what it promised: give it back its data, or replace the member",
-                           name);
-    }
-    if (hello.incarnation < incarnation
-        || (hello.incarnation == incarnation && now.boot != before.boot)) {
-        return fmt::format("{} has started on an older copy of its data, or runs twice: its data "
-                           "directory has been started {} times already",
-                           name, incarnation);
-    }
-    if (now.boot != before.boot && now.durable < before.durable) {
-        return fmt::format("{} has lost writes that it confirmed: it had {}, and it has {}. Give "
-                           "it back its data, or replace the member",
-                           name, before.durable, now.durable);
-    }
-    return {};
+    return ancestry::whyOutdated(name, countsOf(found->second.incarnation, found->second.data),
+                                 countsOf(hello.incarnation, now));
 }
 
 std::vector<NodeId> PeerRecords::peers() const
@@ -99,31 +87,25 @@ Result<void> PeerRecords::meet(const Hello& hello)
     }
     record = {hello.from, hello.incarnation, hello.belongs};
     record.data.clusterId.clear(); // it has no limit, and a record must fit its sector
-    m_changed.insert(hello.from);
-    const auto written = flush();
+    const auto written = write(record);
     return written ? m_file->sync() : written;
 }
 
-void PeerRecords::advance(NodeId peer, std::uint64_t durable)
+Result<void> PeerRecords::advance(NodeId peer, std::uint64_t durable)
 {
     const auto found = m_records.find(peer);
-    if (found != m_records.end() && durable > found->second.data.durable) {
-        found->second.data.durable = durable;
-        m_changed.insert(peer);
+    if (found == m_records.end() || durable <= found->second.data.durable) {
+        return {};
     }
+    found->second.data.durable = durable;
+    return write(found->second);
 }
 
-Result<void> PeerRecords::flush()
+Result<void> PeerRecords::write(const PeerRecord& record)
 {
-    for (const auto peer : m_changed) {
-        auto bytes = encodePeerRecord(m_records.at(peer));
-        bytes.resize(recordBytes, '\0');
-        if (const auto written = m_file->writeAt(peer.value * recordBytes, bytes); !written) {
-            return written.error();
-        }
-    }
-    m_changed.clear();
-    return {};
+    auto bytes = encodePeerRecord(record);
+    bytes.resize(recordBytes, '\0');
+    return m_file->writeAt(record.peer.value * recordBytes, bytes);
 }
 
 } // namespace lightcone::cluster

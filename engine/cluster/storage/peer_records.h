@@ -11,7 +11,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -27,30 +26,27 @@ struct PeerRecord
 };
 BOOST_DESCRIBE_STRUCT(PeerRecord, (), (peer, incarnation, data))
 
-/// What a node keeps on disk about the data of its peers. A peer that has lost its disk, or that
-/// starts on an older copy, has forgotten votes and writes that it confirmed. It must not take part
-/// as if nothing had happened, and only the others can notice that.
+/// The boot of each peer that a node has met last, and its number of durable records. That number
+/// changes with each commit, so each peer has a sector that is overwritten.
 class PeerRecords
 {
 public:
     /// The directory must be locked.
     static Result<std::unique_ptr<PeerRecords>> open(Filesystem&, const std::string& directory);
 
-    /// Why a peer's data conflicts with its record; empty if it does not. A build that reports
+    /// Why a peer's counts conflict with its record; empty if it does not. A build that reports
     /// nothing about its data is always accepted.
     [[nodiscard]] std::string whyNot(const std::string& name, const Hello&) const;
 
     [[nodiscard]] std::vector<NodeId> peers() const;
+    [[nodiscard]] const PeerRecord& recordOf(NodeId peer) const { return m_records.at(peer); }
 
     /// Updates the record of an accepted peer durably.
     Result<void> meet(const Hello&);
 
-    /// The peer has made its records durable up to this one. flush() stores that.
-    void advance(NodeId peer, std::uint64_t durable);
-
-    /// Writes the changes of advance() without a sync. After a power failure, an older number is
-    /// still a valid lower bound.
-    Result<void> flush();
+    /// Stores that the peer has made its records durable up to this one, without a sync. After a
+    /// power failure, an older number is still a valid lower bound.
+    Result<void> advance(NodeId peer, std::uint64_t durable);
 
 private:
     explicit PeerRecords(std::unique_ptr<File> file)
@@ -58,9 +54,10 @@ private:
     {
     }
 
+    Result<void> write(const PeerRecord&);
+
     std::unique_ptr<File> m_file;
     std::map<NodeId, PeerRecord> m_records;
-    std::set<NodeId> m_changed;
 };
 
 } // namespace lightcone::cluster

@@ -39,6 +39,13 @@ struct Peers::Outbound
         }
     }
 
+    void reportIfChanged(const PeerReport& now)
+    {
+        if (now != reported) {
+            report(now);
+        }
+    }
+
     void close(const std::string& why)
     {
         timer.cancel();
@@ -113,8 +120,13 @@ void Peers::reportToAll()
 {
     const auto now = m_plan.report();
     const auto dataReport = m_plan.dataReport();
+    Bytes withDisks;
     for (auto& [id, outbound] : m_outbound) {
-        outbound->report(now, dataReport);
+        const bool awaits = outbound->connection && outbound->awaitsDataReport;
+        if (awaits && withDisks.empty()) {
+            withDisks = dataReport + m_plan.knownDisks();
+        }
+        outbound->report(now, awaits ? withDisks : dataReport);
     }
 }
 
@@ -193,9 +205,7 @@ bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr&
         return false;
     }
     // The message may acknowledge a write, so report the number of durable records first.
-    if (const auto now = m_plan.report(); now != found->second->reported) {
-        found->second->report(now);
-    }
+    found->second->reportIfChanged(m_plan.report());
     if (m_encoded != message) {
         m_body.clear();
         message->encode(m_body);
@@ -209,6 +219,13 @@ bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr&
         return false;
     }
     return found->second->connection->send(FrameKind::Message, m_header, m_body);
+}
+
+void Peers::confirmWrites(NodeId to)
+{
+    if (const auto found = m_outbound.find(to); found != m_outbound.end()) {
+        found->second->reportIfChanged(m_plan.report());
+    }
 }
 
 /// A protocol would repeat such a message for ever, so each type is logged once a minute.
@@ -281,7 +298,7 @@ void Peers::opened(Outbound& outbound, const ConnectionPtr& connection, const We
     outbound.takesReports = welcome.version >= reportingWire;
     outbound.awaitsDataReport = outbound.takesReports;
     outbound.boot = welcome.belongs.boot;
-    outbound.report(m_plan.report(), m_plan.dataReport());
+    outbound.report(m_plan.report(), m_plan.dataReport() + m_plan.knownDisks());
     sendRoster(outbound);
     outbound.redial.succeeded();
     outbound.lastWhy.clear();

@@ -35,6 +35,9 @@ public:
         std::function<Origin()> origin{}; ///< for each Hello
         std::function<Bytes()> dataReport{}; ///< follows the reports that no message causes
 
+        /// Follows the first data report of a connection, and that of announce().
+        std::function<Bytes()> knownDisks{};
+
         /// A peer says that this node must not take part: Data, Duplicate or Removed.
         std::function<void(const MemberAddress& peer, Rejection, const std::string& why)>
             onExcluded{};
@@ -57,6 +60,7 @@ public:
     void hint(NodeId peer);
 
     bool send(NodeId to, const MessageHeader&, const node::PayloadPtr&) override;
+    void confirmWrites(NodeId to) override;
 
     /// Sends the current PeerReport to all peers.
     void reportToAll();

@@ -1,5 +1,6 @@
 #include "engine/cluster/wire/messages.h"
 
+#include "engine/cluster/wire/link.h"
 #include "engine/core/hash.h"
 #include "engine/describe/described.h"
 
@@ -70,6 +71,9 @@ Result<T> readGreeting(BytesView bytes, std::string_view what)
     if constexpr (std::is_same_v<T, Hello>) {
         if (const auto origin = describe::decode<Origin>(rest); rest.ok()) {
             value.origin = origin;
+        }
+        if (auto ancestry = describe::decode<Bytes>(rest); rest.ok()) {
+            value.ancestry = std::move(ancestry);
         }
     }
     return value;
@@ -154,6 +158,12 @@ Bytes toBody(const Hello& hello)
     auto body = withMagic(hello);
     if (hello.origin && hello.belongs != SenderIdentity{}) {
         appendTo(*hello.origin, body);
+        // Long names may leave no room. The first report has the ancestry too.
+        const auto ancestry = describe::toBytes(hello.ancestry);
+        if (!hello.ancestry.empty()
+            && frameHeadBytes + body.size() + ancestry.size() <= LinkSettings{}.mostGreeting) {
+            body += ancestry;
+        }
     }
     return body;
 }

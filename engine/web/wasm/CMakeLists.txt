@@ -56,7 +56,7 @@ endfunction()
 
 unit(basics core describe language kv node WITHOUT "held_signals|output_file|processors")
 unit(traces trace history measure WITHOUT "jepsen/|formats/[^w]")
-unit(simulation faults sim script session/runner WITHOUT "sweep")
+unit(simulation ancestry faults sim script session/runner WITHOUT "sweep")
 unit(questions analysis query judge WITHOUT "judge/(raft|transactions|workloads)/")
 unit(scenarios acts scenario lesson)
 unit(drawings picture/drawing picture/timeline)

@@ -264,12 +264,13 @@ TEST_F(Mistake, OlderCopiesThatOvertakeAFrozenMemberAreNoticed)
                                 nodes->addresses[1].text()));
         }
         nodes->node(1).send(SIGCONT);
-        // Two checks can notice it, and either may be the first.
-        untilStatus("alarm: n1: (its data differs from that of n2 and n3|it is ahead of its "
-                    "leader).*two histories");
+        EXPECT_EQ(exitStatusOf(2), 2);
+        EXPECT_EQ(exitStatusOf(3), 2);
+        untilStatus("alarm: n1: it refuses n2: n2 has started on an older copy");
         EXPECT_EQ(status().status, 1);
         nodes->kill(1);
-        follow("A member has another history");
+        follow("Choose one of two histories");
+        EXPECT_THAT(ask("get y"), HasSubstr("value 2"));
         EXPECT_THAT(cluster::decodeSnapshot(testing::contentsOf(at("n1.snapshot"))).value().entries,
                     ::testing::Contains(::testing::Pair("y", "2")));
     }

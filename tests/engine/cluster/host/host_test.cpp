@@ -41,6 +41,9 @@ public:
         return true;
     }
 
+    void confirmWrites(NodeId to) override { confirmed.push_back(to); }
+
+    std::vector<NodeId> confirmed;
     std::vector<std::string> said;
     std::vector<MessageHeader> headers;
     bool full = false;
@@ -190,6 +193,18 @@ TEST_F(HostTest, AtOnceMessagesDoNotWait)
     disk.open();
     ASSERT_TRUE(until([&] { return answers->heard.size() == 2; }));
     EXPECT_THAT(notes.said, ElementsAre("3: now", "2: later"));
+}
+
+TEST_F(HostTest, APeerThatHeardOfAWriteEarlyLearnsThatItIsDurableBeforeAClient)
+{
+    disk.shut();
+    ask("write x; say 2 later; urge 3 now; reply later");
+    EXPECT_THAT(notes.confirmed, IsEmpty());
+    answers->onHeard = [&] { EXPECT_THAT(notes.confirmed, ElementsAre(n3)); };
+    disk.open();
+    ASSERT_TRUE(until([&] { return answers->heard.size() == 1; }));
+    ask("write y; reply later");
+    ASSERT_TRUE(until([&] { return answers->heard.size() == 2; }));
 }
 
 TEST_F(HostTest, MessagesDoNotWaitForLazyWrites)

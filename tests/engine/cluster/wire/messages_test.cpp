@@ -129,6 +129,21 @@ TEST(Messages, HelloFitsIntoTheFirstFrame)
     EXPECT_LT(toBody(hello).size(), 1000u);
 }
 
+TEST(Messages, AHelloHasAnAncestryIfThatFits)
+{
+    auto hello = someHello();
+    hello.belongs.folder = "f";
+    hello.origin = Origin{7};
+    const auto without = toBody(hello);
+    EXPECT_EQ(readHello(without).value().ancestry, "");
+    hello.ancestry = std::string(300, 'a');
+    EXPECT_TRUE(toBody(hello).starts_with(without)) << "earlier releases skip the rest";
+    EXPECT_EQ(readHello(toBody(hello)).value().ancestry, hello.ancestry);
+    hello.cluster = std::string(800, 'x');
+    EXPECT_LT(toBody(hello).size(), 1000u);
+    EXPECT_EQ(readHello(toBody(hello)).value().origin, hello.origin);
+}
+
 TEST(Messages, HeadersAreFollowedByBodies)
 {
     Bytes bytes;

@@ -325,7 +325,7 @@ Act setClock(WordReader& words, Verb)
 Act setDisk(WordReader& words, Verb)
 {
     constexpr std::string_view expected =
-        "slow=FACTOR, slow=DURATION, full, forgets=COUNT, replace or ok";
+        "slow=FACTOR, slow=DURATION, full, forgets=COUNT, replace, save, restore or ok";
     SetDisk act{words.who()};
     if (words.takeIf("ok")) {
         act.state = DiskState::Ok;
@@ -333,6 +333,10 @@ Act setDisk(WordReader& words, Verb)
         act.state = DiskState::Full;
     } else if (words.takeIf("replace")) {
         act.state = DiskState::Replaced;
+    } else if (words.takeIf("save")) {
+        act.state = DiskState::Saved;
+    } else if (words.takeIf("restore")) {
+        act.state = DiskState::Restored;
     } else {
         const auto setting = words.setting(expected);
         if (setting.key == "forgets") {

@@ -121,7 +121,8 @@ void FaultTracker::seeAct(EventId id, const trace::Event& event)
     const auto act = acts::actOf(m_cluster->about(), event);
     const bool isOfMessage = act.verb == Verb::DropMessage || act.verb == Verb::DelayMessage
         || act.verb == Verb::DuplicateMessage;
-    if (!isOfMessage && act.verb != Verb::ReplaceDisk && act.verb != Verb::Close) {
+    if (!isOfMessage && act.verb != Verb::ReplaceDisk && act.verb != Verb::RestoreDisk
+        && act.verb != Verb::Close) {
         return;
     }
     finish();

@@ -157,7 +157,7 @@ std::optional<std::uint64_t> ReplicaTracker::missedBefore(const Episode& change,
 
 void ReplicaTracker::seeChange(const Episode& change)
 {
-    const bool isEmptied = change.type == Type::DiskReplaced;
+    const bool isEmptied = change.verb == acts::Verb::ReplaceDisk;
     for (auto& [node, replica] : m_replicas) {
         const bool isNamed = std::ranges::count(change.nodes, node) > 0;
         if (isNamed && isEmptied) {

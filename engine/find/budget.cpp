@@ -22,6 +22,7 @@ std::span<const BudgetCard> budgetCards()
         BudgetCard{"narrow", &Budget::narrow, "links that get a small bandwidth"},
         BudgetCard{"closed", &Budget::closed, "connections that close"},
         BudgetCard{"replaced", &Budget::replaced, "disks that are replaced by empty ones"},
+        BudgetCard{"restored", &Budget::restored, "disks that are put back from an older copy"},
     };
     return cards;
 }

@@ -315,12 +315,15 @@ private:
             }
             const bool holds = elects && i % runsPerElection == runsPerElection - 1;
             const bool loses = replaces && i % runsPerElection == runsPerElection - 2;
+            const bool rollsBack = m_context.budget.restored > 0 && i % 2 == 1 && !holds;
             const auto kind = round == 0 && i == 0 ? Walk::Kind::Undisturbed
                 : holds                            ? Walk::Kind::HoldsElection
                 : loses                            ? Walk::Kind::LosesVote
+                : rollsBack                        ? Walk::Kind::RollsBack
                                                    : Walk::Kind::Random;
             auto dice = Dice(m_seed).fork(round * runsInRound + i + 1);
-            const bool goesOn = !holds && !loses && !m_moments.empty() && dice.chance(0.5);
+            const bool goesOn =
+                !holds && !loses && !rollsBack && !m_moments.empty() && dice.chance(0.5);
             const auto& start = goesOn ? *m_moments[dice.below(m_moments.size())] : *m_fresh;
             results[i] = Walk(m_context, start, dice, m_known).run(kind);
             // Only the caller's thread may use `m_work`.

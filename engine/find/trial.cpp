@@ -16,7 +16,10 @@ bool needsHistory(const scenario::Plan& plan)
     return !plan.interventions.empty()
         || std::ranges::any_of(plan.lines, [](const scenario::PlannedLine& line) {
                const auto* expect = std::get_if<scenario::Expect>(&line.line.statement);
-               return (expect != nullptr && expect->when == scenario::Expect::When::Linearizable)
+               using When = scenario::Expect::When;
+               return (expect != nullptr
+                       && (expect->when == When::Linearizable
+                           || expect->when == When::NoWriteErased))
                    || !line.about.empty() || (line.query && line.query->asksEvents());
            });
 }

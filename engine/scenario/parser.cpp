@@ -223,6 +223,11 @@ Statement expect(WordReader& words)
         words.take("lost");
         words.end();
         return Expect{Expect::When::NoWriteLost};
+    } else if (words.peek(1) == "write" && words.peek(2) == "erased" && words.takeIf("no")) {
+        words.take("write");
+        words.take("erased");
+        words.end();
+        return Expect{Expect::When::NoWriteErased};
     } else if (words.takeIf("broken")) {
         expect.when = Expect::When::Broken;
         if (!words.atEnd()) {

@@ -176,7 +176,7 @@ Result<query::Query> readQuery(const SourceText& piece, const Plan& plan,
 
 Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine& line)
 {
-    if (expect.when == Expect::When::Linearizable) {
+    if (expect.when == Expect::When::Linearizable || expect.when == Expect::When::NoWriteErased) {
         return {};
     }
     if (expect.when == Expect::When::NoWriteLost) {

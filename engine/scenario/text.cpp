@@ -62,6 +62,9 @@ std::string write(const Expect& line)
     if (line.when == Expect::When::NoWriteLost) {
         return "expect no write lost";
     }
+    if (line.when == Expect::When::NoWriteErased) {
+        return "expect no write erased";
+    }
     if (line.when == Expect::When::Broken) {
         return line.query.text.empty() ? "expect broken"
                                        : "expect broken " + describe::quoted(line.query.text);

@@ -43,6 +43,8 @@ void Script::startExpectation(std::size_t line, const scenario::Expect& expect, 
     const auto last = port.last();
     if (expect.when == When::NoWriteLost) {
         conclude(line, port.judgeWrites(), port);
+    } else if (expect.when == When::NoWriteErased) {
+        conclude(line, port.judgeErasures(), port);
     } else if (expect.when == When::Broken) {
         if (!m_options.realTime) {
             conclude(line, port.isBroken(m_lines[line]), {"does not hold"}, port);

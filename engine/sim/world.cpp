@@ -202,7 +202,13 @@ bool World::step(trace::Sink* sink)
     const auto due = m_agenda.top();
     m_agenda.pop();
     m_instant = std::max(m_instant, due.at);
+    if (m_backups) {
+        m_backups.own().report(*this);
+    }
     perform(due, sink);
+    if (m_backups) {
+        m_backups.own().connect(*this, false, sink);
+    }
     if (!m_replaced.empty()) {
         advanceComebacks(sink);
     }

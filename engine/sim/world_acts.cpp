@@ -1,6 +1,7 @@
 #include "engine/sim/world_acts.h"
 
 #include "engine/core/check.h"
+#include "engine/sim/backups.h"
 
 #include <algorithm>
 #include <string>
@@ -28,7 +29,13 @@ Result<void> World::apply(const Action& action, std::string_view text, trace::Si
             return event;
         });
     }
+    if (act && m_backups) {
+        m_backups.own().report(*this);
+    }
     std::visit(ActionHandler{*this, act, sink}, action);
+    if (act && m_backups) {
+        m_backups.own().connect(*this, true, sink);
+    }
     if (act && !m_replaced.empty()) {
         advanceComebacks(sink);
     }
@@ -190,6 +197,28 @@ void World::ActionHandler::operator()(const ReplaceDisk& replace) const
         (*this)(SetDisk{replace.node, {}});
     }
     world.replaceDisk(world.placeOf(replace.node), act, sink);
+}
+
+void World::ActionHandler::operator()(const SaveDisk& save) const
+{
+    if (!world.m_backups) {
+        world.m_backups = Shared<Backups>(std::make_unique<Backups>(world));
+    }
+    world.m_backups.own().save(world, world.placeOf(save.node), act, sink);
+}
+
+void World::ActionHandler::operator()(const RestoreDisk& restore) const
+{
+    const auto place = world.placeOf(restore.node);
+    const auto& machine = world.m_machines[place];
+    const bool ran = machine.life != Life::Crashed || waitsToBoot(machine);
+    if (machine.life != Life::Crashed) {
+        world.crash(place, trace::CrashReason::Hand, act, sink);
+    }
+    world.m_backups.own().restore(world, place, act, sink);
+    if (ran && !world.whyNot(Restart{restore.node})) {
+        (*this)(Restart{restore.node});
+    }
 }
 
 void World::ActionHandler::come(When when, Instant due) const

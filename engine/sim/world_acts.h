@@ -42,8 +42,8 @@ struct World::Checking
     Reason operator()(const SetClock&) const;
     Reason operator()(const SetDisk&) const;
     Reason operator()(const ReplaceDisk&) const;
-    Reason operator()(const SaveDisk&) const { return "no disk can be saved"; }
-    Reason operator()(const RestoreDisk&) const { return "no disk was saved"; }
+    Reason operator()(const SaveDisk&) const;
+    Reason operator()(const RestoreDisk&) const;
     Reason operator()(const DeliverMessage&) const;
     Reason operator()(const DropMessage&) const;
     Reason operator()(const DuplicateMessage&) const;
@@ -89,8 +89,8 @@ struct World::ActionHandler
     void operator()(const SetClock&) const;
     void operator()(const SetDisk&) const;
     void operator()(const ReplaceDisk&) const;
-    void operator()(const SaveDisk&) const { }
-    void operator()(const RestoreDisk&) const { }
+    void operator()(const SaveDisk&) const;
+    void operator()(const RestoreDisk&) const;
     void operator()(const DeliverMessage&) const;
     void operator()(const DropMessage&) const;
     void operator()(const DuplicateMessage&) const;

@@ -1,5 +1,6 @@
 #include "engine/describe/described.h"
 #include "engine/node/rescue.h"
+#include "engine/sim/backups.h"
 #include "engine/sim/world_acts.h"
 
 #include <algorithm>
@@ -146,6 +147,11 @@ Reason World::Checking::operator()(const Crash& act) const
 
 Reason World::Checking::operator()(const Restart& act) const
 {
+    if (const auto* backups = world.backups(); backups != nullptr && !member(act.node)
+        && !backups->markOf(world.placeOf(act.node)).empty()) {
+        return fmt::format("{} does not start on a disk that it has marked: expected another disk",
+                           world.nameOf(act.node));
+    }
     return waits(act.node) ? world.nameOf(act.node) + " has been started, and waits for its peers"
                            : life(act.node, {Life::Crashed}, "has not crashed");
 }
@@ -316,6 +322,21 @@ Reason World::Checking::operator()(const ReplaceDisk& act) const
         ? std::nullopt
         : Reason("a simulation cannot copy this protocol's rules for a replaced disk: expected "
                  "node::Rejoin::clone()");
+}
+
+Reason World::Checking::operator()(const SaveDisk& act) const
+{
+    return life(act.node, {Life::Up, Life::Paused, Life::Crashed}, "has not started yet");
+}
+
+Reason World::Checking::operator()(const RestoreDisk& act) const
+{
+    if (auto reason = member(act.node)) {
+        return reason;
+    }
+    return world.backups() != nullptr && world.backups()->hasCopy(world.placeOf(act.node))
+        ? std::nullopt
+        : Reason(fmt::format("the disk of {} has not been saved", world.nameOf(act.node)));
 }
 
 Reason World::Checking::operator()(const DeliverMessage& act) const

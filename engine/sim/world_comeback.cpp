@@ -1,4 +1,5 @@
 #include "engine/node/rescue.h"
+#include "engine/sim/backups.h"
 #include "engine/sim/world.h"
 #include "engine/trace/rejoining.h"
 
@@ -55,15 +56,19 @@ void World::replaceDisk(Slot place, EventId cause, trace::Sink* sink)
     if (machine.life != Life::Crashed) {
         crash(place, trace::CrashReason::Hand, cause, sink);
     }
+    const auto before = m_last;
+    noteOf(place, cause, "loses its disk, and gets an empty one", sink);
+    if (m_backups) {
+        m_backups.own().replace(*this, place, cause, sink);
+    }
     machine.storage.install(protocol().makeDisk());
     m_sights[place].disk = &machine.storage.disk();
     machine.comeback = Shared<Comeback>(std::make_unique<Comeback>(declaredAfter(machine.boots)));
     if (std::ranges::count(m_replaced, machine.id) == 0) {
         m_replaced.push_back(machine.id);
     }
-    machine.news = {{machine.id, machine.boots, cause, m_last, true}};
+    machine.news = {{machine.id, machine.boots, cause, before, true}};
     m_hasDiskNews = true;
-    noteOf(place, cause, "loses its disk, and gets an empty one", sink);
     if (ran) {
         startReplaced(place, cause, sink);
     }
@@ -72,6 +77,9 @@ void World::replaceDisk(Slot place, EventId cause, trace::Sink* sink)
 /// The rules assume that the new process has new connections, on which no old message arrives.
 void World::startReplaced(Slot place, EventId cause, trace::Sink* sink)
 {
+    if (m_backups && !m_backups.own().start(*this, place, sink)) {
+        return;
+    }
     for (const auto& packet : packets()) {
         if (packet.channel == trace::Channel::Message
             && (packet.from == place || packet.to == place)) {
@@ -103,8 +111,8 @@ void World::hearPeers(Slot place)
     const EventId now(m_last.value + 1);
     for (auto& peer : m_machines) {
         const bool waits = waitsToBoot(peer);
-        if (&peer == &self || (peer.life != Life::Up && !waits)
-            || m_network.isCut(peer.id, self.id)) {
+        if (&peer == &self || (peer.life != Life::Up && !waits) || m_network.isCut(peer.id, self.id)
+            || (m_backups && m_backups->ignores(place, placeOf(peer.id)))) {
             continue;
         }
         auto position = rescue.positionOf(waits ? *peer.comeback->stored : *peer.node, true);

@@ -1,4 +1,5 @@
 #include "engine/core/check.h"
+#include "engine/sim/backups.h"
 #include "engine/sim/world.h"
 
 #include <algorithm>
@@ -31,6 +32,10 @@ void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, H
 void World::boot(Slot place, EventId cause, trace::Sink* sink)
 {
     auto& machine = m_machines[place];
+    // The process of a member that has a Comeback runs already.
+    if (m_backups && !machine.comeback && !m_backups.own().start(*this, place, sink)) {
+        return;
+    }
     const bool first = machine.life == Life::NotStarted;
     const auto kind = first ? Kind::Start : Kind::Restart;
     const auto event = record(sink, [&] { return Event{cause, m_instant, machine.id, {}, kind}; });

@@ -1,4 +1,5 @@
 #include "engine/core/check.h"
+#include "engine/sim/backups.h"
 #include "engine/sim/world.h"
 
 #include <algorithm>
@@ -117,6 +118,11 @@ void World::deliver(std::uint32_t slot, trace::Sink* sink)
     if (toMember
         && (m_machines[arrived.to].life != Life::Up
             || (m_machines[arrived.to].comeback && !mayReceive(arrived)))) {
+        drop(slot, DropReason::Down, sink);
+        return;
+    }
+    if (m_backups && arrived.channel == Channel::Message && arrived.from != arrived.to
+        && !m_backups.own().admits(*this, arrived, sink)) {
         drop(slot, DropReason::Down, sink);
         return;
     }

@@ -6433,6 +6433,14 @@
         <translation>更换的磁盘</translation>
     </message>
     <message>
+        <source>Restored disks</source>
+        <translation>恢复的磁盘</translation>
+    </message>
+    <message>
+        <source>Find a run that erases a write after disks were restored</source>
+        <translation>查找在磁盘恢复后抹掉写入的运行</translation>
+    </message>
+    <message>
         <source>Find a run that loses an acknowledged write</source>
         <translation>查找丢失已确认写入的运行</translation>
     </message>

@@ -171,6 +171,7 @@ Search searchOf(const Options& given)
     }
     search.anomaly = given.has("loses-write") ? find::Anomaly::LostWrite
         : given.has("not-linearizable")       ? find::Anomaly::NotLinearizable
+        : given.has("erases-write")           ? find::Anomaly::ErasedWrite
                                               : find::Anomaly::None;
     readStrategy(given, search);
     search.requests = given.list("ask");
@@ -352,6 +353,7 @@ void addFindOptions(Options& given)
         "loses-write",
         "find a run that loses a write although its client was told that it is done")(
         "not-linearizable", "find a run whose history is not linearizable")(
+        "erases-write", "find a run in which nodes erase a write that restored disks have left")(
         "eventually", options::value<std::string>(),
         "QUERY: find a run in which it does not hold in time after the faults were repaired")(
         "within", options::value<std::string>()->default_value("2s"), "that time")(
@@ -448,11 +450,12 @@ int findRuns(const Words& arguments)
     Options given("find");
     addFindOptions(given);
     given.read(arguments);
-    const std::array goals{"where",  "broken", "eventually", "loses-write", "not-linearizable",
-                           "shrink", "merge"};
+    const std::array goals{
+        "where",        "broken", "eventually", "loses-write", "not-linearizable",
+        "erases-write", "shrink", "merge"};
     if (std::ranges::count_if(goals, [&](const char* goal) { return given.has(goal); }) != 1) {
         refuse("expected either --where QUERY or --broken, or one of --eventually "
-               "QUERY, --loses-write, --not-linearizable, --shrink and --merge");
+               "QUERY, --loses-write, --not-linearizable, --erases-write, --shrink and --merge");
     }
     if (given.has("merge") && given.has("output")) {
         refuse("--merge prints its result: expected no -o");

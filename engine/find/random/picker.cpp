@@ -27,6 +27,8 @@ enum class Kind : std::uint8_t {
     Narrow,
     Close,
     Replace,
+    Save,
+    Restore,
     // Always possible:
     Restart,
     Start,
@@ -57,6 +59,8 @@ constexpr std::array weights{
     Weight{Kind::Narrow, 3, &Budget::narrow},
     Weight{Kind::Close, 3, &Budget::closed},
     Weight{Kind::Replace, 4, &Budget::replaced},
+    Weight{Kind::Save, 4, &Budget::restored},
+    Weight{Kind::Restore, 6, &Budget::restored},
     Weight{Kind::Restart, 10, &Budget::restarts},
     Weight{Kind::Start, 2, nullptr},
     Weight{Kind::Resume, 3, nullptr},
@@ -232,6 +236,15 @@ public:
         return {anyMember(), condition};
     }
 
+    std::optional<sim::Action> repairedDisk()
+    {
+        const auto node = anyMember();
+        if (m_world.diskOf(node).kind == sim::DiskCondition{}.kind) {
+            return std::nullopt;
+        }
+        return sim::SetDisk{node, {}};
+    }
+
     NodeId anyMember() { return members()[m_dice.below(members().size())].id; }
 
 private:
@@ -270,7 +283,7 @@ Swarm Picker::swarm(Dice& dice) const
     std::array<bool, weights.size()> used{};
     for (std::size_t i = 0; i < weights.size(); ++i) {
         const auto kind = weights[i].kind;
-        if (kind == Kind::Narrow || kind == Kind::Close || kind == Kind::Replace) {
+        if (kind >= Kind::Narrow && kind <= Kind::Restore) {
             used[i] = true; // No dice, so that searches without them keep their runs.
             continue;
         }
@@ -368,11 +381,15 @@ std::optional<sim::Action> Picker::pick(const sim::World& world, const Traffic& 
     case Kind::Replace:
         action = make.forAnyMember<sim::ReplaceDisk, Life::Up, Life::Paused, Life::Crashed>();
         break;
+    case Kind::Save:
+        cost = 0;
+        action = make.forAnyMember<sim::SaveDisk, Life::Up, Life::Paused, Life::Crashed>();
+        break;
+    case Kind::Restore:
+        action = sim::RestoreDisk{make.anyMember()};
+        break;
     case Kind::RepairDisk:
-        if (const auto node = make.anyMember();
-            world.diskOf(node).kind != sim::DiskCondition{}.kind) {
-            action = sim::SetDisk{node, {}};
-        }
+        action = make.repairedDisk();
         break;
     case Kind::Clock:
         action = make.clock();

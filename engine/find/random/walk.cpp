@@ -59,6 +59,18 @@ std::optional<Past> pastWith(const scenario::PlanPtr& seeded, const SearchContex
     return same ? std::optional(std::move(*past)) : std::nullopt;
 }
 
+/// These are judged by the history, and no invariant counts for them.
+bool needsTrace(Anomaly anomaly)
+{
+    return anomaly == Anomaly::NotLinearizable || anomaly == Anomaly::ErasedWrite;
+}
+
+bool savesADisk(const scenario::PlannedLine& line)
+{
+    const auto* act = actOfKind<acts::SetDisk>(line.line);
+    return act != nullptr && act->state == acts::DiskState::Saved;
+}
+
 } // namespace
 
 Result<SearchContext> contextOf(const scenario::PlanPtr& plan, const Search& goal)
@@ -82,6 +94,10 @@ Result<SearchContext> contextOf(const scenario::PlanPtr& plan, const Search& goa
     }
     if (const auto judgeable = checkJudgeable(goal.anomaly, *plan); !judgeable) {
         return judgeable.error();
+    }
+    if (goal.anomaly == Anomaly::ErasedWrite && goal.budget.restored == 0
+        && std::ranges::none_of(plan->lines, savesADisk)) {
+        return fail("expected restored disks in the budget, or a scenario that saves a disk");
     }
     // A load has more requests than a person who limits them has allowed.
     const bool mayLoad = std::ranges::count(goal.chosen, "requests") == 0;
@@ -143,7 +159,7 @@ Moment::Moment(const SearchContext& context, std::shared_ptr<const Origin> begin
     , left(context.budget)
     , paused(origin->plan->setup->members.size(), false)
 {
-    if (!context.question && context.anomaly != Anomaly::NotLinearizable) {
+    if (!context.question && !needsTrace(context.anomaly)) {
         monitor = judge::Monitor(*origin->plan->protocol, origin->plan->setup);
     }
 }
@@ -170,7 +186,7 @@ Walk::Walk(const SearchContext& context, Moment start, Dice dice,
     if (context.question && context.question->asksEvents()) {
         m_trace = std::make_shared<trace::Trace>(context.plan->about);
         m_filter.emplace(*context.question, m_trace);
-    } else if (context.anomaly == Anomaly::NotLinearizable) {
+    } else if (needsTrace(context.anomaly)) {
         m_trace = std::make_shared<trace::Trace>(context.plan->about);
     }
 }
@@ -190,6 +206,9 @@ WalkResult Walk::run(Kind kind)
         m_election.emplace(*m_context.plan, m_context.picker.requests());
     } else if (kind == Kind::LosesVote) {
         m_lostVote.emplace(*m_context.plan, m_context.picker.requests());
+    } else if (kind == Kind::RollsBack) {
+        m_rollback.emplace(m_at.world, m_context.picker.requests(), m_at.left, m_nextAct,
+                           std::max(m_nextAct, m_context.end), m_dice);
     } else if (kind == Kind::Random && swarm.aims) {
         m_trigger.emplace(m_context.plan->protocol->card(), m_dice);
     }
@@ -206,6 +225,7 @@ WalkResult Walk::run(Kind kind)
         } else if (m_nextAct <= now && now < m_context.end) {
             found = m_election ? follow(m_election, swarm)
                 : m_lostVote   ? follow(m_lostVote, swarm)
+                : m_rollback   ? follow(m_rollback, swarm)
                                : act(swarm);
         }
     }
@@ -421,9 +441,12 @@ void Walk::lookForAnomaly()
     auto verdict = judgeAnomaly(m_context.anomaly, m_at.world, m_at.monitor, m_trace);
     const auto whyUnknown = verdict.isVacuous() ? "" : verdict.text;
     if (verdict.isBroken()) {
-        m_result.breach = Symptom{std::string(isLoss ? expectsNoWriteLost : expectsLinearizable),
-                                  false, std::move(verdict.text), m_at.world.instant()};
-    } else if (isLoss) {
+        const auto line = isLoss                        ? expectsNoWriteLost
+            : m_context.anomaly == Anomaly::ErasedWrite ? expectsNoWriteErased
+                                                        : expectsLinearizable;
+        m_result.breach =
+            Symptom{std::string(line), false, std::move(verdict.text), m_at.world.instant()};
+    } else if (m_context.anomaly != Anomaly::NotLinearizable) {
         m_result.problem = whyUnknown; // It is the same in each run.
     } else {
         m_result.isUnjudged = !whyUnknown.empty();

@@ -6,6 +6,7 @@
 #include "engine/find/random/held_election.h"
 #include "engine/find/random/lost_vote.h"
 #include "engine/find/random/picker.h"
+#include "engine/find/random/rollback.h"
 #include "engine/find/random/state_hash.h"
 #include "engine/find/random/trigger.h"
 #include "engine/find/trial.h"
@@ -116,6 +117,7 @@ public:
         Random,
         HoldsElection, ///< a HeldElection comes before the random acts
         LosesVote, ///< a LostVote does
+        RollsBack, ///< a Rollback does
     };
 
     WalkResult run(Kind);
@@ -156,6 +158,7 @@ private:
     std::optional<Trigger> m_trigger;
     std::optional<HeldElection> m_election;
     std::optional<LostVote> m_lostVote;
+    std::optional<Rollback> m_rollback;
     NodeId m_target{}; ///< the next act is aimed at this node
     bool m_repaired = false;
     query::RunningCluster m_cluster;

@@ -13,7 +13,9 @@ using namespace std::chrono_literals;
 /// Nothing for an action that concerns neither one site nor the cuts.
 std::optional<SpaceAct> spaceActOf(const sim::Action& action, const sim::World& world)
 {
-    if (std::holds_alternative<sim::ReplaceDisk>(action)) {
+    if (std::holds_alternative<sim::ReplaceDisk>(action)
+        || std::holds_alternative<sim::SaveDisk>(action)
+        || std::holds_alternative<sim::RestoreDisk>(action)) {
         return std::nullopt; // The node then depends on the states of its peers.
     }
     const auto everyone = world.everyone();
@@ -142,6 +144,9 @@ std::string needOfChance(const sim::World& world)
             return "a replaced node that has not caught up";
         }
     }
+    if (world.backups() != nullptr) {
+        return "a saved disk";
+    }
     if (!world.network().rules().empty()) {
         return "a message rule";
     }
@@ -168,6 +173,9 @@ Result<Space> spaceOf(const SearchContext& context, const Search& goal)
     }
     if (context.budget.replaced > 0) {
         return onlyRandom("replaced disks");
+    }
+    if (context.budget.restored > 0) {
+        return onlyRandom("restored disks");
     }
     if (context.anomaly != Anomaly::None) {
         return onlyRandom("a question about what clients were told");

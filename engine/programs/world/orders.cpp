@@ -109,8 +109,8 @@ Result<void> checkLine(const scenario::Line& line, const Settings& settings,
         return fail("programs do not wait for an answer: expected say instead of ask");
     }
     if (const auto* expect = std::get_if<Expect>(&line.statement); expect != nullptr
-        && (expect->when == Expect::When::Linearizable
-            || expect->when == Expect::When::NoWriteLost)) {
+        && (expect->when == Expect::When::Linearizable || expect->when == Expect::When::NoWriteLost
+            || expect->when == Expect::When::NoWriteErased)) {
         return fail("the workload judges the history of programs: expected no line for it");
     }
     // A query may name a field that no program has shown yet.

@@ -3,6 +3,7 @@
 #include "engine/core/check.h"
 #include "engine/node/rescue.h"
 #include "engine/scenario/named_nodes.h"
+#include "engine/session/runner/erased_writes.h"
 #include "engine/session/runner/linearizability.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/text_focus.h"
@@ -136,6 +137,12 @@ std::optional<judge::Verdict> Runner::WorldPort::judgeHistory(EventId end)
 judge::Verdict Runner::WorldPort::judgeWrites()
 {
     return lostWritesOf(m_runner.m_monitor, m_runner.m_world).verdict;
+}
+
+judge::Verdict Runner::WorldPort::judgeErasures()
+{
+    check(m_output.history != nullptr, "operations are judged where there is a history");
+    return judgeErasedWrites(m_output.history, m_runner.m_world);
 }
 
 } // namespace lightcone::session

@@ -36,6 +36,7 @@ public:
     bool isBroken(const scenario::PlannedLine&) override;
     std::optional<judge::Verdict> judgeHistory(EventId) override;
     judge::Verdict judgeWrites() override;
+    judge::Verdict judgeErasures() override;
 
 private:
     Runner& m_runner;

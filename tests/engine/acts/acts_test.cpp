@@ -55,6 +55,8 @@ const SampleLine sampleLines[]{
     {"disk n1 slow=5ms", Verb::SetDisk, "n1", "slow=5ms"},
     {"disk n1 full", Verb::SetDisk, "n1"},
     {"disk n1 replace", Verb::ReplaceDisk, "n1"},
+    {"disk n1 save", Verb::SaveDisk, "n1"},
+    {"disk n1 restore", Verb::RestoreDisk, "n1"},
     {"request put n1 reset to n2", Verb::Request, "n2"},
     {"load clients=2", Verb::Load, "", "clients=2"},
     {"load stop", Verb::Load},

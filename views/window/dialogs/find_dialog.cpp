@@ -86,7 +86,8 @@ QComboBox* FindDialog::makeAnomaly()
     m_anomaly->setAccessibleName(tr("Find a run"));
     m_anomaly->addItems({tr("Find a run where this holds:"),
                          tr("Find a run that loses an acknowledged write"),
-                         tr("Find a run whose history is not linearizable")});
+                         tr("Find a run whose history is not linearizable"),
+                         tr("Find a run that erases a write after disks were restored")});
     connect(m_anomaly, &QComboBox::currentIndexChanged, this, [this](int index) {
         const bool asks = static_cast<find::Anomaly>(index) == find::Anomaly::None;
         m_question->setEnabled(asks);
@@ -226,7 +227,8 @@ QLayout* FindDialog::makeBudget()
                                          {"requests", tr("Requests")},
                                          {"narrow", tr("Narrow links")},
                                          {"closed", tr("Closed connections")},
-                                         {"replaced", tr("Replaced disks")}};
+                                         {"replaced", tr("Replaced disks")},
+                                         {"restored", tr("Restored disks")}};
     auto* grid = new QGridLayout;
     const auto add = [&](const QString& label, int value) {
         constexpr int columns = 6;

@@ -1,0 +1,125 @@
+#include "engine/session/runner/erased_writes.h"
+
+#include "engine/history/trace_history.h"
+#include "engine/node/rescue.h"
+#include "engine/sim/backups.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <utility>
+#include <vector>
+
+namespace lightcone::session {
+
+namespace {
+
+/// Which disks have a write of a history.
+class WriteFinder
+{
+public:
+    WriteFinder(const history::History& history, const node::Rescue& rescue)
+        : m_rescue(&rescue)
+    {
+        for (const auto& each : history.operations()) {
+            if (each.action != history::Action::Read) {
+                auto& latest = m_latestEnd[{each.key, each.value}];
+                latest = std::max(latest, each.ended());
+            }
+        }
+    }
+
+    /// A disk also has a write if its value is that of one which may have come later.
+    bool has(const node::Disk& disk, const history::Operation& write)
+    {
+        const auto& values = valuesOn(disk);
+        const auto value = values.find(write.key);
+        const auto found = m_latestEnd.find(
+            {write.key, value == values.end() ? history::Datum() : history::Datum(value->second)});
+        return found != m_latestEnd.end() && found->second > write.invoked;
+    }
+
+private:
+    using Values = std::map<history::SmallText, history::SmallText>;
+
+    const Values& valuesOn(const node::Disk& disk)
+    {
+        const auto [known, isNew] = m_values.try_emplace(&disk);
+        if (const auto contents = isNew ? m_rescue->contents(disk) : std::nullopt) {
+            for (const auto& [key, value] : *contents) {
+                known->second.emplace(history::datum(key), history::datum(value));
+            }
+        }
+        return known->second;
+    }
+
+    const node::Rescue* m_rescue;
+    std::map<std::pair<history::SmallText, history::Datum>, std::uint64_t> m_latestEnd;
+    std::map<const node::Disk*, Values> m_values;
+};
+
+/// A copy from before the acknowledgement does not count: to its node, the write may have failed.
+bool wentWithADisk(const history::Operation& write, const sim::Backups& backups,
+                   WriteFinder& finder)
+{
+    std::vector<sim::Slot> tooEarly;
+    for (const auto& swap : backups.swaps()) {
+        if (swap.act < write.request) {
+            continue;
+        }
+        if (swap.saved && swap.saved < write.reply) {
+            tooEarly.push_back(swap.member);
+        }
+        bool isLeft = false;
+        for (sim::Slot member = 0; member < swap.after.size() && !isLeft; ++member) {
+            isLeft =
+                std::ranges::count(tooEarly, member) == 0 && finder.has(*swap.after[member], write);
+        }
+        if (!isLeft && finder.has(*swap.lost, write)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+} // namespace
+
+judge::Verdict judgeErasedWrites(const trace::TracePtr& trace, const sim::World& world)
+{
+    using judge::Verdict;
+    if (world.backups() == nullptr) {
+        return Verdict::holds(0, "no disk was saved");
+    }
+    const auto& rescue = node::rescueOf(world.protocol());
+    const auto keepsKeys = [&](const node::Sight& each) {
+        return rescue.contents(*each.disk).has_value();
+    };
+    if (!history::hasHistory(trace->about()) || std::ranges::none_of(world.sights(), keepsKeys)) {
+        return Verdict::notJudged("the requests of this protocol are not about keys and values");
+    }
+    history::TraceHistory gathered(trace);
+    gathered.grow(world.last());
+    const auto history = gathered.history();
+    WriteFinder finder(history, rescue);
+    std::uint64_t examined = 0;
+    for (const auto& write : history.operations()) {
+        if (write.action == history::Action::Read || !write.value || write.missed
+            || write.ending != history::Ending::Ok) {
+            continue;
+        }
+        ++examined;
+        const auto hasIt = [&](const node::Sight& each) { return finder.has(*each.disk, write); };
+        if (std::ranges::none_of(world.sights(), hasIt)
+            && !wentWithADisk(write, *world.backups(), finder)) {
+            return Verdict::broken(
+                fmt::format("the write of {} to {} was acknowledged at {}, and the nodes have "
+                            "erased its last copy",
+                            std::string_view(*write.value), std::string_view(write.key),
+                            toText(write.until)),
+                write.reply);
+        }
+    }
+    return Verdict::holds(examined, "no write was acknowledged");
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,13 @@
+#pragma once
+
+#include "engine/judge/verdict.h"
+#include "engine/sim/world.h"
+#include "engine/trace/trace.h"
+
+namespace lightcone::session {
+
+/// Broken if no disk has an acknowledged write any more, although no restored or replaced disk took
+/// its last copy. It reads only the history and the disks, and nothing of the guard that it judges.
+judge::Verdict judgeErasedWrites(const trace::TracePtr&, const sim::World&);
+
+} // namespace lightcone::session

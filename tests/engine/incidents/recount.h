@@ -130,7 +130,7 @@ private:
              std::regex(
                  "(A|[0-9,]+) requests? (?:was|were) (?:aborted|undone|answered with a failure).")},
             {"slow", std::regex("(A|[0-9,]+) requests? took over (.*).")},
-            {"waiting", std::regex("(A|[0-9,]+) requests? still waits?.")},
+            {"waiting", std::regex("(A|[0-9,]+) requests? (?:was|were) still waiting.")},
             {"stale reads", std::regex("(A|[0-9,]+) reads? returned an old value.")},
             {"lost writes", std::regex("(An|[0-9,]+) acknowledged writes? (?:is|are) lost.")}};
         static const std::regex outage(
@@ -184,7 +184,7 @@ private:
         static const std::regex election(R"((\w+) (?:took over in|won|leads in) \w+ (\d+))");
         static const std::regex lag(R"((\w+) is ([0-9,]+) entr(?:y|ies) behind)");
         static const std::regex doubt(
-            R"((\w+) held locks in doubt for (.*? m?s)(?:, on (\d+) keys?(?: at once)?)?(?:, and more like it)?)");
+            R"((\w+) held locks in doubt for (.*? m?s)(?:, on (\d+) keys?(?: at once)?)?(?: \(first of several\))?)");
         static const std::regex wait(R"((.*) ([0-9.]+ m?s)\b(.*))");
         SCOPED_TRACE(row.text);
         const auto& trace = m_run.trace();

@@ -94,7 +94,7 @@ EpisodeRow::EpisodeRow(const theme::Theme& theme, QWidget* parent)
         label->setVisible(label == m_title);
         connect(label, &QLabel::linkActivated, this, &EpisodeRow::follow, Qt::QueuedConnection);
         label->setWordWrap(true);
-        label->setMinimumWidth(1);
+        label->setMinimumSize(1, 1); // Qt overestimates the least height of a table
     }
     m_messages->setText(tr("Show the messages"));
     m_whatIf->setText(tr("What if not?"));

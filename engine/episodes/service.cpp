@@ -451,7 +451,9 @@ void ServiceTracker::describe(Instant now, Story& story) const
         present.service = source.seesStart || !running.empty() || outage->answers > 0
             ? Service::Unserved
             : Service::NoneSeen;
-        present.unserved = outage->to - outage->from;
+        // An outage counts only the time in which clients ask.
+        present.unserved =
+            source.seesStart && m_servedAt ? now - *m_servedAt : outage->to - outage->from;
     } else if (!source.seesRequests || source.readsLines) {
         present.service = Service::Unknown;
     } else if (isRecent(m_servedAt)) {

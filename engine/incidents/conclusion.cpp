@@ -85,6 +85,14 @@ Conclusion conclusionOf(const Incident& incident, const CostTable& table)
         conclusion.agreeing = static_cast<std::size_t>(agreeing);
         return conclusion;
     }
+    // The headline chooses between outage and errors, unless only the other one needs a suspect.
+    if (harmed.size() > 1 && harmed[0] == Column::Outage && harmed[1] == Column::Errors) {
+        const auto needsSome = [&](Column each) { return !neededIn(own, table, each)->empty(); };
+        if (needsSome(harmed[0]) != needsSome(harmed[1]) ? needsSome(harmed[1])
+                                                         : !incident.outageLeads) {
+            std::swap(harmed[0], harmed[1]);
+        }
+    }
     const auto column = conclusion.column = harmed.front();
     const auto needed = neededIn(own, table, column);
     conclusion.needed = needed.value_or(std::vector<std::size_t>());

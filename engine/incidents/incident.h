@@ -68,7 +68,9 @@ struct Incident
 
     Impact impact{};
     std::vector<analysis::Outage> outages{};
-    std::uint64_t errorsInOutages = 0;
+    measure::Tally before{}; ///< up to the run's first fault, if that is not after `begins`
+    bool areFailuresUsual = false; ///< their share is no larger than `before`
+    bool outageLeads = false; ///< it is graver than the errors
     Duration median{}; ///< of the successes
     Duration usual{}; ///< zero: not known
     std::uint64_t keysAsked = 0;

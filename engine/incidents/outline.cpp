@@ -134,21 +134,42 @@ private:
                 impact.lostWrites = std::max(impact.lostWrites, each.amount);
             }
         }
-        for (const auto& outage : m_story.outages) {
-            if (outage.from < range.to && outage.to > range.from) {
-                incident.outages.push_back(outage);
-                for (const auto index : measure::endedBetween(m_requests, outage.from, outage.to)) {
-                    incident.errorsInOutages +=
-                        m_requests.all()[index].outcome != Outcome::Succeeded ? 1 : 0;
-                }
-            }
-        }
+        addRanking(incident);
         const auto* middle = middleOf(
             endedIn(range, [](const Request& each) { return each.outcome == Outcome::Succeeded; }),
             {});
         incident.median = middle != nullptr ? middle->latency() : Duration::zero();
         incident.usual = m_facts.usualLatency();
         incident.keysAsked = m_story.keysAsked;
+    }
+
+    /// An outage leads, unless more requests failed outside of it than it has hit. Failures count
+    /// only beyond their share before any fault.
+    void addRanking(Incident& incident) const
+    {
+        const auto& range = incident.range;
+        const auto& impact = incident.impact;
+        std::uint64_t inOutages = 0;
+        for (const auto& outage : m_story.outages) {
+            if (outage.from < range.to && outage.to > range.from) {
+                incident.outages.push_back(outage);
+                inOutages += endedIn({outage.from, outage.to}, [](const Request& each) {
+                                 return each.outcome != Outcome::Succeeded;
+                             }).size();
+            }
+        }
+        const auto fault =
+            std::ranges::find(m_story.findings, episodes::Kind::Fault, &Episode::kind);
+        if (impact.tally.failed > 0 && fault != m_story.findings.end()
+            && fault->from <= incident.begins) {
+            incident.before =
+                measure::tallyOf(m_requests, {}, fault->from - Duration(1), m_story.now);
+        }
+        const auto usual = incident.before.failed * (impact.tally.succeeded + impact.tally.errors())
+            / std::max<std::uint64_t>(incident.before.succeeded + incident.before.errors(), 1);
+        incident.areFailuresUsual = impact.tally.failed <= usual;
+        incident.outageLeads =
+            impact.tally.errors() <= usual + 2 * inOutages + impact.slow + impact.waiting;
     }
 
     void addEnd(Incident& incident, const Stretch& stretch) const
@@ -170,15 +191,15 @@ private:
             endedIn({stretch.to, stretch.to + settlingTime}, [&](const Request& each) {
                 return each.outcome == Outcome::Succeeded && each.wanted > stretch.to;
             });
-        if (stretch.hasHarm && m_story.now - stretch.to >= settlingTime && !incident.open
+        if (stretch.harmEnds && m_story.now - stretch.to >= settlingTime && !incident.open
             && m_source.seesStart && !later.empty()) {
             const auto after = std::ranges::find_if(incident.lines, [&](const Line& each) {
-                return each.kind == Line::Kind::State || each.at > stretch.to;
+                return each.kind == Line::Kind::State || each.at > *stretch.harmEnds;
             });
             const auto index = static_cast<std::size_t>(after - incident.lines.begin());
-            incident.lines.insert(
-                after,
-                {Line::Kind::Recovered, stretch.to, trace::eventAt(m_facts.trace(), stretch.to)});
+            incident.lines.insert(after,
+                                  {Line::Kind::Recovered, *stretch.harmEnds,
+                                   trace::eventAt(m_facts.trace(), *stretch.harmEnds)});
             for (auto& suspect : incident.suspects) {
                 suspect.line += suspect.line >= index ? 1 : 0;
             }
@@ -209,8 +230,8 @@ private:
         std::array groups{
             endedIn(range,
                     [&](const Request& each) {
-                        return each.outcome != Outcome::Succeeded
-                            && (!incident.outages.empty() || isHarmfulError(m_facts, each));
+                        return isHarmfulError(m_facts, each)
+                            || (each.outcome == Outcome::Refused && !incident.outages.empty());
                     }),
             endedIn(range,
                     [&](const Request& each) {

@@ -35,9 +35,27 @@ void addRequests(std::vector<Stretch>& all, const analysis::Analysis& facts, Ins
                            .to = end,
                            .event = request.first,
                            .lastError = isError ? std::optional(end) : std::nullopt,
-                           .hasHarm = true});
+                           .harmEnds = end});
         }
     }
+}
+
+/// Where many transactions abort without any fault, some do in a row.
+bool isRoutine(const analysis::Outage& outage, const analysis::Analysis& facts)
+{
+    const auto& requests = facts.requests();
+    const auto slowAfter = slowAfterOf(facts);
+    bool hasFailures = false;
+    for (const auto index : measure::endedBetween(requests, outage.from, outage.to)) {
+        const auto& request = requests.all()[index];
+        if (request.outcome == Outcome::Failed
+                ? isHarmfulError(facts, request)
+                : request.outcome != Outcome::Succeeded || request.latency() > slowAfter) {
+            return false;
+        }
+        hasFailures = hasFailures || request.outcome == Outcome::Failed;
+    }
+    return hasFailures;
 }
 
 void join(Stretch& into, const Stretch& later)
@@ -47,7 +65,7 @@ void join(Stretch& into, const Stretch& later)
     into.hasOpenFault = into.hasOpenFault || later.hasOpenFault;
     into.lastError = std::max(into.lastError, later.lastError);
     into.outageFrom = into.outageFrom ? into.outageFrom : later.outageFrom;
-    into.hasHarm = into.hasHarm || later.hasHarm;
+    into.harmEnds = std::max(into.harmEnds, later.harmEnds);
 }
 
 } // namespace
@@ -76,20 +94,24 @@ std::vector<Stretch> stretchesOf(const analysis::Analysis& facts, const episodes
         if (each.kind == episodes::Kind::Fault && !each.is(Type::Earlier) && !each.logged) {
             all.push_back(stretchOfFault(each, facts.conditions(), story.now));
         } else if (each.is(Type::LostWrite)) {
-            all.push_back({.from = each.from, .to = each.to, .event = each.event, .hasHarm = true});
+            all.push_back(
+                {.from = each.from, .to = each.to, .event = each.event, .harmEnds = each.to});
         }
     }
     for (const auto& outage : story.outages) {
+        if (isRoutine(outage, facts)) {
+            continue;
+        }
         const auto shows = std::min(outage.to, outage.from + analysis::Availability::leastPatience);
         all.push_back({.from = shows,
                        .to = outage.to,
                        .event = outage.first,
                        .outageFrom = outage.from,
-                       .hasHarm = true});
+                       .harmEnds = outage.to});
     }
     for (const auto at : story.stale) {
         all.push_back(
-            {.from = at, .to = at, .event = trace::eventAt(facts.trace(), at), .hasHarm = true});
+            {.from = at, .to = at, .event = trace::eventAt(facts.trace(), at), .harmEnds = at});
     }
     addRequests(all, facts, story.now);
     std::ranges::stable_sort(all, {}, &Stretch::from);
@@ -99,7 +121,7 @@ std::vector<Stretch> stretchesOf(const analysis::Analysis& facts, const episodes
     std::vector<Stretch> joined;
     for (const auto& each : all) {
         if (!joined.empty()
-            && each.from <= joined.back().to + (each.hasHarm ? settlingTime : slowAfter)) {
+            && each.from <= joined.back().to + (each.harmEnds ? settlingTime : slowAfter)) {
             join(joined.back(), each);
         } else {
             joined.push_back(each);

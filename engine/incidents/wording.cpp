@@ -127,25 +127,37 @@ private:
                      found->length);
     }
 
+    [[nodiscard]] std::string failures() const
+    {
+        const auto& tally = m_incident.impact.tally;
+        const auto& before = m_incident.before;
+        auto text =
+            counted(tally.failed, "A request was {failure}", "{number} requests were {failure}");
+        return before.failed == 0
+            ? text
+            : say("{what}, of {all} (before any fault: {number} of {earlier})",
+                  {{"what", text},
+                   {"all", picture::grouped(tally.succeeded + tally.errors())},
+                   {"number", picture::grouped(before.failed)},
+                   {"earlier", picture::grouped(before.succeeded + before.errors())}});
+    }
+
     /// A sentence for each kind of harm, the gravest first.
     [[nodiscard]] std::vector<std::string> harm() const
     {
         const auto& impact = m_incident.impact;
         const auto& tally = impact.tally;
+        const auto failures = this->failures();
         std::array errors{std::pair(tally.unanswered,
                                     counted(tally.unanswered, "A request got no answer",
                                             "{number} requests got no answer")),
                           std::pair(tally.refused,
                                     counted(tally.refused, "A request was refused",
                                             "{number} requests were refused")),
-                          std::pair(tally.failed,
-                                    counted(tally.failed, "A request was {failure}",
-                                            "{number} requests were {failure}"))};
+                          std::pair(tally.failed, m_incident.areFailuresUsual ? "" : failures)};
         std::ranges::stable_sort(errors, std::greater(),
                                  [](const auto& each) { return each.first; });
-        // An outage leads, unless more requests failed outside of it than it has hit.
-        const bool outageLeads =
-            tally.errors() <= 2 * m_incident.errorsInOutages + impact.slow + impact.waiting;
+        const bool outageLeads = m_incident.outageLeads;
         std::vector all{m_incident.open ? aftermath() : "",
                         counted(impact.lostWrites, "An acknowledged write is lost",
                                 "{number} acknowledged writes are lost"),
@@ -160,6 +172,7 @@ private:
                                 "{number} requests took over {time}"),
                         counted(impact.waiting, "A request was still waiting",
                                 "{number} requests were still waiting"),
+                        m_incident.areFailuresUsual ? failures : "",
                         m_incident.open ? "" : aftermath()};
         std::erase(all, "");
         return all;
@@ -258,9 +271,12 @@ private:
              {"failure",
               outcome == Outcome::Failed ? m_words.said(failures.at(request.failure).words) : ""},
              {"time", episodes::durationText(typical.latency, m_about, m_words)}});
-        const auto wait = typical.waitedInLine ? say("it waited for a free client")
-            : typical.cause                    ? m_narrator.waitClause(*typical.cause)
-                                               : "";
+        auto wait = typical.cause ? m_narrator.waitClause(*typical.cause) : "";
+        if (typical.waitedInLine) { // its cause is then that of the requests ahead of it
+            const bool isKnown = !wait.empty() && !typical.cause->obstacles.empty();
+            wait = say(isKnown ? "it waited in line, while {why}" : "it waited for a free client",
+                       {{"why", wait}});
+        }
         // For a simulation, the table tells more than the faults of that time.
         if (const auto faults = wait.empty() || !m_incident.isSimulated ? meanwhile(typical) : "";
             !faults.empty()) {

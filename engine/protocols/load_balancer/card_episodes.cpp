@@ -67,7 +67,7 @@ void describeEpisodes(node::Pictures& pictures)
           {"subject", "down"},
           {"tone", "bad"},
           {"band", "not in use"},
-          {"title", "{node} failed health checks and got no more requests"}}},
+          {"title", "{node} failed a balancer's health checks"}}},
         {"noBackend",
          "",
          {{"each", "backends"},

@@ -169,6 +169,38 @@ TEST(Incidents, TheTableSaysWhenARunIsTooLongOrCannotBeRepeated)
     EXPECT_THAT(busy.printed(busy.incidents.at(0), &tooLong), HasSubstr("too long to measure"));
 }
 
+TEST(Incidents, AbortsThatHealthyRunsHaveAreNoLastingHarm)
+{
+    const auto story = storyOfOne(
+        R"(cluster two_phase_commit clients=5 seed=53 variant=threePhase data="p1: a=9000; p2: b=9000; p3: c=9000"
+at 500ms load loop=open rate=40/s duration=8s mix="{transfer a b 1}:1 {transfer b c 1}:1 read:1 write:1"
+at 2400ms pause p1
+at 3500ms resume p1
+at 10s stop
+)");
+    EXPECT_THAT(story,
+                AllOf(HasSubstr("before any fault"), Not(HasSubstr("last repair")),
+                      Not(HasSubstr("did not allow"))));
+}
+
+TEST(Incidents, ClientsAreServedFromTheEndOfTheHarmAndNotOfTheFault)
+{
+    const ToldRun run(busyRaft + "at 1s crash n1\nat 4s restart n1\nat 7s stop\n");
+    const auto& lines = run.incidents.at(0).lines;
+    const auto recovered = std::ranges::find(lines, Line::Kind::Recovered, &Line::kind);
+    ASSERT_NE(recovered, lines.end());
+    EXPECT_LT(recovered->at, Instant(std::chrono::seconds(2)));
+}
+
+TEST(Incidents, TheConclusionIsAboutTheHeadline)
+{
+    EXPECT_THAT(storyOfOne("cluster load_balancer clients=5 seed=74 algorithm=leastConnections\n"
+                           "at 500ms load rate=40/s duration=8s\nat 2s clock lb1 drift=10\n"
+                           "at 3s link a1 lb1 loss=25%\nat 5s link a1 lb1 reset\nat 10s stop\n"),
+                AllOf(StartsWith("53 requests were refused"),
+                      HasSubstr("The added errors took the wrong clock of lb1")));
+}
+
 TEST(Incidents, AFoldedOneSaysHowManyLinesItHides)
 {
     const ToldRun run(busyRaft

@@ -123,6 +123,24 @@ private:
     /// Returns the name of its figure.
     std::string checkFigure(const std::string& sentence) const
     {
+        static const std::regex shares(
+            R"((.*), of ([0-9,]+) \(before any fault: ([0-9,]+) of ([0-9,]+)\)\.)");
+        std::smatch found;
+        if (!std::regex_match(sentence, found, shares)) {
+            return checkCount(sentence);
+        }
+        const auto before = test::figuresOf(m_run.trace(), {},
+                                            m_run.trace()[EventId(firstFault())].at - Duration(1),
+                                            m_slowAfter, m_run.story.now);
+        EXPECT_EQ(plain(found[2]),
+                  std::to_string(m_figures.at("errors") + m_figures.at("succeeded")));
+        EXPECT_EQ(plain(found[3]), std::to_string(before.at("failed")));
+        EXPECT_EQ(plain(found[4]), std::to_string(before.at("errors") + before.at("succeeded")));
+        return checkCount(found[1].str() + ".");
+    }
+
+    std::string checkCount(const std::string& sentence) const
+    {
         static const std::vector<std::pair<std::string, std::regex>> counts{
             {"unknown", std::regex("(A|[0-9,]+) requests? got no answer.")},
             {"refused", std::regex("(A|[0-9,]+) requests? (?:was|were) refused.")},

@@ -104,6 +104,8 @@ TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsCost)
             text, testing::ContainsRegex(fmt::format("\n{}[^\n]*, errors {}[,\n]", label, errors)));
     }
     EXPECT_THAT(text, testing::HasSubstr("8 other seeds"));
+    const auto* page = list().rows().back()->parentWidget();
+    EXPECT_LE(page->minimumSizeHint().height(), page->heightForWidth(page->width()));
 }
 
 TEST_F(WhatHappened, EachLineOfAnIncidentLeadsToItsStep)

@@ -312,4 +312,5 @@ def main(programs, *modes):
 if __name__ == "__main__":
     if len(sys.argv) < 2 or not set(sys.argv[2:]) <= set(MODES):
         sys.exit(f"{__doc__}modes: {' '.join(MODES)}")
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the nodes end too
     sys.exit(main(*sys.argv[1:]))

@@ -176,6 +176,29 @@ restart n2
     EXPECT_THAT(run.notes, Contains(HasSubstr("n3 does not accept it")));
 }
 
+/// Until n3 reports to n2, the copy of n3 looks as if the write had never reached it.
+TEST(RestoredDisk, IsNoticedByAnotherBackupOnlyAfterItsNextReport)
+{
+    const auto failuresIfCrashedAt = [](const std::string& time) {
+        return runRestoring(R"(cluster replication
+at 1.3s crash monitor
+disk n1 save
+disk n3 save
+request put y 14
+at )" + time + R"( crash n2
+at 2s disk n1 restore
+disk n3 restore
+restart monitor
+at 3s restart n2
+at 4s expect no write erased
+)")
+            .failures;
+    };
+    const auto erased = Contains(HasSubstr("erased its last copy"));
+    EXPECT_THAT(failuresIfCrashedAt("1.4s"), erased);
+    EXPECT_THAT(failuresIfCrashedAt("1.7s"), Not(erased));
+}
+
 TEST(RestoredDisk, AWriteThatWentWithTheDisksIsNotErased)
 {
     const auto run = runRestoring(ledByTheFirst() + R"(disk n1 save

@@ -219,6 +219,9 @@ public:
         m_flushing.cancel();
         m_reporting.cancel();
         m_metrics.reset();
+        for (const auto peer : m_comeback->guard().peers()) {
+            m_comeback->hearDurable(peer, 0); // stores what is left to store
+        }
     }
 
     std::function<void(const Error&)> onDisowned;

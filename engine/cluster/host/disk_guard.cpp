@@ -105,7 +105,7 @@ void DiskGuard::meet(const std::string& name, const Hello& hello)
 
 bool DiskGuard::advance(NodeId id, std::uint64_t durable)
 {
-    // A full disk has its own alarm, and the peer's next commit tries again.
+    // A full disk has its own alarm, and the peer's next report tries again.
     static_cast<void>(m_records->advance(id, durable));
     auto& peer = m_peers[id];
     if (m_guard.advance(id, peer.boot, durable) || peer.fork) {

@@ -1,6 +1,7 @@
 #include "engine/cluster/storage/peer_records.h"
 
 #include "engine/ancestry/ancestry.h"
+#include "engine/cluster/clocks.h"
 #include "engine/cluster/storage/log_format.h"
 
 #include <algorithm>
@@ -94,11 +95,24 @@ Result<void> PeerRecords::meet(const Hello& hello)
 Result<void> PeerRecords::advance(NodeId peer, std::uint64_t durable)
 {
     const auto found = m_records.find(peer);
-    if (found == m_records.end() || durable <= found->second.data.durable) {
+    if (found == m_records.end()) {
         return {};
     }
-    found->second.data.durable = durable;
-    return write(found->second);
+    auto& sector = m_sectors[peer];
+    const auto now = steadyNow();
+    if (durable > found->second.data.durable) {
+        found->second.data.durable = durable;
+        sector.isBehind = true;
+        if (now - sector.written < betweenDurableUpdates) {
+            return {};
+        }
+    }
+    if (!sector.isBehind) {
+        return {};
+    }
+    auto written = write(found->second);
+    sector = {now, !written};
+    return written;
 }
 
 Result<void> PeerRecords::write(const PeerRecord& record)

@@ -4,9 +4,11 @@
 #include "engine/cluster/wire/messages.h"
 #include "engine/core/error.h"
 #include "engine/core/ids.h"
+#include "engine/core/time.h"
 
 #include <boost/describe.hpp>
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -16,6 +18,10 @@
 #include <vector>
 
 namespace lightcone::cluster {
+
+/// A number of durable records is confirmed to a peer, and stored there, at most this often ahead
+/// of the regular reports. Doing both for each commit costs a single client a fifth of its speed.
+constexpr Duration betweenDurableUpdates = std::chrono::milliseconds(5);
 
 /// What a peer last said about its data.
 struct PeerRecord
@@ -45,7 +51,8 @@ public:
     Result<void> meet(const Hello&);
 
     /// Stores that the peer has made its records durable up to this one, without a sync. After a
-    /// power failure, an older number is still a valid lower bound.
+    /// power failure, an older number is still a valid lower bound. A number that follows another
+    /// within betweenDurableUpdates is stored by a later call, at the latest by one without news.
     Result<void> advance(NodeId peer, std::uint64_t durable);
 
 private:
@@ -58,6 +65,13 @@ private:
 
     std::unique_ptr<File> m_file;
     std::map<NodeId, PeerRecord> m_records;
+
+    struct Sector
+    {
+        Instant written{};
+        bool isBehind = false;
+    };
+    std::map<NodeId, Sector> m_sectors;
 };
 
 } // namespace lightcone::cluster

@@ -1,6 +1,7 @@
 #include "engine/cluster/transport/peers.h"
 
 #include "engine/cluster/clocks.h"
+#include "engine/cluster/storage/peer_records.h"
 #include "engine/describe/described.h"
 
 #include <utility>
@@ -26,6 +27,7 @@ struct Peers::Outbound
     std::string lastWhy; ///< the reason of the last failure, to log it only once
     bool takesReports = false; ///< the connection has wire 2 or later
     PeerReport reported; ///< the last one on this connection
+    Instant confirmed{}; ///< by confirmWrites()
     bool awaitsDataReport = false;
     std::uint64_t boot = 0;
     bool removed = false;
@@ -223,7 +225,10 @@ bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr&
 
 void Peers::confirmWrites(NodeId to)
 {
-    if (const auto found = m_outbound.find(to); found != m_outbound.end()) {
+    const auto found = m_outbound.find(to);
+    const auto now = steadyNow();
+    if (found != m_outbound.end() && now - found->second->confirmed >= betweenDurableUpdates) {
+        found->second->confirmed = now;
         found->second->reportIfChanged(m_plan.report());
     }
 }

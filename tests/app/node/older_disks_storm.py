@@ -218,7 +218,8 @@ class Storm:
         self.stop(restored + self.some(others, 0.9))
         self.restore(restored)
         for _ in range(self.dice.randint(1, 3)):
-            self.start(self.some(restored + absent, 0.9) + self.some(others, 0.1))
+            early = [name for name in self.some(others, 0.1) if name not in absent]
+            self.start(self.some(restored + absent, 0.9) + early)
             self.write(self.dice.randint(3, 8))
             self.stop(self.some(names, 0.8))
 

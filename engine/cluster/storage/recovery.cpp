@@ -61,12 +61,11 @@ public:
         m_listing = sorted(*names);
         m_out.spares = m_listing.spares;
         m_out.unfinished = m_listing.unfinished;
-        if (std::ranges::find(*names, witnessName) != names->end()) {
+        const bool hasWitness = std::ranges::find(*names, witnessName) != names->end();
+        if (hasWitness) {
             if (const auto read = readWitness(); !read) {
                 return read.error();
             }
-        } else if (hasHadWitness()) {
-            m_whyNoWitness = "is missing";
         }
         const auto begun = m_listing.checkpoints.empty() ? begin() : readCheckpoint();
         if (!begun) {
@@ -89,6 +88,9 @@ public:
                           fmt::format("shows that the log has lost its end: record {} was durable, "
                                       "and the log ends with record {}",
                                       m_witness->durable, m_record - 1));
+        }
+        if (const auto noted = hasWitness ? Result<void>() : noteLostWitness(); !noted) {
+            return noted.error();
         }
         if (!m_whyNoWitness.empty() && m_listing.checkpoints.empty()) {
             return damage(witnessName, m_whyNoWitness + ", and there is no checkpoint");
@@ -136,10 +138,14 @@ private:
     }
 
     /// Release 0.1 wrote none. Each release that stores the members writes a witness first.
-    [[nodiscard]] bool hasHadWitness() const
+    Result<void> noteLostWitness()
     {
         const auto members = storedMembers(*m_files, m_directory);
-        return !members || members->has_value();
+        if (!members) {
+            return members.error();
+        }
+        m_whyNoWitness = members->has_value() ? "is missing" : "";
+        return {};
     }
 
     Result<void> readWitness()

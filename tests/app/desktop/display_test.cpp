@@ -117,8 +117,8 @@ TEST_F(WithoutDisplay, ComplainsOfWrongWords)
 TEST_F(WithoutDisplay, RepeatsNoPassword)
 {
     const auto picture = "--picture " + at("no.png") + " ";
-    for (const std::string before :
-         {"--theme ", "--protocol-module ", "--picture ", picture.c_str()}) {
+    const auto module = picture + "--protocol-module ";
+    for (const std::string before : {"--theme ", module.c_str(), "--picture ", picture.c_str()}) {
         expectComplaint(before + "db://me:secret@127.0.0.1:x", 2, "me:***@127.0.0.1:x");
     }
 }

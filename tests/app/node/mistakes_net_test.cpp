@@ -373,10 +373,11 @@ TEST_F(Mistake, WithoutQuorumsAnOperatorCanAcceptOtherMembers)
     EXPECT_THAT(asked, HasSubstr("No data moves"));
     EXPECT_THAT(asked, HasSubstr("all that is only on n2 and n3"));
     refusalOf(1);
-    follow("The members have changed");
+    const auto said = follow("The members have changed");
     ask("put x 1");
-    const auto copy =
-        cluster::decodeSnapshot(testing::contentsOf(dataOf(1) + "/before-reconfigure-1.snapshot"));
+    std::smatch name;
+    ASSERT_TRUE(std::regex_search(said, name, std::regex(R"(/before-\S+snapshot)"))) << said;
+    const auto copy = cluster::decodeSnapshot(testing::contentsOf(dataOf(1) + name.str()));
     ASSERT_TRUE(copy && !copy->entries.empty());
     EXPECT_THAT(asked,
                 ContainsRegex(fmt::format(R"(puts {} keys? \("{}")", copy->entries.size(),
@@ -409,7 +410,15 @@ TEST_F(Mistake, ADamagedLogWithADamagedWitnessNeedsTheOperatorsWord)
     untilCompared();
 }
 
-TEST_P(MistakeWithALog, AnUnfinishedRestoreServesNobodyUntilItEndsOrIsGivenUp)
+/// The protocols that a snapshot can be restored into.
+class UnfinishedRestore : public MistakeWithALog
+{
+};
+
+INSTANTIATE_TEST_SUITE_P(All, UnfinishedRestore, ::testing::Values("raft", "paxos"),
+                         [](const auto& each) { return each.param; });
+
+TEST_P(UnfinishedRestore, ServesNobodyUntilItEndsOrIsGivenUp)
 {
     ask("delete x");
     const auto restore = [&](std::map<std::string, std::string> entries) {

@@ -171,7 +171,7 @@ TEST_F(NodeProgramTest, NoOptionRepeatsAPassword)
         }
     }
     expectComplaint({"--config", "postgresql://me:Zq@127.0.0.1:x/db"}, "postgresql://me:***@");
-    expectComplaint({"init", "--dir", at("new"), "--set", "nodes=db://me:Zq@x"}, "db://me:***@x");
+    expectComplaint({"init", "--dir", at("new"), "--set", "db://me:Zq@x"}, "db://me:***@x");
     expectComplaint({"--pasword=Zq"}, "unrecognised option '--pasword';");
 }
 

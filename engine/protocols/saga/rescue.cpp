@@ -100,7 +100,8 @@ bool canChange(const LocalTransaction& action, const std::string& key, const Val
 
 std::string contradictionOf(const Run& run, const SagaPlan& plan)
 {
-    if (std::ranges::equal(run.steps, plan.steps, {}, &StepMark::step, &StepPlan::name)) {
+    if (run.steps.empty() // A choreographed saga has none.
+        || std::ranges::equal(run.steps, plan.steps, {}, &StepMark::step, &StepPlan::name)) {
         return {};
     }
     std::string steps;
@@ -127,6 +128,23 @@ std::string contradictionOf(const Entry& entry, const SagaPlan& plan)
         }
     }
     return {};
+}
+
+/// The news that a step is done waits for the service of the next one.
+std::string contradictionOf(const Post& post, const Plan& plan)
+{
+    const auto* done = std::get_if<Done>(&post.event);
+    const auto* saga = done != nullptr ? plan.script.find(done->type) : nullptr;
+    if (saga == nullptr) {
+        return {};
+    }
+    const auto next = saga->indexOf(done->step).value_or(saga->steps.size()) + 1;
+    if (next < saga->steps.size() && plan.nodeOf(saga->steps[next]) == post.to) {
+        return {};
+    }
+    return fmt::format("saga {} is still open after its step {}, and {} goes on otherwise in the "
+                       "script",
+                       done->saga, done->step, saga->name);
 }
 
 class SagaRescue final : public node::Rescue
@@ -228,17 +246,23 @@ public:
                 return text;
             }
         }
+        for (const auto& post : disk.outbox) {
+            if (auto text = contradictionOf(post, plan); !text.empty()) {
+                return text;
+            }
+        }
         return {};
     }
 
-    /// Only a saga's origin has the names of its steps. If it refuses the script, the services must
-    /// still be able to go back to the old one.
+    /// Only an orchestrator has the names of all steps. If another member refuses the script, this
+    /// one must still be able to go back to the old one.
     [[nodiscard]] bool mayLearn(const node::FixedParameter& fixed,
                                 const node::Disk& stored) const override
     {
         const auto& disk = node::durableOf<Saga>(stored);
         return std::ranges::none_of(unfinishedSagas(disk), [&](const auto& open) {
-            return findRun(disk.runs, open.first) == nullptr
+            const auto* run = findRun(disk.runs, open.first);
+            return (run == nullptr || run->steps.empty())
                 && (fixed.part == stepsPart + open.second
                     || fixed.part == actionsPart + open.second);
         });

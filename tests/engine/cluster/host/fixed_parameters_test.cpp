@@ -122,13 +122,19 @@ TEST(FixedParameters, ThatWereNotKeptMustAgreeWithTheOpenSagas)
         };
         const auto open = old + "\ncrash till\nrequest start sell\nrun 50ms";
         const auto longer = changed("step pack", "step log on desk: nothing step pack");
-        const std::string origin = mode == "orchestrated" ? "orchestrator " : "desk ";
+        const bool isLed = mode == "orchestrated";
+        const std::string both = isLed ? "orchestrator shop " : "shop ";
+        EXPECT_EQ(refusersAfterUpgrade(open, {old, old}), (Names{"", ""}));
         EXPECT_EQ(refusersAfterUpgrade(open, {longer, longer, old, old}),
-                  (Names{origin + "shop ", origin + "shop ", "", ""}));
-        EXPECT_EQ(refusersAfterUpgrade(open, {changed("step pay", "step bill"), old}),
-                  (Names{origin, ""}));
+                  (Names{both, both, "", ""}));
+        for (const auto& other : {changed("step pack", "step wrap"),
+                                  changed("step pay", "step log on desk: nothing step pay")}) {
+            EXPECT_EQ(refusersAfterUpgrade(open, {other, old}),
+                      (Names{isLed ? "orchestrator " : "shop ", ""}));
+        }
         EXPECT_EQ(refusersAfterUpgrade(open, {changed("left 1", "gifts 1")}), Names{"shop "});
-        EXPECT_EQ(refusersAfterUpgrade(open, {changed("sell", "trade")}), Names{origin + "shop "});
+        EXPECT_EQ(refusersAfterUpgrade(open, {changed("sell", "trade")}),
+                  Names{isLed ? "orchestrator shop " : "desk shop "});
         EXPECT_EQ(refusersAfterUpgrade(old + "\nrequest start sell\nrun 5s", {longer}), Names{""});
     }
 }

@@ -50,6 +50,7 @@ TEST(PaperAtomicCommitment, CoordinatorMayAbortWhileItCollectsVotes)
 TEST(PaperAtomicCommitment, WorkThatTakesTooLongIsAborted)
 {
     auto parameters = withMoney(Variant::PresumedNothing);
+    parameters.logsAborts = false;
     Process tm(1, parameters);
     const auto id = tm.ask(Transact{{Add{"a", 1}, Add{"b", 1}}});
     tm.receive(2, Worked{1, 1, 1, {}});

@@ -16,9 +16,17 @@ Parameters nothing()
     return withMoney(Variant::PresumedNothing);
 }
 
+/// The paper has no clients whose requests arrive twice.
+Parameters asInThePaper(Variant variant)
+{
+    auto parameters = withMoney(variant);
+    parameters.logsAborts = false;
+    return parameters;
+}
+
 Parameters presumedAbort()
 {
-    return withMoney(Variant::PresumedAbort);
+    return asInThePaper(Variant::PresumedAbort);
 }
 
 Parameters presumedCommit()
@@ -420,7 +428,7 @@ public:
 
 Cost costOf(Variant variant, const Request& request)
 {
-    sim::World world(theProtocol(), setupOf(withMoney(variant)), Cluster::steady());
+    sim::World world(theProtocol(), setupOf(asInThePaper(variant)), Cluster::steady());
     world.advanceTo(Instant(100ms), nullptr);
     Counter counter;
     const sim::Request ask{clientId(1), node::makePayload(request), {}};

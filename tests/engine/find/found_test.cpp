@@ -82,7 +82,7 @@ at 3.6s stop
 TEST(Found, ACoordinatorThatLostItsEndRecordFinishesTheTransaction)
 {
     expectAllHold(R"(
-cluster two_phase_commit variant=threePhase latency=1ms flush=1s
+cluster two_phase_commit variant=threePhase latency=1ms flush=1s logsAborts=false
 run 10ms
 request write c 1
 until kind == send and msg is Worked within 100ms

@@ -23,6 +23,15 @@ std::vector<std::string> namesIn(std::string_view text)
     return splitText(text, " \t\r\n,");
 }
 
+std::vector<std::vector<std::string>> groupsIn(std::string_view text)
+{
+    std::vector<std::vector<std::string>> groups;
+    for (const auto& group : splitText(text, "|")) {
+        groups.push_back(splitText(group, " \t\r\n"));
+    }
+    return groups;
+}
+
 std::vector<RegionDistance> distancesIn(std::string_view text)
 {
     std::vector<RegionDistance> distances;

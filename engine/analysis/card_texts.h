@@ -8,6 +8,9 @@ namespace lightcone::analysis {
 /// The names between blanks or commas: "eu eu us".
 std::vector<std::string> namesIn(std::string_view text);
 
+/// "name price | text"
+std::vector<std::vector<std::string>> groupsIn(std::string_view text);
+
 struct RegionDistance
 {
     std::string from;

@@ -138,8 +138,9 @@ TEST(Offers, AChoiceKeepsTheArrivalsAndTheTime)
         EXPECT_EQ(run.run->now(), lesson.run->now() + Duration(1));
         EXPECT_EQ(run.run->plan().scenario.offers.controls.size(), 1U);
         std::vector<Instant> wanted;
-        for (const auto& request : analysis::Model(*run.trace).requests()) {
-            wanted.push_back(request.wanted);
+        const analysis::Model model(*run.trace);
+        for (const auto first : model.wanted()) {
+            wanted.push_back((*run.trace)[first].at);
         }
         return wanted;
     };

@@ -1,3 +1,4 @@
+#include "engine/analysis/card_texts.h"
 #include "engine/picture/boards/key_map.h"
 #include "engine/picture/boards/per_node.h"
 #include "engine/picture/drawing/meaning.h"
@@ -6,7 +7,6 @@
 #include <cmath>
 #include <fmt/format.h>
 #include <map>
-#include <sstream>
 
 // A table whose groups of columns have different owners.
 namespace lightcone::picture {
@@ -31,14 +31,10 @@ std::vector<TableColumn> tableColumnsOf(const Sheet& sheet)
 {
     const auto path = sheet.path("groups");
     const auto* text = heldAs(Scope(sheet.about, nullptr).find(path), describe::ShapeKind::Text);
-    std::istringstream groups(text != nullptr ? text->asText() : "");
     std::vector<TableColumn> columns;
-    for (std::string group; std::getline(groups, group, '|');) {
-        std::istringstream names(group);
-        std::string first;
-        for (std::string name; names >> name;) {
-            first = first.empty() ? name : first;
-            columns.push_back({name, first});
+    for (const auto& group : analysis::groupsIn(text != nullptr ? text->asText() : "")) {
+        for (const auto& name : group) {
+            columns.push_back({name, group.front()});
         }
     }
     return columns;

@@ -70,7 +70,7 @@ TEST_F(MeasureTest, StatsOfTwoRangesAddUpToTheWholeRun)
     const auto& outage = whole.at_pointer("/operations/unavailable/stretches/0");
     const auto middle = (outage.at(0).as_int64() + outage.at(1).as_int64()) / 2;
     const auto early = stats("--to " + std::to_string(middle) + "ns");
-    const auto late = stats("--from " + std::to_string(middle) + "ns --to 1h");
+    const auto late = stats("--from " + std::to_string(middle) + "ns --to 60s");
     EXPECT_EQ(early.at("to"), middle);
     EXPECT_EQ(late.at("from"), middle);
     EXPECT_LT(late.at("to").as_int64(), 20'000'000'000) << "the end of the run";
@@ -84,7 +84,7 @@ TEST_F(MeasureTest, StatsOfTwoRangesAddUpToTheWholeRun)
     EXPECT_THAT(cli("stats --from 1s --to 1.5s " + at("load.scenario")).out,
                 HasSubstr("measured from 1 s to 1.5 s"));
     expectComplaint("stats --from 2s --to 1s " + at("load.scenario"), "expected times in order");
-    expectComplaint("stats --from 1h " + at("load.scenario"), "has nothing of the run");
+    expectComplaint("stats --from 60s " + at("load.scenario"), "has nothing of the run");
 }
 
 TEST_F(MeasureTest, PatienceDefinesUnavailability)

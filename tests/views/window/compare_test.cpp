@@ -212,7 +212,7 @@ TEST_F(CompareTest, ShowsDifferencesAndDifferentSettings)
 {
     open(recordingOf("seed=4"), recordingOf("seed=4 preVote=false"), CompareView::Charts);
     EXPECT_THAT(remarks(), testing::StartsWith("Given differently: preVote\n"));
-    ASSERT_NE(row(QStringLiteral("messages")), nullptr);
+    ASSERT_NE(row(QStringLiteral("messages sent")), nullptr);
     const auto* first = row(QStringLiteral("first different event"));
     ASSERT_NE(first, nullptr);
     EXPECT_NE(first->left, first->right);
@@ -246,8 +246,8 @@ TEST_F(CompareTest, TwoProtocolsAreComparedByTheirNumbers)
     EXPECT_EQ(row(QStringLiteral("first different event")), nullptr);
     EXPECT_EQ(differences().headerData(2, Qt::Horizontal, Qt::DisplayRole),
               QStringLiteral("other"));
-    EXPECT_NE(row(QStringLiteral("AppendEntries")), nullptr);
-    EXPECT_NE(row(QStringLiteral("Accept")), nullptr);
+    EXPECT_NE(row(QStringLiteral("AppendEntries messages")), nullptr);
+    EXPECT_NE(row(QStringLiteral("Accept messages")), nullptr);
     EXPECT_GT(compared->grab().width(), 100);
 }
 

@@ -1,6 +1,6 @@
 #include "app/cli/nodes/operator_link.h"
 #include "engine/cluster/clocks.h"
-#include "engine/cluster/host/restore_fence.h"
+#include "engine/cluster/host/restore/restore_fence.h"
 #include "engine/cluster/released.h"
 #include "engine/cluster/storage/filesystem.h"
 #include "engine/cluster/storage/log_format.h"

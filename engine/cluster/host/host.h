@@ -4,7 +4,7 @@
 #include "engine/cluster/host/faults.h"
 #include "engine/cluster/host/injected/ledger.h"
 #include "engine/cluster/host/input_log.h"
-#include "engine/cluster/host/restore_fence.h"
+#include "engine/cluster/host/restore/restore_fence.h"
 #include "engine/cluster/host/role_watch.h"
 #include "engine/cluster/log.h"
 #include "engine/cluster/storage/committer.h"

@@ -1,4 +1,4 @@
-#include "engine/cluster/host/restore_fence.h"
+#include "engine/cluster/host/restore/restore_fence.h"
 #include "engine/cluster/storage/log_format.h"
 #include "engine/cluster/wire/link.h"
 #include "tests/app/node/bad_day.h"

@@ -1,4 +1,4 @@
-#include "engine/cluster/host/restore_fence.h"
+#include "engine/cluster/host/restore/restore_fence.h"
 
 #include <fmt/format.h>
 

@@ -113,13 +113,14 @@ TEST_F(OneRequest, ARowOfTheTableShowsItsStoryMessagesAndBoard)
 
 TEST_F(OneRequest, AnEpisodeAChartAndTheTimelineLeadToOne)
 {
-    QToolButton* link = nullptr;
+    QLabel* link = nullptr;
     ASSERT_TRUE(waitUntil([&] {
-        const auto all = window().findChildren<QToolButton*>("showRequest");
+        const auto all = window().findChildren<QLabel*>("typicalRequest");
         const auto shown = std::ranges::find_if(all, &QWidget::isVisible);
         return (link = shown != all.end() ? *shown : nullptr) != nullptr;
     }));
-    EXPECT_THAT(click(*link), HasSubstr("You crashed hotels"));
+    EXPECT_THAT(click(*link, {20, link->fontMetrics().height() / 2}),
+                HasSubstr("You crashed hotels"));
 
     auto& canvas = the<timeline::Canvas>();
     const auto clickTheCanvas = [&] {

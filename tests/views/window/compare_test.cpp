@@ -217,8 +217,9 @@ TEST_F(CompareTest, ShowsDifferencesAndDifferentSettings)
     ASSERT_NE(first, nullptr);
     EXPECT_NE(first->left, first->right);
     EXPECT_TRUE(first->difference.startsWith(QLatin1Char('#')));
-    EXPECT_NE(row(QStringLiteral("RequestPreVote")), nullptr) << "only the left one has any";
-    EXPECT_EQ(row(QStringLiteral("RequestPreVote"))->right, QStringLiteral("–"));
+    EXPECT_NE(row(QStringLiteral("RequestPreVote messages")), nullptr)
+        << "only the left one has any";
+    EXPECT_EQ(row(QStringLiteral("RequestPreVote messages"))->right, QStringLiteral("–"));
     compared->lookAt(Instant(std::chrono::milliseconds(700)));
     EXPECT_TRUE(waitUntil([&] { return row(QStringLiteral("n1 commitIndex")) != nullptr; }));
     open(recordingOf("seed=4"), recordingOf("seed=5 latency=9ms"));

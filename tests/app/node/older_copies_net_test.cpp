@@ -1,4 +1,5 @@
 #include "engine/cluster/storage/log_format.h"
+#include "engine/cluster/storage/peer_records.h"
 #include "tests/app/node/bad_day.h"
 
 #include <gmock/gmock.h>
@@ -24,6 +25,16 @@ protected:
         ::waitid(P_PID, static_cast<id_t>(nodes->node(node).id()), &stopped, WSTOPPED | WNOWAIT);
         std::filesystem::copy(dataOf(node), dataOf(node) + ".copy");
         nodes->node(node).send(SIGCONT);
+    }
+
+    /// How many records of that node n1 has stored. A follower's come with its regular reports.
+    std::uint64_t recordsKnownOf(std::uint32_t node)
+    {
+        constexpr std::size_t sector = 512;
+        const auto file = testing::contentsOf(dataOf(1) + "/peers");
+        const auto record =
+            cluster::decodePeerRecord(file.substr(std::min(node * sector, file.size()), sector));
+        return record ? record->data.durable : 0;
     }
 
     void startAndStop(std::uint32_t node)
@@ -74,10 +85,14 @@ TEST_P(OlderMajority, ErasesNothingAfterARestartOfAll)
         copyWhileItRuns(node);
     }
     untilHealthy();
+    const auto ofSecond = recordsKnownOf(2);
+    const auto ofThird = recordsKnownOf(3);
     for (int i = 0; i < 20; ++i) {
         ask(fmt::format("put order{0} {0}", i));
     }
     untilLevel();
+    ASSERT_TRUE(cluster::testing::eventually(
+        [&] { return recordsKnownOf(2) >= ofSecond + 20 && recordsKnownOf(3) >= ofThird + 20; }));
     killAll();
     for (std::uint32_t node = 2; node <= count; ++node) {
         putBack(node);
@@ -140,8 +155,8 @@ TEST_F(OlderCopies, AMemberThatOneHasElectedErasesNothing)
 TEST_F(OlderCopies, AreRefusedAfterMoreBootsThanAGreetingHas)
 {
     beginWithData("");
-    copyWhileItRuns(2);
-    copyWhileItRuns(3);
+    backUp(2);
+    backUp(3);
     ask("put order 1");
     untilLevel();
     killAll();

@@ -37,6 +37,20 @@ protected:
         return record ? record->data.durable : 0;
     }
 
+    /// Twenty writes, of which n1 knows that n2 and n3 have them.
+    void writeOrders()
+    {
+        const auto ofSecond = recordsKnownOf(2);
+        const auto ofThird = recordsKnownOf(3);
+        for (int i = 0; i < 20; ++i) {
+            ask(fmt::format("put order{0} {0}", i));
+        }
+        untilLevel();
+        ASSERT_TRUE(cluster::testing::eventually([&] {
+            return recordsKnownOf(2) >= ofSecond + 20 && recordsKnownOf(3) >= ofThird + 20;
+        }));
+    }
+
     void startAndStop(std::uint32_t node)
     {
         nodes->start(node);
@@ -85,14 +99,7 @@ TEST_P(OlderMajority, ErasesNothingAfterARestartOfAll)
         copyWhileItRuns(node);
     }
     untilHealthy();
-    const auto ofSecond = recordsKnownOf(2);
-    const auto ofThird = recordsKnownOf(3);
-    for (int i = 0; i < 20; ++i) {
-        ask(fmt::format("put order{0} {0}", i));
-    }
-    untilLevel();
-    ASSERT_TRUE(cluster::testing::eventually(
-        [&] { return recordsKnownOf(2) >= ofSecond + 20 && recordsKnownOf(3) >= ofThird + 20; }));
+    writeOrders();
     killAll();
     for (std::uint32_t node = 2; node <= count; ++node) {
         putBack(node);
@@ -155,10 +162,9 @@ TEST_F(OlderCopies, AMemberThatOneHasElectedErasesNothing)
 TEST_F(OlderCopies, AreRefusedAfterMoreBootsThanAGreetingHas)
 {
     beginWithData("");
-    backUp(2);
-    backUp(3);
-    ask("put order 1");
-    untilLevel();
+    copyWhileItRuns(2);
+    copyWhileItRuns(3);
+    writeOrders();
     killAll();
     for (const auto node : {2U, 3U}) {
         putBack(node);
@@ -174,7 +180,7 @@ TEST_F(OlderCopies, AreRefusedAfterMoreBootsThanAGreetingHas)
     EXPECT_EQ(exitStatusOf(2), 2);
     EXPECT_THAT(nodes->node(2).output(), HasSubstr("many times since, so there are two histories"));
     chooseTheFirst();
-    EXPECT_THAT(ask("get order"), HasSubstr("value 1"));
+    EXPECT_THAT(ask("get order1"), HasSubstr("value 1"));
 }
 
 TEST_F(OlderCopies, AMemberThatWasAwayAcceptsManyBootsOfAnIntactOne)

@@ -1,4 +1,5 @@
 #include "engine/cluster/storage/log_format.h"
+#include "engine/cluster/storage/peer_records.h"
 #include "tests/app/node/bad_day.h"
 
 #include <gmock/gmock.h>
@@ -24,6 +25,30 @@ protected:
         ::waitid(P_PID, static_cast<id_t>(nodes->node(node).id()), &stopped, WSTOPPED | WNOWAIT);
         std::filesystem::copy(dataOf(node), dataOf(node) + ".copy");
         nodes->node(node).send(SIGCONT);
+    }
+
+    /// How many records of that node n1 has stored. A follower's come with its regular reports.
+    std::uint64_t recordsKnownOf(std::uint32_t node)
+    {
+        constexpr std::size_t sector = 512;
+        const auto file = testing::contentsOf(dataOf(1) + "/peers");
+        const auto record =
+            cluster::decodePeerRecord(file.substr(std::min(node * sector, file.size()), sector));
+        return record ? record->data.durable : 0;
+    }
+
+    /// Twenty writes, of which n1 knows that n2 and n3 have them.
+    void writeOrders()
+    {
+        const auto ofSecond = recordsKnownOf(2);
+        const auto ofThird = recordsKnownOf(3);
+        for (int i = 0; i < 20; ++i) {
+            ask(fmt::format("put order{0} {0}", i));
+        }
+        untilLevel();
+        ASSERT_TRUE(cluster::testing::eventually([&] {
+            return recordsKnownOf(2) >= ofSecond + 20 && recordsKnownOf(3) >= ofThird + 20;
+        }));
     }
 
     void startAndStop(std::uint32_t node)
@@ -74,10 +99,7 @@ TEST_P(OlderMajority, ErasesNothingAfterARestartOfAll)
         copyWhileItRuns(node);
     }
     untilHealthy();
-    for (int i = 0; i < 20; ++i) {
-        ask(fmt::format("put order{0} {0}", i));
-    }
-    untilLevel();
+    writeOrders();
     killAll();
     for (std::uint32_t node = 2; node <= count; ++node) {
         putBack(node);
@@ -142,8 +164,7 @@ TEST_F(OlderCopies, AreRefusedAfterMoreBootsThanAGreetingHas)
     beginWithData("");
     copyWhileItRuns(2);
     copyWhileItRuns(3);
-    ask("put order 1");
-    untilLevel();
+    writeOrders();
     killAll();
     for (const auto node : {2U, 3U}) {
         putBack(node);
@@ -159,7 +180,7 @@ TEST_F(OlderCopies, AreRefusedAfterMoreBootsThanAGreetingHas)
     EXPECT_EQ(exitStatusOf(2), 2);
     EXPECT_THAT(nodes->node(2).output(), HasSubstr("many times since, so there are two histories"));
     chooseTheFirst();
-    EXPECT_THAT(ask("get order"), HasSubstr("value 1"));
+    EXPECT_THAT(ask("get order1"), HasSubstr("value 1"));
 }
 
 TEST_F(OlderCopies, AMemberThatWasAwayAcceptsManyBootsOfAnIntactOne)

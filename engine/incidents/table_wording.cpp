@@ -39,7 +39,7 @@ const char* patternOfSuspect(const Line& line)
     case Type::Disk:
         return "the bad disk of {node}";
     case Type::DiskReplaced:
-        return "the new disk";
+        return fault.verb == acts::Verb::RestoreDisk ? "the older disk" : "the new disk";
     case Type::Close:
         return "the closed connection";
     case Type::Message:

@@ -366,4 +366,29 @@ Blocks tabsOf(const PageState& page)
     return blocks;
 }
 
+const incidents::Incident* PageState::newestIncident() const
+{
+    const incidents::Incident* newest = nullptr;
+    for (const auto& entry : outline.entries) {
+        const auto* incident = std::get_if<incidents::Incident>(&entry);
+        newest = incident != nullptr ? incident : newest;
+    }
+    return newest;
+}
+
+void PageState::chooseTable(const session::Branch& shown, bool isWanted)
+{
+    const auto* incident = isWanted ? newestIncident() : nullptr;
+    if (incident == nullptr || !hasTable(*incident)) {
+        costs.reset();
+    } else if (!costs || measured.first != shown.trace
+               || !haveOneTable(measured.second, *incident)) {
+        measured = {shown.trace, *incident};
+        const auto source = session::Resumable::behind(shown.states.get());
+        costs.emplace(session::RunSoFar::of(shown),
+                      source ? Result<session::Resumable>(*source) : fail("it is no simulation"),
+                      *incident);
+    }
+}
+
 } // namespace lightcone::web

@@ -24,6 +24,7 @@ struct PageState
     episodes::Story story{}; ///< only while showsStory()
     incidents::Outline outline{}; ///< of `story`
     std::optional<incidents::Measurement> costs{}; ///< of the newest incident, while the run stands
+    std::pair<trace::TracePtr, incidents::Incident> measured{}; ///< by `costs`
     std::string notice{};
 
     [[nodiscard]] const course::LessonMachine& machine() const { return session->machine(); }
@@ -43,6 +44,8 @@ struct PageState
 
     /// nullptr if there is none.
     [[nodiscard]] const incidents::Incident* newestIncident() const;
+    /// Begins `costs` anew if the newest incident has changed.
+    void chooseTable(const session::Branch& shown, bool isWanted);
     /// Of the open question, translated.
     [[nodiscard]] std::vector<std::string> answers() const;
 };

@@ -74,16 +74,6 @@ std::string PageState::nameOf(NodeId node) const
     return course::shownName(session->about(), node, stage.words());
 }
 
-const incidents::Incident* PageState::newestIncident() const
-{
-    const incidents::Incident* newest = nullptr;
-    for (const auto& entry : outline.entries) {
-        const auto* incident = std::get_if<incidents::Incident>(&entry);
-        newest = incident != nullptr ? incident : newest;
-    }
-    return newest;
-}
-
 class Player::Page : PageState
 {
 public:
@@ -132,7 +122,6 @@ private:
     picture::Point m_tapped{};
     Duration m_sinceColumn{};
     session::StoryReader m_reader;
-    std::pair<trace::TracePtr, incidents::Incident> m_measured; ///< by `costs`
     scenario::LoadWatch m_loads;
     trace::TracePtr m_loadsOf;
     std::map<std::string_view, std::string> m_sent; ///< the parts of the column, by their names
@@ -578,17 +567,7 @@ void Player::Page::readRun()
         story = m_reader.story();
         outline = incidents::outlineOf(m_reader.finder(), story);
     }
-    const auto* incident = showsStory() && !session->plays() ? newestIncident() : nullptr;
-    if (incident == nullptr || !hasTable(*incident)) {
-        costs.reset();
-    } else if (!costs || m_measured.first != shown.trace
-               || !haveOneTable(m_measured.second, *incident)) {
-        m_measured = {shown.trace, *incident};
-        const auto source = session::Resumable::behind(shown.states.get());
-        costs.emplace(session::RunSoFar::of(shown),
-                      source ? Result<session::Resumable>(*source) : fail("it is no simulation"),
-                      *incident);
-    }
+    chooseTable(shown, showsStory() && !session->plays());
 }
 
 bool Player::Page::isMeasuring() const

@@ -2,6 +2,8 @@
 
 #include "tests/engine/incidents/recount.h"
 
+#include <fmt/ranges.h>
+
 namespace lightcone::incidents {
 namespace {
 

@@ -5,6 +5,8 @@
 
 #include <gmock/gmock.h>
 
+#include <fmt/ranges.h>
+
 namespace lightcone::incidents {
 
 /// A scenario that has run, with its incidents.

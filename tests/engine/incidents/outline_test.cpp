@@ -189,7 +189,7 @@ TEST(Incidents, ClientsAreServedFromTheEndOfTheHarmAndNotOfTheFault)
     const auto& lines = run.incidents.at(0).lines;
     const auto recovered = std::ranges::find(lines, Line::Kind::Recovered, &Line::kind);
     ASSERT_NE(recovered, lines.end());
-    EXPECT_LT(recovered->at, Instant(std::chrono::seconds(2)));
+    EXPECT_LT(recovered->at, run.incidents.at(0).range.to - std::chrono::seconds(1));
 }
 
 TEST(Incidents, TheConclusionIsAboutTheHeadline)

@@ -188,10 +188,11 @@ void EpisodeList::addRow()
     // A new widget would get the focus last in the whole window.
     QWidget* before = this;
     for (auto* link : row->findChildren<QWidget*>()) {
-        const auto policy = link->focusPolicy();
-        link->setFocusPolicy(Qt::TabFocus); // a label gets the focus only in the current row
+        link->setFocusPolicy(Qt::TabFocus);
         setTabOrder(std::exchange(before, link), link);
-        link->setFocusPolicy(policy);
+    }
+    for (auto* label : row->findChildren<QLabel*>()) {
+        label->setFocusPolicy(Qt::NoFocus); // it gets the focus only in the current row
     }
     connect(row, &EpisodeRow::chosen, this, [this, place] { choose(place); });
     connect(row, &EpisodeRow::lineChosen, this,

@@ -185,7 +185,7 @@ function update(shown, {kind, text, input, on, enabled, label, value, options}) 
         shown.replaceChildren();
         for (const line of text.split("\n")) {
             const row = shown.insertRow();
-            line.split("\t").forEach((cell) => row.insertCell().append(cell));
+            line.split("|").forEach((cell) => row.insertCell().append(cell));
         }
     } else {
         shown.textContent = text;

@@ -223,9 +223,9 @@ private:
         }
         const auto table = textOf(incident, m_page.costs->table(), m_about, words);
         m_blocks.push_back({"episode", table.conclusion});
-        auto cells = table.rows.empty() ? "" : fmt::format("\t{}", fmt::join(table.columns, "\t"));
+        auto cells = table.rows.empty() ? "" : fmt::format("|{}", fmt::join(table.columns, "|"));
         for (const auto& row : table.rows) {
-            cells += fmt::format("\n{}\t{}", row.label, fmt::join(row.cells, "\t"));
+            cells += fmt::format("\n{}|{}", row.label, fmt::join(row.cells, "|"));
         }
         m_blocks.push_back({"costs", std::move(cells)});
         m_blocks.push_back({"note", table.seeds});

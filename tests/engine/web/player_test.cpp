@@ -64,7 +64,7 @@ TEST(Player, MeasuresAnIncidentWhileTheRunStands)
         reader.pass({});
     }
     EXPECT_THAT(reader.texts("tools"),
-                AllOf(HasSubstr("You crashed n2"), HasSubstr("\nwithout the crash of n1\t"),
+                AllOf(HasSubstr("You crashed n2"), HasSubstr("\nwithout the crash of n1|"),
                       HasSubstr("other seeds agree.")));
 }
 

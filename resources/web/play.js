@@ -138,7 +138,9 @@ function readTheme() {
 
 /** @param {Block} block @returns {HTMLElement} */
 function create({kind, input}) {
-    const tags = {list: "select", field: "input", slider: "input", file: "button", heading: "h2", costs: "table"};
+    const tags = {
+        list: "select", field: "input", slider: "input", file: "button", heading: "h2", costs: "table",
+    };
     const made = document.createElement(Reflect.get(tags, kind) ?? (input ? "button" : "p"));
     if (made instanceof HTMLSelectElement) {
         made.onchange = () => {

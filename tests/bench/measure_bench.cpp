@@ -108,7 +108,7 @@ void measure(benchmark::State& state)
     for (auto _ : state) {
         Meter made(trace);
         made.grow(EventId(trace->size()));
-        benchmark::DoNotOptimize(made.requests().ended().size());
+        benchmark::DoNotOptimize(made.model().ended().size());
     }
     state.counters["events/s"] = benchmark::Counter(static_cast<double>(trace->size()),
                                                     benchmark::Counter::kIsIterationInvariantRate);

@@ -259,12 +259,27 @@ private:
         const auto act = line.episode.act;
         auto known = numbersIn(act ? trace::textOf(trace[act]) : "");
         std::map<trace::Kind, int> made;
+        std::set<NodeId> cutOff;
         for (EventId id(act.value + 1);
              act && id.value <= trace.size() && trace[id].at == trace[act].at; ++id.value) {
             made[trace[id].kind] += trace[id].cause == act ? 1 : 0;
+            if (trace[id].cause == act && trace[id].peer
+                && (trace[id].kind == trace::Kind::Cut || trace[id].kind == trace::Kind::Heal)) {
+                cutOff.insert({trace[id].node, trace[id].peer});
+            }
         }
         for (const auto& [kind, count] : made) {
             known.insert(count);
+        }
+        // A shortened list has all members in a partition, and else the ends of the act's links.
+        if (text.find(" more") != std::string::npos) {
+            const auto& members = trace.about().members;
+            const auto named = std::ranges::count_if(members, [&](const auto& each) {
+                return std::regex_search(text, std::regex("\\b" + each.name + "\\b"));
+            });
+            const auto all =
+                text.find('|') != std::string::npos ? std::ssize(members) : std::ssize(cutOff);
+            known.insert(static_cast<double>(all - named));
         }
         // The sides of a partition stand in its next line.
         for (const auto& detail : row.details) {

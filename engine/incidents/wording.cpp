@@ -29,6 +29,7 @@ public:
         , m_about(about)
         , m_words(words)
         , m_narrator(m_none, about, words)
+        // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): Narrator sets them
         , m_seesClients(trace::capabilitiesOf(about).seesStart)
     {
     }

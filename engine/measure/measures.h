@@ -27,6 +27,7 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(Measure, std::uint8_t, Operations, Done, Succeeded
 enum class Better : std::uint8_t { Neither, Less, More };
 
 /// A row of the one table of measures.
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the order in which a row is read
 struct Definition
 {
     Measure measure;

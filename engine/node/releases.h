@@ -18,6 +18,7 @@ constexpr std::string_view releaseParameter = "release";
 std::span<const std::string_view> knownReleases();
 
 /// A change of a protocol's steps or defaults since release 0.2.
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the order in which a row is read
 struct StepChange
 {
     enum class Undo : std::uint8_t {

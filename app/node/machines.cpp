@@ -3,10 +3,10 @@
 #include "app/wrong_input.h"
 #include "engine/cluster/admin/cluster_folders.h"
 #include "engine/cluster/wire/address.h"
+#include "engine/core/ascii.h"
 #include "engine/modules/modules.h"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -21,8 +21,7 @@ using Lines = std::vector<std::string>;
 /// Equal for two spellings of one host.
 std::string machineKey(std::string host)
 {
-    std::ranges::transform(host, host.begin(),
-                           [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+    std::ranges::transform(host, host.begin(), ascii::toLower);
     return host == "localhost" ? "127.0.0.1" : host;
 }
 
@@ -148,7 +147,7 @@ void addRemoteCommands(const NewCluster& wanted, const Machine& machine, Lines& 
 std::string shellWord(const std::string& text)
 {
     const bool isPlain = std::ranges::all_of(text, [](unsigned char c) {
-        return std::isalnum(c) != 0 || c >= 0x80
+        return ascii::isAlnum(c) || c >= 0x80
             || std::string_view("_-./:@,+").find(static_cast<char>(c)) != std::string_view::npos;
     });
     if (isPlain && !text.empty()) {

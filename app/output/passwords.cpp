@@ -1,7 +1,8 @@
 #include "app/output/passwords.h"
 
+#include "engine/core/ascii.h"
+
 #include <algorithm>
-#include <cctype>
 
 namespace lightcone {
 
@@ -39,8 +40,7 @@ void addUserPasswords(std::string_view word, std::vector<PasswordSpan>& spans)
 void addKeyedPasswords(std::string_view word, std::vector<PasswordSpan>& spans)
 {
     std::string lower(word);
-    std::ranges::transform(lower, lower.begin(),
-                           [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+    std::ranges::transform(lower, lower.begin(), ascii::toLower);
     for (const std::string_view key : {"password", "passwd", "pwd"}) {
         for (auto at = lower.find(key); at != notInWord; at = lower.find(key, at + 1)) {
             const auto sign = word.find_first_not_of(" \t", at + key.size());
@@ -62,7 +62,7 @@ std::vector<PasswordSpan> passwordSpansOf(std::string_view word)
 /// How many bytes at the beginning of the text repeat the password, or its beginning.
 std::size_t lengthOfEcho(std::string_view text, std::string_view password)
 {
-    const auto isLetter = [](unsigned char c) { return std::isalnum(c) != 0 || c >= 0x80; };
+    const auto isLetter = [](unsigned char c) { return ascii::isAlnum(c) || c >= 0x80; };
     std::size_t at = 0;
     std::size_t afterLetter = 0;
     while (at < text.size() && !password.empty()) {
@@ -72,8 +72,7 @@ std::size_t lengthOfEcho(std::string_view text, std::string_view password)
             password.remove_prefix(1);
         } else if (quotingMarks.find(text[at]) != notInWord) {
             ++at;
-        } else if (at > 0 && text[at - 1] == '\\'
-                   && std::iscntrl(static_cast<unsigned char>(password.front())) != 0) {
+        } else if (at > 0 && text[at - 1] == '\\' && ascii::isControl(password.front())) {
             at += text[at] == 'u' ? 5U : text[at] == 'x' ? 3U : 1U;
             password.remove_prefix(1);
         } else {
@@ -81,8 +80,7 @@ std::size_t lengthOfEcho(std::string_view text, std::string_view password)
         }
     }
     const auto end = password.empty() ? at : afterLetter;
-    const bool isOtherWord =
-        end < text.size() && std::isalnum(static_cast<unsigned char>(text[end])) != 0;
+    const bool isOtherWord = end < text.size() && ascii::isAlnum(text[end]);
     return isOtherWord ? 0 : end;
 }
 

@@ -1,17 +1,13 @@
 #include "engine/acts/suggestion.h"
 
+#include "engine/core/ascii.h"
+
 #include <algorithm>
-#include <cctype>
 #include <cstddef>
 
 namespace lightcone::acts {
 
 namespace {
-
-char lower(char c)
-{
-    return static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-}
 
 /// The number of letters to insert, delete, change or swap (Damerau 1964), ignoring case.
 std::size_t distance(std::string_view a, std::string_view b)
@@ -24,11 +20,11 @@ std::size_t distance(std::string_view a, std::string_view b)
                 rows[i][j] = i + j;
                 continue;
             }
-            const bool same = lower(a[i - 1]) == lower(b[j - 1]);
+            const bool same = ascii::toLower(a[i - 1]) == ascii::toLower(b[j - 1]);
             rows[i][j] = std::min(
                 {rows[i - 1][j] + 1, rows[i][j - 1] + 1, rows[i - 1][j - 1] + (same ? 0 : 1)});
-            if (i > 1 && j > 1 && lower(a[i - 1]) == lower(b[j - 2])
-                && lower(a[i - 2]) == lower(b[j - 1])) {
+            if (i > 1 && j > 1 && ascii::toLower(a[i - 1]) == ascii::toLower(b[j - 2])
+                && ascii::toLower(a[i - 2]) == ascii::toLower(b[j - 1])) {
                 rows[i][j] = std::min(rows[i][j], rows[i - 2][j - 2] + 1);
             }
         }

@@ -1,9 +1,9 @@
 #include "engine/acts/verbs.h"
+#include "engine/core/ascii.h"
 #include "engine/describe/described.h"
 #include "engine/describe/words.h"
 
 #include <algorithm>
-#include <cctype>
 #include <fmt/format.h>
 
 namespace lightcone::acts {
@@ -15,7 +15,7 @@ std::string valueText(const std::string& value)
 {
     const auto plain = [](char c) {
         const auto byte = static_cast<unsigned char>(c);
-        return std::isalnum(byte) != 0 || byte >= 0x80
+        return ascii::isAlnum(byte) || byte >= 0x80
             || std::string_view("_-+.:/%,*").find(c) != std::string_view::npos;
     };
     return std::ranges::all_of(value, plain) && !value.empty() ? value : describe::quoted(value);

@@ -1,10 +1,10 @@
 #include "engine/acts/word_reader.h"
 
+#include "engine/core/ascii.h"
 #include "engine/describe/words.h"
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <charconv>
 #include <utility>
 
@@ -32,7 +32,7 @@ bool isName(std::string_view word)
 {
     const auto fits = [](char c) {
         const auto byte = static_cast<unsigned char>(c);
-        return std::isalnum(byte) != 0 || c == '_' || c == '-' || c == '.' || byte >= 0x80;
+        return ascii::isAlnum(byte) || c == '_' || c == '-' || c == '.' || byte >= 0x80;
     };
     return !word.empty() && !isDigit(word.front()) && word.front() != '-' && word.front() != '.'
         && std::ranges::all_of(word, fits);

@@ -1,11 +1,11 @@
 #include "engine/course/column.h"
 
+#include "engine/core/ascii.h"
 #include "engine/picture/drawing/label.h"
 #include "engine/picture/drawing/staging.h"
 #include "engine/scenario/line_kind.h"
 
 #include <algorithm>
-#include <cctype>
 #include <fmt/format.h>
 #include <sstream>
 
@@ -404,15 +404,15 @@ char keyOfChoice(std::span<const std::string> choices, std::size_t index)
     const bool hasNumbers = std::ranges::any_of(
         choices, [](const std::string& text) { return text[0] >= '0' && text[0] <= '9'; });
     const std::string_view keys = hasNumbers ? "abcdefghi" : "123456789";
-    return index < keys.size() ? static_cast<char>(std::toupper(keys[index])) : ' ';
+    return index < keys.size() ? ascii::toUpper(keys[index]) : ' ';
 }
 
 std::optional<std::size_t> choiceOfKey(std::span<const std::string> choices, char key)
 {
-    const auto upper = std::toupper(static_cast<unsigned char>(key));
+    const auto upper = ascii::toUpper(key);
     for (std::size_t i = 0; i < choices.size(); ++i) {
         if (keyOfChoice(choices, i) == upper
-            || (std::isdigit(upper) != 0 && choices[i] == std::string(1, key))) {
+            || (ascii::isDigit(upper) && choices[i] == std::string(1, key))) {
             return i;
         }
     }

@@ -1,12 +1,12 @@
 #include "engine/course/search.h"
 
+#include "engine/core/ascii.h"
 #include "engine/language/pairs.h"
 #include "engine/scenario/narration.h"
 #include "engine/scenario/scenario.h"
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <fmt/ranges.h>
 
 namespace lightcone::course {
@@ -21,11 +21,11 @@ std::vector<std::string> searchWordsIn(std::string_view text)
     std::vector<std::string> words(1);
     for (std::size_t i = 0; i < text.size(); ++i) {
         const auto c = static_cast<unsigned char>(text[i]);
-        if (c < 0x80 ? std::isalnum(c) == 0 : std::ranges::count(marks, text.substr(i, 2)) > 0) {
+        if (c < 0x80 ? !ascii::isAlnum(c) : std::ranges::count(marks, text.substr(i, 2)) > 0) {
             words.emplace_back();
             i += c < 0x80 ? 0 : 2;
         } else {
-            words.back() += static_cast<char>(c < 0x80 ? std::tolower(c) : c);
+            words.back() += ascii::toLower(text[i]);
         }
     }
     std::erase(words, "");

@@ -1,7 +1,8 @@
 #pragma once
 
+#include "engine/core/ascii.h"
+
 #include <array>
-#include <cctype>
 #include <functional>
 #include <memory>
 #include <span>
@@ -33,7 +34,7 @@ inline std::string enumeratorName(std::string_view identifier)
 {
     std::string name(identifier);
     if (!name.empty()) {
-        name.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(name.front())));
+        name.front() = ascii::toLower(name.front());
     }
     return name;
 }

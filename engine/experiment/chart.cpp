@@ -1,5 +1,6 @@
 #include "engine/experiment/chart.h"
 
+#include "engine/core/ascii.h"
 #include "engine/picture/drawing/fitting.h"
 
 #include <cmath>
@@ -130,10 +131,9 @@ void addCurves(Chart& chart, const Study& study, const FigureAxis& axis, const L
     const auto columns = varied.empty() ? 1 : varied.front().values.size();
     const auto curves = experiment.cases.size() / columns;
     // No line leads from one name to the next.
-    const bool isScale =
-        columns > 1 && std::ranges::all_of(varied.front().values, [](const auto& value) {
-            return std::isdigit(static_cast<unsigned char>(value.front())) != 0;
-        });
+    const bool isScale = columns > 1
+        && std::ranges::all_of(varied.front().values,
+                               [](const auto& value) { return ascii::isDigit(value.front()); });
     const auto slot = 0.5 / static_cast<double>(std::max<std::size_t>(columns, 3) * curves);
     addValueTicks(chart, study, columns, say);
     for (std::size_t i = 0; i < experiment.cases.size(); ++i) {

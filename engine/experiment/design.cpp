@@ -1,6 +1,7 @@
 #include "engine/experiment/design.h"
 
 #include "engine/acts/word_reader.h"
+#include "engine/core/ascii.h"
 #include "engine/describe/words.h"
 #include "engine/faults/link_model.h"
 #include "engine/scenario/parser.h"
@@ -220,7 +221,7 @@ Result<void> addLine(Design& design, const std::string& line)
 std::string valuesText(const std::vector<std::string>& values)
 {
     const auto isPlain = [](unsigned char c) {
-        return std::isalnum(c) != 0 || c == '.' || c == '%' || c == '/';
+        return ascii::isAlnum(c) || c == '.' || c == '%' || c == '/';
     };
     std::string text;
     for (const auto& value : values) {

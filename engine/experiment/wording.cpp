@@ -2,6 +2,7 @@
 
 #include "engine/acts/regions.h"
 #include "engine/acts/word_reader.h"
+#include "engine/core/ascii.h"
 
 #include <cmath>
 #include <fmt/format.h>
@@ -585,7 +586,7 @@ std::string valueText(const std::string& value, const Language& say)
     if (const auto* known = std::ranges::find(acts::geographies, value, &acts::Geography::name);
         known != acts::geographies.end()) {
         words = known->title;
-        words[0] = static_cast<char>(std::tolower(words[0]));
+        words[0] = ascii::toLower(words[0]);
     }
     return say.own(words);
 }

@@ -1,12 +1,12 @@
 #include "engine/query/datum.h"
 
+#include "engine/core/ascii.h"
 #include "engine/core/time.h"
 #include "engine/describe/utf8.h"
 #include "engine/trace/parsed_number.h"
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 
 namespace lightcone::query {
 
@@ -76,10 +76,7 @@ bool sameText(const Datum& a, const Datum& b, const describe::NodeNames& names)
 
 bool containsText(std::string_view whole, std::string_view part)
 {
-    const auto same = [](char a, char b) {
-        return std::tolower(static_cast<unsigned char>(a))
-            == std::tolower(static_cast<unsigned char>(b));
-    };
+    const auto same = [](char a, char b) { return ascii::toLower(a) == ascii::toLower(b); };
     return std::search(whole.begin(), whole.end(), part.begin(), part.end(), same) != whole.end()
         || part.empty();
 }

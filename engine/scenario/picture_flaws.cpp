@@ -1,5 +1,6 @@
 #include "engine/scenario/picture_flaws.h"
 
+#include "engine/core/ascii.h"
 #include "engine/node/catalog.h"
 #include "engine/picture/boards/board.h"
 #include "engine/scenario/suggestion.h"
@@ -9,7 +10,6 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include <algorithm>
-#include <cctype>
 #include <fmt/format.h>
 #include <map>
 #include <set>
@@ -179,8 +179,7 @@ private:
             bool counts = false;
             for (const auto* shape : shapes) {
                 const bool isRow = shape->kind == ShapeKind::List || shape->kind == ShapeKind::Set;
-                const bool isPlace = step == "last" || step == "*"
-                    || std::isdigit(static_cast<unsigned char>(step[0])) != 0;
+                const bool isPlace = step == "last" || step == "*" || ascii::isDigit(step[0]);
                 counts = counts || (step == "size" && (isRow || shape->kind == ShapeKind::Map));
                 if (const auto field = shape->fieldIndex(step)) {
                     addWithHeld(shape->fields[*field].shape.get(), next);
@@ -505,7 +504,7 @@ private:
     /// A board reads at many depths, so a path may begin in any of the protocol's types.
     void checkMeaning(const std::string& value)
     {
-        if (value.empty() || std::isupper(static_cast<unsigned char>(value.front())) == 0) {
+        if (value.empty() || !ascii::isUpper(value.front())) {
             for (const auto& term : partsBetween(value, " and ")) {
                 if (!isParameter(pathIn(term))) {
                     checkCondition(term, m_all);

@@ -1,9 +1,9 @@
 #include "engine/scenario/stage_director.h"
 
+#include "engine/core/ascii.h"
 #include "engine/scenario/stage_steps.h"
 
 #include <algorithm>
-#include <cctype>
 #include <set>
 #include <utility>
 
@@ -193,7 +193,7 @@ std::vector<std::string> stageTexts(const Scenario& scenario)
     const auto add = [&texts](const SourceText& text) {
         auto pattern = TextWithValues::of(text).pattern;
         const auto areLetters = [](unsigned char a, unsigned char b) {
-            return std::isalpha(a) != 0 && std::isalpha(b) != 0;
+            return ascii::isAlpha(a) && ascii::isAlpha(b);
         };
         if (std::ranges::adjacent_find(pattern, areLetters) != pattern.end()
             && std::ranges::count(texts, pattern) == 0) {

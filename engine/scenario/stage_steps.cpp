@@ -1,11 +1,11 @@
 #include "engine/scenario/stage_steps.h"
 
+#include "engine/core/ascii.h"
 #include "engine/picture/boards/board.h"
 #include "engine/query/vocabulary.h"
 #include "engine/scenario/suggestion.h"
 
 #include <algorithm>
-#include <cctype>
 #include <span>
 #include <sstream>
 
@@ -30,7 +30,7 @@ std::string knownName(const SourceText& word, const KnownNames& known, const std
 {
     auto capital = word.text;
     if (!capital.empty()) {
-        capital[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(capital[0])));
+        capital[0] = ascii::toUpper(capital[0]);
     }
     for (const auto& name : {word.text, capital}) {
         if (std::ranges::count(known, name) > 0) {

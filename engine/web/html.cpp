@@ -1,12 +1,12 @@
 #include "engine/web/html.h"
 
+#include "engine/core/ascii.h"
 #include "engine/core/check.h"
 #include "engine/describe/printable.h"
 #include "engine/picture/drawing/palette.h"
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <fmt/format.h>
 #include <vector>
 #include <zlib.h>
@@ -66,8 +66,8 @@ std::string address(std::string_view path)
     std::string out;
     for (const char c : path) {
         const auto byte = static_cast<unsigned char>(c);
-        const bool plain = (byte < 128 && std::isalnum(byte) != 0)
-            || std::string_view("/._-").find(c) != std::string_view::npos;
+        const bool plain =
+            ascii::isAlnum(c) || std::string_view("/._-").find(c) != std::string_view::npos;
         out += plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
     }
     return out;

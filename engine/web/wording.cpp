@@ -1,10 +1,10 @@
 #include "engine/web/wording.h"
 
+#include "engine/core/ascii.h"
 #include "engine/modules/modules.h"
 #include "engine/trace/duration_text.h"
 
 #include <algorithm>
-#include <cctype>
 
 namespace lightcone::web {
 
@@ -14,7 +14,7 @@ namespace {
 bool isPlainName(std::string_view name)
 {
     return std::ranges::all_of(
-        name, [](unsigned char c) { return std::isalnum(c) != 0 || c == '_' || c == '-'; });
+        name, [](unsigned char c) { return ascii::isAlnum(c) || c == '_' || c == '-'; });
 }
 
 } // namespace

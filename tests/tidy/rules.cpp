@@ -206,7 +206,15 @@ const std::vector<Ban>& bans()
         "query", "judge",    "sim",     "script",   "picture",   "lesson",    "episodes",
         "acts",  "analysis", "measure", "scenario", "course",    "incidents", "ancestry"};
     const std::set<std::string> machines{"kv", "protocols", "faults", "sim", "ancestry"};
+    std::set<std::string> all;
+    for (const auto& [room, floor] : engineFloors()) {
+        all.insert(room);
+    }
     static const std::vector<Ban> list{
+        {std::regex(
+             R"(\b(to_?(lower|upper)(_copy)?|strn?casecmp|strcoll|atof|stol?[df]|iequals)"
+             R"(|is(alnum|alpha|blank|cntrl|x?digit|graph|lower|print|punct|space|upper))\b)"),
+         all, "the result depends on the locale: use engine/core/ascii.h or std::from_chars"},
         {std::regex(R"(\b(random_device|mt19937|\w+_distribution|drand48)\b|\bs?rand\s*\()"), pure,
          "chance comes from the dice of engine/core, whose numbers are the same everywhere"},
         {std::regex(

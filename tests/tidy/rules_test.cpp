@@ -111,6 +111,7 @@ INSTANTIATE_TEST_SUITE_P(
                     Sample{"engine/sim/a.cpp", "std::map<const Node*, int> seen;\n"},
                     Sample{"engine/kv/a.cpp", "std::mutex lock;\n"},
                     Sample{"engine/query/a.cpp", "std::uniform_int_distribution<int> d;\n"},
+                    Sample{"engine/import/a.cpp", "c = std::tolower(c);\n"},
                     Sample{"engine/core/a.cpp", "int r = rand();\n"}));
 
 INSTANTIATE_TEST_SUITE_P(

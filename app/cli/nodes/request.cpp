@@ -1,6 +1,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/nodes/cluster.h"
 #include "engine/cluster/clocks.h"
+#include "engine/core/ascii.h"
 #include "engine/describe/json.h"
 #include "engine/describe/text.h"
 #include "engine/describe/words.h"
@@ -26,7 +27,7 @@ std::string joined(const std::vector<std::string>& words)
         const auto equals = word.find('=');
         const bool hasName = equals != std::string::npos && equals != 0
             && std::all_of(word.begin(), word.begin() + static_cast<std::ptrdiff_t>(equals),
-                           [](unsigned char c) { return std::isalnum(c) != 0; });
+                           ascii::isAlnum);
         const auto value = hasName ? word.substr(equals + 1) : word;
         const bool needsQuotes = value.empty() || value.find_first_of(" \t\n") != std::string::npos;
         text += (text.empty() ? "" : " ") + (hasName ? word.substr(0, equals + 1) : "")

@@ -4,6 +4,7 @@
 #include "app/cli/nodes/load.h"
 #include "app/cli/scenarios/grades.h"
 #include "app/version.h"
+#include "engine/core/ascii.h"
 #include "engine/core/output_file.h"
 #include "engine/episodes/finder.h"
 #include "engine/episodes/overview.h"
@@ -20,7 +21,6 @@
 #include "engine/web/slides.h"
 #include "engine/web/wording.h"
 
-#include <boost/algorithm/string/case_conv.hpp>
 #include <boost/program_options/value_semantic.hpp>
 
 #include <fmt/format.h>
@@ -44,7 +44,7 @@ std::string formatNames()
 /// The format that a file's extension names. ".json" is our own, although Chrome's has it too.
 std::optional<std::string> formatOfFile(const std::filesystem::path& file)
 {
-    auto extension = boost::to_lower_copy(file.extension().string()).erase(0, 1);
+    auto extension = ascii::lowerCase(file.extension().string()).erase(0, 1);
     extension = extension == "htm" ? "html" : extension;
     if (extension == "svg" || extension == "html" || extension == "scenario"
         || trace::formats::findFormat(extension) != nullptr) {

@@ -1,5 +1,6 @@
 #include "engine/cluster/wire/address.h"
 
+#include "engine/core/ascii.h"
 #include "engine/trace/parsed_number.h"
 
 #include <boost/asio/ip/address.hpp>
@@ -16,7 +17,7 @@ bool isHostName(std::string_view host)
 {
     return !host.empty() && host.size() <= longestHost
         && std::all_of(host.begin(), host.end(), [](unsigned char c) {
-               return std::isalnum(c) != 0 || c == '.' || c == '-' || c == '_';
+               return ascii::isAlnum(c) || c == '.' || c == '-' || c == '_';
            });
 }
 

@@ -1,12 +1,12 @@
 #include "engine/import/hashicorp/hashicorp.h"
 
+#include "engine/core/ascii.h"
 #include "engine/import/hashicorp/hashicorp_clues.h"
 #include "engine/import/input/json_line.h"
 #include "engine/import/json/json_tree.h"
 #include "engine/import/members/sentence.h"
 
 #include <algorithm>
-#include <cctype>
 #include <fmt/format.h>
 #include <set>
 
@@ -163,8 +163,7 @@ public:
         }
         readNames(line, stream);
         m_lower.assign(line.text.substr(0, longestPrefix));
-        std::ranges::transform(m_lower, m_lower.begin(),
-                               [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+        std::ranges::transform(m_lower, m_lower.begin(), ascii::toLower);
         const bool isOfLibrary = line.topic == "raft";
         line.starts = isOfLibrary && m_lower.starts_with("initial configuration");
         if (line.starts) {

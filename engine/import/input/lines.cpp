@@ -1,10 +1,10 @@
 #include "engine/import/input/lines.h"
 
+#include "engine/core/ascii.h"
 #include "engine/import/input/json_line.h"
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <cstring>
 
 namespace lightcone::importing {
@@ -238,8 +238,8 @@ std::string_view pastBanner(std::string_view text)
 std::string_view sourceInPrefix(std::string_view prefix)
 {
     const auto belongs = [](char letter) {
-        return std::isalnum(static_cast<unsigned char>(letter)) != 0 || letter == '.'
-            || letter == '-' || letter == '_' || letter == '/';
+        return ascii::isAlnum(letter) || letter == '.' || letter == '-' || letter == '_'
+            || letter == '/';
     };
     while (!prefix.empty()) {
         if (takeStamp(prefix)) {

@@ -1,3 +1,4 @@
+#include "engine/core/ascii.h"
 #include "engine/history/jepsen/jepsen_log.h"
 #include "engine/history/jepsen/jepsen_pairing.h"
 #include "engine/import/input/lines.h"
@@ -5,7 +6,6 @@
 #include "engine/import/members/sentence.h"
 
 #include <algorithm>
-#include <cctype>
 #include <fmt/format.h>
 
 namespace lightcone::importing {
@@ -151,9 +151,9 @@ private:
     {
         std::string name;
         bool capital = true;
-        for (const unsigned char c : entry.name) {
-            const bool letter = std::isalnum(c) != 0;
-            name += letter ? std::string(1, static_cast<char>(capital ? std::toupper(c) : c)) : "";
+        for (const char c : entry.name) {
+            const bool letter = ascii::isAlnum(c);
+            name += letter ? std::string(1, capital ? ascii::toUpper(c) : c) : "";
             capital = !letter;
         }
         std::vector<Field> fields;

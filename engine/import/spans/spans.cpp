@@ -1,11 +1,11 @@
 #include "engine/import/spans/spans.h"
 
+#include "engine/core/ascii.h"
 #include "engine/import/json/json_files.h"
 #include "engine/import/members/sentence.h"
 #include "engine/import/spans/span.h"
 
 #include <algorithm>
-#include <cctype>
 #include <fmt/format.h>
 #include <map>
 
@@ -37,9 +37,8 @@ struct DocumentSpans
 std::string spanIdOf(Json json)
 {
     auto id = json.text();
-    if (std::ranges::all_of(id, [](unsigned char c) { return std::isxdigit(c) != 0; })) {
-        std::ranges::transform(id, id.begin(),
-                               [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+    if (std::ranges::all_of(id, ascii::isHexDigit)) {
+        std::ranges::transform(id, id.begin(), ascii::toLower);
         id.erase(0, id.find_first_not_of('0'));
     }
     return id;

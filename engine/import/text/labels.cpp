@@ -1,11 +1,11 @@
 #include "engine/import/text/labels.h"
 
+#include "engine/core/ascii.h"
 #include "engine/import/input/pattern.h"
 #include "engine/import/input/stamp.h"
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <map>
 
 namespace lightcone::importing {
@@ -23,14 +23,13 @@ bool isLabelDigit(char letter)
 
 bool isLabelLetter(char letter)
 {
-    return std::isalpha(static_cast<unsigned char>(letter)) != 0 || letter == '_';
+    return ascii::isAlpha(letter) || letter == '_';
 }
 
 NumberLabel::Names meaningOfLabel(std::string word)
 {
     using Names = NumberLabel::Names;
-    std::ranges::transform(word, word.begin(),
-                           [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+    std::ranges::transform(word, word.begin(), ascii::toLower);
     const auto has = [&](std::initializer_list<std::string_view> parts) {
         return std::ranges::any_of(parts, [&](auto part) { return word.find(part) != word.npos; });
     };
@@ -71,8 +70,7 @@ NumberLabel labelOf(std::string_view word, std::string_view gap)
 {
     NumberLabel label{std::string(word), {}, meaningOfLabel(std::string(word))};
     if (word.size() > 1) {
-        std::ranges::transform(label.word, label.word.begin(),
-                               [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+        std::ranges::transform(label.word, label.word.begin(), ascii::toLower);
     }
     if (!word.empty()) {
         label.pattern = (isLabelLetter(word.front()) ? "(?<![A-Za-z_.])" : "")

@@ -1,12 +1,12 @@
 #include "engine/picture/drawing/words.h"
 
+#include "engine/core/ascii.h"
 #include "engine/describe/facet.h"
 #include "engine/describe/shape.h"
 #include "engine/picture/drawing/staging.h"
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <cstddef>
 #include <optional>
 
@@ -140,7 +140,7 @@ std::optional<std::string> rephrasedBy(const Staging& staging, std::string_view 
 std::string withNodeNames(std::string_view text, const Renames& names, bool back)
 {
     const auto isLetter = [text](std::size_t at) {
-        return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0;
+        return at < text.size() && ascii::isAlnum(text[at]);
     };
     std::string result;
     for (std::size_t at = 0; at < text.size();) {

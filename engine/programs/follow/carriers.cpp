@@ -1,11 +1,11 @@
 #include "engine/programs/follow/carriers.h"
 
+#include "engine/core/ascii.h"
 #include "engine/describe/json.h"
 #include "engine/node/effects.h"
 #include "engine/programs/maelstrom/services.h"
 
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 #include <cmath>
 #include <unordered_map>
@@ -41,7 +41,7 @@ std::optional<std::int64_t> wholeNumberOf(const describe::Value& value)
 template <class Found>
 void forNumbersInText(std::string_view text, const Found& found)
 {
-    const auto isLetter = [](char c) { return std::isalpha(static_cast<unsigned char>(c)) != 0; };
+    const auto isLetter = ascii::isAlpha;
     const bool isJson = text.starts_with('[') || text.starts_with('{');
     if (!isJson && std::ranges::any_of(text, isLetter)) {
         return;

@@ -1,11 +1,11 @@
 #include "engine/programs/maelstrom/shapes.h"
 
+#include "engine/core/ascii.h"
 #include "engine/describe/text.h"
 #include "engine/programs/maelstrom/message.h"
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <fmt/format.h>
 #include <utility>
 
@@ -30,10 +30,9 @@ constexpr std::size_t longestName = 60;
 /// Whether a key is a field name, such as `term`, rather than data, such as `n1` or `17`.
 bool isFieldName(std::string_view key)
 {
-    const auto isWord = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; };
+    const auto isWord = [](unsigned char c) { return ascii::isAlnum(c) || c == '_'; };
     return !key.empty() && key.size() <= longestName && std::ranges::all_of(key, isWord)
-        && std::isdigit(static_cast<unsigned char>(key.front())) == 0
-        && std::isdigit(static_cast<unsigned char>(key.back())) == 0;
+        && !ascii::isDigit(key.front()) && !ascii::isDigit(key.back());
 }
 
 /// What the fields of Maelstrom's messages mean.

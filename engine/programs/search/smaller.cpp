@@ -1,7 +1,7 @@
+#include "engine/core/ascii.h"
 #include "engine/programs/search/recipe.h"
 
 #include <algorithm>
-#include <cctype>
 #include <set>
 
 namespace lightcone::programs {
@@ -77,7 +77,7 @@ std::optional<std::string> faultAmong(const Recipe::Line& fault, std::uint32_t n
 {
     const auto& words = fault.words;
     const bool isPartition = std::holds_alternative<scenario::Partition>(fault.fault().value());
-    const auto isWord = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; };
+    const auto isWord = ascii::isAlnum;
     std::string renamed;
     for (auto at = words.begin(); at != words.end();) {
         const auto end = isWord(*at) ? std::find_if_not(at, words.end(), isWord) : at + 1;

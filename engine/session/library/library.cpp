@@ -1,13 +1,13 @@
 #include "engine/session/library/library.h"
 
 #include "engine/acts/logical_line.h"
+#include "engine/core/ascii.h"
 #include "engine/modules/modules.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/opening.h"
 #include "engine/session/library/real_lesson.h"
 
 #include <algorithm>
-#include <cctype>
 #include <fstream>
 #include <sstream>
 #include <string_view>
@@ -28,7 +28,7 @@ void addMistakes(std::string_view line, std::vector<std::string>& mistakes)
     for (auto at = line.find(key); at != std::string_view::npos; at = line.find(key)) {
         line.remove_prefix(at + key.size());
         const auto end = std::ranges::find_if_not(
-            line, [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; });
+            line, [](unsigned char c) { return ascii::isAlnum(c) || c == '_'; });
         const std::string name(line.begin(), end);
         // "none" is the run without a mistake.
         if (!name.empty() && name != "none"

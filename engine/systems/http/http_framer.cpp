@@ -1,7 +1,8 @@
 #include "engine/systems/http/http_framer.h"
 
+#include "engine/core/ascii.h"
+
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 #include <fmt/format.h>
 #include <optional>
@@ -22,7 +23,7 @@ std::optional<std::uint64_t> httpNumber(std::string_view text, int base)
 bool equalsLowerCase(std::string_view text, std::string_view lower)
 {
     return std::ranges::equal(text, lower, [](unsigned char one, unsigned char other) {
-        return std::tolower(one) == other;
+        return ascii::toLower(one) == other;
     });
 }
 
@@ -31,7 +32,7 @@ bool beginsLikeHttp(std::string_view bytes)
 {
     const auto line = bytes.substr(0, bytes.find('\n'));
     const bool isWhole = line.size() < bytes.size();
-    return std::isupper(static_cast<unsigned char>(line.empty() ? 0 : line.front())) != 0
+    return ascii::isUpper(line.empty() ? 0 : line.front())
         && (!isWhole || line.find("HTTP/1.") != std::string_view::npos);
 }
 

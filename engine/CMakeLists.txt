@@ -47,6 +47,15 @@ endif()
 set(loops engine/judge/linearizability engine/history/jepsen engine/trace/index.cpp
           engine/picture/timeline/timeline_index.cpp engine/picture/timeline/timeline_lanes.cpp
           engine/picture/timeline/timeline_marks.cpp)
+# It does not need the paths of requests, nor what finds episodes. It gets them through `incidents`.
+set(paths analysis/analysis analysis/grounds analysis/involvement analysis/stalls analysis/tries
+          analysis/walk episodes/card_rows episodes/cluster episodes/composition episodes/elections
+          episodes/faults episodes/figure/episode_events episodes/figure/figure episodes/finder
+          episodes/lost_writes episodes/replicas episodes/request/passages episodes/request/picking
+          episodes/request/telling episodes/sampling episodes/service episodes/step_ground
+          episodes/symptoms measure/request_table session/story_reader session/what_if/episode_pairs
+          session/what_if/run_comparison)
+list(TRANSFORM paths REPLACE ".+" "engine/\\0.cpp")
 lightcone_unit(NAME lightcone_loops TYPE OBJECT PROFILE hot FOLDERS ${loops})
 lightcone_unit(NAME lightcone_trace TYPE OBJECT PROFILE warm FOLDERS engine/trace WITHOUT ${loops}
                LIBRARIES PkgConfig::zstd ZLIB::ZLIB)
@@ -54,13 +63,14 @@ lightcone_unit(NAME lightcone_simulation TYPE OBJECT PROFILE warm
                FOLDERS engine/ancestry engine/faults engine/sim engine/script engine/session/runner)
 lightcone_unit(NAME lightcone_questions TYPE OBJECT PROFILE warm
                FOLDERS engine/query engine/history engine/judge engine/measure
-               WITHOUT ${loops} engine/judge/raft engine/judge/transactions engine/judge/workloads)
+               WITHOUT ${loops} ${paths} engine/judge/raft engine/judge/transactions
+                       engine/judge/workloads)
 set(cold engine/picture/boards engine/picture/topology engine/episodes/wording engine/episodes/stored
-         engine/picture/strand engine/episodes/request)
+         engine/picture/strand)
 lightcone_unit(NAME lightcone_picture TYPE OBJECT PROFILE warm FOLDERS engine/picture
                WITHOUT ${loops} ${cold})
 lightcone_unit(NAME lightcone_analysis TYPE OBJECT PROFILE warm FOLDERS engine/analysis engine/episodes
-               WITHOUT ${cold})
+               WITHOUT ${cold} ${paths})
 # The fuzzers' build runs all tests under the sanitizers, and the long ones spend their time here.
 set(profile cold)
 if(LIGHTCONE_FUZZ)
@@ -68,7 +78,7 @@ if(LIGHTCONE_FUZZ)
 endif()
 lightcone_unit(NAME lightcone_session TYPE OBJECT PROFILE ${profile}
                FOLDERS engine/acts engine/scenario engine/lesson engine/session ${cold}
-               WITHOUT engine/session/runner)
+               WITHOUT engine/session/runner ${paths})
 lightcone_unit(NAME lightcone_course TYPE OBJECT PROFILE cold FOLDERS engine/course)
 add_library(lightcone_runs SHARED)
 target_link_libraries(lightcone_runs PUBLIC lightcone_engine
@@ -101,11 +111,12 @@ lightcone_unit(NAME lightcone_judges TYPE SHARED PROFILE warm
                LIBRARIES lightcone_runs)
 lightcone_unit(NAME lightcone_hosting TYPE SHARED PROFILE warm FOLDERS engine/hosting
                LIBRARIES lightcone_judges lightcone_process)
-lightcone_unit(NAME lightcone_find TYPE SHARED PROFILE warm FOLDERS engine/find LIBRARIES lightcone_runs)
+lightcone_unit(NAME lightcone_paths TYPE SHARED PROFILE warm FOLDERS ${paths} LIBRARIES lightcone_runs)
+lightcone_unit(NAME lightcone_find TYPE SHARED PROFILE warm FOLDERS engine/find LIBRARIES lightcone_paths)
 lightcone_unit(NAME lightcone_experiment TYPE SHARED PROFILE warm FOLDERS engine/experiment
                LIBRARIES lightcone_runs)
 lightcone_unit(NAME lightcone_incidents TYPE SHARED PROFILE warm FOLDERS engine/incidents
-               LIBRARIES lightcone_runs)
+               LIBRARIES lightcone_paths)
 lightcone_unit(NAME lightcone_web TYPE SHARED PROFILE cold FOLDERS engine/web WITHOUT engine/web/wasm
                LIBRARIES lightcone_incidents ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_import TYPE SHARED PROFILE warm FOLDERS engine/import

@@ -30,7 +30,7 @@ target_compile_definitions(lightcone_test_base INTERFACE
 # What tests from the trace upwards share.
 lightcone_sources(supportSources tests/support)
 add_library(lightcone_test_support STATIC ${supportSources})
-target_link_libraries(lightcone_test_support PUBLIC lightcone_test_base lightcone_runs)
+target_link_libraries(lightcone_test_support PUBLIC lightcone_test_base lightcone_paths)
 lightcone_compile_as(lightcone_test_support tests)
 
 foreach(room core describe language kv)

@@ -5,13 +5,6 @@
 namespace lightcone::analysis {
 namespace {
 
-Duration scaled(Duration time, Duration part, Duration whole)
-{
-    return Duration(static_cast<std::int64_t>(static_cast<double>(time.count())
-                                              * static_cast<double>(part.count())
-                                              / static_cast<double>(whole.count())));
-}
-
 Duration sumOf(const std::vector<Share>& shares)
 {
     Duration sum{};
@@ -33,17 +26,6 @@ void addOwnShares(std::vector<Share>& shares, const Path& path)
 }
 
 } // namespace
-
-Faults Harm::faults() const
-{
-    Faults all = failure ? failure->faults : Faults{};
-    for (const auto& share : shares) {
-        if (isSlow()) {
-            addFaults(all, share.cause->faults);
-        }
-    }
-    return all;
-}
 
 Analysis::Analysis(const trace::Trace& trace)
     : m_trace(&trace)
@@ -95,9 +77,8 @@ void Analysis::begin(const Request& request)
         m_backlog.running = sharesOfRunning(request.begun);
         m_backlog.readAt = request.begun;
     }
-    if (auto shares = sharesOfLine(request.wanted, request.begun, m_backlog.running);
-        !shares.empty()) {
-        m_lines.emplace_hint(m_lines.end(), request.number, std::move(shares));
+    if (auto cause = whyInLine(request.wanted, request.begun, m_backlog.running)) {
+        m_lines.emplace_hint(m_lines.end(), request.number, std::move(cause));
     }
 }
 
@@ -110,21 +91,6 @@ void Analysis::end(const Request& request)
         const auto path = pathOf(request, {}, walker);
         m_grounds.merge(walker.found);
         auto harm = harmOf(request, {}, path);
-        // A client that got no answer takes its next request to another node.
-        const auto* before = request.outcome == Outcome::Unknown
-            ? m_requests.find(RequestId{request.id.client, request.id.sequence - 1})
-            : nullptr;
-        if (before != nullptr && before->outcome == Outcome::Unknown
-            && hasObstacles(harm.failure)) {
-            const auto earlier = harmOf(*before, {}).failure;
-            const auto lasts = [&](EventId fault) {
-                return m_conditions.lastsAt(fault, request.begun);
-            };
-            if (earlier && !harm.failure->waits.empty() && isClient(harm.failure->waits.back().node)
-                && std::ranges::any_of(earlier->faults, lasts)) {
-                harm.failure = joined(harm.failure, withoutWaits(earlier));
-            }
-        }
         if (replacedBy) {
             ++m_staleCount;
             harm.isStale = true;
@@ -209,38 +175,19 @@ std::vector<Share> Analysis::sharesOfRunning(Instant now) const
     return shares;
 }
 
-std::vector<Share> Analysis::sharesOfLine(Instant from, Instant to,
-                                          const std::vector<Share>& running) const
+/// What has held up the clients during this wait, or else last. They work side by side, and a wait
+/// far beyond the time that each has lost is overload.
+CausePtr Analysis::whyInLine(Instant from, Instant to, const std::vector<Share>& running) const
 {
     auto shares = m_backlog.ended;
     for (const auto& share : running) {
         addShare(shares, share);
     }
-    // The clients work side by side. What their obstacles cannot account for is overload.
     const auto clients = std::max<std::int64_t>(std::ssize(m_requests.running()), 1);
-    const auto explained = std::min(to - from, sumOf(shares) / clients * 2);
-    // What holds them up during this wait counts. After that, it is what has held them up last.
-    const auto last = shares.empty() ? from : std::ranges::max(shares, {}, &Share::to).to;
-    auto since = std::min(from, last - std::max(to - from, Availability::leastPatience));
-    const auto partOf = [&](const Share& share) {
-        const auto length = share.to - share.from;
-        return scaled(share.time, std::clamp(share.to - since, Duration::zero(), length), length);
-    };
-    Duration recent{};
-    for (const auto& share : shares) {
-        recent += partOf(share);
-    }
-    since = recent / clients * 2 < explained ? Instant{} : since; // too little to be the reason
-    for (auto& share : shares) {
-        share.time = partOf(share);
-    }
-    const auto whole = sumOf(shares);
-    std::erase_if(shares, [&](const Share& share) { return share.time <= whole / 6; });
-    const auto kept = sumOf(shares);
-    for (auto& share : shares) {
-        share.time = scaled(explained, share.time, kept);
-    }
-    return shares;
+    std::erase_if(shares, [&](const Share& each) { return each.time / clients < (to - from) / 6; });
+    const auto last = std::ranges::max_element(
+        shares, {}, [&](const Share& each) { return std::min(each.to, from); });
+    return last != shares.end() ? last->cause : nullptr;
 }
 
 Path Analysis::pathOf(const Request& request, Instant now) const
@@ -255,27 +202,26 @@ Path Analysis::pathOf(const Request& request, Instant now, Walk& walker) const
         return std::move(*stated);
     }
     auto path = request.begin ? walker.pathOf(request, now) : Path{};
-    Way line{request.wanted, request.begin ? request.begun : now};
-    if (line.isDone()) {
+    Leg line{Leg::Kind::Line,
+             request.id.client,
+             {},
+             request.first,
+             nullptr,
+             request.wanted,
+             request.begin ? request.begun : now};
+    if (line.to <= line.from) {
         return path;
     }
-    std::vector<Share> shares;
     if (!request.begin) {
         auto& [event, at, running] = m_runningNow;
         if (event != size() || at != now) {
             m_runningNow = {size(), now, sharesOfRunning(now)};
         }
-        shares = sharesOfLine(request.wanted, now, running);
+        line.cause = whyInLine(request.wanted, now, running);
     } else if (const auto known = m_lines.find(request.number); known != m_lines.end()) {
-        shares = known->second;
+        line.cause = known->second;
     }
-    constexpr Duration rounding(16);
-    for (const auto& share : shares) {
-        line.add(line.reached - share.time - rounding,
-                 {Leg::Kind::Line, request.id.client, {}, request.first, share.cause});
-    }
-    line.add(line.floor, {Leg::Kind::Line, request.id.client, {}, request.first});
-    path.legs.insert(path.legs.begin(), line.legs.rbegin(), line.legs.rend());
+    path.legs.insert(path.legs.begin(), std::move(line));
     return path;
 }
 
@@ -286,14 +232,6 @@ Harm Analysis::harmOf(const Request& request, Instant now, const Path& path) con
         harm.lost = request.latency(now) - harm.usual;
         harm.delay =
             sumOf(harm.shares) > harm.lost / 3 ? harm.shares.front().cause : mainCauseOf(path.legs);
-        // A minority sees only the partition, also where the majority lacks a node.
-        for (const auto& share : harm.shares) {
-            if (hasObstacles(harm.delay) && share.time > harm.lost / 8
-                && share.cause->faults.size() > harm.delay->faults.size()
-                && std::ranges::includes(share.cause->faults, harm.delay->faults)) {
-                harm.delay = share.cause;
-            }
-        }
     }
     return harm;
 }

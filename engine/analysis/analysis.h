@@ -18,7 +18,14 @@ struct Harm
     [[nodiscard]] bool isSlow() const { return lost > Duration::zero(); }
 
     /// The faults that it met on its path.
-    [[nodiscard]] Faults faults() const;
+    [[nodiscard]] Faults faults() const
+    {
+        Faults all = failure ? failure->faults : Faults{};
+        for (const auto& share : std::span(shares).first(isSlow() ? shares.size() : 0)) {
+            addFaults(all, share.cause->faults);
+        }
+        return all;
+    }
 };
 
 /// Reads a trace once, while it grows: requests, conditions, and where time went. Use it on one
@@ -84,8 +91,8 @@ private:
     [[nodiscard]] Path pathOf(const Request&, Instant now, Walk&) const;
     [[nodiscard]] Harm harmOf(const Request&, Instant now, const Path&) const;
     [[nodiscard]] std::vector<Share> sharesOfRunning(Instant now) const;
-    [[nodiscard]] std::vector<Share> sharesOfLine(Instant from, Instant to,
-                                                  const std::vector<Share>& running) const;
+    [[nodiscard]] CausePtr whyInLine(Instant from, Instant to,
+                                     const std::vector<Share>& running) const;
     void begin(const Request&);
     void end(const Request&);
     void learnUsual(const Request& success);
@@ -106,7 +113,7 @@ private:
     Backlog m_backlog;
     mutable std::tuple<EventId, Instant, std::vector<Share>> m_runningNow; ///< for those in line
     // By the request's number.
-    std::map<std::uint32_t, std::vector<Share>> m_lines;
+    std::map<std::uint32_t, CausePtr> m_lines;
     std::map<std::uint32_t, Harm> m_harms; ///< of those that have ended with any
 };
 

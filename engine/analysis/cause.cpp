@@ -126,6 +126,22 @@ CausePtr joined(const CausePtr& one, const CausePtr& other)
     return cause;
 }
 
+CausePtr besides(const CausePtr& cause, const CausePtr& other)
+{
+    if (!hasObstacles(cause) || !hasObstacles(other)) {
+        return cause;
+    }
+    auto both = std::make_shared<Cause>(*cause);
+    for (auto obstacle : other->obstacles) {
+        obstacle.isAside = true;
+        if (obstacle.fault && std::ranges::count(cause->faults, obstacle.fault) == 0) {
+            both->add(obstacle);
+        }
+    }
+    addDeeds(*both, *other);
+    return both;
+}
+
 CausePtr withoutWaits(const CausePtr& cause)
 {
     return hasObstacles(cause)
@@ -138,10 +154,9 @@ void addShare(std::vector<Share>& shares, const Share& part)
     auto share = std::ranges::find_if(
         shares, [&](const Share& each) { return each.cause->faults == part.cause->faults; });
     if (share == shares.end()) {
-        share = shares.insert(share, {part.cause, {}, {}, part.from, part.to});
+        share = shares.insert(share, {part.cause});
     }
     share->time += part.time;
-    share->from = std::min(share->from, part.from);
     share->to = std::max(share->to, part.to);
     if (part.longest > share->longest) {
         share->cause = part.cause;

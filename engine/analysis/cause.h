@@ -37,6 +37,7 @@ struct Obstacle
     NodeId peer{};
     EventId fault{}; ///< none if the run's own settings did it, or nobody knows
     EventId evidence{}; ///< the crash, the dropped message
+    bool isAside = false; ///< it was met too, but did not hold up the waits of its cause
 
     [[nodiscard]] bool isLike(const Obstacle& other) const
     {
@@ -72,7 +73,7 @@ struct Cause
 {
     std::vector<Wait> waits{}; ///< the outermost first; the middle of a long chain is left out
     std::vector<Obstacle> obstacles{}; ///< none: nothing is known to have gone wrong
-    Faults faults{}; ///< those of the obstacles, but for one that only hit a futile try
+    Faults faults{}; ///< those of the obstacles
     /// What was believed of other nodes at the end of the chain, one entry for each row. Also the
     /// words for what operators did in chains that are left out.
     std::vector<Wait> beside{};
@@ -97,6 +98,9 @@ CausePtr believing(const Wait& belief, const CausePtr& inner);
 /// Both together, with the waits of the first that has obstacles.
 CausePtr joined(const CausePtr&, const CausePtr&);
 
+/// With the other one's further faults, as obstacles that stand aside.
+CausePtr besides(const CausePtr&, const CausePtr& other);
+
 /// Only its obstacles; nullptr if it has none.
 CausePtr withoutWaits(const CausePtr&);
 
@@ -111,8 +115,7 @@ struct Share
     CausePtr cause{}; ///< of its longest part
     Duration time{};
     Duration longest{};
-    Instant from{}; ///< between which its parts lie
-    Instant to{};
+    Instant to{}; ///< the end of its last part
 };
 
 /// Adds to the share with the same faults, and keeps the largest first. Its cause has obstacles.

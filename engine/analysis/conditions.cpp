@@ -174,35 +174,11 @@ void Conditions::seeCrash(EventId id, const trace::Event& event)
 
 void Conditions::seeCut(EventId id, const trace::Event& event)
 {
-    const auto fault = faultOf(id);
-    if (event.kind == trace::Kind::Cut && std::exchange(m_newestCut, fault) != fault) {
-        shareCuts(fault);
-    }
     for (const auto& [from, to] : directionsOf(event)) {
         if (event.kind == trace::Kind::Heal) {
             end(event.at, Wrong::Cut, from, to);
         } else if (find(Wrong::Cut, from, to) == nullptr) {
             begin(Wrong::Cut, id, from, to);
-        }
-    }
-}
-
-/// An act leaves no event for a link that is cut already.
-void Conditions::shareCuts(EventId fault)
-{
-    constexpr std::size_t most = 8;
-    const auto act = acts::actOf(m_trace->about(), (*m_trace)[fault]);
-    if (act.verb != acts::Verb::Isolate && act.verb != acts::Verb::Partition) {
-        return;
-    }
-    for (const auto& key : m_present) {
-        auto& cut = m_all.at(key).back();
-        const bool isMeant = act.verb == acts::Verb::Partition
-            || std::ranges::count(act.nodes, cut.node) + std::ranges::count(act.nodes, cut.peer)
-                > 0;
-        if (cut.kind == Wrong::Cut && isMeant && !isClient(cut.node) && !isClient(cut.peer)
-            && cut.alsoBy.size() < most) {
-            cut.alsoBy.push_back(fault);
         }
     }
 }
@@ -290,8 +266,7 @@ void Conditions::seeClock(EventId id, const trace::Event& event)
     end(event.at, Wrong::Clock, event.node);
     const auto clock = settingOf<faults::ClockCondition>(event);
     if (clock && *clock != faults::ClockCondition{}) {
-        begin(
-            {Wrong::Clock, event.node, {}, faultOf(id), id, event.at, Instant::max(), {}, *clock});
+        begin({Wrong::Clock, event.node, {}, faultOf(id), id, event.at, Instant::max(), *clock});
     }
 }
 
@@ -363,19 +338,6 @@ std::span<const Condition> Conditions::during(Instant from, Instant to, Wrong ki
     const auto& list = found->second;
     const auto first = std::ranges::lower_bound(list, from, {}, &Condition::to);
     return {first, std::max(first, std::ranges::upper_bound(list, to, {}, &Condition::from))};
-}
-
-bool Conditions::hitsAllLinks(EventId fault, NodeId node, Instant at) const
-{
-    for (auto i = m_rules.size() - std::min(m_rules.size(), mostRules); i < m_rules.size(); ++i) {
-        if (m_all.at({Wrong::Rule, NodeId(static_cast<std::uint32_t>(i)), {}}).front().fault
-            == fault) {
-            return m_rules[i].from.value_or(node) == node && m_rules[i].to.value_or(node) == node;
-        }
-    }
-    return std::ranges::count(during(at - std::chrono::seconds(1), at, Wrong::SlowLink, {}), fault,
-                              &Condition::fault)
-        > 0;
 }
 
 const Condition* Conditions::ofLink(Instant at, Wrong kind, NodeId from, NodeId to) const

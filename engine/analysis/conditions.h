@@ -43,7 +43,6 @@ struct Condition
     EventId event{};
     Instant from{};
     Instant to = Instant::max();
-    Faults alsoBy{}; ///< later faults that would have cut this link too
     faults::ClockCondition clock{};
 
     [[nodiscard]] bool lasts() const { return to == Instant::max(); }
@@ -110,9 +109,6 @@ public:
     ruleFor(const trace::Event& send,
             const std::function<bool(const faults::Rule&, const Condition&)>& takes) const;
 
-    /// Whether a fault that slows messages does so whoever the peer of this node is.
-    [[nodiscard]] bool hitsAllLinks(EventId fault, NodeId, Instant) const;
-
     /// Whether a Link event gives the links their settings from before any fault.
     [[nodiscard]] bool restores(const trace::Event&) const;
 
@@ -126,7 +122,6 @@ private:
     void seeAct(EventId, const trace::Event&);
     void seeCrash(EventId, const trace::Event&);
     void seeCut(EventId, const trace::Event&);
-    void shareCuts(EventId fault);
     void seeLink(EventId, const trace::Event&);
     void seeRule(EventId, const trace::Event&);
     void seeDisk(EventId, const trace::Event&);
@@ -153,7 +148,6 @@ private:
     std::map<EventId, Instant> m_ends; ///< by fault
     Instant m_endedAt = Instant::min();
     std::optional<faults::LinkModel> m_network; ///< the newest settings of all links
-    EventId m_newestCut{};
     EventId m_replacement{}; ///< the act that has just replaced a disk
     unsigned m_kinds = 0;
 };

@@ -103,7 +103,7 @@ CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool
     });
     const bool wasStuck = hasFailed && way.legs.end() - pause > 1 && hasObstacles(pause[1].cause)
         && pause[1].length() >= shortest;
-    return wasStuck ? joined(pause[1].cause, cause) : cause;
+    return wasStuck ? besides(pause[1].cause, cause) : cause;
 }
 
 /// The last of the marks is a ground.

@@ -106,16 +106,11 @@ CausePtr stopOf(NodeId node, Instant at, const Conditions& conditions)
 
 CausePtr withAllMet(const CausePtr& cause, Instant at, const Conditions& conditions)
 {
-    if (!hasObstacles(cause)) {
-        return cause;
-    }
-    auto all = std::make_shared<Cause>(*cause);
-    for (const auto& obstacle : cause->obstacles) {
-        addFaults(all->faults, {obstacle.fault});
-    }
-    const bool waitsForOne = !all->waits.empty() && all->waits.back().peers.size() == 1
-        && conditions.lastsAt(all->obstacles.front().fault, at);
-    return waitsForOne ? joined(all, stopOf(all->waits.back().peers.front(), at, conditions)) : all;
+    const bool waitsForOne = hasObstacles(cause) && !cause->waits.empty()
+        && cause->waits.back().peers.size() == 1
+        && conditions.lastsAt(cause->obstacles.front().fault, at);
+    return waitsForOne ? besides(cause, stopOf(cause->waits.back().peers.front(), at, conditions))
+                       : cause;
 }
 
 Involvement involvementOf(const Analysis& analysis, const Request& request, const Path& path)

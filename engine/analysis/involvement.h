@@ -18,7 +18,7 @@ struct Involvement
 /// The crash or pause of that node at that instant; nullptr if it runs.
 CausePtr stopOf(NodeId, Instant, const Conditions&);
 
-/// With the faults of all its obstacles, and with the stop of the one node that it waits for.
+/// With the stop of the one node that it waits for.
 CausePtr withAllMet(const CausePtr&, Instant, const Conditions&);
 
 /// An event is a request's if it names its work, was made for it, or lies on its path.

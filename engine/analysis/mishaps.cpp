@@ -292,10 +292,6 @@ Obstacle Mishaps::whyDropped(EventId id) const
         };
         const auto* rule = m_conditions->ruleFor(send, drops);
         found.fault = rule != nullptr ? rule->fault : EventId{};
-        if (cut && cut < found.fault
-            && !m_conditions->hitsAllLinks(found.fault, drop.node, send.at)) {
-            return {Obstacle::Kind::Cut, drop.node, drop.peer, cut, id};
-        }
         break;
     }
     case trace::DropReason::Hand:

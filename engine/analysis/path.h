@@ -34,7 +34,7 @@ struct Leg
     bool isOfFailedTry = false; ///< of the client
 
     [[nodiscard]] Duration length() const { return to - from; }
-    [[nodiscard]] Share share() const { return {cause, length(), length(), from, to}; }
+    [[nodiscard]] Share share() const { return {cause, length(), length(), to}; }
 };
 
 /// The words of JSON: "travel".

@@ -75,16 +75,9 @@ void Walk::addBlocksOfNode(std::vector<Block>& blocks, const Stall& stall, NodeI
             blocks.emplace_back(peer, strength, each.from, each.to,
                                 Obstacle{by, node, other, each.fault, each.event});
         }
-        return !all.empty();
     };
-    const bool wasDown = add(Is::Down, By::Down, Strength::Certain, peer);
-    if (add(Is::Paused, By::Paused, Strength::Certain, peer) || wasDown) {
-        // No message shows what else would have hit it. That matters if it hit the other peers.
-        if (stall.wait.peers.size() > stall.wait.needed) {
-            add(Is::Cut, By::Cut, Strength::Certain, self, peer);
-            add(Is::Cut, By::Cut, Strength::Certain, peer, self);
-        }
-    }
+    add(Is::Down, By::Down, Strength::Certain, peer);
+    add(Is::Paused, By::Paused, Strength::Certain, peer);
     // A cut need not drop anything: a proxy holds the bytes, or the peer has sent nothing yet.
     if (stall.isOneWay || !m_in.hasMarks) {
         add(Is::Cut, By::Cut, m_in.hasMarks ? Strength::Earlier : Strength::Waiting, peer, self);
@@ -96,12 +89,6 @@ void Walk::addBlocksOfNode(std::vector<Block>& blocks, const Stall& stall, NodeI
     add(Is::Rejoining, By::Rejoining, Strength::Dropped, peer);
     if (!stall.hasFailed) {
         return;
-    }
-    // A fast clock can end a wait before its message has met the cut.
-    if (m_in.conditions.hasHad(Is::Clock)
-        && !m_in.conditions.during(since, to, Is::Clock, self).empty()) {
-        add(Is::Cut, By::Cut, Strength::Earlier, self, peer);
-        add(Is::Cut, By::Cut, Strength::Earlier, peer, self);
     }
     for (const auto node : {self, peer}) {
         for (const auto& each : m_in.conditions.during(since, to, Is::Clock, node)) {
@@ -122,7 +109,7 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
     const auto self = stall.wait.node;
     const auto notable = std::min((to - stall.since) / 5, 2 * lead);
     const auto add = [&](const Mishap& mishap) {
-        auto obstacle = mishap.obstacle;
+        const auto& obstacle = mishap.obstacle;
         if (obstacle.kind == Obstacle::Kind::Late || obstacle.kind == Obstacle::Kind::SlowDisk) {
             if (mishap.delay >= notable) {
                 const bool isEnough = (stall.hasFailed || mishap.delay > 10 * lead)
@@ -139,21 +126,8 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
         }
         for (const auto& cut : m_in.conditions.during(stall.since, to, Condition::Kind::Cut,
                                                       obstacle.node, obstacle.peer)) {
-            if (cut.fault != mishap.obstacle.fault) {
-                continue;
-            }
-            // Another node may get round a cut, but none reaches the only peer while that is down.
-            const auto strength = stall.wait.peers.size() > 1
-                    || m_in.conditions.during(stall.since, stall.since, Condition::Kind::Down, peer)
-                           .empty()
-                ? Strength::Certain
-                : Strength::Waiting;
-            blocks.emplace_back(peer, strength, cut.from, cut.to, mishap.obstacle);
-            for (const auto fault : cut.alsoBy) {
-                obstacle.fault = fault;
-                if (m_in.trace[fault].at < cut.to) {
-                    blocks.emplace_back(peer, strength, m_in.trace[fault].at, cut.to, obstacle);
-                }
+            if (cut.fault == obstacle.fault) {
+                blocks.emplace_back(peer, Strength::Certain, cut.from, cut.to, obstacle);
             }
         }
     };
@@ -282,22 +256,6 @@ void Walk::explain(Way& way, const Stall& stall)
         addBlocksOfLink(blocks, stall, peer, way.reached);
         if (stall.theirs) {
             addBlocksOfWaits(blocks, stall, peer, way);
-        }
-    }
-    // What delays the messages of all peers would also have delayed those that were dropped.
-    std::set<EventId> spread;
-    for (std::size_t i = 0, count = blocks.size();
-         i < count && stall.wait.peers.size() > stall.wait.needed; ++i) {
-        auto block = blocks[i];
-        const auto& cause = *block.leg.cause;
-        if (cause.waits.empty() && cause.obstacles.front().kind == Obstacle::Kind::Late
-            && m_in.conditions.hitsAllLinks(cause.obstacles.front().fault, stall.wait.node,
-                                            block.from)
-            && spread.insert(cause.obstacles.front().fault).second) {
-            for (const auto peer : stall.wait.peers) {
-                block.peer = peer;
-                blocks.push_back(block);
-            }
         }
     }
     std::set<Instant> edges{way.floor};

@@ -1,6 +1,5 @@
 /// The path of a request through the tries of its client.
 
-#include "engine/analysis/involvement.h"
 #include "engine/analysis/walk.h"
 #include "engine/trace/request_index.h"
 
@@ -8,114 +7,14 @@ namespace lightcone::analysis {
 
 namespace {
 
-/// A fault that comes while a request is stuck adds nothing to it, for as long as the first
-/// obstacle remains. `stuck` is that of the try before, and becomes that of this one.
-void keepFirstObstacle(Way& way, CausePtr& stuck, const Evidence& evidence, Instant since)
-{
-    for (auto leg = way.legs.rbegin(); leg != way.legs.rend(); ++leg) {
-        if (!hasObstacles(leg->cause) || leg->cause->faults.empty()
-            || (leg->kind != Leg::Kind::Silence && leg->kind != Leg::Kind::Stopped)) {
-            continue;
-        }
-        const auto remains = [&](const Obstacle& each) {
-            const bool isHard = each.kind == Obstacle::Kind::Down
-                || each.kind == Obstacle::Kind::Paused || each.kind == Obstacle::Kind::Cut;
-            return isHard && evidence.conditions.lastsAt(each.fault, leg->from + leg->length() / 2);
-        };
-        const auto isSameWait = [&](const Wait& wait) {
-            const auto& later = leg->cause->waits;
-            return later.empty()
-                || (later.back().node == wait.node && later.back().peers == wait.peers);
-        };
-        if (stuck && !stuck->waits.empty() && evidence.trace[leg->cause->faults.front()].at > since
-            && std::ranges::all_of(stuck->obstacles, remains) && isSameWait(stuck->waits.back())) {
-            leg->cause = stuck;
-        }
-        stuck = leg->cause;
-    }
-}
-
-/// These tries would have failed anyway. They keep the obstacles that they met, but cost nothing.
-void chargeDetours(std::span<Leg> legs, const CausePtr& cause)
-{
-    auto met = cause;
-    for (auto& leg : legs) {
-        if (cause && leg.cause && !std::ranges::includes(cause->faults, leg.cause->faults)) {
-            auto both = *leg.cause;
-            both.faults = cause->faults;
-            met = std::make_shared<const Cause>(std::move(both));
-        } else if (leg.kind != Leg::Kind::Retry) {
-            met = cause;
-        }
-        leg.cause = met;
-    }
-}
-
-/// Whether the node still served clients under the earlier faults, right up to its own.
-bool servedDespite(const Cause& earlier, NodeId node, const Cause& own, const Evidence& evidence)
-{
-    constexpr Duration settled = std::chrono::milliseconds(300);
-    constexpr int mostRead = 8;
-    if (earlier.faults.empty() || own.faults.empty()) {
-        return false;
-    }
-    const auto since = evidence.trace[earlier.faults.back()].at + settled;
-    const auto& all = evidence.requests.all();
-    auto each = std::ranges::lower_bound(all, own.faults.front(), {}, &Request::first);
-    for (int read = 0; read < mostRead && each != all.begin(); ++read) {
-        --each;
-        if (each->outcome == Outcome::Succeeded && each->by == node && each->begun > since
-            && each->end < own.faults.front()) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/// No try has succeeded. The wait that has met most of the faults tells that best, if possible a
-/// node's.
-CausePtr whyUnanswered(std::span<const Leg> legs, const Conditions& conditions)
+/// No try has succeeded. The other faults that its tries met stand beside the main one.
+CausePtr whyUnanswered(std::span<const Leg> legs)
 {
     auto cause = mainCauseOf(legs);
-    for (const bool ofClient : {true, false}) {
-        std::vector<Share> wider;
-        for (const auto& leg : legs) {
-            if (hasObstacles(cause) && hasObstacles(leg.cause) && !leg.cause->waits.empty()
-                && isClient(leg.cause->waits.front().node) == ofClient
-                && std::ranges::includes(leg.cause->faults, cause->faults)) {
-                addShare(wider, leg.share());
-            }
-        }
-        for (const auto& share : wider) {
-            if (share.time > (legs.back().to - legs.front().from) / 8
-                && share.cause->faults.size() >= cause->faults.size() + (ofClient ? 1 : 0)) {
-                cause = share.cause;
-            }
-        }
-    }
-    // Tries that met different faults have used up the client's patience together.
     for (const auto& share : sharesOf(legs)) {
-        if (hasObstacles(cause) && share.time > (legs.back().to - legs.front().from) / 4
-            && !std::ranges::includes(cause->faults, share.cause->faults)) {
-            cause = joined(cause, share.cause);
-        }
+        cause = besides(cause, share.cause);
     }
-    if (!hasObstacles(cause) || cause->waits.empty() || isGround(cause->waits.front().kind)) {
-        return cause;
-    }
-    // A node that stops while it waits in vain cannot even report the failure.
-    const auto end = legs.back().to;
-    const auto& wait = cause->waits.front();
-    for (const auto& crash :
-         conditions.during(legs.front().from, end, Condition::Kind::Down, wait.node)) {
-        if (crash.event > wait.step && end - crash.from > (end - legs.front().from) / 3) {
-            return joined(cause,
-                          causeOf({Obstacle::Kind::Down, wait.node, {}, crash.fault, crash.event}));
-        }
-    }
-    const auto stop = stopOf(wait.node, end - (end - legs.front().from) / 3, conditions);
-    return stop && conditions.lastsAt(stop->obstacles.front().fault, end) ? joined(cause, stop)
-                                                                          : cause;
+    return cause;
 }
 
 /// Without marks, a refusal has the cause of the wait that it ends, if that cause still lasts.
@@ -201,16 +100,8 @@ Path Walk::pathOf(const Request& request, Instant now)
         tries.push_back({trace, request, exchange, request.begin});
     }
     Path path;
-    CausePtr stuck;
     NodeId holder; // has taken an earlier try, and has not answered it
     CausePtr cause; // of the newest try that has one
-    std::optional<std::size_t> detours; // their first leg
-    const auto endDetours = [&](bool wereInVain) {
-        if (detours && wereInVain) {
-            chargeDetours(std::span(path.legs).subspan(*detours), cause);
-        }
-        detours.reset();
-    };
     const auto end = request.isOpen() ? std::max(now, request.triedAt) : request.ended;
     for (std::size_t i = 0; i < tries.size(); ++i) {
         auto& each = tries[i];
@@ -230,16 +121,12 @@ Path Walk::pathOf(const Request& request, Instant now)
         const auto paused = way.reached;
         m_work = mostWork;
         followTry(way, each, path);
-        stuck = i > 0 && tries[i - 1].asked() == each.asked() ? stuck : nullptr;
-        keepFirstObstacle(way, stuck, m_in, request.begun);
-        bool isDetour = false;
-        if (!each.answer && !isFinal) {
-            isDetour = followDetour(way, each, holder, cause);
-            const bool holds =
-                waitAfter(m_in.marks.before(each.topicOn(each.asked()), paused)) != nullptr;
-            holder = holds ? each.asked() : holder;
-        } else if (!isFinal) { // A paused node answers in the end.
-            followDetour(way, each, holder, nullptr);
+        if (!isFinal && holder && holder != each.asked()) {
+            followHolder(way, each, holder);
+        }
+        if (!isFinal && !each.answer
+            && waitAfter(m_in.marks.before(each.topicOn(each.asked()), paused)) != nullptr) {
+            holder = each.asked();
         }
         for (auto& leg : way.legs) {
             if (hasObstacles(leg.cause) && leg.cause->waits.empty()) {
@@ -250,12 +137,8 @@ Path Walk::pathOf(const Request& request, Instant now)
                                    leg.cause);
             }
         }
-        detours = isDetour ? detours.value_or(path.legs.size()) : detours;
-        if (over && !isDetour) {
+        if (over) {
             const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(way.legs);
-            if (hasObstacles(own)) {
-                endDetours(cause && own->faults == cause->faults);
-            }
             cause = hasObstacles(own) || !hasObstacles(cause) ? own : cause;
             for (auto& leg : way.legs) { // The way to a node that says no is wasted.
                 leg.cause =
@@ -271,10 +154,9 @@ Path Walk::pathOf(const Request& request, Instant now)
             path.legs.push_back(std::move(*leg));
         }
     }
-    endDetours(!request.isAnswered());
     m_work = mostWork;
     if (request.outcome == Outcome::Unknown) {
-        path.failure = whyUnanswered(path.legs, m_in.conditions);
+        path.failure = whyUnanswered(path.legs);
     }
     if (!request.isOpen() && request.outcome != Outcome::Succeeded && !path.failure) {
         path.failure = whyAnswered(tries.back(), true);
@@ -322,13 +204,12 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
     way.add(way.floor, {Leg::Kind::Unknown, client});
 }
 
-/// A try at a node that is gone costs nothing of its own while the first obstacle remains.
-/// Returns whether it has joined the two, and only a later try can tell if that was right.
-bool Walk::followDetour(Way& way, const Try& each, NodeId holder, const CausePtr& earlier)
+/// While its client tries a node that is gone, a request goes on waiting at the node that holds it.
+void Walk::followHolder(Way& way, const Try& each, NodeId holder)
 {
     const auto own = mainCauseOf(way.legs);
     if (!hasObstacles(own) || !own->waits.empty()) {
-        return false;
+        return;
     }
     const auto& trace = m_in.trace;
     const auto end = way.legs.front().to;
@@ -340,31 +221,18 @@ bool Walk::followDetour(Way& way, const Try& each, NodeId holder, const CausePtr
     });
     const auto until = step ? std::clamp(trace[step].at, way.floor, end) : end;
     Way there{way.floor, until};
-    if (holder && holder != each.asked() && !hasAnswered) {
+    if (!hasAnswered) {
         spend(there, each.topicOn(holder), {});
     }
     const auto theirs = mainCauseOf(there.legs);
-    const bool isHeld = hasObstacles(theirs) && !theirs->waits.empty();
-    const auto lasts = [&](EventId fault) { return m_in.conditions.lastsAt(fault, way.floor); };
-    const bool awaitsTry = !step || each.arrivalBefore(step, holder) > each.sent;
-    if (isHeld && awaitsTry && !theirs->faults.empty()
-        && std::ranges::none_of(theirs->faults, lasts)) {
-        // The first obstacle has gone, so a try at a healthy node would have succeeded.
-        std::ranges::for_each(way.legs, [&](Leg& leg) { leg.cause = joined(own, theirs); });
-    } else if (isHeld) {
+    if (hasObstacles(theirs) && !theirs->waits.empty()) {
         Way both{way.floor, end};
         for (const auto& leg : way.legs) {
             both.add(std::max(leg.from, until), leg);
         }
         both.add(std::move(there));
         way = std::move(both);
-    } else if (hasObstacles(earlier) && !earlier->waits.empty()
-               && !isClient(earlier->waits.front().node)
-               && std::ranges::all_of(earlier->faults, lasts)) {
-        std::ranges::for_each(way.legs, [&](Leg& leg) { leg.cause = joined(own, earlier); });
-        return !servedDespite(*earlier, each.asked(), *own, m_in);
     }
-    return false;
 }
 
 void Walk::followAnswer(Way& way, const Try& each, EventId sent, Path& path)

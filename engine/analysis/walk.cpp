@@ -275,12 +275,9 @@ void Walk::addJointCauses(Way& way, const Stall& stall)
             continue;
         }
         Way others{leg.from, leg.to};
-        // What slows its own disk or all its links would have slowed the other peers too.
         const auto& obstacle = leg.cause->obstacles.front();
-        const bool hitsAll = obstacle.kind == Obstacle::Kind::Late
-            ? m_in.conditions.hitsAllLinks(obstacle.fault, stall.wait.node, leg.from)
-            : obstacle.node == stall.wait.node && !obstacle.peer;
-        if (!hitsAll && stall.wait.peers.size() > stall.wait.needed) {
+        const bool isOwn = obstacle.node == stall.wait.node && !obstacle.peer;
+        if (!isOwn && stall.wait.peers.size() > stall.wait.needed) {
             explain(others, stall);
         }
         const auto joint = mainCauseOf(others.legs);

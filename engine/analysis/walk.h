@@ -79,7 +79,7 @@ private:
 
     // tries.cpp
     void followTry(Way&, const Try&, Path&);
-    bool followDetour(Way&, const Try&, NodeId holder, const CausePtr& earlier);
+    void followHolder(Way&, const Try&, NodeId holder);
     void followAnswer(Way&, const Try&, EventId sent, Path&);
     void followRequest(Way&, const Try&, EventId arrival, EventId closing, Path&);
     void followUnmarked(Way&, const Try&, EventId arrival);

@@ -25,11 +25,6 @@ std::vector<std::string> splitAt(std::string_view text, std::string_view separat
     return parts;
 }
 
-bool fitsParameters(const trace::About& about, const node::EpisodeCard& row)
-{
-    return Scope(about, &about.parameters).holds(row.when);
-}
-
 /// A record of only those fields of a node's state at which the paths begin.
 Value partOfState(const trace::MemberFields& fields, NodeId node,
                   const std::vector<std::string>& terms)
@@ -147,14 +142,6 @@ void dateByMark(Episode& episode, NodeId node, node::Subject subject, const trac
 
 } // namespace
 
-const node::EpisodeCard* rowNamed(const trace::About& about, std::string_view name)
-{
-    const auto& rows = about.card.pictures.episodes;
-    const auto found = std::ranges::find_if(
-        rows, [&](const auto& row) { return row.name == name && fitsParameters(about, row); });
-    return found != rows.end() ? &*found : nullptr;
-}
-
 std::vector<Episode> stuckIn(const std::vector<Episode>& findings, const trace::About& about)
 {
     std::vector<Episode> all;
@@ -185,7 +172,7 @@ RowTracker::RowTracker(const Cluster& cluster, Findings& findings,
 {
     for (const auto& card : cluster.about().card.pictures.episodes) {
         if (m_rows.size() < mostRows && !meaningOf(card, "title").empty()
-            && fitsParameters(cluster.about(), card)) {
+            && Scope(cluster.about(), &cluster.about().parameters).holds(card.when)) {
             addRow(card);
         }
     }

@@ -1,5 +1,8 @@
 #include "engine/episodes/episode.h"
 
+#include "engine/episodes/card_rows.h"
+#include "engine/picture/drawing/meaning.h"
+
 #include <array>
 
 namespace lightcone::episodes {
@@ -18,6 +21,15 @@ std::string Episode::name() const
                                "leads",      "added",     "removed",    "full"};
     static_assert(names.size() == static_cast<std::size_t>(Type::Full) + 1);
     return is(Type::Labelled, Type::Condition) ? label : names.at(static_cast<std::size_t>(type));
+}
+
+const node::EpisodeCard* rowNamed(const trace::About& about, std::string_view name)
+{
+    const auto& rows = about.card.pictures.episodes;
+    const auto found = std::ranges::find_if(rows, [&](const auto& row) {
+        return row.name == name && picture::Scope(about, &about.parameters).holds(row.when);
+    });
+    return found != rows.end() ? &*found : nullptr;
 }
 
 } // namespace lightcone::episodes

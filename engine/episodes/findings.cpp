@@ -212,7 +212,6 @@ void Findings::add(Episode episode)
 void Findings::addRepeat(Episode episode)
 {
     const std::tuple key(episode.type, episode.label, episode.follows,
-
                          isCost(episode) ? episode.faults : analysis::Faults{});
     if (const auto known = m_repeats.find(key); known != m_repeats.end()) {
         auto& previous = m_all[known->second];

@@ -1,8 +1,46 @@
 #include "engine/episodes/focus.h"
 
+#include "engine/episodes/request/request_story.h"
+
 #include <algorithm>
 
 namespace lightcone::episodes {
+namespace {
+
+void addTimeOfCosts(const Episode& episode, const trace::About& about,
+                    std::optional<RequestPick>& pick)
+{
+    const bool isFailure = episode.cost.failed > 0
+        || std::ranges::count(about.card.pictures.failures, episode.label, &node::WordsCard::words)
+            > 0;
+    if (!episode.dropped
+        && (episode.kind == Kind::Outage || (episode.kind == Kind::OfProtocol && isFailure))) {
+        pick = RequestPick{.from = pick ? std::min(pick->from, episode.from) : episode.from,
+                           .to = pick ? std::max(pick->to, episode.to) : episode.to};
+    }
+    for (const auto& each : episode.consequences) {
+        addTimeOfCosts(each, about, pick);
+    }
+    for (const auto& each : episode.shared) {
+        addTimeOfCosts(each, about, pick);
+    }
+}
+
+} // namespace
+
+std::optional<RequestPick> pickOf(const Episode& episode, const trace::About& about)
+{
+    std::optional<RequestPick> pick;
+    if (episode.kind != Kind::Start) {
+        addTimeOfCosts(episode, about, pick);
+    }
+    if (pick) {
+        pick->prefersFailed = true;
+        pick->faults = episode.kind == Kind::Fault ? episode.parts : episode.faults;
+        analysis::addFaults(pick->faults, {episode.id()});
+    }
+    return pick;
+}
 
 Focus focusOf(const Episode& episode, const trace::Trace& trace)
 {

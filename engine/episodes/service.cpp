@@ -36,16 +36,6 @@ Trigger triggerOfTry(const analysis::Requests& requests, const trace::Trace& tra
             .evidence = id};
 }
 
-/// Without a quorum, it does not matter which of the missing nodes a client has tried.
-analysis::CausePtr widenedToQuorum(const analysis::CausePtr& cause, const Explained& shortage)
-{
-    return shortage.trigger.kind == Trigger::Kind::NoQuorum && analysis::hasObstacles(cause)
-            && cause->faults != shortage.cause->faults
-            && std::ranges::includes(shortage.cause->faults, cause->faults)
-        ? shortage.cause
-        : cause;
-}
-
 } // namespace
 
 std::string reasonOfRefusal(const trace::Event& reply)
@@ -227,11 +217,6 @@ void ServiceTracker::blameFor(Episode& episode, const Request& request, const an
                 .cause;
         cause = analysis::hasObstacles(other) ? other : cause;
     }
-    if (cause && !cause->faults.empty()
-        && episode.is(Type::Slow, Type::Hanging, Type::Unanswered)) {
-        const auto early = request.wanted + (episode.to - request.wanted) / 4;
-        cause = widenedToQuorum(cause, m_cluster->shortage(early, early));
-    }
     // A request that only waited in line says nothing of its own key or client.
     const bool isHit = request.begin
         && (!episode.is(Type::Slow, Type::Hanging)
@@ -362,9 +347,8 @@ std::vector<analysis::Leg> ServiceTracker::legsIn(const Outage& outage) const
                 : analysis::joined(cause, causeAt(all[number], at));
         }
         // The clients of real nodes are not seen while they wait for one that hangs.
-        const auto shortage = m_cluster->shortage(at, at);
-        cause = !cause && !m_cluster->source().seesStart ? shortage.cause
-                                                         : widenedToQuorum(cause, shortage);
+        cause =
+            !cause && !m_cluster->source().seesStart ? m_cluster->shortage(at, at).cause : cause;
         legs.push_back({.cause = cause, .from = at, .to = at + step});
     }
     return legs;

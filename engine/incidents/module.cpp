@@ -2,6 +2,16 @@
 
 namespace lightcone::incidents {
 
+namespace {
+
+template <class Made, class... Arguments>
+std::shared_ptr<Made> makeShared(Arguments... arguments)
+{
+    return std::make_shared<Made>(std::forward<Arguments>(arguments)...);
+}
+
+} // namespace
+
 CostTable costTableOf(const session::RunSoFar& run, const Incident& incident,
                       const Progress& progress, const std::function<void(const CostTable&)>& grown)
 {
@@ -26,8 +36,29 @@ CostTable costTableOf(const session::RunSoFar& run, const Incident& incident,
 
 extern "C" const void* lightconeModule()
 {
-    namespace incidents = lightcone::incidents;
-    static constexpr incidents::Module module{incidents::outlineOf, incidents::costTableOf,
-                                              incidents::textOf, incidents::textOf};
+    using namespace lightcone;
+    static constexpr incidents::Module module{incidents::outlineOf,
+                                              incidents::costTableOf,
+                                              incidents::textOf,
+                                              incidents::textOf,
+                                              episodes::storyOf,
+                                              session::compareRuns,
+                                              incidents::makeShared<session::StoryReader>,
+                                              &session::StoryReader::read,
+                                              &session::StoryReader::story,
+                                              &session::StoryReader::requestStory,
+                                              episodes::figureOf,
+                                              episodes::figureOf,
+                                              incidents::makeShared<const episodes::Figures>,
+                                              &episodes::Figures::episodesFrom,
+                                              &episodes::Figures::of,
+                                              &episodes::Figures::named,
+                                              incidents::makeShared<analysis::Analysis>,
+                                              episodes::groundOfStep,
+                                              incidents::makeShared<measure::RequestTable>,
+                                              &measure::RequestTable::grow,
+                                              &measure::RequestTable::rows,
+                                              &measure::RequestTable::keepFitting,
+                                              measure::keepSlowest};
     return &module;
 }

@@ -4555,7 +4555,7 @@
         <translation>占满 %1 的磁盘</translation>
     </message>
     <message>
-        <source>Restore the disk of %1</source>
+        <source>Repair the disk of %1</source>
         <translation>让 %1 的磁盘恢复正常</translation>
     </message>
     <message>
@@ -7087,6 +7087,10 @@
         <translation>真实节点</translation>
     </message>
     <message>
+        <source>what happened</source>
+        <translation>发生了什么</translation>
+    </message>
+    <message>
         <source>real systems</source>
         <translation>真实系统</translation>
     </message>
@@ -7177,6 +7181,10 @@
     <message>
         <source>Nothing but routine.</source>
         <translation>只有例行事件。</translation>
+    </message>
+    <message>
+        <source>This list appears when installer/run has built it.</source>
+        <translation>installer/run 构建完成后，这个列表就会出现。</translation>
     </message>
     <message>
         <source>Reading the run…</source>

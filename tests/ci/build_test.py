@@ -38,6 +38,13 @@ class PlainBuild(unittest.TestCase):
                   and hot.search(pathlib.Path(unit["file"]).read_text())}
         self.assertEqual(levels, {" -O2"})
 
+    def test_builds_no_paths_before_the_first_window(self):
+        commands = output_of("ninja", "-C", self.folder, "-t", "commands", "lightcone")
+        sources = "".join(pathlib.Path(unit).read_text()
+                          for unit in re.findall(r" -c (\S+/Unity/\S+)", commands))
+        self.assertIn("analysis/model.cpp", sources)
+        self.assertNotRegex(sources, r"analysis/walk\.cpp|episodes/finder\.cpp|engine/incidents/")
+
     def test_lets_no_source_of_a_program_wait_for_a_library(self):
         objects = [re.search(r" -o (\S+)", unit["command"])[1] for unit in self.units
                    if "/tests/CMakeFiles/" not in unit["file"]]

@@ -97,11 +97,15 @@ EpisodeList::EpisodeList(const theme::Theme& theme, run::RunView& run,
 
     auto* bar = m_scroll->verticalScrollBar();
     connect(bar, &QScrollBar::valueChanged, this,
-            [this, bar](int value) { m_followsEnd = value == bar->maximum(); });
-    connect(bar, &QScrollBar::rangeChanged, this, [this, bar](int, int end) {
-        if (m_followsEnd) {
-            bar->setValue(end);
-        }
+            [this](int value) { m_followsEnd = value >= endOfScroll(); });
+    connect(bar, &QScrollBar::rangeChanged, this, [this, bar] {
+        // The rows get their places only after the range has changed.
+        QTimer::singleShot(0, this, [this, bar, follows = m_followsEnd] {
+            if (follows) {
+                bar->setValue(std::max(bar->value(), endOfScroll()));
+                m_followsEnd = true;
+            }
+        });
     });
     m_rest.setSingleShot(true);
     m_rest.setInterval(200);
@@ -121,6 +125,13 @@ EpisodeList::EpisodeList(const theme::Theme& theme, run::RunView& run,
 }
 
 EpisodeList::~EpisodeList() = default;
+
+/// A last row that is taller than the list keeps its headline in sight.
+int EpisodeList::endOfScroll() const
+{
+    const auto end = m_scroll->verticalScrollBar()->maximum();
+    return m_rows.empty() ? end : std::min(end, m_rows.back()->y());
+}
 
 void EpisodeList::makePresent(QVBoxLayout& column)
 {
@@ -310,7 +321,9 @@ void EpisodeList::refresh()
     m_empty->setText(!trace                    ? tr("Start a new run, or drop a file here.")
                          : m_run.events() == 0 ? tr("Nothing has happened yet.")
                          : story               ? tr("Nothing but routine.")
-                                               : tr("Reading the run…"));
+                         : modules::load<incidents::Module>()
+                         ? tr("Reading the run…")
+                         : tr("This list appears when installer/run has built it."));
     m_empty->setVisible(all.empty());
     markCurrent();
     showPresent(story.get(), words);

@@ -58,6 +58,7 @@ private:
         EventId chosen{}; ///< the identity of an entry; none: the newest one is current
     };
 
+    [[nodiscard]] int endOfScroll() const;
     void makePresent(QVBoxLayout& column);
     void invalidate();
     void refresh();

@@ -8,6 +8,7 @@
 #include <QMouseEvent>
 #include <QPainter>
 #include <QRegularExpression>
+#include <QStyle>
 #include <QToolButton>
 
 namespace lightcone::episodes {
@@ -158,6 +159,14 @@ void EpisodeRow::follow(const QString& link)
 void EpisodeRow::present(const incidents::IncidentText& text, const QString& time)
 {
     m_text = text;
+    const auto* kind = text.lines.empty()  ? "episodeTitle"
+        : text.tone == describe::Tone::Bad ? "harmTitle"
+                                           : "incidentTitle";
+    if (m_title->property("kind").toString() != QLatin1String(kind)) {
+        m_title->setProperty("kind", kind);
+        style()->unpolish(m_title);
+        style()->polish(m_title);
+    }
     m_title->setText(withWholeDurations(q(text.headline)));
     m_time->setText(time);
     QStringList sentences;

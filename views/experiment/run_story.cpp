@@ -1,8 +1,9 @@
 #include "views/experiment/run_story.h"
 
 #include "engine/analysis/model.h"
-#include "engine/episodes/finder.h"
 #include "engine/episodes/overview.h"
+#include "engine/incidents/module.h"
+#include "engine/modules/modules.h"
 #include "views/theme/painter.h"
 
 #include <QPainter>
@@ -50,13 +51,14 @@ bool RunStory::simulate(const std::string& text)
     const auto made = plan
         ? session::recordScenario(*plan, {.cancelled = [this] { return m_worker.isStale(); }})
         : plan.error();
-    if (!made) {
+    const auto module = modules::load<incidents::Module>();
+    if (!made || !module) {
         return false;
     }
     const auto index = std::make_shared<picture::OverviewIndex>(made->trace);
     index->grow();
     const auto story =
-        episodes::storyOf(made->trace, made->states, made->run->last(), made->run->now());
+        (*module)->storyOf(made->trace, made->states, made->run->last(), made->run->now());
     QMetaObject::invokeMethod(this, [this, text, index, story, events = made->trace] {
         if (text == m_scenario) {
             m_trace = events;

@@ -89,7 +89,7 @@ private:
     picture::Words m_words; ///< of the table's protocol
     // Used by the worker only.
     trace::TracePtr m_indexed;
-    std::optional<measure::RequestTable> m_requests;
+    std::shared_ptr<measure::RequestTable> m_requests;
     run::Worker<Order> m_worker;
 };
 

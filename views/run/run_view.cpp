@@ -1,5 +1,6 @@
 #include "views/run/run_view.h"
 
+#include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
 #include "views/run/selection.h"
 #include "views/run/staged_run.h"
@@ -283,7 +284,7 @@ bool RunView::judged() const
     if (!m_desk) {
         return true;
     }
-    const bool isTold = !m_shown.trace
+    const bool isTold = !m_shown.trace || !modules::load<incidents::Module>()
         || (m_storyWorker->settled() && m_shown.happened
             && m_shown.happened == m_storyWorker->newest().story);
     return isTold && m_desk->settled() && m_shown.linearizability == m_desk->newest();

@@ -14,7 +14,8 @@ void StoryWorker::look(const session::Branch& branch)
 {
     if (branch.trace
         && (branch.trace != m_asked.branch.trace || branch.events != m_asked.branch.events
-            || branch.now != m_asked.branch.now)) {
+            || branch.now != m_asked.branch.now)
+        && modules::load<incidents::Module>()) {
         m_asked.branch = branch;
         m_worker.order(m_asked);
     }
@@ -43,18 +44,19 @@ void StoryWorker::tell(Question& question, const trace::Trace& trace, Instant no
     if (question.answer && !(known && known->request.isOpen())) {
         return;
     }
+    const auto& module = modules::loaded<incidents::Module>();
     Answer told;
     if (const auto* pick = std::get_if<episodes::RequestPick>(&question.topic)) {
-        told.request =
-            m_reader.requestStory(known ? episodes::RequestPick{known->request.begin} : *pick);
+        told.request = std::invoke(module.requestStory, m_reader,
+                                   known ? episodes::RequestPick{known->request.begin} : *pick);
         if (told.request) {
-            told.figure =
-                std::make_shared<episodes::Figure>(figureOf(*told.request, trace, question.words));
+            told.figure = std::make_shared<episodes::Figure>(
+                module.requestFigure(*told.request, trace, question.words));
         }
     } else {
         told.figure = std::make_shared<episodes::Figure>(
-            figureOf(std::get<episodes::Episode>(question.topic), m_reader.finder(), trace, now,
-                     question.words));
+            module.episodeFigure(std::get<episodes::Episode>(question.topic), m_reader->finder(),
+                                 trace, now, question.words));
     }
     const std::scoped_lock lock(m_mutex);
     question.answer = std::move(told);
@@ -63,16 +65,17 @@ void StoryWorker::tell(Question& question, const trace::Trace& trace, Instant no
 bool StoryWorker::work(const Order& order)
 {
     const auto& branch = order.branch;
-    const bool isDone = m_reader.read(branch);
-    auto story = std::make_shared<const episodes::Story>(m_reader.story());
+    const auto& module = modules::loaded<incidents::Module>();
+    if (!m_reader) {
+        m_reader = module.makeReader();
+    }
+    const bool isDone = std::invoke(module.read, m_reader, branch);
+    auto story = std::make_shared<const episodes::Story>(std::invoke(module.story, m_reader));
     if (order.question && story->last.value >= order.question->events) {
         tell(*order.question, *branch.trace, story->now);
     }
-    // Until the module is built, each episode stands alone.
-    const auto module = modules::load<incidents::Module>();
-    auto outline = std::make_shared<const incidents::Outline>(
-        module ? (*module)->outlineOf(m_reader.finder(), *story)
-               : incidents::Outline{{story->episodes.begin(), story->episodes.end()}});
+    auto outline =
+        std::make_shared<const incidents::Outline>(module.outlineOf(m_reader->finder(), *story));
     const std::scoped_lock lock(m_mutex);
     m_trace = branch.trace;
     m_told = {std::move(story), std::move(outline)};

@@ -1,8 +1,6 @@
 #pragma once
 
-#include "engine/episodes/figure/figure.h"
 #include "engine/incidents/module.h"
-#include "engine/session/story_reader.h"
 #include "views/run/worker.h"
 
 #include <memory>
@@ -18,7 +16,8 @@ class StoryWorker
 public:
     StoryWorker();
 
-    /// The branch has the events and the time that are shown.
+    /// The branch has the events and the time that are shown. Nothing is found until the module of
+    /// incidents is built.
     void look(const session::Branch& branch);
 
     struct Told
@@ -62,7 +61,7 @@ private:
     void tell(Question& question, const trace::Trace& trace, Instant now);
 
     Order m_asked; ///< for the window's thread
-    session::StoryReader m_reader; ///< for the worker's thread
+    std::shared_ptr<session::StoryReader> m_reader; ///< for the worker's thread
     mutable std::mutex m_mutex; ///< guards the next two members
     trace::TracePtr m_trace;
     Told m_told;

@@ -70,12 +70,6 @@ std::optional<RequestPick> witnessOf(const Episode& episode, const trace::Trace&
 
 } // namespace
 
-bool Figure::hasMessages() const
-{
-    using Row = picture::Strand::Row;
-    return std::ranges::count(strand.rows, Row::Kind::Message, &Row::kind) > 0;
-}
-
 Figure figureOf(const RequestStory& story, const trace::Trace& trace, const picture::Words& words)
 {
     const auto wording = wordingOf(story, trace, words);

@@ -115,4 +115,10 @@ picture::Drawing drawFigures(std::span<const Figure> figures, const Imprint& imp
     return all;
 }
 
+bool Figure::hasMessages() const
+{
+    using Row = picture::Strand::Row;
+    return std::ranges::count(strand.rows, Row::Kind::Message, &Row::kind) > 0;
+}
+
 } // namespace lightcone::episodes

@@ -92,16 +92,6 @@ void addPassagesOfLeg(std::vector<Passage>& all, Leg leg, const analysis::Condit
     auto rest = leg;
     leg.to = rest.from = over;
     if (leg.from < leg.to) {
-        // The first obstacle keeps the blame, but a node that has stopped waits for nothing.
-        const auto waiter =
-            leg.cause && !leg.cause->waits.empty() ? leg.cause->waits.front().node : NodeId{};
-        const auto stop = waiter && (waiter == leg.node || waiter == leg.peer)
-            ? joined(stopOf(waiter, leg.from + Duration(1), conditions),
-                     stopOf(waiter, leg.from + leg.length() / 2, conditions))
-            : nullptr;
-        if (stop && !std::ranges::includes(leg.cause->faults, stop->faults)) {
-            leg.cause = joined(stop, leg.cause);
-        }
         leg.cause = withAllMet(leg.cause, leg.from + leg.length() / 2, conditions);
         all.push_back(passageOfLeg(leg));
     }

@@ -8,25 +8,6 @@
 namespace lightcone::episodes {
 namespace {
 
-void addTimeOfCosts(const Episode& episode, const trace::About& about,
-                    std::optional<RequestPick>& pick)
-{
-    const bool isFailure = episode.cost.failed > 0
-        || std::ranges::count(about.card.pictures.failures, episode.label, &node::WordsCard::words)
-            > 0;
-    if (!episode.dropped
-        && (episode.kind == Kind::Outage || (episode.kind == Kind::OfProtocol && isFailure))) {
-        pick = RequestPick{.from = pick ? std::min(pick->from, episode.from) : episode.from,
-                           .to = pick ? std::max(pick->to, episode.to) : episode.to};
-    }
-    for (const auto& each : episode.consequences) {
-        addTimeOfCosts(each, about, pick);
-    }
-    for (const auto& each : episode.shared) {
-        addTimeOfCosts(each, about, pick);
-    }
-}
-
 auto rankOfRequest(const analysis::Analysis& facts, const analysis::Request& request,
                    const RequestPick& pick, Instant now)
 {
@@ -40,33 +21,17 @@ auto rankOfRequest(const analysis::Analysis& facts, const analysis::Request& req
     const bool endsThere = !request.isOpen() && request.ended <= pick.to;
     // One that only waited in line shows little of a fault.
     const auto line = pick.prefersFailed ? request.begun - request.wanted : Duration::zero();
-    // One that met no other fault shows this one best.
-    const bool isPure = !pick.faults.empty() && std::ranges::includes(pick.faults, harm.faults());
-    return std::tuple(cause && hits(cause->faults), hits(harm.faults()), hasFailed, isPure,
+    return std::tuple(cause && hits(cause->faults), hits(harm.faults()), hasFailed,
                       endsThere && (hasFailed || !pick.prefersFailed), request.latency(now) - line);
 }
 
 } // namespace
 
-std::optional<RequestPick> pickOf(const Episode& episode, const trace::About& about)
-{
-    std::optional<RequestPick> pick;
-    if (episode.kind != Kind::Start) {
-        addTimeOfCosts(episode, about, pick);
-    }
-    if (pick) {
-        pick->prefersFailed = true;
-        pick->faults = episode.kind == Kind::Fault ? episode.parts : episode.faults;
-        analysis::addFaults(pick->faults, {episode.id()});
-    }
-    return pick;
-}
-
 const analysis::Request* pickedRequest(const analysis::Analysis& facts, const RequestPick& pick,
                                        Instant now)
 {
     const analysis::Request* best = nullptr;
-    std::tuple<bool, bool, bool, bool, bool, Duration> highest;
+    std::tuple<bool, bool, bool, bool, Duration> highest;
     for (const auto& each : facts.requests().all()) {
         if (!each.begin) {
             continue;

@@ -48,8 +48,6 @@ struct RequestStory
     std::vector<EventId> stops{}; ///< of stepping within it, in order; never empty
 
     std::optional<analysis::Sequel> sequel{}; ///< if its outcome is unknown, and the run can tell
-    analysis::CausePtr
-        inherited{}; ///< the part of `failure` that hit only the client's earlier requests
     EventId refusal{}; ///< the step that refused it
     std::map<EventId, Instant> pastFaults{}; ///< those that were over before it began, and when
 

@@ -247,13 +247,6 @@ void addEventsOfRequest(RequestStory& story, analysis::Involvement involved,
 
 } // namespace
 
-picture::Ink inkOf(const Passage& passage)
-{
-    using picture::Ink;
-    constexpr std::array inks{Ink::Good, Ink::Muted, Ink::Bad, Ink::Cursor};
-    return inks.at(static_cast<std::size_t>(passage.kind));
-}
-
 RequestStory tellRequest(const analysis::Analysis& facts, const ServiceTracker& service,
                          const analysis::Request& request, const std::vector<Episode>& findings,
                          Instant now)
@@ -267,19 +260,6 @@ RequestStory tellRequest(const analysis::Analysis& facts, const ServiceTracker& 
                        harm.isSlow(),
                        harm.isStale,
                        harm.failure};
-    if (request.outcome == analysis::Outcome::Unknown && path.failure && harm.failure) {
-        for (const auto& each : harm.failure->obstacles) {
-            const auto meetsIt = [&](const analysis::CausePtr& cause) {
-                return cause
-                    && std::ranges::count(cause->obstacles, each.fault, &analysis::Obstacle::fault)
-                    > 0;
-            };
-            if (!meetsIt(path.failure)
-                && std::ranges::none_of(path.legs, meetsIt, &analysis::Leg::cause)) {
-                story.inherited = joined(story.inherited, causeOf(each));
-            }
-        }
-    }
     story.failure = withAllMet(story.failure, request.wanted, facts.conditions());
     addUnmarkedCauses(story, path, service, trace);
     auto involved = analysis::involvementOf(facts, request, path);

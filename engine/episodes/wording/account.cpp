@@ -9,25 +9,13 @@ namespace lightcone::episodes {
 
 namespace {
 
-/// Other faults tell their own causes, and "n1 had gone down" only repeats the title.
-bool isNeedlessUnder(const Episode& parent, const analysis::Cause& cause)
+void addToEffects(std::vector<Episode>& effects, const Episode& effect)
 {
-    const auto& faults = cause.faults;
-    return (parent.is(Type::Crash, Type::Pause) && cause.waits.empty()
-            && cause.obstacles.size() == 1 && faults == parent.parts)
-        || (parent.act && parent.kind == Kind::Fault && !faults.empty()
-            && std::ranges::find_first_of(faults, parent.parts) == faults.end());
-}
-
-void addToEffects(std::vector<Episode>& effects, Episode effect, const Episode& parent)
-{
-    std::erase_if(effect.reasons,
-                  [&](const Reason& each) { return isNeedlessUnder(parent, each.cause); });
     const auto same = std::ranges::find_if(effects, [&](const Episode& each) {
         return isRepeatOf(each, effect) && effect.kind != Kind::CatchUp;
     });
     if (same == effects.end()) {
-        effects.push_back(std::move(effect));
+        effects.push_back(effect);
     } else {
         fold(*same, effect);
     }
@@ -57,11 +45,11 @@ std::vector<Episode> effectsOf(const Episode& episode)
         const bool isShared = !episode.shared.empty() && isCost(each) && !each.parts.empty();
         if ((!isChange(each) || !episode.is(Type::Earlier)) && each.kind != Kind::Start
             && !isShared) {
-            addToEffects(effects, each, episode);
+            addToEffects(effects, each);
         }
     }
     for (const auto& each : episode.shared) {
-        addToEffects(effects, each, episode);
+        addToEffects(effects, each);
     }
     mergeFailures(effects);
     std::ranges::stable_sort(effects, {}, [](const Episode& each) {
@@ -83,25 +71,19 @@ std::vector<Episode> effectsOf(const Episode& episode)
 Wording wordingOf(const Episode& episode, const trace::About& about, const picture::Words& words)
 {
     auto wording = Narrator(episode, about, words).alone();
-    std::vector<const analysis::Cause*> said;
-    for (const auto& reason : episode.reasons) {
-        said.push_back(&reason.cause);
-    }
-    std::vector<std::string> causes;
+    std::string cause; // of the gravest cost that has one
     std::vector<std::string> reactions;
-    const auto effects = effectsOf(episode);
-    for (const auto& effect : effects) {
+    for (const auto& effect : effectsOf(episode)) {
         const Narrator narrator(effect, about, words);
-        const auto lines = narrator.under(episode, said);
+        const auto lines = narrator.under(episode);
         std::ranges::copy(
             lines,
             std::back_inserter(isChange(effect) || isCost(effect) ? wording.lines : reactions));
-        if (isCost(effect) && !lines.empty()) {
-            std::ranges::move(narrator.reasons(said), std::back_inserter(causes));
-        }
+        cause = cause.empty() && isCost(effect) && !lines.empty() ? narrator.reason() : cause;
     }
-    causes.resize(std::min<std::size_t>(causes.size(), episode.act ? 1 : 2));
-    std::ranges::move(causes, std::back_inserter(wording.lines));
+    if (!cause.empty() && episode.reasons.empty()) {
+        wording.lines.push_back(std::move(cause));
+    }
     std::ranges::move(reactions, std::back_inserter(wording.lines));
     return wording;
 }

@@ -5,7 +5,7 @@
 #include "engine/trace/capabilities.h"
 
 #include <algorithm>
-#include <set>
+#include <functional>
 
 namespace lightcone::episodes {
 
@@ -156,24 +156,11 @@ std::string Narrator::clause(const analysis::Cause& cause) const
         }
     }
     extend(beliefs, "{one}, and {other}", lastBelief);
-    // These have not silenced the peer: a try's second cause, the stop of another node, and its own
-    // stop when it was silent already.
-    std::span<const Obstacle> direct = obstacles;
-    if (!waits.empty() && isClient(waits.back().node) && !obstacles.empty()) {
-        direct = {direct.begin(), std::ranges::find_if(direct, [&](const Obstacle& each) {
-                      return each.fault != obstacles.front().fault;
-                  })};
-    } else if (!waits.empty() && obstacles.size() > 1 && beliefs.empty()
-               && obstacles.back().kind <= Obstacle::Kind::Paused
-               && ((waits.back().peers.size() == 1
-                    && obstacles.back().fault > obstacles.front().fault)
-                   || std::ranges::none_of(cause.waits, [&](const auto& wait) {
-                          return std::ranges::count(wait.peers, obstacles.back().node) > 0;
-                      }))) {
-        direct = direct.first(direct.size() - 1);
-    }
-    extend(why, "{one}, and {other}", clause(direct));
-    extend(why, "{one}; besides, {other}", clause(std::span(obstacles).subspan(direct.size())));
+    const auto aside =
+        std::ranges::stable_partition(obstacles, std::not_fn(&Obstacle::isAside)).begin();
+    extend(why, "{one}, and {other}", clause(std::span<const Obstacle>(obstacles.begin(), aside)));
+    extend(why, "{one}; besides, {other}",
+           clause(std::span<const Obstacle>(aside, obstacles.end())));
     if (!beliefs.empty() && !text.empty()) {
         extend(text, "{one}, while {other}", beliefs);
         extend(text, "{one}. It came to that because {other}", why);
@@ -190,28 +177,15 @@ std::string Narrator::clause(const analysis::Cause& cause) const
                {{"what", text}, {"why", why}});
 }
 
-std::vector<std::string> Narrator::reasons(std::vector<const analysis::Cause*>& said) const
+std::string Narrator::reason() const
 {
-    constexpr std::size_t most = 2;
     const auto& all = m_episode.reasons;
-    std::vector<std::string> lines;
-    for (const auto& reason : all) {
-        const auto isIt = [&](const analysis::Cause* each) {
-            return each->faults == reason.cause.faults;
-        };
-        const auto text = clause(reason.cause);
-        if (text.empty() || std::ranges::any_of(said, isIt) || lines.size() == most
-            || reason.weight < all.front().weight / 5) {
-            continue;
-        }
-        said.push_back(&reason.cause);
-        // One request stands for many, which may have met the same faults in other ways.
-        lines.push_back(say(&reason != all.data()                       ? "Also: {text}."
-                                : all.size() > 1 || m_episode.count > 1 ? "For example, {text}."
-                                                                        : "The cause: {text}.",
-                            {{"text", text}}));
-    }
-    return lines;
+    const auto text = all.empty() ? "" : clause(all.front().cause);
+    // One request stands for many, which may have met the same faults in other ways.
+    const bool isExample = all.size() > 1 || m_episode.count > 1;
+    return text.empty()
+        ? text
+        : say(isExample ? "For example, {text}." : "The cause: {text}.", {{"text", text}});
 }
 
 std::string Narrator::waitClause(const analysis::Cause& cause) const

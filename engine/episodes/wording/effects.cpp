@@ -121,7 +121,6 @@ Wording Narrator::outage() const
     const auto* pattern = episode.count > 1
         ? (hasAnswers ? "No request succeeded for a total of {time}, in {count} stretches"
                       : "No answers for a total of {time}, in {count} stretches")
-
         : episode.open
         ? (hasAnswers ? "No request has succeeded for {time}" : "No answers for {time} so far")
         : (hasAnswers ? "No request succeeded for {time}" : "No answers for {time}");
@@ -149,7 +148,6 @@ Wording Narrator::requests() const
     const auto& episode = m_episode;
     const bool isSingle = episode.count == 1;
     const Places times{{"time", time(episode.cost.latency)},
-
                        {"failure", m_words.said(episode.label)}};
     const auto* pattern = is(Type::Stale)
         ? (isSingle ? "A client read an old value from {node}"

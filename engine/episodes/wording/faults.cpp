@@ -32,8 +32,7 @@ Wording Narrator::fault() const
                 describe::Tone::Bad};
     }
     auto wording = is(Type::Partition) || is(Type::Cut) ? cut()
-        : is(Type::Link) || is(Type::Network) || is(Type::Clock) || is(Type::Disk) || is(Type::Rule)
-
+        : m_episode.is(Type::Link, Type::Network, Type::Clock, Type::Disk, Type::Rule)
         ? condition()
         : Wording{lifeTitle()};
     if (!m_episode.text.empty() && m_episode.text != trace::unheardNote

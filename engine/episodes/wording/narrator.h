@@ -21,10 +21,8 @@ public:
     /// Without its consequences.
     [[nodiscard]] Wording alone() const;
 
-    /// Its lines under the title of another episode; of a cost, without reasons(). `said` has the
-    /// reasons that are told already.
-    [[nodiscard]] std::vector<std::string> under(const Episode& parent,
-                                                 std::vector<const analysis::Cause*>& said) const;
+    /// Its lines under the title of another episode; of a cost, without reason().
+    [[nodiscard]] std::vector<std::string> under(const Episode& parent) const;
 
     // causes.cpp
     [[nodiscard]] std::string clause(const analysis::Cause&) const;
@@ -35,7 +33,8 @@ public:
     /// The few words of its bar in the overview; empty if it has none.
     [[nodiscard]] std::string band() const;
 
-    [[nodiscard]] std::vector<std::string> reasons(std::vector<const analysis::Cause*>& said) const;
+    /// The sentence of its first reason; empty if there is none.
+    [[nodiscard]] std::string reason() const;
 
     /// Fills `places`, and {node}, {former}, {count}, {amount}, {duration}, {epoch} and {text} from
     /// the episode.

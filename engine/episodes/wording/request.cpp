@@ -1,6 +1,7 @@
 /// The words of one request's story.
 
 #include "engine/analysis/requests.h"
+#include "engine/core/ascii.h"
 #include "engine/episodes/findings.h"
 #include "engine/episodes/request/request_story.h"
 #include "engine/episodes/wording/narrator.h"
@@ -41,18 +42,12 @@ public:
                                                         : Ink::Good,
                                remarks()};
         if (m_story.wentWrong()) {
-            const auto why = clause(ownFailure());
+            const auto why = clause(m_story.failure);
             wording.failure = {
                 {},
                 say(why.empty() ? "The cause is not known." : "The cause: {text}.",
                     {{"text", why}}),
                 linksTo(m_story.failure ? m_story.failure->faults : analysis::Faults{})};
-            if (m_story.inherited) {
-                append(wording.failure.text,
-                       say("Its client had changed nodes when an earlier request failed because "
-                           "{text}.",
-                           {{"text", clause(m_story.inherited)}}));
-            }
             addSequel(wording.failure);
             addRefusal(wording.failure);
         }
@@ -94,18 +89,6 @@ private:
         return cause ? m_narrator.clause(*cause) : "";
     }
 
-    [[nodiscard]] analysis::CausePtr ownFailure() const
-    {
-        if (!m_story.inherited) {
-            return m_story.failure;
-        }
-        auto own = std::make_shared<analysis::Cause>(*m_story.failure);
-        for (const auto& each : m_story.inherited->obstacles) {
-            std::erase(own->obstacles, each);
-        }
-        return own;
-    }
-
     static std::string time(Duration length)
     {
         return trace::durationText(length,
@@ -124,11 +107,10 @@ private:
     [[nodiscard]] std::string capitalised(std::string text) const
     {
         const auto begins = [&](const std::string& name) { return text.starts_with(name + " "); };
-        if (!text.empty() && text[0] >= 'a' && text[0] <= 'z'
-            && text.find_first_of("0123456789") >= text.find(' ')
+        if (!text.empty() && text.find_first_of("0123456789") >= text.find(' ')
             && std::ranges::none_of(m_about.members, begins, &node::Member::name)
             && !begins(m_about.nameOf(m_request.id.client))) {
-            text[0] = static_cast<char>(text[0] - 'a' + 'A');
+            text[0] = ascii::toUpper(text[0]);
         }
         return text;
     }
@@ -390,6 +372,13 @@ private:
 };
 
 } // namespace
+
+picture::Ink inkOf(const Passage& passage)
+{
+    using picture::Ink;
+    constexpr std::array inks{Ink::Good, Ink::Muted, Ink::Bad, Ink::Cursor};
+    return inks.at(static_cast<std::size_t>(passage.kind));
+}
 
 std::vector<std::string> RequestWording::lines() const
 {

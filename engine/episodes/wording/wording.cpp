@@ -186,36 +186,29 @@ Wording Narrator::alone() const
         wording.lines.insert(wording.lines.begin(), std::move(why));
         return wording;
     }
-    std::vector<const analysis::Cause*> said;
-    const auto lines = reasons(said);
+    const auto line = reason();
     const bool needsCause = m_episode.kind == Kind::Election
         ? !m_episode.logged && !is(Type::Rival) && (m_episode.former || is(Type::StepDown))
         : m_episode.kind == Kind::LostWrite || is(Type::Lag)
             || (m_episode.kind == Kind::Outage && wording.lines.empty());
-    wording.lines.insert(wording.lines.end(), lines.begin(), lines.end());
+    if (!line.empty()) {
+        wording.lines.push_back(line);
+    }
     if (!m_episode.spent.empty()) {
         wording.lines.push_back(spent());
-    } else if (lines.empty() && needsCause && !m_episode.follows && valueOf("cause").empty()) {
+    } else if (line.empty() && needsCause && !m_episode.follows && valueOf("cause").empty()) {
         wording.lines.push_back(say("The cause is not known."));
     }
     return wording;
 }
 
-std::vector<std::string> Narrator::under(const Episode& parent,
-                                         std::vector<const analysis::Cause*>& said) const
+std::vector<std::string> Narrator::under(const Episode& parent) const
 {
-    // Nobody is served before the first leader. In an outage, all requests wait.
-    const auto covers = [&](const Episode& each) {
-        return each.is(Type::Outage) && each.count == 1 && m_episode.from > each.from - 100ms
-            && m_episode.to < each.to + 100ms;
-    };
     const auto has = [&](Type type) {
         return std::ranges::count(parent.consequences, type, &Episode::type) > 0;
     };
-    const bool addsLittle = is(Type::Hanging) || (is(Type::Slow) && m_episode.count == 1);
-    if (parent.kind == Kind::Start || (is(Type::Backlog) && !m_episode.open && has(Type::Slow))
-        || (m_episode.is(Type::Slow, Type::Hanging) && covers(parent))
-        || (addsLittle && std::ranges::any_of(parent.consequences, covers))) {
+    // Nobody is served before the first leader.
+    if (parent.kind == Kind::Start || (is(Type::Backlog) && !m_episode.open && has(Type::Slow))) {
         return {};
     }
     auto wording = told(true);
@@ -242,10 +235,9 @@ std::vector<std::string> Narrator::under(const Episode& parent,
         || (!isWin && (!is(Type::Unwon) || has(Type::Elected) || m_episode.faults.size() > 1));
     if (auto line = isPlain ? "" : because(); !line.empty()) {
         lines.insert(lines.begin(), std::move(line));
-    } else if (!isCost(m_episode) && isJoint && !has(Type::Outage)) {
-        std::ranges::move(reasons(said), std::back_inserter(lines));
-    } else if (std::vector<const analysis::Cause*> none; !isPlain) {
-        std::ranges::move(reasons(none), std::back_inserter(lines));
+    } else if (!isPlain || (!isCost(m_episode) && isJoint && !has(Type::Outage))) {
+        lines.push_back(reason());
+        std::erase(lines, "");
     }
     return lines;
 }

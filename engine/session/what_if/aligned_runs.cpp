@@ -130,4 +130,13 @@ std::vector<std::string> settingsThatDiffer(const trace::About& one, const trace
     return names;
 }
 
+measure::OfStates measureStates(const AlignedRuns& aligned, std::size_t side,
+                                const Progress& progress)
+{
+    const auto& run = aligned.runs.at(side);
+    return run.recording.states ? measure::ofStates(run.trace(), *run.recording.states, run.last(),
+                                                    aligned.before(side), progress)
+                                : measure::OfStates{};
+}
+
 } // namespace lightcone::session

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/measure/standing.h"
 #include "engine/session/what_if/run_so_far.h"
 
 #include <array>
@@ -39,5 +40,8 @@ Result<AlignedRuns> alignRuns(RunSoFar left, RunSoFar right, const Progress& = {
 
 /// The settings in which two runs of one protocol differ: "seed", "preVote", "latency".
 std::vector<std::string> settingsThatDiffer(const trace::About&, const trace::About&);
+
+/// The figures that need the nodes' states. Slow, because a simulation is repeated for them.
+measure::OfStates measureStates(const AlignedRuns&, std::size_t side, const Progress& = {});
 
 } // namespace lightcone::session

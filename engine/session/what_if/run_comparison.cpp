@@ -72,13 +72,4 @@ Result<RunComparison> compareRuns(AlignedRuns aligned, const ComparisonOptions& 
     return comparison;
 }
 
-measure::OfStates measureStates(const AlignedRuns& aligned, std::size_t side,
-                                const Progress& progress)
-{
-    const auto& run = aligned.runs.at(side);
-    return run.recording.states ? measure::ofStates(run.trace(), *run.recording.states, run.last(),
-                                                    aligned.before(side), progress)
-                                : measure::OfStates{};
-}
-
 } // namespace lightcone::session

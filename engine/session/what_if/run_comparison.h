@@ -42,7 +42,4 @@ struct ComparisonOptions
 /// The error says that this was cancelled.
 Result<RunComparison> compareRuns(AlignedRuns, const ComparisonOptions& = {}, const Progress& = {});
 
-/// The figures that need the nodes' states. Slow, because a simulation is repeated for them.
-measure::OfStates measureStates(const AlignedRuns&, std::size_t side, const Progress& = {});
-
 } // namespace lightcone::session

@@ -86,12 +86,12 @@ TEST(Conditions, ThePresentOnesKeepTheFaultsThatMadeThem)
 {
     const AnalysedRun run("cluster raft nodes=3\nload rate=20/s\nat 1s disk n3 full\n"
                           "at 2s cut n1 -> n2\nat 3s isolate n1\nat 4s heal n1 n3\n");
-    std::vector<std::tuple<Is, std::uint32_t, Duration, std::size_t>> present;
+    std::vector<std::tuple<Is, std::uint32_t, Duration>> present;
     for (const auto& each : run.analysis.conditions().present()) {
-        present.emplace_back(each.kind, each.node.value, run.actOf(each), each.alsoBy.size());
+        present.emplace_back(each.kind, each.node.value, run.actOf(each));
     }
     const decltype(present) expected{
-        {Is::Down, 3, 1s, 0}, {Is::BadDisk, 3, 1s, 0}, {Is::Cut, 1, 2s, 1}, {Is::Cut, 2, 3s, 0}};
+        {Is::Down, 3, 1s}, {Is::BadDisk, 3, 1s}, {Is::Cut, 1, 2s}, {Is::Cut, 2, 3s}};
     EXPECT_EQ(present, expected);
 }
 

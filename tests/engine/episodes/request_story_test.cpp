@@ -478,24 +478,6 @@ TEST_P(RequestStories, NameAFaultAloneOnlyIfItFailsRequestsAlone)
     }
 }
 
-TEST(AStoryOfNewRun, TellsAFaultThatOnlyHitAnEarlierRequestApart)
-{
-    const NewRunStories run("partitioning", {"pause s1", "crash r2", "resume s1", "restart r2"});
-    int told = 0;
-    for (const auto& request : run.requests.all()) {
-        const auto story = request.outcome == analysis::Outcome::Unknown ? run.tell({request.begin})
-                                                                         : RequestStory{};
-        if (story.inherited
-            && run.text(story).find("earlier request failed because s1 was paused")
-                != std::string::npos) {
-            ++told;
-            EXPECT_THAT(story.shown.nodes,
-                        testing::Not(testing::Contains(story.inherited->obstacles.front().node)));
-        }
-    }
-    EXPECT_GT(told, 0);
-}
-
 TEST(AStoryOfNewRun, CountsOnlyRefusalsWithTheSameAnswerAsAlike)
 {
     const NewRunStories run("load_balancer", {"pause b3", "crash b1", "", ""});

@@ -11,6 +11,7 @@
 #include <QAbstractItemView>
 #include <QLabel>
 #include <QMenu>
+#include <QScrollArea>
 #include <QTabBar>
 #include <QTest>
 
@@ -108,6 +109,18 @@ TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsCost)
     EXPECT_LE(page->minimumSizeHint().height(), page->heightForWidth(page->width()));
 }
 
+TEST_F(WhatHappened, TheHeadlineOfATallIncidentStaysInSight)
+{
+    perform(
+        "cluster raft clients=20\nload loop=open rate=20/s\nat 1s crash n1\nat 1100ms pause n2\n"
+        "at 1200ms isolate n3\nat 1300ms clock n4 drift=2\nat 1400ms disk n5 slow=9\nrun 10s\n");
+    window().resize(1280, 640);
+    const auto* row = list().rows().back();
+    const auto* port = list().findChild<QScrollArea*>()->viewport();
+    ASSERT_TRUE(waitUntil([&] { return row->height() > port->height(); }));
+    EXPECT_TRUE(waitUntil([&] { return row->mapTo(port, QPoint()).y() == 0; }));
+}
+
 TEST_F(WhatHappened, EachLineOfAnIncidentLeadsToItsStep)
 {
     perform(crash);
@@ -202,6 +215,32 @@ TEST_F(WhatHappened, ARegionIsCutOffAndCrashedByMouse)
         menu->close();
         EXPECT_TRUE(nowHas(present));
     }
+}
+
+TEST_F(WhatHappened, TheMenuOfANodeSavesAndRestoresItsDisk)
+{
+    perform("cluster raft nodes=3\nload rate=20/s\n");
+    run().cursor().setNode(NodeId(2));
+    const auto choose = [&](const char* entry) {
+        auto* more = buttonOfTheNode("•••");
+        ASSERT_NE(more, nullptr);
+        more->click();
+        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        ASSERT_NE(menu, nullptr);
+        const auto actions = menu->findChildren<QAction*>();
+        const auto action = std::ranges::find(actions, QString::fromLatin1(entry), &QAction::text);
+        ASSERT_NE(action, actions.end());
+        (*action)->trigger();
+        menu->close();
+        runFor(std::chrono::seconds(1));
+        ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
+    };
+    choose("Save a copy");
+    choose("Restore the saved copy");
+    EXPECT_THAT(run().session().asScenario().value(),
+                testing::ContainsRegex("disk n2 save.*disk n2 restore"));
+    EXPECT_THAT(list().rows().back()->text().toStdString(),
+                testing::HasSubstr("You restored an older disk of n2"));
 }
 
 TEST_F(WhatHappened, TrafficComesBackAsItBegan)

@@ -163,7 +163,7 @@ void FaultCommands::refresh()
     m_actions["clock"]->setText(tr("Skew the &clock of %1…").arg(whose));
     m_actions["diskSlow"]->setText(tr("Slow down the disk of %1").arg(whose));
     m_actions["diskFull"]->setText(tr("Fill the disk of %1").arg(whose));
-    m_actions["diskOk"]->setText(tr("Restore the disk of %1").arg(whose));
+    m_actions["diskOk"]->setText(tr("Repair the disk of %1").arg(whose));
     const auto whyNone = !m_shared.run.can().simulate ? tr("A program has its own clock and disk.")
         : name.isEmpty()                              ? tr("Select a node first.")
                                                       : QString();

@@ -109,7 +109,8 @@ private:
                                     : hasAnswers ? "No request succeeded for {time}"
                                                  : "No answers for {time}",
                                 m_incident.impact.tally.outage);
-        return all.size() > 1 ? say("{what} in all", {{"what", text}})
+        return all.size() > 1 ? say("{what}, in {number} gaps",
+                                    {{"what", text}, {"number", picture::grouped(all.size())}})
             : all.back().open ? say("{what} so far", {{"what", text}})
                               : text;
     }

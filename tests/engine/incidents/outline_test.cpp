@@ -72,8 +72,8 @@ TEST(Incidents, ShortOutagesAddUpAndAllLockedKeysCount)
     EXPECT_THAT(storyOfOne("cluster two_phase_commit seed=3 clients=4 logsAborts=false\n"
                            "load rate=40/s keys=20\n"
                            "at 1s rule drop Commit to p2 as r\nat 5s unrule r\nat 6s stop\n"),
-                AllOf(HasSubstr("for 2.0 s in all"), HasSubstr("in doubt for 4.0 s, on 6 keys"),
-                      HasSubstr("successes")));
+                AllOf(ContainsRegex("for 2.0 s, in [0-9]+ gaps"),
+                      HasSubstr("in doubt for 4.0 s, on 6 keys"), HasSubstr("successes")));
 }
 
 TEST(Incidents, TheKeysOfANodeAreNotOnlyThoseAtWhichClientsHang)

@@ -152,7 +152,7 @@ private:
             {"stale reads", std::regex("(A|[0-9,]+) reads? returned an old value.")},
             {"lost writes", std::regex("(An|[0-9,]+) acknowledged writes? (?:is|are) lost.")}};
         static const std::regex outage(
-            "No (?:answers|request succeeded) for (.*? m?s)(?: in all| so far)?.");
+            "No (?:answers|request succeeded) for (.*? m?s)(?:, in ([0-9]+) gaps| so far)?.");
         static const std::regex successes(
             "([0-9,]+) succeeded, with a median of (.*); (.*) is usual.");
         static const std::regex aftermath(
@@ -168,6 +168,10 @@ private:
         }
         if (std::regex_match(sentence, found, outage)) {
             EXPECT_EQ(found[1], shown(Duration(m_figures.at("outage"))));
+            const auto gaps = std::ranges::count_if(test::outagesOf(m_all), [&](const auto& each) {
+                return each.from < m_incident.range.to && each.to > m_incident.range.from;
+            });
+            EXPECT_EQ(found[2].matched ? found[2].str() : "1", std::to_string(gaps));
             return "outage";
         }
         std::vector<Duration> latencies;

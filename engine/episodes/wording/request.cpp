@@ -43,9 +43,13 @@ public:
                                remarks()};
         if (m_story.wentWrong()) {
             const auto why = clause(m_story.failure);
+            // Why its client asked that node, and did not wait longer, is not known.
+            const bool wasGivenUp = m_request.outcome == analysis::Outcome::Unknown;
             wording.failure = {
                 {},
-                say(why.empty() ? "The cause is not known." : "The cause: {text}.",
+                say(why.empty()      ? "The cause is not known."
+                        : wasGivenUp ? "Meanwhile, {text}."
+                                     : "The cause: {text}.",
                     {{"text", why}}),
                 linksTo(m_story.failure ? m_story.failure->faults : analysis::Faults{})};
             addSequel(wording.failure);

@@ -363,8 +363,8 @@ TEST(AStoryOfNewRun, NamesTheCrashOfACoordinatorThatWasWaiting)
     const NewRunStories run("two_phase_commit",
                             {"pause p1", "crash tm1", "resume p1", "restart tm1"});
     EXPECT_THAT(run.textOf("c4#3"),
-                testing::AllOf(HasSubstr("but p1 was paused; besides, tm1 had gone down."),
-                               HasSubstr("1.60 s  tm1 had gone down")));
+                testing::AllOf(HasSubstr("but tm1 had gone down; besides, p1 was paused."),
+                               HasSubstr("1.60 s  c4 waited for tm1, but tm1 had gone down")));
     EXPECT_THAT(run.textOf("c15#3"), HasSubstr("It never reached a node"));
 }
 
@@ -391,7 +391,8 @@ TEST(AStoryOfNewRun, NamesTheCrashOfTheNewPrimaryThoughTheOldOneRefusesToo)
     const NewRunStories run("replication",
                             {"partition {n1 n2} {n3 monitor}", "crash n3", "heal", "restart n3"});
     for (const auto* name : {"c6#2", "c8#1"}) {
-        EXPECT_THAT(run.textOf(name), ContainsRegex("The cause: [^.]*n3 had gone down"));
+        EXPECT_THAT(run.textOf(name),
+                    ContainsRegex("(The cause:|Meanwhile,) [^.]*n3 had gone down"));
     }
     EXPECT_LE(run.tell({.name = "c3#1"}).passages.size(), 3U) << "three equal refusals are one";
 }
@@ -411,7 +412,7 @@ TEST(AStoryOfNewRun, NamesTheDeadPrimaryToWhichBackupsRedirect)
     EXPECT_THAT(
         run.textOf("c35#1"),
         HasSubstr(
-            "The cause: c35 waited for n1, but n1 had gone down; besides, monitor was paused"));
+            "Meanwhile, c35 waited for n1, but n1 had gone down; besides, monitor was paused"));
 }
 
 TEST(AStoryOfNewRun, NamesAShortCrashThatEndedAWait)
@@ -419,8 +420,8 @@ TEST(AStoryOfNewRun, NamesAShortCrashThatEndedAWait)
     const NewRunStories run("two_phase_commit",
                             {"pause p1", "crash tm1\nrun 700ms\nrestart tm1", "resume p1", ""});
     EXPECT_THAT(run.textOf("c4#3"),
-                testing::AllOf(HasSubstr("besides, tm1 had gone down."),
-                               HasSubstr("1.60 s  tm1 had gone down")));
+                testing::AllOf(HasSubstr("700 ms  c4 waited for tm1, but tm1 had gone down"),
+                               HasSubstr("900 ms  tm1 was back, but c4 still waited")));
 }
 
 TEST(AStoryOfNewRun, TellsWhatWasBelievedWhenItJoinedAnOldQueue)
@@ -436,7 +437,8 @@ TEST(AStoryOfNewRun, TellsWhatWasBelievedWhenItJoinedAnOldQueue)
     EXPECT_THAT(run.textOf("c50#1"), Not(HasSubstr("b3 → lb1"))) << "b3 did not answer in time";
 }
 
-/// If stories name only one of two faults for an outcome, that fault alone must bring it about.
+/// If stories give only one of two faults as the cause of an answer, that fault alone must bring it
+/// about. A request that was given up is told without a cause.
 TEST_P(RequestStories, NameAFaultAloneOnlyIfItFailsRequestsAlone)
 {
     constexpr std::array kinds{std::pair("crash", "restart"), std::pair("pause", "resume"),
@@ -456,8 +458,10 @@ TEST_P(RequestStories, NameAFaultAloneOnlyIfItFailsRequestsAlone)
             if (request.isOpen() || request.outcome == analysis::Outcome::Succeeded) {
                 continue;
             }
-            const auto cause = both.tell({request.begin}).failure;
-            if (cause && cause->faults.size() == 1) {
+            const auto story = both.tell({request.begin});
+            const auto& cause = story.failure;
+            if (cause && both.text(story).find("The cause: ") != std::string::npos
+                && cause->faults.size() == 1) {
                 ++named[{(*both.trace)[cause->faults.front()].at < Instant(2s) ? 0 : 1,
                          request.outcome}];
             }

@@ -59,7 +59,7 @@ std::size_t wordsIn(const std::string& text)
         std::distance(std::sregex_iterator(text.begin(), text.end(), word), {}));
 }
 
-/// All that `explain` prints beside the tables.
+/// All that `explain` prints beside the tables, but for its column of times.
 std::size_t wordsOfStory(const ToldRun& run)
 {
     const auto& about = run.trace().about();
@@ -70,9 +70,10 @@ std::size_t wordsOfStory(const ToldRun& run)
         const auto wording = episode != nullptr
             ? wordingOf(*episode, about, {})
             : episodes::Wording{run.printed(std::get<Incident>(entry), nullptr, false)};
-        text += fmt::format(" 0.0 s {} {}", wording.title, fmt::join(wording.lines, " "));
+        text += fmt::format(" {} {}", wording.title, fmt::join(wording.lines, " "));
     }
-    return wordsIn(text);
+    static const std::regex time("\n +[0-9.]+ s  ");
+    return wordsIn(std::regex_replace(text, time, " "));
 }
 
 using PrintedNumbers = testing::TestWithParam<std::string>;
@@ -80,7 +81,6 @@ using PrintedNumbers = testing::TestWithParam<std::string>;
 // LIGHTCONE_SEEDS=5 makes 700 runs in all.
 TEST_P(PrintedNumbers, EqualARecount)
 {
-    std::vector<std::size_t> lengths;
     std::size_t tables = 0;
     for (const auto seed : test::trialSeeds(20)) {
         const auto trial = trialOf(GetParam(), seed);
@@ -99,13 +99,7 @@ TEST_P(PrintedNumbers, EqualARecount)
                 ++tables;
             }
         }
-        if (trial.faults.size() == 2 || trial.faults.size() == 3) {
-            lengths.push_back(wordsOfStory(run));
-        }
     }
-    std::ranges::sort(lengths);
-    fmt::print("{}: {} tables; the median story with two or three faults has {} words\n",
-               GetParam(), tables, lengths.empty() ? 0 : lengths[lengths.size() / 2]);
     EXPECT_TRUE(tables > 0 || test::trialSeeds(20).size() == 1);
 }
 
@@ -137,6 +131,23 @@ TEST_P(PrintedNumbers, AnOpenIncidentOnlyGainsLines)
             before = std::move(lines);
         }
     }
+}
+
+TEST(PrintedStories, OfTwoOrThreeFaultsHaveAMedianOfAtMostEightyWords)
+{
+    std::vector<std::size_t> lengths;
+    for (const auto& protocol : test::trialProtocols) {
+        for (std::uint64_t seed = 1; seed <= 15; ++seed) {
+            const auto trial = trialOf(protocol, seed);
+            if (trial.faults.size() == 2 || trial.faults.size() == 3) {
+                lengths.push_back(wordsOfStory(ToldRun(trial.text(trial.all(), endOfRun))));
+            }
+        }
+    }
+    std::ranges::sort(lengths);
+    fmt::print("{} stories have a median of {} words\n", lengths.size(),
+               lengths.at(lengths.size() / 2));
+    EXPECT_LE(lengths.at(lengths.size() / 2), 80U);
 }
 
 INSTANTIATE_TEST_SUITE_P(Protocols, PrintedNumbers, testing::ValuesIn(test::trialProtocols),

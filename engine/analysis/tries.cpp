@@ -11,6 +11,13 @@ namespace {
 CausePtr whyUnanswered(std::span<const Leg> legs)
 {
     auto cause = mainCauseOf(legs);
+    // A node's wait for the same faults says more than that a client waited for a node.
+    const auto ofNode = std::ranges::find_if(legs, [&](const Leg& leg) {
+        return hasObstacles(cause) && hasObstacles(leg.cause) && !leg.cause->waits.empty()
+            && !isClient(leg.cause->waits.front().node)
+            && std::ranges::includes(leg.cause->faults, cause->faults);
+    });
+    cause = ofNode != legs.end() ? ofNode->cause : cause;
     for (const auto& share : sharesOf(legs)) {
         cause = besides(cause, share.cause);
     }

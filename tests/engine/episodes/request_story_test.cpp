@@ -378,6 +378,7 @@ TEST(AStoryOfNewRun, NamesBothFaultsThatTookTheMajorityAndTellsTheSearchOnce)
         EXPECT_THAT(run.text(story), Not(HasSubstr("?")));
         if (request.outcome == analysis::Outcome::Unknown) {
             EXPECT_EQ(story.failure->faults.size(), 2U) << run.text(story);
+            EXPECT_FALSE(isClient(story.failure->waits.at(0).node)) << run.text(story);
             ++unanswered;
         }
     }

@@ -130,9 +130,9 @@ class Reference(unittest.TestCase):
     def test_the_sample_tries_tasks_and_controls_work(self):
         lesson = ("cluster raft nodes=3\nfire n1 election\nrequest put x 1\nuntil replied\n{}"
                   'say "Move the slider"\n')
-        for page, load in (("scenarios", "load\n"), ("tasks", ""), ("controls", "load\n")):
-            with self.subTest(page):
-                offers = re.search(r"```text\n(# [^`]*)", section(page))[1]
+        for heading, load in (("Tries", "load\n"), ("Tasks", ""), ("Controls", "load\n")):
+            with self.subTest(heading):
+                offers = re.search(r"```text\n(# [^`]*)", section("lessons", heading))[1]
                 self.cli("lesson a.scenario --offers", "# A title\n" + offers + lesson.format(load))
 
 

@@ -287,8 +287,10 @@ void Walk::explain(Way& way, const Stall& stall)
             slices.add(*edge, std::move(leg));
         }
     }
+    const auto clock = std::ranges::find(blocks, Strength::Clock, &Block::strength);
     for (auto& leg : slices.legs) {
-        leg.cause = within(stall.wait, leg.cause);
+        leg.cause = within(stall.wait,
+                           besides(leg.cause, clock != blocks.end() ? clock->leg.cause : nullptr));
     }
     way.add(std::move(slices));
 }

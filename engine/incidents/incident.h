@@ -43,6 +43,7 @@ struct TypicalRequest
     bool isStale = false;
     bool waitedInLine = false; ///< for most of its time
     std::optional<analysis::Cause> cause{};
+    bool hasOtherWaits = false; ///< that of `cause` took at most half of its time
     friend bool operator==(const TypicalRequest& one, const TypicalRequest& other)
     {
         return one.request.begin == other.request.begin && one.latency == other.latency;

@@ -57,6 +57,14 @@ std::optional<Line> lineOf(const Episode& finding, const trace::About& about, Ev
     return Line{Line::Kind::Reaction, first.from, first.event, first, finding.count > 1};
 }
 
+/// The clock stays off by what it has gained, but that is the doing of the drift before.
+bool onlyEndsDrift(const trace::Event& event)
+{
+    const auto act = acts::writtenActOf(event);
+    const auto* clock = act ? std::get_if<acts::SetClock>(&*act) : nullptr;
+    return clock != nullptr && !clock->skew && clock->drift == 1.0;
+}
+
 void addSuspects(Incident& incident, const trace::Trace& trace)
 {
     for (std::size_t i = 0; i < incident.lines.size(); ++i) {
@@ -66,7 +74,9 @@ void addSuspects(Incident& incident, const trace::Trace& trace)
         auto acts = isFault                ? episode.parts
             : kind == Line::Kind::LoadRise ? std::vector{event}
                                            : std::vector<EventId>();
-        std::erase_if(acts, [&](EventId id) { return trace[id].kind != trace::Kind::Act; });
+        std::erase_if(acts, [&](EventId id) {
+            return trace[id].kind != trace::Kind::Act || onlyEndsDrift(trace[id]);
+        });
         if (!acts.empty()) {
             incident.suspects.push_back({i, std::move(acts)});
         }

@@ -24,6 +24,21 @@ const Request* middleOf(std::vector<const Request*> all, Instant now)
     return all.empty() ? nullptr : *middle;
 }
 
+/// The time of the legs that end in the same kind of wait as the cause, and for the same nodes.
+Duration timeOfWait(const analysis::Cause& cause, const analysis::Path& path)
+{
+    Duration time{};
+    for (const auto& leg : path.legs) {
+        if (leg.cause && !leg.cause->waits.empty() && !cause.waits.empty()) {
+            const auto& own = leg.cause->waits.back();
+            const auto& told = cause.waits.back();
+            const bool isSame = own.row == told.row && (own.row != 0 || own.peers == told.peers);
+            time += isSame ? leg.length() : Duration::zero();
+        }
+    }
+    return time;
+}
+
 class IncidentFinder
 {
 public:
@@ -177,7 +192,13 @@ private:
         const bool endsWithRepair = std::ranges::any_of(incident.lines, [&](const Line& each) {
             return each.episode.kind == episodes::Kind::Recovery && each.at == stretch.repaired;
         });
-        if (endsWithRepair && !stretch.hasOpenFault
+        // Harm under a load that is still higher may be that of the load.
+        bool isLoadHigher = false;
+        for (const auto& line : incident.lines) {
+            isLoadHigher = line.kind == Line::Kind::LoadRise
+                || (isLoadHigher && line.kind != Line::Kind::LoadFall);
+        }
+        if (endsWithRepair && !stretch.hasOpenFault && !isLoadHigher
             && stretch.to > *stretch.repaired + settlingTime) {
             const bool hasErrors = stretch.lastError > *stretch.repaired + settlingTime;
             const auto errors = endedIn(incident.range, [](const Request& each) {
@@ -251,10 +272,14 @@ private:
         const auto harm = m_facts.harmOf(*request, now);
         const bool isLate = isSlow(*request) && !harm.isStale;
         const auto cause = isLate ? harm.delay : harm.failure;
-        return TypicalRequest{*request, request->latency(now), harm.isStale,
-                              isLate
-                                  && 2 * (request->begun - request->wanted) > request->latency(now),
-                              cause ? std::optional(*cause) : std::nullopt};
+        return TypicalRequest{
+            *request,
+            request->latency(now),
+            harm.isStale,
+            isLate && 2 * (request->begun - request->wanted) > request->latency(now),
+            cause ? std::optional(*cause) : std::nullopt,
+            isLate && cause
+                && 2 * timeOfWait(*cause, m_facts.pathOf(*request, now)) <= request->latency(now)};
     }
 
     const analysis::Analysis& m_facts;

@@ -170,8 +170,8 @@ private:
                         outageLeads ? "" : outage(),
                         counted(impact.staleReads, "A read returned an old value",
                                 "{number} reads returned an old value"),
-                        counted(impact.slow, "A request took over {time}",
-                                "{number} requests took over {time}"),
+                        counted(impact.slow, "A successful request took over {time}",
+                                "{number} successful requests took over {time}"),
                         counted(impact.waiting, "A request was still waiting",
                                 "{number} requests were still waiting"),
                         m_incident.areFailuresUsual ? failures : "",
@@ -274,10 +274,10 @@ private:
               outcome == Outcome::Failed ? m_words.said(failures.at(request.failure).words) : ""},
              {"time", episodes::durationText(typical.latency, m_about, m_words)}});
         auto wait = typical.cause ? m_narrator.waitClause(*typical.cause) : "";
-        if (typical.waitedInLine) { // its cause is then that of the requests ahead of it
-            const bool isKnown = !wait.empty() && !typical.cause->obstacles.empty();
-            wait = say(isKnown ? "it waited in line, while {why}" : "it waited for a free client",
-                       {{"why", wait}});
+        if (typical.waitedInLine) { // its cause is that of other requests, and may be long past
+            wait = say("it waited for a free client");
+        } else if (typical.hasOtherWaits && !wait.empty()) {
+            wait = say("among other things, {why}", {{"why", wait}});
         }
         // For a simulation, the table tells more than the faults of that time.
         if (const auto faults = wait.empty() || !m_incident.isSimulated ? meanwhile(typical) : "";

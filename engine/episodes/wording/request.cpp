@@ -338,7 +338,8 @@ private:
         auto text = isRoutine ? routine(passage) : isOver ? aftermath(passage) : newPartOf(passage);
         if (!isRoutine && leg.kind == Is::Line) {
             return say(text.empty() ? "It waited for a free client."
-                                    : "It waited for a free client. Others were held up: {text}.",
+                                    : "It waited for a free client. Since the line began, others "
+                                      "had been held up. For example, {text}.",
                        {{"text", text}});
         }
         const bool pauses = !isRoutine && !isOver && !text.empty() && leg.kind == Is::Retry;

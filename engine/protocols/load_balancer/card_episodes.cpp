@@ -54,7 +54,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"ejected",
          "",
          {{"each", "backends"},
-          {"state", "standing=ejected"},
+          {"state", "ejected"},
           {"subject", "ejected"},
           {"tone", "bad"},
           {"band", "ejected"},

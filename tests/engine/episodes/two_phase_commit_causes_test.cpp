@@ -41,6 +41,14 @@ TEST(TwoPhaseCommitCauses, ANoOfTheDataIsNotTheFaultThatDelayedIt)
     EXPECT_THAT(textOf(run), HasSubstr("the data on p1 did not allow the change"));
 }
 
+TEST(TwoPhaseCommitCauses, AFastClockIsNamedBesideTheDelayThatItCouldNotWaitFor)
+{
+    const ExplainedRun run(
+        "cluster two_phase_commit seed=4 clients=30\nload loop=open rate=20/s keys=300\n"
+        "at 1s clock tm1 drift=5\nat 2s link tm1 p2 latency=12ms\nat 4s stop\n");
+    EXPECT_THAT(faultNamesBehind(run, "abortedInSilence"), ElementsAre("clock", "link"));
+}
+
 TEST(TwoPhaseCommitCauses, ALostPartNamesTheCrash)
 {
     const ExplainedRun run(

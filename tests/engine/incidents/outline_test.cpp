@@ -128,7 +128,7 @@ TEST(Incidents, ARiseOfTheLoadBeginsOne)
                            "2s load loop=open rate=500/s\n"
                            "at 3500ms load loop=open rate=30/s\nat 6s stop\n"),
                 AllOf(HasSubstr("2.0 s  The load rose to 500/s"),
-                      ContainsRegex("[1-9].. requests took over"),
+                      ContainsRegex("[1-9].. successful requests took over"),
                       HasSubstr("It took the rise of the load")));
 }
 
@@ -141,6 +141,21 @@ TEST(Incidents, HarmAfterAllRepairsIsTheHeadline)
                            false),
                 AllOf(ContainsRegex("^Requests still fail 6.. s after the last repair"),
                       Not(HasSubstr("served as before"))));
+}
+
+TEST(Incidents, HarmUnderALoadThatIsStillHigherIsNotToldAsAnAftermath)
+{
+    EXPECT_THAT(storyOfOne("cluster load_balancer seed=2 clients=80\nload loop=open rate=30/s\n"
+                           "at 1s crash b1\nat 1500ms load loop=open rate=500/s\n"
+                           "at 2s restart b1\nat 5s stop\n",
+                           false),
+                AllOf(HasSubstr("refused"), Not(HasSubstr("last repair"))));
+}
+
+TEST(Incidents, TheEndOfADriftIsNoSuspect)
+{
+    const ToldRun run(busyRaft + "at 1s clock n2 drift=2\nat 2s clock n2 drift=1\nrun 1s\n");
+    EXPECT_EQ(run.incidents.at(0).suspects.size(), 1U);
 }
 
 TEST(Incidents, AChangeBackToThePlannedNetworkIsNoFault)

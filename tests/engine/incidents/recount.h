@@ -147,7 +147,7 @@ private:
             {"failed",
              std::regex(
                  "(A|[0-9,]+) requests? (?:was|were) (?:aborted|undone|answered with a failure).")},
-            {"slow", std::regex("(A|[0-9,]+) requests? took over (.*).")},
+            {"slow", std::regex("(A|[0-9,]+) successful requests? took over (.*).")},
             {"waiting", std::regex("(A|[0-9,]+) requests? (?:was|were) still waiting.")},
             {"stale reads", std::regex("(A|[0-9,]+) reads? returned an old value.")},
             {"lost writes", std::regex("(An|[0-9,]+) acknowledged writes? (?:is|are) lost.")}};

@@ -3,10 +3,8 @@
 
 Usage: .ci/sanitize.py BUILD_FOLDER SECONDS [ROOM...]
 
-Rooms that have changed since their commit in .ci/sanitized come first: those that need the least
-compilation, and among them the newest change. Only two quick rooms go before them.
-After two thirds of the time, rooms begin only in their turn, which moves on with each commit.
-A room that is run to its end without a finding gets HEAD in .ci/sanitized; you may commit that.
+It begins with the room whose turn it is, which moves on with each commit, and takes the following
+ones until the time is used. Rooms that are named are taken in that order.
 
 The exit status is 1 after a finding, and 77 if no room was run to its end.
 """
@@ -26,7 +24,6 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 
-LEDGER = Path(".ci/sanitized")
 JOBS = len(os.sched_getaffinity(0))
 
 # The build is not optimised. Longer tests are left to `.ci/run all`, whose build is.
@@ -34,12 +31,6 @@ LONGEST_TEST_SECONDS = 10
 
 # Their nodes run in real time, and this build can be too slow for their time-outs.
 REAL_TIME_ROOMS = {"cli", "cluster", "node_program", "programs", "systems"}
-
-# They decode all files and messages. They need one library, so they fit without a compiler cache.
-ALWAYS = ["core", "describe"]
-
-FURTHER_FOLDERS = {"cli": "app/cli", "node_program": "app/node", "cluster": "engine/asio",
-                   "programs": "engine/hosting", "session": "engine/script", "sim": "support"}
 
 
 class Outcome(enum.Enum):
@@ -54,42 +45,11 @@ def output_of(*command: str) -> str:
     return subprocess.run(command, capture_output=True, text=True, check=True).stdout
 
 
-def sources_of(room: str) -> list[str]:
-    """The sources and tests of a room, as patterns for git."""
-    folders = ["engine/" + room.replace("protocol_", "protocols/"), FURTHER_FOLDERS.get(room, room)]
-    return [f"{side}{folder}/*.{ending}"
-            for side in ("", "tests/") for folder in folders for ending in ("h", "cpp")]
-
-
-def changed_rooms(rooms: list[str], ledger: dict[str, str]) -> list[str]:
-    """The rooms that have changed since they were sanitized, the newest change first."""
-    history = output_of("git", "rev-list", "HEAD").split()
-    ages = {}
-    for room in rooms:
-        since = f"{ledger[room]}..HEAD" if ledger.get(room) in history else "HEAD"
-        if output_of("git", "status", "--porcelain", "--", *sources_of(room)):
-            ages[room] = -1
-        elif newest := output_of("git", "rev-list", "-1", since, "--", *sources_of(room)):
-            ages[room] = history.index(newest.strip())
-    return sorted(ages, key=ages.__getitem__)
-
-
-def first_rooms(changed: list[str], compilations: Callable[[str], int]) -> list[str]:
-    """A room that needs all modules must not use up the time of rooms that need few."""
-    return ALWAYS + sorted((room for room in changed if room not in ALWAYS), key=compilations)
-
-
-def schedule(rooms: list[str], changed: list[str], turn: int,
-             share_used: Callable[[], float]) -> Iterator[str]:
+def schedule(rooms: list[str], turn: int, has_time: Callable[[], bool]) -> Iterator[str]:
     """Gives each room at most once, until the time is used."""
     first = turn % len(rooms)
-    waiting = rooms[first:] + rooms[:first]
-    for room in changed:
-        if share_used() < 2 / 3:
-            waiting.remove(room)
-            yield room
-    for room in waiting:
-        if share_used() < 1:
+    for room in rooms[first:] + rooms[:first]:
+        if has_time():
             yield room
 
 
@@ -146,18 +106,11 @@ def run_room(build: str, room: str, turn: int, deadline: float) -> list[Outcome]
 
 
 def main(build: str, seconds: str, *named: str) -> int:
-    began = time.monotonic()
-    deadline = began + float(seconds)
+    deadline = time.monotonic() + float(seconds)
     targets = output_of("ninja", "-C", build, "-t", "targets", "all")
     rooms = list(named) or sorted(set(re.findall(r"^test_(\w+): phony$", targets, re.M)) - {"tidy"})
-    ledger = dict(line.split() for line in LEDGER.read_text().splitlines())
     turn = int(output_of("git", "rev-list", "--count", "HEAD"))
-
-    def compilations(room: str) -> int:
-        return output_of("ninja", "-C", build, "-t", "commands", f"test_{room}").count(" -c ")
-
-    first = list(named) or first_rooms(changed_rooms(rooms, ledger), compilations)
-    queue = schedule(rooms, first, turn, lambda: (time.monotonic() - began) / float(seconds))
+    queue = schedule(rooms, 0 if named else turn, lambda: time.monotonic() < deadline)
     finished = []
     failed = False
     # A room's tests are one compilation, so each core builds another room.
@@ -175,8 +128,6 @@ def main(build: str, seconds: str, *named: str) -> int:
                 failed = True
             elif Outcome.NOT_RUN not in outcomes and Outcome.PASSED in outcomes:
                 finished.append(room)
-                ledger[room] = output_of("git", "rev-parse", "HEAD").strip()
-                LEDGER.write_text("".join(f"{each} {ledger[each]}\n" for each in sorted(ledger)))
     if left := [room for room in rooms if room not in finished]:
         print("left for another run:", *left)
     return 1 if failed else 0 if finished else 77

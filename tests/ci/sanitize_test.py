@@ -4,10 +4,9 @@ import contextlib
 import io
 import math
 import pathlib
-import subprocess
 import sys
-import tempfile
 import unittest
+from unittest import mock
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / ".ci"))
 import sanitize  # noqa: E402
@@ -15,43 +14,37 @@ from sanitize import Outcome  # noqa: E402
 
 
 class Schedule(unittest.TestCase):
-    def taken(self, changed, turn, fitting):
+    def taken(self, turn, fitting):
         taken = []
-        for room in sanitize.schedule(list("abcdef"), changed, turn, lambda: len(taken) / fitting):
+        for room in sanitize.schedule(list("abcdef"), turn, lambda: len(taken) < fitting):
             taken.append(room)
         return "".join(taken)
 
-    def test_changed_rooms_come_first_and_none_twice(self):
-        self.assertEqual(self.taken("eb", 2, 100), "ebcdfa")
+    def test_begins_with_the_room_whose_turn_it_is_and_takes_none_twice(self):
+        self.assertEqual(self.taken(2, 100), "cdefab")
 
-    def test_rooms_that_build_quickly_come_before_the_others(self):
-        costs = {"cli": 30, "sim": 18, "query": 18, "core": 4, "kv": 4}
-        self.assertEqual(sanitize.first_rooms(list(costs), costs.get),
-                         ["core", "describe", "kv", "sim", "query", "cli"])
+    def test_each_room_gets_its_turn_though_few_fit(self):
+        self.assertEqual([self.taken(turn, 2) for turn in range(7)],
+                         ["ab", "bc", "cd", "de", "ef", "fa", "ab"])
 
-    def test_each_room_gets_its_turn_though_many_have_changed(self):
-        runs = [self.taken("abcd", turn, 3) for turn in range(6)]
-        self.assertEqual(runs, ["abc", "abc", "abc", "abd", "abe", "abf"])
 
-    def test_a_room_has_changed_since_its_own_commit(self):
-        def commit(name):
-            pathlib.Path(name).parent.mkdir(parents=True)
-            pathlib.Path(name).touch()
-            subprocess.run("git init -q && git add . && git -c user.name=a -c user.email=a@example"
-                           " -c commit.gpgsign=false commit -qm a", shell=True, check=True)
-            return sanitize.output_of("git", "rev-parse", "HEAD").strip()
+class WholeRun(unittest.TestCase):
+    def taken(self, commits, *named):
+        answers = {"ninja": "".join(f"test_{room}: phony\n" for room in
+                                    ("sim", "core", "tidy", "kv", "describe")),
+                   "git": f"{commits}\n"}
+        with (mock.patch.object(sanitize, "output_of", lambda program, *_: answers[program]),
+              mock.patch.object(sanitize, "run_for", return_value=(0, "")),
+              mock.patch.object(sanitize, "run_room", return_value=[Outcome.PASSED]) as run_room,
+              contextlib.redirect_stdout(io.StringIO())):
+            self.assertEqual(sanitize.main("build", "600", *named), 0)
+        return [call.args[1] for call in run_room.call_args_list]
 
-        rooms = ["core", "kv", "protocol_saga", "cli"]
-        with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
-            ledger = dict.fromkeys(rooms, commit("engine/core/a.cpp"))
-            commit("engine/protocols/saga/a.h")
-            ledger["kv"] = commit("engine/kv/a.cpp")
-            commit("tests/app/cli/a_test.cpp")
-            self.assertEqual(sanitize.changed_rooms(rooms, ledger), ["cli", "protocol_saga"])
-            ledger["kv"] = "no commit of this clone"
-            pathlib.Path("engine/core/a.cpp").write_text("not committed")
-            self.assertEqual(sanitize.changed_rooms(rooms, ledger),
-                             ["core", "cli", "kv", "protocol_saga"])
+    def test_the_number_of_commits_says_whose_turn_it_is(self):
+        self.assertEqual(self.taken(6), ["kv", "sim", "core", "describe"])
+
+    def test_named_rooms_keep_their_order(self):
+        self.assertEqual(self.taken(7, "sim", "core"), ["sim", "core"])
 
 
 class Outcomes(unittest.TestCase):

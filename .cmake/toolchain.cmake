@@ -21,8 +21,10 @@ else()
     endif()
     option(CMAKE_UNITY_BUILD "Compile the sources of a target together" ON)
     # With a job more than this, Ninja links a module at once, and not after all compilations.
+    set(LIGHTCONE_COMPILERS ${LIGHTCONE_CORES} CACHE STRING
+        "How many compilers Ninja runs at once; installer/compilers says how many fit into memory")
     if(NOT CMAKE_JOB_POOL_COMPILE)
-        set_property(GLOBAL APPEND PROPERTY JOB_POOLS compilers=${LIGHTCONE_CORES})
+        set_property(GLOBAL APPEND PROPERTY JOB_POOLS compilers=${LIGHTCONE_COMPILERS})
         set(CMAKE_JOB_POOL_COMPILE compilers)
     endif()
 endif()

@@ -30,6 +30,14 @@ class PlainBuild(unittest.TestCase):
         self.assertEqual(self.planned(), self.units)
         self.assertLess(len(self.units), 200)
 
+    def test_fewer_compilers_change_no_command(self):
+        output_of("cmake", "-B", self.folder, "-DLIGHTCONE_COMPILERS=1")
+        self.assertEqual(self.planned(), self.units)
+        self.assertRegex(pathlib.Path(self.folder, "CMakeFiles/rules.ninja").read_text(),
+                         r"pool compilers\s+depth = 1\n")
+        plan = pathlib.Path(self.folder, "build.ninja").read_text()
+        self.assertEqual(plan.count("pool = compilers"), plan.count(": CXX_COMPILER_"))
+
     def test_optimises_the_hot_code_of_real_nodes_in_full(self):
         hot = re.compile("engine/(describe|kv|node|cluster/(host|storage|transport|wire))/"
                          r"|engine/protocols/\w+/protocol\.cpp")

@@ -13,17 +13,13 @@ import tempfile
 # Every Linux has these. The host's libpq must find the OpenSSL and the zlib that it was built for.
 OF_THE_HOST = re.compile(r"lib(c|m|dl|rt|pthread|resolv|gcc_s|stdc\+\+|ssl|crypto|z)\.so|ld-linux")
 
-# These read the host's configuration of fonts. Ours serve only a host that has none.
-FALLBACKS = re.compile(r"lib(fontconfig|freetype|expat)\.so")
+# The host's come first, and ours serve only a host that has none. The first three read the host's
+# configuration of fonts. Its graphics driver does not load beside an older libwayland, and without
+# that driver Qt draws no title bars.
+FALLBACKS = re.compile(r"lib(fontconfig|freetype|expat|wayland-(client|cursor|egl))\.so")
 HOST_FOLDERS = [f"/usr/lib/{platform.machine()}-linux-gnu", "/usr/lib64"]
 
-PLUGINS = [
-    "platforms/libqxcb.so", "platforms/libqoffscreen.so", "platforms/libqwayland-generic.so",
-    "wayland-shell-integration/libxdg-shell.so", "wayland-decoration-client/libbradient.so",
-    "platforminputcontexts/libcomposeplatforminputcontextplugin.so",
-    "platforminputcontexts/libibusplatforminputcontextplugin.so",
-    "iconengines/libqsvgicon.so", "imageformats/libqsvg.so", "imageformats/libqgif.so",
-]
+PLUGINS = Path(__file__).resolve().with_name("qt-plugins")
 FONTS = {
     "fonts-inter": r"/Inter-(Regular|Italic|Medium|SemiBold|Bold)\.",
     "fonts-jetbrains-mono": r"/JetBrainsMono-(Regular|Medium|SemiBold|Bold)\.ttf",
@@ -60,11 +56,17 @@ class Archive:
         files = [*self.root.glob("bin/lightcone*"), *self.libraries.rglob("*.so*")]
         return [each for each in files if not each.is_symlink()]
 
+    def add_plugins(self, folder: Path) -> None:
+        for pattern, package in re.findall(r"^(\w\S+) +\w+ +(.+)$", PLUGINS.read_text(), re.M):
+            files = sorted(folder.glob(pattern))
+            if not files:
+                sys.exit(f"package: expected {pattern} in {folder}, from the package {package}")
+            for file in files:
+                self.take(file, self.libraries / "plugins" / file.parent.name)
+
     def add_qt(self) -> None:
         qt = dict(line.split(":", 1) for line in output("qmake6", "-query").splitlines())
-        for plugin in PLUGINS:
-            self.take(Path(qt["QT_INSTALL_PLUGINS"], plugin),
-                      (self.libraries / "plugins" / plugin).parent)
+        self.add_plugins(Path(qt["QT_INSTALL_PLUGINS"]))
         self.take(Path(qt["QT_INSTALL_TRANSLATIONS"], "qtbase_zh_CN.qm"),
                   self.libraries / "translations")
         (self.root / "bin/qt.conf").write_text("[Paths]\nPrefix = ../lib/lightcone\n")

@@ -25,11 +25,24 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_PRIORITY optional)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-# Plugins that no program names: the display's and the icons'.
+
+# The packages of those lines of qt-plugins whose second column matches `who`.
+function(plugin_packages result who)
+    set(columns "^[a-z][^ ]+ +(${who}) +")
+    file(STRINGS "${CMAKE_CURRENT_SOURCE_DIR}/qt-plugins" packages REGEX "${columns}")
+    list(TRANSFORM packages REPLACE "${columns}(.+)$" "\\2")
+    list(REMOVE_DUPLICATES packages)
+    list(JOIN packages ", " packages)
+    set(${result} "${packages}" PARENT_SCOPE)
+endfunction()
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS qt-plugins)
+plugin_packages(pluginsOfAll "all")
+plugin_packages(pluginsOfSome "wayland|fcitx")
+
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
-    "qt6-qpa-plugins, libqt6svg6, systemd | systemd-standalone-sysusers | systemd-sysusers")
+    "${pluginsOfAll}, systemd | systemd-standalone-sysusers | systemd-sysusers")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS
-    "fonts-inter, fonts-jetbrains-mono, qt6-wayland, shared-mime-info, hicolor-icon-theme")
+    "fonts-inter, fonts-jetbrains-mono, ${pluginsOfSome}, shared-mime-info, hicolor-icon-theme")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS
     "qt6-translations-l10n, fonts-noto-cjk, bash-completion, etcd-server, redis-server, libpq5, postgresql, haproxy")
 set(CPACK_DEBIAN_COMPRESSION_TYPE xz)

@@ -38,6 +38,12 @@ class PlainBuild(unittest.TestCase):
         plan = pathlib.Path(self.folder, "build.ninja").read_text()
         self.assertEqual(plan.count("pool = compilers"), plan.count(": CXX_COMPILER_"))
 
+    def test_gives_the_debian_package_the_plugins_of_the_list(self):
+        settings = pathlib.Path(self.folder, "CPackConfig.cmake").read_text()
+        self.assertIn('_DEPENDS "qt6-qpa-plugins, qt6-svg-plugins | libqt6svg6 (<< 6.7), ',
+                      settings)
+        self.assertRegex(settings, "_RECOMMENDS .*, qt6-wayland, fcitx5-frontend-qt6, ")
+
     def test_optimises_the_hot_code_of_real_nodes_in_full(self):
         hot = re.compile("engine/(describe|kv|node|cluster/(host|storage|transport|wire))/"
                          r"|engine/protocols/\w+/protocol\.cpp")

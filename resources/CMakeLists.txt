@@ -14,7 +14,6 @@ target_link_libraries(lightcone_resources PUBLIC Qt6::Core)
 
 # Called by hand: Qt's own command for it comes in a package with all of Qt's developer programs.
 set(compiled "")
-find_program(LIGHTCONE_LRELEASE lrelease HINTS "${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS}" REQUIRED)
 foreach(translation IN LISTS translations)
     cmake_path(GET translation STEM name)
     set(made "${CMAKE_CURRENT_BINARY_DIR}/${name}.qm")

@@ -1,11 +1,6 @@
 # Tests mirror the folders they test: one GoogleTest program a room. Labels come from the file's
 # name, see .cmake/discover_tests.cmake.
 
-find_package(GTest REQUIRED)
-find_package(benchmark REQUIRED)
-if(LIGHTCONE_WINDOW)
-    find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
-endif()
 include(tests)
 
 lightcone_add_pch(tests HEADERS ${LIGHTCONE_ENGINE_HEADERS} <boost/json.hpp> <gmock/gmock.h>

@@ -33,7 +33,6 @@ install(FILES "${made}" DESTINATION lib/systemd/system)
 install(FILES lightcone-node.sysusers RENAME lightcone-node.conf DESTINATION lib/sysusers.d)
 
 # Compressed as Debian wants it, without the time at which that was done.
-find_program(LIGHTCONE_GZIP gzip REQUIRED)
 function(install_compressed source name destination)
     set(made "${CMAKE_CURRENT_BINARY_DIR}/${name}.gz")
     add_custom_command(OUTPUT "${made}" DEPENDS "${source}" VERBATIM

@@ -1,0 +1,126 @@
+"""installer/run, test and web on a system without apt. CMake really looks for the libraries, but
+the build itself is only noted."""
+
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+LESSON = "resources/scenarios/raft/one_server.scenario"
+NOTE = 'echo "${0##*/} $*" >> "$CALLS"'
+PROGRAMS = {file.name: file for folder in reversed(os.get_exec_path())
+            for file in pathlib.Path(folder).glob("*")}
+
+
+class WithoutApt(unittest.TestCase):
+    def setUp(self):
+        self.tree = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(" a tree")))
+        self.bin = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for folder in "installer", ".cmake", pathlib.Path(LESSON).parent:
+            shutil.copytree(ROOT / folder, self.tree / folder)
+        for name, file in PROGRAMS.items():
+            if not name.startswith(("apt", "dpkg", "sudo")):
+                (self.bin / name).symlink_to(file)
+        for name, ours in ("cmake", "--preset"), ("ninja", "-C build/"):
+            self.stand_in(self.bin / name, f'case "$*" in *"{ours}"*) {NOTE} ;;\n'
+                                           f'*) exec "{PROGRAMS[name]}" "$@" ;; esac')
+        self.stand_in(self.bin / "ctest", NOTE)
+        self.stand_in(self.tree / "build/release/bin/lightcone", NOTE)
+        self.stand_in(self.tree / "installer/compilers", "echo 3")
+        self.environment = {**os.environ, "PATH": str(self.bin), "DISPLAY": "none",
+                            "CALLS": str(self.tree / "calls")}
+
+    def stand_in(self, file, script):
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.unlink(missing_ok=True)
+        file.write_text(f"#!/bin/sh\n{script}\n")
+        file.chmod(0o755)
+
+    def hide_programs(self, *names):
+        for name in names:
+            (self.bin / name).unlink(missing_ok=True)
+
+    def hide_packages(self, *names):
+        file = self.tree / "hidden.cmake"
+        file.write_text("".join(f"set(CMAKE_DISABLE_FIND_PACKAGE_{name} ON)\n" for name in names))
+        self.environment["CMAKE_TOOLCHAIN_FILE"] = str(file)
+
+    def start(self, script, *arguments, status):
+        (self.tree / "calls").write_text("")
+        done = subprocess.run([self.tree / "installer" / script, *arguments], env=self.environment,
+                              capture_output=True, text=True)
+        self.assertEqual(done.returncode, status, done.stderr)
+        self.said = done.stderr
+        return (self.tree / "calls").read_text()
+
+    def lacking(self, script, *arguments, status=2):
+        self.assertEqual(self.start(script, *arguments, status=status), "")
+        return re.search(r"with its headers: (.*?)(;.*)?\.\n", self.said)[1].split(", ")
+
+    def test_run_builds_without_what_only_tests_need_and_with_the_compilers_that_fit(self):
+        self.hide_packages("GTest", "benchmark")
+        calls = self.start("run", status=0)
+        self.assertRegex(calls, "cmake --preset release .*-DLIGHTCONE_COMPILERS=3\n")
+        self.assertEqual(re.findall(r"ninja .* -j (\d+) (\w+)", calls),
+                         [("4", "lightcone"), ("4", "programs")])
+        self.assertIn("\nlightcone \n", calls)
+
+    def test_test_builds_though_a_tool_of_some_tests_is_missing(self):
+        self.hide_programs("etcdctl")
+        self.assertRegex(self.start("test", status=0),
+                         "COMPILERS=3\ncmake --build --preset release -j 4\nctest ")
+        self.assertRegex(self.said, "will miss them: .*etcdctl")
+
+    def test_web_takes_the_compilers_that_fit(self):
+        self.stand_in(self.bin / "emcc", "echo 4.0.9")
+        self.stand_in(self.bin / "emcmake", "true")
+        self.assertEqual(self.start("web", status=0), "ninja -C build/web -j 3\n")
+
+    def test_all_that_is_missing_is_named_at_once(self):
+        self.hide_programs("flock")
+        self.hide_packages("fmt", "tomlplusplus", "Qt6Svg", "benchmark")
+        self.environment |= {"PKG_CONFIG_LIBDIR": str(self.tree), "PKG_CONFIG_PATH": ""}
+        self.assertEqual(self.lacking("test"), ["flock", "fmt", "zstd", "PCRE2", "spdlog", "toml++",
+                                                "Qt SVG 6.4", "Google Benchmark"])
+
+    def test_what_is_there_is_not_named_for_lack_of_pkg_config(self):
+        self.hide_packages("Qt6", "Boost")
+        self.environment["PKG_CONFIG"] = "false"
+        lacking = set(self.lacking("run")) - {"Qt's lrelease", "toml++"}  # they may be found or not
+        self.assertEqual(lacking, {"pkg-config", "Boost.JSON 1.81", "Boost.Program_options 1.81",
+                                   "Qt Widgets 6.4", "Qt SVG 6.4", "Qt Charts 6.4"})
+
+    def test_without_its_tools_it_lists_what_it_could_not_look_for(self):
+        self.hide_programs("ninja", "c++", "g++", "clang++")
+        self.environment.pop("CXX", None)
+        self.stand_in(self.bin / "cmake", 'echo cmake version 3.22.1; [ "$1" = --version ]')
+        self.assertEqual(self.lacking("run"), ["CMake 3.23", "a C++ compiler", "Ninja"])
+        self.assertRegex(self.said, r"looked for: POSIX threads, .*, zstd, .*, Qt's lrelease\.\n")
+        self.hide_programs("cmake")
+        self.assertIn("CMake 3.23", self.lacking("setup", "--check", status=1))
+        self.assertIn("Google Benchmark", self.said)
+
+    def test_a_missing_plugin_is_named_and_stops_nothing(self):
+        with open(self.tree / "installer/packaging/qt-plugins", "a") as file:
+            file.write("styles/libabsent.so all a\nstyles/libown*.so all b\n")
+        self.stand_in(self.tree / "plugins/styles/libown-1.so", "")
+        self.environment["QT_PLUGIN_PATH"] = str(self.tree / "plugins")
+        self.start("setup", "--run", status=0)
+        self.assertEqual(re.findall(r"plug-in ((?:styles/|platforms/libqxcb).*?\.so)", self.said),
+                         ["styles/libabsent.so"])
+
+    def test_a_compiler_that_does_not_work_is_no_missing_library(self):
+        self.environment["CXX"] = "false"
+        self.start("run", status=2)
+        self.assertTrue(self.said.endswith("expected a working C++ compiler.\n"), self.said)
+
+    def test_packages_are_not_made(self):
+        self.assertEqual(self.start("package", status=2), "")
+        self.assertIn("this system has no apt", self.said)
+
+
+unittest.main()

@@ -91,9 +91,8 @@ endif()
 
 # GCC is quicker if it collects its garbage later and has large pages. Neither changes its output.
 set(largeHeap --param=ggc-min-heapsize=1500000)
-cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
-math(EXPR megabytesForAJob "${megabytes} / (${LIGHTCONE_CORES} + 2)")
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND megabytesForAJob GREATER 3500)
+execute_process(COMMAND "${PROJECT_SOURCE_DIR}/installer/compilers" --large-heap RESULT_VARIABLE status)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND status EQUAL 0)
     add_compile_options(${largeHeap})
 endif()
 

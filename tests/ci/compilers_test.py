@@ -20,15 +20,21 @@ class Compilers(unittest.TestCase):
         (self.root / name).write_text("".join(f"{line}\n" for line in lines))
 
     def machine(self, gigabytes, groups=(), mounts=()):
-        self.write("proc/meminfo", "MemTotal:       999000000 kB", "MemFree:          1000 kB",
+        self.write("proc/meminfo", "MemTotal:       48000000 kB", "MemFree:          1000 kB",
                    f"MemAvailable:   {int(gigabytes * GB) // 1024 + 1} kB")
         self.write("proc/self/cgroup", *groups)
         self.write("proc/self/mountinfo", *mounts)
 
-    def count(self, threads=16):
+    def ask(self, threads, *options):
         environment = {"PATH": os.environ["PATH"], "OMP_NUM_THREADS": str(threads)}  # for nproc
-        done = subprocess.run([ROOT / "installer/compilers", self.root], env=environment,
-                              capture_output=True, text=True, check=True)
+        return subprocess.run([ROOT / "installer/compilers", *options, self.root], env=environment,
+                              capture_output=True, text=True)
+
+    def has_large_heap(self, threads):
+        return self.ask(threads, "--large-heap").returncode == 0
+
+    def count(self, threads=16):
+        done = self.ask(threads)
         self.remark = done.stderr
         return int(done.stdout)
 
@@ -47,14 +53,25 @@ class Compilers(unittest.TestCase):
 
     def test_one_is_tried_where_none_fits(self):
         self.machine(0.3)
-        self.assertEqual(self.count(threads=1), 1)
+        self.assertEqual(self.count(), 1)
         self.assertIn("0.3 GB of memory are free, but the build may need 2.4 GB", self.remark)
+
+    def test_a_large_heap_makes_a_compiler_larger(self):
+        self.machine(8)
+        self.assertEqual((self.has_large_heap(16), self.count(16)), (False, 3))
+        self.assertEqual((self.has_large_heap(8), self.count(8)), (True, 2))
+
+    def test_the_heap_follows_the_limits_and_not_what_is_free(self):
+        self.machine(1, ["0::/"], [VERSION_2])
+        self.assertTrue(self.has_large_heap(2))
+        self.write("sys/fs/cgroup/memory.max", 3 * GB)
+        self.assertFalse(self.has_large_heap(2))
 
     def test_unknown_memory_bounds_nothing(self):
         self.assertEqual((self.count(), self.remark), (16, ""))
 
     def test_the_tightest_group_counts_and_its_cached_files_are_free(self):
-        self.machine(64, ["0::/user.slice/a b.scope"], [VERSION_2])
+        self.machine(40, ["0::/user.slice/a b.scope"], [VERSION_2])
         self.write("sys/fs/cgroup/user.slice/a b.scope/memory.max", "max")
         self.assertEqual(self.count(), 16)
         self.write("sys/fs/cgroup/user.slice/memory.max", 12 * GB)
@@ -65,14 +82,14 @@ class Compilers(unittest.TestCase):
         self.assertEqual(self.count(), 2)
 
     def test_a_group_above_its_limit_leaves_nothing(self):
-        self.machine(64, ["0::/"], [VERSION_2])
+        self.machine(40, ["0::/"], [VERSION_2])
         self.write("sys/fs/cgroup/memory.high", 4 * GB)
         self.write("sys/fs/cgroup/memory.stat", f"anon {5 * GB}")
         self.assertEqual(self.count(), 1)
         self.assertIn(" 0.0 GB ", self.remark)
 
     def test_a_container_of_version_1_sees_only_its_own_part(self):
-        self.machine(64, ["5:cpu,cpuacct:/other", "4:memory:/docker/1/job", "0::/"],
+        self.machine(40, ["5:cpu,cpuacct:/other", "4:memory:/docker/1/job", "0::/"],
                      ["8 7 0:3 /other /groups/cpu rw - cgroup cgroup rw,cpu,cpuacct",
                       "9 7 0:4 /docker/1 /groups/memory rw - cgroup cgroup rw,memory"])
         for no_limit in 9223372036854771712, 18446744073709551615:

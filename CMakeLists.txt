@@ -20,7 +20,7 @@ include(toolchain)
 include(rooms)
 include(protocol)
 
-include(dependencies)
+include(.cmake/dependencies.cmake) # by its path: a project around ours may have one too
 if(LIGHTCONE_MISSING)
     list(JOIN LIGHTCONE_MISSING ", " missing)
     message(FATAL_ERROR "Lightcone needs these, and they were not found: ${missing}.")

@@ -16,11 +16,13 @@ ROWS = [line.split(maxsplit=2) for line in archive.PLUGINS.read_text().splitline
 
 
 class SetUp(unittest.TestCase):
-    def wanted(self, *arguments, svg_plugins="(none)", **desktop):
+    def wanted(self, *arguments, svg="6.4.2", svg_plugins="(none)", **desktop):
         """What it would install on a Debian that has nothing."""
-        stand_ins = {"apt-get": "exit 9", "dpkg-query": "true", "dpkg": "true",
-                     "apt-cache": f'[ "$2" != qt6-svg-plugins ] || v="{svg_plugins}"\n'
-                                  'echo "  Candidate: ${v:-9}"'}
+        stand_ins = {"apt-get": "exit 9", "dpkg-query": "true",
+                     "dpkg": '[ "$3 $4" != "<< 6.7" ] || [ "$2" = 6.4.2 ]',
+                     "apt-cache": f'case $2 in qt6-svg-plugins) v="{svg_plugins}" ;;\n'
+                                  f'libqt6svg6) v={svg} ;; *) v=9 ;; esac\n'
+                                  'echo "  Candidate: $v"'}
         with tempfile.TemporaryDirectory() as folder:
             for name, script in stand_ins.items():
                 pathlib.Path(folder, name).write_text(f"#!/bin/sh\n{script}\n")
@@ -34,6 +36,9 @@ class SetUp(unittest.TestCase):
     def test_takes_the_package_of_svg_plugins_where_there_is_one(self):
         old, new = self.wanted(), self.wanted(svg_plugins="6.8.2-3")
         self.assertEqual((old - new, new - old), ({"libqt6svg6"}, {"qt6-svg-plugins"}))
+
+    def test_a_newer_library_does_not_stand_in_where_the_lists_are_not_read_yet(self):
+        self.assertIn("qt6-svg-plugins", self.wanted(svg="6.8.2-3"))
 
     def test_takes_what_this_desktop_needs(self):
         plain = self.wanted()

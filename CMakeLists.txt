@@ -10,40 +10,27 @@ endif()
 option(LIGHTCONE_FUZZ "Build the fuzz targets with libFuzzer (needs clang)" OFF)
 option(LIGHTCONE_PCH "Use precompiled headers" ON)
 set(LIGHTCONE_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize= takes them")
+if(PROJECT_IS_TOP_LEVEL)
+    option(LIGHTCONE_WINDOW "Build the window (needs Qt 6)" ON)
+    option(LIGHTCONE_TESTS "Build the tests (needs GoogleTest)" ON)
+endif()
 
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/.cmake")
 include(toolchain)
 include(rooms)
 include(protocol)
 
-find_package(Threads REQUIRED)
-find_package(Boost 1.81 REQUIRED COMPONENTS json)
-find_package(fmt REQUIRED)
+include(.cmake/dependencies.cmake) # by its path: a project around ours may have one too
+if(LIGHTCONE_MISSING)
+    list(JOIN LIGHTCONE_MISSING ", " missing)
+    message(FATAL_ERROR "Lightcone needs these, and they were not found: ${missing}.")
+endif()
 set(LIGHTCONE_BASICS Threads::Threads Boost::headers Boost::json fmt::fmt)
 
 # Another project gets lightcone::engine and lightcone_add_protocol(), and nothing else.
 if(NOT PROJECT_IS_TOP_LEVEL)
     add_subdirectory(engine)
     return()
-endif()
-
-option(LIGHTCONE_WINDOW "Build the window (needs Qt 6)" ON)
-option(LIGHTCONE_TESTS "Build the tests (needs GoogleTest)" ON)
-
-find_package(Boost 1.81 REQUIRED COMPONENTS program_options)
-find_package(OpenSSL REQUIRED)
-find_package(PkgConfig REQUIRED)
-pkg_check_modules(zstd REQUIRED IMPORTED_TARGET libzstd)
-pkg_check_modules(pcre2 REQUIRED IMPORTED_TARGET libpcre2-8)
-pkg_check_modules(toml IMPORTED_TARGET tomlplusplus)
-if(NOT toml_FOUND) # some builds of it come only with files for CMake
-    find_package(tomlplusplus REQUIRED)
-    add_library(PkgConfig::toml ALIAS tomlplusplus::tomlplusplus)
-endif()
-pkg_check_modules(spdlog REQUIRED IMPORTED_TARGET spdlog)
-find_package(ZLIB REQUIRED)
-if(LIGHTCONE_WINDOW)
-    find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Svg Charts)
 endif()
 
 # Ninja begins in this order. The views come first, so that no core waits for their precompiled header.

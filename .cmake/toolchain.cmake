@@ -21,8 +21,10 @@ else()
     endif()
     option(CMAKE_UNITY_BUILD "Compile the sources of a target together" ON)
     # With a job more than this, Ninja links a module at once, and not after all compilations.
+    set(LIGHTCONE_COMPILERS ${LIGHTCONE_CORES} CACHE STRING
+        "How many compilers Ninja runs at once; installer/compilers says how many fit into memory")
     if(NOT CMAKE_JOB_POOL_COMPILE)
-        set_property(GLOBAL APPEND PROPERTY JOB_POOLS compilers=${LIGHTCONE_CORES})
+        set_property(GLOBAL APPEND PROPERTY JOB_POOLS compilers=${LIGHTCONE_COMPILERS})
         set(CMAKE_JOB_POOL_COMPILE compilers)
     endif()
 endif()
@@ -89,9 +91,8 @@ endif()
 
 # GCC is quicker if it collects its garbage later and has large pages. Neither changes its output.
 set(largeHeap --param=ggc-min-heapsize=1500000)
-cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
-math(EXPR megabytesForAJob "${megabytes} / (${LIGHTCONE_CORES} + 2)")
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND megabytesForAJob GREATER 3500)
+execute_process(COMMAND "${PROJECT_SOURCE_DIR}/installer/compilers" --large-heap RESULT_VARIABLE status)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND status EQUAL 0)
     add_compile_options(${largeHeap})
 endif()
 

@@ -507,7 +507,9 @@ void unmark(const Repair& repair)
                  : "",
         isMarked ? "after this copy was taken" : "beyond the end of this log",
         kind == node::Replacement::Kind::Breaks
-            ? fmt::format("For that time it is as with a lost disk: {} {}.", settings.name, text)
+            ? fmt::format("For that time it is as with a lost disk: {} {}. Its peers keep what it "
+                          "has forgotten, so later requests can be lost or answered wrongly too.",
+                          settings.name, text)
             : "If the others have all data, 'lightcone-node replace' loses nothing.");
     agreeTo(repair, unprovenEndText(offline) + loss);
     // A copy from the middle of a replacement lacks more than its last writes.

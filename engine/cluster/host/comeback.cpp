@@ -47,7 +47,8 @@ Result<std::unique_ptr<Comeback>> Comeback::open(Filesystem& files, const Storag
         && !comeback->keep(node::Footing::Blank)) {
         return fail(comeback->m_whyNotKept);
     }
-    auto guard = DiskGuard::open(files, storage, comeback->m_footing, self, boot, comeback->m_log);
+    auto guard =
+        DiskGuard::open(files, storage, setup, comeback->m_footing, self, boot, comeback->m_log);
     if (!guard) {
         return guard.error();
     }

@@ -1,7 +1,9 @@
 #include "engine/cluster/host/disk_guard.h"
 
 #include "engine/describe/described.h"
+#include "engine/node/replicated.h"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <utility>
 
@@ -11,6 +13,30 @@ namespace {
 
 /// A greeting has at most 1,024 bytes. The first report has all boots, before any message.
 constexpr std::size_t bootsInGreeting = 16;
+
+/// How the operator settles two histories of a cluster.
+enum class Settlement : std::uint8_t {
+    Merge, ///< no member has all data, so `unmark` lets both go on together
+    ChooseLog, ///< by `recover`; `unmark` refuses a copy whose log has gone on
+    ChooseReplica, ///< by `recover`; nothing tells `unmark` whether a copy has taken writes
+};
+
+Settlement settlementOf(const node::Protocol& protocol, const node::Setup& setup)
+{
+    const auto& rescue = node::rescueOf(protocol);
+    const node::SetupPtr borrowed(node::SetupPtr(), &setup);
+    for (const auto& member : setup.members) {
+        const auto node = protocol.makeNode(member.id, borrowed);
+        if (rescue.found(*node, false) || rescue.found(*node, true)) {
+            const auto* replicated = node::replicatedOf(protocol);
+            return replicated != nullptr
+                    && replicated->replicaOf(*node).kind == node::Replica::Kind::Unordered
+                ? Settlement::ChooseReplica
+                : Settlement::ChooseLog;
+        }
+    }
+    return Settlement::Merge;
+}
 
 } // namespace
 
@@ -26,6 +52,7 @@ DiskGuard::DiskGuard(Filesystem& files, std::string directory, NodeId self, Fold
 }
 
 Result<std::unique_ptr<DiskGuard>> DiskGuard::open(Filesystem& files, const Storage& storage,
+                                                   const node::Setup& setup,
                                                    const FolderFooting& footing, NodeId self,
                                                    std::uint64_t boot, Log log)
 {
@@ -40,9 +67,7 @@ Result<std::unique_ptr<DiskGuard>> DiskGuard::open(Filesystem& files, const Stor
     std::unique_ptr<DiskGuard> opened(
         new DiskGuard(files, storage.directory(), self, std::move(*stored), std::move(log)));
     opened->m_records = std::move(*records);
-    opened->m_guard.boot(storage.folder().replaced, {boot, storage.durable()},
-                         footing.footing == node::Footing::Restored
-                             || footing.footing == node::Footing::Founder);
+    opened->boot(storage, setup, footing.footing, boot);
     opened->joinLineage(footing.lineage);
     for (const auto peer : opened->peers()) {
         const auto& data = opened->m_records->recordOf(peer).data;
@@ -52,6 +77,28 @@ Result<std::unique_ptr<DiskGuard>> DiskGuard::open(Filesystem& files, const Stor
         return kept.error();
     }
     return opened;
+}
+
+/// A readmitted disk makes all peers forget its other histories. Where the operator can choose a
+/// side, peers that have worked with two copies must go on ignoring each other until then.
+void DiskGuard::boot(const Storage& storage, const node::Setup& setup, node::Footing footing,
+                     std::uint64_t id)
+{
+    const auto disk = storage.folder().replaced;
+    auto known = m_guard.knowledge();
+    const bool isNewDisk = !known.contains(m_self) || known.at(m_self).back().disk != disk;
+    const auto settlement = isNewDisk && footing == node::Footing::Restored
+        ? settlementOf(storage.protocol(), setup)
+        : Settlement::Merge;
+    if (settlement != Settlement::Merge) {
+        known.erase(m_self);
+        // A log that has not gone on has taken nothing from the other copies that it has met.
+        m_guard = ancestry::Guard(
+            m_self, settlement == Settlement::ChooseLog ? ancestry::Knowledge() : std::move(known));
+    }
+    m_guard.boot(disk, {id, storage.durable()},
+                 footing == node::Footing::Founder
+                     || (footing == node::Footing::Restored && settlement == Settlement::Merge));
 }
 
 Bytes DiskGuard::newestBoots() const
@@ -78,11 +125,33 @@ std::string DiskGuard::judge(const std::string& name, const Hello& hello)
     const auto theirs = describe::decode<ancestry::Ancestry>(reader);
     if (why.empty() && reader.ok() && theirs.isValid()) {
         why = m_guard.whyRefused(name, hello.from, theirs);
+        why = why.empty() ? whyBehindItsCounts(name, hello, theirs) : why;
     }
     if (!why.empty()) {
         refuse(name, peer, hello.belongs.boot, why);
     }
     return why;
+}
+
+/// Of a peer that was last met under a release up to 0.5, only counts are known. Its next boot
+/// must have begun with those records, however often it has been started since.
+std::string DiskGuard::whyBehindItsCounts(const std::string& name, const Hello& hello,
+                                          const ancestry::Ancestry& theirs) const
+{
+    if (m_guard.knowledge().contains(hello.from) || std::ranges::count(peers(), hello.from) == 0) {
+        return {};
+    }
+    const auto& known = m_records->recordOf(hello.from).data;
+    const auto met = std::ranges::find(theirs.boots, known.boot, &ancestry::Boot::id);
+    const auto next = met != theirs.boots.end() ? std::next(met)
+        : theirs.dropped == 0                   ? theirs.boots.begin()
+                                                : theirs.boots.end();
+    if (next == theirs.boots.end()) {
+        return {};
+    }
+    return ancestry::whyOutdated(name,
+                                 ancestry::Counts{{}, known.replaced, 0, known.boot, known.durable},
+                                 ancestry::Counts{{}, theirs.disk, 1, next->id, next->records});
 }
 
 void DiskGuard::refuse(const std::string& name, Peer& peer, std::uint64_t boot,

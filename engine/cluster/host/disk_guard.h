@@ -5,6 +5,7 @@
 #include "engine/cluster/storage/folder.h"
 #include "engine/cluster/storage/peer_records.h"
 #include "engine/cluster/storage/storage.h"
+#include "engine/node/rescue.h"
 
 #include <cstdint>
 #include <map>
@@ -20,8 +21,9 @@ class DiskGuard
 {
 public:
     /// Makes this boot durable.
-    static Result<std::unique_ptr<DiskGuard>>
-    open(Filesystem&, const Storage&, const FolderFooting&, NodeId self, std::uint64_t boot, Log);
+    static Result<std::unique_ptr<DiskGuard>> open(Filesystem&, const Storage&, const node::Setup&,
+                                                   const FolderFooting&, NodeId self,
+                                                   std::uint64_t boot, Log);
 
     /// The peers that the directory has met.
     [[nodiscard]] std::vector<NodeId> peers() const { return m_records->peers(); }
@@ -65,6 +67,9 @@ private:
     };
 
     DiskGuard(Filesystem&, std::string directory, NodeId self, FolderAncestry, Log);
+    void boot(const Storage&, const node::Setup&, node::Footing, std::uint64_t id);
+    [[nodiscard]] std::string whyBehindItsCounts(const std::string& name, const Hello&,
+                                                 const ancestry::Ancestry&) const;
     void refuse(const std::string& name, Peer&, std::uint64_t boot, const std::string& why);
 
     Filesystem* m_files;

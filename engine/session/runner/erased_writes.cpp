@@ -82,6 +82,23 @@ bool wentWithADisk(const history::Operation& write, const sim::Backups& backups,
     return false;
 }
 
+/// A history does not trust the answers of a store with siblings. But those of writes have no
+/// doubt.
+history::History withAcknowledgedSiblings(history::History history, const trace::Trace& trace)
+{
+    for (std::size_t i = 0; i < history.operations().size(); ++i) {
+        auto& write = history.operation(i);
+        if (write.action == history::Action::Write && write.ending == history::Ending::Unknown
+            && write.reply && trace[write.reply].payload) {
+            const auto answer = trace[write.reply].payload->describe();
+            const auto* outcome = answer.held().find("outcome");
+            const bool isDone = outcome != nullptr && outcome->name() == "done";
+            write.ending = isDone ? history::Ending::Ok : write.ending;
+        }
+    }
+    return history;
+}
+
 } // namespace
 
 judge::Verdict judgeErasedWrites(const trace::TracePtr& trace, const sim::World& world)
@@ -99,7 +116,7 @@ judge::Verdict judgeErasedWrites(const trace::TracePtr& trace, const sim::World&
     }
     history::TraceHistory gathered(trace);
     gathered.grow(world.last());
-    const auto history = gathered.history();
+    const auto history = withAcknowledgedSiblings(gathered.history(), *trace);
     WriteFinder finder(history, rescue);
     std::uint64_t examined = 0;
     for (const auto& write : history.operations()) {

@@ -159,6 +159,37 @@ TEST_F(OlderCopies, AMemberThatOneHasElectedErasesNothing)
     }
 }
 
+/// n1 and n3 have each written with another copy of n2. The copy that is unmarked has neither
+/// write.
+TEST_F(OlderCopies, UnmarkJoinsNoHistoriesOfOtherMembers)
+{
+    beginWithData("");
+    nodes->kill(3);
+    copyWhileItRuns(2);
+    std::filesystem::copy(dataOf(2) + ".copy", dataOf(2) + ".first");
+    ask("put order 1");
+    killAll();
+    putBack(2);
+    nodes->start(2);
+    nodes->start(3);
+    ask("put y 1");
+    killAll();
+    std::filesystem::remove_all(dataOf(2));
+    std::filesystem::rename(dataOf(2) + ".first", dataOf(2));
+    nodes->startAll();
+    ASSERT_EQ(exitStatusOf(2), 2);
+    succeed(commandFor("unmark", 2));
+    nodes->start(2);
+    ASSERT_TRUE(cluster::testing::eventually([&] { return nodes->serves(2); }));
+    for (const auto node : {1U, 3U}) { // each hears of the readmitted disk on a new connection
+        nodes->kill(node);
+        nodes->start(node);
+    }
+    untilStatus("alarm: n1: it ignores n3[^]*alarm: n3: it ignores n1");
+    chooseTheFirst();
+    EXPECT_THAT(ask("get order"), HasSubstr("value 1"));
+}
+
 TEST_F(OlderCopies, AreRefusedAfterMoreBootsThanAGreetingHas)
 {
     beginWithData("");

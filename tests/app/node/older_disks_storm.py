@@ -35,7 +35,7 @@ MODES = {
     "two_phase_commit": ["two_phase_commit", "--set", "participants=2"],
     "saga": ["saga", "--set", SAGA],
 }
-WITH_A_LOG = {"raft", "paxos", "primary", "chain"}
+WITH_A_SURVIVOR = {"raft", "paxos", "primary", "chain", "quorum"}
 PATIENCE = 120  # Seconds. It ends a hang, and is no measure of speed.
 
 
@@ -286,8 +286,8 @@ class Storm:
             alarm = self.meet()
             judged = self.judge(alarm)
             if alarm:
-                way_out = self.choose_a_side if self.cluster.mode in WITH_A_LOG else self.lift_marks
-                way_out()
+                can_choose = self.cluster.mode in WITH_A_SURVIVOR
+                (self.choose_a_side if can_choose else self.lift_marks)()
                 break
         return (f"{'alarm' if alarm else 'healthy'}, {judged} writes kept, "
                 f"{len(self.gone)} without a copy")

@@ -1,3 +1,5 @@
+#include "engine/session/runner/erased_writes.h"
+#include "engine/session/runner/recording.h"
 #include "tests/engine/find/plans.h"
 #include "tests/support/seeds.h"
 
@@ -50,6 +52,16 @@ TEST(RestoredDisks, EraseAWriteWithTheGuardOfAnEarlierRelease)
         found.scenario.erase(found.scenario.find(release), release.size());
         EXPECT_FALSE(shows(found.scenario, found.breach)) << found.scenario;
     }
+}
+
+TEST(RestoredDisks, TheWritesOfAQuorumStoreAreJudged)
+{
+    const auto recording =
+        session::recordScenario(
+            planOf("cluster replication strategy=quorum\ndisk n1 save\nrequest put k 1\nrun 1s\n"))
+            .value();
+    EXPECT_EQ(session::judgeErasedWrites(recording.trace, recording.run->world()).standing(),
+              judge::Standing::Holds);
 }
 
 TEST(RestoredDisks, AreTriedOnlyIfAsked)

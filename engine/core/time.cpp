@@ -71,6 +71,25 @@ std::optional<std::uint64_t> nanosecondsIn(std::string_view wholeText, std::stri
     return count;
 }
 
+/// In nanoseconds; 0 if it is no unit.
+std::uint64_t sizeOfUnit(std::string_view name)
+{
+    for (const auto& known : units) {
+        if (name == known.name) {
+            return static_cast<std::uint64_t>(known.nanoseconds);
+        }
+    }
+    return name == "µs" ? 1'000 : name == "m" || name == "min" ? 60'000'000'000 : 0;
+}
+
+/// Takes so many bytes from the front, or all.
+std::string_view takeFront(std::string_view& text, std::size_t count)
+{
+    const auto front = text.substr(0, count);
+    text.remove_prefix(front.size());
+    return front;
+}
+
 } // namespace
 
 std::string toText(Duration duration)
@@ -114,45 +133,31 @@ std::string toScenarioText(Duration duration)
 
 Result<Duration> parseDuration(std::string_view text)
 {
+    constexpr std::string_view digits = "0123456789.";
     const std::string shown(text.substr(0, 40));
-    const auto wrong = [&] {
-        return fail("expected a duration such as 20ms, 1.5s or 300us, found '" + shown + "'");
-    };
-    bool negative = false;
-    if (!text.empty() && (text.front() == '-' || text.front() == '+')) {
-        negative = text.front() == '-';
-        text.remove_prefix(1);
-    }
-    const auto end = text.find_first_not_of("0123456789.");
-    if (end == 0 || end == std::string_view::npos) {
-        return wrong();
-    }
-    const auto number = text.substr(0, end);
-    auto unit = text.substr(end);
-    while (!unit.empty() && unit.front() == ' ') {
-        unit.remove_prefix(1);
-    }
-    std::int64_t size = 0;
-    for (const auto& known : units) {
-        size = unit == known.name ? known.nanoseconds : size;
-    }
-    size = unit == "µs" ? 1'000 : unit == "m" || unit == "min" ? 60'000'000'000 : size;
-    if (size == 0) {
-        return wrong();
-    }
-    const auto point = number.find('.');
-    const auto wholeText = number.substr(0, point);
-    const auto fraction =
-        point == std::string_view::npos ? std::string_view{} : number.substr(point + 1);
-    if (fraction.find('.') != std::string_view::npos || (wholeText.empty() && fraction.empty())) {
-        return wrong();
-    }
+    const bool negative = text.starts_with('-');
+    text.remove_prefix(negative || text.starts_with('+') ? 1 : 0);
     const auto most = static_cast<std::uint64_t>(INT64_MAX) + (negative ? 1 : 0);
-    const auto count = nanosecondsIn(wholeText, fraction, static_cast<std::uint64_t>(size));
-    if (!count || *count > most) {
-        return fail("the duration '" + shown + "' is too long: the most is about 292 years");
-    }
-    return Duration(static_cast<std::int64_t>(negative ? 0 - *count : *count));
+    std::uint64_t total = 0;
+    auto larger = UINT64_MAX; // in 1m30s, each unit is smaller than the one before
+    do {
+        auto fraction = takeFront(text, text.find_first_not_of(digits));
+        const auto whole = takeFront(fraction, fraction.find('.'));
+        takeFront(fraction, 1);
+        takeFront(text, text.find_first_not_of(' '));
+        const auto size = sizeOfUnit(takeFront(text, text.find_first_of(digits)));
+        if (size == 0 || size >= larger || fraction.find('.') != std::string_view::npos
+            || (whole.empty() && fraction.empty())) {
+            return fail("expected a duration such as 20ms, 1.5s or 300us, found '" + shown + "'");
+        }
+        const auto count = nanosecondsIn(whole, fraction, size);
+        if (!count || *count > most - total) {
+            return fail("the duration '" + shown + "' is too long: the most is about 292 years");
+        }
+        total += *count;
+        larger = size;
+    } while (!text.empty());
+    return Duration(static_cast<std::int64_t>(negative ? 0 - total : total));
 }
 
 } // namespace lightcone

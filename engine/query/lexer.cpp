@@ -100,7 +100,9 @@ private:
             ++end;
         }
         const auto digits = end;
-        while (end < m_text.size() && isLetter(m_text[end])) {
+        // A duration can have several parts: 1m30s.
+        while (end < m_text.size()
+               && (isLetter(m_text[end]) || isDigit(m_text[end]) || m_text[end] == '.')) {
             ++end;
         }
         const auto column = m_at + 1;

@@ -60,6 +60,8 @@ TEST(Duration, ReadsWhatPeopleWrite)
     EXPECT_EQ(parseDuration("2m").value(), 2min);
     EXPECT_EQ(parseDuration("2min").value(), 2min);
     EXPECT_EQ(parseDuration("0.25min").value(), 15s);
+    EXPECT_EQ(parseDuration("1m30s").value(), 90s);
+    EXPECT_EQ(parseDuration("-1min2s500ms").value(), -62'500ms);
     EXPECT_EQ(parseDuration(".5s").value(), 500ms);
     EXPECT_EQ(parseDuration("5.s").value(), 5s);
     EXPECT_EQ(parseDuration("-20ms").value(), -20ms);
@@ -70,8 +72,9 @@ TEST(Duration, ReadsWhatPeopleWrite)
 
 TEST(Duration, RejectsOtherTextsWithOneSentence)
 {
-    for (const std::string text : {"", " ", "20", "ms", "20 parsecs", "1.2.3s", ".s", "-s", "--1s",
-                                   "1,5s", "20ms ", "1e3s", "0x1s", "\xff"}) {
+    for (const std::string text :
+         {"", " ", "20", "ms", "20 parsecs", "1.2.3s", ".s", "-s", "--1s", "1,5s", "1m30", "30s1m",
+          "1s1s", "1m-3s", "20ms ", "1e3s", "0x1s", "\xff"}) {
         const auto read = parseDuration(text);
         ASSERT_FALSE(read) << text;
         EXPECT_EQ(read.error().text(),

@@ -116,6 +116,45 @@ void ruleOption(WordReader& words, AddRule& rule)
     }
 }
 
+/// The parts between these characters, also empty ones. Parentheses keep a query together.
+LogicalLine splitAt(std::string_view separators, SourceText source)
+{
+    LogicalLine parts{std::move(source), {{0, 0}}};
+    const auto& text = parts.piece.text;
+    std::size_t depth = 0;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        depth += text[i] == '(' ? 1 : 0;
+        depth -= text[i] == ')' && depth > 0 ? 1 : 0;
+        if (depth == 0 && separators.find(text[i]) != std::string_view::npos) {
+            parts.words.push_back({i + 1, i + 1});
+        } else {
+            parts.words.back().end = i + 1;
+        }
+    }
+    return parts;
+}
+
+/// "n1 n2", "n1,n2" or "{n1 n2}"
+std::vector<NodeReference> groupIn(SourceText source)
+{
+    auto& text = source.text;
+    const auto first = text.find_first_not_of(' ');
+    const auto last = text.find_last_not_of(' ');
+    if (first != std::string::npos && text[first] == '{' && text[last] == '}') {
+        text[first] = ' ';
+        text.resize(last);
+    }
+    std::ranges::replace(text, ',', ' ');
+    auto inner = splitAt(" ", std::move(source));
+    std::erase_if(inner.words, [](const auto& word) { return word.begin == word.end; });
+    WordReader names(inner);
+    std::vector<NodeReference> group;
+    do {
+        group.push_back(names.who());
+    } while (!names.atEnd());
+    return group;
+}
+
 } // namespace
 
 Act onNode(WordReader& words, Verb verb)
@@ -146,38 +185,23 @@ Act partition(WordReader& words, Verb)
 {
     constexpr std::string_view expected = "groups such as {n1 n2} {n3 n4 n5}";
     Partition split;
+    const auto first = words.position();
+    if (!words.atEnd()) {
+        const auto sides = splitAt("|", words.upTo(words.count(), expected));
+        words.goTo(first);
+        if (sides.words.size() > 1) {
+            for (const auto& side : sides.words) {
+                split.groups.push_back(groupIn(sides.part(side.begin, side.end)));
+            }
+            words.goTo(words.count());
+        }
+    }
     while (!words.atEnd()) {
         const auto word = words.peek();
         if (word.front() != '{' || word.back() != '}' || word.size() < 3) {
             words.expect(expected);
         }
-        const auto& bounds = words.sentence().words[words.position()];
-        LogicalLine inner{words.sentence().part(bounds.begin + 1, bounds.end - 1)};
-        // Commas between names count as blanks.
-        std::ranges::replace(inner.piece.text, ',', ' ');
-        for (std::size_t i = 0; i < inner.piece.text.size();) {
-            i = inner.piece.text.find_first_not_of(' ', i);
-            if (i == std::string::npos) {
-                break;
-            }
-            auto end = i;
-            for (std::size_t depth = 0; end < inner.piece.text.size(); ++end) {
-                const char c = inner.piece.text[end];
-                depth += c == '(' ? 1 : 0;
-                depth -= c == ')' && depth > 0 ? 1 : 0;
-                if (c == ' ' && depth == 0) {
-                    break;
-                }
-            }
-            inner.words.push_back({i, end});
-            i = end;
-        }
-        WordReader names(inner);
-        split.groups.emplace_back();
-        do {
-            split.groups.back().push_back(names.who());
-        } while (!names.atEnd());
-        words.take(expected);
+        split.groups.push_back(groupIn(words.upTo(words.position() + 1, expected)));
     }
     if (split.groups.empty()) {
         words.expect(expected);

@@ -34,10 +34,13 @@ public:
         for (advance(); !m_word.empty(); advance()) {
             if (m_word == "{" && !m_regions.empty()) {
                 readNodes();
-            } else if (const auto sign = m_word.find('='); sign != std::string_view::npos) {
-                readLatency(m_word.substr(0, sign), m_word.substr(sign + 1));
-            } else {
+            } else if (const auto sign = m_word.find('='); sign == std::string_view::npos) {
                 readName();
+            } else if (const auto value = m_word.substr(sign + 1);
+                       std::ranges::count(m_ends, value, &node::Member::name) > 0) {
+                readNameAndNodes(sign);
+            } else {
+                readLatency(m_word.substr(0, sign), value);
             }
         }
         if (m_regions.size() < 2) {
@@ -67,11 +70,21 @@ private:
         wrong(fmt::format("expected {}, found '{}'", what, describe::utf8Prefix(m_word, 40)));
     }
 
+    [[nodiscard]] std::size_t nextWord() const
+    {
+        return std::min(m_text.find_first_not_of(" \t,", m_at + m_word.size()), m_text.size());
+    }
+
+    [[nodiscard]] std::string_view wordAt(std::size_t offset) const
+    {
+        const auto rest = m_text.substr(offset);
+        return rest.substr(0, std::max<std::size_t>(rest.find_first_of(" \t,{}"), 1));
+    }
+
     void advance()
     {
-        m_at = std::min(m_text.find_first_not_of(" \t,", m_at + m_word.size()), m_text.size());
-        const auto rest = m_text.substr(m_at);
-        m_word = rest.substr(0, std::max<std::size_t>(rest.find_first_of(" \t,{}"), 1));
+        m_at = nextWord();
+        m_word = wordAt(m_at);
     }
 
     void readName()
@@ -97,16 +110,35 @@ private:
             if (m_word.empty()) {
                 wrong("expected '}' after the nodes of a region");
             }
-            const auto end = std::ranges::find(m_ends, m_word, &node::Member::name);
-            if (end == m_ends.end()) {
-                std::vector<std::string> names;
-                std::ranges::transform(m_ends, std::back_inserter(names), &node::Member::name);
-                wrong(fmt::format("unknown node '{}': {}", describe::utf8Prefix(m_word, 40),
-                                  suggestion(m_word, names)));
-            }
-            if (!m_listed.emplace(end->id, m_regions.size() - 1).second) {
-                expect("each node in one region only");
-            }
+            addNode();
+        }
+    }
+
+    /// "eu=n1,n2"
+    void readNameAndNodes(std::size_t sign)
+    {
+        m_word = m_word.substr(0, sign);
+        readName();
+        do {
+            ++m_at; // the sign, or a comma
+            advance();
+            addNode();
+        } while (m_text.substr(m_at + m_word.size()).starts_with(',') && isNodeNext());
+    }
+
+    [[nodiscard]] bool isNodeNext() const { return isName(wordAt(nextWord())); }
+
+    void addNode()
+    {
+        const auto end = std::ranges::find(m_ends, m_word, &node::Member::name);
+        if (end == m_ends.end()) {
+            std::vector<std::string> names;
+            std::ranges::transform(m_ends, std::back_inserter(names), &node::Member::name);
+            wrong(fmt::format("unknown node '{}': {}", describe::utf8Prefix(m_word, 40),
+                              suggestion(m_word, names)));
+        }
+        if (!m_listed.emplace(end->id, m_regions.size() - 1).second) {
+            expect("each node in one region only");
         }
     }
 

@@ -1,5 +1,6 @@
 #include "engine/hosting/acts.h"
 
+#include "engine/scenario/reading/lasting.h"
 #include "engine/sim/lines.h"
 
 #include <fmt/format.h>
@@ -13,6 +14,9 @@ Result<scenario::Statement> readOrder(std::string_view line)
     auto read = scenario::parseLine(line);
     if (!read) {
         return read.error();
+    }
+    if (lengthOf(*read)) {
+        return fail("a manual action lasts until you end it; remove 'for'");
     }
     if (read->when) {
         return fail("manual actions run at once; remove 'at'");

@@ -8,11 +8,12 @@
 #include "engine/describe/utf8.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/opening.h"
+#include "engine/scenario/reading/hints.h"
+#include "engine/scenario/reading/lasting.h"
 #include "engine/scenario/stage_lines.h"
 #include "engine/scenario/suggestion.h"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <span>
 #include <utility>
@@ -296,55 +297,6 @@ When readWhen(WordReader& words)
     return when;
 }
 
-const std::vector<std::string>& allVerbs()
-{
-    static const auto verbs = [] {
-        std::vector<std::string> all{"say",   "ask",  "until", "run",    "at",   "expect", "stop",
-                                     "stage", "show", "hide",  "rename", "draw", "erase"};
-        std::ranges::copy(acts::verbWords(), std::back_inserter(all));
-        std::ranges::sort(all);
-        return all;
-    }();
-    return verbs;
-}
-
-/// What other tools call our verbs.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 13> verbsElsewhere{{
-    {"assert", "expect"},
-    {"check", "expect"},
-    {"verify", "expect"},
-    {"await", "until"},
-    {"sleep", "run"},
-    {"kill", "crash"},
-    {"reboot", "restart"},
-    {"recover", "restart"},
-    {"suspend", "pause"},
-    {"disconnect", "cut"},
-    {"reconnect", "heal"},
-    {"print", "say"},
-    {"echo", "say"},
-}};
-
-/// A hint for a first word that is no verb. `words` stands behind it.
-std::string verbSuggestion(std::string_view verb, const WordReader& words)
-{
-    const auto& verbs = allVerbs();
-    const auto next = words.peek();
-    const auto meant = [](const std::string& text) { return "did you mean '" + text + "'?"; };
-    if (verb == "wait") {
-        return meant(!next.empty() && acts::isDigit(next.front()) ? "run" : "until");
-    }
-    for (const auto& [theirs, ours] : verbsElsewhere) {
-        if (verb == theirs) {
-            return meant(std::string(ours));
-        }
-    }
-    if (words.left() == 1 && acts::isName(verb) && std::ranges::find(verbs, next) != verbs.end()) {
-        return meant(std::string(next) + " " + std::string(describe::utf8Prefix(verb, 40)));
-    }
-    return suggestion(verb, verbs);
-}
-
 /// The hint for a statement that begins with a request of the protocol; otherwise empty.
 std::string asRequest(const WordReader& words, std::string_view protocol)
 {
@@ -386,7 +338,8 @@ Statement readStatement(WordReader& words, const std::string& request)
     if (verb == "let") {
         return readLet(words);
     }
-    if (verb == "run") {
+    if (verb == "run"
+        || (verb == "wait" && !words.atEnd() && acts::isDigit(words.peek().front()))) {
         RunFor run{words.duration("a duration such as 500ms")};
         words.end();
         return run;
@@ -410,8 +363,8 @@ Statement readStatement(WordReader& words, const std::string& request)
     if (verb == "at") {
         words.wrong("expected a verb, found another 'at'", where);
     }
-    words.wrong("'" + std::string(describe::utf8Prefix(verb, 40)) + "' is not a verb: "
-                    + (request.empty() ? verbSuggestion(verb, words) : request),
+    words.wrong("'" + std::string(describe::utf8Prefix(verb, 40))
+                    + "' is not a verb: " + (request.empty() ? verbSuggestion(words) : request),
                 where);
 }
 
@@ -441,6 +394,51 @@ void separateArrows(acts::LogicalLine& sentence)
     sentence.words = std::move(words);
 }
 
+/// Reads "for D" at the end of an act, if it is there. A request's words may end like that.
+std::optional<Duration> readLength(WordReader& words)
+{
+    const auto* card = acts::findVerb(words.peek());
+    const auto count = words.count();
+    const std::size_t taken = acts::isTimeUnit(words.at(count - 1)) ? 3 : 2;
+    if (card == nullptr || card->verb == acts::Verb::Request || words.left() <= taken
+        || words.at(count - taken) != "for" || acts::isName(words.at(count - taken + 1))) {
+        return std::nullopt;
+    }
+    auto end = words;
+    end.goTo(count - taken + 1);
+    const auto where = end.place();
+    const auto length = end.duration("a duration such as 1s");
+    end.end();
+    if (length <= Duration::zero()) {
+        words.wrong("expected a time above 0", where);
+    }
+    words.endAt(count - taken);
+    return length;
+}
+
+/// where: of the word "for".
+void addLength(Line& line, Duration length, SourcePosition where)
+{
+    auto& act = std::get<Act>(line.statement);
+    if (auto* load = std::get_if<Load>(&act); load != nullptr && !load->stop) {
+        if (std::ranges::count(load->settings, "duration", &Setting::key) > 0) {
+            throw failAt(where, "expected 'for' or the setting 'duration', not both");
+        }
+        load->settings.push_back({"duration", toScenarioText(length), where, where});
+    } else if (line.when && line.when->kind == When::Kind::Event) {
+        throw failAt(where, "expected 'for' only in a line without 'at #'");
+    } else if (repairOf(act)) {
+        setLength(line, length);
+    } else {
+        throw failAt(
+            where,
+            std::holds_alternative<AddRule>(act)
+                ? "a rule that ends needs a name: expected 'as NAME' before 'for'"
+                : "expected 'for' only after a load or a fault that can end, such as crash, "
+                  "pause, isolate, cut or partition");
+    }
+}
+
 Line readLine(acts::LogicalLine& sentence, std::string_view protocol)
 {
     Line line;
@@ -460,7 +458,11 @@ Line readLine(acts::LogicalLine& sentence, std::string_view protocol)
         words.take("at");
         line.when = readWhen(words);
     }
+    const auto length = readLength(words);
     line.statement = readStatement(words, asRequest(words, protocol));
+    if (length) {
+        addLength(line, *length, sentence.piece.placeOf(sentence.words[words.count()].begin));
+    }
     line.lastLine = sentence.piece.marks.back().place.line;
     return line;
 }
@@ -476,7 +478,7 @@ Cluster readCluster(const acts::LogicalLine& sentence)
     cluster.firstLine = sentence.piece.place().line;
     cluster.lastLine = sentence.piece.marks.back().place.line;
     cluster.place = words.place();
-    cluster.protocol = words.take("a protocol's name");
+    cluster.protocol = fullProtocolName(words.take("a protocol's name"));
     if (!acts::isName(cluster.protocol)) {
         words.wrong("expected a protocol's name, found '" + cluster.protocol.substr(0, 40) + "'",
                     cluster.place);
@@ -500,11 +502,32 @@ void readRegions(const acts::LogicalLine& sentence, Cluster& cluster)
     cluster.lastLine = sentence.piece.marks.back().place.line;
 }
 
+/// "latency eu us 80ms" below the regions line is one more of its words: eu-us=80ms.
+void readDistance(const acts::LogicalLine& sentence, Cluster& cluster)
+{
+    WordReader words(sentence);
+    const auto where = words.place();
+    words.take("latency");
+    const std::string one(words.take("a region"));
+    const std::string other(words.take("another region"));
+    const auto time = words.duration("a duration such as 40ms");
+    words.end();
+    auto& regions = cluster.settings.back();
+    regions.written.marks.push_back({regions.value.size() + 1, where});
+    regions.value += " " + one + "-" + other + "=" + toScenarioText(time);
+    regions.written.text = regions.value;
+    cluster.lastLine = sentence.piece.marks.back().place.line;
+}
+
 void readBody(std::span<acts::LogicalLine> sentences, Scenario& scenario)
 {
     if (!sentences.empty() && sentences.front().word(0) == "regions") {
         readRegions(sentences.front(), scenario.cluster);
         sentences = sentences.subspan(1);
+        for (; !sentences.empty() && sentences.front().word(0) == "latency";
+             sentences = sentences.subspan(1)) {
+            readDistance(sentences.front(), scenario.cluster);
+        }
     }
     std::vector<StageLine> stage;
     for (auto& sentence : sentences) {

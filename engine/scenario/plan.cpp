@@ -8,6 +8,8 @@
 #include "engine/scenario/binding.h"
 #include "engine/scenario/marks.h"
 #include "engine/scenario/named_nodes.h"
+#include "engine/scenario/reading/hints.h"
+#include "engine/scenario/reading/lasting.h"
 #include "engine/scenario/real_systems.h"
 #include "engine/scenario/stage_director.h"
 #include "engine/scenario/suggestion.h"
@@ -136,7 +138,7 @@ Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
             return settingError(
                 unknown,
                 "'" + setting.key + "' is not a setting of " + card.id + ": "
-                    + suggestion(setting.key, namesOfCards(card.parameters, others)),
+                    + settingSuggestion(setting, card, namesOfCards(card.parameters, others)),
                 plan.scenario.file);
         }
     }
@@ -160,7 +162,7 @@ Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
 Result<query::Query> readQuery(const SourceText& piece, const Plan& plan,
                                query::Scope scope = query::Scope::Both)
 {
-    auto query = query::Query::parse(piece.text, query::Context::of(plan.about, scope));
+    auto query = queryWithNames(piece.text, plan.standIns, plan.about, scope);
     if (query) {
         return *query;
     }
@@ -215,9 +217,9 @@ Result<std::optional<query::Query>> readSubject(const Plan& plan, const Subject&
 {
     if (!subject.what.query || subject.to) {
         const BindingContext context{&plan};
-        auto found = nodeOf(subject.what, context);
+        auto found = nodeOf(withNode(subject.what, plan.standIns, plan.about), context);
         if (found && subject.to) {
-            found = nodeOf(*subject.to, context);
+            found = nodeOf(withNode(*subject.to, plan.standIns, plan.about), context);
         }
         return found ? Result<std::optional<query::Query>>(std::nullopt) : found.error();
     }
@@ -318,7 +320,9 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
     planned.text = toText(planned.line.statement);
     const auto& statement = planned.line.statement;
     if (const auto* act = std::get_if<Act>(&statement)) {
-        if (auto bound = actionOf(withNodes(*act, plan.standIns), BindingContext{&plan}); !bound) {
+        if (auto bound =
+                actionOf(withNodes(*act, plan.standIns, plan.about), BindingContext{&plan});
+            !bound) {
             // A request can have the name of a verb.
             const auto request = requestSuggestion(planned.text, plan.about.card);
             auto error = bound.error();
@@ -400,6 +404,9 @@ Result<PlannedLine> readAct(const Plan& plan, std::string_view text)
     auto line = parseLine(text, plan.scenario.cluster.protocol);
     if (!line) {
         return line.error();
+    }
+    if (lengthOf(*line)) {
+        return fail("a manual action lasts until you end it; remove 'for'", 1, 1);
     }
     if (line->when) {
         return fail("manual actions run at once; remove 'at'", 1, 1);

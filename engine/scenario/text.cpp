@@ -1,4 +1,5 @@
 #include "engine/describe/words.h"
+#include "engine/scenario/reading/lasting.h"
 #include "engine/scenario/scenario.h"
 
 #include <array>
@@ -102,6 +103,11 @@ std::string toText(const Statement& statement)
 
 std::string toText(const Line& line)
 {
+    if (const auto length = lengthOf(line)) {
+        auto plain = line;
+        setLength(plain, std::nullopt);
+        return toText(plain) + " for " + toScenarioText(*length);
+    }
     const auto what = toText(line.statement);
     if (!line.when) {
         return what;

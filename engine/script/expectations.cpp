@@ -1,4 +1,5 @@
 /// The lines that are judged: expect, until, and questions that an event decides.
+#include "engine/scenario/reading/lasting.h"
 #include "engine/script/script.h"
 
 #include <fmt/format.h>
@@ -71,6 +72,10 @@ void Script::judgeWatches(Port& port)
 {
     for (std::size_t i = 0; i < m_watches.size();) {
         const auto line = m_watches[i].line;
+        if (statementOf<scenario::Act>(m_lines[line]) != nullptr) {
+            ++i; // a fault that waits for its end
+            continue;
+        }
         const auto* expect = statementOf<scenario::Expect>(m_lines[line]);
         const auto when = expect != nullptr ? expect->when : When::Eventually;
         const auto truth =
@@ -241,7 +246,7 @@ void Script::finish(Port& port)
     for (const auto& [line, deadline] : std::exchange(m_watches, {})) {
         if (!deadline) {
             conclude(line, true, {.problem = queryOf(line).problem()}, port);
-        } else if (!m_stopped) {
+        } else if (!m_stopped && statementOf<scenario::Act>(m_lines[line]) == nullptr) {
             conclude(line, false, whyNotYet(line, "was not true when the run ended", port), port);
         }
     }
@@ -278,6 +283,9 @@ std::vector<LineReport> Script::report(bool over) const
         all.push_back(
             {m_lines[i].line.place.line, m_lines[i].text, expect != nullptr, state.is, state.at});
         auto& line = all.back();
+        if (const auto length = lengthOf(m_lines[i].line)) {
+            line.text += " for " + toScenarioText(*length);
+        }
         if (state.is == Is::Failed) {
             line.verdict = *failed.at(line.line);
         } else if (state.is == Is::Held || (state.is == Is::Waiting && over)) {

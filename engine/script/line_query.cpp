@@ -1,6 +1,8 @@
 #include "engine/script/line_query.h"
 
 #include "engine/core/check.h"
+#include "engine/scenario/named_nodes.h"
+#include "engine/script/naming_port.h"
 #include "engine/script/statement.h"
 
 #include <fmt/format.h>
@@ -18,10 +20,23 @@ const std::string& queryTextOf(const scenario::PlannedLine& line)
                                : std::get<scenario::Expect>(line.line.statement).query.text;
 }
 
+/// A plan has checked the query with other nodes in place of the names.
+query::Query withNamedNodes(const query::Query& planned, const Port& port)
+{
+    const auto* naming = dynamic_cast<const NamingPort*>(&port);
+    if (naming == nullptr || naming->namedNodes().empty()) {
+        return planned;
+    }
+    const auto read = scenario::queryWithNames(planned.text(), naming->namedNodes(),
+                                               naming->about(), query::Scope::Both);
+    return read ? *read : planned;
+}
+
 } // namespace
 
 LineQuery::LineQuery(const LineQuery& other)
     : m_line(other.m_line)
+    , m_read(m_line->query ? other.m_read : std::nullopt)
     , m_filter(m_line->query && m_line->query->asksPastStates() ? other.m_filter : std::nullopt)
     , m_judged(other.m_judged)
     , m_examined(other.m_examined)
@@ -32,7 +47,11 @@ LineQuery::LineQuery(const LineQuery& other)
 const query::Query* LineQuery::bound(Port& port)
 {
     if (m_line->query) {
-        return &*m_line->query;
+        // The names of `let` lines keep the nodes that they mean when this line begins.
+        if (!m_read) {
+            m_read = withNamedNodes(*m_line->query, port);
+        }
+        return &*m_read;
     }
     if (auto trace = port.trace(); trace != m_readFor) {
         const auto parsed = query::Query::parse(

@@ -1,4 +1,7 @@
 /// What a run says besides its failures: idle rules, late lines and marks in words.
+#include "engine/scenario/reading/lasting.h"
+#include "engine/script/late_line.h"
+#include "engine/script/repairs.h"
 #include "engine/script/script.h"
 
 #include <fmt/format.h>
@@ -16,6 +19,12 @@ constexpr Duration usualDelay = std::chrono::milliseconds(250);
 
 } // namespace
 
+std::string lateLineText(const scenario::PlannedLine& line, Instant wanted, Instant began)
+{
+    return fmt::format("'{}' came late: it was wanted at {}, and ran at {}", line.text,
+                       toText(wanted), toText(began));
+}
+
 void Script::remark(Remark added)
 {
     if (m_remarks.size() < mostRemarks) {
@@ -32,9 +41,7 @@ void Script::remarkIfLate(std::size_t line, Instant wanted, Instant earliest, In
     const bool late =
         m_options.realTime ? wanted < earliest || began - wanted > usualDelay : began > wanted;
     if (planned.line.when && late) {
-        remark({planned.line.place.line, at,
-                fmt::format("'{}' came late: it was wanted at {}, and ran at {}", planned.text,
-                            toText(wanted), toText(began))});
+        remark({planned.line.place.line, at, lateLineText(planned, wanted, began)});
     }
 }
 
@@ -42,6 +49,11 @@ Result<void> Script::act(const scenario::PlannedLine& line, Port& port)
 {
     if (const auto* let = statementOf<scenario::Let>(line)) {
         return port.nameNode(*let);
+    }
+    if (lengthOf(line.line)) {
+        if (auto kept = rememberTargets(line, m_next, port); !kept) {
+            return kept;
+        }
     }
     const auto* what = statementOf<scenario::Act>(line);
     const auto* network = port.network();

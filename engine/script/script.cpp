@@ -1,7 +1,11 @@
 /// The order and the times of a scenario's lines.
 #include "engine/script/script.h"
 
+#include "engine/scenario/reading/lasting.h"
+#include "engine/script/repairs.h"
+
 #include <array>
+#include <fmt/format.h>
 
 namespace lightcone::script {
 namespace {
@@ -10,6 +14,28 @@ namespace {
 Instant laterBy(Instant from, Duration time)
 {
     return from + std::min(time, Instant::max() - from);
+}
+
+/// A watch on an act has no query. Its deadline is the time at which the fault ends.
+auto awaitsRepair(std::span<const scenario::PlannedLine> lines)
+{
+    return [lines](const auto& watch) {
+        return statementOf<scenario::Act>(lines[watch.line]) != nullptr;
+    };
+}
+
+/// The watch of the fault that ends first, or nullptr.
+template <class Watch>
+const Watch* nextRepair(const std::vector<Watch>& watches,
+                        std::span<const scenario::PlannedLine> lines)
+{
+    const Watch* first = nullptr;
+    for (const auto& watch : watches) {
+        if (awaitsRepair(lines)(watch) && (first == nullptr || watch.deadline < first->deadline)) {
+            first = &watch;
+        }
+    }
+    return first;
 }
 
 } // namespace
@@ -66,15 +92,24 @@ Instant Script::endOfWait(Instant from, const std::optional<Duration>& within) c
 
 std::optional<Instant> Script::waitEnds(Instant now) const
 {
+    std::optional<Instant> end;
     if (!isReady(now)) {
-        return m_next < m_lines.size() ? std::optional(wantedAt()) : std::nullopt;
+        end = m_next < m_lines.size() ? std::optional(wantedAt()) : std::nullopt;
+    } else if (const auto* run = statementOf<scenario::RunFor>(m_lines[m_next])) {
+        end = laterBy(m_began, run->time);
     }
-    const auto* run = statementOf<scenario::RunFor>(m_lines[m_next]);
-    return run != nullptr ? std::optional(laterBy(m_began, run->time)) : std::nullopt;
+    const auto* repair = nextRepair(m_watches, m_lines);
+    return repair != nullptr && repair->deadline > now && (!end || repair->deadline < end)
+        ? repair->deadline
+        : end;
 }
 
 const scenario::PlannedLine* Script::dueLine(Instant now) const
 {
+    if (const auto* repair = nextRepair(m_watches, m_lines);
+        repair != nullptr && repair->deadline <= now) {
+        return &m_lines[repair->line];
+    }
     const bool isDue = isReady(now) && statementOf<scenario::Until>(m_lines[m_next]) == nullptr
         && statementOf<scenario::RunFor>(m_lines[m_next]) == nullptr;
     return isDue ? &m_lines[m_next] : nullptr;
@@ -88,7 +123,8 @@ std::optional<Script::Deadline> Script::deadline(Instant now) const
         first = {std::max(endOfWait(m_began, until->within), now), m_next};
     }
     for (const auto& watch : m_watches) {
-        if (watch.deadline && (!first || std::max(*watch.deadline, now) < first->at)) {
+        if (watch.deadline && !awaitsRepair(m_lines)(watch)
+            && (!first || std::max(*watch.deadline, now) < first->at)) {
             first = {std::max(*watch.deadline, now), watch.line};
         }
     }
@@ -168,11 +204,25 @@ void Script::pass(LineState::Is is, Port& port)
 void Script::skipRest()
 {
     m_next = m_lines.size();
+    std::erase_if(m_watches, awaitsRepair(m_lines));
     takeQuestions();
 }
 
 bool Script::performLine(Port& port)
 {
+    if (const auto* repair = nextRepair(m_watches, m_lines);
+        repair != nullptr && repair->deadline <= port.now()) {
+        const auto fault = repair->line;
+        m_watches.erase(m_watches.begin() + (repair - m_watches.data()));
+        const auto ending = repairLineOf(m_lines[fault], fault, port);
+        if (const auto done = act(ending, port); done) {
+            m_states[fault].decidedAt = port.last();
+        } else {
+            remark({ending.line.place.line, port.last(),
+                    fmt::format("'{}' had nothing to end: {}", ending.text, done.error().message)});
+        }
+        return true;
+    }
     m_asked.reset();
     const auto index = m_next;
     const auto& line = m_lines[index];
@@ -204,10 +254,14 @@ bool Script::performLine(Port& port)
         pass(LineState::Is::Done, port);
         m_next = m_lines.size();
         m_stopped = true;
+        std::erase_if(m_watches, awaitsRepair(m_lines));
         failQuestions(port);
         port.stop();
     } else if (const auto done = act(line, port); done) {
         pass(LineState::Is::Done, port);
+        if (const auto length = lengthOf(line.line)) {
+            m_watches.push_back({index, laterBy(port.now(), *length)});
+        }
     } else {
         auto why = "cannot " + line.text + ": " + done.error().message;
         const auto at = m_options.realTime ? port.record(trace::Kind::Expect, why, 0, {}) : before;
@@ -244,7 +298,8 @@ Instant Script::due(Instant now) const
 {
     const bool begins = isReady(now) && m_states[m_next].is == LineState::Is::Ahead && !m_judging;
     const auto first = deadline(now);
-    return begins
+    const auto* repair = nextRepair(m_watches, m_lines);
+    return begins || (repair != nullptr && repair->deadline <= now)
         ? now
         : std::min(waitEnds(now).value_or(Instant::max()), first ? first->at : Instant::max());
 }
@@ -258,7 +313,7 @@ void Script::fail(const scenario::PlannedLine& line, judge::Verdict verdict)
 void Script::leave(EventId at)
 {
     m_asked.reset();
-    if (m_next < m_lines.size()) {
+    if (m_next < m_lines.size() || nextRepair(m_watches, m_lines) != nullptr) {
         leave(ScriptEnd{at, m_next});
     }
 }
@@ -266,6 +321,7 @@ void Script::leave(EventId at)
 void Script::leave(const ScriptEnd& end)
 {
     m_end = end;
+    std::erase_if(m_watches, awaitsRepair(m_lines));
     m_next = m_lines.size();
     m_asked.reset();
 }

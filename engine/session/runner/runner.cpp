@@ -308,7 +308,7 @@ std::optional<std::string> Runner::whyNot(const scenario::PlannedLine& line) con
     if (act == nullptr) {
         return "only actions on the cluster can be done by hand";
     }
-    const auto action = actionOf(scenario::withNodes(*act, m_named),
+    const auto action = actionOf(scenario::withNodes(*act, m_named, m_plan->about),
                                  scenario::BindingContext{m_plan.get(), &cluster(), &m_world});
     return action ? m_world.whyNot(*action) : action.error().message;
 }

@@ -2,6 +2,7 @@
 
 #include "engine/core/check.h"
 #include "engine/node/releases.h"
+#include "engine/scenario/reading/lasting.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/saving/saved_marks.h"
 
@@ -198,6 +199,18 @@ std::string scenarioOf(const scenario::Plan& plan, const SimulationView& view)
         // Marked as an intervention, the line is left out of the text.
         auto& left = script.lines.emplace_back(plan.lines[i].line);
         left.when = scenario::When{scenario::When::Kind::Event};
+    }
+    // Leaving the script also leaves out the end of each fault that still lasts.
+    std::unique_ptr<Runner> run;
+    for (std::size_t i = 0; view.scriptEnd && i < view.scriptEnd->line; ++i) {
+        if (const auto& line = plan.lines[i].line; lengthOf(line)) {
+            if (!run) {
+                run = view.runAt(end);
+            }
+            if (!run->lines()[i].decidedAt) {
+                script.text = withoutLength(script.text, line);
+            }
+        }
     }
     auto text = textOf(script, false);
     for (const auto& intervention : interventions) {

@@ -45,13 +45,25 @@ std::shared_ptr<const lesson::Focus> Runner::WorldPort::focusOf(const scenario::
                                                                 EventId after)
 {
     const auto* say = script::statementOf<scenario::Say>(line);
-    const auto& subjects =
+    auto subjects =
         say != nullptr ? say->about : std::get<scenario::Ask>(line.line.statement).about;
     if (subjects.empty()) {
         return nullptr;
     }
+    auto meant = line;
+    for (std::size_t i = 0; !namedNodes().empty() && i < subjects.size(); ++i) {
+        auto& [what, to] = subjects[i];
+        if (auto& query = meant.about[i]) {
+            const auto scope = query->asksEvents() ? query::Scope::Events : query::Scope::Node;
+            const auto read = scenario::queryWithNames(query->text(), namedNodes(), about(), scope);
+            query = read ? *read : query;
+        } else {
+            what = scenario::withNode(what, namedNodes(), about());
+            to = to ? scenario::withNode(*to, namedNodes(), about()) : to;
+        }
+    }
     return std::make_shared<const lesson::Focus>(
-        focusOfSubjects(m_runner.plan(), line, subjects, nodes(), [&](const query::Query& query) {
+        focusOfSubjects(m_runner.plan(), meant, subjects, nodes(), [&](const query::Query& query) {
             check(m_output.history != nullptr,
                   "a query about events is asked where there is a history");
             const auto events = newestMatches(query, m_output.history, after, last());
@@ -84,7 +96,7 @@ Result<void> Runner::WorldPort::perform(const scenario::PlannedLine& line)
 {
     auto& world = m_runner.m_world;
     const auto& written = std::get<scenario::Act>(line.line.statement);
-    const auto meant = scenario::withNodes(written, m_runner.m_named);
+    const auto meant = scenario::withNodes(written, m_runner.m_named, about());
     const auto action =
         actionOf(meant, scenario::BindingContext{&m_runner.plan(), &nodes(), &world});
     if (!action) {

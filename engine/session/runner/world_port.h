@@ -1,11 +1,12 @@
 #pragma once
 
+#include "engine/script/naming_port.h"
 #include "engine/session/runner/runner.h"
 
 namespace lightcone::session {
 
 /// The simulated world as a script sees it, during one call.
-class Runner::WorldPort final : public script::Port
+class Runner::WorldPort final : public script::NamingPort
 {
 public:
     WorldPort(Runner& runner, const RunOutput& output)
@@ -29,6 +30,11 @@ public:
     EventId record(trace::Kind, std::string text, std::uint8_t detail, EventId cause) override;
     Result<void> perform(const scenario::PlannedLine&) override;
     Result<void> nameNode(const scenario::Let&) override;
+    [[nodiscard]] const scenario::NamedNodes& namedNodes() const override
+    {
+        return m_runner.m_named;
+    }
+    [[nodiscard]] const trace::About& about() const override { return m_runner.plan().about; }
     [[nodiscard]] const faults::Network* network() const override
     {
         return &m_runner.m_world.network();

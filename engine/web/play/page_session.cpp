@@ -52,7 +52,9 @@ Result<void> checkBranchOfPage(const session::SavedBranch& branch, std::string_v
         std::max(marks.steps.empty() ? EventId{} : marks.steps.rbegin()->first,
                  marks.fingerprints.empty() ? EventId{} : marks.fingerprints.rbegin()->first);
     for (const auto& line : parsed->lines) {
-        last = std::max(last, line.when ? line.when->event : EventId{});
+        if (line.when && line.when->kind == scenario::When::Kind::Event) {
+            last = std::max(last, line.when->event);
+        }
     }
     // A run stops at the end of the slice in which it reaches the limit.
     if (last.value > mostPageEvents + mostPageEvents / 10) {

@@ -335,7 +335,7 @@ TEST(Hints, ProposeEveryRequestOfEveryProtocol)
 TEST(Hints, ProposeWhatWasMeant)
 {
     EXPECT_THAT(hintFor("raft", "kill n1"), EndsWith("did you mean 'crash'?"));
-    EXPECT_THAT(hintFor("raft", "wait 5ms"), EndsWith("did you mean 'run'?"));
+    EXPECT_THAT(hintFor("raft", "sleep 5ms"), EndsWith("did you mean 'run'?"));
     EXPECT_THAT(hintFor("raft", "wait n1.up"), EndsWith("did you mean 'until'?"));
     EXPECT_THAT(hintFor("raft", "n2 pause"), EndsWith("did you mean 'pause n2'?"));
     EXPECT_THAT(hintFor("raft", "until reply"),

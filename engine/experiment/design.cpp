@@ -267,6 +267,15 @@ std::string textOf(const Design& design)
     return text;
 }
 
+bool mends(const acts::Act& act)
+{
+    using acts::Verb;
+    const auto verb = acts::verbOf(act);
+    const auto* disk = std::get_if<acts::SetDisk>(&act);
+    return verb == Verb::Restart || verb == Verb::Resume || verb == Verb::Heal
+        || verb == Verb::ResetLink || (disk != nullptr && disk->state == acts::DiskState::Ok);
+}
+
 void assign(std::vector<Setting>& settings, const std::string& key, const std::string& value)
 {
     const auto given = std::ranges::find(settings, key, &Setting::key);

@@ -21,6 +21,7 @@ struct Variation
     std::string key;
     std::vector<std::string> values;
     SourcePosition place = nowhere;
+    std::string withoutPercent{}; ///< the first value that was written without the % of others
 };
 
 struct MeasureLine
@@ -103,6 +104,9 @@ auto* formOf(AnyLine& line)
 {
     return std::get_if<Form>(std::get_if<acts::Act>(&line.statement));
 }
+
+/// Whether an act ends a fault.
+bool mends(const acts::Act&);
 
 inline bool isAtEvent(const scenario::Line& line)
 {

@@ -1,6 +1,9 @@
 #include "engine/experiment/experiment.h"
 
 #include "engine/acts/suggestion.h"
+#include "engine/core/ascii.h"
+#include "engine/experiment/values.h"
+#include "engine/scenario/named_nodes.h"
 #include "engine/session/thread_pool.h"
 
 #include <charconv>
@@ -72,7 +75,6 @@ void checkSize(const Design& design)
 void bindVariations(Experiment& experiment)
 {
     const auto known = variablesOf(experiment.design, *experiment.cluster);
-    experiment.cases = {{.isOwn = true}};
     for (auto& variation : experiment.design.variations) {
         if (variation.key == "seed") {
             throw failAt(variation.place,
@@ -82,6 +84,18 @@ void bindVariations(Experiment& experiment)
         const auto& variable = experiment.variables.emplace_back(rowNamed(
             known, [](const Variable& each) { return each.card.name; }, variation.key, "a setting",
             variation.place));
+        if (const auto done = spellOutValues(variation, variable, *experiment.cluster); !done) {
+            throw failAt(variation.place, done.error().message);
+        }
+    }
+}
+
+void makeCases(Experiment& experiment)
+{
+    experiment.cases = {{.isOwn = true}};
+    for (std::size_t i = 0; i < experiment.variables.size(); ++i) {
+        auto& variation = experiment.design.variations[i];
+        const auto& variable = experiment.variables[i];
         const auto earlier = std::exchange(experiment.cases, {});
         for (auto& value : variation.values) {
             value =
@@ -110,6 +124,17 @@ void bindMeasure(Experiment& experiment)
         line.name = experiment.variables.front().card.measure;
     }
     line.name = line.name.empty() ? "p99" : line.name;
+    if (line.name.find(',') != std::string::npos) {
+        throw failAt(line.place, "expected one measure, found a list: make an experiment for each");
+    }
+    for (const auto& card : measureCards()) {
+        // "stale reads"
+        if (ascii::lowerCase(line.name + line.query.text)
+            == ascii::lowerCase(std::string(card.name))) {
+            line.name = card.name;
+            line.query = {};
+        }
+    }
     experiment.measure =
         rowNamed(measureCards(), &MeasureCard::name, line.name, "a measure", line.place);
     orThrowAt(line.place, checkMeasure(experiment.measure, *experiment.cluster));
@@ -183,17 +208,58 @@ void openLoad(Experiment& experiment, scenario::Line& line)
     experiment.opensLoad = true;
 }
 
+/// Gives the loads that are open, or will be, their clients, unless the design says how many
+/// there are. A shared past must stay as it was.
+void provideClients(Experiment& experiment)
+{
+    const auto& design = experiment.design;
+    if (!valueOf(design.cluster.settings, "clients").empty() || hasFork(design)
+        || std::ranges::count(design.variations, "clients", &Variation::key) > 0) {
+        return;
+    }
+    const auto own = experiment.cluster->settings.clients;
+    auto clients = own;
+    for (const auto& each : design.lines) {
+        const auto* load = formOf<acts::Load>(each.line);
+        if (load != nullptr && !load->stop && valueOf(load->settings, "clients").empty()
+            && (experiment.measure.needs == MeasureCard::Needs::OpenLoad
+                || valueOf(load->settings, "loop") == "open")) {
+            clients = std::max(clients, clientsFor(*load));
+        }
+    }
+    if (clients > own) {
+        Design larger{.cluster = design.cluster};
+        assign(larger.cluster.settings, "clients", std::to_string(clients));
+        experiment.cluster = orThrowAt(design.cluster.place, clusterOf(larger));
+        experiment.ownClients = own;
+    }
+}
+
+/// More clients would make a closed loop heavier.
+void keepClosedLoad(const Experiment& experiment, scenario::Line& line)
+{
+    auto* load = formOf<acts::Load>(line);
+    if (experiment.ownClients != 0 && load != nullptr && !load->stop
+        && valueOf(load->settings, "loop") != "open"
+        && valueOf(load->settings, "clients").empty()) {
+        assign(load->settings, "clients", std::to_string(experiment.ownClients));
+    }
+}
+
 scenario::Scenario scenarioOfCase(Experiment& experiment, const Case& which)
 {
     auto design = experiment.design;
+    design.cluster = experiment.cluster->scenario.cluster;
     for (std::size_t i = 0; i < which.values.size(); ++i) {
         applyValue(experiment.variables[i], which.values[i].value, *experiment.cluster, design);
     }
     const bool countsEvents = std::ranges::any_of(design.lines, isAtEvent, &RunLine::line);
     scenario::Scenario made;
+    made.file = design.file;
     made.cluster = design.cluster;
     for (auto& each : design.lines) {
         openLoad(experiment, each.line);
+        keepClosedLoad(experiment, each.line);
         // The slowest runs must not drop out.
         if (auto* until = std::get_if<scenario::Until>(&each.line.statement);
             until != nullptr && !countsEvents) {
@@ -217,8 +283,8 @@ void planCase(Experiment& experiment, Case& which)
         return;
     }
     if (const auto& text = experiment.design.measure.query; !text.text.empty()) {
-        const auto parsed =
-            query::Query::parse(text.text, query::Context::of((*plan)->about, query::Scope::Both));
+        const auto parsed = scenario::queryWithNames(text.text, (*plan)->standIns, (*plan)->about,
+                                                     query::Scope::Both);
         if (!parsed) {
             which.whyNot = failAt(text.placeOf(std::max<std::size_t>(parsed.error().column, 1) - 1),
                                   parsed.error().message);
@@ -276,10 +342,12 @@ Result<Experiment> prepare(Design design)
     Experiment experiment{
         .design = std::move(design), .cluster = *cluster, .firstSeed = (*cluster)->settings.seed};
     try {
-        checkSize(experiment.design);
         bindVariations(experiment);
+        checkSize(experiment.design);
+        makeCases(experiment);
         bindMeasure(experiment);
         bindReferences(experiment);
+        provideClients(experiment);
         for (auto& each : experiment.cases) {
             planCase(experiment, each);
         }

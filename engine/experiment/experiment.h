@@ -27,6 +27,7 @@ struct Experiment
     MeasureCard measure{};
     std::uint64_t firstSeed = 0;
     bool opensLoad = false; ///< a closed loop has become an open one
+    std::uint32_t ownClients = 0; ///< if `cluster` got more clients than the design has: those
 
     [[nodiscard]] std::size_t runs() const { return design.seeds * cases.size(); }
     [[nodiscard]] const Case& caseOf(std::size_t run) const { return cases[run % cases.size()]; }

@@ -89,6 +89,12 @@ json::object runJson(const Study& study, std::size_t run)
         all.insert(
             {{"broken", sample.trouble->broken}, {"notApplied", sample.trouble->notApplied}});
     }
+    if (sample.remarks) {
+        auto& remarks = all["remarks"].emplace_array();
+        for (const auto& each : *sample.remarks) {
+            remarks.push_back(json::object{{"line", each.line}, {"text", each.text}});
+        }
+    }
     return all;
 }
 
@@ -237,6 +243,15 @@ Sample sampleIn(const json::value& run, measure::Unit unit)
         sample.trouble = std::make_shared<const Sample::Trouble>(
             Sample::Trouble{std::string(run.at("broken").as_string()),
                             std::string(run.at("notApplied").as_string())});
+    }
+    if (const auto* given = run.as_object().if_contains("remarks")) {
+        std::vector<script::Remark> remarks;
+        for (const auto& each : given->as_array()) {
+            remarks.push_back({each.at("line").to_number<std::size_t>(),
+                               {},
+                               std::string(each.at("text").as_string())});
+        }
+        sample.remarks = std::make_shared<const std::vector<script::Remark>>(std::move(remarks));
     }
     return sample;
 }

@@ -1,7 +1,11 @@
 #include "engine/experiment/measures.h"
 
 #include "engine/acts/stored_act.h"
+#include "engine/experiment/design.h"
 #include "engine/history/trace_history.h"
+#include "engine/measure/waits.h"
+#include "engine/scenario/named_nodes.h"
+#include "engine/script/late_line.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/runner.h"
 #include "engine/session/saving/saved_marks.h"
@@ -37,14 +41,26 @@ EventId eventBefore(const MeasuredRun& run)
     return trace::eventAt(*run.trace, run.from - Duration(1));
 }
 
+/// Nothing if no request has been decided.
+std::optional<measure::Totals> requestsOf(const MeasuredRun& run)
+{
+    auto totals = measure::requestTotalsOf(analysis::Model(*run.trace), eventBefore(run), run.from,
+                                           run.runner.now());
+    return totals.decided() > 0 && totals.time > Duration::zero() ? std::optional(std::move(totals))
+                                                                  : std::nullopt;
+}
+
 template <Measure Row>
 Figure ofRequests(const MeasuredRun& run)
 {
-    const auto totals = measure::requestTotalsOf(analysis::Model(*run.trace), eventBefore(run),
-                                                 run.from, run.runner.now());
-    return totals.decided() > 0 && totals.time > Duration::zero()
-        ? measure::definitionOf(Row).read(totals)
-        : std::nullopt;
+    const auto totals = requestsOf(run);
+    return totals ? measure::definitionOf(Row).read(*totals) : std::nullopt;
+}
+
+Figure waitAtP95(const MeasuredRun& run)
+{
+    const auto totals = requestsOf(run);
+    return totals ? measure::waitAtPercentile(*totals, 95) : std::nullopt;
 }
 
 template <Measure Row>
@@ -105,15 +121,20 @@ Figure anyMatch(const MeasuredRun& run)
     return run.matches > 0 ? 1 : 0;
 }
 
-/// Puts the measure's query to a run after each of its steps.
+/// Puts the measure's query to a run after each of its steps. One with names of `let` lines cannot
+/// hold before these have run, and then keeps their nodes.
 class QueryWatch
 {
 public:
     QueryWatch(const query::Query& query, MeasuredRun& run)
         : m_query(query)
         , m_run(run)
-        , m_events(query, run.trace)
     {
+        if (run.runner.plan().standIns.empty()) {
+            m_events.emplace(query, run.trace);
+        } else {
+            bind();
+        }
     }
 
     Result<void> look()
@@ -128,14 +149,15 @@ public:
                 m_faultAt = now;
                 m_run.heldAfter.reset();
             }
-            matches += m_query.asksEvents() && m_events.next(nodes) ? 1 : 0;
+            matches += m_events && m_query.asksEvents() && m_events->next(nodes) ? 1 : 0;
         }
-        if (now < m_run.from) {
+        followNames();
+        if (now < m_run.from || !m_events) {
             return {};
         }
         const auto holds = m_query.asksEvents() ? Result<bool>(matches > 0)
                                                 : m_query.answer(m_run.runner.cluster());
-        if (const auto& problem = m_events.problem(); problem || !holds) {
+        if (const auto& problem = m_events->problem(); problem || !holds) {
             return problem ? *problem : holds.error();
         }
         m_run.matches += std::max<std::uint64_t>(matches, *holds && !m_held ? 1 : 0);
@@ -147,12 +169,97 @@ public:
     }
 
 private:
-    const query::Query& m_query;
+    /// A `let` line is a move of its own and changes no node, so it still means the same one.
+    void followNames()
+    {
+        const auto& runner = m_run.runner;
+        const auto& states = runner.lines();
+        for (; !m_events && m_line < states.size()
+             && states[m_line].is != script::LineState::Is::Ahead;
+             ++m_line) {
+            const auto* let = script::statementOf<scenario::Let>(runner.plan().lines[m_line]);
+            if (let == nullptr) {
+                continue;
+            }
+            if (const auto node = nodeToName(*let, m_named, {&runner.plan(), &runner.cluster()})) {
+                m_named[let->name.text] = runner.plan().about.nameOf(*node);
+                bind();
+            }
+        }
+    }
+
+    void bind()
+    {
+        if (const auto read = scenario::queryWithNames(
+                m_query.text(), m_named, m_run.runner.plan().about, query::Scope::Both)) {
+            m_query = *read;
+            m_events.emplace(m_query, m_run.trace).pass(m_seen);
+        }
+    }
+
+    query::Query m_query;
     MeasuredRun& m_run;
-    query::EventFilter m_events;
+    std::optional<query::EventFilter> m_events; ///< nothing while a name has no node
+    scenario::NamedNodes m_named;
+    std::size_t m_line = 0; ///< the first that followNames() has not seen
     EventId m_seen;
     std::optional<Instant> m_faultAt; ///< the first
     bool m_held = false;
+};
+
+/// Follows the lines of a run, to see whether its faults come when the scenario says.
+class FaultWatch
+{
+public:
+    explicit FaultWatch(const MeasuredRun& run)
+        : m_run(run)
+    {
+        look({});
+    }
+
+    /// Call it after each advance. before: the newest event until then.
+    void look(EventId before)
+    {
+        using Is = script::LineState::Is;
+        const auto& runner = m_run.runner;
+        const auto& states = runner.lines();
+        for (; m_next < states.size() && states[m_next].is != Is::Ahead; ++m_next) {
+            const auto& line = runner.plan().lines[m_next];
+            if (const auto& when = line.line.when; when && when->kind == scenario::When::Kind::At) {
+                const Instant wanted(when->time);
+                m_delay =
+                    runner.now() > wanted ? script::lateLineText(line, wanted, runner.now()) : "";
+            }
+            const auto* act = script::statementOf<acts::Act>(line);
+            // Up to a fork, the past is what it was.
+            const bool isPast = runner.interventionsDone() < runner.interventions()->size();
+            if (act != nullptr && !isPast && states[m_next].is == Is::Done && before < runner.last()
+                && isFault(runner.plan().about, (*m_run.trace)[EventId(before.value + 1)])) {
+                m_lateFault = m_lateFault.empty() ? m_delay : m_lateFault;
+                if (!mends(*act)) {
+                    m_newest = &line;
+                    m_newestAt = runner.now();
+                }
+            }
+        }
+    }
+
+    /// The remark on the first late line that has delayed a fault; empty if none has.
+    [[nodiscard]] const std::string& lateFault() const { return m_lateFault; }
+
+    /// The fault after which no time has passed, or nullptr.
+    [[nodiscard]] const scenario::PlannedLine* faultAtEnd() const
+    {
+        return m_newestAt == m_run.runner.now() ? m_newest : nullptr;
+    }
+
+private:
+    const MeasuredRun& m_run;
+    std::size_t m_next = 0;
+    std::string m_delay; ///< the remark on the newest line with a time, if that came late
+    std::string m_lateFault;
+    const scenario::PlannedLine* m_newest = nullptr;
+    Instant m_newestAt{};
 };
 
 /// No measure reads marks or reasons, so the protocol is spared them.
@@ -169,10 +276,11 @@ private:
     trace::Trace& m_trace;
 };
 
-std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner)
+std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner,
+                                                 const std::string& lateFault)
 {
     const auto failures = runner.failures();
-    Sample::Trouble trouble;
+    Sample::Trouble trouble{.notApplied = lateFault};
     for (const auto& failure : failures) {
         const auto line = scenario::parseLine(failure.rule);
         if (line && std::holds_alternative<scenario::Ask>(line->statement)) {
@@ -184,7 +292,46 @@ std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner)
             text = isCheck ? failure.rule : failure.text;
         }
     }
-    return failures.empty() ? nullptr : std::make_shared<const Sample::Trouble>(trouble);
+    return failures.empty() && lateFault.empty() ? nullptr
+                                                 : std::make_shared<const Sample::Trouble>(trouble);
+}
+
+bool mostWaitedForClients(const MeasuredRun& run)
+{
+    const analysis::Model model(*run.trace);
+    const auto prompt = std::ranges::count_if(model.wanted(), [&](EventId first) {
+        return (*run.trace)[first].kind == trace::Kind::Request;
+    });
+    return 2 * prompt < std::ssize(model.wanted());
+}
+
+/// Those of a single run, and what keeps its figure from meaning what people expect.
+std::shared_ptr<const std::vector<script::Remark>>
+remarksOf(const MeasuredRun& run, const MeasureCard& card, const FaultWatch& faults)
+{
+    auto all = run.runner.remarks();
+    if (const auto* last = faults.faultAtEnd(); last != nullptr && faults.lateFault().empty()) {
+        all.push_back(
+            {last->line.place.line,
+             {},
+             fmt::format("the run ends with '{}', so what follows from it is not measured",
+                         last->text)});
+    }
+    if (card.needs == MeasureCard::Needs::OpenLoad && mostWaitedForClients(run)) {
+        all.push_back({run.runner.plan().scenario.cluster.firstLine,
+                       {},
+                       "most requests waited for a free client, and their latencies include that"});
+    }
+    std::vector<script::Remark> kept;
+    for (auto& each : all) {
+        const bool isMeasured = each.line == 0 && card.needs == MeasureCard::Needs::LossWitness;
+        if (!isMeasured && each.text != faults.lateFault()
+            && std::ranges::count(kept, each.line, &script::Remark::line) == 0) {
+            kept.push_back({each.line, {}, std::move(each.text)});
+        }
+    }
+    return kept.empty() ? nullptr
+                        : std::make_shared<const std::vector<script::Remark>>(std::move(kept));
 }
 
 } // namespace
@@ -196,6 +343,7 @@ std::span<const MeasureCard> measureCards()
         cardOfRow<Measure::Unavailable>("unavailable", Needs::Requests),
         cardOfRow<Measure::WaitP50>("p50", Needs::OpenLoad),
         cardOfRow<Measure::WaitP90>("p90", Needs::OpenLoad),
+        {"p95", "latency of the slowest 5 % (p95)", Unit::Time, Needs::OpenLoad, waitAtP95},
         cardOfRow<Measure::WaitP99>("p99", Needs::OpenLoad),
         cardOfRow<Measure::MeanWait>("latency", Needs::OpenLoad),
         cardOfRow<Measure::SuccessRate>("throughput", Needs::Requests),
@@ -253,7 +401,10 @@ Result<Sample> sampleOf(const scenario::PlanPtr& plan, const MeasureCard& card,
     session::Runner runner(plan);
     MeasuredRun run{runner, events, from};
     const auto watch = query ? std::make_unique<QueryWatch>(*query, run) : nullptr;
+    FaultWatch faults(run);
+    EventId before;
     for (std::uint64_t steps = 1; !runner.over() && runner.advance(output); ++steps) {
+        faults.look(std::exchange(before, runner.last()));
         if (const auto seen = watch ? watch->look() : Result<void>(); !seen) {
             return seen.error();
         }
@@ -266,8 +417,12 @@ Result<Sample> sampleOf(const scenario::PlanPtr& plan, const MeasureCard& card,
             return Sample{};
         }
     }
-    Sample sample{Sample::State::NoFigure, static_cast<std::uint32_t>(runner.last().value), 0, 0,
-                  troubleOf(runner)};
+    Sample sample{Sample::State::NoFigure,
+                  static_cast<std::uint32_t>(runner.last().value),
+                  0,
+                  0,
+                  troubleOf(runner, faults.lateFault()),
+                  remarksOf(run, card, faults)};
     if (sample.trouble && !sample.trouble->notApplied.empty()) {
         sample.state = Sample::State::NotApplied;
     } else if (const auto figure = runner.now() >= from ? card.read(run) : std::nullopt) {

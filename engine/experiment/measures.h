@@ -3,6 +3,7 @@
 #include "engine/core/progress.h"
 #include "engine/measure/comparison.h"
 #include "engine/scenario/plan.h"
+#include "engine/script/remark.h"
 
 #include <limits>
 
@@ -40,7 +41,7 @@ struct Sample
     struct Trouble
     {
         std::string broken{}; ///< the first check or `expect` line that failed
-        std::string notApplied{}; ///< why a line could not be done
+        std::string notApplied{}; ///< why a line could not be done, or not at its time
     };
 
     State state = State::Missing;
@@ -48,6 +49,7 @@ struct Sample
     double figure = 0;
     std::uint8_t failedPercent = 0; ///< of its requests, beside a latency: failing can be quick
     std::shared_ptr<const Trouble> trouble{};
+    std::shared_ptr<const std::vector<script::Remark>> remarks{}; ///< the first of each line
 
     [[nodiscard]] bool isMeasured() const { return state == State::Measured; }
     [[nodiscard]] bool isBroken() const { return trouble && !trouble->broken.empty(); }

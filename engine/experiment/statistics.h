@@ -49,6 +49,7 @@ struct SignTest
     std::optional<Interval> gain{}; ///< of the median of the gains that are not zero
 
     [[nodiscard]] bool showsGain() const { return gain && gain->low > 0; }
+    [[nodiscard]] bool showsLoss() const { return gain && gain->high < 0; }
 };
 
 /// With fewer, even winning all of them shows nothing if so many comparisons share the risk.

@@ -3,11 +3,11 @@
 #include "engine/acts/stored_act.h"
 #include "engine/scenario/named_nodes.h"
 #include "engine/scenario/new_run.h"
+#include "engine/scenario/reading/lasting.h"
 #include "engine/session/runner/simulation.h"
 #include "engine/session/saving/realign.h"
 #include "engine/session/saving/saved_marks.h"
 
-#include <cmath>
 #include <fmt/format.h>
 #include <numeric>
 #include <set>
@@ -23,14 +23,6 @@ using LineIs = script::LineState::Is;
 When atTime(Instant at)
 {
     return {When::Kind::At, at.time_since_epoch()};
-}
-
-bool mends(const acts::Act& act)
-{
-    const auto verb = acts::verbOf(act);
-    const auto* disk = std::get_if<acts::SetDisk>(&act);
-    return verb == Verb::Restart || verb == Verb::Resume || verb == Verb::Heal
-        || verb == Verb::ResetLink || (disk != nullptr && disk->state == acts::DiskState::Ok);
 }
 
 /// Another run has other messages under way, and other timers.
@@ -249,6 +241,13 @@ private:
                 || (isAct && state.is == LineIs::Failed)) {
                 return;
             }
+            if (lengthOf(line)) {
+                // Its end falls among the later lines, so all further acts keep their times.
+                auto plain = line;
+                setLength(plain, std::nullopt);
+                takeAct(plain.when);
+                return;
+            }
             if (isAct) {
                 takeAct(line.when);
             } else if (waits) {
@@ -269,8 +268,13 @@ private:
             const auto isNamed = [&](const node::Member& member) {
                 return until->query && until->query->text.find(member.name) != std::string::npos;
             };
-            if (!m_keepsNames && !changingRoles(m_past.end()).empty()
-                && std::ranges::any_of(m_plan.about.members, isNamed)) {
+            // The `let` lines are not kept.
+            const bool needsLet = until->query
+                && !query::Query::parse(until->query->text,
+                                        query::Context::of(m_plan.about, query::Scope::Both));
+            if (needsLet
+                || (!m_keepsNames && !changingRoles(m_past.end()).empty()
+                    && std::ranges::any_of(m_plan.about.members, isNamed))) {
                 line.statement = scenario::RunFor{took};
                 m_lostWait = true;
             }
@@ -340,8 +344,7 @@ private:
         return &(m_aliases[*hit] = {let.name.text, role});
     }
 
-    /// Adds a load if there is none, and says whether it did. An open load gets clients for a
-    /// second of its requests, so that a slower case does not measure the line in front of them.
+    /// Adds a load if there is none, and says whether it did. An open load gets its clients.
     bool provideLoad()
     {
         auto& lines = m_design.lines;
@@ -353,14 +356,17 @@ private:
         if (adds) {
             lines.insert(lines.begin(), RunLine{usual->line});
         }
-        double clients = m_plan.settings.clients;
+        auto clients = m_plan.settings.clients;
         for (const auto& each : lines) {
             if (const auto* load = formOf<acts::Load>(each.line);
                 load != nullptr && valueOf(load->settings, "loop") == "open") {
-                clients = std::max(clients, std::min(rateOf(*load).value_or(0), 64.0));
+                clients = std::max(clients, clientsFor(*load));
             }
         }
-        assign(m_design.cluster.settings, "clients", std::to_string(std::lround(clients)));
+        // Without the setting, prepare() can still add clients for a load that it opens.
+        if (clients > m_plan.settings.clients) {
+            assign(m_design.cluster.settings, "clients", std::to_string(clients));
+        }
         return adds;
     }
 
@@ -448,6 +454,9 @@ std::vector<RunLine> linesUpTo(PastRun& past, EventId act)
             || std::holds_alternative<scenario::Expect>(line.statement);
         if (isOver && !std::holds_alternative<scenario::Stop>(line.statement)) {
             lines.push_back({line});
+            if (!run.lines()[i].decidedAt) {
+                setLength(lines.back().line, std::nullopt); // its end is one of the later acts
+            }
         }
     }
     for (const auto& each : run.plan().interventions) {

@@ -219,6 +219,11 @@ std::optional<double> rateOf(const acts::Load& load)
     return rate ? std::optional(*rate) : std::nullopt;
 }
 
+std::uint32_t clientsFor(const acts::Load& load)
+{
+    return static_cast<std::uint32_t>(std::lround(std::min(rateOf(load).value_or(0), 64.0)));
+}
+
 Result<scenario::PlanPtr> clusterOf(const Design& design)
 {
     scenario::Scenario bare;

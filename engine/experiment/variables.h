@@ -36,4 +36,8 @@ std::vector<std::string> proposedValues(const Variable&, const scenario::Plan& c
 /// Requests per second; nothing if the answers set the pace.
 std::optional<double> rateOf(const acts::Load&);
 
+/// The clients that an open load needs, so that a slow case does not measure the line in front of
+/// them: one for each request of a second, up to 64.
+std::uint32_t clientsFor(const acts::Load&);
+
 } // namespace lightcone::experiment

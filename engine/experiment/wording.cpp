@@ -3,6 +3,7 @@
 #include "engine/acts/regions.h"
 #include "engine/acts/word_reader.h"
 #include "engine/core/ascii.h"
+#include "engine/experiment/remarks.h"
 
 #include <cmath>
 #include <fmt/format.h>
@@ -17,22 +18,6 @@ using picture::grouped;
 std::string threeDigits(double number)
 {
     return std::abs(number) >= 100 ? fmt::format("{:.0f}", number) : fmt::format("{:.3g}", number);
-}
-
-/// "a, b and c". Of many it names the first three.
-std::string listText(std::vector<std::string> items, const Language& say)
-{
-    if (const auto count = items.size(); count > 4) {
-        items.resize(3);
-        items.push_back(say("{a} more", {grouped(count - 3)}));
-    }
-    std::string text;
-    for (std::size_t i = 0; i < items.size(); ++i) {
-        text = i == 0              ? items[i]
-            : i + 1 < items.size() ? say("{a}, {b}", {text, items[i]})
-                                   : say("{a} and {b}", {text, items[i]});
-    }
-    return text;
 }
 
 /// Nothing for a value that has no place in an order.
@@ -112,9 +97,7 @@ public:
                 ? m_say("No value that could be measured keeps all checks.")
                 : m_say("Too few runs could be measured for a result.");
         }
-        addFailures(told.remarks);
-        addRunsApart(told.remarks);
-        addRemarksOnDesign(told.remarks);
+        std::ranges::move(remarksBesideVerdict(m_study, m_say), std::back_inserter(told.remarks));
         return told;
     }
 
@@ -263,12 +246,77 @@ private:
         }
     }
 
+    [[nodiscard]] bool isWorse(double one, double other) const
+    {
+        return m_experiment.measure.moreIsBetter ? one < other : one > other;
+    }
+
+    /// The bad end of "9 of 10 runs".
+    [[nodiscard]] double tail(std::size_t place) const
+    {
+        const auto band = m_outcome.cases[place].band;
+        return m_experiment.measure.moreIsBetter ? band.low : band.high;
+    }
+
+    /// Whether the seeds tell a case from the best one, although neither is better: the one that
+    /// wins most seeds has the worse centre.
+    [[nodiscard]] bool isTradeOff(std::size_t place) const
+    {
+        const auto& own = m_outcome.cases[place];
+        return !own.isWorse && own.isComparable() && own.broken == 0
+            && (own.againstBest.showsGain() || own.againstBest.showsLoss());
+    }
+
+    [[nodiscard]] std::string tradeOff(std::size_t best, std::size_t other) const
+    {
+        const auto& cases = m_outcome.cases;
+        const auto& test = cases[other].againstBest;
+        const auto usual = test.showsGain() ? best : other;
+        const auto steady = test.showsGain() ? other : best;
+        const auto worst = [&](std::size_t place) {
+            return m_study.samples[cases[place].worst].figure;
+        };
+        const auto evidence = m_say(
+            "It is ahead of {a} in {b} of {c} seeds, but has {d} against {e}, and at worst {f} "
+            "against {g}.",
+            {yours(steady, name(steady)), grouped(std::max(test.wins, test.losses)),
+             grouped(test.pairs), centre(figure(cases[usual].centre)), figure(cases[steady].centre),
+             figure(worst(usual)), figure(worst(steady))});
+        const std::vector parts{
+            measureName(m_experiment, m_say),
+            yours(usual, fullCaseText(m_experiment, m_experiment.cases[usual], m_say)), evidence};
+        if (isNeutral()) {
+            return m_say("For {a}, {b} usually gives less, but more on the whole. {c}", parts);
+        }
+        return isWorse(tail(usual), tail(steady)) || isWorse(worst(usual), worst(steady))
+            ? m_say("For {a}, {b} is usually better, but worse in the worst runs. {c}", parts)
+            : m_say("For {a}, {b} is usually better, but worse on the whole. {c}", parts);
+    }
+
+    /// The first one is the result, unless there is one already.
+    void addTradeOffs(std::size_t best, Telling& told) const
+    {
+        for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
+            if (isTradeOff(i)) {
+                (told.result.empty() ? told.result : told.remarks.emplace_back()) =
+                    tradeOff(best, i);
+                told.method = told.method.empty() ? method(best, i) : told.method;
+            }
+        }
+    }
+
     void addVictory(std::size_t best, std::size_t other, Telling& told) const
     {
         told.result = told.result.empty() ? victory(best, other) : told.result;
         told.method = method(best, other);
         if (isNeutral()) {
             return;
+        }
+        if (isWorse(tail(best), tail(other))) {
+            told.remarks.push_back(
+                m_say("But {a} is worse in the worst runs: the range of 9 in 10 ends at {b}, "
+                      "against {c} with {d}.",
+                      {name(best), figure(tail(best)), figure(tail(other)), name(other)}));
         }
         addEdges(best, told.remarks);
         if (const auto better = names(&CaseOutcome::beatsOwn);
@@ -284,7 +332,8 @@ private:
         std::optional<std::size_t> rival;
         Interval centres{cases[best].centre, cases[best].centre};
         for (std::size_t i = 0; i < cases.size(); ++i) {
-            if (i != best && !cases[i].isWorse && cases[i].isComparable() && cases[i].broken == 0) {
+            if (i != best && !cases[i].isWorse && cases[i].isComparable() && cases[i].broken == 0
+                && !isTradeOff(i)) {
                 tied.push_back(name(i));
                 rival = rival.value_or(i);
                 centres = {std::min(centres.low, cases[i].centre),
@@ -303,7 +352,9 @@ private:
         told.result = withAndWithout();
         if (const auto other = runnerUp()) {
             addVictory(best, *other, told);
-        } else if (rival) {
+        }
+        addTradeOffs(best, told);
+        if (rival && told.method.empty()) {
             told.method = method(best, *rival);
         }
         if (told.result.empty()) {
@@ -396,126 +447,20 @@ private:
         return changes ? m_say("{a} The scenario changes links or disks later.", {text}) : text;
     }
 
-    /// "3 with 75 ms and 1 with 100 ms"; empty if no case has any.
-    [[nodiscard]] std::string counts(std::size_t CaseOutcome::*member) const
-    {
-        std::vector<std::string> parts;
-        for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
-            if (const auto count = m_outcome.cases[i].*member; count > 0) {
-                parts.push_back(m_say("{a} with {b}", {grouped(count), name(i)}));
-            }
-        }
-        return listText(parts, m_say);
-    }
-
-    void addFailures(std::vector<std::string>& remarks) const
-    {
-        std::map<double, std::string> shares;
-        for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
-            if (const auto& own = m_outcome.cases[i]; own.isComparable()) {
-                shares[own.failedShare] = m_say(
-                    "{a} with {b}", {fmt::format("{:.0f} %", 100 * own.failedShare), name(i)});
-            }
-        }
-        if (!shares.empty() && shares.rbegin()->first - shares.begin()->first > 0.05) {
-            remarks.push_back(
-                m_say("Mind that the share of failed requests differs: {a}.",
-                      {listText({shares.rbegin()->second, shares.begin()->second}, m_say)}));
-        }
-    }
-
-    void addRunsApart(std::vector<std::string>& remarks) const
-    {
-        if (m_outcome.isJudged && m_outcome.done < m_outcome.wanted) {
-            remarks.push_back(m_say("Stopped after {a} of {b} runs.",
-                                    {grouped(m_outcome.done), grouped(m_outcome.wanted)}));
-        }
-        if (const auto list = counts(&CaseOutcome::nevers); !list.empty()) {
-            remarks.push_back(
-                isNeutral()
-                    ? m_say("Runs in which it never happens count as the longest: {a}.", {list})
-                    : m_say(
-                        "Runs in which too many requests are never served count as the worst: {a}.",
-                        {list}));
-        }
-        if (const auto run = m_outcome.firstNotApplied) {
-            remarks.push_back(m_say("Runs in which a fault could not be applied are counted apart: "
-                                    "{a}. The first: {b}.",
-                                    {counts(&CaseOutcome::notApplied),
-                                     m_say(m_study.samples[*run].trouble->notApplied)}));
-        }
-        if (const auto list = counts(&CaseOutcome::withoutFigure); !list.empty()) {
-            remarks.push_back(
-                m_say("Runs with nothing to measure are counted apart: {a}.", {list}));
-        }
-    }
-
-    void addRemarksOnDesign(std::vector<std::string>& remarks) const
-    {
-        const auto& design = m_experiment.design;
-        std::vector<std::string> published;
-        for (std::size_t i = 0; i < m_experiment.cases.size(); ++i) {
-            const auto& each = m_experiment.cases[i];
-            if (!each.plan) {
-                remarks.push_back(
-                    m_say("{a} cannot run: {b}.", {name(i), m_say(each.whyNot.message)}));
-            } else if (each.published && !m_outcome.cases[i].ranked.empty()) {
-                published.push_back(
-                    m_say("{a} (here {b})",
-                          {figure(*each.published), figure(m_outcome.cases[i].centre)}));
-            }
-        }
-        if (!published.empty()) {
-            std::set<std::string> sources;
-            for (const auto& each : design.published) {
-                sources.insert(m_say(each.source));
-            }
-            remarks.push_back(m_say(
-                "Published: {a}. Source: {b}.",
-                {listText(published, m_say), listText({sources.begin(), sources.end()}, m_say)}));
-        }
-        if (!design.leftOut.empty()) {
-            remarks.push_back(m_say("Not transferable to other runs, and left out: {a}.",
-                                    {listText(design.leftOut, m_say)}));
-        }
-        if (m_experiment.measure.name == "unavailable"
-            && std::ranges::any_of(m_outcome.cases, [](const CaseOutcome& each) {
-                   return each.aboveZero < each.ranked.size();
-               })) {
-            remarks.push_back(
-                m_say("A pause counts as 0 s unless it is longer than 100 ms and than four usual "
-                      "latencies, so a slow cluster hides longer ones."));
-        }
-        if (hasFork(design)) {
-            remarks.push_back(m_say("All runs share the past up to the fork, and the timers that "
-                                    "are running then, so they may differ little."));
-        }
-        if (design.isDelayed) {
-            remarks.push_back(m_say(
-                "Your faults come 2 s later here, so that slower settings have started by then."));
-        }
-        if (m_experiment.opensLoad) {
-            remarks.push_back(m_say(
-                "The load is open here, because a closed loop hides outages from latencies."));
-        }
-        for (std::size_t i = 0; i < m_outcome.held.size(); ++i) {
-            if (const auto& expected = design.expectations[i]; !m_outcome.held[i]) {
-                remarks.push_back(m_say("“{a}” does not hold: {b}.",
-                                        {expected.text, foundText(m_study, expected, m_say)}));
-            }
-        }
-    }
-
     [[nodiscard]] std::string standing(std::size_t place) const
     {
         const auto& own = m_outcome.cases[place];
         if (!m_experiment.cases[place].plan) {
             return m_say("cannot run");
         }
+        if (isTradeOff(place) && own.againstBest.showsLoss()) {
+            return m_say("usually ahead");
+        }
         if (!m_outcome.hasWinner || !own.isComparable() || (own.broken > 0 && !own.isWorse)) {
             return {};
         }
         return own.isWinner            ? m_say("ahead")
+            : isTradeOff(place)        ? m_say("usually behind")
             : !own.isWorse             ? m_say("not told apart")
             : m_experiment.takesMean() ? m_say("behind")
                                        : m_say("behind by {a}", {gain(own.againstBest)});
@@ -558,6 +503,21 @@ private:
 };
 
 } // namespace
+
+std::string listText(std::vector<std::string> items, const Language& say)
+{
+    if (const auto count = items.size(); count > 4) {
+        items.resize(3);
+        items.push_back(say("{a} more", {grouped(count - 3)}));
+    }
+    std::string text;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        text = i == 0              ? items[i]
+            : i + 1 < items.size() ? say("{a}, {b}", {text, items[i]})
+                                   : say("{a} and {b}", {text, items[i]});
+    }
+    return text;
+}
 
 std::string figureText(double figure, measure::Unit unit, const Language& say)
 {

@@ -34,6 +34,9 @@ struct Language
     }
 };
 
+/// "a, b and c". Of many it names the first three.
+std::string listText(std::vector<std::string> items, const Language&);
+
 /// Three significant digits: "350 ms", "5.2 %", "never".
 std::string figureText(double, measure::Unit, const Language&);
 

@@ -1,5 +1,7 @@
 #include "engine/measure/measures.h"
 
+#include "engine/measure/waits.h"
+
 #include <cmath>
 #include <limits>
 
@@ -48,17 +50,10 @@ Histogram waitsOf(const Totals& totals)
     return waits;
 }
 
-/// Of all requests: one that is refused or given up takes forever, and one that hangs has waited
-/// until the end.
 template <int Percent>
 Figure waitAt(const Totals& totals)
 {
-    const auto waits = waitsOf(totals);
-    const auto rank = std::ceil(static_cast<double>(totals.decided()) * Percent / 100);
-    const auto known = static_cast<double>(waits.count());
-    return rank == 0   ? std::nullopt
-        : rank > known ? Figure(forever)
-                       : nanosecondsIn(waits.quantile((rank - 0.5) / known));
+    return waitAtPercentile(totals, Percent);
 }
 
 Figure meanWait(const Totals& totals)
@@ -131,6 +126,16 @@ std::span<const Definition> definitions()
         {MeanWait, "mean latency", Unit::Time, Less, meanWait},
     };
     return table;
+}
+
+std::optional<double> waitAtPercentile(const Totals& totals, int percent)
+{
+    const auto waits = waitsOf(totals);
+    const auto rank = std::ceil(static_cast<double>(totals.decided()) * percent / 100);
+    const auto known = static_cast<double>(waits.count());
+    return rank == 0   ? std::nullopt
+        : rank > known ? Figure(forever)
+                       : nanosecondsIn(waits.quantile((rank - 0.5) / known));
 }
 
 const Definition& definitionOf(Measure measure)

@@ -141,6 +141,126 @@ TEST(Experiment, NamesTheDistancesThatItAssumes)
         testing::AllOf(HasSubstr("eu-us 40 ms"), HasSubstr("stay those for one site")));
 }
 
+TEST(Experiment, AnOpenLoadGetsItsClientsInAFileAsInTheWindow)
+{
+    const std::string run = "cluster raft nodes=3\nat 1s load rate=40/s\nrun 1s\n";
+    const std::string lines = "vary latency=20ms\nseeds 2\nmeasure p50";
+    const auto study = studied(run + lines);
+    EXPECT_NEAR(study.outcome.cases[0].median, 81e6, 2e6);
+    EXPECT_THAT(study, hasRemark("has 40 clients here"));
+    auto ofWindow = designOfRun(run, {}).value();
+    ofWindow.measure.name = "p50";
+    EXPECT_EQ(prepare(ofWindow).value().cluster->settings.clients, 40U);
+
+    const auto written = studied("cluster raft clients=1" + run.substr(12) + lines);
+    EXPECT_GT(written.outcome.cases[0].median, 200e6);
+    EXPECT_THAT(written,
+                hasRemark("In 2 of 2 runs, first with 20 ms and seed 1: most requests waited"));
+
+    const auto scenarioWith = [](const std::string& text) {
+        return scenarioOf(prepare(parseDesign("cluster raft\n" + text, {}).value()).value(), 0);
+    };
+    EXPECT_THAT(scenarioWith("load\nrun 1s\nmeasure failed"), testing::Not(HasSubstr("clients")));
+    EXPECT_THAT(scenarioWith("load rate=max\nrun 1s\nload loop=open rate=9/s\nmeasure failed"),
+                testing::AllOf(HasSubstr("raft clients=9"), HasSubstr("rate=max clients=1")));
+    EXPECT_THAT(scenarioWith("load rate=9/s\nrun 1s\nvary load.rate=90"), HasSubstr("clients=90"));
+    EXPECT_THAT(scenarioWith("load rate=9/s\nrun 1s\nvary clients=2"), HasSubstr("clients=2"));
+}
+
+TEST(Experiment, ARunWhoseFaultComesLatePassesNothing)
+{
+    const auto with = [](const std::string& lines) {
+        return studied("cluster raft nodes=3\nload loop=open rate=9/s\n" + lines
+                       + "\nseeds 2\nmeasure unavailable\nexpect result median < 5s");
+    };
+    for (const auto* lines :
+         {"run 1s\nat 500ms crash leader", "run 1s\nat 500ms let old = leader\ncrash old\nrun 1s",
+          "until now >= 1s\nat 500ms pause n1 for 1s"}) {
+        const auto study = with(lines);
+        EXPECT_EQ(study.outcome.cases[0].notApplied, 2U) << lines;
+        EXPECT_THAT(study.outcome.held, testing::ElementsAre(false));
+        EXPECT_THAT(study, hasRemark("came late: it was wanted at 500 ms, and ran at 1"));
+    }
+    const auto harmless = with("run 1s\nat 500ms say \"Now.\"\nat 1s crash leader\nrun 1s");
+    EXPECT_THAT(harmless.outcome.held, testing::ElementsAre(true));
+    EXPECT_THAT(harmless, hasRemark("In 2 of 2 runs, first with these settings and seed 1: 'say"));
+    EXPECT_THAT(with("at 1s crash leader"), hasRemark("the run ends with 'crash leader'"));
+    EXPECT_THAT(with("at 1s crash leader for 1s"), testing::Not(hasRemark("the run ends")));
+}
+
+TEST(Experiment, RemarksOfRunsComeBackFromShards)
+{
+    const auto study =
+        studied("cluster raft nodes=3\nrun 500ms\nrule drop Vote from c1\nrun 1ms\nseeds "
+                "2\nmeasure ever any(up)");
+    EXPECT_THAT(study, hasRemark("'rule drop Vote from c1' did nothing"));
+    std::optional<Study> merged;
+    mergeInto(merged, fileOf(study, "json", {})).value();
+    merged->outcome = outcomeOf(merged->experiment, merged->samples, Judging::Now);
+    EXPECT_EQ(tellingOf(*merged, {}).remarks, tellingOf(study, {}).remarks);
+}
+
+TEST(Experiment, ReadsShortListsOfValuesUnlessTheyAreInDoubt)
+{
+    const auto valuesOf = [](const std::string& list) {
+        const auto made =
+            prepare(parseDesign("cluster raft\nload\nrun 1s\nvary " + list, {}).value());
+        return made ? valuesText(made->design.variations[0].values) : made.error().message;
+    };
+    EXPECT_EQ(valuesOf("nodes=1..3, 7"), "1, 2, 3, 7");
+    EXPECT_EQ(valuesOf("load.keys=2..3"), "2, 3");
+    EXPECT_EQ(valuesOf("latency=1ms..3ms"), "1ms..3ms");
+    EXPECT_THAT(valuesOf("nodes=1..4000000000"), HasSubstr("a rising range of at most 64"));
+    EXPECT_EQ(valuesOf("loss=0, 1, 2, 5%"), "0%, 1%, 2%, 5%");
+    EXPECT_EQ(valuesOf("loss=0, 0.01, 5%"), "0%, 1%, 5%");
+    EXPECT_EQ(valuesOf("loss=0, 0.5, 1, 5%"),
+              "'0.5' may mean 0.5% or 50%: expected % after each value, as in 'loss=0%, 0.5%, 1%, "
+              "5%', or after none");
+    EXPECT_THAT(studied("cluster raft\nrun 1ms\nvary loss=0.01, 5%\nseeds 1"),
+                hasRemark("loss=0.01 has no % sign, so it means 1 %."));
+}
+
+TEST(Experiment, KnowsMeasuresAsPeopleWriteThem)
+{
+    const auto with = [](const std::string& measure) {
+        return studied(
+            "cluster raft nodes=3\nat 1s load loop=open rate=200/s\nrun 1s\nseeds 1\nmeasure "
+            + measure);
+    };
+    EXPECT_THAT(with("p95").samples[0].figure,
+                testing::AllOf(testing::Gt(with("p90").samples[0].figure),
+                               testing::Lt(with("p99").samples[0].figure)));
+    EXPECT_EQ(with("forced writes").experiment.measure.name, "forcedWrites");
+    EXPECT_THAT(with("stale reads"), hasRemark("A load sends reads with mix="));
+}
+
+TEST(Experiment, AMeasureKnowsTheNamesOfLetLines)
+{
+    const auto with = [](const std::string& measure) {
+        return studied("cluster raft\nat 1s let old = leader\ncrash old for 300ms\nrun "
+                       "500ms\nseeds 4\nmeasure "
+                       + measure)
+            .outcome.cases[0]
+            .band;
+    };
+    EXPECT_THAT(with("until old.up"), testing::FieldsAre(300e6, 300e6));
+    EXPECT_THAT(with("count kind == crash and node == old"), testing::FieldsAre(1, 1));
+}
+
+TEST(Transfer, AFaultWithALengthKeepsItsEnd)
+{
+    const auto design =
+        designOfRun("cluster raft seed=1\nat 2s crash leader for 1s\nat 2500ms pause n1\nrun 2s",
+                    {})
+            .value();
+    EXPECT_THAT(textOf(design),
+                testing::AllOf(HasSubstr("crash leader_1\nat 2.5s "),
+                               HasSubstr("at 3s restart leader_1\n")));
+    EXPECT_TRUE(prepare(
+        designOfRun("cluster raft\nat 1s let old = leader\ncrash old\nuntil old.crashed", {})
+            .value()));
+}
+
 TEST(Experiment, WrongInputGetsItsLine)
 {
     for (const auto* line : {"vary",
@@ -153,6 +273,7 @@ TEST(Experiment, WrongInputGetsItsLine)
                              "seeds 0",
                              "seeds 99999999999999999999",
                              "measure p98",
+                             "measure p99,throughput",
                              "measure until",
                              "measure until nobody",
                              "measure p99 x",

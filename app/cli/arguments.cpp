@@ -49,6 +49,27 @@ options::parsed_options parsedWords(options::command_line_parser& parser,
     return parsed;
 }
 
+/// Writes out the abbreviations of earlier options that also fit a later one.
+Words withFullNames(Words arguments, const options::options_description& earlier,
+                    const options::options_description& later)
+{
+    for (auto word = arguments.begin(); word != arguments.end() && *word != "--"; ++word) {
+        if (!word->starts_with("--")) {
+            continue;
+        }
+        const auto name = word->substr(2, word->find('=') - 2);
+        const auto isAbbreviated = [&](const auto& option) {
+            return option->long_name().starts_with(name) && option->long_name() != name;
+        };
+        if (std::ranges::any_of(later.options(), isAbbreviated)
+            && std::ranges::count_if(earlier.options(), isAbbreviated) == 1) {
+            word->replace(2, name.size(),
+                          (*std::ranges::find_if(earlier.options(), isAbbreviated))->long_name());
+        }
+    }
+    return arguments;
+}
+
 } // namespace
 
 int attempt(std::string_view verb, const std::function<int()>& work, int refusal)
@@ -91,7 +112,8 @@ void Options::read(const Words& arguments)
     try {
         options::options_description everything;
         everything.add(m_named).add(m_words);
-        options::command_line_parser parser(arguments);
+        options::command_line_parser parser(withFullNames(arguments, everything, m_later));
+        everything.add(m_later);
         auto parsed = parsedWords(parser.options(everything).positional(m_positions), duration);
         const auto isHelp = [](const options::option& word) { return word.string_key == "help"; };
         if (std::ranges::none_of(parsed.options, isHelp)) {
@@ -105,6 +127,9 @@ void Options::read(const Words& arguments)
         refuse(error.what() + usage);
     }
     if (has("help")) {
+        for (const auto& option : m_later.options()) {
+            m_named.add(option);
+        }
         if (!duration.empty()) {
             add()("duration", options::value<std::string>(),
                   ("how long, such as 10s: the same as --" + duration).c_str());

@@ -31,6 +31,10 @@ public:
 
     options::options_description_easy_init add() { return m_named.add_options(); }
 
+    /// For options that a verb got after a release: an abbreviation that fits one of its other
+    /// options keeps meaning that one.
+    options::options_description_easy_init addLater() { return m_later.add_options(); }
+
     /// A positional argument: the next one or, with `all`, all remaining ones.
     void word(const std::string& name);
     void words(const std::string& name);
@@ -74,6 +78,7 @@ public:
 private:
     std::string m_verb;
     options::options_description m_named{"Options"};
+    options::options_description m_later;
     options::options_description m_words;
     options::positional_options_description m_positions;
     options::variables_map m_given;

@@ -139,6 +139,7 @@ void usage(std::ostream& out)
            "  TIME has a unit: 200ms, 10s, 5m. A verb that runs in real time takes --duration "
            "TIME.\n"
            "  SCENARIO and FILE may be the name of a lesson: the_leader_crashes, raft/figure_8.\n"
+           "  A protocol's name stands for a run with its usual traffic: run raft, stats 2pc.\n"
            "  - in place of a file is the standard input or output.\n"
            "  --protocol-module FILE loads the module of your own protocol.\n";
     out << "\n  VERB --help says more. Exit status: 0 fine, 1 an expectation or a replay failed or "

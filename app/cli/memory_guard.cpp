@@ -35,6 +35,7 @@ struct GuardedWork
     std::string place; ///< program, verb and file, under the mutex
     std::atomic<std::size_t> line = 0;
     std::atomic<bool> isScenario = false;
+    std::atomic<bool> runsSeveral = false; ///< scenarios at once
     std::atomic<std::uint64_t> nextLook = 32 * mebibyte; ///< at this resident size
     std::terminate_handler usualEnd = nullptr;
 };
@@ -68,7 +69,8 @@ std::uint64_t allocationLimit()
     if (limit != 0) {
         std::fprintf(stderr, "%" PRIu64 " MiB of ", limit / mebibyte);
     }
-    std::fputs("memory that this process may use\n", stderr);
+    std::fprintf(stderr, "memory that this process may use%s\n",
+                 guarded.runsSeveral ? ", or fewer --threads" : "");
     std::_Exit(wrong);
 }
 
@@ -151,6 +153,11 @@ void noteInput(const std::string& file)
     guarded.place.swap(place);
     guarded.line = 0;
     guarded.isScenario = file.ends_with(".scenario");
+}
+
+void noteThreads(unsigned count)
+{
+    guarded.runsSeveral = count > 1;
 }
 
 void endIfOutOfMemory(const std::exception& error)

@@ -3,6 +3,7 @@
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/nodes/load.h"
 #include "app/output/passwords.h"
+#include "engine/scenario/reading/hints.h"
 #include "engine/session/library/library.h"
 
 #include <algorithm>
@@ -15,6 +16,7 @@ namespace {
 
 enum class WordRole : std::uint8_t {
     Plain, ///< a number, a time, an address, or one of some names
+    Protocol,
     Verbatim, ///< the user's own data, in which a password has a meaning
     Input,
     Run, ///< an input, or the name of a lesson
@@ -36,11 +38,12 @@ struct WordForm
 constexpr WordForm wordForms[]{
     {"import", "file", WordRole::Input},
     {"check", "file", WordRole::Streamed},
+    {"protocols scenarios", "protocol", WordRole::Protocol},
     {"", "file scenario experiment", WordRole::Run},
     {"", "mapping expect-file nodes-file session token-file authority ca certificate key",
      WordRole::Input},
     {"export", "output", WordRole::Printed},
-    {"import", "output", WordRole::BinaryOutput},
+    {"import run", "output", WordRole::BinaryOutput},
     {"", "record", WordRole::BinaryOutput},
     {"", "output history shrink", WordRole::Output},
     {"load", "where", WordRole::Input},
@@ -101,6 +104,9 @@ std::string resolvedWord(const std::string& word, WordRole role)
 {
     if (isOutputRole(role)) {
         return word == "-" ? claimStandardOutput(role == WordRole::BinaryOutput) : word;
+    }
+    if (role == WordRole::Protocol) {
+        return scenario::fullProtocolName(withoutPassword(word));
     }
     if (word == "-") {
         return role == WordRole::Input || role == WordRole::Run ? claimStandardInput() : word;

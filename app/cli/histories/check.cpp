@@ -313,6 +313,7 @@ int checkHistory(const Words& arguments)
         "as JSON: an object with the order of every key; an array of them for "
         "several files");
     addLogOptions(given);
+    addScenarioOptions(given);
     given.words("file");
     given.read(arguments);
     const auto wanted = checkOptionsOf(given);

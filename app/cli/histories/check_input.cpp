@@ -238,10 +238,14 @@ CheckInput openCheckInput(const std::string& path, const Options& given,
                           const judge::HistoryOptions& options)
 {
     noteInput(path);
+    const auto overrides = overridesOf(given);
     if (path == "-") {
-        return asksForLogs(given) || mayBeScenarioOrPacked(std::cin)
+        return asksForLogs(given) || !overrides.empty() || mayBeScenarioOrPacked(std::cin)
             ? openCheckInput(claimStandardInput(), given, options)
             : fromStdin(options);
+    }
+    if (!overrides.empty() || namesProtocol(path)) {
+        return ofRecording(openAnyRun(path, given, overrides), path, options);
     }
     if (std::filesystem::is_directory(path) || asksForLogs(given)) {
         return ofLogs(path, given, options);

@@ -156,20 +156,40 @@ session::Recording joinLogs(const Words& paths, const Options& given)
     if (const auto own = std::ranges::find_if(paths, isNamedAsOurs); own != paths.end()) {
         refuse("is a whole run: expected it alone, or only logs", *own);
     }
+    if (!overridesOf(given).empty()) {
+        refuse("expected --set and --seed only with a scenario, found logs");
+    }
     const auto inputs = required(importing::readInputs(paths, ShownWork("reading").work()));
     const auto run = chosenRun(inputs, given);
     return {run.trace, run.states};
 }
 
-session::Recording openAnyRun(const std::string& path, const Options& given)
+session::Recording openAnyRun(const std::string& path, const Options& given,
+                              const Overrides& overrides)
 {
     noteInput(path);
     const auto noLog = Error{"is no log: expected it without --mapping, --format and --run", path};
+    const bool isProtocol = namesProtocol(path);
+    const bool isScenario = isProtocol || hasExtension(path, ".scenario");
+    if (!isScenario && !overrides.empty()) {
+        refuse("is no scenario: expected --set and --seed only with one", path);
+    }
+    if ((isProtocol || isNamedAsOurs(path)) && asksForLogs(given)) {
+        refuse(noLog);
+    }
+    if (isProtocol || !overrides.empty()) {
+        return required(
+            session::recordScenario(planFor(given, path, overrides), ShownWork(path).work()));
+    }
     if (isNamedAsOurs(path)) {
-        if (asksForLogs(given)) {
-            refuse(noLog);
+        try {
+            return openOwnRun(path);
+        } catch (const WrongInput& refused) {
+            if (isScenario) {
+                refuseScenario(given, path, refused.error, {});
+            }
+            throw;
         }
-        return openOwnRun(path);
     }
     auto opened = logsOrRun(path);
     if (const auto* inputs = std::get_if<std::vector<importing::Input>>(&opened)) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/cli/arguments.h"
+#include "app/cli/scenarios/scenario_input.h"
 #include "engine/import/import.h"
 #include "engine/session/runner/recording.h"
 
@@ -41,6 +42,6 @@ session::Recording openOwnRun(const std::string& path);
 session::Recording joinLogs(const Words& paths, const Options&);
 
 /// Opens a .lightcone file, runs a scenario, or imports a log or a folder.
-session::Recording openAnyRun(const std::string& path, const Options&);
+session::Recording openAnyRun(const std::string& path, const Options&, const Overrides&);
 
 } // namespace lightcone::cli

@@ -1,6 +1,9 @@
 #include "app/cli/nodes/load.h"
 
 #include "app/cli/logs/logs.h"
+#include "engine/analysis/requests.h"
+#include "engine/episodes/finder.h"
+#include "engine/episodes/request/request_story.h"
 #include "engine/query/query.h"
 #include "engine/session/library/resources.h"
 
@@ -54,7 +57,7 @@ session::Recording loadOne(const Options& options)
     }
     const auto file = options.only(
         "file", "expected one file (a .lightcone trace, a .scenario, a log or a folder of logs)");
-    auto recording = openAnyRun(file, options);
+    auto recording = openAnyRun(file, options, overridesOf(options));
     warnOfFile(file, recording.damage);
     warnOfFile(file, recording.run ? recording.run->plan().notice : "");
     return recording;
@@ -142,6 +145,31 @@ EventId eventOf(const Options& given, const std::string& option, const trace::Tr
                + " or a time such as 200ms, found '" + text + "'");
     }
     return EventId(*event);
+}
+
+std::optional<NodeId> nodeNamedIn(const Options& given, const trace::About& about)
+{
+    const auto name = given.find("node");
+    const auto only = name ? about.names().find(*name) : std::nullopt;
+    if (name && !only) {
+        refuse("expected a node"
+               + (about.members.empty() ? "" : " such as " + about.members.front().name)
+               + ", found '" + *name + "'");
+    }
+    return only;
+}
+
+std::string requestNameOf(const Options& given, const session::Recording& recording)
+{
+    auto name = given.find("request").value_or("");
+    if (name != "slowest") {
+        return name;
+    }
+    episodes::Finder finder(recording.trace, nullptr);
+    finder.grow(EventId(recording.trace->size()));
+    const auto slowest = finder.requestStory({.to = Instant::max()},
+                                             recording.run ? recording.run->now() : Instant{});
+    return slowest ? analysis::nameOf(slowest->request.id, recording.trace->about()) : name;
 }
 
 int statusOf(const session::Recording& recording)

@@ -42,6 +42,12 @@ enum class AtTime : bool { LastUpTo, FirstFrom };
 EventId eventOf(const Options&, const std::string& option, const trace::Trace&,
                 AtTime = AtTime::LastUpTo);
 
+/// The node or client of --node; nothing without the option.
+std::optional<NodeId> nodeNamedIn(const Options&, const trace::About&);
+
+/// The word of --request, with the request's name in place of "slowest". Empty without it.
+std::string requestNameOf(const Options&, const session::Recording&);
+
 /// The exit status of a verb that has shown everything. A damaged file counts as wrong input.
 int statusOf(const session::Recording&);
 

@@ -5,6 +5,7 @@
 #include "app/cli/programs/host.h"
 #include "app/cli/scenarios/grades.h"
 #include "app/cli/scenarios/line_output.h"
+#include "app/cli/scenarios/scenario_input.h"
 #include "app/cli/systems/real_system.h"
 #include "engine/core/output_file.h"
 #include "engine/programs/source/programs.h"
@@ -29,6 +30,7 @@ struct RunOptions
     std::optional<std::string> record;
     bool json = false;
     bool allowsProgram = false;
+    std::optional<Duration> length{};
 };
 
 std::string_view word(const Unserved& request)
@@ -130,7 +132,8 @@ boost::json::object toJson(const session::Recording& recording)
 }
 
 /// Runs one scenario and returns its exit status. With --json the result is added to `rows`.
-int runOne(const std::string& file, const RunOptions& wanted, boost::json::array& rows)
+int runOne(const Options& given, const std::string& file, const RunOptions& wanted,
+           boost::json::array& rows)
 {
     noteInput(file);
     if (auto scenario = wanted.allowsProgram ? session::programScenarioIn(file) : std::nullopt) {
@@ -142,7 +145,7 @@ int runOne(const std::string& file, const RunOptions& wanted, boost::json::array
                              wanted.json ? &rows : nullptr);
     }
     const ShownWork shown(file);
-    const auto plan = required(session::planOf(file, wanted.overrides));
+    const auto plan = planFor(given, file, wanted.overrides, wanted.length);
     warnOfFile(file, plan->notice);
     warnOfTypos(*plan);
     const auto recording = required(session::recordScenario(plan, shown.work()));
@@ -157,6 +160,32 @@ int runOne(const std::string& file, const RunOptions& wanted, boost::json::array
     return recording.run->failures().empty() ? fine : failed;
 }
 
+RunOptions runOptionsOf(const Options& given)
+{
+    RunOptions wanted{overridesOf(given), given.find("record"), given.has("json"),
+                      given.has("allow-program")};
+    if (const auto nodes = given.find("nodes")) {
+        wanted.overrides.push_back({"nodes", *nodes});
+    }
+    if (const auto output = given.find("output")) {
+        const auto extension = std::filesystem::path(*output).extension();
+        if (wanted.record) {
+            refuse("expected either -o or --record");
+        }
+        if (!extension.empty() && extension != ".lightcone") {
+            refuse("-o: expected a .lightcone file; 'export' writes runs in other formats");
+        }
+        wanted.record = output;
+    }
+    if (given.has("duration")) {
+        if (wanted.allowsProgram) {
+            refuse("--duration is for simulations: expected no --allow-program");
+        }
+        wanted.length = durationOf(given, "duration");
+    }
+    return wanted;
+}
+
 } // namespace
 
 int run(const Words& arguments)
@@ -168,11 +197,14 @@ int run(const Words& arguments)
         "record", options::value<std::string>(), "write the trace to a .lightcone file")(
         "allow-program", "let a scenario start its program, or a real system")(
         "json", "as JSON: an array with an object a scenario");
+    given.addLater()("output,o", options::value<std::string>(), "the same as --record")(
+        "nodes", options::value<std::string>(), "the same as --set nodes=N")(
+        "duration", options::value<std::string>(),
+        "go on after the last line until this time; a protocol's name runs for 10s without it");
     given.words("scenario");
     given.read(arguments);
     const auto files = given.list("scenario");
-    const RunOptions wanted{overridesOf(given), given.find("record"), given.has("json"),
-                            given.has("allow-program")};
+    const auto wanted = runOptionsOf(given);
     if (files.empty()) {
         refuse("expected at least one scenario file");
     }
@@ -183,7 +215,8 @@ int run(const Words& arguments)
     int status = fine;
     boost::json::array rows;
     for (const auto& file : files) {
-        status = std::max(status, attempt("run", [&] { return runOne(file, wanted, rows); }));
+        status =
+            std::max(status, attempt("run", [&] { return runOne(given, file, wanted, rows); }));
     }
     if (wanted.json) {
         std::cout << readable(rows);

@@ -1,8 +1,12 @@
 #include "app/cli/arguments.h"
+#include "app/cli/json_text.h"
 #include "app/cli/long_work.h"
+#include "app/cli/memory_guard.h"
 #include "app/cli/nodes/load.h"
 #include "app/cli/numbers.h"
+#include "app/cli/scenarios/scenario_input.h"
 #include "engine/core/output_file.h"
+#include "engine/core/processors.h"
 #include "engine/experiment/module.h"
 
 #include <charconv>
@@ -42,6 +46,7 @@ void addExperimentOptions(Options& given)
                 "how many; 0: one for each processor");
     text("shard", "K/N: do only the Kth of N parts of the seeds");
     given.add()("merge", "run nothing: the files are the --json of all shards")("json", "as JSON");
+    given.addLater()("list", "run nothing: list the experiments that come with Lightcone");
     given.words("experiment");
 }
 
@@ -71,14 +76,19 @@ experiment::Experiment experimentOf(const Options& given)
         !std::filesystem::exists(file, ignored) && exists(shipped, ignored)) {
         file = shipped.string();
     }
-    auto design =
-        required(experiment::readDesign(required(session::scenarioTextOf(file)), file, {}));
+    noteInput(file);
+    const auto overrides = overridesOf(given);
+    auto read = experiment::readDesign(scenarioTextFor(file, overrides), file, {});
+    if (!read) {
+        refuseScenario(given, file, read.error(), overrides);
+    }
+    auto& design = *read;
     const auto add = [&](const std::string& option, const std::string& words) {
         if (const auto added = addLine(design, option + " " + words); !added) {
             refuse("--" + option + ": " + added.error().message);
         }
     };
-    for (const auto& each : overridesOf(given)) {
+    for (const auto& each : overrides) {
         experiment::assign(design.cluster.settings, each.key, each.value);
     }
     if (given.has("vary") || given.has("measure") || given.has("set")) {
@@ -105,6 +115,32 @@ experiment::Experiment experimentOf(const Options& given)
     return required(experiment::prepare(std::move(design)));
 }
 
+void listExperiments(const Options& given)
+{
+    if (given.has("experiment") || given.has("output")) {
+        refuse("--list prints the shipped experiments: expected no file");
+    }
+    const auto folder = resources() / "experiments";
+    std::istringstream names(wholeFile((folder / "contents.txt").string()));
+    std::vector<Words> table;
+    boost::json::array rows;
+    for (std::string name; names >> name;) {
+        const auto file = (folder / (name + ".scenario")).string();
+        const auto design = required(experiment::parseDesign(wholeFile(file), file));
+        table.push_back({name, design.cluster.protocol, design.title});
+        rows.push_back(boost::json::object{{"name", name},
+                                           {"protocol", design.cluster.protocol},
+                                           {"file", file},
+                                           {"title", design.title},
+                                           {"summary", design.summary}});
+    }
+    if (given.has("json")) {
+        std::cout << readable(rows);
+    } else {
+        printTable(table);
+    }
+}
+
 void runStudy(Study& study, const Options& given)
 {
     const auto part = given.find("shard").value_or("1/1");
@@ -118,6 +154,7 @@ void runStudy(Study& study, const Options& given)
     if (work.threads > 1024) {
         refuse("--threads: expected a number up to 1024");
     }
+    noteThreads(work.threads != 0 ? work.threads : processorCount());
     const CaughtInterrupts interrupts(CaughtInterrupts::Second::EndsProgram);
     const ShownWork shown(study.experiment.design.file);
     required(
@@ -220,6 +257,10 @@ int runExperiment(const Words& arguments)
     Options given("experiment");
     addExperimentOptions(given);
     given.read(arguments);
+    if (given.has("list")) {
+        listExperiments(given);
+        return fine;
+    }
     const auto format = studyFormatOf(given);
     std::optional<OutputFile> output;
     if (const auto path = given.find("output")) {

@@ -1,4 +1,5 @@
 #include "app/cli/arguments.h"
+#include "app/cli/grammar/report_file.h"
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/json_text.h"
 #include "app/cli/logs/logs.h"
@@ -314,18 +315,22 @@ boost::json::object toJson(const Side& left, const Side& right, const RunCompari
     return whole;
 }
 
-/// Opens a file, or runs a scenario with other settings.
-session::Recording open(const Options& given, const std::string& file, const std::string& side)
+/// Opens a file, or runs a scenario with other settings. Of a single file, --set changes the right
+/// side only.
+Side openSide(const Options& given, const std::string& file, const std::string& side)
 {
-    const auto overrides = settingsOf(given, side);
-    if (overrides.empty()) {
-        return openAnyRun(file, given);
+    const bool takesSet = given.list("file").size() == 2 || side == "right";
+    auto overrides = overridesOf(given);
+    auto shown = takesSet ? given.list("set") : Words();
+    if (!takesSet) {
+        overrides.erase(overrides.begin(), overrides.begin() + std::ssize(given.list("set")));
     }
-    if (!hasExtension(file, ".scenario")) {
+    if (given.has(side) && !hasExtension(file, ".scenario") && !namesProtocol(file)) {
         refuse(file + " is a trace: settings can be given to a scenario");
     }
-    const auto plan = required(session::planOf(file, overrides));
-    return required(session::recordScenario(plan, ShownWork(file).work()));
+    std::ranges::copy(settingsOf(given, side), std::back_inserter(overrides));
+    std::ranges::copy(given.list(side), std::back_inserter(shown));
+    return {file, withRightClocks(openAnyRun(file, given, overrides), given), shown};
 }
 
 void printComparison(const Side& left, const Side& right, const Options& given,
@@ -368,22 +373,24 @@ int compare(const Words& arguments)
         "first", "only the first different leader, answer and outcome, without measuring")(
         "json", "as JSON: an object");
     addLogOptions(given);
+    addScenarioOptions(given);
+    ReportFile::addOption(given);
     given.words("file");
     given.read(arguments);
+    ReportFile report(given, arguments);
     const auto files = given.list("file");
-    if (files.size() != 2) {
-        refuse("expected two files (.lightcone traces or .scenarios)");
+    if (files.size() != 2
+        && (files.size() != 1 || !(given.has("set") || given.has("left") || given.has("right")))) {
+        refuse("expected two files (.lightcone traces or .scenarios), or one scenario with --set");
     }
     const auto patience =
         given.has("patience") ? std::optional(durationOf(given, "patience")) : std::nullopt;
-    auto first = open(given, files[0], "left");
-    auto second = open(given, files[1], "right");
-    const Side left{files[0], withRightClocks(std::move(first), given), given.list("left")};
-    const Side right{files[1], withRightClocks(std::move(second), given), given.list("right")};
+    const auto left = openSide(given, files.front(), "left");
+    const auto right = openSide(given, files.back(), "right");
     warnOfFile(left.file, left.recording.damage);
     warnOfFile(right.file, right.recording.damage);
     printComparison(left, right, given, patience);
-    return std::max(statusOf(left.recording), statusOf(right.recording));
+    return report.finish(std::max(statusOf(left.recording), statusOf(right.recording)));
 }
 
 } // namespace lightcone::cli

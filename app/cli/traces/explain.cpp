@@ -1,7 +1,9 @@
 #include "app/cli/arguments.h"
+#include "app/cli/grammar/report_file.h"
 #include "app/cli/json_text.h"
 #include "app/cli/logs/logs.h"
 #include "app/cli/nodes/load.h"
+#include "app/cli/scenarios/line_output.h"
 #include "app/cli/traces/cause_json.h"
 #include "app/cli/traces/episode_output.h"
 #include "app/cli/traces/incident_output.h"
@@ -135,6 +137,72 @@ void printRequestStory(const episodes::RequestStory& story, const trace::Trace& 
     }
 }
 
+struct ToldRange
+{
+    Instant from = Instant::min();
+    Instant to = Instant::max();
+
+    [[nodiscard]] bool misses(Instant begin, Instant end, bool isOpen) const
+    {
+        return begin > to || (!isOpen && std::max(begin, end) < from);
+    }
+};
+
+ToldRange toldRangeOf(const Options& given)
+{
+    ToldRange range;
+    range.from = given.has("from") ? Instant(durationOf(given, "from")) : range.from;
+    range.to = given.has("to") ? Instant(durationOf(given, "to")) : range.to;
+    if (range.from > range.to) {
+        refuse("expected --from before --to");
+    }
+    if ((given.has("from") || given.has("to")) && given.has("request")) {
+        refuse("--request tells one request: expected no --from or --to");
+    }
+    return range;
+}
+
+/// What reaches into the range is told whole. Story::episodes stay, because incidents number them.
+void keepWhatTouches(ToldRange range, episodes::Story& story, incidents::Outline& outline)
+{
+    const auto isOutside = [&](const auto& each) {
+        return range.misses(each.from, each.to, each.open);
+    };
+    std::erase_if(story.outages, isOutside);
+    std::erase_if(outline.entries, [&](const incidents::Outline::Entry& entry) {
+        const auto* incident = std::get_if<incidents::Incident>(&entry);
+        return incident != nullptr
+            ? range.misses(incident->range.from, incident->range.to, incident->open)
+            : isOutside(std::get<episodes::Episode>(entry));
+    });
+}
+
+/// What `run` says about the lines of a scenario. Lost writes have no line, and are episodes.
+std::vector<script::Remark> remarksOnLines(const session::Recording& recording)
+{
+    auto remarks = recording.run ? recording.run->remarks() : std::vector<script::Remark>();
+    std::erase_if(remarks, [](const script::Remark& each) { return each.line == 0; });
+    return remarks;
+}
+
+std::vector<judge::Verdict> failuresOfLines(const session::Recording& recording)
+{
+    return recording.run ? failuresOf(recording.run->report()) : std::vector<judge::Verdict>();
+}
+
+/// A story is misread by somebody who believes that the scenario ran as it is written.
+void printFateOfLines(const session::Recording& recording)
+{
+    const auto remarks = remarksOnLines(recording);
+    const auto failures = failuresOfLines(recording);
+    if (!remarks.empty() || !failures.empty()) {
+        const auto& file = recording.run->plan().scenario.file;
+        std::cout << "\nOn the scenario's lines:\n";
+        printRemarks(file, *recording.trace, remarks);
+        printFailures(file, failures);
+    }
+}
+
 } // namespace
 
 int explain(const Words& arguments)
@@ -142,38 +210,49 @@ int explain(const Words& arguments)
     Options given("explain");
     given.add()("json", "as JSON: an object");
     given.add()("request", options::value<std::string>(),
-                "tells one request: its name (c2#4), or the number of its event");
+                "tells one request: its name (c2#4), the number of its event, or slowest");
     given.add()("all", "every line of each incident");
     given.add()("no-reruns", "does not measure what each fault of a simulation cost");
+    given.addLater()("from", options::value<std::string>(),
+                     "only what lasts until this time or longer: 2s")(
+        "to", options::value<std::string>(), "only what begins at this time or earlier");
     addLogOptions(given);
+    addScenarioOptions(given);
+    ReportFile::addOption(given);
     given.words("file");
     given.read(arguments);
+    ReportFile report(given, arguments);
+    const auto range = toldRangeOf(given);
     const auto recording = withRightClocks(loadOne(given), given);
     const auto& trace = recording.trace;
     const EventId last(trace->size());
     const auto now = recording.run ? recording.run->now() : Instant{};
     if (given.has("request")) {
-        const auto name = given.get<std::string>("request");
+        const auto name = requestNameOf(given, recording);
         printRequestStory(required(episodes::requestStoryOf(trace, name, last, now)), *trace,
                           given.has("json"));
-        return statusOf(recording);
+        return report.finish(statusOf(recording));
     }
     episodes::Finder finder(trace, recording.states);
     finder.grow(last);
-    const auto story = finder.story(now);
-    const auto outline = incidents::outlineOf(finder, story);
+    auto story = finder.story(now);
+    auto outline = incidents::outlineOf(finder, story);
+    keepWhatTouches(range, story, outline);
     const auto tableOf = [&](const incidents::Incident& incident) {
         return hasTable(incident) && !given.has("no-reruns")
             ? std::optional(costTableOf(session::RunSoFar::of(recording), incident))
             : std::nullopt;
     };
     if (given.has("json")) {
-        std::cout << readable(
-            storyJson(given.list("file").front(), story, outline, tableOf, trace->about()));
+        auto json = storyJson(given.list("file").front(), story, outline, tableOf, trace->about());
+        json["remarks"] = jsonOfRemarks(remarksOnLines(recording));
+        json["failures"] = jsonOfFailures(failuresOfLines(recording));
+        std::cout << readable(json);
     } else {
         printStory(story, outline, tableOf, trace->about(), given.has("all"));
+        printFateOfLines(recording);
     }
-    return statusOf(recording);
+    return report.finish(statusOf(recording));
 }
 
 } // namespace lightcone::cli

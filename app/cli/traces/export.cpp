@@ -186,7 +186,7 @@ void writeFigure(std::ostream& out, const session::Recording& recording, const O
     const episodes::Figures run(recording.trace, recording.states, EventId(recording.trace->size()),
                                 recording.run ? recording.run->now() : Instant{}, words);
     const auto figures =
-        required(run.named(given.find("request").value_or(""), given.find("episode").value_or("")));
+        required(run.named(requestNameOf(given, recording), given.find("episode").value_or("")));
     const auto imprint = session::imprintOf(about, about.scenario, versionWithCommit(), words);
     if (given.find("to") == "svg") {
         out << picture::toSvg(episodes::drawFigures(figures, imprint, picture::SvgMeasure()),
@@ -349,11 +349,12 @@ int exportTrace(const Words& arguments)
         "no-solutions", "html and scenario without the solutions of tasks")(
         "play", "html in which people act: the page runs the simulator");
     given.add()("request", options::value<std::string>(),
-                "svg or mermaid of one request, with repeats folded: c2#4")(
+                "svg or mermaid of one request, with repeats folded: c2#4, or slowest")(
         "episode", options::value<std::string>(),
         "the same for an episode that explain lists: its number from 1, its time such as 2s, or "
         "all");
     addLogOptions(given);
+    addScenarioOptions(given);
     given.word("file");
     given.read(arguments);
     if (const auto format = formatOfFile(given.find("output").value_or(""))) {
@@ -363,7 +364,11 @@ int exportTrace(const Words& arguments)
         checkOptionsOfFigure(given);
     }
     if (!given.has("to")) {
-        refuse("expected --to FORMAT (" + formatNames() + "), or -o with the extension of one");
+        const auto output = ascii::lowerCase(given.find("output").value_or(""));
+        refuse("expected --to FORMAT (" + formatNames() + "), or -o with the extension of one"
+               + (output.ends_with(".png") || output.ends_with(".pdf")
+                      ? "; for PNG and PDF, use lightcone --picture OUT FILE"
+                      : ""));
     }
     checkOptions(given);
     if (given.has("course")) {

@@ -1,10 +1,12 @@
 #include "app/cli/arguments.h"
+#include "app/cli/grammar/report_file.h"
 #include "app/cli/json_text.h"
 #include "app/cli/logs/logs.h"
 #include "app/cli/nodes/load.h"
 #include "app/cli/numbers.h"
 #include "app/cli/traces/cause_json.h"
 #include "engine/analysis/stated_path.h"
+#include "engine/describe/csv.h"
 #include "engine/describe/described.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/printable.h"
@@ -121,6 +123,30 @@ void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
     }
 }
 
+/// Times are nanoseconds, as in JSON.
+void printCsv(const std::vector<RequestRow>& rows, const trace::Trace& trace)
+{
+    using describe::csvField;
+    const auto& about = trace.about();
+    const trace::formats::Wording wording(about);
+    std::cout << "operation,wanted,node,latency,tries,outcome,";
+    for (const auto& part : measure::spentParts) {
+        std::cout << part.name << ',';
+    }
+    std::cout << "request\n";
+    for (const auto& row : rows) {
+        std::cout << fmt::format(
+            "{},{},{},{},{},{},", csvField(analysis::nameOf(row.request.id, about)),
+            row.request.wanted.time_since_epoch().count(),
+            row.node() ? csvField(about.nameOf(row.node())) : "", row.latency.count(),
+            row.request.tries, csvField(resultOf(row, about)));
+        for (const auto& part : measure::spentParts) {
+            std::cout << fmt::format("{},", (row.spent.*part.value).count());
+        }
+        std::cout << csvField(wording.brief(trace[row.request.begin])) << '\n';
+    }
+}
+
 boost::json::array legsJson(const analysis::Path& path, const trace::About& about)
 {
     boost::json::array legs;
@@ -215,15 +241,18 @@ int operations(const Words& arguments)
         "limit", options::value<std::uint64_t>(), "the largest number of operations")(
         "json", "as JSON: an array with an object for each operation");
     addLogOptions(given);
+    addScenarioOptions(given);
+    ReportFile::addOption(given);
     given.word("file");
     given.read(arguments);
+    ReportFile report(given, arguments, ReportFile::Table::Csv);
     const auto recording = withRightClocks(loadOne(given), given);
     const auto& trace = *recording.trace;
     measure::RequestTable table(trace);
     const auto rows = rowsOf(given, recording, table);
     if (!given.has("json")) {
-        print(rows, trace);
-        return statusOf(recording);
+        report.isCsv() ? printCsv(rows, trace) : print(rows, trace);
+        return report.finish(statusOf(recording));
     }
     const trace::formats::Wording wording(trace.about());
     JsonStream out(std::cout);
@@ -232,7 +261,7 @@ int operations(const Words& arguments)
         out.value(toJson(row, table.pathOf(row.request), trace, wording));
     }
     out.end();
-    return statusOf(recording);
+    return report.finish(statusOf(recording));
 }
 
 } // namespace lightcone::cli

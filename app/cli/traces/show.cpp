@@ -1,4 +1,5 @@
 #include "app/cli/arguments.h"
+#include "app/cli/grammar/report_file.h"
 #include "app/cli/logs/logs.h"
 #include "app/cli/nodes/load.h"
 #include "engine/trace/formats/event_line.h"
@@ -16,22 +17,29 @@ int show(const Words& arguments)
                 "only events that match this query, such as kind == drop and to == n3")(
         "limit", options::value<std::uint64_t>(), "the largest number of events")(
         "json", "as the json export of those events: an object a line");
+    given.addLater()("node", options::value<std::string>(),
+                     "only the events of this node or client");
     addLogOptions(given);
+    addScenarioOptions(given);
+    ReportFile::addOption(given);
     given.word("file");
     given.read(arguments);
+    ReportFile report(given, arguments);
     const auto recording = loadOne(given);
     const auto& trace = recording.trace;
     const auto where = whereOf(given, trace);
+    const auto only = nodeNamedIn(given, trace->about());
     auto left =
         given.find<std::uint64_t>("limit").value_or(std::numeric_limits<std::uint64_t>::max());
     trace::formats::Excerpt excerpt;
     excerpt.trace = trace.get();
     excerpt.where = [&](EventId id, const trace::Event& event) {
-        return left > 0 && (!where || where(id, event)) && left-- > 0;
+        return left > 0 && (!where || where(id, event)) && (!only || event.node == *only)
+            && left-- > 0;
     };
     if (given.has("json")) {
         required(trace::formats::findFormat("json")->write(excerpt, std::cout));
-        return statusOf(recording);
+        return report.finish(statusOf(recording));
     }
     const trace::formats::Wording wording(trace->about());
     for (std::uint64_t number = 1; number <= trace->size() && left > 0; ++number) {
@@ -39,7 +47,7 @@ int show(const Words& arguments)
             std::cout << trace::formats::eventLine(*trace, EventId(number), wording) << '\n';
         }
     }
-    return statusOf(recording);
+    return report.finish(statusOf(recording));
 }
 
 } // namespace lightcone::cli

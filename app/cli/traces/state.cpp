@@ -1,4 +1,5 @@
 #include "app/cli/arguments.h"
+#include "app/cli/grammar/report_file.h"
 #include "app/cli/json_text.h"
 #include "app/cli/logs/logs.h"
 #include "app/cli/nodes/load.h"
@@ -58,8 +59,11 @@ int state(const Words& arguments)
         "node", options::value<std::string>(),
         "only this node")("json", "as JSON: an array with an object a node");
     addLogOptions(given);
+    addScenarioOptions(given);
+    ReportFile::addOption(given);
     given.word("file");
     given.read(arguments);
+    ReportFile report(given, arguments);
     if (!given.has("at")) {
         refuse("expected --at EVENT or --at TIME");
     }
@@ -69,11 +73,7 @@ int state(const Words& arguments)
     if (recording.states == nullptr) {
         refuse("the file carries no states, and this build does not know its protocol");
     }
-    const auto name = given.find("node");
-    const auto only = name ? about.names().find(*name) : std::nullopt;
-    if (name && !only) {
-        refuse("expected a node such as " + about.members.front().name + ", found '" + *name + "'");
-    }
+    const auto only = nodeNamedIn(given, about);
     boost::json::array rows;
     const auto cluster = recording.states->at(at);
     for (const auto& node : cluster.nodes) {
@@ -89,7 +89,7 @@ int state(const Words& arguments)
     if (given.has("json")) {
         std::cout << readable(rows);
     }
-    return statusOf(recording);
+    return report.finish(statusOf(recording));
 }
 
 } // namespace lightcone::cli

@@ -1,4 +1,5 @@
 #include "app/cli/arguments.h"
+#include "app/cli/grammar/report_file.h"
 #include "app/cli/json_text.h"
 #include "app/cli/logs/logs.h"
 #include "app/cli/nodes/load.h"
@@ -270,8 +271,11 @@ int stats(const Words& arguments)
         "percentiles", "the latencies' whole distribution, as HdrHistogram writes it")(
         "json", "as JSON: an object");
     addLogOptions(given);
+    addScenarioOptions(given);
+    ReportFile::addOption(given);
     given.word("file");
     given.read(arguments);
+    ReportFile report(given, arguments);
     const auto patience =
         given.has("patience") ? std::optional(durationOf(given, "patience")) : std::nullopt;
     const auto recording = withRightClocks(loadOne(given), given);
@@ -308,7 +312,7 @@ int stats(const Words& arguments)
     } else {
         print(file, recording, totals, range);
     }
-    return statusOf(recording);
+    return report.finish(statusOf(recording));
 }
 
 } // namespace lightcone::cli

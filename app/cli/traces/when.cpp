@@ -1,4 +1,5 @@
 #include "app/cli/arguments.h"
+#include "app/cli/grammar/report_file.h"
 #include "app/cli/json_text.h"
 #include "app/cli/logs/logs.h"
 #include "app/cli/nodes/load.h"
@@ -34,9 +35,12 @@ int when(const Words& arguments)
         "before", options::value<std::string>(),
         "the last moment before this event or time")("json", "as JSON: event and time, or null");
     addLogOptions(given);
+    addScenarioOptions(given);
+    ReportFile::addOption(given);
     given.word("file");
     given.word("query");
     given.read(arguments);
+    ReportFile report(given, arguments);
     if (!given.has("query") || (given.has("after") && given.has("before"))) {
         refuse("expected FILE QUERY, and at most one of --after and --before");
     }
@@ -55,7 +59,7 @@ int when(const Words& arguments)
     } else {
         std::cout << "never\n";
     }
-    return recording.damage ? wrong : moment ? fine : failed;
+    return report.finish(recording.damage ? wrong : moment ? fine : failed);
 }
 
 } // namespace lightcone::cli

@@ -139,6 +139,124 @@ TEST_F(Grammar, ALessonNeedsNoPath)
     EXPECT_THAT(cli("run the_leader_crashes").out, StartsWith("Who leads?"));
 }
 
+TEST_F(Grammar, AProtocolStandsForARunWithItsUsualTraffic)
+{
+    const auto protocols = boost::json::parse(cli("protocols --json").out);
+    for (const auto& protocol : protocols.as_array()) {
+        const std::string id(protocol.at("id").as_string());
+        EXPECT_EQ(cli("run " + id + " --duration 1s -o a.lightcone").status, 0) << id;
+        EXPECT_EQ(cli("replay a.lightcone").status, 0) << id;
+        EXPECT_THAT(cli("operations a.lightcone").out, HasSubstr(" done ")) << id;
+    }
+    EXPECT_THAT(cli("run raft --nodes 3 --set preVote=false").out, HasSubstr(" events, 10 s, "));
+    expectSame(cli("protocols 2pc"), "protocols two_phase_commit");
+    expectSame(cli("show 2pc --limit 9"), "show two_phase_commit --limit 9");
+    expectComplaint("run raft --nodes many", "nodes: ");
+    put("raft", read("election.scenario"));
+    EXPECT_THAT(cli("run raft").out, StartsWith("Who leads?"));
+}
+
+TEST_F(Grammar, ARunGoesOnForItsDuration)
+{
+    EXPECT_THAT(cli("run election.scenario --duration 3s -o a.lightcone").out,
+                HasSubstr(" events, 3 s, "));
+    EXPECT_EQ(cli("replay a.lightcone").status, 0);
+    put("a.scenario", "cluster raft\nat 1s stop");
+    expectComplaint("run a.scenario --duration 3s", "a.scenario:2:1: this line ends the run");
+    expectComplaint("run a.scenario -o a.json", "expected a .lightcone file");
+    expectComplaint("run a.scenario -o a.scenario", "expected a .lightcone file");
+}
+
+TEST_F(Grammar, EachVerbThatLooksIntoARunTakesSettingsAndAnOutput)
+{
+    auto text = read("election.scenario");
+    put("other.scenario", text.replace(text.find("nodes=3 seed=7"), 14, "nodes=4 seed=2"));
+    cli("run election.scenario -o a.lightcone");
+    for (const std::string verb : {"show", "state --at 9", "when --query 'any(role == leader)'",
+                                   "operations", "explain", "export --to csv"}) {
+        expectSame(cli(verb + " election.scenario --set nodes=4 --seed 2"),
+                   verb + " other.scenario");
+        expectComplaint(verb + " a.lightcone --seed 2", "is no scenario");
+    }
+    EXPECT_EQ(cli("check election.scenario --set nodes=4").status, 0);
+    for (const std::string verb : {"show", "state --at 9", "when --query 'any(up)'", "operations",
+                                   "explain", "stats", "compare a.lightcone"}) {
+        const auto words = verb + " a.lightcone";
+        EXPECT_THAT(cli(words + " -o a.txt"), testing::FieldsAre(0, "", "")) << verb;
+        EXPECT_EQ(read("a.txt"), cli(words).out);
+        expectSame(cli(words + " -o -"), words);
+        cli(words + " -o a.json");
+        EXPECT_EQ(read("a.json"), cli(words + " --json").out);
+        expectComplaint(words + " -o a.svg", "'export' writes");
+    }
+    expectComplaint("show missing.lightcone -o b.txt", "missing.lightcone");
+    EXPECT_FALSE(std::filesystem::exists("b.txt"));
+    expectComplaint("explain a.txt -o a.txt", "is the input");
+    cli("operations a.lightcone -o a.csv");
+    EXPECT_THAT(
+        read("a.csv"),
+        testing::MatchesRegex("operation,wanted,[a-z,]+\nc1#1,[^\n]*,done,[0-9,]+put x=1\n"));
+    expectSame(cli("compare election.scenario --set nodes=4"),
+               "compare election.scenario election.scenario --right nodes=4");
+    expectSame(cli("operations a.lightcone --s latency"), "operations a.lightcone --sort latency");
+}
+
+TEST_F(Grammar, APartOfARunIsChosenByItsUsualWords)
+{
+    put("a.scenario",
+        "cluster raft clients=9\nload loop=open rate=9/s\nat 2s crash n1 for 1s\nat 8s pause n2 "
+        "for 1s");
+    expectSame(cli("show a.scenario --node n1 --limit 5"),
+               "show a.scenario --where 'node == n1' --limit 5");
+    EXPECT_THAT(cli("explain a.scenario --from 2500ms --to 4s").out,
+                testing::AllOf(HasSubstr("crashed n1"), testing::Not(HasSubstr("paused n2"))));
+    const auto slowest = boost::json::parse(cli("operations a.scenario --sort latency --json").out);
+    expectSame(cli("explain a.scenario --request slowest"),
+               "explain a.scenario --request "
+                   + std::string(slowest.at(0).at("operation").as_string()));
+    EXPECT_EQ(cli("export a.scenario --request slowest -o a.svg").status, 0);
+    EXPECT_THAT(cli("experiment --list").out, HasSubstr("\nthree_or_five "));
+}
+
+TEST_F(Grammar, AllErrorsOfAScenarioComeAtOnce)
+{
+    put("a.scenario", "cluster raft\ncrash n9\nrun\n");
+    for (const std::string verb : {"run", "explain", "experiment"}) {
+        EXPECT_THAT(
+            cli(verb + " a.scenario"),
+            testing::FieldsAre(
+                2, "",
+                testing::MatchesRegex("[^\n]*a.scenario:2:[^\n]*\n[^\n]*a.scenario:3:[^\n]*\n")));
+    }
+}
+
+TEST_F(Grammar, ExplainSaysThatALineCameLate)
+{
+    put("a.scenario", "cluster raft\nrun 1s\nat 500ms crash leader\nrestart n1\n");
+    EXPECT_THAT(cli("explain a.scenario").out,
+                testing::AllOf(HasSubstr("remark: a.scenario:3: 'crash leader' came late"),
+                               HasSubstr("failed: a.scenario:4: cannot restart n1")));
+    EXPECT_EQ(
+        boost::json::parse(cli("explain a.scenario --json").out).at("remarks").at(0).at("line"), 3);
+}
+
+TEST_F(Grammar, AShrunkScenarioKeepsTheLengthOfAFault)
+{
+    put("a.scenario",
+        "cluster raft nodes=3\nrun 1s\nlet old = leader\ncrash old for 500ms\nexpect old.up\n");
+    EXPECT_THAT(cli("find a.scenario --shrink --threads 1").out,
+                HasSubstr("\nsay \"old crashes.\"\ncrash old for 500ms\n"));
+}
+
+TEST_F(Grammar, AFaultOfAProgramEndsByItself)
+{
+    put("a.scenario",
+        "cluster program command=\"" + echo.substr(1)
+            + "\" nodes=2 workload=echo\npause n1 for 50ms\nuntil n1.up\n");
+    EXPECT_THAT(cli("run --allow-program a.scenario -o a.lightcone").err, "");
+    EXPECT_THAT(cli("show a.lightcone --where 'kind == act'").out, HasSubstr("resume n1"));
+}
+
 TEST_F(Grammar, ATimeStandsForAnEvent)
 {
     const std::string when = "when election.scenario 'count(role == leader) == 1' ";

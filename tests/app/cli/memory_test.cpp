@@ -50,6 +50,14 @@ TEST_F(MemoryEnd, ComesBeforeTheKernelsKillInEachVerb)
     EXPECT_EQ(cli("run " + at("election.scenario"), resident).status, 0);
 }
 
+TEST_F(MemoryEnd, ComesInAnExperiment)
+{
+    put("wide.scenario", "cluster raft clients=50\nload loop=open rate=3000/s\nrun 20s\nseeds 2\n");
+    const auto words = "experiment " + at("wide.scenario") + " --threads ";
+    expectEnd(resident, words + "1", "wide.scenario:3: .* [45][0-9]");
+    EXPECT_THAT(cli(words + "2", resident).err, testing::EndsWith("may use, or fewer --threads\n"));
+}
+
 TEST_F(MemoryEnd, ComesOnceFromTheThreadsOfASearch)
 {
     put("wide.scenario",

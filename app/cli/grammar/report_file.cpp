@@ -1,0 +1,74 @@
+#include "app/cli/grammar/report_file.h"
+
+#include "app/cli/nodes/load.h"
+#include "engine/core/ascii.h"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <iostream>
+
+namespace lightcone::cli {
+
+void ReportFile::addOption(Options& given)
+{
+    given.addLater()("output,o", options::value<std::string>(),
+                     "write to this file; .json implies --json, and operations also writes .csv");
+}
+
+ReportFile::ReportFile(Options& given, const Words& arguments, Table table)
+    : m_passwords(arguments)
+{
+    constexpr std::array otherFormats{".csv", ".svg", ".html",      ".htm",     ".mmd",
+                                      ".png", ".pdf", ".lightcone", ".scenario"};
+    const auto path = given.find("output");
+    if (!path) {
+        return;
+    }
+    const auto extension = ascii::lowerCase(std::filesystem::path(*path).extension().string());
+    m_isCsv = table == Table::Csv && extension == ".csv" && !given.has("json");
+    if (!m_isCsv && std::ranges::count(otherFormats, extension) > 0) {
+        refuse(
+            fmt::format("-o: expected a file for {}, found the extension {}; 'export' writes runs "
+                        "in other formats",
+                        given.has("json")         ? "JSON"
+                            : table == Table::Csv ? "text, JSON or CSV"
+                                                  : "text or JSON",
+                        extension));
+    }
+    if (extension == ".json") {
+        given.imply("json", "");
+    }
+    checkNoInput(*path, "-o", {given.find("mapping").value_or("")});
+    for (const auto& input : given.list("file")) {
+        checkNoInput(*path, "-o", filesBehind(input));
+    }
+    m_file = required(OutputFile::open(*path));
+    m_usual = std::cout.rdbuf(m_file->stream().rdbuf());
+    m_filter.emplace(std::cout, m_passwords);
+}
+
+ReportFile::~ReportFile()
+{
+    giveBackOutput();
+}
+
+int ReportFile::finish(int status)
+{
+    if (m_file) {
+        m_file->stream().setstate(std::cout.rdstate());
+        giveBackOutput();
+        required(m_file->finish());
+    }
+    return status;
+}
+
+void ReportFile::giveBackOutput()
+{
+    if (m_filter) {
+        m_filter.reset();
+        std::cout.rdbuf(m_usual);
+    }
+}
+
+} // namespace lightcone::cli

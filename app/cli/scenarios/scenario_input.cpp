@@ -1,0 +1,110 @@
+#include "app/cli/scenarios/scenario_input.h"
+
+#include "engine/describe/printable.h"
+#include "engine/scenario/new_run.h"
+#include "engine/scenario/reading/all_errors.h"
+#include "engine/scenario/reading/hints.h"
+#include "engine/session/runner/recording.h"
+#include "engine/session/saving/realign.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fmt/format.h>
+
+namespace lightcone::cli {
+namespace {
+
+constexpr Duration lengthOfNewRun = std::chrono::seconds(10);
+
+std::string newRunOf(const node::Card& card, const Overrides& overrides, Duration length)
+{
+    const auto proposal = scenario::proposalFor({.protocol = card.id, .settings = overrides});
+    scenario::Cluster cluster{.protocol = card.id, .settings = proposal.parameters};
+    auto& settings = cluster.settings;
+    settings.insert(settings.end(), proposal.world.begin(), proposal.world.end());
+    if (std::ranges::count(settings, "clients", &scenario::Setting::key) == 0) {
+        settings.push_back({"clients", std::to_string(proposal.clientsFor(proposal.rate))});
+    }
+    return fmt::format("# {}\n{}\n{}\nrun {}\n", card.title, toText(cluster),
+                       proposal.loadLine(proposal.rate), toScenarioText(length));
+}
+
+void checkHasNoEnd(const std::string& text, const std::string& file)
+{
+    const auto parsed = scenario::parseScenario(text);
+    for (const auto& line : parsed ? parsed->lines : std::vector<scenario::Line>()) {
+        if (std::holds_alternative<scenario::Stop>(line.statement)) {
+            refuse(Error{"this line ends the run: expected it or --duration, not both", file,
+                         line.place.line, line.place.column});
+        }
+    }
+}
+
+} // namespace
+
+void addScenarioOptions(Options& given)
+{
+    given.addLater()(
+        "set", options::value<Words>(),
+        "for a scenario: KEY=VALUE, a parameter of the protocol or of the simulated world")(
+        "seed", options::value<std::uint64_t>(), "for a scenario: replaces its seed");
+}
+
+bool namesProtocol(const std::string& word)
+{
+    std::error_code ignored;
+    return node::findProtocol(scenario::fullProtocolName(word)) != nullptr
+        && !exists(std::filesystem::symlink_status(word, ignored));
+}
+
+std::string scenarioTextFor(const std::string& word, const Overrides& overrides,
+                            std::optional<Duration> length)
+{
+    if (namesProtocol(word)) {
+        return newRunOf(node::findProtocol(scenario::fullProtocolName(word))->card(), overrides,
+                        length.value_or(lengthOfNewRun));
+    }
+    auto text = required(session::scenarioTextOf(word));
+    if (!length) {
+        return text;
+    }
+    checkHasNoEnd(text, word);
+    const auto parsed = scenario::parseScenario(text); // it also reads UTF-16
+    return parsed ? fmt::format("{}{}at {} stop\n", parsed->text,
+                                parsed->text.ends_with('\n') ? "" : "\n", toScenarioText(*length))
+                  : text;
+}
+
+scenario::PlanPtr planFor(const Options& given, const std::string& word, const Overrides& overrides,
+                          std::optional<Duration> length)
+{
+    auto parsed = scenario::parseScenario(scenarioTextFor(word, overrides, length), word);
+    const auto plan =
+        parsed ? session::realigned(prepare(std::move(*parsed), overrides)) : parsed.error();
+    if (!plan) {
+        refuseScenario(given, word, plan.error(), overrides);
+    }
+    return *plan;
+}
+
+void refuseScenario(const Options& given, const std::string& file, const Error& error,
+                    const Overrides& overrides)
+{
+    std::error_code ignored; // a pipe cannot be read again
+    if (error.line == 0 || error.file != file || !std::filesystem::is_regular_file(file, ignored)) {
+        refuse(error);
+    }
+    auto all = scenario::allErrorsIn(required(session::scenarioTextOf(file)), file, overrides);
+    if (std::ranges::count(all, error.text(), &Error::text) == 0) {
+        all.insert(std::ranges::upper_bound(all, error.line, {}, &Error::line), error);
+    }
+    const auto last = all.back();
+    all.pop_back();
+    for (auto& each : all) {
+        each.file = describe::printableLine(each.file);
+        given.warn(each.text());
+    }
+    refuse(last);
+}
+
+} // namespace lightcone::cli

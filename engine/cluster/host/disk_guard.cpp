@@ -26,11 +26,11 @@ Settlement settlementOf(const node::Protocol& protocol, const node::Setup& setup
     const auto& rescue = node::rescueOf(protocol);
     const node::SetupPtr borrowed(node::SetupPtr(), &setup);
     for (const auto& member : setup.members) {
-        const auto node = protocol.makeNode(member.id, borrowed);
-        if (rescue.found(*node, false) || rescue.found(*node, true)) {
+        const auto empty = node::nodeOnDisk(protocol, member.id, borrowed, *protocol.makeDisk());
+        if (rescue.found(*empty, false) || rescue.found(*empty, true)) {
             const auto* replicated = node::replicatedOf(protocol);
             return replicated != nullptr
-                    && replicated->replicaOf(*node).kind == node::Replica::Kind::Unordered
+                    && replicated->replicaOf(*empty).kind == node::Replica::Kind::Unordered
                 ? Settlement::ChooseReplica
                 : Settlement::ChooseLog;
         }

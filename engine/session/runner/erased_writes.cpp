@@ -29,14 +29,15 @@ public:
         }
     }
 
-    /// A disk also has a write if its value is that of one which may have come later.
+    /// A disk also has a write if its value is that of one which may have come later. The
+    /// history does not know all kinds of writes, so any other value may have come later too.
     bool has(const node::Disk& disk, const history::Operation& write)
     {
         const auto& values = valuesOn(disk);
         const auto value = values.find(write.key);
         const auto found = m_latestEnd.find(
             {write.key, value == values.end() ? history::Datum() : history::Datum(value->second)});
-        return found != m_latestEnd.end() && found->second > write.invoked;
+        return found != m_latestEnd.end() ? found->second > write.invoked : value != values.end();
     }
 
 private:

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <map>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -29,15 +30,14 @@ public:
         }
     }
 
-    /// A disk also has a write if its value is that of one which may have come later. The
-    /// history does not know all kinds of writes, so any other value may have come later too.
+    /// A disk also has a write if its value is that of one which may have come later.
     bool has(const node::Disk& disk, const history::Operation& write)
     {
         const auto& values = valuesOn(disk);
         const auto value = values.find(write.key);
         const auto found = m_latestEnd.find(
             {write.key, value == values.end() ? history::Datum() : history::Datum(value->second)});
-        return found != m_latestEnd.end() ? found->second > write.invoked : value != values.end();
+        return found != m_latestEnd.end() && found->second > write.invoked;
     }
 
 private:
@@ -100,6 +100,24 @@ history::History withAcknowledgedSiblings(history::History history, const trace:
     return history;
 }
 
+/// A history lacks the requests of a protocol's own, such as putOver. They may replace any value.
+std::set<history::SmallText> keysOfOtherRequests(const trace::Trace& trace, EventId last)
+{
+    std::set<history::SmallText> keys;
+    trace::forEach(trace, EventId(1), last, [&](EventId, const trace::Event& event) {
+        if (event.kind != trace::Kind::Request || !event.payload) {
+            return;
+        }
+        const auto request = event.payload->describe();
+        const auto* key = request.held().find("key");
+        if (key != nullptr && key->held().kind() == describe::ShapeKind::Text
+            && !history::operationOf(request)) {
+            keys.emplace(history::datum(key->held().asText()));
+        }
+    });
+    return keys;
+}
+
 } // namespace
 
 judge::Verdict judgeErasedWrites(const trace::TracePtr& trace, const sim::World& world)
@@ -118,11 +136,12 @@ judge::Verdict judgeErasedWrites(const trace::TracePtr& trace, const sim::World&
     history::TraceHistory gathered(trace);
     gathered.grow(world.last());
     const auto history = withAcknowledgedSiblings(gathered.history(), *trace);
+    const auto unknown = keysOfOtherRequests(*trace, world.last());
     WriteFinder finder(history, rescue);
     std::uint64_t examined = 0;
     for (const auto& write : history.operations()) {
         if (write.action == history::Action::Read || !write.value || write.missed
-            || write.ending != history::Ending::Ok) {
+            || write.ending != history::Ending::Ok || unknown.contains(write.key)) {
             continue;
         }
         ++examined;

@@ -293,6 +293,34 @@ class Storm:
                 f"{len(self.gone)} without a copy")
 
 
+def refuse_copies_without_ancestries(programs):
+    """Directories of release 0.5 have only counts, which older copies catch up with."""
+    with contextlib.ExitStack() as stack:
+        cluster = Cluster(stack, programs, "raft")
+        restored = ["n2", "n3"]
+        cluster.start(cluster.names)
+        assert cluster.write("key001", PATIENCE)
+        copies = {name: cluster.copy(name) for name in restored}
+        for number in range(2, 12):
+            assert cluster.write(f"key{number:03}", PATIENCE)
+        # Each node reports its records before the hash that this waits for.
+        until(lambda: re.search(r"n1, n2 and n3 had the same data at entry (1[2-9]|[2-9]\d)",
+                                cluster.cli("status").stdout), "all nodes have all writes")
+        cluster.stop(cluster.names, signal.SIGTERM)
+        for name in restored:
+            shutil.rmtree(cluster.data(name))
+            shutil.copytree(copies[name], cluster.data(name))
+        for name in cluster.names:
+            (cluster.data(name) / "ancestry").unlink()
+        cluster.start(restored)
+        for number in range(100, 130):
+            assert cluster.write(f"key{number}", PATIENCE)
+        cluster.stop(restored)
+        cluster.start(cluster.names)
+        until(lambda: cluster.refused() == restored, "the older copies are refused")
+        assert "key011" in cluster.keys_of("n1"), "expected the last copy of a write"
+
+
 def main(programs, *modes):
     only = os.environ.get("LIGHTCONE_SEED")
     count = math.ceil(float(os.environ.get("LIGHTCONE_SEEDS", 1)))
@@ -307,6 +335,8 @@ def main(programs, *modes):
                     failures += 1
                     print(f"{mode}, seed {seed}: FAILED: {error}", getattr(error, "output", ""),
                           *storm.acts, storm.cluster.cli("status").stdout, sep="\n  ", flush=True)
+    if "raft" in (modes or MODES):
+        refuse_copies_without_ancestries(pathlib.Path(programs).resolve())
     return 1 if failures else 0
 
 

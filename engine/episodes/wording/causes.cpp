@@ -157,7 +157,7 @@ std::string Narrator::clause(const analysis::Cause& cause) const
     }
     extend(beliefs, "{one}, and {other}", lastBelief);
     const auto aside =
-        std::ranges::stable_partition(obstacles, std::not_fn(&Obstacle::isAside)).begin();
+        std::stable_partition(obstacles.begin(), obstacles.end(), std::not_fn(&Obstacle::isAside));
     extend(why, "{one}, and {other}", clause(std::span<const Obstacle>(obstacles.begin(), aside)));
     extend(why, "{one}; besides, {other}",
            clause(std::span<const Obstacle>(aside, obstacles.end())));

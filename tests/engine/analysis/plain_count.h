@@ -28,6 +28,7 @@ struct Asked
     Instant begun{};
     Instant tried{};
     Instant ended{}; ///< or the end of the run
+    Instant firstFault = Instant::max(); ///< of the run
     std::uint32_t tries = 0;
     std::string_view outcome = "underWay";
     std::string type{};
@@ -60,6 +61,7 @@ public:
         } else if (event.kind == Kind::Crash || event.kind == Kind::Pause || event.kind == Kind::Cut
                    || event.kind == Kind::Rule) {
             m_recovered = {};
+            m_firstFault = std::min(m_firstFault, event.at);
         }
         if (!isClient(event.node)) {
             return;
@@ -85,6 +87,7 @@ public:
     {
         for (auto& asked : m_all) {
             asked.ended = asked.end == Asked::never ? now : asked.ended;
+            asked.firstFault = m_firstFault;
             asked.isStale = asked.type.starts_with("Get")
                 && (asked.result == "found" || asked.result == "notFound") && isStale(asked);
         }
@@ -159,6 +162,7 @@ private:
     }
 
     std::vector<Asked> m_all;
+    Instant m_firstFault = Instant::max();
     Instant m_recovered{};
     std::map<EventId, std::size_t> m_inLine;
     std::map<NodeId, std::size_t> m_ofClient;
@@ -177,7 +181,7 @@ using Spans = std::vector<Asking>;
 
 /// The outages between two successes. `before` and `next` may be nullptr.
 inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked* before,
-                       const Asked* next, Duration patience)
+                       const Asked* next, Duration patience, bool isStart)
 {
     Spans times;
     const auto last = next != nullptr ? next->end : Asked::never;
@@ -205,14 +209,14 @@ inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked*
         times.pop_back();
     }
     for (const auto& time : times) {
-        if (time.to - time.from > patience * (before != nullptr ? 1 : 10)
+        const bool mayBeUsual = isStart && time.to - patience <= all.front().firstFault;
+        if (time.to - time.from > patience * (mayBeUsual ? 10 : 1)
             && (time.hasWaited || time.failures >= 5)) {
             found.push_back(time);
         }
     }
 }
 
-/// Of a run in which a request succeeds before the first fault.
 inline Spans outagesOf(const std::vector<Asked>& all)
 {
     std::map<std::uint64_t, const Asked*> successes{{Asked::never, nullptr}};
@@ -225,6 +229,7 @@ inline Spans outagesOf(const std::vector<Asked>& all)
     std::vector<Duration> tries;
     std::vector<Duration> typical;
     const Asked* before = nullptr;
+    bool isStart = true;
     for (const auto& [end, next] : successes) {
         std::vector newest(typical.size() > 5 ? typical.end() - 5 : typical.begin(), typical.end());
         std::ranges::sort(newest);
@@ -233,9 +238,15 @@ inline Spans outagesOf(const std::vector<Asked>& all)
         addOutages(found, all, before, next,
                    typical.empty() ? 100ms
                                    : std::max<Duration>(
-                                       {100ms, 4 * first[first.size() / 2], 2 * newest.front()}));
+                                       {100ms, 4 * first[first.size() / 2], 2 * newest.front()}),
+                   isStart);
         if (next != nullptr) {
             tries.push_back(next->ended - next->tried);
+            const auto isUnderWay = [at = end](const Asked& each) {
+                return each.isOfLoad() && each.first < at && each.end > at;
+            };
+            isStart = isStart && tries.size() < 9 && next->ended < next->firstFault
+                && std::ranges::any_of(all, isUnderWay);
             if (!next->spansRecovery) {
                 typical.push_back(tries.back());
             }

@@ -4,6 +4,7 @@
 #include "views/charts/panel.h"
 #include "views/episodes/episode_row.h"
 #include "views/export/export_dialog.h"
+#include "views/run/selection.h"
 #include "views/topology/node_bar.h"
 #include "views/topology/topology.h"
 #include "views/window/compare/compare_page.h"

@@ -8,6 +8,7 @@
 #include "engine/cluster/host/fixed/parameters.h"
 #include "engine/cluster/host/roster.h"
 #include "engine/cluster/host/status.h"
+#include "engine/cluster/storage/discarded_writes.h"
 #include "engine/cluster/storage/recovery.h"
 #include "engine/cluster/storage/storage.h"
 #include "engine/core/output_file.h"
@@ -306,6 +307,9 @@ void inspect(const Repair& repair)
     if (contents) {
         printRow("keys", std::to_string(contents->size()));
     }
+    for (const auto& name : discardedFiles(cluster::posixFilesystem(), settings.directory)) {
+        printRow("dropped", "the writes in " + name);
+    }
     if (!offline.identity.outdated.empty()) {
         printRow("marked", offline.identity.outdated);
     }
@@ -483,6 +487,42 @@ void recover(const Repair& repair)
                        "it:\n  lightcone-node replace --config ITS/node.toml");
 }
 
+/// "3 keys ("a", "b", "c")"
+std::string keysText(const node::Rescue::Contents& contents)
+{
+    constexpr std::size_t maxNamed = 10;
+    std::string names;
+    auto entry = contents.begin();
+    for (std::size_t i = 0; i < maxNamed && entry != contents.end(); ++i, ++entry) {
+        names += (i == 0 ? "" : ", ") + describe::quoted(entry->first);
+    }
+    return fmt::format("{} key{} ({}{})", contents.size(), contents.size() == 1 ? "" : "s", names,
+                       entry == contents.end() ? "" : ", …");
+}
+
+/// Names the keys that are at risk, and saves them once the operator has agreed.
+void agreeAndCopyKeys(const Repair& repair, const Offline& offline, std::string_view verb,
+                      std::string loss, const std::string& advice)
+{
+    const auto& settings = repair.settings;
+    const auto& stored = offline.data.recovered;
+    auto contents = node::rescueOf(*settings.protocol)
+                        .contents(*stored.disk)
+                        .value_or(node::Rescue::Contents());
+    const auto copy = fmt::format("before-{}-{}.snapshot", verb, stored.incarnation);
+    if (!contents.empty()) {
+        loss += fmt::format("On {} that puts {} at risk. A copy stays in {}/{}.\n", settings.name,
+                            keysText(contents), settings.directory, copy);
+    }
+    agreeTo(repair, loss + advice);
+    if (!contents.empty()) {
+        required(cluster::replaceFile(
+            cluster::posixFilesystem(), settings.directory, copy,
+            cluster::encodeSnapshot({settings.cluster, settings.protocol->card().id,
+                                     cluster::wallNow(), std::move(contents)})));
+    }
+}
+
 void unmark(const Repair& repair)
 {
     const auto& settings = repair.settings;
@@ -500,18 +540,22 @@ void unmark(const Repair& repair)
         node::rescueOf(*settings.protocol).replacement(*offline.setup, settings.self);
     const auto loss = fmt::format(
         "{1}Its peers will accept this data again. What {0} confirmed {2} is lost, unless another "
-        "member has it. {3}",
+        "member has it. ",
         settings.name,
         isMarked ? fmt::format("{} was marked: {}.\n", settings.name,
                                cluster::printable(offline.identity.outdated))
                  : "",
-        isMarked ? "after this copy was taken" : "beyond the end of this log",
-        kind == node::Replacement::Kind::Breaks
-            ? fmt::format("For that time it is as with a lost disk: {} {}. Its peers keep what it "
-                          "has forgotten, so later requests can be lost or answered wrongly too.",
-                          settings.name, text)
-            : "If the others have all data, 'lightcone-node replace' loses nothing.");
-    agreeTo(repair, unprovenEndText(offline) + loss);
+        isMarked ? "after this copy was taken" : "beyond the end of this log");
+    if (kind == node::Replacement::Kind::Breaks) {
+        agreeAndCopyKeys(repair, offline, "unmark",
+                         fmt::format("{}{}For that time it is as with a lost disk: {} {}.\n",
+                                     unprovenEndText(offline), loss, settings.name, text),
+                         "Start the other members too: it may need to hear from them.");
+    } else {
+        agreeTo(repair,
+                unprovenEndText(offline) + loss
+                    + "If the others have all data, 'lightcone-node replace' loses nothing.");
+    }
     // A copy from the middle of a replacement lacks more than its last writes.
     auto next = offline.footing;
     next.without.clear();
@@ -523,19 +567,6 @@ void unmark(const Repair& repair)
     required(acceptUnprovenEnd(repair, offline));
     std::cout << (isMarked ? "The mark is lifted. " : "") << "Start the node:\n  "
               << commandFor(repair, "") << '\n';
-}
-
-/// "3 keys ("a", "b", "c")"
-std::string keysText(const node::Rescue::Contents& contents)
-{
-    constexpr std::size_t maxNamed = 10;
-    std::string names;
-    auto entry = contents.begin();
-    for (std::size_t i = 0; i < maxNamed && entry != contents.end(); ++i, ++entry) {
-        names += (i == 0 ? "" : ", ") + describe::quoted(entry->first);
-    }
-    return fmt::format("{} key{} ({}{})", contents.size(), contents.size() == 1 ? "" : "s", names,
-                       entry == contents.end() ? "" : ", …");
 }
 
 std::string otherMembersText(const Repair& repair, const cluster::FolderMembers& before,
@@ -569,25 +600,10 @@ void reconfigure(const Repair& repair)
         refuse("the quorums of the new members need not overlap those of the old ones; next: "
                + commandFor(repair, "inspect"));
     }
-    auto loss =
+    const auto loss =
         (offline.before ? otherMembersText(repair, *offline.before, offline.configured) : "")
         + changesText(offline);
-    const auto& stored = offline.data.recovered;
-    auto contents = node::rescueOf(*settings.protocol)
-                        .contents(*stored.disk)
-                        .value_or(node::Rescue::Contents());
-    const auto copy = fmt::format("before-reconfigure-{}.snapshot", stored.incarnation);
-    if (!contents.empty()) {
-        loss += fmt::format("On {} that puts {} at risk. A copy stays in {}/{}.\n", settings.name,
-                            keysText(contents), settings.directory, copy);
-    }
-    agreeTo(repair, loss + "Do the same on each member.");
-    if (!contents.empty()) {
-        required(cluster::replaceFile(
-            cluster::posixFilesystem(), settings.directory, copy,
-            cluster::encodeSnapshot({settings.cluster, settings.protocol->card().id,
-                                     cluster::wallNow(), std::move(contents)})));
-    }
+    agreeAndCopyKeys(repair, offline, "reconfigure", loss, "Do the same on each member.");
     required(keepConfiguration(repair, offline));
     std::cout << "Start the node:\n  " << commandFor(repair, "") << '\n';
 }

@@ -48,6 +48,42 @@ std::unique_ptr<Backups> Backups::clone() const
     return std::make_unique<Backups>(*this);
 }
 
+bool Backups::wouldRaiseAlarm(const World& world) const
+{
+    auto trial = *this;
+    for (Slot member = 0; member < m_members.size(); ++member) {
+        if (!markOf(member).empty()) {
+            return true;
+        }
+        trial.boot(world, member, m_members[member].stored.guard.own().disk);
+    }
+    for (Slot from = 0; from < m_members.size(); ++from) {
+        for (Slot to = 0; to < m_members.size(); ++to) {
+            if (!trial.refusalOf(world, from, to).empty()
+                || (from != to && trial.learn(world, from, to))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+void Backups::keepDiscarded(const World& world, Slot slot)
+{
+    const auto* discarding = node::discardingOf(world.protocol());
+    if (discarding == nullptr || m_comparesCounts) {
+        return;
+    }
+    const auto& storage = world.m_machines[slot].storage;
+    const auto disk = storage.disk().clone();
+    auto& kept = m_members[slot].stored.discarded;
+    for (const auto& record : storage.recordsOfSync()) {
+        const auto writes = discarding->discardedBy(*disk, *record);
+        kept.insert(kept.end(), writes.begin(), writes.end());
+        disk->apply(*record);
+    }
+}
+
 void Backups::save(World& world, Slot slot, EventId act, trace::Sink* sink)
 {
     const auto& machine = world.m_machines[slot];

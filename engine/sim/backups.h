@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/ancestry/guard.h"
+#include "engine/node/discarding.h"
 #include "engine/sim/world.h"
 
 #include <cstdint>
@@ -43,6 +44,18 @@ public:
         return m_members[member].links[peer].isIgnored;
     }
 
+    /// What a real node has in its files of discarded writes.
+    [[nodiscard]] const node::DiscardedWrites& discardedBy(Slot member) const
+    {
+        return m_members[member].stored.discarded;
+    }
+
+    /// Whether a member would refuse or ignore another if all were started now and could meet.
+    [[nodiscard]] bool wouldRaiseAlarm(const World&) const;
+
+    /// Precedes the end of a sync.
+    void keepDiscarded(const World&, Slot);
+
     void save(World&, Slot, EventId act, trace::Sink*);
 
     /// Both require a crashed member. The caller installs the empty disk after replace().
@@ -68,6 +81,7 @@ private:
         ancestry::Guard guard;
         std::map<Slot, ancestry::Counts> counts{}; ///< only with the guard of releases up to 0.5
         std::string mark{};
+        node::DiscardedWrites discarded{};
     };
 
     struct Copy

@@ -58,6 +58,15 @@ std::optional<Instant> Storage::plan(Instant now, const LatencyModel& latency, D
     return m_due;
 }
 
+std::vector<node::PayloadPtr> Storage::recordsOfSync() const
+{
+    std::vector<node::PayloadPtr> records;
+    for (std::size_t i = 0; m_durable + i < m_covers; ++i) {
+        records.push_back(m_pending[i].record);
+    }
+    return records;
+}
+
 EventId Storage::finish(Instant now)
 {
     check(m_covers > m_durable && m_covers <= m_written, "a sync that covers something");

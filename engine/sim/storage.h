@@ -43,6 +43,9 @@ public:
     [[nodiscard]] bool syncing() const { return m_covers != 0; }
     [[nodiscard]] Instant syncDue() const { return m_due; }
 
+    /// The records that the planned sync covers.
+    [[nodiscard]] std::vector<node::PayloadPtr> recordsOfSync() const;
+
     /// Ends the planned sync. Returns the event of the last write that it covers.
     EventId finish(Instant now);
 

@@ -208,6 +208,9 @@ void World::finishSync(Slot place, trace::Sink* sink)
 {
     auto& machine = m_machines[place];
     machine.storage.order = 0;
+    if (m_backups) {
+        m_backups.own().keepDiscarded(*this, place);
+    }
     const auto cause = machine.storage.finish(m_instant);
     m_sights[place].disk = &machine.storage.disk();
     record(sink, [&] { return Event{cause, m_instant, machine.id, {}, Kind::Sync}; });

@@ -374,6 +374,10 @@ std::string Comeback::whyWaiting() const
                                    : "runs";
         peers += fmt::format("{}{} ({})", peers.empty() ? "" : ", ", nameOf(peer), state);
     }
+    if (m_footing.footing == node::Footing::Restored && !m_opening.why.empty()
+        && !m_rescue->found(m_host->node(), false)) {
+        return fmt::format("waits for {}: {}", m_opening.why, peers);
+    }
     if (!m_opening.why.empty() && std::ranges::none_of(m_opening.waitsFor, [&](NodeId peer) {
             return peer == m_host->self() || m_peers.of(peer) != nullptr;
         })) {

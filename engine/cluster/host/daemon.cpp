@@ -69,6 +69,11 @@ public:
         if ((*storage)->notice()) {
             m_log(LogLevel::Warning, "storage repaired", {{"what", *(*storage)->notice()}});
         }
+        (*storage)->onDiscarded = [log = m_log](std::size_t count, const auto& file) {
+            log(file ? LogLevel::Warning : LogLevel::Error, "discards writes from its log",
+                {{"count", std::to_string(count)},
+                 {"copy", file ? *file : "none: " + file.error().text()}});
+        };
         auto roster = loadRoster(files, m_plan.directory);
         if (!roster) {
             return roster.error();

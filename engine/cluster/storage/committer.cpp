@@ -415,6 +415,11 @@ private:
     /// Freeing what a large compaction replaces takes long, so another thread does it.
     void apply(const node::Payload& record)
     {
+        if (m_discarding != nullptr) {
+            if (const auto writes = m_discarding->discardedBy(*m_disk, record); !writes.empty()) {
+                m_storage->keepDiscarded(writes);
+            }
+        }
         auto before = m_protocol->isLargeCompaction(record) ? m_disk->clone() : nullptr;
         m_disk->apply(record);
         if (before) {
@@ -516,6 +521,7 @@ private:
 
     // Used by the executor only.
     std::unique_ptr<node::Disk> m_disk;
+    const node::Discarding* m_discarding = node::discardingOf(*m_protocol);
     Discarder m_discarder;
     std::uint64_t m_durable;
     std::uint64_t m_written = 0;

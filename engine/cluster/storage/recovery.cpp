@@ -383,6 +383,11 @@ private:
 
     Result<void> applied(const node::PayloadPtr& write)
     {
+        if (m_discarding != nullptr) {
+            if (auto writes = m_discarding->discardedBy(*m_out.disk, *write); !writes.empty()) {
+                m_out.discarded.push_back(std::move(writes));
+            }
+        }
         m_out.disk->apply(*write);
         return {};
     }
@@ -390,6 +395,7 @@ private:
     Filesystem* m_files;
     std::string m_directory;
     const node::Protocol* m_protocol;
+    const node::Discarding* m_discarding = node::discardingOf(*m_protocol);
     Owner m_owner;
     std::uint64_t m_leastSegment;
     std::optional<Witness> m_witness;

@@ -3,6 +3,7 @@
 #include "engine/cluster/storage/filesystem.h"
 #include "engine/cluster/storage/log_format.h"
 #include "engine/core/error.h"
+#include "engine/node/discarding.h"
 #include "engine/node/node.h"
 #include "engine/node/protocol.h"
 
@@ -26,6 +27,7 @@ struct Recovered
     std::vector<std::string> unfinished{}; ///< unfinished files that a crash has left
     std::vector<std::string> read{}; ///< files that the next checkpoint replaces
     std::vector<std::string> spares{};
+    std::vector<node::DiscardedWrites> discarded{}; ///< for each record that discards any
 };
 
 /// Reads a data directory without changing it. Fails instead of losing data: when a durable record

@@ -1,6 +1,7 @@
 #include "engine/cluster/storage/storage.h"
 
 #include "engine/cluster/storage/block_writer.h"
+#include "engine/cluster/storage/discarded_writes.h"
 #include "engine/cluster/storage/recovery.h"
 #include "engine/core/check.h"
 
@@ -106,6 +107,12 @@ Result<void> Storage::boot()
     if (const auto kept = keepIdentity(*m_files, m_directory, m_folder); !kept) {
         return kept.error();
     }
+    // The node may have crashed before it kept them.
+    for (const auto& writes : recovered->discarded) {
+        if (const auto kept = cluster::keepDiscarded(*m_files, m_directory, writes); !kept) {
+            return kept.error();
+        }
+    }
     if (const auto settled = settle(recovered->last); !settled) {
         return settled.error();
     }
@@ -137,6 +144,13 @@ Result<void> Storage::boot()
     }
     m_needed[identityName] = {}; // A mark replaces this file.
     return recycle(recovered->read);
+}
+
+void Storage::keepDiscarded(const node::DiscardedWrites& writes)
+{
+    const auto inPlace = checkFiles();
+    onDiscarded(writes.size(),
+                inPlace ? cluster::keepDiscarded(*m_files, m_directory, writes) : inPlace.error());
 }
 
 Result<void> Storage::need(const std::string& name, bool isOpen)

@@ -5,6 +5,7 @@
 #include "engine/cluster/storage/log_format.h"
 #include "engine/core/error.h"
 #include "engine/core/ids.h"
+#include "engine/node/discarding.h"
 #include "engine/node/node.h"
 #include "engine/node/protocol.h"
 
@@ -108,6 +109,12 @@ public:
     /// next boot notices if the log has lost them.
     Result<void> commitUnwitnessed(std::span<const node::PayloadPtr> records);
     Result<void> witness();
+
+    /// Saves the writes that a committed record removes from the log. Call it before the next
+    /// writeCheckpoint(), from any thread. It tells onDiscarded their number and their file.
+    void keepDiscarded(const node::DiscardedWrites&);
+    std::function<void(std::size_t, const Result<std::string>&)> onDiscarded =
+        [](std::size_t, const Result<std::string>&) {};
 
     /// Records that everything before is durable, for recovery after a crash.
     Result<void> mark();

@@ -1,6 +1,8 @@
 #include "engine/protocols/partitioning/rescue.h"
 
+#include "engine/node/reconciling.h"
 #include "engine/protocols/partitioning/partitioning.h"
+#include "engine/protocols/partitioning/reconcile.h"
 
 // Each shard and the map have one copy.
 namespace lightcone::protocols::partitioning {
@@ -20,8 +22,20 @@ public:
         return {Kind::Breaks,
                 role == "storage"
                     ? "had the only copy of its shards, and would answer notFound for their keys"
-                    : "had the only record of the moves of shards, and would give shards to nodes "
-                      "that no longer have them"};
+                    : "had the only record of the moves of shards, and of the nodes that were "
+                      "added, drained or lost"};
+    }
+
+    [[nodiscard]] node::Position positionOf(const node::Node& node, bool withDetail) const override
+    {
+        return {.detail = withDetail
+                    ? describe::toBytes(ownershipKnownTo(node::machineOf<Partitioning>(node)))
+                    : Bytes()};
+    }
+
+    [[nodiscard]] std::unique_ptr<node::Rejoin> rejoin(const node::Arrival& arrival) const override
+    {
+        return node::Reconciling::ifRestored(arrival, reconcileShards);
     }
 
     /// The map keeps the shards, so their first number and bounds may change.

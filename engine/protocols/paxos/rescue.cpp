@@ -2,6 +2,7 @@
 
 #include "engine/describe/described.h"
 #include "engine/kv/replay.h"
+#include "engine/node/discarding.h"
 #include "engine/node/replicated.h"
 #include "engine/protocols/paxos/paxos.h"
 
@@ -184,7 +185,14 @@ private:
     Slot m_target = 0;
 };
 
-class PaxosRescue final : public node::Rescue, public node::Replicated
+/// A node's own snapshot leaves some slots in the log, or ends with a proposal of its ballot.
+bool mayBeForeign(const SaveSnapshot& save, const Durable& disk)
+{
+    const auto* last = disk.at(save.snapshot->last);
+    return save.keepAfter == save.snapshot->last && (last == nullptr || last->ballot < disk.ballot);
+}
+
+class PaxosRescue final : public node::Rescue, public node::Replicated, public node::Discarding
 {
 public:
     [[nodiscard]] node::Replacement replacement(const node::Setup& setup,
@@ -316,6 +324,36 @@ public:
             }
         }
         return 0;
+    }
+
+    [[nodiscard]] node::DiscardedWrites discardedBy(const node::Disk& stored,
+                                                    const node::Payload& record) const override
+    {
+        const auto& disk = node::durableOf<Paxos>(stored);
+        const auto& write = node::payloadAs<Write>(record);
+        node::DiscardedWrites discarded;
+        const auto addOverwritten = [&](const auto& other) {
+            for (std::size_t i = 0; i < other.entries.size() && other.first + i <= disk.last();
+                 ++i) {
+                const auto* own = disk.at(other.first + i);
+                if (own != nullptr && !sameValue(*own, other.entries[i])) {
+                    node::addDiscarded(discarded, other.first + i, *own);
+                }
+            }
+        };
+        if (const auto* vote = std::get_if<Vote>(&write)) {
+            addOverwritten(*vote);
+        } else if (const auto* lesson = std::get_if<Lesson>(&write)) {
+            addOverwritten(*lesson);
+        } else if (const auto* save = std::get_if<SaveSnapshot>(&write);
+                   save != nullptr && mayBeForeign(*save, disk)) {
+            // Another node's snapshot does not tell which of these proposals were chosen.
+            const auto last = std::min(disk.last(), save->keepAfter);
+            for (auto slot = std::max(disk.chosen + 1, disk.logStart); slot <= last; ++slot) {
+                node::addDiscarded(discarded, slot, disk.log[slot - disk.logStart]);
+            }
+        }
+        return discarded;
     }
 
     [[nodiscard]] std::optional<Contents> contents(const node::Disk& stored) const override

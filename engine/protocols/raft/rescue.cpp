@@ -1,6 +1,7 @@
 #include "engine/protocols/raft/rescue.h"
 
 #include "engine/kv/replay.h"
+#include "engine/node/discarding.h"
 #include "engine/node/replicated.h"
 #include "engine/protocols/raft/raft.h"
 
@@ -165,7 +166,7 @@ private:
     Index m_target = 0;
 };
 
-class RaftRescue final : public node::Rescue, public node::Replicated
+class RaftRescue final : public node::Rescue, public node::Replicated, public node::Discarding
 {
 public:
     [[nodiscard]] node::Replacement replacement(const node::Setup& setup, NodeId) const override
@@ -249,6 +250,27 @@ public:
             ? term > raft.termAt(raft.commitIndex())
             : term != mine->term || (theirs != nullptr && theirs->request != mine->request);
         return differs ? index : 0;
+    }
+
+    [[nodiscard]] node::DiscardedWrites discardedBy(const node::Disk& stored,
+                                                    const node::Payload& record) const override
+    {
+        const auto& disk = node::durableOf<Raft>(stored);
+        const auto& write = node::payloadAs<Write>(record);
+        node::DiscardedWrites discarded;
+        auto first = disk.lastIndex() + 1;
+        if (const auto* truncate = std::get_if<Truncate>(&write)) {
+            first = truncate->from;
+        } else if (const auto* adopt = std::get_if<AdoptSnapshot>(&write); adopt != nullptr
+                   && !disk.holds(adopt->lastIndex, adopt->lastTerm)
+                   && !disk.holds(disk.lastIndex(), adopt->lastTerm)) {
+            // Only a log that ends in the snapshot's term is known to be a part of it.
+            first = disk.snapshot ? disk.snapshot->lastIndex + 1 : 1;
+        }
+        for (auto index = std::max(first, disk.logStart); index <= disk.lastIndex(); ++index) {
+            node::addDiscarded(discarded, index, disk.log[index - disk.logStart]);
+        }
+        return discarded;
     }
 
     [[nodiscard]] std::optional<Contents> contents(const node::Disk& stored) const override

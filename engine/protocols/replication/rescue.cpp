@@ -2,6 +2,7 @@
 
 #include "engine/describe/described.h"
 #include "engine/kv/replay.h"
+#include "engine/node/discarding.h"
 #include "engine/node/replicated.h"
 #include "engine/protocols/replication/replication.h"
 
@@ -335,7 +336,9 @@ private:
     std::set<std::tuple<NodeId, std::uint32_t, std::uint64_t>> m_copied;
 };
 
-class ReplicationRescue final : public node::Rescue, public node::Replicated
+class ReplicationRescue final : public node::Rescue,
+                                public node::Replicated,
+                                public node::Discarding
 {
 public:
     [[nodiscard]] node::Replacement replacement(const node::Setup& setup,
@@ -488,6 +491,34 @@ public:
     }
 
     /// Of concurrent versions, the one with the latest timestamp.
+    [[nodiscard]] node::DiscardedWrites discardedBy(const node::Disk& stored,
+                                                    const node::Payload& record) const override
+    {
+        const auto& disk = node::durableOf<Replication>(stored);
+        const auto& write = node::payloadAs<Write>(record);
+        node::DiscardedWrites discarded;
+        const auto addFrom = [&](Index first, const auto& stays) {
+            for (auto index = std::max(first, disk.logStart); index <= disk.last(); ++index) {
+                if (const auto& entry = disk.log[index - disk.logStart]; !stays(index, entry)) {
+                    node::addDiscarded(discarded, index, entry);
+                }
+            }
+        };
+        if (const auto* append = std::get_if<Append>(&write)) {
+            addFrom(append->first, [&](Index index, const Entry& entry) {
+                const auto offset = index - append->first;
+                return offset < append->entries.size() && append->entries[offset] == entry;
+            });
+        } else if (const auto* discard = std::get_if<Discard>(&write)) {
+            addFrom(discard->first, [](Index, const Entry&) { return false; });
+        } else if (const auto* rebuild = std::get_if<Rebuild>(&write)) {
+            addFrom(1, [&snapshot = *rebuild->snapshot](Index index, const Entry& entry) {
+                return index <= snapshot.last && viewOf(snapshot.starts, index) == entry.epoch;
+            });
+        }
+        return discarded;
+    }
+
     [[nodiscard]] std::optional<Contents> contents(const node::Disk& stored) const override
     {
         const auto& disk = node::durableOf<Replication>(stored);

@@ -1,5 +1,6 @@
 #include "engine/protocols/saga/rescue.h"
 
+#include "engine/node/reconciling.h"
 #include "engine/protocols/saga/saga.h"
 
 #include <algorithm>
@@ -147,6 +148,81 @@ std::string contradictionOf(const Post& post, const Plan& plan)
                        done->saga, done->step, saga->name);
 }
 
+/// What a node knows of the sagas of one origin.
+struct KnownNumbers
+{
+    SagaId max = 0;
+    SagaId below = 0; ///< sagas with lower numbers are over everywhere
+};
+BOOST_DESCRIBE_STRUCT(KnownNumbers, (), (max, below))
+using NumbersByOrigin = std::map<NodeId, KnownNumbers>;
+
+NumbersByOrigin numbersKnownTo(const Saga& machine)
+{
+    const auto& plan = machine.plan();
+    NumbersByOrigin known;
+    for (const auto origin : plan.origins) {
+        const auto below = machine.below(plan.numberAfter(0, origin));
+        known[origin] = {below, below};
+    }
+    const auto add = [&](const auto& records) {
+        for (const auto& each : records) {
+            auto& max = known[plan.originOf(each.saga)].max;
+            max = std::max(max, each.saga);
+        }
+    };
+    add(machine.entries());
+    add(machine.attempts());
+    add(machine.runs());
+    return known;
+}
+
+/// Services would answer a saga with a used number from their records, without executing it. They
+/// would never answer one that is open in the copy, and has ended since.
+node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& peers)
+{
+    const auto& machine = node::machineOf<Saga>(stored);
+    const auto& plan = machine.plan();
+    const auto self = machine.self();
+    if (std::ranges::count(plan.origins, self) == 0) {
+        return {};
+    }
+    node::Opening opening{.why = "the numbers of the sagas that it has forgotten"};
+    auto all = numbersKnownTo(machine)[self];
+    for (std::size_t service = 0; service < plan.script.services.size(); ++service) {
+        const auto peer = plan.nodeOf(service);
+        if (auto known = node::detailOf<NumbersByOrigin>(peers, peer)) {
+            all = {std::max(all.max, (*known)[self].max),
+                   std::max(all.below, (*known)[self].below)};
+        } else if (peer != self) {
+            opening.waitsFor.push_back(peer);
+        }
+    }
+    const auto write = [&](Write record) {
+        opening.writes.push_back(node::makePayload(std::move(record)));
+    };
+    // The log has no record for a number alone. An ended saga without a request stands in for one.
+    // It replaces the client's earlier saga, whose result is not known.
+    const auto writePlaceholder = [&](NodeId client) {
+        all.max = plan.numberAfter(all.max, self);
+        write(SagaBegins{{.saga = all.max,
+                          .type = plan.script.sagas.front().name,
+                          .state = SagaState::Compensated,
+                          .request = {client, 0},
+                          .reason = "its number was skipped",
+                          .settled = true}});
+    };
+    writePlaceholder({});
+    for (const auto& run : machine.runs()) {
+        if (run.open() && run.saga < all.below) {
+            write(SagaEnds{run.saga});
+            write(SagaSettled{run.saga});
+            writePlaceholder(run.request.client);
+        }
+    }
+    return opening;
+}
+
 class SagaRescue final : public node::Rescue
 {
 public:
@@ -157,9 +233,21 @@ public:
         return {Kind::Breaks,
                 setup.member(self)->role == "orchestrator"
                     ? "had the only log of the sagas, so open ones would be neither finished nor "
-                      "compensated, and new ones would be taken for repetitions"
+                      "compensated"
                     : "had the only copy of its numbers, and of the steps that it must be able to "
                       "compensate"};
+    }
+
+    [[nodiscard]] node::Position positionOf(const node::Node& node, bool withDetail) const override
+    {
+        return {.detail = withDetail
+                    ? describe::toBytes(numbersKnownTo(node::machineOf<Saga>(node)))
+                    : Bytes()};
+    }
+
+    [[nodiscard]] std::unique_ptr<node::Rejoin> rejoin(const node::Arrival& arrival) const override
+    {
+        return node::Reconciling::ifRestored(arrival, skipUsedNumbers);
     }
 
     [[nodiscard]] std::vector<node::FixedParameter>

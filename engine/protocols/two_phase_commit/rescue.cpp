@@ -1,6 +1,9 @@
 #include "engine/protocols/two_phase_commit/rescue.h"
 
+#include "engine/node/reconciling.h"
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
+
+#include <algorithm>
 
 // Each key and each decision has one copy.
 namespace lightcone::protocols::two_phase_commit {
@@ -21,6 +24,42 @@ std::string exceptionsOf(Parameters parameters)
     return text;
 }
 
+TransactionId maxKnownTransaction(const TwoPhaseCommit& participant)
+{
+    TransactionId max = 0;
+    for (const auto& [coordinator, below] : participant.forgottenBelow()) {
+        max = std::max(max, below);
+    }
+    for (const auto& [id, outcome] : participant.outcomes()) {
+        max = std::max(max, id);
+    }
+    for (const auto& [id, branch] : participant.branches()) {
+        max = std::max(max, id);
+    }
+    return max;
+}
+
+/// Participants would take a transaction with a used number for a late duplicate.
+node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& peers)
+{
+    const auto& machine = node::machineOf<TwoPhaseCommit>(stored);
+    if (!machine.coordinates()) {
+        return {};
+    }
+    node::Opening opening{.why = "the numbers of the transactions that it has forgotten"};
+    TransactionId max = 0;
+    for (std::uint32_t i = 1; i <= machine.parameters().participants; ++i) {
+        const NodeId participant(machine.parameters().coordinators + i);
+        if (const auto known = node::detailOf<TransactionId>(peers, participant)) {
+            max = std::max(max, *known);
+        } else {
+            opening.waitsFor.push_back(participant);
+        }
+    }
+    opening.writes = {node::makePayloadOf<Record>(NumbersRecord{max})};
+    return opening;
+}
+
 class CommitRescue final : public node::Rescue
 {
 public:
@@ -34,6 +73,18 @@ public:
                       "participant and abort on another"
                     : "had the only copy of its keys, and of its part of each prepared "
                       "transaction"};
+    }
+
+    [[nodiscard]] node::Position positionOf(const node::Node& node, bool withDetail) const override
+    {
+        return {.detail = withDetail
+                    ? describe::toBytes(maxKnownTransaction(node::machineOf<TwoPhaseCommit>(node)))
+                    : Bytes()};
+    }
+
+    [[nodiscard]] std::unique_ptr<node::Rejoin> rejoin(const node::Arrival& arrival) const override
+    {
+        return node::Reconciling::ifRestored(arrival, skipUsedNumbers);
     }
 
     [[nodiscard]] std::vector<node::FixedParameter>

@@ -83,6 +83,25 @@ bool wentWithADisk(const history::Operation& write, const sim::Backups& backups,
     return false;
 }
 
+bool isAmongDiscarded(const history::Operation& write, const sim::World& world)
+{
+    const auto isSame = [&](const std::string& key, const std::string& value) {
+        return history::SmallText(history::datum(key)) == write.key
+            && history::SmallText(history::datum(value)) == *write.value;
+    };
+    for (sim::Slot member = 0; member < world.sights().size(); ++member) {
+        for (const auto& each : world.backups()->discardedBy(member)) {
+            const auto* put = std::get_if<kv::Put>(&each.operation);
+            const auto* cas = std::get_if<kv::Cas>(&each.operation);
+            if ((put != nullptr && isSame(put->key, put->value))
+                || (cas != nullptr && isSame(cas->key, cas->desired))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /// A history does not trust the answers of a store with siblings. But those of writes have no
 /// doubt.
 history::History withAcknowledgedSiblings(history::History history, const trace::Trace& trace)
@@ -146,13 +165,19 @@ judge::Verdict judgeErasedWrites(const trace::TracePtr& trace, const sim::World&
         }
         ++examined;
         const auto hasIt = [&](const node::Sight& each) { return finder.has(*each.disk, write); };
-        if (std::ranges::none_of(world.sights(), hasIt)
-            && !wentWithADisk(write, *world.backups(), finder)) {
+        if (std::ranges::any_of(world.sights(), hasIt)
+            || wentWithADisk(write, *world.backups(), finder)) {
+            continue;
+        }
+        const bool isKept = isAmongDiscarded(write, world);
+        if (!isKept || !world.backups()->wouldRaiseAlarm(world)) {
             return Verdict::broken(
-                fmt::format("the write of {} to {} was acknowledged at {}, and the nodes have "
-                            "erased its last copy",
-                            std::string_view(*write.value), std::string_view(write.key),
-                            toText(write.until)),
+                fmt::format(
+                    "the write of {} to {} was acknowledged at {}, and {}",
+                    std::string_view(*write.value), std::string_view(write.key),
+                    toText(write.until),
+                    isKept ? "it is left only among a node's discarded writes, without an alarm"
+                           : "the nodes have erased its last copy"),
                 write.reply);
         }
     }

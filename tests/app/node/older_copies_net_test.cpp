@@ -1,3 +1,4 @@
+#include "engine/cluster/storage/discarded_writes.h"
 #include "engine/cluster/storage/log_format.h"
 #include "engine/cluster/storage/peer_records.h"
 #include "tests/app/node/bad_day.h"
@@ -69,6 +70,27 @@ protected:
     std::map<std::string, std::string> keysIn(const std::string& snapshot)
     {
         return cluster::decodeSnapshot(testing::contentsOf(at(snapshot))).value().entries;
+    }
+
+    std::uint32_t numberOf(const std::string& name)
+    {
+        std::uint32_t node = 1;
+        while (nodes->nameOf(node) != name) {
+            ++node;
+        }
+        return node;
+    }
+
+    /// All members restart, so that none remembers more than its disk.
+    void putBackAndUnmark(std::uint32_t node)
+    {
+        killAll();
+        putBack(node);
+        nodes->startAll();
+        ASSERT_EQ(exitStatusOf(node), 2);
+        succeed(commandFor("unmark", node));
+        nodes->start(node);
+        untilHealthy();
     }
 
     /// Follows the manual, and keeps the side of n1.
@@ -246,6 +268,91 @@ TEST_F(OlderCopies, AParticipantIsRefusedHoweverOftenItStartsAlone)
     EXPECT_THAT(succeed(commandFor("unmark", second)), HasSubstr("only copy of its keys"));
     nodes->start(second);
     untilHealthy();
+}
+
+/// n1 cannot tell whether the others never had the write, or have returned from older copies.
+TEST_F(OlderCopies, AMemberKeepsTheWritesThatItDiscards)
+{
+    begin("--protocol replication --set acknowledge=async");
+    nodes->start(1);
+    ask("put order \"two words\"");
+    nodes->kill(1);
+    for (const auto node : {2U, 3U, 4U}) {
+        nodes->start(node);
+    }
+    ask("put y 1");
+    nodes->start(1);
+    ASSERT_TRUE(cluster::testing::eventually([&] {
+        return nodes->node(1).output().find("discards writes from its log") != std::string::npos;
+    }));
+    nodes->kill(1);
+    const auto names = cluster::discardedFiles(cluster::posixFilesystem(), dataOf(1));
+    ASSERT_EQ(names.size(), 1U);
+    EXPECT_THAT(succeed(commandFor("inspect", 1)), HasSubstr(names[0]));
+    // As if it had crashed between the record and the file.
+    std::filesystem::remove(dataOf(1) + "/" + names[0]);
+    nodes->start(1);
+    ASSERT_TRUE(cluster::testing::eventually([&] { return nodes->serves(1); }));
+    const auto lines = testing::contentsOf(dataOf(1) + "/" + names[0]);
+    ask(lines.substr(0, lines.find('\n')));
+    EXPECT_THAT(ask("get order"), HasSubstr("two words"));
+}
+
+TEST_F(OlderCopies, AnUnmarkedOriginExecutesNewSagas)
+{
+    for (const std::string mode : {"orchestrated", "choreographed"}) {
+        begin("--protocol saga --set mode=" + mode
+                  + " --set 'script=service left n=0 service right m=0 saga count() step one on "
+                    "left: add n 1 undo take n 1 step two on right: add m 1 pivot'",
+              0);
+        nodes->startAll();
+        untilHealthy();
+        backUp(1);
+        for (int saga = 0; saga < 3; ++saga) {
+            ask("start count");
+        }
+        putBackAndUnmark(1);
+        EXPECT_THAT(ask("start count"), HasSubstr("completed"));
+        EXPECT_THAT(ask("get m", "--node right"), HasSubstr("value 4"));
+    }
+}
+
+TEST_F(OlderCopies, AnUnmarkedCoordinatorUsesNoNumberAgain)
+{
+    begin("--protocol two_phase_commit --set participants=2 --set 'data=p1: a=100; p2: b=100'", 0);
+    nodes->startAll();
+    untilHealthy();
+    backUp(1);
+    ask("transfer a b 3");
+    ask("transact [read a, read b]");
+    putBackAndUnmark(1);
+    EXPECT_THAT(ask("transfer a b 4"), HasSubstr("Committed"));
+    EXPECT_THAT(ask("transact [read a, read b]"), HasSubstr("b: 107"));
+}
+
+TEST_F(OlderCopies, AShardStaysWithItsNewOwnerAfterUnmark)
+{
+    for (const std::string name : {"map", "s1"}) {
+        begin("--protocol partitioning --nodes 2 --set routers=1 --set strategy=range "
+              "--set bounds=m",
+              0);
+        nodes->startAll();
+        untilHealthy();
+        const auto moveTo = [&](const std::string& owner) {
+            ask("move 1 " + owner);
+            ASSERT_TRUE(cluster::testing::eventually(
+                [&] { return ask("scan a b").find(owner) != std::string::npos; }));
+        };
+        ask("put a 1");
+        backUp(numberOf(name));
+        moveTo("s2");
+        ask("put a 2");
+        putBackAndUnmark(numberOf(name));
+        EXPECT_THAT(ask("get a"), HasSubstr("value 2"));
+        ask("put a 3");
+        moveTo("s1");
+        EXPECT_THAT(ask("get a"), HasSubstr("value 3"));
+    }
 }
 
 } // namespace

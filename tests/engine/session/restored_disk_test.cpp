@@ -129,7 +129,7 @@ restart n2
 
 TEST(RestoredDisk, AMajorityErasesAWriteOnlyWithTheGuardOfAnEarlierRelease)
 {
-    const auto erased = Contains(HasSubstr("erased its last copy"));
+    const auto erased = Contains(HasSubstr(" was acknowledged at "));
     EXPECT_THAT(runRestoring(ledByTheFirst("release=0.5") + olderMajority).failures, erased);
     const auto run = runRestoring(ledByTheFirst() + olderMajority
                                   + "expect n1.up and not n2.up and not n3.up\n");
@@ -153,7 +153,7 @@ restart n1
 run 2s
 expect no write erased
 )");
-    const auto erased = Contains(HasSubstr("erased its last copy"));
+    const auto erased = Contains(HasSubstr(" was acknowledged at "));
     EXPECT_THAT(runRestoring(ledByTheFirst("release=0.5") + lines).failures, erased);
     const auto run = runRestoring(ledByTheFirst() + lines);
     EXPECT_THAT(run.failures, Not(erased));
@@ -177,10 +177,10 @@ restart n2
 }
 
 /// Until n3 reports to n2, the copy of n3 looks as if the write had never reached it.
-TEST(RestoredDisk, IsNoticedByAnotherBackupOnlyAfterItsNextReport)
+TEST(RestoredDisk, ABackupKeepsWhatItDiscardsBeforeItCanKnow)
 {
-    const auto failuresIfCrashedAt = [](const std::string& time) {
-        return runRestoring(R"(cluster replication
+    const auto failuresIfCrashedAt = [](const std::string& time, const std::string& settings = "") {
+        return runRestoring("cluster replication " + settings + R"(
 at 1.3s crash monitor
 disk n1 save
 disk n3 save
@@ -194,8 +194,9 @@ at 4s expect no write erased
 )")
             .failures;
     };
-    const auto erased = Contains(HasSubstr("erased its last copy"));
-    EXPECT_THAT(failuresIfCrashedAt("1.4s"), erased);
+    const auto erased = Contains(HasSubstr("the write of 14 to y was acknowledged"));
+    EXPECT_THAT(failuresIfCrashedAt("1.4s", "release=0.5"), erased);
+    EXPECT_THAT(failuresIfCrashedAt("1.4s"), Not(erased));
     EXPECT_THAT(failuresIfCrashedAt("1.7s"), Not(erased));
 }
 

@@ -1,0 +1,46 @@
+#include "engine/cluster/storage/discarded_writes.h"
+
+#include "engine/core/hash.h"
+#include "engine/describe/described.h"
+#include "engine/describe/text.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::cluster {
+
+std::vector<std::string> discardedFiles(Filesystem& files, const std::string& directory)
+{
+    auto names = files.list(directory);
+    if (!names) {
+        return {};
+    }
+    std::erase_if(*names, [](const std::string& name) {
+        return !name.starts_with("discarded-") || !name.ends_with(".txt");
+    });
+    return *names;
+}
+
+Result<std::string> keepDiscarded(Filesystem& files, const std::string& directory,
+                                  const node::DiscardedWrites& writes)
+{
+    std::string text;
+    for (const auto& write : writes) {
+        text += describe::toText(describe::toValue(write.operation)) + "\n";
+    }
+    Hasher hasher;
+    hasher.add(text);
+    const auto name =
+        fmt::format("discarded-{:012}-{:016x}.txt", writes.front().index, hasher.value());
+    if (const auto names = discardedFiles(files, directory); std::ranges::count(names, name) == 0) {
+        if (const auto written = replaceFile(files, directory, name, text); !written) {
+            return written.error();
+        }
+        for (std::size_t i = 0; i + maxDiscardedFiles <= names.size(); ++i) {
+            static_cast<void>(files.remove(directory + "/" + names[i])); // or with the next file
+        }
+    }
+    return directory + "/" + name;
+}
+
+} // namespace lightcone::cluster

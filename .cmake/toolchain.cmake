@@ -66,7 +66,8 @@ endif()
 
 # Each target has a profile, which gives it these options and a precompiled header. Without options,
 # it has those of the build type. GCC compiles -Og fastest; for clang that is -O1.
-if(CMAKE_BUILD_TYPE STREQUAL "Release")
+option(LIGHTCONE_OPTIMISE_ALL "Optimise all code in full, which takes longer to build" OFF)
+if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT LIGHTCONE_OPTIMISE_ALL)
     set(LIGHTCONE_OPTIONS_warm -O1 -fstrict-aliasing)
     if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
         # At -O1, GCC does not know the ranges of values, and these two warnings are false alarms.

@@ -25,8 +25,8 @@ jobs:
         with:
           name: packages
           path: |
-            build/release/packages/*.deb
-            build/release/packages/*.tar.gz
+            build/package/packages/*.deb
+            build/package/packages/*.tar.gz
 
   bare:
     needs: pack

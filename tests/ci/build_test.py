@@ -52,6 +52,14 @@ class PlainBuild(unittest.TestCase):
                   and hot.search(pathlib.Path(unit["file"]).read_text())}
         self.assertEqual(levels, {" -O2"})
 
+    def test_optimises_all_code_of_packages_in_full(self):
+        self.assertIn("-DLIGHTCONE_OPTIMISE_ALL=ON", (ROOT / "installer/package").read_text())
+        with tempfile.TemporaryDirectory() as folder:
+            output_of("cmake", "--preset", "release", "-B", folder, "-DLIGHTCONE_TESTS=OFF",
+                      "-DLIGHTCONE_OPTIMISE_ALL=ON")
+            commands = pathlib.Path(folder, "compile_commands.json").read_text()
+        self.assertEqual(set(re.findall(r" -O\w", commands)), {" -O2"})
+
     def test_builds_no_paths_before_the_first_window(self):
         commands = output_of("ninja", "-C", self.folder, "-t", "commands", "lightcone")
         sources = "".join(pathlib.Path(unit).read_text()

@@ -3,6 +3,7 @@
 #include "views/run/lesson_search.h"
 
 #include <QAccessible>
+#include <QGuiApplication>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPainter>
@@ -72,6 +73,12 @@ public:
 private:
     const theme::Theme& m_theme;
 };
+
+/// A Wayland compositor closes a popup at once if the key that opened it was released meanwhile.
+Qt::WindowType paletteWindowType()
+{
+    return QGuiApplication::platformName().startsWith(u"wayland") ? Qt::Dialog : Qt::Popup;
+}
 
 /// The best first.
 enum class Match : std::uint8_t { WholeName, Topic, PartOfName, Lesson, Letters, Mention };
@@ -192,7 +199,7 @@ QVariant CommandModel::data(const QModelIndex& index, int role) const
 
 CommandPalette::CommandPalette(const theme::Theme& theme, std::vector<Command> commands,
                                QWidget* parent)
-    : QDialog(parent, Qt::Popup | Qt::FramelessWindowHint)
+    : QDialog(parent, paletteWindowType() | Qt::FramelessWindowHint)
     , m_model(std::move(commands))
     , m_field(new QLineEdit(this))
     , m_list(new QListView(this))
@@ -241,6 +248,9 @@ CommandPalette::CommandPalette(const theme::Theme& theme, std::vector<Command> c
 
 bool CommandPalette::eventFilter(QObject* watched, QEvent* event)
 {
+    if (event->type() == QEvent::WindowDeactivate && windowType() == Qt::Dialog) {
+        close();
+    }
     if (watched == m_field && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         const int row = m_list->currentIndex().row();

@@ -63,6 +63,7 @@ endif()
 
 if(LIGHTCONE_WINDOW)
     lightcone_need_qt("Qt Widgets 6.4" Widgets)
+    lightcone_need_qt("Qt D-Bus 6.4" DBus)
     lightcone_need_qt("Qt SVG 6.4" Svg)
     lightcone_need_qt("Qt Charts 6.4" Charts)
     find_program(LIGHTCONE_LRELEASE lrelease HINTS "${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS}")

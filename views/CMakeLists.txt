@@ -25,4 +25,4 @@ lightcone_unit(NAME lightcone_views_pictures TYPE STATIC PROFILE views FOLDERS $
 lightcone_unit(NAME lightcone_views_panels TYPE STATIC PROFILE views FOLDERS ${panels}
                LIBRARIES lightcone_views_pictures)
 lightcone_unit(NAME lightcone_views_window TYPE STATIC PROFILE views FOLDERS views/window
-               LIBRARIES lightcone_views_panels)
+               LIBRARIES lightcone_views_panels Qt6::DBus)

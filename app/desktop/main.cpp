@@ -388,7 +388,13 @@ int main(int argc, char** argv)
         qputenv("QT_QPA_PLATFORM", "offscreen");
     }
     usualHandler = qInstallMessageHandler(sayNoDisplay);
+    // This theme wraps the usual one, and takes file dialogs from the portal if there is one.
+    const bool choosesTheme = opensWindow && !qEnvironmentVariableIsSet("QT_QPA_PLATFORMTHEME")
+        && qputenv("QT_QPA_PLATFORMTHEME", "xdgdesktopportal");
     const QApplication application(argc, argv);
+    if (choosesTheme) {
+        qunsetenv("QT_QPA_PLATFORMTHEME"); // for the programs that the window starts
+    }
     qInstallMessageHandler(opensWindow ? usualHandler : sayWithoutDisplay);
     QCoreApplication::setApplicationName(QStringLiteral("lightcone"));
     QCoreApplication::setApplicationVersion(QString::fromLatin1(versionWithCommit()));

@@ -4974,6 +4974,18 @@
 <context>
     <name>lightcone::window::MainWindow</name>
     <message>
+        <source>Larger text</source>
+        <translation>放大文字</translation>
+    </message>
+    <message>
+        <source>Smaller text</source>
+        <translation>缩小文字</translation>
+    </message>
+    <message>
+        <source>Text size: as the system</source>
+        <translation>文字大小：跟随系统</translation>
+    </message>
+    <message>
         <source>Run for a time</source>
         <translation>运行一段时间</translation>
     </message>

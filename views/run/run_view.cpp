@@ -173,6 +173,18 @@ void RunView::setSeldom(bool seldom)
     }
 }
 
+void RunView::setHidden(bool hidden)
+{
+    if (std::exchange(m_hidden, hidden) != hidden) {
+        soon();
+    }
+}
+
+int RunView::frameInterval() const
+{
+    return m_seldom || m_hidden ? seldomInterval : movingInterval;
+}
+
 void RunView::poll()
 {
     if (!m_session) {
@@ -183,13 +195,12 @@ void RunView::poll()
     if (snapshot.revision == m_snapshot.revision && !m_snapshot.branches.empty()) {
         judge();
         const bool rests = !m_snapshot.running && !m_asking && m_fetches.empty() && judged();
-        m_timer.setInterval(m_seldom    ? seldomInterval
-                                : rests ? std::min(m_timer.interval() * 5 / 4, seldomInterval)
-                                        : movingInterval);
+        m_timer.setInterval(
+            std::clamp(rests ? m_timer.interval() * 5 / 4 : 0, frameInterval(), seldomInterval));
         return;
     }
     m_snapshot = std::move(snapshot);
-    m_timer.setInterval(m_seldom ? seldomInterval : movingInterval);
+    m_timer.setInterval(frameInterval());
     if (m_snapshot.branches.empty()) {
         emit changed();
         return;

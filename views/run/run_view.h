@@ -174,6 +174,12 @@ public:
     /// Checks for changes only twice a second, because nobody seems to look.
     void setSeldom(bool seldom);
 
+    /// The same, because the window is minimised or covered.
+    void setHidden(bool hidden);
+
+    /// The time between two pictures of a run that plays, in milliseconds.
+    [[nodiscard]] int frameInterval() const;
+
 signals:
     /// Another run was opened, or the run was closed.
     void opened();
@@ -244,6 +250,7 @@ private:
     std::optional<std::pair<EventId, Instant>> m_limit; ///< of hideAfter()
     QTimer m_timer;
     bool m_seldom = false;
+    bool m_hidden = false;
 
     bool m_asking = false;
     struct Fetch

@@ -12,6 +12,7 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QPainter>
+#include <QScrollArea>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -32,6 +33,7 @@ constexpr int pathRole = Qt::UserRole + 1;
 constexpr int narrowest = 142; ///< of a card, in pixels
 constexpr int mostColumns = 6;
 constexpr int mostRecent = 5;
+constexpr int minListHeight = 150;
 constexpr int sideWidth = 290;
 constexpr QSize topicSize(226, 28);
 
@@ -41,6 +43,20 @@ QLabel* label(const QString& text, const char* kind, QWidget* parent)
     made->setProperty("kind", kind);
     made->setWordWrap(true);
     return made;
+}
+
+/// The page's own background stays visible.
+QScrollArea* scrollable(QWidget* content)
+{
+    auto* area = new QScrollArea(content->parentWidget());
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    area->setWidgetResizable(true);
+    area->setWidget(content);
+    area->viewport()->setAutoFillBackground(false);
+    content->setAutoFillBackground(false);
+    return area;
 }
 
 } // namespace
@@ -53,8 +69,10 @@ StartPage::StartPage(const theme::Theme& theme, const std::vector<Way>& ways, QW
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(0);
-    row->addWidget(makeSide(ways));
-    row->addWidget(makeCourse(), 1);
+    auto* side = scrollable(makeSide(ways));
+    side->setFixedWidth(sideWidth);
+    row->addWidget(side);
+    row->addWidget(scrollable(makeCourse()), 1);
     connect(&theme, &theme::Theme::changed, this, [this] {
         showLessons();
         update();
@@ -64,7 +82,6 @@ StartPage::StartPage(const theme::Theme& theme, const std::vector<Way>& ways, QW
 QWidget* StartPage::makeSide(const std::vector<Way>& ways)
 {
     auto* side = new QWidget(this);
-    side->setFixedWidth(sideWidth);
     auto* column = new QVBoxLayout(side);
     column->setContentsMargins(Space::section, Space::section, Space::section, Space::section);
     column->setSpacing(Space::small);
@@ -123,6 +140,8 @@ QWidget* StartPage::makeCourse()
     column->addWidget(m_heading);
     m_lessons = new QTreeWidget(course);
     m_lessons->setColumnCount(4);
+    m_lessons->setMinimumHeight(minListHeight);
+    m_lessons->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_lessons->setHeaderHidden(true);
     m_lessons->setRootIsDecorated(false);
     m_lessons->setUniformRowHeights(true);
@@ -228,7 +247,10 @@ void StartPage::setPaths(std::vector<Path> paths)
     for (const auto& path : m_paths) {
         auto* card = new PathCard(m_theme, path, this);
         const auto place = static_cast<int>(m_cards.size());
-        connect(card, &QAbstractButton::clicked, this, [this, place] { choose(place); });
+        connect(card, &QAbstractButton::clicked, this, [this, place] {
+            choose(place);
+            findChildren<QScrollArea*>().back()->ensureWidgetVisible(m_lessons, 0, 0);
+        });
         m_cards.push_back(card);
         card->show();
     }

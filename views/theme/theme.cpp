@@ -114,6 +114,16 @@ void Theme::setMode(Mode mode)
     }
 }
 
+void Theme::setSystemShade(Shade shade)
+{
+    m_system = shade;
+    if (m_mode == Mode::System && m_shade != shade) {
+        settle();
+        dress();
+        emit changed();
+    }
+}
+
 void Theme::setReducedMotion(bool reduced)
 {
     if (m_reducedMotion != reduced) {

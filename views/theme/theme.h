@@ -54,6 +54,9 @@ public:
     [[nodiscard]] Mode mode() const { return m_mode; }
     void setMode(Mode mode);
 
+    /// What Mode::System selects.
+    void setSystemShade(Shade shade);
+
     /// The colour scheme that the mode currently selects.
     [[nodiscard]] Shade shade() const { return m_shade; }
 

@@ -408,6 +408,13 @@ void Canvas::keyPressEvent(QKeyEvent* event)
 
 bool Canvas::event(QEvent* event)
 {
+    if (event->type() == QEvent::NativeGesture && m_run.isOpen()) {
+        const auto* gesture = static_cast<QNativeGestureEvent*>(event);
+        if (gesture->gestureType() == Qt::ZoomNativeGesture && gesture->value() > -1) {
+            zoom(gesture->position().x(), 1 / (1 + gesture->value()));
+            return true;
+        }
+    }
     if (event->type() == QEvent::ToolTip && m_drag == Drag::None) {
         const auto* help = static_cast<QHelpEvent*>(event);
         const auto text = describe(subjectAt(help->pos()));

@@ -3,6 +3,7 @@
 #include "engine/picture/algorithm/step_rules.h"
 #include "engine/picture/drawing/blend.h"
 #include "views/run/selection.h"
+#include "views/topology/board_accessible.h"
 
 #include <QHelpEvent>
 #include <QKeyEvent>
@@ -41,6 +42,7 @@ BoardView::BoardView(const theme::Theme& theme, theme::Cursor& cursor, run::RunV
         return false;
     })
 {
+    installBoardAccessibility();
     setMouseTracking(true);
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_OpaquePaintEvent);

@@ -18,6 +18,7 @@
 #include <QPainter>
 #include <QThread>
 #include <QTimer>
+#include <QWindow>
 
 #include <array>
 #include <csignal>
@@ -75,6 +76,13 @@ Desktop::Desktop(Services services, CommandLine commandLine, QObject* parent)
     , m_transport(m_cursor, m_run)
     , m_autosave(m_commandLine.picture.isEmpty() ? m_services.unsaved : QString(), m_run)
 {
+    m_magnifier.set(wantedScale());
+    connect(&m_portal, &PortalSettings::changed, this, [this] {
+        if (const auto shade = m_portal.shade()) {
+            m_theme.setSystemShade(*shade);
+        }
+        followScale();
+    });
     m_theme.setMode(m_commandLine.mode.value_or(m_settings.mode()));
     m_theme.setReducedMotion(m_settings.reducedMotion());
     m_theme.applyTo(*qApp);
@@ -82,10 +90,11 @@ Desktop::Desktop(Services services, CommandLine commandLine, QObject* parent)
     connect(&m_transport, &Transport::changed, this,
             [this] { m_settings.setPace(m_transport.chosenPace()); });
     const auto remembered = m_settings.language();
-    speak(!m_commandLine.language.isEmpty() ? m_commandLine.language
-              : !remembered.isEmpty()       ? remembered
-                                            : QLocale::system().name());
-    connect(&m_languageChange, &QTimer::timeout, this, &Desktop::changeLanguage);
+    m_language = !m_commandLine.language.isEmpty() ? m_commandLine.language
+        : !remembered.isEmpty()                    ? remembered
+                                                   : QLocale::system().name();
+    speak(m_language);
+    connect(&m_replacement, &QTimer::timeout, this, &Desktop::replaceWindow);
     const auto listProtocols = [this] {
         if (m_services.listProtocols) {
             m_services.listProtocols(m_services);
@@ -129,12 +138,45 @@ void Desktop::makeWindow()
         WindowContext{m_theme, m_cursor, m_run, m_transport, m_settings, m_services});
     connect(m_window.get(), &MainWindow::languageChosen, this, [this](const QString& language) {
         m_settings.setLanguage(language);
-        m_languageChange.start(0);
+        m_language = language;
+        m_replacement.start(0);
     });
+    connect(m_window.get(), &MainWindow::textSizeChosen, this, [this](int steps) {
+        const auto next = m_magnifier.nearest(wantedScale() + steps * Magnifier::step);
+        m_settings.setTextScale(steps == 0 ? 1 : next / m_portal.textScale());
+        followScale();
+    });
+    m_window->installEventFilter(this);
     auto* files = m_window->findChild<FileCommands*>();
     m_autosave.watch(*files);
     connect(&m_autosave, &Autosave::failed, m_window.get(), &MainWindow::warn);
     connect(files, &FileCommands::recoveryWanted, this, [this] { offerUnsaved(true); });
+}
+
+double Desktop::wantedScale() const
+{
+    return m_magnifier.nearest(m_portal.textScale() * m_settings.textScale());
+}
+
+void Desktop::followScale()
+{
+    if (wantedScale() != m_magnifier.factor()) {
+        m_replacement.start(0);
+    }
+}
+
+/// Wayland does not tell a window that it is minimised, but there too it is no longer exposed.
+bool Desktop::eventFilter(QObject* watched, QEvent* event)
+{
+    auto* handle = m_window ? m_window->windowHandle() : nullptr;
+    if (handle != nullptr && event->type() == QEvent::Show && watched == m_window.get()) {
+        handle->installEventFilter(this);
+    } else if (handle != nullptr && watched == handle
+               && (event->type() == QEvent::Expose || event->type() == QEvent::WindowStateChange)) {
+        m_run.setHidden(!handle->isExposed()
+                        || handle->windowStates().testFlag(Qt::WindowMinimized));
+    }
+    return false;
 }
 
 void Desktop::offerUnsaved(bool alsoIfNone)
@@ -148,15 +190,16 @@ void Desktop::offerUnsaved(bool alsoIfNone)
 }
 
 /// Replaces the window, but not while one of its commands waits for a dialog or for long work.
-void Desktop::changeLanguage()
+void Desktop::replaceWindow()
 {
     if (thread()->loopLevel() > 1 || QApplication::activeModalWidget() != nullptr
         || QApplication::activePopupWidget() != nullptr) {
-        m_languageChange.start(interruptLook);
+        m_replacement.start(interruptLook);
         return;
     }
-    m_languageChange.stop();
-    speak(m_settings.language());
+    m_replacement.stop();
+    speak(m_language);
+    m_magnifier.set(wantedScale());
     const auto old = std::move(m_window);
     makeWindow();
     m_window->takeOver(*old);
@@ -187,6 +230,7 @@ int Desktop::run()
         }
     });
     look.start(interruptLook);
+    m_portal.connectToBus();
     start();
     return QApplication::exec();
 }

@@ -4,7 +4,9 @@
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
 #include "views/window/main_window.h"
+#include "views/window/parts/magnifier.h"
 #include "views/window/parts/module_watch.h"
+#include "views/window/parts/portal_settings.h"
 #include "views/window/parts/transport.h"
 #include "views/window/recovery/autosave.h"
 #include "views/window/services.h"
@@ -33,7 +35,7 @@ struct CommandLine
 };
 
 /// The running program: the open run, the theme, and a window that is recreated when the language
-/// changes.
+/// or the size of text changes.
 class Desktop final : public QObject
 {
     Q_OBJECT
@@ -53,10 +55,15 @@ public:
     [[nodiscard]] MainWindow& window() const { return *m_window; }
     [[nodiscard]] run::RunView& runView() { return m_run; }
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     void speak(const QString& language);
     void makeWindow();
-    void changeLanguage();
+    void replaceWindow();
+    [[nodiscard]] double wantedScale() const;
+    void followScale();
     void offerUnsaved(bool alsoIfNone);
     int drawPicture();
     Result<void> openForPicture(const QString& file);
@@ -66,15 +73,18 @@ private:
     Services m_services;
     CommandLine m_commandLine;
     Settings m_settings;
+    PortalSettings m_portal{this};
+    Magnifier m_magnifier;
     theme::Theme m_theme;
     run::RunView m_run;
     theme::Cursor& m_cursor = m_run.cursor();
     Transport m_transport;
     Autosave m_autosave;
     ModuleWatch m_modules;
+    QString m_language;
     QTranslator m_own;
     QTranslator m_qt;
-    QTimer m_languageChange; ///< runs until the window can be replaced
+    QTimer m_replacement; ///< runs until the window can be replaced
     std::unique_ptr<MainWindow> m_window;
 };
 

@@ -110,19 +110,6 @@ void MainWindow::takeFirstSize()
     }
 }
 
-/// Qt would move the focus to what the start page covers.
-bool MainWindow::focusNextPrevChild(bool next)
-{
-    const auto* first = focusWidget();
-    while (QMainWindow::focusNextPrevChild(next)) {
-        const auto* stop = focusWidget();
-        if (stop == first || stop == nullptr || !m_start->covers(*stop)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void MainWindow::addCommands()
 {
     m_files = new FileCommands(m_shared, m_actions, *this);
@@ -348,11 +335,12 @@ void MainWindow::showComparison(QWidget* page)
             Qt::QueuedConnection);
     }
     // What opens another run, and what is not about any run.
-    m_actions.keepOnly({"startPage", "newRun",    "ownNodes",   "startCluster",  "connect",
-                        "open",      "openLogs",  "openFolder", "recover",       "flightRecorder",
-                        "quit",      "palette",   "fullScreen", "reducedMotion", "lookSystem",
-                        "lookDark",  "lookLight", "english",    "chinese",       "contents",
-                        "keys",      "questions", "firstNode",  "manual",        "about"});
+    m_actions.keepOnly(
+        {"startPage",  "newRun",        "ownNodes",    "startCluster",   "connect",   "open",
+         "openLogs",   "openFolder",    "recover",     "flightRecorder", "quit",      "palette",
+         "fullScreen", "reducedMotion", "lookSystem",  "lookDark",       "lookLight", "english",
+         "chinese",    "contents",      "keys",        "questions",      "firstNode", "manual",
+         "about",      "largerText",    "smallerText", "systemText"});
     for (auto* title : menuBar()->actions()) {
         title->setEnabled(!title->menu()->isEmpty());
     }

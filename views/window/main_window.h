@@ -108,6 +108,7 @@ public:
 
 signals:
     void languageChosen(const QString& language);
+    void textSizeChosen(int steps); ///< larger by so many; 0: as on the desktop
 
 protected:
     void closeEvent(QCloseEvent* event) override;
@@ -115,7 +116,6 @@ protected:
     void dropEvent(QDropEvent* event) override;
 
     void resizeEvent(QResizeEvent* event) override;
-    bool focusNextPrevChild(bool next) override;
 
 private:
     // main_window.cpp

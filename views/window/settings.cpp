@@ -83,6 +83,16 @@ void Settings::setNewRun(const start::Remembered& remembered)
     m_settings.setValue(QStringLiteral("newRun/rate"), remembered.rate);
 }
 
+double Settings::textScale() const
+{
+    return m_settings.value(QStringLiteral("look/textScale"), 1.0).toDouble();
+}
+
+void Settings::setTextScale(double scale)
+{
+    m_settings.setValue(QStringLiteral("look/textScale"), scale);
+}
+
 bool Settings::reducedMotion() const
 {
     return m_settings.value(QStringLiteral("look/reducedMotion"), false).toBool();

@@ -34,6 +34,10 @@ public:
     [[nodiscard]] bool reducedMotion() const;
     void setReducedMotion(bool reduced);
 
+    /// The size of text, relative to that of the desktop.
+    [[nodiscard]] double textScale() const;
+    void setTextScale(double scale);
+
     /// "en", "zh_CN"; empty: the system's language
     [[nodiscard]] QString language() const;
     void setLanguage(const QString& language);

@@ -72,9 +72,13 @@ QString askWhere(QWidget* parent, const QString& title, const QString& suggested
 
 QString suggestedFile(const QString& path)
 {
-    const auto name = path.isEmpty() ? QStringLiteral("run")
-                                     : QFileInfo(run::pathsIn(path).front()).completeBaseName();
-    return QDir::homePath() + QLatin1Char('/') + name;
+    if (path.isEmpty()) {
+        return QDir::home().filePath(QStringLiteral("run"));
+    }
+    const QFileInfo file(run::pathsIn(path).front());
+    const bool isInLibrary = file.dir().exists(QStringLiteral("../courses.txt"));
+    const bool isOwn = !isInLibrary && QFileInfo(file.absolutePath()).isWritable();
+    return (isOwn ? file.absoluteDir() : QDir::home()).filePath(file.completeBaseName());
 }
 
 FileCommands::FileCommands(const WindowContext& shared, Actions& actions, QWidget& window)

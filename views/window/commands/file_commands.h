@@ -18,7 +18,8 @@
 
 namespace lightcone::window {
 
-/// A name in the home directory for a file that belongs to this one, without an extension.
+/// A name for a file that belongs to this one, without an extension. It is in the same folder, or
+/// in the home directory if that folder is read-only or a part of the library.
 QString suggestedFile(const QString& path);
 
 /// SHA-256, in hexadecimal digits.

@@ -138,6 +138,13 @@ void MainWindow::addLookActions()
     });
     reduced->setCheckable(true);
     reduced->setChecked(m_shared.theme.reducedMotion());
+    m_actions.add("largerText", tr("Larger text"),
+                  {Qt::CTRL | Qt::Key_Plus, Qt::CTRL | Qt::Key_Equal},
+                  [this] { emit textSizeChosen(1); });
+    m_actions.add("smallerText", tr("Smaller text"), {Qt::CTRL | Qt::Key_Minus},
+                  [this] { emit textSizeChosen(-1); });
+    m_actions.add("systemText", tr("Text size: as the system"), {Qt::CTRL | Qt::Key_0},
+                  [this] { emit textSizeChosen(0); });
     const auto look = [this](const QString& id, const QString& text, theme::Mode mode) {
         auto* action = m_actions.add(id, text, {}, [this, mode] {
             m_shared.theme.setMode(mode);
@@ -207,7 +214,8 @@ void MainWindow::buildMenus()
     auto* recent = m_submenus["recent"] = new QMenu(tr("Open &recent"), this);
     connect(recent, &QMenu::aboutToShow, this, [this, recent] { m_files->fillRecent(*recent); });
     fillMenu(*(m_submenus["themes"] = new QMenu(tr("&Theme"), this)),
-             {"lookSystem", "lookDark", "lookLight", "", "reducedMotion"});
+             {"lookSystem", "lookDark", "lookLight", "", "largerText", "smallerText", "systemText",
+              "", "reducedMotion"});
     fillMenu(*(m_submenus["languages"] = new QMenu(tr("&Language"), this)), {"english", "chinese"});
 
     // The menus have what most people need. The palette has every command.

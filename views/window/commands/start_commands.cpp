@@ -159,11 +159,13 @@ void StartCommands::show()
     m_page->show();
     m_page->raise();
     m_page->takeFocus();
+    m_window.centralWidget()->setEnabled(false); // so that Tab skips what the page covers
 }
 
 void StartCommands::hide()
 {
     m_shown = false;
+    m_window.centralWidget()->setEnabled(true);
     m_page->hide();
 }
 
@@ -187,11 +189,6 @@ void StartCommands::open(const QString& file)
     } else {
         m_files.open(file);
     }
-}
-
-bool StartCommands::covers(const QWidget& widget) const
-{
-    return m_shown && &widget != m_page && !m_page->isAncestorOf(&widget);
 }
 
 void StartCommands::place()

@@ -31,9 +31,6 @@ public:
     [[nodiscard]] bool isShown() const { return m_shown; }
     [[nodiscard]] start::StartPage& page() { return *m_page; }
 
-    /// Whether the page hides this widget.
-    [[nodiscard]] bool covers(const QWidget& widget) const;
-
     /// Reads the lessons, what the person has finished, and the recent files.
     void refresh();
 

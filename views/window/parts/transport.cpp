@@ -15,8 +15,6 @@ using session::Pace;
 
 namespace {
 
-constexpr int tickInterval = 16;
-
 struct Step
 {
     double factor;
@@ -49,7 +47,6 @@ Transport::Transport(theme::Cursor& cursor, run::RunView& run, QObject* parent)
     , m_run(run)
 {
     m_replay.setTimerType(Qt::PreciseTimer);
-    m_replay.setInterval(tickInterval);
     connect(&m_replay, &QTimer::timeout, this, &Transport::tick);
     connect(&run, &run::RunView::opened, this, [this] {
         m_replay.stop();
@@ -238,7 +235,7 @@ void Transport::play()
     if (!atEnd() && paceAt(m_pace).kind != Pace::Kind::Unbounded) {
         m_cursor.setFollowsEnd(false);
         m_since.start();
-        m_replay.start();
+        m_replay.start(m_run.frameInterval());
     } else {
         m_cursor.setFollowsEnd(true);
         follow();
@@ -266,6 +263,7 @@ void Transport::tick()
 {
     const auto passed = std::chrono::nanoseconds(m_since.nsecsElapsed());
     m_since.restart();
+    m_replay.setInterval(m_run.frameInterval());
     const auto next = replayed(m_pace, {m_run.trace()}, m_cursor.instant(), m_run.now(), passed);
     if (next >= m_run.now() || m_run.events() == 0) {
         m_replay.stop();

@@ -1,0 +1,133 @@
+// How the window adapts to a desktop.
+
+#include "tests/views/window/real_window.h"
+#include "views/start/start_page.h"
+#include "views/topology/board_view.h"
+
+#include <QAccessible>
+#include <QNativeGestureEvent>
+#include <QTest>
+
+namespace lightcone::window {
+namespace {
+
+using testing_support::waitUntil;
+
+class OnADesktop : public RealWindow
+{
+protected:
+    void set(const char* group, const char* key, const QVariant& value) const
+    {
+        desktop->findChild<PortalSettings*>()->set(group, key, QDBusVariant(value));
+    }
+
+    void openRun() const
+    {
+        window().resize(1280, 800);
+        run().open(session::openScenario("cluster raft nodes=3\nrequest put x 7\n").value());
+        runFor(std::chrono::seconds(1));
+    }
+};
+
+TEST_F(OnADesktop, FollowsTheDarkModeUnlessAThemeIsChosen)
+{
+    const auto isDarkWith = [this](unsigned scheme) {
+        set("org.freedesktop.appearance", "color-scheme", scheme);
+        return QApplication::palette().color(QPalette::Window).lightness() < 128;
+    };
+    window().findChild<QAction*>("lookSystem")->trigger();
+    EXPECT_TRUE(isDarkWith(1));
+    EXPECT_FALSE(isDarkWith(0));
+    window().findChild<QAction*>("lookLight")->trigger();
+    EXPECT_FALSE(isDarkWith(1));
+}
+
+TEST_F(OnADesktop, ReadsTheFontsOfGnomeAndKde)
+{
+    const auto& portal = *desktop->findChild<PortalSettings*>();
+    EXPECT_EQ(portal.textScale(), 1);
+    set("org.gnome.desktop.interface", "font-name", "Some Sans 22");
+    set("org.gnome.desktop.interface", "text-scaling-factor", 1.5);
+    EXPECT_EQ(portal.textScale(), 3);
+    set("org.kde.kdeglobals.General", "font", "Some Sans,16.5,-1,5,50");
+    EXPECT_EQ(portal.textScale(), 1.5);
+    set("org.kde.kdeglobals.General", "font", "Some Sans,9,-1,5,50");
+    EXPECT_EQ(portal.textScale(), 1);
+}
+
+TEST(Magnifier, EnlargesNewWindowsAsFarAsTheScreenAllows)
+{
+    Magnifier magnifier;
+    EXPECT_EQ(magnifier.nearest(2), 1) << "the screen of tests is only 800 pixels wide";
+    magnifier.set(1.5);
+    QWidget widget;
+    widget.show();
+    EXPECT_EQ(widget.devicePixelRatioF(), 1.5);
+}
+
+TEST_F(OnADesktop, DrawsRarelyWhileItIsMinimised)
+{
+    ASSERT_TRUE(QTest::qWaitForWindowExposed(&window()));
+    const auto shown = run().frameInterval();
+    window().showMinimized();
+    EXPECT_TRUE(waitUntil([&] { return run().frameInterval() >= 10 * shown; }));
+    window().showNormal();
+    EXPECT_TRUE(waitUntil([&] { return run().frameInterval() == shown; }));
+}
+
+TEST_F(OnADesktop, ProposesTheFolderOfAFileOutsideTheLibrary)
+{
+    EXPECT_EQ(suggestedFile(write("mine.scenario", "")), folder.filePath("mine"));
+    EXPECT_EQ(suggestedFile(LIGHTCONE_SOURCE_DIR "/resources/scenarios/raft/an_election.scenario"),
+              QDir::home().filePath("an_election"));
+}
+
+TEST_F(OnADesktop, APinchZoomsTheTimeline)
+{
+    openRun();
+    auto& canvas = *window().findChild<timeline::Canvas*>();
+    ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
+    const auto span = [&] { return canvas.scale().last() - canvas.scale().first; };
+    const auto before = span();
+    const QPointF at = canvas.rect().center();
+    QNativeGestureEvent pinch(Qt::ZoomNativeGesture, QPointingDevice::primaryPointingDevice(), 2,
+                              at, at, at, 1, {});
+    QApplication::sendEvent(&canvas, &pinch);
+    EXPECT_LT(span(), before * 6 / 10);
+}
+
+TEST_F(OnADesktop, AScreenReaderReadsTheBoardByRows)
+{
+    openRun();
+    auto* board = QAccessible::queryAccessibleInterface(window().findChild<topology::BoardView*>());
+    EXPECT_TRUE(waitUntil([&] {
+        return board->text(QAccessible::Description).contains(QRegularExpression("n2, [^\n]*7"));
+    })) << board->text(QAccessible::Description).toStdString();
+}
+
+TEST_F(OnADesktop, TheStartPageKeepsItsCardsAndTheFocusOnASmallScreen)
+{
+    window().showNormal();
+    window().resize(960, 540);
+    window().startPage().show();
+    auto* page = window().findChild<start::StartPage*>();
+    start::Path path{"Title", "Summary", {}, {}};
+    path.lessons.emplace_back();
+    page->setPaths(std::vector(12, path));
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
+    QObject::connect(qApp, &QApplication::focusChanged, page, [page](QWidget*, const QWidget* now) {
+        EXPECT_TRUE(now == nullptr || page->isAncestorOf(now));
+    });
+    for (int stop = 0; stop < 30; ++stop) {
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        QApplication::processEvents();
+    }
+    QObject::disconnect(qApp, nullptr, page, nullptr);
+    EXPECT_EQ(window().size(), QSize(960, 540));
+    for (const auto* card : page->findChildren<start::PathCard*>()) {
+        EXPECT_EQ(card->height(), card->sizeHint().height());
+    }
+}
+
+} // namespace
+} // namespace lightcone::window

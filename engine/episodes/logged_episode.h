@@ -45,8 +45,10 @@ enum class LoggedKind : std::uint8_t {
     Added,
     Removed,
     Full,
+    FailedSpan, ///< in a trace whose operation did not fail
 };
-BOOST_DESCRIBE_ENUM(LoggedKind, Elected, Leads, Unwon, StepDown, Stop, Crash, Added, Removed, Full)
+BOOST_DESCRIBE_ENUM(LoggedKind, Elected, Leads, Unwon, StepDown, Stop, Crash, Added, Removed, Full,
+                    FailedSpan)
 
 /// Why the former leader was replaced.
 enum class LoggedReason : std::uint8_t {
@@ -109,12 +111,20 @@ struct LoggedEpisode
     Duration grain{}; ///< of these two
     std::vector<EventId> evidence{};
 
+    // Of Unwon: the peers that the candidate could not reach.
+    std::vector<NodeId> refusedConnections{};
+    std::vector<NodeId> unreached{}; ///< for other reasons
+
+    // Of FailedSpan.
+    std::string span{};
+    std::uint64_t failures = 0;
+
     friend bool operator==(const LoggedEpisode&, const LoggedEpisode&) = default;
 };
 BOOST_DESCRIBE_STRUCT(LoggedEpisode, (),
                       (kind, node, term, former, formerTerm, skipsTerms, reason, witness, quotes,
                        gap, gapOf, gapTime, campaigns, candidates, voters, refusals, leaderless,
-                       campaigned, grain, evidence))
+                       campaigned, grain, evidence, refusedConnections, unreached, span, failures))
 
 constexpr std::string_view loggedEpisodeField = "episode";
 

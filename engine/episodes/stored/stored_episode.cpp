@@ -10,15 +10,16 @@ namespace {
 
 Episode episodeOfLines(LoggedEpisode logged)
 {
-    constexpr std::array<std::pair<Kind, Type>, 9> kinds{{{Kind::Election, Type::Elected},
-                                                          {Kind::Election, Type::Leads},
-                                                          {Kind::Election, Type::Unwon},
-                                                          {Kind::Election, Type::StepDown},
-                                                          {Kind::Fault, Type::Stop},
-                                                          {Kind::Fault, Type::Crash},
-                                                          {Kind::OfProtocol, Type::Added},
-                                                          {Kind::OfProtocol, Type::Removed},
-                                                          {Kind::Fault, Type::Full}}};
+    constexpr std::array<std::pair<Kind, Type>, 10> kinds{{{Kind::Election, Type::Elected},
+                                                           {Kind::Election, Type::Leads},
+                                                           {Kind::Election, Type::Unwon},
+                                                           {Kind::Election, Type::StepDown},
+                                                           {Kind::Fault, Type::Stop},
+                                                           {Kind::Fault, Type::Crash},
+                                                           {Kind::OfProtocol, Type::Added},
+                                                           {Kind::OfProtocol, Type::Removed},
+                                                           {Kind::Fault, Type::Full},
+                                                           {Kind::OfProtocol, Type::FailedSpan}}};
     const auto& [kind, type] = kinds.at(static_cast<std::size_t>(logged.kind));
     Episode episode{kind, type};
     episode.nodes = {logged.node};

@@ -28,6 +28,10 @@ std::string Narrator::loggedTitle() const
         return say("{node} was added to the cluster");
     case LoggedKind::Removed:
         return say("{node} was removed from the cluster");
+    case LoggedKind::FailedSpan:
+        return say(logged.failures > 1 ? "The span “{span}” of {node} failed {times} times"
+                                       : "The span “{span}” of {node} failed",
+                   {{"span", logged.span}, {"times", std::to_string(logged.failures)}});
     case LoggedKind::Full:
         break;
     }
@@ -57,7 +61,9 @@ std::string Narrator::loggedReason() const
         "{who} was deposed by the higher term of {witness}, which had campaigned alone.",
         "{who} gave up, and says why."};
     if (!logged.former && logged.reason == LoggedReason::HeartbeatsStopped) {
-        return say("{witness} heard no leader in time, and no line says why.",
+        return say(logged.unreached.empty() && logged.refusedConnections.empty()
+                       ? "{witness} heard no leader in time, and no line says why."
+                       : "{witness} heard no leader in time.",
                    {{"witness", m_about.nameOf(logged.witness)}});
     }
     const auto term = epochText(logged.formerTerm.value_or(0));
@@ -109,6 +115,14 @@ Wording Narrator::ofLog() const
     auto& lines = wording.lines;
     if (m_episode.kind == Kind::Election && logged.kind != LoggedKind::Leads) {
         lines.push_back(loggedReason());
+    }
+    if (!logged.refusedConnections.empty()) {
+        lines.push_back(say("{names} refused the connections of {node}.",
+                            {{"names", names(logged.refusedConnections)}}));
+    }
+    if (!logged.unreached.empty()) {
+        lines.push_back(
+            say("{node} failed to reach {names}.", {{"names", names(logged.unreached)}}));
     }
     if (logged.gap != LogGap::None) {
         lines.push_back(say(logged.gap == LogGap::Missing ? "The log of {who} would tell why."

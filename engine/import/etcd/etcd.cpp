@@ -110,9 +110,31 @@ bool takeEtcdColumns(std::string_view text, EtcdLine& line)
     return true;
 }
 
+/// `[stamp] [LEVEL] [caller] ["sentence"] [key=value]`, as programs write that embed the library.
+bool takeBracketedColumns(std::string_view text, EtcdLine& line)
+{
+    const auto stamp = takePrefix(text, "[") ? takeStamp(text) : std::nullopt;
+    Scan scan;
+    if (!stamp || !scan(text, "] [%s] [%s] [")) {
+        return false;
+    }
+    line.stamp = stamp;
+    line.isFatal = scan.word(0) == "FATAL" || scan.word(0) == "PANIC";
+    text = scan.rest();
+    const std::string_view closing = takePrefix(text, "\"") ? "\"]" : "]";
+    line.text = text.substr(0, text.find(closing));
+    if (const auto fields = textAfter(text, closing); !fields.empty()) {
+        line.own = fmt::format("{}{}", line.text, fields);
+    }
+    return true;
+}
+
 EtcdLine splitEtcdText(std::string_view text)
 {
     EtcdLine line;
+    if (takeBracketedColumns(text, line)) {
+        return line;
+    }
     auto rest = text;
     takePrefix(rest, "raft");
     rest = withoutIndent(rest);
@@ -165,6 +187,11 @@ std::optional<EtcdLine> splitEtcdLine(const TextLine& given, JsonTree& tree)
     }
     if (line.isFatal || readEtcdSentence(line.text)) {
         return line;
+    }
+    // The lines of another logger stay, with their time. A time without a date may be prose.
+    if (const auto stamp = line.stamp || given.stamp ? std::nullopt : stampOfAnyLine(text);
+        stamp && stamp->since == Stamp::Since::Epoch) {
+        line.stamp = stamp;
     }
     // The library's sentence may also stand in the line of another logger.
     const auto cue = line.text.substr(0, longestPrefix).find(" at term ");

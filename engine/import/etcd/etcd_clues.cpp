@@ -24,7 +24,9 @@ constexpr std::array etcdMessages{
     EtcdMessage{"sync duration of ", Clue::SlowDisk},
     EtcdMessage{"leader failed to send out heartbeat on time", Clue::LateHeartbeats},
     EtcdMessage{"failed to send out heartbeat on time", Clue::LateHeartbeats},
-    // The prober is left out, because it complains for a while after a peer is back.
+    // The prober complains for a while after a peer is back.
+    EtcdMessage{"prober detected unhealthy status", Clue::ProbeFailed, "remote-peer-id"},
+    EtcdMessage{"health check for peer %x could not connect", Clue::ProbeFailed},
     EtcdMessage{"lost TCP streaming connection", Clue::Unreachable, "remote-peer-id"},
     EtcdMessage{"lost the TCP streaming connection with peer %x", Clue::Unreachable},
     EtcdMessage{"peer became inactive", Clue::Unreachable, "peer-id"},

@@ -496,6 +496,11 @@ bool Builder::failed() const
     return m_draft->error.has_value();
 }
 
+std::vector<std::pair<Mark, episodes::LoggedEpisode>>& Builder::knownEpisodes()
+{
+    return m_draft->knownEpisodes;
+}
+
 Result<Run> Builder::finish(const Progress& progress)
 {
     auto& draft = *m_draft;
@@ -513,13 +518,14 @@ Result<Run> Builder::finish(const Progress& progress)
         if (draft.raft.rules != Rules::None && !draft.error) {
             judgeRaft(*this);
         }
-        if (draft.raft.summarises && !draft.error) {
-            summariseLog(*this);
-        }
-        draft.facts = {};
     } else if (!draft.error && draft.raft.onLeaders && draft.raft.rules != Rules::None) {
         judgeRaft(*this);
     }
+    if (!draft.error
+        && (!draft.knownEpisodes.empty() || (draft.raft.summarises && !draft.facts.empty()))) {
+        summariseLog(*this);
+    }
+    draft.facts = {};
     return draft.error ? *draft.error : writeRun(draft, halfOfProgress(progress, 0.5));
 }
 

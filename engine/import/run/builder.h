@@ -211,6 +211,9 @@ public:
     [[nodiscard]] std::size_t size() const; ///< the events so far
     [[nodiscard]] bool failed() const; ///< a limit was passed
 
+    /// Episodes that a reader has found itself. finish() quotes the line of each.
+    std::vector<std::pair<Mark, episodes::LoggedEpisode>>& knownEpisodes();
+
     /// Pairs the messages, orders the events, judges and summarises the facts, and writes the
     /// trace. The builder is used up.
     Result<Run> finish(const Progress& = {});

@@ -27,6 +27,7 @@ enum class Clue : std::uint8_t {
     Recovery, ///< the node repairs its data after a crash
     TakeOver, ///< the peer has told the node to campaign
     HigherTerm, ///< in a message of the peer
+    ProbeFailed, ///< of the peer, perhaps a while ago; it explains only campaigns without a winner
 };
 
 /// The words after `cause` in a mapping, by Clue.

@@ -164,6 +164,7 @@ struct Draft
     std::multimap<Mark, Mark> afterwords{};
 
     std::map<Mark, episodes::LoggedEpisode> summaries{}; ///< by their Say
+    std::vector<std::pair<Mark, episodes::LoggedEpisode>> knownEpisodes{};
 
     Duration beginning{}; ///< the stamp that the run's time 0 would have
     Stamp::Since since = Stamp::Since::Anything; ///< of the fullest stamp

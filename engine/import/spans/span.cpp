@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <map>
 #include <numeric>
+#include <set>
 #include <tuple>
 
 namespace lightcone::importing {
@@ -88,6 +89,7 @@ public:
             }
         }
         tellPaths();
+        tellHiddenFailures();
     }
 
 private:
@@ -289,6 +291,42 @@ private:
             if (m_links[i].reply) {
                 m_builder.setPath(m_links[i].request, tree.pathOf(i));
             }
+        }
+    }
+
+    /// An operation that failed tells its cause itself. Of other traces, the failed spans without a
+    /// failed child are told, once for each service and name.
+    void tellHiddenFailures()
+    {
+        std::set<std::string_view> failedTraces;
+        std::set<std::size_t> parentsOfFailed;
+        for (std::size_t i = 0; i < m_spans.size(); ++i) {
+            if (m_spans[i].failed) {
+                parentsOfFailed.insert(m_links[i].parent);
+            }
+            if (m_spans[i].failed && m_links[i].reply) {
+                failedTraces.insert(m_spans[i].trace);
+            }
+        }
+        auto& known = m_builder.knownEpisodes();
+        std::map<std::pair<NodeId, std::string_view>, std::size_t> indexes;
+        std::vector<std::size_t> order(m_spans.size());
+        std::iota(order.begin(), order.end(), 0);
+        std::erase_if(order, [&](std::size_t i) {
+            return !m_spans[i].failed || !m_links[i].begin || parentsOfFailed.contains(i)
+                || failedTraces.contains(m_spans[i].trace);
+        });
+        std::ranges::stable_sort(order, {}, [&](std::size_t i) { return m_links[i].start; });
+        for (const auto i : order) {
+            const auto node = nodeOf(m_spans[i]);
+            const auto [index, isNew] = indexes.try_emplace({node, m_spans[i].name}, known.size());
+            if (isNew) {
+                known.push_back({m_links[i].begin,
+                                 {.kind = episodes::LoggedKind::FailedSpan,
+                                  .node = node,
+                                  .span = m_spans[i].name}});
+            }
+            ++known[index->second].second.failures;
         }
     }
 

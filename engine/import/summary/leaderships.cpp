@@ -164,8 +164,12 @@ private:
         case Clue::LateHeartbeats:
             m_found.delays[line.node].push_back(line);
             break;
+        case Clue::ProbeFailed:
+            m_found.contacts[line.node].push_back(line);
+            break;
         case Clue::Unreachable:
         case Clue::Reached:
+            m_found.contacts[line.node].push_back(line);
             addReach(line, member);
             break;
         case Clue::Added:

@@ -88,6 +88,7 @@ struct Leaderships
     std::vector<Cited> requests;
     std::map<NodeId, std::vector<Cited>> removals; ///< by the member that is removed
     std::map<NodeId, std::vector<Cited>> delays; ///< slow disks and late heartbeats
+    std::map<NodeId, std::vector<Cited>> contacts; ///< whether the node has reached a peer
 };
 
 Leaderships leadershipsOf(const Builder&);

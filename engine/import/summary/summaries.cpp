@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <map>
 #include <set>
 
 namespace lightcone::importing {
@@ -50,6 +51,13 @@ public:
 
     void write()
     {
+        for (const auto& [mark, episode] : m_builder.knownEpisodes()) {
+            const Cited line{mark, m_builder.seen(mark).node};
+            tell(episode, {line}, line);
+        }
+        if (!m_builder.raftOptions().summarises) {
+            return;
+        }
         for (const auto& election : m_found.elections) {
             tellElection(election);
         }
@@ -178,6 +186,35 @@ private:
         }
     }
 
+    /// The peers that the candidate failed to reach while it campaigned, and did not reach again.
+    void addUnreached(const Election& election, LoggedEpisode& episode,
+                      std::vector<Cited>& lines) const
+    {
+        const auto contacts = m_found.contacts.find(episode.node);
+        if (contacts == m_found.contacts.end()) {
+            return;
+        }
+        const auto& all = contacts->second;
+        const auto first = m_found.campaigns[election.campaigns.front()].line.rank;
+        const auto last = m_found.campaigns[election.campaigns.back()].line.rank;
+        std::map<std::string, Cited> newest;
+        for (auto line = std::ranges::upper_bound(all, first, {}, &Cited::rank);
+             line != all.end() && line->rank < last; ++line) {
+            if (line->peer) {
+                newest[m_builder.nameOf(line->peer)] = *line;
+            }
+        }
+        for (const auto& [name, line] : newest) {
+            if (line.clue != Clue::Reached) {
+                const auto text = m_builder.seen(line.mark).text;
+                (text.find("connection refused") != text.npos ? episode.refusedConnections
+                                                              : episode.unreached)
+                    .push_back(line.peer);
+                lines.push_back(line);
+            }
+        }
+    }
+
     /// Whether a term between the two leaders has no campaign in the lines.
     [[nodiscard]] bool skipsTerms(const Election& election, const LoggedEpisode& episode) const
     {
@@ -246,6 +283,8 @@ private:
         if (winner != nullptr) {
             episode.skipsTerms = skipsTerms(election, episode);
             addDurations(election, *winner, episode);
+        } else {
+            addUnreached(election, episode, explanation.lines);
         }
         if (!explanation.namesFormer) {
             episode.former = {};

@@ -97,6 +97,9 @@ void LeaderEvidence::add(const Reading& reading, Mark mark, std::string_view wri
         }
     };
     const auto line = static_cast<std::uint32_t>(reading.line.number);
+    if (!writer.empty()) {
+        m_names.try_emplace(identityOf(writer), writer);
+    }
     const auto ownTerm = termIn(reading[Slot::Term]);
     const auto term = termIn(reading[Slot::SeenTerm]);
     const auto winner = reading.has(Slot::SeenWinner) ? nodeOf(Slot::SeenWinner)
@@ -199,6 +202,16 @@ void LeaderEvidence::tell(Builder& builder) const
         return;
     }
     verdict = judge::Verdict::holds(m_claims.size());
+    for (const auto& [term, claims] : m_claims) {
+        const auto& claim = claims.front();
+        if (const auto name = m_names.find(claim.node);
+            !m_hasLeaderRole && claim.mark && name != m_names.end()) {
+            builder.knownEpisodes().push_back(
+                {claim.mark,
+                 {episodes::LoggedKind::Leads, builder.node(name->second),
+                  claim.hasOwnTerm ? std::optional(term) : std::nullopt}});
+        }
+    }
     const auto& [term, claims] = *m_claims.begin();
     const auto& claim = claims.front();
     builder.report().remarks.push_back(

@@ -44,6 +44,7 @@ private:
 
     std::map<std::string, std::set<std::uint64_t>> m_campaigns; ///< the terms, by node
     std::set<std::string> m_unclaimed; ///< they have campaigned since they last led
+    std::map<std::string, std::string> m_names; ///< of the nodes that write, by Claim::node
     std::set<std::string> m_leaders;
     std::map<std::uint64_t, std::vector<Claim>> m_claims; ///< at most two nodes for each term
     std::map<std::uint64_t, std::vector<Claim>> m_stated; ///< by the node itself, with its term

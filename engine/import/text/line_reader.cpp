@@ -54,15 +54,14 @@ void forgetGuessesInStamp(Reading& reading)
     }
 }
 
-/// Of the slots that one guess has filled. In "became leader for term 7" the term is the win's own,
-/// unlike that of a column, so only the role is in doubt.
+/// Of the slots that one guess has filled. In "became leader for term 7" the term is the node's
+/// own, unlike that of a column, so only the role is in doubt. A campaign may name its term in
+/// advance.
 std::uint32_t guessesAmong(std::uint32_t slots, const Reading& reading)
 {
     constexpr auto term = 1U << static_cast<unsigned>(Slot::Term);
     constexpr auto both = term | 1U << static_cast<unsigned>(Slot::Role);
-    const bool isWin =
-        (slots & both) == both && raftRoleIn(reading[Slot::Role]) == RaftRole::Leader;
-    return isWin ? slots & ~term : slots;
+    return (slots & both) == both && !reading.has(Slot::TimedOut) ? slots & ~term : slots;
 }
 
 } // namespace

@@ -156,6 +156,12 @@ public:
 
     [[nodiscard]] std::optional<RequestId> current() const;
 
+    /// What a driver sends beside a Transmit: see Deadline.
+    [[nodiscard]] Duration timeLeft(Instant now) const
+    {
+        return m_current ? Deadline{deadline()}.timeLeft(now) : Duration::zero();
+    }
+
     [[nodiscard]] ClientState state() const;
 
     /// Hashes the state that affects later steps.

@@ -3,6 +3,7 @@
 #include "engine/core/dice.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
+#include "engine/node/deadline.h"
 #include "engine/node/marks.h"
 #include "engine/node/payload.h"
 
@@ -25,6 +26,7 @@ struct Moment
     Dice& dice;
     Notes notes = Notes::Read;
     MarkSink* marks = nullptr;
+    Deadline deadline{}; ///< of the request or message that this step handles
 };
 
 /// A timer of one node. `kind` is the protocol's enumerator. `about` distinguishes timers of the
@@ -56,6 +58,7 @@ struct Send
     NodeId to;
     PayloadPtr message;
     Leaves leaves = Leaves::Durable;
+    Duration timeLeft{}; ///< see Deadline::timeLeft()
 };
 
 struct Arm

@@ -28,6 +28,15 @@ public:
                 leaves);
     }
 
+    /// Sends work for a client. The receiver finds the deadline in its Moment.
+    template <class Message = typename P::Message>
+    void sendWithin(Duration timeLeft, NodeId to, Message&& message,
+                    Leaves leaves = Leaves::Durable)
+    {
+        send(to, std::forward<Message>(message), leaves);
+        std::get<Send>(m_effects->back()).timeLeft = timeLeft;
+    }
+
     /// One message object for all receivers.
     template <class Nodes, class Message = typename P::Message>
     void broadcast(const Nodes& nodes, Message&& message, Leaves leaves = Leaves::Durable)

@@ -29,19 +29,23 @@ using Undo = StepChange::Undo;
 constexpr StepChange allStepChanges[] = {
     {"load_balancer", "0.3", Undo::Settings, "keepsTurns=false forgiveEvery=0s"},
     {"load_balancer", "0.4", Undo::Settings, "passOnAfter=0"},
+    {"load_balancer", "0.6", Undo::Code, "recoversFromOverload"},
 
     {"partitioning", "0.4", Undo::Settings, "cancelsMoves=false"},
     {"partitioning", "0.5", Undo::Settings, "silentAfter=0 loadMemory=0"},
+    {"partitioning", "0.6", Undo::Code, "recoversFromOverload"},
 
     {"paxos", "0.3", Undo::Impossible, "", "reads=lease"},
     {"paxos", "0.3", Undo::Settings, "catchUpWindow=0 preVote=false", "mode=multi"},
     {"paxos", "0.5", Undo::NewInput, "forgetsLostPromises"},
+    {"paxos", "0.6", Undo::Code, "recoversFromOverload"},
 
     {"raft", "0.3", Undo::Code, "leaseGuardsOwnTerm", "readMode=lease"},
     {"raft", "0.3", Undo::Settings, "catchUpWindow=0"},
     {"raft", "0.5", Undo::Settings, "checksNewMajority=false"},
     // Its release raised the behaviour only once.
     {"raft", "0.5", Undo::NewInput, "forgetsLostVotes", "", true},
+    {"raft", "0.6", Undo::Code, "recoversFromOverload"},
 
     {"replication", "0.3", Undo::Settings, "fallBack=true dropAfter=0s"},
     {"replication", "0.3", Undo::Settings, "catchUpWindow=0"},
@@ -52,6 +56,7 @@ constexpr StepChange allStepChanges[] = {
     {"replication", "0.5", Undo::Settings, "avoidsDeadViews=false"},
     {"replication", "0.5", Undo::Settings, "retiresOldDisk=false", "strategy=quorum"},
     {"replication", "0.6", Undo::NewInput, "forgetsLostCopies", "strategy=quorum"},
+    {"replication", "0.6", Undo::Code, "recoversFromOverload"},
 
     {"saga", "0.5", Undo::Settings, "countsOnce=false logsSettles=false"},
 

@@ -44,6 +44,12 @@ std::vector<StepChange> stepChangesOf(const Card&);
 /// Whether a protocol with this value of `release` takes the new steps of the named change.
 bool hasChange(std::string_view release, std::string_view name);
 
+/// Whether it bounds the bytes under way, backs off, and drops work that nobody waits for.
+inline bool recoversFromOverload(std::string_view release)
+{
+    return release.empty() || hasChange(release, "recoversFromOverload");
+}
+
 /// The changes that this release lacks.
 std::vector<StepChange> changesSince(const Card&, std::string_view release);
 

@@ -30,6 +30,7 @@ struct Packet
     Instant sent{};
     Instant due{};
     std::uint64_t order = 0; ///< the order number of its agenda entry; 0: it has none
+    Duration timeLeft{}; ///< see node::Deadline
 
     [[nodiscard]] RequestId requestAtNodes() const { return {knownAs, request.sequence}; }
 };

@@ -330,8 +330,8 @@ private:
     // Members: world_members.cpp
     template <class Handler>
     void makeStep(Slot, EventId event, bool boots, trace::Sink*, Handler);
-    void stepOnMessage(Slot, EventId event, NodeId from, const node::Payload&, trace::Sink*);
-    void stepOnRequest(Slot, EventId event, RequestId, const node::Payload&, trace::Sink*);
+    void stepOnMessage(const Packet&, EventId, trace::Sink*);
+    void stepOnRequest(const Packet&, EventId, trace::Sink*);
     void boot(Slot, EventId cause, trace::Sink*);
     void crash(Slot, trace::CrashReason, EventId cause, trace::Sink*);
     void pause(Slot, EventId cause, trace::Sink*);

@@ -124,6 +124,7 @@ void World::performEffects(Slot place, EventId step, trace::Sink* sink)
             Packet packet;
             packet.to = placeOf(send->to);
             packet.payload = send->message;
+            packet.timeLeft = send->timeLeft;
             performSend(place, std::move(packet), step, {barrier, send->leaves}, sink);
         } else if (const auto* set = std::get_if<node::Arm>(&effect)) {
             arm(place, set->timer, set->after, step);
@@ -330,10 +331,13 @@ std::optional<std::uint32_t> World::findTimer(NodeId node, node::TimerId id) con
 }
 
 // Called by deliver() in world_messages.cpp.
-void World::stepOnMessage(Slot place, EventId event, NodeId from, const node::Payload& message,
-                          trace::Sink* sink)
+void World::stepOnMessage(const Packet& packet, EventId event, trace::Sink* sink)
 {
-    makeStep(place, event, false, sink, [&](node::Node& node, const node::Moment& moment) {
+    const auto place = packet.to;
+    const auto from = idOf(packet.from);
+    const auto& message = *packet.payload;
+    makeStep(place, event, false, sink, [&](node::Node& node, node::Moment moment) {
+        moment.deadline = node::Deadline::after(moment.now, packet.timeLeft);
         node.onMessage(moment, from, message, m_effects);
         if (m_machines[place].comeback) {
             showToRules(place, from, message);
@@ -341,16 +345,18 @@ void World::stepOnMessage(Slot place, EventId event, NodeId from, const node::Pa
     });
 }
 
-void World::stepOnRequest(Slot place, EventId event, RequestId request, const node::Payload& body,
-                          trace::Sink* sink)
+void World::stepOnRequest(const Packet& packet, EventId event, trace::Sink* sink)
 {
-    makeStep(place, event, false, sink, [&](node::Node& node, const node::Moment& moment) {
+    const auto place = packet.to;
+    const auto request = packet.requestAtNodes();
+    makeStep(place, event, false, sink, [&](node::Node& node, node::Moment moment) {
+        moment.deadline = node::Deadline::after(moment.now, packet.timeLeft);
         if (m_machines[place].comeback) { // It sends clients to other nodes until it has caught up.
             m_effects.emplace_back(node::Reply{request, node::Answer::Redirected,
                                                node::makePayload(node::Redirect{}),
                                                node::Leaves::AtOnce});
         } else {
-            node.onRequest(moment, request, body, m_effects);
+            node.onRequest(moment, request, *packet.payload, m_effects);
         }
     });
 }

@@ -147,9 +147,9 @@ void World::deliver(std::uint32_t slot, trace::Sink* sink)
                               packet.payload, m_clientEffects);
         performClient(which, sink);
     } else if (packet.channel == Channel::Request) {
-        stepOnRequest(packet.to, event, packet.requestAtNodes(), *packet.payload, sink);
+        stepOnRequest(packet, event, sink);
     } else {
-        stepOnMessage(packet.to, event, from, *packet.payload, sink);
+        stepOnMessage(packet, event, sink);
     }
 }
 
@@ -367,6 +367,7 @@ void World::performClientEffects(std::size_t which, trace::Sink* sink)
             packet.knownAs = transmit->request.client;
             packet.request = {self, transmit->request.sequence};
             packet.payload = std::move(transmit->body);
+            packet.timeLeft = caller.client.timeLeft(m_instant);
             caller.lastSend = leave(std::move(packet), caller.cause, sink);
         } else if (auto* late = std::get_if<node::Client::TimedOut>(&effect)) {
             caller.cause = record(sink, [&] {

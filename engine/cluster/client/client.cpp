@@ -100,6 +100,7 @@ private:
         MemberAddress member{};
         Address address{};
         ConnectionPtr connection{};
+        std::uint32_t wire = oldestWire; ///< of that connection
         std::unique_ptr<Dial> dial{};
         std::vector<node::Client::Transmit> pending{}; ///< requests to send once connected
         Redial redial{};
@@ -212,6 +213,7 @@ private:
         }
         auto& server = m_servers[welcome.node];
         server.connection = connection;
+        server.wire = welcome.version;
         m_plan.cluster = welcome.cluster;
         if (!welcome.belongs.clusterId.empty()) {
             m_plan.clusterId = welcome.belongs.clusterId;
@@ -307,11 +309,13 @@ private:
     {
         m_head.clear();
         m_body.clear();
-        append(RequestHeader{what.request}, m_head);
+        const auto waiter = waiterFor(what.request);
+const auto timeLeft = waiter ? m_clients[*waiter].timeLeft(steadyNow()) : Duration::zero();
+const auto kind = append(RequestHeader{what.request, timeLeft}, m_head, server.wire);
         what.body->encode(m_body);
         // When the queue is full, the request is dropped and its time-out follows: the node cannot
         // keep up.
-        server.connection->send(FrameKind::Request, m_head, m_body);
+        server.connection->send(kind, m_head, m_body);
     }
 
     void dial(NodeId id)
@@ -334,6 +338,7 @@ private:
                 }
                 inside->meet(welcome.members);
                 inside->m_servers[id].connection = connection;
+inside->m_servers[id].wire = welcome.version;
                 boost::asio::post(inside->m_executor, [self, id] {
                     if (const auto still = self.lock(); still && !still->m_over) {
                         still->connected(id);

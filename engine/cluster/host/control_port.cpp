@@ -66,10 +66,11 @@ class ControlPort::Conversation final : public Receiver,
 {
 public:
     Conversation(ObservedNode& watched, Encoder& encoder, const ControlLimits& limits,
-                 ConnectionPtr connection)
+                 ConnectionPtr connection, std::uint32_t wire)
         : m_watched(&watched)
         , m_encoder(&encoder)
         , m_limits(limits)
+, m_wire(wire)
         , m_connection(std::move(connection))
     {
     }
@@ -312,6 +313,9 @@ private:
                 return true; // wait until the explorer has read some of this
             }
             InputBatch told{feed.read(m_next, m_limits.perFrame)};
+            if (m_wire < deadlineWire) { // It can only repeat steps that read no deadline.
+                removeDeadlines(told.stretch);
+            }
             m_next += told.stretch.count;
             news = true;
             say(told);
@@ -362,6 +366,7 @@ private:
     ObservedNode* m_watched;
     Encoder* m_encoder;
     ControlLimits m_limits;
+    std::uint32_t m_wire;
     ConnectionPtr m_connection;
     struct Sending
     {
@@ -405,10 +410,10 @@ std::string ControlPort::whyNot(Role role)
         : "the control port is for observers and operators: this certificate is for another role";
 }
 
-ReceiverPtr ControlPort::enter(const ConnectionPtr& connection)
+ReceiverPtr ControlPort::enter(const ConnectionPtr& connection, std::uint32_t wire)
 {
     check(whyNot(connection->visitor().role).empty(), "a visitor who may come in");
-    auto conversation = std::make_shared<Conversation>(m_watched, *m_encoder, m_limits, connection);
+    auto conversation = std::make_shared<Conversation>(m_watched, *m_encoder, m_limits, connection, wire);
     m_conversations.push_back(conversation);
     return conversation;
 }

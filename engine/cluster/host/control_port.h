@@ -89,7 +89,7 @@ public:
 
     /// Adds an accepted connection and returns its receiver. Observers may watch; operators may
     /// also send requests and inject faults; other roles may do nothing.
-    ReceiverPtr enter(const ConnectionPtr&);
+    ReceiverPtr enter(const ConnectionPtr&, std::uint32_t wire = newestWire);
 
     /// Why a role may not use the control port; empty when it may.
     [[nodiscard]] static std::string whyNot(Role);

@@ -157,9 +157,10 @@ void Host::step(Input what, HybridTime time, Handler handler)
 {
     const auto now = m_local.local(steadyNow());
     const auto cause = RoleWatch::causeOf(what);
+    const auto deadline = node::Deadline::after(now, timeLeftOf(what));
     const auto entry = m_feed.append(std::move(what), time, now);
     m_effects.clear();
-    handler(*m_node, node::Moment{now, m_dice}, m_effects);
+    handler(*m_node, node::Moment{.now = now, .dice = m_dice, .deadline = deadline}, m_effects);
     m_roles.afterStep(*m_node, *m_plan.setup, cause, m_effects);
     perform(entry);
     if (onStep) {
@@ -214,18 +215,18 @@ Result<void> Host::deliver(NodeId from, std::uint64_t incarnation, const Message
         return fail("expected a message of " + m_plan.protocol->card().id + ": "
                     + message.error().message);
     }
-    deliver({from, incarnation, header.step, header.index}, header.time, **message, Bytes(body));
+    deliver({from, incarnation, header.step, header.index}, header, **message, Bytes(body));
     return {};
 }
 
-void Host::deliver(const MessageName& name, HybridTime sent, const node::Payload& message,
+void Host::deliver(const MessageName& name, const MessageHeader& header, const node::Payload& message,
                    Bytes encoded)
 {
     ++m_counters.messages;
     if (!m_replacedPeers.empty() && !m_isAside) {
         forgetVotes();
     }
-    const auto time = m_clock.merge(wallNow(), sent);
+    const auto time = m_clock.merge(wallNow(), header.time);
     if (m_faults.isDeaf(name.from)) {
         append(MessageDropped{name, m_plan.self, trace::DropReason::Cut}, time);
         return;
@@ -234,7 +235,7 @@ void Host::deliver(const MessageName& name, HybridTime sent, const node::Payload
         append(MessageDropped{name, m_plan.self, trace::DropReason::Down}, time);
         return;
     }
-    step(MessageDelivered{name, std::move(encoded)}, time,
+    step(withTimeLeft(MessageDelivered{name, std::move(encoded)}, header.timeLeft), time,
          [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
              node.onMessage(moment, name.from, message, effects);
              if (m_rejoin != nullptr) {
@@ -251,7 +252,7 @@ std::string Host::whyNotForClients(const node::Payload& request) const
         : std::string();
 }
 
-Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Requester>& asker)
+Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Requester>& asker, Duration timeLeft)
 {
     auto payload = m_plan.protocol->payload(node::PayloadRole::Request, body);
     if (!payload) {
@@ -271,7 +272,7 @@ Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Reque
     }
     m_askers[id.client] = asker;
     forgetAskers();
-    request(id, *payload, Bytes(body));
+    request(id, *payload, Bytes(body), timeLeft);
     return {};
 }
 
@@ -315,7 +316,7 @@ void Host::request(RequestId id, const node::PayloadPtr& body)
     request(id, body, std::move(encoded));
 }
 
-void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded)
+void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft)
 {
     if (m_over) {
         return;
@@ -342,7 +343,7 @@ void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded)
         }
         return;
     }
-    step(RequestReceived{id, std::move(encoded)}, tick(),
+    step(withTimeLeft(RequestReceived{id, std::move(encoded)}, timeLeft), tick(),
          [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
              node.onRequest(moment, id, *body, effects);
          });

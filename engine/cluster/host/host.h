@@ -154,7 +154,7 @@ public:
                          BytesView body);
 
     /// A client sent a request. The error: it is not a request of this protocol.
-    Result<void> ask(RequestId, BytesView body, const std::shared_ptr<Requester>&);
+    Result<void> ask(RequestId, BytesView body, const std::shared_ptr<Requester>&, Duration timeLeft = {});
 
     /// The same, but also allowed while the node is paused: the request then waits.
     Result<void> askAnytime(RequestId, BytesView body,
@@ -244,14 +244,14 @@ private:
     void answer(const Outgoing&);
     void dropped(const Outgoing&, trace::DropReason);
     void detain(Outgoing, const faults::Fate&);
-    void deliver(const MessageName&, HybridTime sent, const node::Payload&, Bytes encoded);
+    void deliver(const MessageName&, const MessageHeader&, const node::Payload&, Bytes encoded);
     void deliverToSelf(const MessageHeader&, const node::PayloadPtr&);
     void release(const std::vector<std::uint32_t>& rules);
     void onSynced(std::uint64_t upTo);
     void onDiskFailed(const Error&);
     void flushOutbox();
     void request(RequestId, const node::PayloadPtr&);
-    void request(RequestId, const node::PayloadPtr& body, Bytes encoded);
+    void request(RequestId, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft = {});
     [[nodiscard]] std::string whyNotForClients(const node::Payload& request) const;
     [[nodiscard]] std::string whyRefused(const node::Payload& request, std::size_t bytes) const;
     void wakeAt();

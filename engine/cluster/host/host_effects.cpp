@@ -55,7 +55,7 @@ void Host::perform(std::uint64_t step)
     // until now.
     for (auto& effect : m_effects) {
         if (auto* send = std::get_if<node::Send>(&effect)) {
-            say({barrier, {step, index++, {}}, send->to, std::move(send->message), {}, {}},
+            say({barrier, {step, index++, {}, send->timeLeft}, send->to, std::move(send->message), {}, {}},
                 send->leaves);
         } else if (auto* reply = std::get_if<node::Reply>(&effect)) {
             say({barrier, {}, {}, std::move(reply->body), reply->request, reply->answer},
@@ -214,7 +214,7 @@ void Host::deliverToSelf(const MessageHeader& header, const node::PayloadPtr& bo
     } else if (!m_over) {
         Bytes encoded;
         body->encode(encoded);
-        deliver({m_plan.self, incarnation(), header.step, header.index}, header.time, *body,
+        deliver({m_plan.self, incarnation(), header.step, header.index}, header, *body,
                 std::move(encoded));
     }
 }

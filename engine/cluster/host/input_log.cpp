@@ -36,6 +36,17 @@ Result<std::vector<Entry>> entriesOf(const EncodedEntries& stretch)
     return entries;
 }
 
+void removeDeadlines(EncodedEntries& stretch)
+{
+    auto entries = entriesOf(stretch).value();
+    stretch.entries.clear();
+    ByteWriter writer(stretch.entries);
+    for (auto& entry : entries) {
+        entry.what = withoutDeadline(std::move(entry.what));
+        describe::encode(entry, writer);
+    }
+}
+
 InputLog::InputLog(std::uint64_t incarnation, Stand stand, InputLogLimits limits,
                    StateBytes stateBytes)
     : m_incarnation(incarnation)

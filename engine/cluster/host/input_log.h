@@ -72,6 +72,9 @@ BOOST_DESCRIBE_STRUCT(EncodedEntries, (), (first, count, entries))
 /// Decodes entries. The error says what is wrong with them; their numbers are consecutive.
 Result<std::vector<Entry>> entriesOf(const EncodedEntries&);
 
+/// Rewrites entries of this build for an explorer of wire 3 or earlier.
+void removeDeadlines(EncodedEntries&);
+
 /// The input log of one incarnation of a node. The host appends entries; any number of subscribers
 /// read at their own positions. Its size is limited, and the oldest entries are dropped first. For
 /// one thread.

@@ -17,7 +17,7 @@ describe::Value fieldWith(const node::Card& card, const node::Node& node, descri
 RoleWatch::Cause RoleWatch::causeOf(const Input& input)
 {
     Cause cause;
-    if (const auto* message = std::get_if<MessageDelivered>(&input)) {
+    if (const auto* message = deliveryIn(input)) {
         cause.sender = message->message.from;
     } else if (const auto* timer = std::get_if<TimerFired>(&input)) {
         cause.timer = timer->kind;

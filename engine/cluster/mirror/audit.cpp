@@ -25,9 +25,9 @@ cluster::MessageName firstOfItsStep(cluster::MessageName name)
 bool makesStep(const cluster::Input& what)
 {
     return std::holds_alternative<cluster::Booted>(what)
-        || std::holds_alternative<cluster::MessageDelivered>(what)
+        || cluster::deliveryIn(what) != nullptr
         || std::holds_alternative<cluster::TimerFired>(what)
-        || std::holds_alternative<cluster::RequestReceived>(what);
+        || std::holds_alternative<cluster::RequestReceived>(what) || std::holds_alternative<cluster::TimedRequest>(what);
 }
 
 } // namespace
@@ -44,7 +44,7 @@ void Audit::take(const Input& input, MirroredRun& mirrored)
         return;
     }
     const auto& entry = recorded->entry;
-    if (const auto* delivered = std::get_if<cluster::MessageDelivered>(&entry.what)) {
+    if (const auto* delivered = cluster::deliveryIn(entry.what)) {
         arrived(delivered->message, hashOfMessage(input.node, delivered->body));
     }
     if (!world.follows(input.node)) {

@@ -263,7 +263,7 @@ const cluster::MessageName* InputMerge::messageOf(const Item& item)
 {
     const auto* happened = std::get_if<InputRecorded>(&item.what);
     const auto* delivered = happened != nullptr
-        ? std::get_if<cluster::MessageDelivered>(&happened->entry.what)
+        ? cluster::deliveryIn(happened->entry.what)
         : nullptr;
     return delivered != nullptr ? &delivered->message : nullptr;
 }

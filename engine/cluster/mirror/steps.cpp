@@ -39,7 +39,7 @@ void World::makeStep(Member& member, EventId event, bool boots, trace::Sink* sin
     m_effects.clear();
     m_timer.reset();
     auto* marks = sink != nullptr ? sink->markerOf(event) : nullptr;
-    handler(node, node::Moment{m_entryNow, member.dice, node::Notes::Read, marks});
+    handler(node, node::Moment{m_entryNow, member.dice, node::Notes::Read, marks, m_entryDeadline});
     member.lastStep = event;
     performEffects(member, event, sink);
     judge(member, event, boots, sink);

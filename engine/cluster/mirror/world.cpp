@@ -296,6 +296,7 @@ void World::take(Member& member, const InputRecorded& happened, trace::Sink* sin
     bool wasBehind = isBehind(member);
     member.entry = entry.number;
     m_entryNow = entry.now;
+    m_entryDeadline = node::Deadline::after(entry.now, cluster::timeLeftOf(entry.what));
     if (m_past && entry.time < m_latest) {
         // the other nodes have continued meanwhile
         member.doubted = std::max(member.doubted, m_latest);
@@ -309,7 +310,8 @@ void World::take(Member& member, const InputRecorded& happened, trace::Sink* sin
     caughtUp(member, wasBehind, sink);
     wasBehind = isBehind(member);
     const auto done =
-        std::visit([&](const auto& what) { return happen(member, what, sink); }, entry.what);
+        std::visit([&](const auto& what) {
+if constexpr (requires { what.timeLeft; }) { return happen(member, what.input, sink); } else { return happen(member, what, sink); } }, entry.what);
     if (!done) {
         lose(member,
              fmt::format("entry {} of its input log cannot be repeated: {}", entry.number,

@@ -321,6 +321,7 @@ private:
     std::map<NodeId, NodeId> m_firstIds; ///< of the explorer, by its later ones
     std::vector<Recent> m_acts; ///< acts of the last seconds
     Instant m_entryNow{}; ///< from the current entry
+    node::Deadline m_entryDeadline{};
     bool m_past = false; ///< from the current input
     std::vector<NodeId> m_untold; ///< from the current input
     const World* m_lender = nullptr; ///< of the current input

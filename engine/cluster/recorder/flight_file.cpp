@@ -38,6 +38,9 @@ constexpr std::string_view flightMark("\x89LCFLT\r\n", 8);
 /// Far more than a recorder writes into two parts.
 constexpr std::uint64_t mostFlightEvents = 16'000'000;
 
+/// inputShape() of releases 0.2 to 0.5. They lack the last kinds of cluster::Input.
+constexpr std::uint64_t inputShapeWithoutDeadlines = 0x17315EB394E69FD4ULL;
+
 std::uint64_t inputShape()
 {
     return describe::fingerprint(*describe::shapeOf<mirror::Input>());
@@ -216,7 +219,7 @@ Recording repeatFlight(const LivePlan& plan, FlightReader* before, FlightReader&
 
 Result<LivePlan> planOfFlight(const FlightHead& head)
 {
-    if (head.inputShape != inputShape()) {
+    if (head.inputShape != inputShape() && head.inputShape != inputShapeWithoutDeadlines) {
         return fail("its inputs have another format");
     }
     return livePlan(head.protocol, head.shapes, "as recorded", head.parameters);

@@ -64,10 +64,10 @@ public:
             m_port->onRoster(*roster);
             return {};
         }
-        if (kind != FrameKind::Message) {
+        if (kind != FrameKind::Message && kind != FrameKind::TimedMessage) {
             return fail("expected messages only on a peer's connection");
         }
-        const auto message = readMessage(body);
+        const auto message = readMessage(body, kind);
         if (!message) {
             return message.error();
         }
@@ -193,14 +193,14 @@ public:
         if (!host) {
             return fail("the node is about to stop");
         }
-        if (kind != FrameKind::Request) {
+        if (kind != FrameKind::Request && kind != FrameKind::TimedRequest) {
             return fail("expected requests only on a client's connection");
         }
-        const auto request = readRequest(body);
+        const auto request = readRequest(body, kind);
         if (!request) {
             return request.error();
         }
-        return host->ask(request->header.request, request->rest, shared_from_this());
+        return host->ask(request->header.request, request->rest, shared_from_this(), request->header.timeLeft);
     }
 
     void onAnswer(RequestId request, node::Answer answer, const node::PayloadPtr& body) override
@@ -462,7 +462,7 @@ ControlGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
           {{"name", visitor.name},
            {"role", describe::nameOf(visitor.role)},
            {"from", visitor.address}});
-    auto receiver = m_port->enter(connection);
+    auto receiver = m_port->enter(connection, std::min(hello.newest, newestWire));
     if (onExplorer) {
         onExplorer();
     }

@@ -26,6 +26,7 @@ struct Peers::Outbound
     ConnectionPtr connection;
     std::string lastWhy; ///< the reason of the last failure, to log it only once
     bool takesReports = false; ///< the connection has wire 2 or later
+    std::uint32_t wire = oldestWire;
     PeerReport reported; ///< the last one on this connection
     Instant confirmed{}; ///< by confirmWrites()
     bool awaitsDataReport = false;
@@ -215,12 +216,12 @@ bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr&
     }
     // Header and message are encoded separately and sent as one frame.
     m_header.clear();
-    append(header, m_header);
+    const auto kind = append(header, m_header, found->second->wire);
     if (frameHeadBytes + m_header.size() + m_body.size() > m_plan.transport.link.mostFrame) {
         logTooLarge(found->second->peer.name, *message);
         return false;
     }
-    return found->second->connection->send(FrameKind::Message, m_header, m_body);
+    return found->second->connection->send(kind, m_header, m_body);
 }
 
 void Peers::confirmWrites(NodeId to)
@@ -300,6 +301,7 @@ void Peers::dial(Outbound& outbound)
 void Peers::opened(Outbound& outbound, const ConnectionPtr& connection, const Welcome& welcome)
 {
     outbound.connection = connection;
+    outbound.wire = welcome.version;
     outbound.takesReports = welcome.version >= reportingWire;
     outbound.awaitsDataReport = outbound.takesReports;
     outbound.boot = welcome.belongs.boot;

@@ -48,6 +48,8 @@ bool isFrameKind(std::uint8_t number)
     case FrameKind::Reply:
     case FrameKind::Report:
     case FrameKind::Roster:
+    case FrameKind::TimedMessage:
+    case FrameKind::TimedRequest:
     case FrameKind::Control:
         return true;
     }

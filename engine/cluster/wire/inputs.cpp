@@ -1,6 +1,50 @@
 #include "engine/cluster/wire/inputs.h"
 
+#include <utility>
+
 namespace lightcone::cluster {
+
+const MessageDelivered* deliveryIn(const Input& input)
+{
+    const auto* timed = std::get_if<TimedMessage>(&input);
+    return timed != nullptr ? &timed->input : std::get_if<MessageDelivered>(&input);
+}
+
+Duration timeLeftOf(const Input& input)
+{
+    if (const auto* message = std::get_if<TimedMessage>(&input)) {
+        return message->timeLeft;
+    }
+    const auto* request = std::get_if<TimedRequest>(&input);
+    return request != nullptr ? request->timeLeft : Duration::zero();
+}
+
+Input withTimeLeft(MessageDelivered input, Duration timeLeft)
+{
+    if (timeLeft == Duration::zero()) {
+        return input;
+    }
+    return TimedMessage{std::move(input), timeLeft};
+}
+
+Input withTimeLeft(RequestReceived input, Duration timeLeft)
+{
+    if (timeLeft == Duration::zero()) {
+        return input;
+    }
+    return TimedRequest{std::move(input), timeLeft};
+}
+
+Input withoutDeadline(Input input)
+{
+    if (auto* message = std::get_if<TimedMessage>(&input)) {
+        return std::move(message->input);
+    }
+    if (auto* request = std::get_if<TimedRequest>(&input)) {
+        return std::move(request->input);
+    }
+    return input;
+}
 
 DiceState stateOf(const Dice& dice)
 {

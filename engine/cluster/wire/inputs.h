@@ -120,8 +120,35 @@ struct LifeChanged
 };
 BOOST_DESCRIBE_STRUCT(LifeChanged, (), (pulse, why))
 
+/// A step whose input came with a deadline; from wire 4 on.
+struct TimedMessage
+{
+    MessageDelivered input{};
+    Duration timeLeft{}; ///< see node::Deadline
+};
+BOOST_DESCRIBE_STRUCT(TimedMessage, (), (input, timeLeft))
+
+struct TimedRequest
+{
+    RequestReceived input{};
+    Duration timeLeft{};
+};
+BOOST_DESCRIBE_STRUCT(TimedRequest, (), (input, timeLeft))
+
 using Input = std::variant<Booted, MessageDelivered, TimerFired, RequestReceived, WritesSynced,
-                           MessageDropped, ContactChanged, FaultInjected, LifeChanged>;
+                           MessageDropped, ContactChanged, FaultInjected, LifeChanged, TimedMessage, TimedRequest>;
+
+/// With or without a deadline; nullptr for other inputs.
+const MessageDelivered* deliveryIn(const Input&);
+
+/// Zero for an input without a deadline.
+Duration timeLeftOf(const Input&);
+
+// The timed form, unless `timeLeft` is zero.
+Input withTimeLeft(MessageDelivered, Duration timeLeft);
+Input withTimeLeft(RequestReceived, Duration timeLeft);
+
+Input withoutDeadline(Input);
 
 /// One entry of a node's input log. Numbers start at 1 in each incarnation and have no gaps.
 struct Entry

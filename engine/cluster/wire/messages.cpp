@@ -80,10 +80,15 @@ Result<T> readGreeting(BytesView bytes, std::string_view what)
 }
 
 template <class Header>
-Result<Headed<Header>> readHeaded(BytesView body, std::string_view what)
+Result<Headed<Header>> readHeaded(BytesView body, std::string_view what, [[maybe_unused]] bool isTimed = false)
 {
     ByteReader reader(body);
     Headed<Header> read{describe::decode<Header>(reader), {}};
+    if constexpr (requires { read.header.timeLeft; }) {
+        if (isTimed) {
+            read.header.timeLeft = Duration(reader.zigzag());
+        }
+    }
     if (!reader.ok()) {
         return fail("expected " + std::string(what)
                     + ", found bytes that are invalid from position "
@@ -91,6 +96,15 @@ Result<Headed<Header>> readHeaded(BytesView body, std::string_view what)
     }
     read.rest = body.substr(reader.position());
     return read;
+}
+
+bool appendTimeLeft(Duration timeLeft, std::uint32_t wire, Bytes& out)
+{
+    if (timeLeft == Duration::zero() || wire < deadlineWire) {
+        return false;
+    }
+    ByteWriter(out).zigzag(timeLeft.count());
+    return true;
 }
 
 template <class T>
@@ -209,14 +223,14 @@ Result<Roster> readRoster(BytesView body)
     return readOpenEnded<Roster>(body, "a roster");
 }
 
-Result<Headed<MessageHeader>> readMessage(BytesView body)
+Result<Headed<MessageHeader>> readMessage(BytesView body, FrameKind kind)
 {
-    return readHeaded<MessageHeader>(body, "a message");
+    return readHeaded<MessageHeader>(body, "a message", kind == FrameKind::TimedMessage);
 }
 
-Result<Headed<RequestHeader>> readRequest(BytesView body)
+Result<Headed<RequestHeader>> readRequest(BytesView body, FrameKind kind)
 {
-    auto read = readHeaded<RequestHeader>(body, "a request");
+    auto read = readHeaded<RequestHeader>(body, "a request", kind == FrameKind::TimedRequest);
     if (read && (!isClient(read->header.request.client) || read->header.request.sequence == 0)) {
         return fail("expected a request of a client with an id from " + std::to_string(firstClient)
                     + " on and a sequence from 1 on");
@@ -229,14 +243,16 @@ Result<Headed<ReplyHeader>> readReply(BytesView body)
     return readHeaded<ReplyHeader>(body, "a reply");
 }
 
-void append(const MessageHeader& header, Bytes& out)
+FrameKind append(const MessageHeader& header, Bytes& out, std::uint32_t wire)
 {
     appendTo(header, out);
+    return appendTimeLeft(header.timeLeft, wire, out) ? FrameKind::TimedMessage : FrameKind::Message;
 }
 
-void append(const RequestHeader& header, Bytes& out)
+FrameKind append(const RequestHeader& header, Bytes& out, std::uint32_t wire)
 {
     appendTo(header, out);
+    return appendTimeLeft(header.timeLeft, wire, out) ? FrameKind::TimedRequest : FrameKind::Request;
 }
 
 void append(const ReplyHeader& header, Bytes& out)

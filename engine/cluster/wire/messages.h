@@ -23,13 +23,16 @@ namespace lightcone::cluster {
 /// The wire versions that this build speaks. A Hello offers a range; the newest common version is
 /// used.
 constexpr std::uint32_t oldestWire = 1;
-constexpr std::uint32_t newestWire = 3;
+constexpr std::uint32_t newestWire = 4;
 
 /// The first version that has PeerReport, Roster and ChangeRoster.
 constexpr std::uint32_t reportingWire = 2;
 
 /// The first version that has AdjustLink.
 constexpr std::uint32_t adjustingWire = 3;
+
+/// The first version that has deadlines, in frames and in the input log.
+constexpr std::uint32_t deadlineWire = 4;
 
 /// The content of a frame. The numbers never change. An unknown kind closes the connection.
 enum class FrameKind : std::uint8_t {
@@ -44,6 +47,8 @@ enum class FrameKind : std::uint8_t {
     Reply = 18, ///< a ReplyHeader, then the body that its answer needs
     Report = 19, ///< a PeerReport; from wire 2 on
     Roster = 20, ///< a Roster; from wire 2 on
+    TimedMessage = 21, ///< a Message with its timeLeft after the header; from wire 4 on
+    TimedRequest = 22, ///< the same for a Request
     Control = 32, ///< a message of control.h, on the control port only
 };
 
@@ -212,6 +217,7 @@ struct MessageHeader
     std::uint64_t step = 0; ///< MessageName::step
     std::uint32_t index = 0; ///< MessageName::index
     HybridTime time{}; ///< the sender's time when the message left
+    Duration timeLeft{}; ///< see node::Deadline; only in a TimedMessage
 };
 BOOST_DESCRIBE_STRUCT(MessageHeader, (), (step, index, time))
 
@@ -219,6 +225,7 @@ BOOST_DESCRIBE_STRUCT(MessageHeader, (), (step, index, time))
 struct RequestHeader
 {
     RequestId request{}; ///< client: a random id from firstClient on. Retries use the same id
+    Duration timeLeft{}; ///< see node::Deadline; only in a TimedRequest
 };
 BOOST_DESCRIBE_STRUCT(RequestHeader, (), (request))
 
@@ -268,11 +275,13 @@ struct Headed
     BytesView rest{};
 };
 Result<Headed<PeerReport>> readReport(BytesView body); ///< the rest: a DataReport, or nothing
-Result<Headed<MessageHeader>> readMessage(BytesView body);
-Result<Headed<RequestHeader>> readRequest(BytesView body);
+Result<Headed<MessageHeader>> readMessage(BytesView body, FrameKind = FrameKind::Message);
+Result<Headed<RequestHeader>> readRequest(BytesView body, FrameKind = FrameKind::Request);
 Result<Headed<ReplyHeader>> readReply(BytesView body);
-void append(const MessageHeader&, Bytes& out);
-void append(const RequestHeader&, Bytes& out);
 void append(const ReplyHeader&, Bytes& out);
+
+// These leave out a deadline that the wire's version lacks, and return the kind of the frame.
+FrameKind append(const MessageHeader&, Bytes& out, std::uint32_t wire = newestWire);
+FrameKind append(const RequestHeader&, Bytes& out, std::uint32_t wire = newestWire);
 
 } // namespace lightcone::cluster

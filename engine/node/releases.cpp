@@ -59,9 +59,11 @@ constexpr StepChange allStepChanges[] = {
     {"replication", "0.6", Undo::Code, "recoversFromOverload"},
 
     {"saga", "0.5", Undo::Settings, "countsOnce=false logsSettles=false"},
+    {"saga", "0.6", Undo::Code, "recoversFromOverload"},
 
     {"two_phase_commit", "0.5", Undo::Settings, "checksGuesses=false"},
     {"two_phase_commit", "0.6", Undo::Settings, "logsAborts=false", "", true},
+    {"two_phase_commit", "0.6", Undo::Code, "recoversFromOverload"},
 };
 
 /// An empty or unknown release comes after all others.

@@ -46,6 +46,18 @@ void headed(BytesView body, Read read)
     }
 }
 
+template <class Read>
+void timed(BytesView body, Read read, FrameKind kind)
+{
+    if (const auto value = read(body, kind)) {
+        Bytes out;
+        const auto written = append(value->header, out);
+        const auto again = read(out, written);
+        check(again.has_value() && again->header.timeLeft == value->header.timeLeft,
+              "a deadline that comes back");
+    }
+}
+
 } // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
@@ -54,8 +66,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     greeting(body, readHello);
     greeting(body, readWelcome);
     greeting(body, readRejected);
-    headed(body, readMessage);
-    headed(body, readRequest);
+    headed(body, [](BytesView bytes) { return readMessage(bytes); });
+    headed(body, [](BytesView bytes) { return readRequest(bytes); });
+    timed(body, readMessage, FrameKind::TimedMessage);
+    timed(body, readRequest, FrameKind::TimedRequest);
     headed(body, readReply);
     return 0;
 }

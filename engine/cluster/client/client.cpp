@@ -310,8 +310,8 @@ private:
         m_head.clear();
         m_body.clear();
         const auto waiter = waiterFor(what.request);
-const auto timeLeft = waiter ? m_clients[*waiter].timeLeft(steadyNow()) : Duration::zero();
-const auto kind = append(RequestHeader{what.request, timeLeft}, m_head, server.wire);
+        const auto timeLeft = waiter ? m_clients[*waiter].timeLeft(steadyNow()) : Duration::zero();
+        const auto kind = append(RequestHeader{what.request, timeLeft}, m_head, server.wire);
         what.body->encode(m_body);
         // When the queue is full, the request is dropped and its time-out follows: the node cannot
         // keep up.
@@ -338,7 +338,7 @@ const auto kind = append(RequestHeader{what.request, timeLeft}, m_head, server.w
                 }
                 inside->meet(welcome.members);
                 inside->m_servers[id].connection = connection;
-inside->m_servers[id].wire = welcome.version;
+                inside->m_servers[id].wire = welcome.version;
                 boost::asio::post(inside->m_executor, [self, id] {
                     if (const auto still = self.lock(); still && !still->m_over) {
                         still->connected(id);

@@ -70,7 +70,7 @@ public:
         : m_watched(&watched)
         , m_encoder(&encoder)
         , m_limits(limits)
-, m_wire(wire)
+        , m_wire(wire)
         , m_connection(std::move(connection))
     {
     }
@@ -413,7 +413,8 @@ std::string ControlPort::whyNot(Role role)
 ReceiverPtr ControlPort::enter(const ConnectionPtr& connection, std::uint32_t wire)
 {
     check(whyNot(connection->visitor().role).empty(), "a visitor who may come in");
-    auto conversation = std::make_shared<Conversation>(m_watched, *m_encoder, m_limits, connection, wire);
+    auto conversation =
+        std::make_shared<Conversation>(m_watched, *m_encoder, m_limits, connection, wire);
     m_conversations.push_back(conversation);
     return conversation;
 }

@@ -219,8 +219,8 @@ Result<void> Host::deliver(NodeId from, std::uint64_t incarnation, const Message
     return {};
 }
 
-void Host::deliver(const MessageName& name, const MessageHeader& header, const node::Payload& message,
-                   Bytes encoded)
+void Host::deliver(const MessageName& name, const MessageHeader& header,
+                   const node::Payload& message, Bytes encoded)
 {
     ++m_counters.messages;
     if (!m_replacedPeers.empty() && !m_isAside) {
@@ -252,7 +252,8 @@ std::string Host::whyNotForClients(const node::Payload& request) const
         : std::string();
 }
 
-Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Requester>& asker, Duration timeLeft)
+Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Requester>& asker,
+                       Duration timeLeft)
 {
     auto payload = m_plan.protocol->payload(node::PayloadRole::Request, body);
     if (!payload) {

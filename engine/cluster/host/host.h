@@ -154,7 +154,8 @@ public:
                          BytesView body);
 
     /// A client sent a request. The error: it is not a request of this protocol.
-    Result<void> ask(RequestId, BytesView body, const std::shared_ptr<Requester>&, Duration timeLeft = {});
+    Result<void> ask(RequestId, BytesView body, const std::shared_ptr<Requester>&,
+                     Duration timeLeft = {});
 
     /// The same, but also allowed while the node is paused: the request then waits.
     Result<void> askAnytime(RequestId, BytesView body,

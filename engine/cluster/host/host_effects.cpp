@@ -55,7 +55,12 @@ void Host::perform(std::uint64_t step)
     // until now.
     for (auto& effect : m_effects) {
         if (auto* send = std::get_if<node::Send>(&effect)) {
-            say({barrier, {step, index++, {}, send->timeLeft}, send->to, std::move(send->message), {}, {}},
+            say({barrier,
+                 {step, index++, {}, send->timeLeft},
+                 send->to,
+                 std::move(send->message),
+                 {},
+                 {}},
                 send->leaves);
         } else if (auto* reply = std::get_if<node::Reply>(&effect)) {
             say({barrier, {}, {}, std::move(reply->body), reply->request, reply->answer},

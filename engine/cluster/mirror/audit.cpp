@@ -24,10 +24,10 @@ cluster::MessageName firstOfItsStep(cluster::MessageName name)
 
 bool makesStep(const cluster::Input& what)
 {
-    return std::holds_alternative<cluster::Booted>(what)
-        || cluster::deliveryIn(what) != nullptr
+    return std::holds_alternative<cluster::Booted>(what) || cluster::deliveryIn(what) != nullptr
         || std::holds_alternative<cluster::TimerFired>(what)
-        || std::holds_alternative<cluster::RequestReceived>(what) || std::holds_alternative<cluster::TimedRequest>(what);
+        || std::holds_alternative<cluster::RequestReceived>(what)
+        || std::holds_alternative<cluster::TimedRequest>(what);
 }
 
 } // namespace

@@ -262,9 +262,8 @@ bool InputMerge::waits(const Item& item, const World& world, Duration now) const
 const cluster::MessageName* InputMerge::messageOf(const Item& item)
 {
     const auto* happened = std::get_if<InputRecorded>(&item.what);
-    const auto* delivered = happened != nullptr
-        ? cluster::deliveryIn(happened->entry.what)
-        : nullptr;
+    const auto* delivered =
+        happened != nullptr ? cluster::deliveryIn(happened->entry.what) : nullptr;
     return delivered != nullptr ? &delivered->message : nullptr;
 }
 

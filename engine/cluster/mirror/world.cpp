@@ -309,9 +309,15 @@ void World::take(Member& member, const InputRecorded& happened, trace::Sink* sin
     }
     caughtUp(member, wasBehind, sink);
     wasBehind = isBehind(member);
-    const auto done =
-        std::visit([&](const auto& what) {
-if constexpr (requires { what.timeLeft; }) { return happen(member, what.input, sink); } else { return happen(member, what, sink); } }, entry.what);
+    const auto done = std::visit(
+        [&](const auto& what) {
+            if constexpr (requires { what.timeLeft; }) {
+                return happen(member, what.input, sink);
+            } else {
+                return happen(member, what, sink);
+            }
+        },
+        entry.what);
     if (!done) {
         lose(member,
              fmt::format("entry {} of its input log cannot be repeated: {}", entry.number,

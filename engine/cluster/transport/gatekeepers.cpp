@@ -200,7 +200,8 @@ public:
         if (!request) {
             return request.error();
         }
-        return host->ask(request->header.request, request->rest, shared_from_this(), request->header.timeLeft);
+        return host->ask(request->header.request, request->rest, shared_from_this(),
+                         request->header.timeLeft);
     }
 
     void onAnswer(RequestId request, node::Answer answer, const node::PayloadPtr& body) override

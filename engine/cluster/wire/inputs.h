@@ -136,7 +136,8 @@ struct TimedRequest
 BOOST_DESCRIBE_STRUCT(TimedRequest, (), (input, timeLeft))
 
 using Input = std::variant<Booted, MessageDelivered, TimerFired, RequestReceived, WritesSynced,
-                           MessageDropped, ContactChanged, FaultInjected, LifeChanged, TimedMessage, TimedRequest>;
+                           MessageDropped, ContactChanged, FaultInjected, LifeChanged, TimedMessage,
+                           TimedRequest>;
 
 /// With or without a deadline; nullptr for other inputs.
 const MessageDelivered* deliveryIn(const Input&);

@@ -80,7 +80,8 @@ Result<T> readGreeting(BytesView bytes, std::string_view what)
 }
 
 template <class Header>
-Result<Headed<Header>> readHeaded(BytesView body, std::string_view what, [[maybe_unused]] bool isTimed = false)
+Result<Headed<Header>> readHeaded(BytesView body, std::string_view what,
+                                  [[maybe_unused]] bool isTimed = false)
 {
     ByteReader reader(body);
     Headed<Header> read{describe::decode<Header>(reader), {}};
@@ -246,13 +247,15 @@ Result<Headed<ReplyHeader>> readReply(BytesView body)
 FrameKind append(const MessageHeader& header, Bytes& out, std::uint32_t wire)
 {
     appendTo(header, out);
-    return appendTimeLeft(header.timeLeft, wire, out) ? FrameKind::TimedMessage : FrameKind::Message;
+    return appendTimeLeft(header.timeLeft, wire, out) ? FrameKind::TimedMessage
+                                                      : FrameKind::Message;
 }
 
 FrameKind append(const RequestHeader& header, Bytes& out, std::uint32_t wire)
 {
     appendTo(header, out);
-    return appendTimeLeft(header.timeLeft, wire, out) ? FrameKind::TimedRequest : FrameKind::Request;
+    return appendTimeLeft(header.timeLeft, wire, out) ? FrameKind::TimedRequest
+                                                      : FrameKind::Request;
 }
 
 void append(const ReplyHeader& header, Bytes& out)

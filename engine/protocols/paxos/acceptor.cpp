@@ -28,20 +28,6 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
         out.ignoresBecause("a promise could break a leader's lease");
         return;
     }
-    if (message.ballot > m_ballot) {
-        if (proposesNow()) {
-            out.note("gives up ballot {}: promises {} to n{}", m_ballot, message.ballot,
-                     from.value);
-        }
-        yield(moment, message.ballot, out);
-        armElection(moment, out);
-    }
-    // §2.5: the promise must outlast a crash. A repeated request is answered again, because the
-    // first answer may be lost.
-    if (!makes(Mistake::ForgetsPromise)) {
-        out.applies("promises");
-        pledge(message.ballot, out);
-    }
     auto first = std::max(message.from, m_logStart);
     if (first <= m_chosenIndex && first + chosenBatch(first) <= m_chosenIndex) {
         // Too much for one answer: the proposer has to learn the rest first.
@@ -49,6 +35,27 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
     }
     auto entries =
         first <= lastSlot() ? m_log.slice(first - m_logStart, lastSlot() + 1 - first) : Slots();
+    const auto bytes = recovers() ? bytesIn(entries) : 0;
+    if (message.ballot > m_ballot) {
+        if (proposesNow()) {
+            out.note("gives up ballot {}: promises {} to n{}", m_ballot, message.ballot,
+                     from.value);
+        }
+        yield(moment, message.ballot, out);
+        countLargeBallot(bytes);
+        armElection(moment, out);
+    }
+    if (!kv::admitRepeat(m_backoffs, from, moment.now, stretched(parameters().electionTimeoutLow),
+                         bytes)) {
+        out.ignoresBecause("its answer is on the way");
+        return;
+    }
+    // §2.5: the promise must outlast a crash. A repeated request is answered again, because the
+    // first answer may be lost.
+    if (!makes(Mistake::ForgetsPromise)) {
+        out.applies("promises");
+        pledge(message.ballot, out);
+    }
     out.note("promises ballot {}", message.ballot);
     out.send(from, Promise{message.ballot, first, std::move(entries), m_chosenIndex});
 }

@@ -107,6 +107,9 @@ constexpr node::RuleRow clientRules[] = {
      "{node} answers that nothing is chosen. Ballot {1} has found no value, and it has none to "
      "propose.",
      "mode=single"},
+    {"dropsExpired", "The client of a waiting command has given up: drop it.",
+     "It would only delay commands that somebody waits for.", "Common practice",
+     "{node} drops a command that has no slot yet. Its deadline has passed.", "mode=multi"},
     {"waitsForWindow", "Too many slots are open: let the command wait.",
      "That limits what the next leader has to finish.", "Lamport 2001, §3",
      "{node} lets the command of {from} wait. Its window is full, and slot {1} is not chosen yet.",

@@ -128,7 +128,7 @@ void Paxos::propose(const Moment& moment, Slot first, Slots entries, Out& out)
         m_tallies[slot] = Tally{m_ballot, {}, {}};
     }
     Accepted own{m_ballot, first, last, {}};
-    out.broadcast(otherAcceptors(), Accept{m_ballot, first, entries, m_chosenIndex});
+    m_pace.send(moment.now, last + 1, sendAccept(acceptorsThatKeepUp(), first, entries, out));
     if (!accepts()) {
         return;
     }
@@ -140,26 +140,24 @@ void Paxos::propose(const Moment& moment, Slot first, Slots entries, Out& out)
 }
 
 /// Sends the proposals of open slots below `upTo` again, to acceptors that have not answered.
-void Paxos::resendOpen(Slot upTo, Out& out)
+void Paxos::resendOpen(const Moment& moment, Slot upTo, Out& out)
 {
     for (const auto acceptor : otherAcceptors()) {
+        const auto end = admitRepeats(moment, acceptor, upTo);
         Slots batch;
         kv::Batch room(parameters().maxBatch);
         Slot begin = 0;
         const auto flush = [&] {
             if (!batch.empty()) {
                 out.applies("repeatsProposal", acceptor, begin);
-                out.send(acceptor,
-                         Accept{m_ballot, begin, std::exchange(batch, {}), m_chosenIndex});
+                sendAccept({acceptor}, begin, std::exchange(batch, {}), out);
             }
         };
         for (const auto& [slot, tally] : m_tallies) {
-            const auto* entry = entryAt(slot);
-            const bool lacks = slot < upTo && entry != nullptr && tally.ballot == m_ballot
-                && entry->ballot == m_ballot && !tally.acceptors.contains(acceptor);
-            if (!lacks) {
+            if (slot >= end || !lacks(acceptor, slot, tally)) {
                 continue;
             }
+            const auto* entry = entryAt(slot);
             const auto bytes = kv::bytesOf(entry->command);
             if (batch.empty() || slot != begin + batch.size() || !room.add(bytes)) {
                 flush();
@@ -191,8 +189,9 @@ void Paxos::heartbeat(const Moment& moment, Out& out)
     }
     out.broadcast(others(), Heartbeat{m_ballot, m_chosenIndex, m_round});
     // Only proposals that could have been answered by now.
-    resendOpen(m_openAtHeartbeat, out);
+    resendOpen(moment, m_openAtHeartbeat, out);
     m_openAtHeartbeat = m_nextSlot;
+    dropExpiredWants(moment, out);
     confirmRounds();
 }
 
@@ -200,18 +199,19 @@ void Paxos::heartbeat(const Moment& moment, Out& out)
 /// trying.
 void Paxos::checkQuorum(const Moment& moment, Out& out)
 {
+    const auto timeout = stretched(parameters().electionTimeoutHigh);
     NodeSet heard;
     if (accepts()) {
         heard.insert(self());
     }
     for (auto& [node, peer] : m_peers) {
         peer.heardAt = std::min(peer.heardAt, moment.now); // Clocks can be set back.
-        if (moment.now <= peer.heardAt + parameters().electionTimeoutHigh) {
+        if (moment.now <= peer.heardAt + timeout) {
             heard.insert(node);
         }
     }
     if (!m_plan->quorums.isPhase2(heard)) {
-        out.note("no quorum has answered for {}", toText(parameters().electionTimeoutHigh));
+        out.note("no quorum has answered for {}", toText(timeout));
         markSilence(heard, out);
         out.applies("stepsDown", heard.size());
         yield(moment, m_ballot, out);
@@ -252,6 +252,7 @@ void Paxos::followLeader(const Moment& moment, NodeId leader, Out& out)
     }
     m_heardLeaderAt = moment.now;
     m_leaderless.reset();
+    m_largeBallots = 0;
     if (m_leader != leader) {
         m_leader = leader;
         out.ends(subjects::leader);
@@ -294,6 +295,7 @@ void Paxos::confirmRounds()
         const auto length = timeout / parameters().leaseDriftBound;
         const auto until = m_rounds.front().begun + Duration(static_cast<Duration::rep>(length));
         m_leaseUntil = until;
+        m_largeBallots = 0;
         m_rounds.erase(m_rounds.begin());
     }
 }
@@ -309,9 +311,9 @@ bool Paxos::holdsLease(const Moment& moment) const
 void Paxos::armElection(const Moment& moment, Out& out)
 {
     if (!isSingle() && m_plan->proposes(self()) && m_role != Role::Leader) {
-        out.arm(
-            Timer::Election,
-            moment.dice.between(parameters().electionTimeoutLow, parameters().electionTimeoutHigh));
+        out.arm(Timer::Election,
+                stretched(moment.dice.between(parameters().electionTimeoutLow,
+                                              parameters().electionTimeoutHigh)));
     }
 }
 

@@ -66,6 +66,9 @@ void Paxos::count(const Moment& moment, NodeId acceptor, const Accepted& message
             place().putChosen(slot, value);
             out.write(Lesson{slot, {value}, m_chosenIndex}, node::Sync::Lazy);
         }
+        if (own && here) {
+            countBacklogs(*mine, tally);
+        }
         out.applies("seesChosen", slot, message.ballot);
         markChosen(slot);
         news = true;
@@ -155,6 +158,7 @@ void Paxos::settle(const Moment& moment, Out& out)
     }
     considerSnapshot(moment, out);
     if (m_role == Role::Leader) {
+        m_pace.confirm(moment.now, m_chosenIndex + 1, parameters().electionTimeoutLow);
         proposeWants(moment, out);
     }
 }

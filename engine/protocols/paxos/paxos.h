@@ -1,6 +1,8 @@
 #pragma once
 
+#include "engine/kv/backoff.h"
 #include "engine/kv/image.h"
+#include "engine/kv/pace.h"
 #include "engine/node/hosted.h"
 #include "engine/protocols/paxos/durable.h"
 #include "engine/protocols/paxos/plan.h"
@@ -139,7 +141,7 @@ private:
     void finishOpenSlots(const Moment&, Slot last, Out&);
     void proposeWants(const Moment&, Out&);
     void propose(const Moment&, Slot first, Slots entries, Out&);
-    void resendOpen(Slot upTo, Out&);
+    void resendOpen(const Moment&, Slot upTo, Out&);
     void heartbeat(const Moment&, Out&);
     void checkQuorum(const Moment&, Out&);
     void onMessage(const Moment&, NodeId, const Heartbeat&, Out&);
@@ -148,6 +150,18 @@ private:
     [[nodiscard]] bool holdsLease(const Moment&) const;
     void followLeader(const Moment&, NodeId leader, Out&);
     void armElection(const Moment&, Out&);
+
+    // overload.cpp
+    [[nodiscard]] bool recovers() const;
+    std::uint64_t sendAccept(const NodeSet& to, Slot first, const Slots& entries, Out&) const;
+    [[nodiscard]] bool lacks(NodeId acceptor, Slot, const Tally&) const;
+    [[nodiscard]] Slot admitRepeats(const Moment&, NodeId acceptor, Slot upTo);
+    [[nodiscard]] bool lags(const Peer&) const;
+    void countBacklogs(const Entry& chosen, const Tally&);
+    [[nodiscard]] NodeSet acceptorsThatKeepUp() const;
+    void countLargeBallot(std::uint64_t promisedBytes);
+    [[nodiscard]] Duration stretched(Duration timeout) const;
+    void dropExpiredWants(const Moment&, Out&);
 
     // learner.cpp
     void onMessage(const Moment&, NodeId, const Accepted&, Out&);
@@ -263,6 +277,12 @@ private:
     kv::Feeds m_feeds{}; ///< the nodes that learn from this one
     Slot m_heardChosen = 0; ///< a leader knows the chosen values up to here
     std::optional<NodeSet> m_leaderless{}; ///< during a pre-vote: acceptors that hear no leader
+    kv::Pace m_pace{};
+    PerNode<Overdue> m_overdue{};
+    PerNode<std::uint64_t> m_backlogs{}; ///< bytes that were chosen without an acceptor that lags
+    kv::Backoffs<NodeId> m_backoffs{}; ///< of this ballot's promises, or its single decree
+    std::uint32_t m_largeBallots = 0; ///< with large promises, since this node had a leader
+    std::vector<WaitingWant> m_waiting{};
 
     BOOST_DESCRIBE_CLASS(Paxos, (), (), (),
                          (m_role, m_ballot, m_leader, m_votes, m_log, m_chosenIndex, m_lastApplied,
@@ -270,7 +290,8 @@ private:
                           m_nextSlot, m_inherited, m_openAtHeartbeat, m_store, m_logStart,
                           m_snapshot, m_receiving, m_image, m_refusals, m_peers, m_rounds, m_round,
                           m_leaseUntil, m_heardLeaderAt, m_onRecord, m_wantsAtBallot, m_readKey,
-                          m_feeds, m_heardChosen, m_leaderless))
+                          m_feeds, m_heardChosen, m_leaderless, m_pace, m_overdue, m_backlogs,
+                          m_backoffs, m_largeBallots, m_waiting))
 };
 
 constexpr auto facets(Tag<Paxos>)
@@ -300,7 +321,13 @@ constexpr auto facets(Tag<Paxos>)
                       FieldFacet{"readKey", Facet::Detail},
                       FieldFacet{"feeds", Facet::Detail},
                       FieldFacet{"heardChosen", Facet::Detail},
-                      FieldFacet{"leaderless", Facet::Detail}};
+                      FieldFacet{"leaderless", Facet::Detail},
+                      FieldFacet{"pace", Facet::Detail},
+                      FieldFacet{"overdue", Facet::Detail},
+                      FieldFacet{"backlogs", Facet::Detail},
+                      FieldFacet{"backoffs", Facet::Detail},
+                      FieldFacet{"largeBallots", Facet::Detail},
+                      FieldFacet{"waiting", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::paxos

@@ -35,6 +35,7 @@ void Paxos::beginBallot(const Moment& moment, Out& out)
     m_found.clear();
     m_tallies.clear();
     m_receiving.reset();
+    m_backoffs.clear();
     m_wantsAtBallot = m_wants.size();
     out.note("prepares ballot {}", m_ballot);
     markPhase1("promises", out);
@@ -47,7 +48,9 @@ void Paxos::beginBallot(const Moment& moment, Out& out)
         m_votes.insert(self());
         if (m_chosenIndex < lastSlot()) {
             const auto from = std::max(m_chosenIndex + 1, m_logStart);
-            gather(from, m_log.slice(from - m_logStart, lastSlot() + 1 - from));
+            const auto own = m_log.slice(from - m_logStart, lastSlot() + 1 - from);
+            gather(from, own);
+            countLargeBallot(bytesIn(own));
         }
     }
     sendPrepare(out);
@@ -73,6 +76,9 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
 {
     if (message.ballot != m_ballot) {
         out.ignoresBecause("it has given up ballot {}", message.ballot);
+        if (!m_leader) {
+            countLargeBallot(bytesIn(message.entries));
+        }
         return;
     }
     if (m_role != Role::Preparing) {
@@ -220,7 +226,7 @@ void Paxos::repeatProposal(const Moment& moment, Out& out)
         yield(moment, higher, out);
         return;
     }
-    resendOpen(m_nextSlot, out);
+    resendOpen(moment, m_nextSlot, out);
     out.arm(Timer::Retry, parameters().retry);
 }
 
@@ -250,6 +256,7 @@ void Paxos::yield(const Moment& moment, Ballot higher, Out& out)
         out.applies("yields", m_ballot, higher);
     }
     const bool isNews = std::exchange(m_ballot, higher) != higher;
+    m_backoffs.clear();
     markLeaderless(isNews ? "ballot" : "", out);
     m_leaderless.reset();
     m_leader = {};
@@ -266,6 +273,10 @@ void Paxos::yield(const Moment& moment, Ballot higher, Out& out)
     m_tallies.clear();
     m_peers.clear();
     m_rounds.clear();
+    m_pace = {};
+    m_overdue.clear();
+    m_backlogs.clear();
+    m_waiting.clear();
     out.disarm(Timer::Retry);
     if (isSingle()) {
         backOff(moment, out);

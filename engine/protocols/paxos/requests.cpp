@@ -52,7 +52,10 @@ void Paxos::want(const Moment& moment, RequestId id, Command command, Out& out)
         m_wants.push_back({id, std::move(command), 0});
         out.ends(id); // It may have turned an earlier try away.
         proposeWants(moment, out);
-        if (out.isMarking() && !m_wants.empty() && m_wants.back().slot == 0) {
+        if (!m_wants.empty() && m_wants.back().slot == 0) {
+            if (recovers()) {
+                m_waiting.push_back({id, moment.deadline});
+            }
             out.applies("waitsForWindow", m_chosenIndex + 1);
             out.waitsBehind(id, "window", subjectOf(m_nextSlot - 1));
         }

@@ -1,7 +1,9 @@
 #pragma once
 
 #include "engine/core/time.h"
+#include "engine/kv/batch.h"
 #include "engine/kv/store.h"
+#include "engine/node/deadline.h"
 #include "engine/protocols/paxos/command.h"
 
 #include <boost/describe/class.hpp>
@@ -77,6 +79,38 @@ struct Want
     Slot slot = 0; ///< the slot of the proposal; 0: none yet
 };
 BOOST_DESCRIBE_STRUCT(Want, (), (request, command, slot))
+
+/// A request that has found the window full.
+struct WaitingWant
+{
+    RequestId request{};
+    node::Deadline deadline{};
+};
+BOOST_DESCRIBE_STRUCT(WaitingWant, (), (request, deadline))
+
+/// Proposals that an acceptor has not answered in time.
+struct Overdue
+{
+    Slot before = 0;
+    std::uint64_t round = 0; ///< the first heartbeat that was sent after them
+};
+BOOST_DESCRIBE_STRUCT(Overdue, (), (before, round))
+
+/// The lengths of keys and values, also of a decree.
+inline std::uint64_t bytesIn(const Entry& entry)
+{
+    const auto* decree = std::get_if<Decree>(&entry.command);
+    return decree != nullptr ? decree->value.size() : kv::bytesOf(entry.command);
+}
+
+inline std::uint64_t bytesIn(const Slots& entries)
+{
+    std::uint64_t bytes = 0;
+    for (const auto& entry : entries) {
+        bytes += bytesIn(entry);
+    }
+    return bytes;
+}
 
 /// The acceptors that are known to have accepted one proposal.
 struct Tally

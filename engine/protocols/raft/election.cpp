@@ -27,6 +27,7 @@ void Raft::becomeFollower(const Moment& moment, Term term, NodeId leader, Out& o
         m_matchIndex.clear();
         m_progress.clear();
         m_feeds = {};
+        m_pace = {};
         m_rounds.clear();
         m_change.reset();
         m_leaseUntil = Instant{};

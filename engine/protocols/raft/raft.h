@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/kv/image.h"
+#include "engine/kv/pace.h"
 #include "engine/node/hosted.h"
 #include "engine/protocols/raft/durable.h"
 #include "engine/protocols/raft/parameters.h"
@@ -12,6 +13,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -171,6 +173,11 @@ private:
     void heartbeatInSnapshot(const Moment&, NodeId follower, Out&);
     [[nodiscard]] bool keepsLog(const Moment&);
 
+    // overload.cpp
+    void sendBatch(const Moment&, std::span<const NodeId> followers, Index next, std::size_t count,
+                   Out&);
+    [[nodiscard]] bool isInBacklog(const Moment&, NodeId client) const;
+
     // thrift.cpp
     [[nodiscard]] bool mayWait(NodeId follower) const;
     void holdEntries(Out&);
@@ -302,6 +309,7 @@ private:
     Term m_receivingTerm = 0; ///< the term whose leader sends m_receiving; 0 after a restart
     std::optional<PendingRead> m_newestRead{}; ///< leader: the newest read that it received
     kv::Feeds m_feeds{}; ///< leader: the followers that catch up
+    kv::Pace m_pace{};
 
     BOOST_DESCRIBE_CLASS(Raft, (), (), (),
                          (m_role, m_term, m_votedFor, m_votes, m_log, m_commitIndex, m_lastApplied,
@@ -309,7 +317,8 @@ private:
                           m_holdsEntries, m_quorum, m_configurations, m_store, m_logStart,
                           m_discardedTerm, m_snapshot, m_receiving, m_change, m_transfer,
                           m_handsOver, m_reads, m_rounds, m_round, m_confirmedRound, m_leaseUntil,
-                          m_heardLeaderAt, m_preVoteTerm, m_receivingTerm, m_newestRead, m_feeds))
+                          m_heardLeaderAt, m_preVoteTerm, m_receivingTerm, m_newestRead, m_feeds,
+                          m_pace))
 };
 
 constexpr auto facets(Tag<Raft>)
@@ -339,7 +348,8 @@ constexpr auto facets(Tag<Raft>)
                       FieldFacet{"preVoteTerm", Facet::Detail},
                       FieldFacet{"receivingTerm", Facet::Detail},
                       FieldFacet{"newestRead", Facet::Detail},
-                      FieldFacet{"feeds", Facet::Detail}};
+                      FieldFacet{"feeds", Facet::Detail},
+                      FieldFacet{"pace", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::raft

@@ -422,9 +422,9 @@ void Raft::broadcastEntries(const Moment& moment, Out& out)
     }
     auto sent = lastIndex();
     if (!alike.empty()) {
-        auto message = entriesFrom(shared, batchFrom(shared));
-        sent = message.prevLogIndex + message.entries.size();
-        out.broadcast(alike, std::move(message), leavesOfEntries());
+        const auto count = batchFrom(shared);
+        sent = shared - 1 + count;
+        sendBatch(moment, {alike.data(), alike.size()}, shared, count, out);
     }
     for (const auto node : alike) {
         m_nextIndex[node] = sent + 1;
@@ -473,7 +473,11 @@ void Raft::fillWindow(const Moment& moment, NodeId follower, Progress& progress,
         if (count == 0) {
             return;
         }
-        out.send(follower, entriesFrom(next, count), leavesOfEntries());
+        if (feed != nullptr) {
+            out.send(follower, entriesFrom(next, count), leavesOfEntries());
+        } else {
+            sendBatch(moment, {&follower, 1}, next, count, out);
+        }
         next += count;
         progress.inFlight.push_back(next - 1);
     }
@@ -598,6 +602,7 @@ void Raft::commitTo(const Moment& moment, Index index, Out& out)
         forgetOldConfigurations();
     }
     if (isLeader()) {
+        m_pace.confirm(moment.now, index + 1, parameters().electionTimeoutLow);
         serveReads(out);
         continueChange(moment, out);
     }

@@ -40,8 +40,14 @@ void Raft::propose(const Moment& moment, RequestId id, Command&& command, Out& o
         out.redirect(id, m_transfer->to);
         return;
     }
-    // A retry of an operation that is already in the log is appended again. Its session makes it
-    // count once (§6.3).
+    if (isInBacklog(moment, id.client)) {
+        out.ignoresBecause("a command of this client still waits in its log");
+        if (out.isMarking()) {
+            markMajority(id, Awaited::Commit, out);
+        }
+        return;
+    }
+    // Any other retry is appended again. Its session makes it count once (§6.3).
     appendOwn(moment, Entry{m_term, id, std::move(command)}, out);
     if (out.isMarking()) {
         out.applies("appendsCommand", lastIndex());

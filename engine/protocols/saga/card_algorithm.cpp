@@ -145,6 +145,9 @@ constexpr node::RuleRow tryRules[] = {
     {"failsUndo", "A try of a compensation fails: leave the step in effect.",
      "A step counts as undone only when it is.", "Garcia-Molina and Salem 1987, §6",
      "{node} fails to undo step {2} of saga {1}. The step stays in effect for now."},
+    {"holdsRepeat", "Much is unanswered, and nothing shows a loss: wait longer.",
+     "Copies would only clog a slow link.", "Common practice",
+     "{node} waits longer for an answer. Its message may still stand in a queue."},
 };
 
 constexpr node::RuleRow answerRules[] = {

@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/saga/saga.h"
 
 #include <algorithm>
@@ -296,6 +297,10 @@ void Saga::tell(const Moment& moment, const std::vector<Post>& posts, Out& out, 
         std::visit([&](const auto& held) { out.send(post.to, held); }, post.event);
         markPost(post, isRestart, out);
         out.arm(Timer::Resend, parameters().timeout, post.number);
+        if (node::recoversFromOverload(parameters().release)) {
+            m_repeats.send(post.number, post.to, moment.now, {m_outbox.size()},
+                           isRestart || post.tries > 0);
+        }
     }
 }
 
@@ -315,6 +320,7 @@ void Saga::onMessage(const Moment&, NodeId, const Heard& message, Out& out)
     const auto found = std::ranges::find(m_outbox, message.post, &Post::number);
     if (found != m_outbox.end()) {
         markHeard(*found, out);
+        m_repeats.answer(message.post, found->to);
         out.applies("dropsEvent");
         const Posts heard{{}, {message.post}};
         shelf().post(heard);
@@ -330,12 +336,22 @@ void Saga::onResend(const Moment& moment, std::uint64_t number, Out& out)
     if (found == m_outbox.end()) {
         return;
     }
-    ++found->tries;
-    const auto post = *found;
-    if (!withdrawNext(moment, post, out)) {
-        out.applies("repeatsEvent", post.to);
-        tell(moment, {post}, out);
+    const auto timeout = parameters().timeout;
+    if (!m_repeats.isQueued(number, moment.now, timeout)) {
+        ++found->tries;
+        const auto post = *found;
+        if (withdrawNext(moment, post, out)) {
+            m_repeats.forget(number);
+            return;
+        }
+        if (m_repeats.admit(number, moment.now, timeout)) {
+            out.applies("repeatsEvent", post.to);
+            tell(moment, {post}, out);
+            return;
+        }
     }
+    out.applies("holdsRepeat");
+    out.arm(Timer::Resend, timeout, number);
 }
 
 /// After completing a step, a service waits for the next one as long as an orchestrator would. Then

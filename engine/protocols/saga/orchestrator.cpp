@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/saga/saga.h"
 
 #include <algorithm>
@@ -61,7 +62,7 @@ void Saga::advance(const Moment& moment, Run& run, Out& out)
     }
 }
 
-void Saga::ask(const Moment&, Run& run, Out& out)
+void Saga::ask(const Moment& moment, Run& run, Out& out)
 {
     const auto& step = stepOf(run);
     if (run.failedTry == run.tries) { // After silence, the same wait goes on.
@@ -71,7 +72,35 @@ void Saga::ask(const Moment&, Run& run, Out& out)
     run.steps[run.at].state = StepState::Asked;
     out.send(m_plan->nodeOf(step),
              Execute{run.saga, step.name, run.type, run.tries, run.values, ownBelow()});
+    awaitAnswer(moment, run, out);
+}
+
+/// The service of the present step was just asked.
+void Saga::awaitAnswer(const Moment& moment, const Run& run, Out& out)
+{
+    const auto& step = stepOf(run);
     out.arm(Timer::Answer, m_plan->policyOf(step).timeout, run.saga);
+    if (node::recoversFromOverload(parameters().release)) {
+        m_repeats.send(stepKey(run.saga), m_plan->nodeOf(step), moment.now, {unsettledRuns()},
+                       run.tries > run.failedTry + 1);
+    }
+}
+
+std::uint64_t Saga::unsettledRuns() const
+{
+    return static_cast<std::uint64_t>(std::ranges::count(m_runs, false, &Run::settled));
+}
+
+/// A service that still answers earlier questions is not silent. For a silent one, a step with a
+/// limited number of tries takes its course, and the others back off.
+bool Saga::waitsLonger(const Moment& moment, const Run& run)
+{
+    const auto& step = stepOf(run);
+    const auto timeout = m_plan->policyOf(step).timeout;
+    const bool canGiveUp =
+        run.steps[run.at].state == StepState::Asked && step.kind != StepKind::Retriable;
+    return m_repeats.isQueued(stepKey(run.saga), moment.now, timeout)
+        || (!canGiveUp && !m_repeats.admit(stepKey(run.saga), moment.now, timeout));
 }
 
 void Saga::onMessage(const Moment& moment, NodeId from, const Done& message, Out& out)
@@ -92,6 +121,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Done& message, Out
         out.ends(subjectOf(run->saga));
         out.continuesAs(subjectOf(run->saga), forwardOf(run->saga));
     }
+    m_repeats.answer(stepKey(run->saga), from);
     completeStep(moment, *run, message.values, out);
 }
 
@@ -117,7 +147,7 @@ void Saga::completeStep(const Moment& moment, Run& run, const Values& values, Ou
 
 /// From here on the saga only goes forward, so its changes are permanent. The services that still
 /// consider them reversible are told.
-void Saga::passPointOfNoReturn(const Moment&, Run& run, Out& out)
+void Saga::passPointOfNoReturn(const Moment& moment, Run& run, Out& out)
 {
     const auto& plan = planOf(run);
     for (const auto& step : plan.steps) {
@@ -130,11 +160,22 @@ void Saga::passPointOfNoReturn(const Moment&, Run& run, Out& out)
         return;
     }
     out.note("saga {} is past its point of no return", run.saga);
-    tellSettled(run, out);
+    tellSettled(moment, run, out);
 }
 
-void Saga::tellSettled(const Run& run, Out& out)
+void Saga::tellSettled(const Moment& moment, const Run& run, Out& out, bool isRepeat)
 {
+    if (isRepeat && !m_repeats.admit(confirmKey(run.saga), moment.now, parameters().timeout)) {
+        out.applies("holdsRepeat");
+        out.arm(Timer::Confirm, parameters().timeout, run.saga);
+        return;
+    }
+    if (node::recoversFromOverload(parameters().release)) {
+        const kv::Repeats::Load load{unsettledRuns()};
+        for (const auto service : run.unsettled) {
+            m_repeats.send(confirmKey(run.saga), service, moment.now, load, isRepeat);
+        }
+    }
     out.applies("announcesSettled", run.saga);
     out.broadcast(run.unsettled, Confirm{run.saga, ownBelow(), 0});
     out.arm(Timer::Confirm, parameters().timeout, run.saga);
@@ -147,6 +188,7 @@ void Saga::onMessage(const Moment&, NodeId from, const Confirmed& message, Out& 
         out.ignoresBecause("it no longer waits for this answer");
         return;
     }
+    m_repeats.answer(confirmKey(run->saga), from);
     out.applies("countsSettled", run->saga, run->unsettled.size());
     if (!run->unsettled.empty()) {
         return;
@@ -170,6 +212,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
         out.ignoresBecause("it no longer waits for this answer");
         return;
     }
+    m_repeats.answer(stepKey(run->saga), from);
     const auto why = fmt::format("{}: {}", message.step, message.reason);
     if (message.verdict == Verdict::Declined) {
         if (run->steps[run->at].state == StepState::Asked) { // else it was given up before
@@ -195,6 +238,11 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
 void Saga::onAnswerTimeout(const Moment& moment, Run& run, Out& out)
 {
     const auto& step = stepOf(run);
+    if (waitsLonger(moment, run)) {
+        out.applies("holdsRepeat");
+        out.arm(Timer::Answer, m_plan->policyOf(step).timeout, run.saga);
+        return;
+    }
     out.note("saga {}: {} does not answer within {}", run.saga,
              m_plan->nameOf(m_plan->nodeOf(step)), toText(m_plan->policyOf(step).timeout));
     out.applies("timesOut", run.saga, m_plan->nodeOf(step));
@@ -259,7 +307,7 @@ void Saga::onPauseOver(const Moment& moment, Run& run, Out& out)
 
 /// A pivot cannot be undone. Only its service knows whether it has run. If so, the service answers
 /// Done; if not, it ensures that the pivot never runs.
-void Saga::withdraw(const Moment&, Run& run, const std::string& reason, Out& out)
+void Saga::withdraw(const Moment& moment, Run& run, const std::string& reason, Out& out)
 {
     const auto& step = stepOf(run);
     if (run.steps[run.at].state != StepState::Undoing) {
@@ -274,13 +322,14 @@ void Saga::withdraw(const Moment&, Run& run, const std::string& reason, Out& out
     ++run.tries;
     out.send(m_plan->nodeOf(step),
              Withdraw{run.saga, step.name, run.type, run.values, ownBelow(), 0});
-    out.arm(Timer::Answer, m_plan->policyOf(step).timeout, run.saga);
+    awaitAnswer(moment, run, out);
 }
 
 void Saga::finish(Run& run, SagaState state, Out& out)
 {
     out.disarm(Timer::Answer, run.saga);
     out.disarm(Timer::BackOff, run.saga);
+    m_repeats.forget(stepKey(run.saga));
     auto reason = state == SagaState::Completed ? std::string() : run.reason;
     log(run, SagaEnds{run.saga, state, std::move(reason)}, node::Sync::Forced, out);
     if (state == SagaState::Compensated || !m_plan->isOrchestrated()) {

@@ -62,7 +62,7 @@ void Saga::unwind(const Moment& moment, Run& run, Out& out)
     askUndo(moment, run, out);
 }
 
-void Saga::askUndo(const Moment&, Run& run, Out& out)
+void Saga::askUndo(const Moment& moment, Run& run, Out& out)
 {
     const auto& step = stepOf(run);
     if (run.failedTry == run.tries) { // After silence, the same wait goes on.
@@ -73,7 +73,7 @@ void Saga::askUndo(const Moment&, Run& run, Out& out)
     out.send(
         m_plan->nodeOf(step),
         Compensate{run.saga, step.name, run.type, run.tries, run.values, run.byHand, ownBelow()});
-    out.arm(Timer::Answer, m_plan->policyOf(step).timeout, run.saga);
+    awaitAnswer(moment, run, out);
 }
 
 void Saga::onMessage(const Moment& moment, NodeId from, const Undone& message, Out& out)
@@ -96,6 +96,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Undone& message, O
         out.ignoresBecause("it no longer waits for this answer");
         return;
     }
+    m_repeats.answer(stepKey(run->saga), from);
     if (run->state == SagaState::Running) { // a withdrawn pivot
         run->steps[run->at].state = StepState::Refused;
         out.applies("turnsAtPivot", run->saga);
@@ -110,7 +111,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Undone& message, O
     unwind(moment, *run, out);
 }
 
-void Saga::onMessage(const Moment& moment, NodeId, const CompensationFailed& message, Out& out)
+void Saga::onMessage(const Moment& moment, NodeId from, const CompensationFailed& message, Out& out)
 {
     auto* run = findRun(m_runs, message.saga);
     const bool waits = run != nullptr && run->state == SagaState::Compensating
@@ -122,6 +123,7 @@ void Saga::onMessage(const Moment& moment, NodeId, const CompensationFailed& mes
     }
     run->failedTry = run->tries; // The network may duplicate it.
     ++run->failures;
+    m_repeats.answer(stepKey(run->saga), from);
     if (run->failures > m_plan->policyOf(stepOf(*run)).retries) {
         park(*run, message.reason, out);
     } else {

@@ -42,6 +42,9 @@ void Saga::onStart(const Moment& moment, const Durable& disk, Out& out)
 
 void Saga::onMessage(const Moment& moment, NodeId from, const Message& message, Out& out)
 {
+    if (orchestrates() || std::holds_alternative<Heard>(message)) {
+        m_repeats.hear(from, moment.now);
+    }
     std::visit([&](const auto& held) { onMessage(moment, from, held, out); }, message);
     show();
 }
@@ -62,7 +65,7 @@ void Saga::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& 
         break;
     case Timer::Confirm:
         if (run != nullptr && !run->unsettled.empty()) {
-            tellSettled(*run, out);
+            tellSettled(moment, *run, out, true);
         }
         break;
     case Timer::Retry:

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/kv/repeats.h"
 #include "engine/node/hosted.h"
 #include "engine/protocols/saga/durable.h"
 #include "engine/protocols/saga/marks.h"
@@ -126,7 +127,14 @@ private:
     void tryAgainOrGiveUp(const Moment&, Run&, const std::string& reason, Out&);
     void withdraw(const Moment&, Run&, const std::string& reason, Out&);
     void passPointOfNoReturn(const Moment&, Run&, Out&);
-    void tellSettled(const Run&, Out&);
+    void tellSettled(const Moment&, const Run&, Out&, bool isRepeat = false);
+    void awaitAnswer(const Moment&, const Run&, Out&);
+    [[nodiscard]] bool waitsLonger(const Moment&, const Run&);
+    [[nodiscard]] std::uint64_t unsettledRuns() const;
+
+    // An orchestrator's keys in m_repeats. A service uses the numbers of its posts.
+    static constexpr kv::Repeats::Key stepKey(SagaId saga) { return 2 * saga; }
+    static constexpr kv::Repeats::Key confirmKey(SagaId saga) { return 2 * saga + 1; }
     void finish(Run&, SagaState, Out&);
     void pause(const Moment&, const Run&, Out&);
     void resumeAfterCrash(const Moment&, Out&);
@@ -274,12 +282,13 @@ private:
     std::uint64_t m_transactions = 0;
     std::vector<SagaId> m_below{};
     std::deque<AcceptedRequest> m_accepted{}; ///< the newest request of each operator
+    kv::Repeats m_repeats{};
 
     BOOST_DESCRIBE_CLASS(Saga, (), (), (),
                          (m_role, m_saga, m_progress, m_alarm, m_waitingFor, m_pending, m_data,
                           m_runs, m_lostUpdates, m_dirtyReads, m_fuzzyReads, m_outbox, m_attempts,
                           m_entries, m_records, m_newest, m_focus, m_posts, m_transactions, m_below,
-                          m_accepted))
+                          m_accepted, m_repeats))
 };
 
 constexpr auto facets(Tag<Saga>)
@@ -299,7 +308,8 @@ constexpr auto facets(Tag<Saga>)
                       FieldFacet{"posts", Facet::Detail},
                       FieldFacet{"transactions", Facet::Detail},
                       FieldFacet{"below", Facet::Detail},
-                      FieldFacet{"accepted", Facet::Detail}};
+                      FieldFacet{"accepted", Facet::Detail},
+                      FieldFacet{"repeats", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::saga

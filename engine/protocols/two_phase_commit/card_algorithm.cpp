@@ -224,6 +224,9 @@ constexpr node::RuleRow lossRules[] = {
      "One lost message shall not decide the transaction.", "Common practice",
      "{node} asks again about transaction {1}. Not every participant has answered within "
      "{parameters.retry}."},
+    {"holdsRepeat", "Much is unanswered, and nothing shows a loss: wait longer.",
+     "Copies would only clog a slow link.", "Common practice",
+     "{node} waits longer for an answer. Its message may still stand in a queue."},
     {"repeatsDecision", "A decision is not confirmed: tell it again.",
      "A participant in doubt holds its locks until it hears.", "Mohan et al. 1986, §2.2",
      "{node} tells its decision on transaction {1} again. A confirmation is still missing."},

@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
 
 #include <algorithm>
@@ -18,6 +19,32 @@ NodeSet hearersOf(const Transaction& transaction, bool readOnlyVotes)
         }
     }
     return nodes;
+}
+
+/// After the work: whether the present round lacks this participant's answer.
+bool owesAnswer(Phase phase, const Part& part)
+{
+    switch (phase) {
+    case Phase::Collecting:
+        return part.vote == Ballot::None;
+    case Phase::PreCommitting:
+        return part.vote == Ballot::Yes && !part.ready;
+    case Phase::Committing:
+    case Phase::Aborting:
+        return !part.acknowledged;
+    default:
+        return false;
+    }
+}
+
+std::uint64_t writtenBytes(const Operations& operations)
+{
+    std::uint64_t bytes = 0;
+    for (const auto& operation : operations) {
+        const auto* write = std::get_if<Write>(&operation);
+        bytes += write != nullptr ? write->value.size() : 0;
+    }
+    return bytes;
 }
 
 } // namespace
@@ -41,7 +68,7 @@ void TwoPhaseCommit::prepare(const Moment& moment, TransactionId id, Out& out)
     out.applies("asksForVotes", id);
     sendPrepare(id, transaction, out);
     out.arm(Timer::Votes, parameters().voteTimeout, id);
-    out.arm(Timer::Retry, parameters().retry, id);
+    awaitAnswers(moment, id, out);
 }
 
 void TwoPhaseCommit::sendPrepare(TransactionId id, const Transaction& transaction, Out& out) const
@@ -85,6 +112,7 @@ void TwoPhaseCommit::count(const Moment& moment, NodeId from, TransactionId id, 
         return;
     }
     part->second.vote = ballot;
+    m_repeats.answer(id, from);
     if (ballot == Ballot::No) {
         markToldFailure(out, id);
         out.applies("abortsOnNo", id);
@@ -121,14 +149,20 @@ void TwoPhaseCommit::onMessage(const Moment&, NodeId from, const Ack& message, O
                  nameOf(from), message.transaction);
     }
     part.acknowledged = true;
+    m_repeats.answer(message.transaction, from);
     considerEnd(message.transaction, out);
 }
 
 /// A participant has not answered: the message or the answer may be lost.
-void TwoPhaseCommit::retry(const Moment&, TransactionId id, Out& out)
+void TwoPhaseCommit::retry(const Moment& moment, TransactionId id, Out& out)
 {
     const auto found = m_transactions.find(id);
     if (found == m_transactions.end()) {
+        return;
+    }
+    if (!m_repeats.admit(id, moment.now, parameters().retry)) {
+        out.applies("holdsRepeat");
+        out.arm(Timer::Retry, parameters().retry, id);
         return;
     }
     const auto& transaction = found->second;
@@ -145,7 +179,7 @@ void TwoPhaseCommit::retry(const Moment&, TransactionId id, Out& out)
     case Phase::PreCommitting:
         out.applies("repeatsRound", id);
         for (const auto& [node, part] : transaction.parts) {
-            if (part.vote == Ballot::Yes && !part.ready) {
+            if (owesAnswer(transaction.phase, part)) {
                 out.send(node, PreCommit{id});
             }
         }
@@ -164,7 +198,46 @@ void TwoPhaseCommit::retry(const Moment&, TransactionId id, Out& out)
     default:
         return;
     }
+    awaitAnswers(moment, id, out, true);
+}
+
+/// The questions of the transaction's present phase were just sent.
+void TwoPhaseCommit::awaitAnswers(const Moment& moment, TransactionId id, Out& out, bool isRepeat)
+{
     out.arm(Timer::Retry, parameters().retry, id);
+    if (!node::recoversFromOverload(parameters().release)) {
+        return;
+    }
+    const auto& transaction = m_transactions.at(id);
+    if (transaction.phase == Phase::Working) {
+        const auto owner = m_placement->ownerOf(keyOf(transaction.operations[transaction.done]));
+        m_repeats.send(id, owner, moment.now,
+                       {m_transactions.size(), writtenBytes(transaction.operations)}, isRepeat);
+        return;
+    }
+    for (const auto& [node, part] : transaction.parts) {
+        if (owesAnswer(transaction.phase, part)) {
+            m_repeats.send(id, node, moment.now, {m_transactions.size()}, isRepeat);
+        }
+    }
+}
+
+/// A participant that still answers earlier questions is not silent. An abort would waste its work,
+/// and let the client add more to the queue.
+bool TwoPhaseCommit::extendsTimeout(const Moment& moment, Timer timer, TransactionId id,
+                                    Out& out) const
+{
+    const auto timeout = timer == Timer::Work ? parameters().workTimeout : parameters().voteTimeout;
+    // In a three-phase commit, participants rely on the coordinator's time-outs once they have
+    // voted.
+    const bool isExtensible =
+        timer == Timer::Work || (timer == Timer::Votes && !is(Variant::ThreePhase));
+    if (!isExtensible || !m_repeats.isQueued(id, moment.now, timeout)) {
+        return false;
+    }
+    out.applies("holdsRepeat");
+    out.arm(timer, parameters().retry, id);
+    return true;
 }
 
 } // namespace lightcone::protocols::two_phase_commit

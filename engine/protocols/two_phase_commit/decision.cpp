@@ -52,7 +52,7 @@ void TwoPhaseCommit::commit(const Moment& moment, TransactionId id, Out& out)
         out.write(EndRecord{id}, node::Sync::Lazy);
         forget(id, out);
     } else if (waits) {
-        out.arm(Timer::Retry, parameters().retry, id);
+        awaitAnswers(moment, id, out);
     } else {
         out.applies("forgetsCommit", id);
         forget(id, out); // R*, PC: an unknown transaction was committed.
@@ -90,7 +90,7 @@ void TwoPhaseCommit::abort(const Moment& moment, TransactionId id, Reason reason
     answerAborted(moment, id, transaction, out);
     if (waits) {
         out.applies("savesAbort", id);
-        out.arm(Timer::Retry, parameters().retry, id);
+        awaitAnswers(moment, id, out);
     } else {
         out.applies("forgetsAbort", id);
         forget(id, out); // R*, PA: an unknown transaction was aborted.
@@ -130,6 +130,7 @@ void TwoPhaseCommit::forget(TransactionId id, Out& out)
 {
     out.disarm(Timer::Retry, id);
     m_transactions.erase(id);
+    m_repeats.forget(id);
 }
 
 void TwoPhaseCommit::answerCommitted(TransactionId id, const Transaction& transaction, Out& out)

@@ -23,7 +23,7 @@ void TwoPhaseCommit::preCommit(const Moment& moment, TransactionId id, Out& out)
         }
     }
     out.arm(Timer::Votes, parameters().voteTimeout, id);
-    out.arm(Timer::Retry, parameters().retry, id);
+    awaitAnswers(moment, id, out);
 }
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommit& message,
@@ -59,6 +59,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
     if (auto* transaction = find(id, {Phase::PreCommitting})) {
         out.applies("countsPreCommitted", id);
         transaction->parts[from].ready = true;
+        m_repeats.answer(id, from);
         out.hears(subjectOf(id), from);
         const bool all =
             std::all_of(transaction->parts.begin(), transaction->parts.end(), [](const auto& each) {

@@ -82,12 +82,18 @@ void TwoPhaseCommit::onStart(const Moment& moment, const Durable& disk, Out& out
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Message& message, Out& out)
 {
+    if (!std::holds_alternative<AskDecision>(message)) {
+        m_repeats.hear(from, moment.now);
+    }
     std::visit([&](const auto& held) { onMessage(moment, from, held, out); }, message);
     summarise();
 }
 
 void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId about, Out& out)
 {
+    if (extendsTimeout(moment, timer, about, out)) {
+        return;
+    }
     switch (timer) {
     case Timer::Work:
         if (const auto* late = find(about, {Phase::Working})) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/kv/repeats.h"
 #include "engine/node/hosted.h"
 #include "engine/protocols/two_phase_commit/locks.h"
 #include "engine/protocols/two_phase_commit/marks.h"
@@ -108,6 +109,8 @@ private:
     void count(const Moment&, NodeId, TransactionId, Ballot, Out&);
     void onMessage(const Moment&, NodeId, const Ack&, Out&);
     void retry(const Moment&, TransactionId, Out&);
+    void awaitAnswers(const Moment&, TransactionId, Out&, bool isRepeat = false);
+    [[nodiscard]] bool extendsTimeout(const Moment&, Timer, TransactionId, Out&) const;
 
     // decision.cpp
     void commit(const Moment&, TransactionId, Out&);
@@ -196,12 +199,13 @@ private:
     std::uint64_t m_boot = 0;
     std::uint64_t m_round = 0;
     std::uint32_t m_forgettable = 0; ///< outcomes on disk that nobody needs
+    kv::Repeats m_repeats{};
 
     BOOST_DESCRIBE_CLASS(TwoPhaseCommit, (), (), (),
                          (m_phase, m_transaction, m_votes, m_voters, m_progress, m_inDoubt,
                           m_waitingFor, m_locks, m_branches, m_transactions, m_store, m_reruns,
                           m_outcomes, m_damages, m_readOnly, m_below, m_terminations, m_sessions,
-                          m_newest, m_numbers, m_boot, m_round, m_forgettable))
+                          m_newest, m_numbers, m_boot, m_round, m_forgettable, m_repeats))
 };
 
 constexpr auto facets(Tag<TwoPhaseCommit>)
@@ -223,7 +227,8 @@ constexpr auto facets(Tag<TwoPhaseCommit>)
                       FieldFacet{"numbers", Facet::Detail},
                       FieldFacet{"boot", Facet::Detail},
                       FieldFacet{"round", Facet::Detail},
-                      FieldFacet{"forgettable", Facet::Detail}};
+                      FieldFacet{"forgettable", Facet::Detail},
+                      FieldFacet{"repeats", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::two_phase_commit

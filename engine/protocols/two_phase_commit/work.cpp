@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
 
 #include <charconv>
@@ -47,7 +48,7 @@ void TwoPhaseCommit::nextStep(const Moment& moment, TransactionId id, Out& out)
     out.waits(subjectOf(id), "work", owner);
     out.applies("sendsWork", id, owner);
     sendStep(id, transaction, out);
-    out.arm(Timer::Retry, parameters().retry, id);
+    awaitAnswers(moment, id, out);
 }
 
 void TwoPhaseCommit::sendStep(TransactionId id, const Transaction& transaction, Out& out) const
@@ -67,12 +68,20 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Worked& 
     auto* transaction = find(message.transaction, {Phase::Working});
     if (transaction == nullptr || message.step != transaction->step) {
         out.ignoresBecause("it no longer waits for this work");
+        if (node::recoversFromOverload(parameters().release)) {
+            std::uint64_t bytes = 0;
+            for (const auto& [key, value] : message.values) {
+                bytes += value.size();
+            }
+            m_repeats.hearDuplicate(from, bytes);
+        }
         return;
     }
     const auto begin = transaction->done;
     const auto end = endOfStep(transaction->operations, begin, *m_placement);
     auto& part = transaction->parts[from];
     part.boot = message.boot;
+    m_repeats.answer(message.transaction, from);
     for (auto i = begin; i < end; ++i) {
         part.writes = part.writes || changes(transaction->operations[i]);
     }

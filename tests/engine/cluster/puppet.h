@@ -107,6 +107,7 @@ public:
     void onMessage(const node::Moment& moment, NodeId from, const Message& message, Out& out)
     {
         now = moment.now;
+        deadline = moment.deadline;
         const auto text = std::visit([](const auto& each) { return each.text; }, message);
         heard.push_back("n" + std::to_string(from.value) + ": " + text);
         if (text == "echo") {
@@ -125,6 +126,10 @@ public:
     {
         now = moment.now;
         std::string_view rest = std::get<Do>(request).script;
+        if (rest == "forward") {
+            out.sendWithin(moment.deadline.timeLeft(now), NodeId(2), Said{});
+            return;
+        }
         while (!rest.empty()) {
             const auto end = std::min(rest.find("; "), rest.size());
             perform(id, std::string(rest.substr(0, end)), out);
@@ -134,7 +139,8 @@ public:
 
     std::vector<std::string> heard{};
     Instant now{};
-    BOOST_DESCRIBE_CLASS(Puppet, (), (heard, now), (), ())
+    node::Deadline deadline{}; ///< of the last message
+    BOOST_DESCRIBE_CLASS(Puppet, (), (heard, now, deadline), (), ())
 
 private:
     static void perform(RequestId id, const std::string& line, Out& out)

@@ -59,7 +59,7 @@ describe::Value parametersOf(const std::string& id, std::string_view settings)
 describe::ShapePtr releasedState(const node::Card& card)
 {
     auto shape = std::make_shared<describe::Shape>(*card.state);
-    for (const auto* added : {"feeds", "silences"}) {
+    for (const auto* added : {"feeds", "silences", "repeats", "throughputs"}) {
         shape->fields.resize(shape->fieldIndex(added).value_or(shape->fields.size()));
     }
     return shape;
@@ -189,8 +189,7 @@ TEST(ReleasedSteps, OfRelease04AreRepeatedToo)
     }
 }
 
-// Explorers of release 0.5 can watch these nodes, unless their steps differ.
-TEST(ReleasedSteps, OfRelease05AreRepeatedAndAnnounced)
+TEST(ReleasedSteps, OfRelease05AreRepeatedToo)
 {
     const std::vector<std::tuple<std::string, std::size_t, std::uint64_t>> announcements{
         {"load_balancer", 46, 0xA25F149E163C0267},
@@ -208,10 +207,11 @@ TEST(ReleasedSteps, OfRelease05AreRepeatedAndAnnounced)
         for (std::size_t i = 0; i < count; ++i) {
             describe::encode(parameters.children()[i], bytes);
         }
-        EXPECT_EQ(announcedShapes(protocol.card(), parameters), announced) << id;
+        EXPECT_NE(announcedShapes(protocol.card(), parameters), announced) << id;
         EXPECT_EQ(encodeParameters(protocol.card(), parameters), bytes) << id;
         const auto repetition = repetitionOf(protocol, announced, bytes).value();
-        EXPECT_TRUE(repetition.exact && repetition.parameters == parameters) << id;
+        EXPECT_TRUE(repetition.exact && repetition.parameters == parametersOf(id, "release=0.5"))
+            << id;
     }
 }
 
@@ -220,7 +220,7 @@ TEST(ReleasedSteps, OfAQuorumStoreDifferFromRelease05)
     const auto& protocol = *node::findProtocol("replication");
     const auto& card = protocol.card();
     const auto quorum = parametersOf(card.id, "strategy=quorum");
-    const auto old = announcedShapes(card, parametersOf(card.id, ""));
+    const std::uint64_t old = 0xF80A1D9F8C2B56E9;
     EXPECT_EQ(announcedShapes(card, quorum), watchedShapes(card));
     EXPECT_NE(old, watchedShapes(card));
     const auto theirs = repetitionOf(protocol, old, encodeParameters(card, quorum)).value();
@@ -248,7 +248,8 @@ TEST(ReleasedSteps, ThatANodeWasToldToTakeReachItsExplorers)
 
 TEST(ReleasedStates, AreRestoredWithoutTheFieldsThatWereAddedSince)
 {
-    for (const auto* id : {"raft", "paxos", "replication", "partitioning"}) {
+    for (const auto* id :
+         {"raft", "paxos", "replication", "partitioning", "saga", "two_phase_commit"}) {
         const auto& protocol = *node::findProtocol(id);
         const auto setup = protocol.setup(parametersOf(id, "")).value();
         const auto whole = protocol.makeNode(NodeId(1), setup)->describe();

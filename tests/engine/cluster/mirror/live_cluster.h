@@ -47,7 +47,7 @@ public:
     void setFrozen(bool frozen);
     void slowDisk(Duration extra) { m_extraSync = extra; }
     void receive(const cluster::MessageName&, const cluster::HybridTime&, const Bytes& body);
-    void ask(RequestId, const Bytes& body);
+    void ask(RequestId, const Bytes& body, Duration timeLeft = {});
     void tick();
     void disturbed(const std::string& line);
 
@@ -284,15 +284,16 @@ inline void ClusterNode::receive(const cluster::MessageName& name, const cluster
     });
 }
 
-inline void ClusterNode::ask(RequestId request, const Bytes& body)
+inline void ClusterNode::ask(RequestId request, const Bytes& body, Duration timeLeft)
 {
     if (!up() || m_paused) {
         return;
     }
     const auto payload =
         m_cluster->protocol->payload(node::PayloadRole::Request, BytesView(body)).value();
-    append(cluster::RequestReceived{request, body});
-    step([&](const node::Moment& moment, node::Effects& effects) {
+    append(cluster::withTimeLeft(cluster::RequestReceived{request, body}, timeLeft));
+    step([&](node::Moment moment, node::Effects& effects) {
+        moment.deadline = node::Deadline::after(moment.now, timeLeft);
         m_node->onRequest(moment, request, *payload, effects);
     });
 }

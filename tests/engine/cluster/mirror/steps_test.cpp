@@ -48,5 +48,34 @@ TEST(Steps, OfRealNodesAreShownToInvariantsOnce)
     EXPECT_EQ(again.monitor().checkAt(0).verdict.text, verdict.verdict.text);
 }
 
+TEST(Steps, OfRealNodesAreRepeatedWithTheirDeadlines)
+{
+    const auto plan =
+        prepare(scenario::parseScenario("cluster paxos nodes=3 window=1\n").value()).value();
+    LiveCluster cluster(*plan->protocol, plan->setup, 5);
+    LiveWatcher watcher(cluster, plan, cluster::WatchFrom::Oldest);
+    for (auto& node : cluster.nodes) {
+        node->boot(false);
+    }
+    Bytes body;
+    requestOf(scenario::SourceText{"put x 1"}, *plan).value()->encode(body);
+    constexpr std::uint32_t clients = 200;
+    for (int round = 0; round < 30; ++round) {
+        for (std::uint32_t client = 1; round == 10 && client <= clients; ++client) {
+            for (auto& node : cluster.nodes) {
+                node->ask({clientId(client), 1}, body, milliseconds(1));
+            }
+        }
+        cluster.pass(milliseconds(100));
+        watcher.poll();
+    }
+    for (const auto& member : plan->setup->members) {
+        const auto state = watcher.world.state().node(member.id)->state;
+        EXPECT_TRUE(state.find("wants")->children().empty());
+        EXPECT_GT(state.find("log")->children().size(), 0U);
+        EXPECT_LT(state.find("log")->children().size(), clients);
+    }
+}
+
 } // namespace
 } // namespace lightcone::mirror

@@ -139,11 +139,11 @@ struct Visit
     std::shared_ptr<FakeConnection> connection = std::make_shared<FakeConnection>();
     ReceiverPtr receiver;
 
-    Visit(ControlPort& port, Role role)
+    Visit(ControlPort& port, Role role, std::uint32_t wire = newestWire)
     {
         connection->who.role = role;
         connection->who.name = "ann";
-        receiver = port.enter(connection);
+        receiver = port.enter(connection, wire);
     }
 
     void say(const ExplorerMessage& wanted)
@@ -170,6 +170,23 @@ TEST(ControlPort, SendsTermsFirst)
     EXPECT_EQ(operators.whyNoFaults, "");
     EXPECT_EQ(operators.whyNoRequests, "");
     EXPECT_EQ(port.explorers(), 2u);
+}
+
+TEST(ControlPort, LeavesOutDeadlinesForOlderExplorers)
+{
+    FakeNode node;
+    ControlPort port(node);
+    Visit older(port, Role::Observer, deadlineWire - 1);
+    Visit newer(port, Role::Observer);
+    older.say(Watch{WatchFrom::Now});
+    newer.say(Watch{WatchFrom::Now});
+    node.log.append(TimedRequest{{{}, "put"}, Duration(7)}, node.tick(), {});
+    node.log.append(TimedMessage{{{}, "work"}, Duration(8)}, node.tick(), {});
+    port.flush(milliseconds(1));
+    const auto entries = older.connection->entries();
+    EXPECT_EQ(std::get<RequestReceived>(entries.at(0).what).body, "put");
+    EXPECT_EQ(std::get<MessageDelivered>(entries.at(1).what).body, "work");
+    EXPECT_EQ(timeLeftOf(newer.connection->entries().at(1).what), Duration(8));
 }
 
 TEST(ControlPort, RejectsPeersAndClients)

@@ -168,6 +168,25 @@ TEST(Messages, HeadersAreFollowedByBodies)
     EXPECT_FALSE(readReply("\x01"));
 }
 
+TEST(Messages, CarryADeadlineOnlyFromWire4On)
+{
+    const Duration timeLeft(5000);
+    for (const auto wire : {deadlineWire - 1, deadlineWire}) {
+        const auto expected = wire == deadlineWire ? timeLeft : Duration::zero();
+        Bytes bytes;
+        auto kind = append(MessageHeader{300, 2, {}, timeLeft}, bytes, wire);
+        EXPECT_EQ(kind == FrameKind::Message, wire < deadlineWire);
+        EXPECT_EQ(readMessage(bytes, kind).value().header.timeLeft, expected);
+        EXPECT_EQ(readMessage(bytes, kind).value().rest, "");
+        bytes.clear();
+        kind = append(RequestHeader{{clientId(1), 1}, timeLeft}, bytes, wire);
+        EXPECT_EQ(kind == FrameKind::Request, wire < deadlineWire);
+        EXPECT_EQ(readRequest(bytes, kind).value().header.timeLeft, expected);
+        bytes.pop_back();
+        EXPECT_FALSE(readRequest(bytes, kind));
+    }
+}
+
 TEST(Messages, ARequestIsAClients)
 {
     const auto read = [](RequestId id) {

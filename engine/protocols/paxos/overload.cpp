@@ -1,0 +1,125 @@
+#include "engine/node/releases.h"
+#include "engine/protocols/paxos/paxos.h"
+
+#include <algorithm>
+#include <utility>
+
+// What keeps proposals and promises from clogging a full link. The papers leave that open.
+namespace lightcone::protocols::paxos {
+
+bool Paxos::recovers() const
+{
+    return node::recoversFromOverload(parameters().release);
+}
+
+/// Returns the bytes of the entries' keys and values.
+std::uint64_t Paxos::sendAccept(const NodeSet& to, Slot first, const Slots& entries, Out& out) const
+{
+    const auto sendPart = [&](std::size_t offset, std::size_t length) {
+        out.broadcast(
+            to, Accept{m_ballot, first + offset, entries.slice(offset, length), m_chosenIndex});
+    };
+    if (!recovers()) {
+        sendPart(0, entries.size());
+        return 0;
+    }
+    return m_pace.split(entries, 0, entries.size(), sendPart);
+}
+
+bool Paxos::lacks(NodeId acceptor, Slot slot, const Tally& tally) const
+{
+    const auto* entry = entryAt(slot);
+    return entry != nullptr && tally.ballot == m_ballot && entry->ballot == m_ballot
+        && !tally.acceptors.contains(acceptor);
+}
+
+/// The slot before which proposals go to this acceptor again now. A link keeps its order, so they
+/// are lost only if it has answered a later heartbeat. Small ones are repeated without that proof.
+Slot Paxos::admitRepeats(const Moment& moment, NodeId acceptor, Slot upTo)
+{
+    std::uint64_t bytes = 0;
+    for (const auto& [slot, tally] : m_tallies) {
+        bytes += slot < upTo && lacks(acceptor, slot, tally) ? bytesIn(*entryAt(slot)) : 0;
+    }
+    if (bytes <= kv::Feed::little || !recovers()) {
+        m_overdue.erase(acceptor);
+        return upTo;
+    }
+    if (isSingle()) { // There are no heartbeats.
+        return kv::admitRepeat(m_backoffs, acceptor, moment.now, parameters().retry, bytes) ? upTo
+                                                                                            : 0;
+    }
+    auto& overdue = m_overdue.try_emplace(acceptor, Overdue{upTo, m_round - 1}).first->second;
+    if (m_peers[acceptor].round < overdue.round) {
+        return 0;
+    }
+    return std::exchange(overdue, {m_nextSlot, m_round + 1}).before;
+}
+
+bool Paxos::lags(const Peer& peer) const
+{
+    return static_cast<Duration::rep>(m_round - std::min(m_round, peer.round))
+        * parameters().heartbeat
+        > parameters().electionTimeoutHigh;
+}
+
+/// The window bounds only what is under way to the quickest quorum.
+void Paxos::countBacklogs(const Entry& chosen, const Tally& tally)
+{
+    for (const auto& [acceptor, peer] : m_peers) {
+        if (!lags(peer)) {
+            m_backlogs.erase(acceptor);
+        } else if (!tally.acceptors.contains(acceptor) && recovers()) {
+            m_backlogs[acceptor] += bytesIn(chosen);
+        }
+    }
+}
+
+/// Those that are left out learn the values later. If a quorum needs them, they get repeats.
+NodeSet Paxos::acceptorsThatKeepUp() const
+{
+    auto acceptors = otherAcceptors();
+    for (const auto& [acceptor, bytes] : m_backlogs) {
+        if (bytes > kv::Batch::mostBytes) {
+            acceptors.erase(acceptor);
+        }
+    }
+    return acceptors;
+}
+
+/// A large promise can take longer than an election timeout, and each new ballot asks for another.
+/// So the time-outs double with each such ballot after the first, until there is a leader.
+void Paxos::countLargeBallot(std::uint64_t promisedBytes)
+{
+    if (promisedBytes > kv::Feed::little && recovers()) {
+        ++m_largeBallots;
+    }
+}
+
+Duration Paxos::stretched(Duration timeout) const
+{
+    constexpr std::uint32_t maxBallots = 4;
+    return kv::backedOff(timeout, std::clamp(m_largeBallots, 1U, maxBallots) - 1);
+}
+
+/// Drops the commands that wait for the window, and whose clients have given up.
+void Paxos::dropExpiredWants(const Moment& moment, Out& out)
+{
+    // They are proposed in order, so the last rows are those that still wait.
+    const auto waiting = std::ranges::count(m_wants, Slot{0}, &Want::slot);
+    m_waiting.erase(m_waiting.begin(), m_waiting.end() - std::min(waiting, std::ssize(m_waiting)));
+    std::erase_if(m_waiting, [&](const WaitingWant& each) {
+        if (!each.deadline.hasPassed(moment.now)) {
+            return false;
+        }
+        const auto want = std::ranges::find(m_wants, each.request, &Want::request);
+        if (want != m_wants.end() && want->slot == 0) {
+            out.applies("dropsExpired");
+            out.ends(each.request);
+            m_wants.erase(want);
+        }
+        return true;
+    });
+}
+
+} // namespace lightcone::protocols::paxos

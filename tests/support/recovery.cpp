@@ -56,7 +56,7 @@ double measuredCapacity(const RecoveryPlan& plan)
 {
     double capacity = 0;
     const auto end = recoveryWarmUp + recoverySample;
-    for (auto clients = plan.clients; clients > 1; clients /= 4) {
+    for (auto clients = plan.clients; clients > 0; clients /= 4) {
         const auto text = fmt::format("cluster {} clients={}\nrun 500ms\nload rate=max {}\n"
                                       "at {} stop\n",
                                       plan.cluster, clients, plan.load, toScenarioText(end));

@@ -142,7 +142,8 @@ TEST(StepsOfAScript, AreThoseThatTheSagaReads)
 TEST(StepsUnderLoad, CountAttemptsFromLongAgo)
 {
     PlayedBoard played(
-        "cluster saga seed=1 clientTimeout=2s clientPatience=10s clients=102 script=\"service "
+        "cluster saga release=0.5 " // Later releases back off, and ask less often.
+        "seed=1 clientTimeout=2s clientPatience=10s clients=102 script=\"service "
         "flights seats=1000000 service hotels rooms=1000000 service cards balance=120000000 "
         "service mail sent=0 saga trip(price=120) step seat on flights: take seats 1 undo add "
         "seats 1 step room on hotels: take rooms 1 undo add rooms 1 step pay on cards: take "

@@ -49,7 +49,9 @@ TEST(Deadlines, TravelFromARealClientThroughItsNodeIntoTheInputLog)
     const auto& host = cluster.daemons.at(NodeId(2))->host();
     ASSERT_TRUE(cluster.runUntil([&] {
         if (std::exchange(isIdle, false)) {
-            client.submit(0, forwardedRequest(), [&](const Answered&) { isIdle = true; }, NodeId(1));
+            client.submit(
+                client.addClient(), forwardedRequest(), [&](const Answered&) { isIdle = true; },
+                NodeId(1));
         }
         return timeLeftAt(host.node()) > Duration::zero();
     }));

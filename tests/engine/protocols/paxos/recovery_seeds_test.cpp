@@ -62,31 +62,31 @@ expect max(lastApplied) > 700
 
 TEST(PaxosOverload, AFullLinkCarriesEachLargeCommandOnce)
 {
-const auto replies = test::usefulRepliesOf(R"(
+    const auto replies = test::usefulRepliesOf(R"(
 cluster paxos nodes=3 clients=16 bandwidth=1250kB/s
 run 1s
 load rate=max mix=put:1 length=60000
 run 5s
 )");
-EXPECT_THAT(replies.failures, testing::IsEmpty());
-EXPECT_GT(replies.times.size(), 95U); // The link has room for 104.
+    EXPECT_THAT(replies.failures, testing::IsEmpty());
+    EXPECT_GT(replies.times.size(), 95U); // The link has room for 104.
 }
 
 TEST(PaxosOverload, DropsCommandsThatNobodyWaitsFor)
 {
-const auto replies = test::usefulRepliesOf(R"(
+    const auto replies = test::usefulRepliesOf(R"(
 cluster paxos nodes=3 window=1 clients=30 clientPatience=50ms
 run 1s
 load rate=max
 run 1s
 expect max(size(wants)) <= 90
 )");
-EXPECT_THAT(replies.failures, testing::IsEmpty());
+    EXPECT_THAT(replies.failures, testing::IsEmpty());
 }
 
 TEST(PaxosOverload, BoundsTheBytesToAnAcceptorThatLags)
 {
-const auto replies = test::usefulRepliesOf(R"(
+    const auto replies = test::usefulRepliesOf(R"(
 cluster paxos nodes=3 clients=4 proposers="n1"
 run 1s
 link n1 n3 bandwidth=10kB/s
@@ -100,7 +100,7 @@ expect size(n3.log) < 40
 run 3s
 expect n3.lastApplied == n1.lastApplied
 )");
-EXPECT_THAT(replies.failures, testing::IsEmpty());
+    EXPECT_THAT(replies.failures, testing::IsEmpty());
 }
 
 } // namespace

@@ -30,6 +30,7 @@ struct VerbOfForm
             : act.state == DiskState::Restored  ? Verb::RestoreDisk
                                                 : Verb::SetDisk;
     }
+    Verb operator()(const SetCpu&) const { return Verb::SetCpu; }
     Verb operator()(const Request&) const { return Verb::Request; }
     Verb operator()(const Load&) const { return Verb::Load; }
     Verb operator()(const Reseed&) const { return Verb::Reseed; }

@@ -50,6 +50,7 @@ enum class Verb : std::uint8_t {
     Request,
     Load, ///< also its end
     Reseed,
+    SetCpu,
 };
 
 struct NodeAction
@@ -166,6 +167,13 @@ struct SetDisk
     friend bool operator==(const SetDisk&, const SetDisk&) = default;
 };
 
+struct SetCpu
+{
+    NodeReference node;
+    faults::CpuCondition condition{};
+    friend bool operator==(const SetCpu&, const SetCpu&) = default;
+};
+
 struct Request
 {
     SourceText words; ///< "put x 1"
@@ -190,7 +198,7 @@ struct Reseed
 };
 
 using Act = std::variant<NodeAction, LinkAction, Partition, Link, MessageAction, Fire, AddRule,
-                         RemoveRule, SetClock, SetDisk, Request, Load, Reseed>;
+                         RemoveRule, SetClock, SetDisk, Request, Load, Reseed, SetCpu>;
 
 Verb verbOf(const Act&);
 

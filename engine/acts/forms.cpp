@@ -346,6 +346,27 @@ Act setClock(WordReader& words, Verb)
     return act;
 }
 
+Act setCpu(WordReader& words, Verb)
+{
+    constexpr std::string_view expected = "slow=FACTOR, slow=DURATION or ok";
+    SetCpu act{words.who()};
+    if (!words.takeIf("ok")) {
+        const auto setting = words.setting(expected);
+        if (setting.key != "slow") {
+            words.wrong("expected " + std::string(expected) + ", found '" + setting.key + "'",
+                        setting.place);
+        } else if (const auto time = parseDuration(setting.value);
+                   time && *time > Duration::zero()) {
+            act.condition.time = *time;
+        } else {
+            act.condition.factor =
+                parseReal(words, setting, 1.0, 1e6, "a duration or a factor from 1 to 1000000");
+        }
+    }
+    words.end();
+    return act;
+}
+
 Act setDisk(WordReader& words, Verb)
 {
     constexpr std::string_view expected =

@@ -18,6 +18,7 @@ Act addRule(WordReader&, Verb); ///< hold Vote from n3 as votes
 Act removeRule(WordReader&, Verb); ///< votes
 Act setClock(WordReader&, Verb); ///< n1 skew=+50ms
 Act setDisk(WordReader&, Verb); ///< n1 slow=10
+Act setCpu(WordReader&, Verb); ///< n1 slow=5ms
 Act request(WordReader&, Verb); ///< put x 1 from c2 to n1
 Act reseed(WordReader&, Verb);
 Act load(WordReader&, Verb); ///< rate=20/s

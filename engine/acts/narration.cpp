@@ -120,6 +120,15 @@ struct ActNarrator
         }
         return fmt::format("The clock of {} {}.", toText(act.node), fmt::join(changes, " and "));
     }
+    std::string operator()(const SetCpu& act) const
+    {
+        const auto& [factor, time] = act.condition;
+        const auto cpu = "The processor of " + toText(act.node);
+        return time != Duration::zero()
+            ? cpu + " now takes " + lightcone::toText(time) + " for a step."
+            : factor != 1 ? fmt::format("{} becomes {} times slower.", cpu, factor)
+                          : cpu + " is as fast as before.";
+    }
     std::string operator()(const SetDisk& act) const
     {
         const auto disk = "The disk of " + toText(act.node);

@@ -54,7 +54,9 @@ struct StoredActReader
         }
         if constexpr (requires { act.settings; }) {
             stored.settings = toText(act.settings);
-        } else if constexpr (std::is_same_v<Form, SetClock> || std::is_same_v<Form, SetDisk>) {
+        } else if constexpr (
+            std::is_same_v<
+                Form, SetClock> || std::is_same_v<Form, SetDisk> || std::is_same_v<Form, SetCpu>) {
             const auto rest = toText(act).substr(lineOf(stored.verb, toText(act.node)).size() + 1);
             stored.settings = rest.find('=') != std::string::npos ? rest : "";
         }

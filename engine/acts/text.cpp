@@ -124,6 +124,15 @@ std::string argumentsText(const SetClock& act)
     return act.drift ? text + fmt::format(" drift={}", *act.drift) : text;
 }
 
+std::string argumentsText(const SetCpu& act)
+{
+    const auto& [factor, time] = act.condition;
+    return " " + toText(act.node)
+        + (time != Duration::zero() ? " slow=" + toScenarioText(time)
+               : factor != 1        ? fmt::format(" slow={}", factor)
+                                    : " ok");
+}
+
 std::string argumentsText(const SetDisk& act)
 {
     const auto text = " " + toText(act.node);

@@ -139,6 +139,12 @@ std::span<const VerbCard> verbCards()
         {Verb::Request, "request", forms::request, {}, "Send “{request}”"},
         {Verb::Load, "load", forms::load, {}, "Set the traffic: {load}"},
         {Verb::Reseed, "reseed", forms::reseed},
+        {.verb = Verb::SetCpu,
+         .word = "cpu",
+         .read = forms::setCpu,
+         .entries = {{Menu::Cpu, "1 ms for each step", "slow=1ms"},
+                     {Menu::Cpu, "10 ms for each step", "slow=10ms"},
+                     {Menu::Cpu, "As planned again", "ok"}}},
     };
     return cards;
 }

@@ -13,7 +13,7 @@ namespace lightcone::acts {
 class WordReader;
 
 /// The groups of entries in the menus of window and page.
-enum class Menu : std::uint8_t { NodeBar, Life, Node, Clock, Disk, Link, Message };
+enum class Menu : std::uint8_t { NodeBar, Life, Node, Clock, Disk, Link, Message, Cpu };
 
 struct MenuEntry
 {

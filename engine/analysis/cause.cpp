@@ -45,9 +45,9 @@ void addFaults(Faults& into, const Faults& faults)
 
 std::string_view toText(Obstacle::Kind kind)
 {
-    constexpr std::array<std::string_view, 10> names{"down",  "paused",   "rejoining", "slowDisk",
+    constexpr std::array<std::string_view, 12> names{"down",  "paused",   "rejoining", "slowDisk",
                                                      "clock", "operator", "closed",    "cut",
-                                                     "lost",  "late"};
+                                                     "lost",  "late",     "slowCpu",   "fullQueue"};
     return names.at(static_cast<std::size_t>(kind));
 }
 

@@ -30,6 +30,9 @@ struct Obstacle
         Cut,
         Lost,
         Late,
+        // Of the processor of `node`.
+        SlowCpu,
+        FullQueue,
     };
 
     Kind kind = Kind::Down;
@@ -38,6 +41,12 @@ struct Obstacle
     EventId fault{}; ///< none if the run's own settings did it, or nobody knows
     EventId evidence{}; ///< the crash, the dropped message
     bool isAside = false; ///< it was met too, but did not hold up the waits of its cause
+
+    /// Whether it makes things late, and loses nothing.
+    [[nodiscard]] bool delays() const
+    {
+        return kind == Kind::Late || kind == Kind::SlowDisk || kind == Kind::SlowCpu;
+    }
 
     [[nodiscard]] bool isLike(const Obstacle& other) const
     {

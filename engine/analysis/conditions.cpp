@@ -133,6 +133,10 @@ void Conditions::see(EventId id, const trace::Event& event)
         return seeRule(id, event);
     case Kind::Disk:
         return seeDisk(id, event);
+    case Kind::Cpu:
+        return settingOf<faults::CpuCondition>(event) == faults::CpuCondition{}
+            ? end(event.at, Wrong::SlowCpu, event.node)
+            : begin(Wrong::SlowCpu, id, event.node);
     case Kind::Clock:
         return seeClock(id, event);
     case Kind::Reply:

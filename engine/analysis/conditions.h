@@ -34,6 +34,7 @@ struct Condition
         OddLink, ///< another setting is changed
         Closed, ///< of all links of `node`, for a moment
         Rule,
+        SlowCpu, ///< of `node`
     };
 
     Kind kind = Kind::Down;
@@ -74,7 +75,8 @@ public:
 
     [[nodiscard]] bool hasRules() const
     {
-        return !m_present.empty() && std::get<0>(*m_present.rbegin()) == Condition::Kind::Rule;
+        const auto first = m_present.lower_bound({Condition::Kind::Rule, {}, {}});
+        return first != m_present.end() && std::get<0>(*first) == Condition::Kind::Rule;
     }
 
     /// Those that last, by kind and node.

@@ -1,6 +1,7 @@
 #include "engine/analysis/mark_index.h"
 
 #include "engine/node/client.h"
+#include "engine/trace/queues.h"
 
 #include <algorithm>
 
@@ -65,6 +66,9 @@ void MarkIndex::grow(EventId last)
     for (const auto count = marks.size(); m_size < count && marks[m_size].step <= last.value;
          ++m_size) {
         const auto& mark = marks[m_size];
+        if (mark.kind == MarkKind::Works && isQueueMark(marks, mark)) {
+            continue;
+        }
         while (m_meanings.size() <= std::max(mark.what, mark.subjectName)) {
             readWord();
         }

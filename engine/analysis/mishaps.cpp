@@ -3,6 +3,7 @@
 #include "engine/acts/stored_act.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/origins.h"
+#include "engine/trace/queues.h"
 
 #include <algorithm>
 
@@ -101,6 +102,7 @@ bool Mishaps::mayDelay(const trace::Event& send) const
     return (m_conditions->hasHad(Condition::Kind::SlowLink)
             && m_conditions->ofLink(send.at, Condition::Kind::SlowLink, send.node, send.peer)
                 != nullptr)
+        || m_conditions->find(Condition::Kind::SlowCpu, send.peer) != nullptr
         || (m_conditions->hasRules() && m_conditions->ruleFor(send, delays) != nullptr);
 }
 
@@ -254,6 +256,17 @@ Obstacle Mishaps::whyDropped(EventId id) const
         const auto found = m_conditions->during(send.at, drop.at, kind, node, peer);
         return found.empty() ? EventId{} : found.back().fault;
     };
+    if (drop.detail == trace::droppedUnsent) {
+        return {Obstacle::Kind::Down, drop.node, {}, faultOf(Condition::Kind::Down, drop.node), id};
+    }
+    if (drop.detail == trace::droppedByOverflow) {
+        const auto pause = faultOf(Condition::Kind::Paused, drop.peer);
+        return {Obstacle::Kind::FullQueue,
+                drop.peer,
+                {},
+                pause ? pause : faultOf(Condition::Kind::SlowCpu, drop.peer),
+                id};
+    }
     Obstacle found{Obstacle::Kind::Lost, drop.node, drop.peer, {}, id};
     // A message that chance drops would not have passed a cut, or reached a dead node. A proxy
     // reports a cut as a peer that is down.
@@ -336,6 +349,10 @@ std::optional<Obstacle> Mishaps::whyLate(EventId id, Instant until) const
     if (const auto* slow =
             m_conditions->ofLink(send.at, Condition::Kind::SlowLink, send.node, send.peer)) {
         return by(slow->fault);
+    }
+    if (const auto slow = m_conditions->during(send.at, until, Condition::Kind::SlowCpu, send.peer);
+        !slow.empty()) {
+        return Obstacle{Obstacle::Kind::SlowCpu, send.peer, {}, slow.back().fault, id};
     }
     // A link keeps its order, so a message also waits for those that were sent while it was slow.
     std::vector<Mishap> ahead;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/analysis/cause.h"
+#include "engine/trace/queues.h"
 
 #include <optional>
 #include <span>
@@ -32,6 +33,8 @@ struct Leg
     Instant from{};
     Instant to{};
     bool isOfFailedTry = false; ///< of the client
+    /// Queue and Work: the processor of `node`. Travel: what the message waited for before it left.
+    trace::Resource resource = trace::Resource::None;
 
     [[nodiscard]] Duration length() const { return to - from; }
     [[nodiscard]] Share share() const { return {cause, length(), length(), to}; }

@@ -110,7 +110,7 @@ void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeI
     const auto notable = std::min((to - stall.since) / 5, 2 * lead);
     const auto add = [&](const Mishap& mishap) {
         const auto& obstacle = mishap.obstacle;
-        if (obstacle.kind == Obstacle::Kind::Late || obstacle.kind == Obstacle::Kind::SlowDisk) {
+        if (obstacle.delays()) {
             if (mishap.delay >= notable) {
                 const bool isEnough = (stall.hasFailed || mishap.delay > 10 * lead)
                     && mishap.delay >= (to - stall.since) / 2;

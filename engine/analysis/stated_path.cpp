@@ -20,20 +20,6 @@ Leg::Kind legKindNamed(std::string_view name)
 
 } // namespace
 
-std::uint64_t firstMarkOfEvent(const trace::Marks& marks, EventId event)
-{
-    std::uint64_t first = 0;
-    for (auto end = marks.size(); first < end;) {
-        const auto middle = first + (end - first) / 2;
-        if (marks[middle].step < event.value) {
-            first = middle + 1;
-        } else {
-            end = middle;
-        }
-    }
-    return first;
-}
-
 void statePath(trace::Marks& marks, EventId request, const StatedPath& path)
 {
     for (const auto& leg : path.legs) {
@@ -59,7 +45,8 @@ std::optional<Path> statedPathOf(const trace::Trace& trace, const Request& reque
 {
     const auto& marks = trace.marks();
     const auto isOwn = [&](std::uint64_t i) {
-        return i < marks.size() && marks[i].step == request.begin.value;
+        return i < marks.size() && marks[i].step == request.begin.value
+            && !isQueueMark(marks, marks[i]);
     };
     const auto first = firstMarkOfEvent(marks, request.begin);
     if (request.isOpen() || !isOwn(first)) {

@@ -26,7 +26,4 @@ std::optional<Path> statedPathOf(const trace::Trace&, const Request&);
 /// The time on that path by service; travel has no node.
 std::map<NodeId, Duration> timeAtServices(const trace::Trace&, const Request&);
 
-/// The place of the first mark whose step is not before that event.
-std::uint64_t firstMarkOfEvent(const trace::Marks&, EventId);
-
 } // namespace lightcone::analysis

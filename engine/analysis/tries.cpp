@@ -204,7 +204,7 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
                drop && trace[drop].at <= way.reached) {
         silence(each.sent, drop);
     } else if (m_in.seesCauses && trace[each.sent].kind == Kind::Send) {
-        travel(way, each.sent);
+        travel(way, each.sent, {});
     } else {
         spend(way, each.topicOn(each.asked()), {});
     }
@@ -245,7 +245,7 @@ void Walk::followHolder(Way& way, const Try& each, NodeId holder)
 void Walk::followAnswer(Way& way, const Try& each, EventId sent, Path& path)
 {
     const auto& send = m_in.trace[sent];
-    travel(way, sent);
+    travel(way, sent, each.fateOf(sent, trace::Kind::Deliver));
     const auto step = m_in.seesCauses ? send.cause : EventId{};
     if (step) {
         waitForDisk(way, sent);
@@ -266,7 +266,7 @@ void Walk::followRequest(Way& way, const Try& each, EventId arrival, EventId clo
     }
     way.add(std::move(part));
     if (const auto send = sendOf(m_in.trace, arrival)) {
-        travel(way, send);
+        travel(way, send, arrival);
     }
 }
 

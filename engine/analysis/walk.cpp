@@ -259,9 +259,12 @@ void Walk::followTriggers(Way& way, const Topic& topic, EventId step)
             ? sendOf(trace, step)
             : EventId{};
         if (!send) {
+            if (event.kind == trace::Kind::Timer) {
+                waitForCpu(way, event.node, step);
+            }
             return;
         }
-        travel(way, send);
+        travel(way, send, step);
         waitForDisk(way, send);
         step = trace[send].cause;
     }
@@ -287,10 +290,42 @@ void Walk::addJointCauses(Way& way, const Stall& stall)
     }
 }
 
-void Walk::travel(Way& way, EventId id)
+/// The time from the arrival at a node until its step. `marked` has the waits.
+void Walk::waitForCpu(Way& way, NodeId node, EventId marked)
+{
+    for (const auto& wait : trace::queueWaitsOf(m_in.trace, marked)) {
+        auto part = way.backTo(wait.from);
+        if (wait.resource != trace::Resource::Cpu || part.isDone()) {
+            continue;
+        }
+        Leg leg{.kind = Leg::Kind::Work, .node = node, .event = marked, .resource = wait.resource};
+        const auto slow =
+            m_in.conditions.during(wait.from, part.reached, Condition::Kind::SlowCpu, node);
+        if (!slow.empty()) {
+            leg.cause =
+                causeOf({Obstacle::Kind::SlowCpu, node, {}, slow.back().fault, slow.back().event});
+        }
+        part.add(wait.to, leg);
+        leg.kind = Leg::Kind::Queue;
+        part.add(wait.from, std::move(leg));
+        addPauses(part, node);
+        way.add(std::move(part));
+    }
+}
+
+/// `delivery` is none if the message is still under way.
+void Walk::travel(Way& way, EventId id, EventId delivery)
 {
     const auto& send = m_in.trace[id];
-    const auto late = m_in.mishaps.whyLate(id, way.reached);
+    const auto lateOnLink = [&] {
+        const auto why = m_in.mishaps.whyLate(id, way.reached);
+        return why && why->kind == Obstacle::Kind::Late ? why : std::nullopt;
+    };
+    const auto marked = delivery ? delivery : id;
+    if (delivery || !lateOnLink()) { // A late message may not have arrived when it was expected.
+        waitForCpu(way, send.peer, marked);
+    }
+    const auto late = lateOnLink();
     Leg leg{Leg::Kind::Travel, send.node, send.peer, id, late ? causeOf(*late) : nullptr};
     const auto pauses =
         m_in.conditions.during(way.reached, way.reached, Condition::Kind::Paused, send.peer);
@@ -301,6 +336,12 @@ void Walk::travel(Way& way, EventId id)
                  {},
                  id,
                  causeOf({Obstacle::Kind::Paused, send.peer, {}, pause.fault, pause.event})});
+    }
+    for (const auto& wait : trace::queueWaitsOf(m_in.trace, marked)) {
+        if (wait.resource != trace::Resource::Cpu) {
+            way.add(wait.to, leg);
+            leg.resource = wait.resource;
+        }
     }
     way.add(send.at, std::move(leg));
 }

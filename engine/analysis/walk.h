@@ -93,7 +93,8 @@ private:
     void spendAnywhere(Way&, const Topic&, EventId closing);
     void followTriggers(Way&, const Topic&, EventId step);
     void addJointCauses(Way&, const Stall&);
-    void travel(Way&, EventId send);
+    void travel(Way&, EventId send, EventId delivery);
+    void waitForCpu(Way&, NodeId, EventId marked);
     void waitForDisk(Way&, EventId send);
     void addPauses(Way&, NodeId) const;
     void addCrash(Way&, NodeId, Instant since, EventId after) const;

@@ -85,6 +85,7 @@ std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::Cluste
             {Kind::Links, actsOnLinks(about, state, node, words), phrased(words, "Links")},
             {Kind::Clock, of(acts::Menu::Clock), phrased(words, "Clock")},
             {Kind::Disk, of(acts::Menu::Disk), phrased(words, "Disk")},
+            {Kind::Cpu, of(acts::Menu::Cpu), phrased(words, "Processor")},
             requests};
 }
 

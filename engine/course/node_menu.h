@@ -8,7 +8,17 @@ namespace lightcone::course {
 
 struct MenuGroup
 {
-    enum class Kind : std::uint8_t { Bar, Life, Protocol, Network, Links, Clock, Disk, Requests };
+    enum class Kind : std::uint8_t {
+        Bar,
+        Life,
+        Protocol,
+        Network,
+        Links,
+        Clock,
+        Disk,
+        Requests,
+        Cpu
+    };
     Kind kind = Kind::Bar; ///< the bar has the acts of Life with short labels
     std::vector<acts::OfferedAct> acts{};
     std::string title{}; ///< of a submenu

@@ -1,7 +1,7 @@
 #include "engine/episodes/card_rows.h"
 
-#include "engine/analysis/stated_path.h"
 #include "engine/picture/drawing/meaning.h"
+#include "engine/trace/queues.h"
 
 #include <algorithm>
 #include <set>
@@ -123,7 +123,7 @@ void dateByMark(Episode& episode, NodeId node, node::Subject subject, const trac
 {
     constexpr Duration betweenSamples = std::chrono::milliseconds(250);
     const auto& marks = trace.marks();
-    for (auto i = analysis::firstMarkOfEvent(marks, episode.event); i > 0 && !subject.name.empty();
+    for (auto i = trace::firstMarkOfEvent(marks, episode.event); i > 0 && !subject.name.empty();
          --i) {
         const auto& mark = marks[i - 1];
         const EventId step(mark.step);

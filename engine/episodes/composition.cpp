@@ -246,7 +246,8 @@ private:
                     && (other.values == each.values || !each.is(Type::Restart, Type::Resume));
             };
             const bool mayFold = each.kind == Kind::Recovery
-                ? !each.is(Type::Heal, Type::Link, Type::Clock, Type::Disk, Type::Condition)
+                ? !each.is(Type::Heal, Type::Link, Type::Clock, Type::Disk, Type::Cpu,
+                           Type::Condition)
                 : each.type == Type::Link && !result.empty()
                     && (result.back().count > 1
                         || (i + 1 < m_changes.size() && isSame(m_changes[i + 1])));

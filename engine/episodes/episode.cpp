@@ -18,8 +18,8 @@ std::string Episode::name() const
                                "refused",    "failed",    "unanswered", "hanging",       "slow",
                                "overload",   "backlog",   "stale",      "lag",           "catchUp",
                                "divergence", "lostWrite", "condition",  "silentAddress", "unasked",
-                               "leads",      "added",     "removed",    "full"};
-    static_assert(names.size() == static_cast<std::size_t>(Type::Full) + 1);
+                               "leads",      "added",     "removed",    "full",          "cpu"};
+    static_assert(names.size() == static_cast<std::size_t>(Type::Cpu) + 1);
     return is(Type::Labelled, Type::Condition) ? label : names.at(static_cast<std::size_t>(type));
 }
 

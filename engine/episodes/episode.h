@@ -90,6 +90,7 @@ enum class Type : std::uint8_t {
     Added,
     Removed,
     Full,
+    Cpu, ///< a fault, or its recovery
 };
 
 /// What began an election or a silence, in short. Each kind but Unknown has evidence in the trace.

@@ -40,7 +40,7 @@ std::vector<std::pair<std::string, std::string>> valuesOfRule(const trace::Event
 bool isDisturbance(const Episode& episode)
 {
     return episode.kind == Kind::Fault
-        && episode.is(Type::Link, Type::Network, Type::Rule, Type::Clock, Type::Disk,
+        && episode.is(Type::Link, Type::Network, Type::Rule, Type::Clock, Type::Disk, Type::Cpu,
                       Type::Labelled);
 }
 
@@ -85,6 +85,7 @@ void FaultTracker::see(EventId id, const trace::Event& event)
     case Kind::Link:
     case Kind::Clock:
     case Kind::Disk:
+    case Kind::Cpu:
         seeCondition(id, event);
         break;
     case Kind::Drop:
@@ -251,7 +252,9 @@ void FaultTracker::seeCondition(EventId id, const trace::Event& event)
             || act.verb == acts::Verb::Heal || m_conditions->restores(event);
         text = act.settings.empty() ? text : act.settings;
     } else if (event.kind != trace::Kind::Rule) {
-        type = event.kind == trace::Kind::Clock ? Type::Clock : Type::Disk;
+        type = event.kind == trace::Kind::Clock ? Type::Clock
+            : event.kind == trace::Kind::Cpu    ? Type::Cpu
+                                                : Type::Disk;
         mends = picture::restoresCondition(event);
         text = event.kind == trace::Kind::Clock && !act.settings.empty() ? act.settings : text;
     }
@@ -462,7 +465,7 @@ void FaultTracker::finish()
     mend(episode);
     m_cluster->review(episode.from);
     const bool mendsNothing = episode.kind == Kind::Recovery && episode.faults.empty()
-        && episode.is(Type::Link, Type::Network, Type::Clock, Type::Disk);
+        && episode.is(Type::Link, Type::Network, Type::Clock, Type::Disk, Type::Cpu);
     if (mendsNothing) {
         return;
     }

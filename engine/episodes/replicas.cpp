@@ -141,7 +141,8 @@ std::optional<std::uint64_t> ReplicaTracker::missedBefore(const Episode& change,
         return boots && isNamed ? std::optional(topBefore(change.from)) : std::nullopt;
     }
     if (change.kind != Kind::Recovery || m_cluster->isCut(m_cluster->leader, node)
-        || ((type == Type::Disk || type == Type::Clock || type == Type::Join) && !isNamed)) {
+        || ((type == Type::Disk || type == Type::Clock || type == Type::Cpu || type == Type::Join)
+            && !isNamed)) {
         return std::nullopt;
     }
     // A node that nothing kept from its leader is still a heartbeat behind.

@@ -1,8 +1,8 @@
 #include "engine/episodes/step_ground.h"
 
 #include "engine/analysis/involvement.h"
-#include "engine/analysis/stated_path.h"
 #include "engine/episodes/wording.h"
+#include "engine/trace/queues.h"
 
 namespace lightcone::episodes {
 namespace {
@@ -11,9 +11,9 @@ std::vector<node::Subject> subjectsOfStep(const trace::Marks& marks, EventId ste
 {
     constexpr std::size_t most = 16;
     std::vector<node::Subject> subjects;
-    for (auto i = analysis::firstMarkOfEvent(marks, step);
+    for (auto i = trace::firstMarkOfEvent(marks, step);
          i < marks.size() && marks[i].step == step.value && subjects.size() < most; ++i) {
-        if (analysis::isGround(marks[i].kind) == ofGrounds) {
+        if (analysis::isGround(marks[i].kind) == ofGrounds && !isQueueMark(marks, marks[i])) {
             subjects.emplace_back(marks.word(marks[i].subjectName), marks[i].subject);
         }
     }

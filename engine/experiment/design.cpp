@@ -272,8 +272,10 @@ bool mends(const acts::Act& act)
     using acts::Verb;
     const auto verb = acts::verbOf(act);
     const auto* disk = std::get_if<acts::SetDisk>(&act);
+    const auto* cpu = std::get_if<acts::SetCpu>(&act);
     return verb == Verb::Restart || verb == Verb::Resume || verb == Verb::Heal
-        || verb == Verb::ResetLink || (disk != nullptr && disk->state == acts::DiskState::Ok);
+        || verb == Verb::ResetLink || (disk != nullptr && disk->state == acts::DiskState::Ok)
+        || (cpu != nullptr && cpu->condition == faults::CpuCondition{});
 }
 
 void assign(std::vector<Setting>& settings, const std::string& key, const std::string& value)

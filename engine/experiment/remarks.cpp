@@ -1,5 +1,7 @@
 #include "engine/experiment/remarks.h"
 
+#include "engine/scenario/new_run.h"
+
 #include <fmt/format.h>
 #include <map>
 #include <set>
@@ -27,6 +29,7 @@ public:
         addRunsApart(remarks);
         addRemarksOfRuns(remarks);
         addRemarksOnPreparing(remarks);
+        addWhatTheModelOmits(remarks);
         addRemarksOnDesign(remarks);
         return remarks;
     }
@@ -142,6 +145,45 @@ private:
                                         {each.key + "=" + each.withoutPercent,
                                          figureText(*share, measure::Unit::Share, m_say)}));
             }
+        }
+    }
+
+    /// Only where it decides the question: capacity without limits, and writes lost in a crash.
+    void addWhatTheModelOmits(std::vector<std::string>& remarks) const
+    {
+        const auto limits = scenario::measuredLimitsFor(m_experiment.cluster->about.card);
+        if (limits.empty()) {
+            return;
+        }
+        const auto& design = m_experiment.design;
+        const auto& measure = m_experiment.measure;
+        const auto anyCase = [&](auto holds) {
+            return std::ranges::any_of(m_experiment.cases, [&](const auto& each) {
+                return each.plan && holds(each.plan->settings);
+            });
+        };
+        const bool variesLoad =
+            std::ranges::count(design.variations, "load.rate", &Variation::key) > 0;
+        if ((measure.name == "throughput"
+             || (variesLoad && measure.needs == MeasureCard::Needs::OpenLoad))
+            && !anyCase(
+                [](const sim::Settings& each) { return each.cpuTime > Duration::zero(); })) {
+            remarks.push_back(m_say("Steps take no processor time here, so this does not show what "
+                                    "a node can serve. Our real nodes have about {a}.",
+                                    {acts::toText(limits)}));
+        }
+        const bool crashes = std::ranges::any_of(design.lines, [](const RunLine& each) {
+            const auto* act = formOf<acts::NodeAction>(each.line);
+            return act != nullptr && act->verb == acts::Verb::Crash;
+        });
+        if (crashes && measure.needs == MeasureCard::Needs::LossWitness) {
+            remarks.push_back(anyCase([](const sim::Settings& each) { return !each.hasLimits(); })
+                                  ? m_say("All that a node has sent survives its crash here. With "
+                                          "{a} and a narrow link, its unsent bytes are lost.",
+                                          {acts::toText(limits)})
+                                  : m_say("A crash loses only the bytes that wait for bandwidth "
+                                          "here. Real connections also hold bytes back after a "
+                                          "lost packet, and while their window is full."));
         }
     }
 

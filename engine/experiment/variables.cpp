@@ -92,6 +92,8 @@ Texts candidatesOf(const Variable& variable, const scenario::Plan& cluster)
         {"duplicate", {"0", "5%", "20%"}},
         {"reorder", {"0", "5%", "20%"}},
         {"bandwidth", {"10kB/s", "100kB/s", "1MB/s"}},
+        {"nodeBandwidth", {"100kB/s", "1MB/s", "80MB/s"}},
+        {"cpuTime", {"10us", "100us", "1ms"}},
         {"clients", {"1", "4", "16", "64"}},
         {"load.keys", {"2", "5", "50", "1000"}},
         {"load.distribution", {"uniform", "zipf 0.99", "hot 10% 90%"}},

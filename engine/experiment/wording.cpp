@@ -440,10 +440,16 @@ private:
             return formOf<acts::Link>(each.line) != nullptr
                 || formOf<acts::SetDisk>(each.line) != nullptr;
         });
-        const auto text = withDistances(m_say(
+        auto text = withDistances(m_say(
             "Simulated: network delay {a}, loss {b}, bandwidth {c}, regions: {d}, disk delay {e}.",
             {setting("latency"), setting("loss"), setting("bandwidth"), setting("geography"),
              setting("sync")}));
+        if (std::ranges::any_of(m_experiment.cases, [](const auto& each) {
+                return each.plan && each.plan->settings.hasLimits();
+            })) {
+            text = m_say("{a} Each node: processor time for a step {b}, bandwidth {c}.",
+                         {text, setting("cpuTime"), setting("nodeBandwidth")});
+        }
         return changes ? m_say("{a} The scenario changes links or disks later.", {text}) : text;
     }
 

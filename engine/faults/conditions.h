@@ -35,6 +35,15 @@ BOOST_DESCRIBE_STRUCT(DiskCondition, (), (kind, factor, latency, writes))
 /// Empty when healthy, else "slow ×10", "slow 5ms", "full", "forgetful 3".
 std::string toText(const DiskCondition&);
 
+/// How long a node's steps take, compared with the plan.
+struct CpuCondition
+{
+    double factor = 1;
+    Duration time{}; ///< of each step; if not zero, it replaces the factor
+    friend bool operator==(const CpuCondition&, const CpuCondition&) = default;
+};
+BOOST_DESCRIBE_STRUCT(CpuCondition, (), (factor, time))
+
 /// A node's own clock, compared with the run's time.
 struct ClockCondition
 {

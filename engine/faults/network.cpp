@@ -25,13 +25,12 @@ node::PayloadPtr payloadOfLink(const LinkModel& model)
                                              bandwidthText(model.bandwidth)});
 }
 
-/// At most a year, so that instants do not overflow.
+} // namespace
+
 Duration queueTime(double nanoseconds)
 {
     return Duration(static_cast<Duration::rep>(std::min(nanoseconds, 365 * 86'400e9)));
 }
-
-} // namespace
 
 /// What each fault does to the network.
 struct Network::Applier
@@ -266,7 +265,8 @@ const Network::ActiveRule* Network::ruleFor(NodeId from, NodeId to, std::string_
 }
 
 // The order of the draws is part of every simulated run: rule, loss, duplicate, order, latency.
-Fate Network::send(NodeId from, NodeId to, std::string_view type, Instant now, std::size_t bytes)
+Fate Network::send(NodeId from, NodeId to, std::string_view type, Instant now, std::size_t bytes,
+                   Duration handOver)
 {
     auto& [dice, lastArrival, queueEnd, queuedAt, closedUntil] = trafficOn(from, to);
     const auto* active = ruleFor(from, to, type, dice);
@@ -287,6 +287,7 @@ Fate Network::send(NodeId from, NodeId to, std::string_view type, Instant now, s
             fate.due = queueEnd = now + queueTime(static_cast<double>(waits.count()) + takes);
             queuedAt = how.bandwidth;
         }
+        fate.due = std::max(fate.due, now + handOver);
         fate.twice = fate.twice || dice.chance(how.duplicate);
         const bool reordered = dice.chance(how.reorder);
         fate.due += how.latency.draw(dice) + distance(from, to);
@@ -352,6 +353,18 @@ std::vector<Network::Requeued> Network::requeue(Instant now)
         changed.push_back(link);
     }
     return changed;
+}
+
+Instant Network::queueEndOf(NodeId from, NodeId to)
+{
+    return trafficOn(from, to).queueEnd;
+}
+
+void Network::dropQueue(NodeId from, NodeId to, Instant now, Instant lastArrival)
+{
+    auto& traffic = trafficOn(from, to);
+    traffic.queueEnd = now;
+    traffic.lastArrival = std::min(traffic.lastArrival, lastArrival);
 }
 
 void Network::close(NodeId from, NodeId to, Instant now)

@@ -20,6 +20,9 @@ using NetworkFault =
     std::variant<Cut, Heal, Partition, Isolate, Rejoin, HealAll, ChangeNetwork, ChangeLink,
                  ResetLink, ResetNetwork, AddRule, RemoveRule, ClearRules>;
 
+/// At most a year, so that instants do not overflow.
+Duration queueTime(double nanoseconds);
+
 /// What the network does to one message. Cuts are not part of it: ask when the message arrives.
 struct Fate
 {
@@ -87,8 +90,15 @@ public:
     };
 
     /// Decides the fate of a message of that type that is sent now. Its size matters only if the
-    /// link isNarrow().
-    Fate send(NodeId from, NodeId to, std::string_view type, Instant now, std::size_t bytes = 0);
+    /// link isNarrow(). Its sender needs `handOver` to pass the last byte to the link.
+    Fate send(NodeId from, NodeId to, std::string_view type, Instant now, std::size_t bytes = 0,
+              Duration handOver = {});
+
+    /// When the last byte that was sent on a narrow link leaves.
+    [[nodiscard]] Instant queueEndOf(NodeId from, NodeId to);
+
+    /// Forgets what has not left yet. The rest has arrived by `lastArrival`.
+    void dropQueue(NodeId from, NodeId to, Instant now, Instant lastArrival);
 
     /// Lets what waits in queues leave at the links' present bandwidths. Only for a closed network.
     std::vector<Requeued> requeue(Instant now);

@@ -36,6 +36,8 @@ const char* patternOfSuspect(const Line& line)
         return "the message rule";
     case Type::Clock:
         return "the wrong clock of {node}";
+    case Type::Cpu:
+        return "the slow processor of {node}";
     case Type::Disk:
         return "the bad disk of {node}";
     case Type::DiskReplaced:

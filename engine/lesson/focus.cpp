@@ -188,6 +188,7 @@ int weightOf(const trace::Event& event)
     case Kind::Timer:
     case Kind::Clock:
     case Kind::Disk:
+    case Kind::Cpu:
         return 1;
     default:
         return 0;

@@ -46,6 +46,7 @@ bool isFault(Kind kind)
     case Kind::Link:
     case Kind::Clock:
     case Kind::Disk:
+    case Kind::Cpu:
     case Kind::Violation:
         return true;
     default:

@@ -5,6 +5,7 @@
 #include "engine/node/effects.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/queues.h"
 
 namespace lightcone::query {
 
@@ -36,6 +37,12 @@ Datum detailOf(const std::string_view name, const trace::Event& event)
     using trace::Kind;
     const auto kind = event.kind;
     if (name == "reason") {
+        if (kind == Kind::Drop && event.detail == trace::droppedUnsent) {
+            return wordDatum(trace::unsentWord);
+        }
+        if (kind == Kind::Drop && event.detail == trace::droppedByOverflow) {
+            return wordDatum(trace::overflowWord);
+        }
         return trace::hasUnknownFate(event) ? wordDatum(trace::unknownFateWord)
             : kind == Kind::Drop            ? enumeratorDatum<trace::DropReason>(event.detail)
             : kind == Kind::Crash           ? enumeratorDatum<trace::CrashReason>(event.detail)

@@ -5,6 +5,7 @@
 #include "engine/query/sort.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/queues.h"
 
 #include <algorithm>
 #include <array>
@@ -114,6 +115,8 @@ std::vector<std::string> wordsOf(std::string_view attribute, const node::Card& c
     } else if (attribute == "reason") {
         addNames<trace::DropReason>(words);
         words.emplace_back(trace::unknownFateWord);
+        words.emplace_back(trace::unsentWord);
+        words.emplace_back(trace::overflowWord);
         addNames<trace::CrashReason>(words);
     } else if (attribute == "channel") {
         addNames<trace::Channel>(words);

@@ -206,6 +206,11 @@ public:
         return sim::SetClock{member(act.node), act.skew, act.drift};
     }
 
+    sim::Action operator()(const acts::SetCpu& act) const
+    {
+        return sim::SetCpu{member(act.node), act.condition};
+    }
+
     sim::Action operator()(const SetDisk& act) const
     {
         sim::DiskCondition condition;

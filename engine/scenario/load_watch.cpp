@@ -2,6 +2,7 @@
 
 #include "engine/acts/stored_act.h"
 #include "engine/scenario/scenario.h"
+#include "engine/scenario/workload.h"
 
 #include <algorithm>
 
@@ -16,6 +17,7 @@ void LoadWatch::grow(const trace::Trace& trace, EventId last)
         const auto act = acts::writtenActOf(event);
         const auto* load = act ? std::get_if<Load>(&*act) : nullptr;
         if (load != nullptr) {
+            m_load = *load;
             const auto limit = std::ranges::find(load->settings, "duration", &Setting::key);
             const auto lasts =
                 limit != load->settings.end() ? parseDuration(limit->value) : fail({});
@@ -25,6 +27,27 @@ void LoadWatch::grow(const trace::Trace& trace, EventId last)
         }
     });
     m_read = last;
+}
+
+std::optional<double> LoadWatch::rate() const
+{
+    const auto given = std::ranges::find(m_load.settings, "rate", &Setting::key);
+    if (m_end != Instant::max() || given == m_load.settings.end()) {
+        return std::nullopt;
+    }
+    const auto number = parseRate(given->value);
+    return number && *number > 0 ? std::optional(*number) : std::nullopt;
+}
+
+std::string LoadWatch::lineWithRate(int requestsASecond) const
+{
+    auto load = m_load;
+    for (auto& setting : load.settings) {
+        if (setting.key == "rate") {
+            setting = {"rate", std::to_string(requestsASecond) + "/s"};
+        }
+    }
+    return acts::toText(load);
 }
 
 std::optional<std::string> openingLoadOf(const trace::Trace& trace)

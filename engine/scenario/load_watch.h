@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/acts/act.h"
 #include "engine/trace/trace.h"
 
 #include <optional>
@@ -18,9 +19,16 @@ public:
     /// When the newest load ends; nothing without one.
     [[nodiscard]] std::optional<Instant> end() const { return m_end; }
 
+    /// The requests a second of the newest load, if it is endless and has a rate.
+    [[nodiscard]] std::optional<double> rate() const;
+
+    /// The line of that load with another rate.
+    [[nodiscard]] std::string lineWithRate(int requestsASecond) const;
+
 private:
     EventId m_read{};
     std::optional<Instant> m_end;
+    acts::Load m_load;
 };
 
 /// The lines that switch the traffic, best first. Not every run takes keys or a mix.

@@ -104,6 +104,19 @@ std::string Proposal::loadLine(std::uint32_t requestsASecond) const
     return fmt::format("load loop=open rate={}/s {}", requestsASecond, load);
 }
 
+std::vector<Setting> measuredLimitsFor(const node::Card& card)
+{
+    if (std::ranges::count(card.pictures.boards, "queues", &node::BoardCard::kind) > 0) {
+        return {};
+    }
+    std::vector<Setting> limits{{"cpuTime", "10us"}, {"nodeBandwidth", "80MB/s"}};
+    // A protocol's own parameter of that name would take the value.
+    std::erase_if(limits, [&](const Setting& each) {
+        return std::ranges::count(card.parameters, each.key, &node::ParameterCard::name) > 0;
+    });
+    return limits;
+}
+
 Proposal proposalFor(const Cluster& cluster)
 {
     const auto plan = draftOf(cluster);
@@ -128,6 +141,7 @@ Proposal proposalFor(const Cluster& cluster)
             proposal.world = parsed->cluster.settings;
         }
     }
+    std::ranges::move(measuredLimitsFor(about.card), std::back_inserter(proposal.world));
     for (auto* settings : {&proposal.parameters, &proposal.world}) {
         std::erase_if(*settings, [&](const Setting& each) {
             return std::ranges::count(cluster.settings, each.key, &Setting::key) > 0;

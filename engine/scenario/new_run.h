@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/node/card.h"
 #include "engine/scenario/scenario.h"
 
 #include <cstdint>
@@ -13,7 +14,7 @@ struct Proposal
 {
     /// Those that the cluster does not set itself. Between distant regions, time-outs are longer.
     std::vector<Setting> parameters{};
-    std::vector<Setting> world{}; ///< likewise, for the traffic
+    std::vector<Setting> world{}; ///< likewise, for the traffic and the limits of nodes
 
     std::string words{}; ///< what the clients do, not translated
     std::string load = "keys=5";
@@ -24,6 +25,10 @@ struct Proposal
     [[nodiscard]] std::uint32_t clientsFor(std::uint32_t requestsASecond) const;
     [[nodiscard]] std::string loadLine(std::uint32_t requestsASecond) const;
 };
+
+/// The limits of our real nodes, as `tests/bench/capacity.py limits` measures them. None for a
+/// protocol that models the queues of its servers itself.
+std::vector<Setting> measuredLimitsFor(const node::Card&);
 
 /// The cluster may be wrong or incomplete.
 Proposal proposalFor(const Cluster&);

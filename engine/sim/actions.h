@@ -84,6 +84,13 @@ struct RestoreDisk
     NodeId node;
 };
 
+/// Slows a member's processor, or ends that. It outlasts a restart.
+struct SetCpu
+{
+    NodeId node;
+    faults::CpuCondition condition{};
+};
+
 /// Closes a connection: messages under way on it are lost, and its sender notices. It opens again
 /// after faults::Network::reconnect. Without `to`: all connections of that node.
 struct Close
@@ -176,12 +183,12 @@ struct Annotation
     std::uint16_t tag = 0;
 };
 
-using Action =
-    std::variant<Request, Load, StopLoad, Crash, Restart, StartNode, Pause, Resume, Cut, Heal,
-                 Partition, Isolate, Rejoin, HealAll, ChangeNetwork, ChangeLink, ResetLink,
-                 ResetNetwork, AddRule, RemoveRule, ClearRules, SetClock, SetDisk, DeliverMessage,
-                 DropMessage, DuplicateMessage, DelayMessage, FireTimer, FinishSync, WakeClient,
-                 Arrive, Annotation, Close, ReplaceDisk, OnRegion, Reseed, SaveDisk, RestoreDisk>;
+using Action = std::variant<Request, Load, StopLoad, Crash, Restart, StartNode, Pause, Resume, Cut,
+                            Heal, Partition, Isolate, Rejoin, HealAll, ChangeNetwork, ChangeLink,
+                            ResetLink, ResetNetwork, AddRule, RemoveRule, ClearRules, SetClock,
+                            SetDisk, DeliverMessage, DropMessage, DuplicateMessage, DelayMessage,
+                            FireTimer, FinishSync, WakeClient, Arrive, Annotation, Close,
+                            ReplaceDisk, OnRegion, Reseed, SaveDisk, RestoreDisk, SetCpu>;
 
 /// The verb of an action that has only a node, or only the ends of a link. Such an action is bound
 /// and printed by its members.

@@ -9,7 +9,7 @@
 namespace lightcone::sim {
 
 /// The kind of a due event. `where` is its index in the world's list for that kind.
-enum class DueKind : std::uint8_t { Boot, Message, Timer, Sync, Client, Arrival };
+enum class DueKind : std::uint8_t { Boot, Message, Timer, Sync, Client, Arrival, Cpu };
 
 /// An entry of the agenda. It is valid only while the thing itself has the same order number. Moved
 /// or cancelled events leave their old entry behind, which is skipped.

@@ -136,6 +136,10 @@ struct Writer
     {
         return toText(acts::SetClock{of(act.node), act.offset, act.rate});
     }
+    std::string operator()(const SetCpu& act) const
+    {
+        return toText(acts::SetCpu{of(act.node), act.condition});
+    }
     std::string operator()(const SetDisk& act) const
     {
         const auto& disk = act.condition;

@@ -5,6 +5,7 @@
 #include "engine/node/effects.h"
 #include "engine/node/payload.h"
 #include "engine/trace/event.h"
+#include "engine/trace/queues.h"
 
 #include <cstdint>
 #include <optional>
@@ -30,6 +31,12 @@ struct Packet
     Instant sent{};
     Instant due{};
     std::uint64_t order = 0; ///< the order number of its agenda entry; 0: it has none
+
+    // Only where a bandwidth applies.
+    trace::Resource bottleneck = trace::Resource::None; ///< the last to be done with it
+    Instant firstByte{}; ///< when its wait for the bottleneck ends
+    Instant lastByte{}; ///< when it has left its sender
+    Instant uplinkDone{};
 
     [[nodiscard]] RequestId requestAtNodes() const { return {knownAs, request.sequence}; }
 };

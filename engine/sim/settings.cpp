@@ -151,6 +151,17 @@ const std::vector<Row>& rows()
                 return Result<std::string>(boost::system::in_place_value, words);
             },
             [](const std::string& words) { return words.empty() ? "oneSite" : words; }),
+        time("cpuTime",
+             "How long a node's processor takes for each message or timer. The others wait "
+             "meanwhile.",
+             &Settings::cpuTime),
+        wholeNumber<std::uint32_t>("cpuQueue",
+                                   "How many messages and timers can wait for a node's processor. "
+                                   "Further messages are dropped.",
+                                   &Settings::cpuQueue, 1, 1'000'000),
+        parsed("nodeBandwidth",
+               "How fast a node sends on all its links together: 500kB/s, 10Mbit/s or unlimited.",
+               &Settings::nodeBandwidth, parseBandwidth, bandwidthText),
     };
     return all;
 }

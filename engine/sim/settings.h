@@ -36,6 +36,15 @@ struct Settings
     bool retryRefused = node::ClientSettings{}.retryRefused;
     Bandwidth bandwidth = faults::unlimited;
     std::string geography{}; ///< as acts::regionsOf() reads it
+    Duration cpuTime{};
+    std::uint32_t cpuQueue = 1000;
+    Bandwidth nodeBandwidth = faults::unlimited;
+
+    /// Whether the members are machines with limits. Only those lose unsent bytes in a crash.
+    [[nodiscard]] bool hasLimits() const
+    {
+        return cpuTime > Duration::zero() || nodeBandwidth != faults::unlimited;
+    }
 
     [[nodiscard]] LinkModel link() const;
     [[nodiscard]] node::ClientSettings client() const;
@@ -44,7 +53,7 @@ struct Settings
 BOOST_DESCRIBE_STRUCT(Settings, (),
                       (seed, clients, latency, loss, duplicate, reorder, reorderBy, sync, flush,
                        clientTimeout, clientBackOff, clientPatience, retryRefused, bandwidth,
-                       geography))
+                       geography, cpuTime, cpuQueue, nodeBandwidth))
 
 /// One card for each member of Settings, in order.
 const std::vector<node::ParameterCard>& settingCards();

@@ -84,6 +84,7 @@ SiteRunner::SiteRunner(const World& world)
 {
     // The caller decides the fate of messages.
     m_world.m_network = faults::Network(world.everyone(), {}, Dice());
+    m_world.m_processors.clear();
 }
 
 std::optional<SiteRunner::Outcome> SiteRunner::run(const Site& site, Instant now,

@@ -93,6 +93,9 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
             m_agenda.push({m_instant, nextOrder(), place, DueKind::Boot});
         }
     }
+    if (settings.cpuTime > Duration::zero()) {
+        addProcessors();
+    }
     check(!servers.empty(), "a cluster in which somebody takes requests");
     for (std::uint32_t number = 1; number <= settings.clients; ++number) {
         m_callers.push_back({node::Client(clientId(number), servers, settings.client(), protocol)});
@@ -108,6 +111,7 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
     m_agenda = Agenda(); // the members have been running; none boots by itself
     m_last = last;
     m_instant = now;
+    m_nextReport = trace::startOfPeriod(now) + trace::utilisationPeriod;
     for (auto& survivor : survivors) {
         const auto place = placeOf(survivor.id);
         auto& machine = m_machines[place];
@@ -238,7 +242,15 @@ void World::perform(const Due& due, trace::Sink* sink)
         return;
     }
     case DueKind::Message:
-        deliver(due.where, sink);
+        if (!m_processors.empty()
+            && needsCpu(m_packets[due.where].to, due)) { // enqueue() has refused it
+            drop(due.where, static_cast<trace::DropReason>(trace::droppedByOverflow), sink);
+        } else {
+            deliver(due.where, sink);
+        }
+        return;
+    case DueKind::Cpu:
+        finishCpu(due.where, sink);
         return;
     case DueKind::Timer:
         m_timers[due.where].alarm.lineOrder = 0;
@@ -291,6 +303,8 @@ bool World::confirmTop()
         inForce = m_machines[top.where].storage.order == top.order;
         owner = top.where;
         break;
+    case DueKind::Cpu:
+        return confirmCpu();
     case DueKind::Client:
         return m_agenda.confirmTop(m_callers[top.where].alarm);
     case DueKind::Arrival:
@@ -305,7 +319,7 @@ bool World::confirmTop()
         m_agenda.pop();
         return false;
     }
-    return true;
+    return m_processors.empty() || !needsCpu(owner, top) || !enqueue(owner);
 }
 
 std::optional<node::Observation> World::observation() const

@@ -12,6 +12,7 @@
 #include "engine/sim/agenda.h"
 #include "engine/sim/comeback.h"
 #include "engine/sim/faults.h"
+#include "engine/sim/limits.h"
 #include "engine/sim/packet.h"
 #include "engine/sim/settings.h"
 #include "engine/sim/shared.h"
@@ -24,6 +25,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -158,6 +160,8 @@ public:
     {
         return m_machines[placeOf(member)].storage.condition();
     }
+
+    [[nodiscard]] faults::CpuCondition cpuOf(NodeId member) const;
 
     /// Whether the member's disk was replaced, and the member has not caught up yet.
     [[nodiscard]] bool isRejoining(NodeId member) const;
@@ -317,6 +321,9 @@ private:
         if (sink != nullptr) {
             sink->record(m_last, make());
         }
+        if (m_instant >= m_nextReport) [[unlikely]] {
+            reportUtilisation(sink);
+        }
         return m_last;
     }
 
@@ -388,11 +395,28 @@ private:
     [[nodiscard]] std::optional<std::uint32_t> findPacket(EventId name) const;
 
     // Queues and connections: world_links.cpp
-    [[nodiscard]] std::size_t sizeOnLink(const Packet&) const;
+    faults::Fate transmit(Packet&);
+    void occupy(Slot from, Slot to, Instant until);
+    void dropUnsent(Slot, trace::Sink*);
     [[nodiscard]] std::vector<std::uint32_t> packetsOn(Slot from, Slot to) const;
     void requeue();
     void close(Slot from, Slot to, EventId cause, trace::Sink*);
     void hintIfLeader(Slot, NodeId lost, EventId cause);
+
+    // Processors, and the marks of all queues: world_limits.cpp
+    void addProcessors();
+    void setCpu(const SetCpu&);
+    [[nodiscard]] bool needsCpu(Slot, const Due&) const;
+    [[nodiscard]] bool isStillDue(const Due&) const;
+    bool enqueue(Slot);
+    void returnFutureArrivals();
+    void planCpu(Slot);
+    void restartCpu(Slot, trace::Sink*);
+    bool confirmCpu();
+    void finishCpu(Slot, trace::Sink*);
+    void markWaits(const Packet&, EventId, trace::Sink&) const;
+    void startReports();
+    void reportUtilisation(trace::Sink*);
 
     // Actions: world_acts.h
     struct Checking;
@@ -426,6 +450,9 @@ private:
     bool m_hasDiskNews = false;
     Shared<Backups> m_backups;
     std::optional<std::uint64_t> m_newSeed; ///< of the last Reseed, for later loads
+    std::vector<Processor> m_processors; ///< by member; empty if no step has ever taken time
+    std::map<std::pair<Slot, Slot>, BusyTime> m_busyLinks; ///< equal ends: that member's uplink
+    Instant m_nextReport = Instant::max(); ///< of utilisation
 
     // The last step, and buffers that are reused.
     struct Step
@@ -437,6 +464,7 @@ private:
         std::optional<node::TimerId> timer{};
     };
     std::optional<Step> m_step;
+    std::optional<trace::QueueWait> m_cpuWait; ///< only during a step that a processor has served
     node::Effects m_effects;
     node::Client::Effects m_clientEffects;
 };

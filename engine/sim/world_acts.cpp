@@ -28,6 +28,7 @@ Result<void> World::apply(const Action& action, std::string_view text, trace::Si
             event.payload = node::makePayload(node::Text{std::string(text)});
             return event;
         });
+        returnFutureArrivals();
     }
     if (act && m_backups) {
         m_backups.own().report(*this);
@@ -189,6 +190,12 @@ void World::ActionHandler::operator()(const SetDisk& set) const
 {
     world.m_machines[world.placeOf(set.node)].storage.setCondition(set.condition);
     tell(Kind::Disk, set.condition, set.node, {}, 0);
+}
+
+void World::ActionHandler::operator()(const SetCpu& set) const
+{
+    world.setCpu(set);
+    tell(Kind::Cpu, set.condition, set.node, {}, 0);
 }
 
 void World::ActionHandler::operator()(const ReplaceDisk& replace) const

@@ -41,6 +41,7 @@ struct World::Checking
     Reason operator()(const ClearRules&) const { return std::nullopt; }
     Reason operator()(const SetClock&) const;
     Reason operator()(const SetDisk&) const;
+    Reason operator()(const SetCpu&) const;
     Reason operator()(const ReplaceDisk&) const;
     Reason operator()(const SaveDisk&) const;
     Reason operator()(const RestoreDisk&) const;
@@ -88,6 +89,7 @@ struct World::ActionHandler
     void operator()(const Close&) const;
     void operator()(const SetClock&) const;
     void operator()(const SetDisk&) const;
+    void operator()(const SetCpu&) const;
     void operator()(const ReplaceDisk&) const;
     void operator()(const SaveDisk&) const;
     void operator()(const RestoreDisk&) const;

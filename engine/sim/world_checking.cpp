@@ -307,6 +307,22 @@ Reason World::Checking::operator()(const SetDisk& act) const
                                   : Reason("expected at most 100000 forgotten writes");
 }
 
+Reason World::Checking::operator()(const SetCpu& act) const
+{
+    if (auto reason = member(act.node)) {
+        return reason;
+    }
+    const auto& [factor, time] = act.condition;
+    if (!(factor >= 1 && factor <= 1e6) || !isTime(time)) {
+        return "expected a factor up to 1000000 or a step time up to 24 hours";
+    }
+    if (factor != 1 && time == Duration::zero() && world.settings().cpuTime == Duration::zero()) {
+        return "steps take no time in this cluster: expected a duration such as slow=5ms, or the "
+               "setting cpuTime";
+    }
+    return std::nullopt;
+}
+
 Reason World::Checking::operator()(const ReplaceDisk& act) const
 {
     if (auto reason =

@@ -7,15 +7,72 @@
 /// Links that have a bandwidth, and connections that close.
 namespace lightcone::sim {
 
-/// Encoding is slow, so the size is 0 where it does not matter.
-std::size_t World::sizeOnLink(const Packet& packet) const
+/// Sends a message where a bandwidth may apply. Its bytes stream through the sender's uplink and
+/// the link at the same time, so the later of the two decides.
+faults::Fate World::transmit(Packet& packet)
 {
-    if (!m_network.isNarrow(idOf(packet.from), idOf(packet.to))) {
-        return 0;
-    }
+    const auto from = idOf(packet.from);
+    const auto to = idOf(packet.to);
+    const auto uplink =
+        isMember(packet.from) && from != to ? settings().nodeBandwidth : faults::unlimited;
+    const bool isNarrow = m_network.isNarrow(from, to);
     Bytes bytes;
-    packet.payload->encode(bytes);
-    return bytes.size();
+    if (isNarrow || uplink != faults::unlimited) {
+        packet.payload->encode(bytes);
+    }
+    packet.lastByte = m_instant;
+    if (uplink != faults::unlimited) {
+        const auto takes = 1e9 * static_cast<double>(bytes.size()) / static_cast<double>(uplink);
+        packet.bottleneck = trace::Resource::Uplink;
+        packet.firstByte = std::max(m_instant, m_busyLinks[{packet.from, packet.from}].until());
+        const auto waits = static_cast<double>((packet.firstByte - m_instant).count());
+        packet.lastByte = packet.uplinkDone = m_instant + faults::queueTime(waits + takes);
+        occupy(packet.from, packet.from, packet.lastByte);
+    }
+    const auto linkFree = std::max(m_instant, m_network.queueEndOf(from, to));
+    const auto fate = m_network.send(from, to, packet.payload->name(), m_instant, bytes.size(),
+                                     packet.lastByte - m_instant);
+    if (isNarrow) {
+        const auto linkDone = m_network.queueEndOf(from, to);
+        occupy(packet.from, packet.to, linkDone);
+        if (linkDone > packet.lastByte) {
+            packet.bottleneck = trace::Resource::Link;
+            packet.firstByte = linkFree;
+            packet.lastByte = linkDone;
+        }
+    }
+    return fate;
+}
+
+void World::occupy(Slot from, Slot to, Instant until)
+{
+    startReports();
+    m_busyLinks[{from, to}].plan(m_instant, m_instant, until);
+}
+
+/// After a crash. The links are then free for the member's next life.
+void World::dropUnsent(Slot from, trace::Sink* sink)
+{
+    std::vector<Instant> lastArrivals(placeCount(), m_instant);
+    std::map<EventId, std::uint32_t> unsent;
+    for (std::uint32_t slot = 0; slot < m_packets.size(); ++slot) {
+        const auto& packet = m_packets[slot];
+        if (!packet.name || packet.from != from) {
+            continue;
+        }
+        if (packet.lastByte > m_instant) {
+            unsent.emplace(packet.name, slot);
+        } else {
+            lastArrivals[packet.to] = std::max(lastArrivals[packet.to], packet.due);
+        }
+    }
+    for (const auto& [name, slot] : unsent) {
+        drop(slot, static_cast<trace::DropReason>(trace::droppedUnsent), sink);
+    }
+    for (Slot to = 0; to < placeCount(); ++to) {
+        m_network.dropQueue(idOf(from), idOf(to), m_instant, lastArrivals[to]);
+        occupy(from, to, m_instant);
+    }
 }
 
 /// The messages that travel on a link, in the order of their arrival. Held ones do not travel.
@@ -38,16 +95,20 @@ void World::requeue()
 {
     for (const auto& link : m_network.requeue(m_instant)) {
         for (const auto slot : packetsOn(placeOf(link.from), placeOf(link.to))) {
-            if (m_packets[slot].due > m_instant) {
-                schedule(slot, link.moved(m_packets[slot].due));
+            if (auto& packet = m_packets[slot]; packet.due > m_instant) {
+                packet.firstByte = link.moved(packet.firstByte);
+                packet.lastByte = std::max(link.moved(packet.lastByte), packet.uplinkDone);
+                schedule(slot, std::max(link.moved(packet.due), packet.uplinkDone));
             }
         }
+        occupy(placeOf(link.from), placeOf(link.to), link.end);
     }
 }
 
 void World::close(Slot from, Slot to, EventId cause, trace::Sink* sink)
 {
     m_network.close(idOf(from), idOf(to), m_instant);
+    occupy(from, to, m_instant);
     if (isMember(from) && isMember(to) && m_machines[from].life == trace::Life::Up) {
         const auto noticed = record(sink, [&] {
             trace::Event event{cause, m_instant, idOf(from), idOf(to), trace::Kind::Note};

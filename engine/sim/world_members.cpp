@@ -23,6 +23,9 @@ void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, H
     m_effects.clear();
     const auto notes = sink != nullptr ? node::Notes::Read : node::Notes::Unread;
     auto* marks = sink != nullptr ? sink->markerOf(event) : nullptr;
+    if (m_cpuWait && marks != nullptr) {
+        trace::markQueueWait(*marks, *m_cpuWait);
+    }
     handler(node, node::Moment{machine.clock.local(m_instant), machine.dice, notes, marks});
     machine.lastStep = event;
     m_step = Step{event, place, boots, m_instant};
@@ -78,6 +81,10 @@ void World::crash(Slot place, trace::CrashReason reason, EventId cause, trace::S
         m_agenda.push(due);
     }
     machine.parked.clear();
+    restartCpu(place, sink);
+    if (settings().hasLimits()) {
+        dropUnsent(place, sink);
+    }
 }
 
 void World::pause(Slot place, EventId cause, trace::Sink* sink)
@@ -85,6 +92,7 @@ void World::pause(Slot place, EventId cause, trace::Sink* sink)
     auto& machine = m_machines[place];
     record(sink, [&] { return Event{cause, m_instant, machine.id, {}, Kind::Pause}; });
     machine.life = Life::Paused;
+    restartCpu(place, sink);
 }
 
 void World::resume(Slot place, EventId cause, trace::Sink* sink)
@@ -92,6 +100,7 @@ void World::resume(Slot place, EventId cause, trace::Sink* sink)
     auto& machine = m_machines[place];
     record(sink, [&] { return Event{cause, m_instant, machine.id, {}, Kind::Resume}; });
     machine.life = Life::Up;
+    restartCpu(place, sink);
     for (const auto& due : machine.parked) {
         m_agenda.push(due);
     }

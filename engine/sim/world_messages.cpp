@@ -52,11 +52,15 @@ EventId World::leave(Packet packet, EventId cause, trace::Sink* sink)
         drop(*findPacket(name), DropReason::Down, sink);
         return name;
     }
-    const auto fate =
-        m_network.send(from, to, packet.payload->name(), m_instant, sizeOnLink(packet));
+    const auto fate = settings().nodeBandwidth != faults::unlimited || m_network.isNarrow(from, to)
+        ? transmit(packet)
+        : m_network.send(from, to, packet.payload->name(), m_instant);
     packet.due = fate.due;
     packet.lost = fate.lost;
     packet.heldBy = fate.heldBy;
+    if (sink != nullptr && packet.channel != Channel::Message) {
+        markWaits(packet, name, *sink);
+    }
     if (fate.twice) {
         duplicate(packet, sink);
     }
@@ -110,7 +114,9 @@ void World::deliver(std::uint32_t slot, trace::Sink* sink)
         drop(slot, *arrived.lost, sink);
         return;
     }
-    if (m_network.hasCuts() && m_network.isCut(idOf(arrived.from), idOf(arrived.to))) {
+    // What has waited for the processor had passed the link before.
+    if (m_network.hasCuts() && !m_cpuWait
+        && m_network.isCut(idOf(arrived.from), idOf(arrived.to))) {
         drop(slot, DropReason::Cut, sink);
         return;
     }
@@ -139,6 +145,9 @@ void World::deliver(std::uint32_t slot, trace::Sink* sink)
         made.payload = packet.payload;
         return made;
     });
+    if (sink != nullptr && packet.bottleneck != trace::Resource::None) {
+        markWaits(packet, event, *sink);
+    }
     if (!toMember) {
         const auto which = packet.to - m_machines.size();
         auto& caller = m_callers[which];
@@ -187,7 +196,8 @@ void World::duplicate(const Packet& packet, trace::Sink* sink)
     const auto from = idOf(copy.from);
     const auto to = idOf(copy.to);
     // A copy is made on the way, so it does not overtake the queue in which its original waits.
-    const auto made = m_network.isNarrow(from, to) ? std::max(m_instant, packet.due) : m_instant;
+    const auto made =
+        std::max(m_instant, m_network.isNarrow(from, to) ? packet.due : packet.uplinkDone);
     copy.due = made + m_network.drawLatency(from, to);
     launch(std::move(copy));
 }

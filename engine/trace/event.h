@@ -48,10 +48,11 @@ enum class Kind : std::uint8_t {
     Violation, ///< `cause` broke an invariant; tag: the invariant's index on the card; payload:
                ///< node::Text, the explanation
     Gap, ///< events of the node are missing here; payload: node::Text
+    Cpu, ///< a processor was slowed, or is as planned again; payload: the new condition
 };
 BOOST_DESCRIBE_ENUM(Kind, Start, Crash, Restart, Pause, Resume, Send, Deliver, Drop, Duplicate,
                     Timer, Write, Sync, Request, Reply, Note, Cut, Heal, Rule, Link, Clock, Disk,
-                    Act, Say, Ask, Expect, Violation, Gap)
+                    Act, Say, Ask, Expect, Violation, Gap, Cpu)
 
 /// The kind of conversation that a message belongs to.
 enum class Channel : std::uint8_t {

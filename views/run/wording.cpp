@@ -8,6 +8,7 @@
 #include "engine/picture/drawing/staging.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/late_record.h"
+#include "engine/trace/queues.h"
 #include "views/run/glossary.h"
 #include "views/theme/text.h"
 
@@ -88,6 +89,8 @@ QString Wording::kind(Kind kind)
         return tr("clock");
     case Kind::Disk:
         return tr("disk");
+    case Kind::Cpu:
+        return tr("processor");
     case Kind::Act:
         return tr("act");
     case Kind::Say:
@@ -158,6 +161,12 @@ QString Wording::reason(const trace::Event& drop)
 {
     if (trace::hasUnknownFate(drop)) {
         return tr("not known whether it arrived");
+    }
+    if (drop.detail == trace::droppedUnsent) {
+        return tr("the sender crashed before it had left");
+    }
+    if (drop.detail == trace::droppedByOverflow) {
+        return tr("the receiver's queue is full");
     }
     switch (static_cast<trace::DropReason>(drop.detail)) {
     case trace::DropReason::Loss:
@@ -292,6 +301,8 @@ QString Wording::sentenceIn(const picture::Words* words, const trace::Trace& tra
         return tr("the clock of %1: %2").arg(node, what);
     case Kind::Disk:
         return tr("the disk of %1: %2").arg(node, what);
+    case Kind::Cpu:
+        return tr("the processor of %1: %2").arg(node, what);
     case Kind::Link:
         return node.isEmpty() ? tr("all links: %1").arg(what)
                               : tr("the link from %1 to %2: %3").arg(node, peer, what);

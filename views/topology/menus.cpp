@@ -137,7 +137,7 @@ QMenu* Topology::nodeMenu(NodeId node)
          course::nodeMenuOf(about, state ? *state : none, node, options().words)) {
         const bool hasDialog = group.kind == NodeGroup::Clock || group.kind == NodeGroup::Disk;
         if (group.acts.empty() || group.kind == NodeGroup::Bar
-            || (hasDialog && !m_run.can().simulate)
+            || ((hasDialog || group.kind == NodeGroup::Cpu) && !m_run.can().simulate)
             || (group.kind == NodeGroup::Protocol && !m_covered.empty())) {
             continue;
         }

@@ -139,6 +139,11 @@ public:
         return (*this)(sim::SaveDisk{});
     }
 
+    Result<NodeCommand> operator()(const sim::SetCpu&) const
+    {
+        return fail("only a simulation can slow a processor");
+    }
+
     Result<NodeCommand> operator()(const sim::Reseed&) const
     {
         return fail("only a simulation can be reseeded");

@@ -13,7 +13,14 @@ using analysis::Obstacle;
 
 bool isUnderWay(const Leg& leg)
 {
-    return leg.kind == Leg::Kind::Travel || leg.kind == Leg::Kind::Disk;
+    return leg.resource != trace::Resource::None
+        ? leg.kind == Leg::Kind::Work
+        : leg.kind == Leg::Kind::Travel || leg.kind == Leg::Kind::Disk;
+}
+
+bool isInQueue(const Leg& leg)
+{
+    return leg.resource != trace::Resource::None && !isUnderWay(leg);
 }
 
 bool isPauseOfClient(const Leg& leg)
@@ -54,12 +61,9 @@ auto topicOfPassage(const Passage& passage)
 Passage passageOfLeg(const Leg& leg)
 {
     // The messages that undo a saga have the cause of its failure, but nothing holds them up.
-    const auto delays = [](const Obstacle& each) {
-        return each.kind == Obstacle::Kind::Late || each.kind == Obstacle::Kind::SlowDisk;
-    };
     const bool isHindered = hasObstacles(leg.cause)
-        && (!isUnderWay(leg) || leg.isOfFailedTry
-            || std::ranges::any_of(leg.cause->obstacles, delays));
+        && ((!isUnderWay(leg) && !isInQueue(leg)) || leg.isOfFailedTry
+            || std::ranges::any_of(leg.cause->obstacles, &Obstacle::delays));
     const auto kind = isHindered ? Passage::Kind::Hindered
         : isUnderWay(leg)        ? Passage::Kind::Routine
                                  : Passage::Kind::Waiting;
@@ -280,6 +284,30 @@ void addRoute(Passage& passage, std::span<const Leg> legs)
     }
 }
 
+/// The longest wait in a queue, or else a queue that had no room.
+void addQueue(Passage& passage, std::span<const Leg> legs)
+{
+    auto& queue = passage.queue;
+    for (const auto& leg : legs) {
+        // A moment in a queue is beside the point of a passage that tells another wait.
+        const bool isTold = isInQueue(passage.main)
+            || (hasObstacles(leg.cause)
+                && std::ranges::any_of(leg.cause->obstacles, &Obstacle::delays));
+        if (isTold && isInQueue(leg) && leg.to > passage.from && leg.from < passage.to
+            && leg.length() > queue.to - queue.from) {
+            queue = {leg.resource, leg.node, leg.peer, leg.from, leg.to, leg.event};
+        }
+    }
+    if (queue.resource == trace::Resource::None && passage.main.cause) {
+        for (const auto& each : passage.main.cause->obstacles) {
+            if (each.kind == Obstacle::Kind::FullQueue) {
+                queue = {
+                    .resource = trace::Resource::Cpu, .node = each.node, .overflow = each.evidence};
+            }
+        }
+    }
+}
+
 } // namespace
 
 std::string_view toText(Passage::Kind kind)
@@ -312,7 +340,10 @@ std::vector<Passage> passagesOf(std::span<const Leg> legs, const analysis::Condi
     for (auto& each : all) {
         if (each.kind == Passage::Kind::Routine) {
             addRoute(each, legs);
-        } else if (each.kind == Passage::Kind::Waiting) {
+            continue;
+        }
+        addQueue(each, legs);
+        if (each.kind == Passage::Kind::Waiting) {
             addSilences(each, conditions);
         }
     }

@@ -5,6 +5,28 @@
 
 namespace lightcone::episodes {
 
+/// The queue of a processor or link in which a request's message stood.
+struct QueueStay
+{
+    /// Messages of one type, or all timers.
+    struct Group
+    {
+        std::string type{}; ///< empty: timers
+        std::uint64_t count = 0;
+    };
+
+    trace::Resource resource = trace::Resource::None;
+    NodeId node{};
+    NodeId peer{};
+    Instant from{};
+    Instant to{};
+    EventId event{}; ///< of its leg
+    EventId overflow{}; ///< in place of the times: the Drop of a message that found no room
+
+    /// What was in the queue before it, and has been delivered since. What took longest is first.
+    std::vector<Group> ahead{};
+};
+
 /// Neighbouring legs of a request's path that one sentence tells.
 struct Passage
 {
@@ -26,6 +48,7 @@ struct Passage
     std::uint64_t asks = 0; ///< how often the waiting node sent one peer the same type of message
     NodeId gaveUp{}; ///< at its end
     NodeId triedAgain{}; ///< a timer of this node ended it
+    QueueStay queue{};
 
     [[nodiscard]] Duration length() const { return to - from; }
 };

@@ -69,6 +69,76 @@ void addTries(Passage& passage, Instant toldUntil, const analysis::Involvement& 
     }
 }
 
+/// The steps that were in a processor's queue when the stay began.
+std::vector<EventId> stepsAhead(const QueueStay& stay, const trace::Trace& trace, EventId last)
+{
+    const auto at = stay.overflow ? trace[stay.overflow].at : stay.from;
+    std::vector<EventId> steps;
+    for (EventId id(trace::eventAt(trace, at).value + 1); id <= last; ++id.value) {
+        if (trace[id].node != stay.node || !trace::isStep(trace[id])) {
+            continue;
+        }
+        const auto waits = trace::queueWaitsOf(trace, id);
+        const bool isOwn = id == stay.event
+            || (trace[id].kind == trace::Kind::Deliver && trace[id].cause == stay.event);
+        if (isOwn || waits.empty() || waits.back().resource != trace::Resource::Cpu
+            || waits.back().from > at) {
+            break;
+        }
+        steps.push_back(id);
+    }
+    return steps;
+}
+
+/// The Send events of messages that were in this queue when the stay began.
+std::vector<EventId> messagesAhead(const QueueStay& stay, const trace::Trace& trace, EventId last)
+{
+    std::vector<EventId> ahead;
+    EventId leaving; // the Send of the one whose bytes were leaving then
+    for (EventId id(trace::eventAt(trace, stay.from).value + 1); id <= last; ++id.value) {
+        const auto& event = trace[id];
+        if (event.kind != trace::Kind::Deliver || event.peer != stay.node || event.node == stay.node
+            || !event.cause || event.cause >= stay.event
+            || (stay.resource == trace::Resource::Link && event.node != stay.peer)) {
+            continue;
+        }
+        const auto waits = trace::queueWaitsOf(trace, id);
+        if (!waits.empty() && waits.front().resource != trace::Resource::Cpu
+            && waits.front().to > stay.from) {
+            ahead.push_back(event.cause);
+        } else {
+            leaving = std::max(leaving, event.cause);
+        }
+    }
+    if (leaving) {
+        ahead.push_back(leaving);
+    }
+    return ahead;
+}
+
+void addAhead(QueueStay& stay, const trace::Trace& trace, EventId last)
+{
+    const bool isCpu = stay.resource == trace::Resource::Cpu;
+    const auto events = isCpu ? stepsAhead(stay, trace, last) : messagesAhead(stay, trace, last);
+    std::map<std::string, std::uint64_t> counts;
+    std::map<std::string, std::uint64_t> weights;
+    for (const auto id : events) {
+        const auto& payload = trace[id].payload;
+        const std::string type(payload ? payload->name() : "");
+        Bytes bytes;
+        if (!isCpu && payload) {
+            payload->encode(bytes);
+        }
+        ++counts[type];
+        weights[type] += isCpu ? 1 : bytes.size();
+    }
+    for (const auto& [type, count] : counts) {
+        stay.ahead.push_back({type, count});
+    }
+    std::ranges::stable_sort(stay.ahead, std::ranges::greater{},
+                             [&](const auto& group) { return weights[group.type]; });
+}
+
 void nameFaults(RequestStory& story, const std::vector<Episode>& findings)
 {
     std::map<EventId, Duration> weights;
@@ -207,7 +277,8 @@ picture::StrandEvents strandOfRequest(const RequestStory& story, const analysis:
         trace::forEach(trace, EventId(trace::eventAt(trace, at - Duration(1)).value + 1),
                        std::min(trace::eventAt(trace, at), facts.size()),
                        [&](EventId id, const trace::Event& event) {
-                           if (event.kind >= Is::Cut && event.kind <= Is::Disk) {
+                           if ((event.kind >= Is::Cut && event.kind <= Is::Disk)
+                               || event.kind == Is::Cpu) {
                                strand.events.push_back(id);
                            }
                        });
@@ -272,6 +343,9 @@ RequestStory tellRequest(const analysis::Analysis& facts, const ServiceTracker& 
         const bool routineFollows =
             each + 1 != story.passages.end() && each[1].kind == Passage::Kind::Routine;
         addTries(*each, each[routineFollows ? 1 : 0].to, involved, trace);
+        if (each->queue.resource != trace::Resource::None) {
+            addAhead(each->queue, trace, facts.size());
+        }
     }
     nameFaults(story, findings);
     addEnding(story, facts);

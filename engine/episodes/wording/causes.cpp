@@ -95,15 +95,20 @@ std::string Narrator::clauseOfLinks(std::span<const Obstacle> all) const
 
 std::string Narrator::clause(std::span<const Obstacle> obstacles) const
 {
-    // By Obstacle::Kind: of one node, and of several.
-    constexpr std::array<std::pair<const char*, const char*>, 7> patterns{
+    // By Obstacle::Kind: of one node, and of several. Those of links are empty.
+    constexpr std::array<std::pair<const char*, const char*>, 12> patterns{
         {{"{who} had gone down", "{who} had gone down"},
          {"{who} was paused", "{who} were paused"},
          {"{who} had lost its disk", "{who} had lost their disks"},
          {"the disk of {who} was slow", "the disks of {who} were slow"},
          {"the clock of {who} was wrong", "the clocks of {who} were wrong"},
          {"an operator had intervened at {who}", "an operator had intervened at {who}"},
-         {"a connection of {who} was closed", "connections of {who} were closed"}}};
+         {"a connection of {who} was closed", "connections of {who} were closed"},
+         {},
+         {},
+         {},
+         {"the processor of {who} was slow", "the processors of {who} were slow"},
+         {"the queue of {who} was full", "the queues of {who} were full"}}};
     std::map<Obstacle::Kind, std::vector<Obstacle>> byKind;
     for (auto each : obstacles) {
         if (each.kind == Obstacle::Kind::Cut && !trace::capabilitiesOf(m_about).seesStart) {
@@ -118,7 +123,7 @@ std::string Narrator::clause(std::span<const Obstacle> obstacles) const
             addNode(nodes, each.node);
         }
         const auto index = static_cast<std::size_t>(kind);
-        const auto part = index >= patterns.size()
+        const auto part = patterns.at(index).first == nullptr
             ? clauseOfLinks(all)
             : say(nodes.size() == 1 ? patterns[index].first : patterns[index].second,
                   {{"who", names(nodes)}});

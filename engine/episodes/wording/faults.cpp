@@ -32,7 +32,7 @@ Wording Narrator::fault() const
                 describe::Tone::Bad};
     }
     auto wording = is(Type::Partition) || is(Type::Cut) ? cut()
-        : m_episode.is(Type::Link, Type::Network, Type::Clock, Type::Disk, Type::Rule)
+        : m_episode.is(Type::Link, Type::Network, Type::Clock, Type::Disk, Type::Cpu, Type::Rule)
         ? condition()
         : Wording{lifeTitle()};
     if (!m_episode.text.empty() && m_episode.text != trace::unheardNote
@@ -143,6 +143,9 @@ Wording Narrator::condition() const
         }
         return wording;
     }
+    if (is(Type::Cpu)) {
+        return {say("{actor} slowed the processor of {node}: {text}", settings)};
+    }
     if (is(Type::Disk)) {
         return {say(valueOf("kind") == "full" ? "{actor} filled the disk of {node}"
                         : valueOf("kind") == "slow"
@@ -185,6 +188,7 @@ Wording Narrator::recovery() const
         : is(Type::Link)                          ? "The link between {node} is as before"
         : is(Type::Network)                       ? "The network is as before"
         : is(Type::Clock)                         ? "The clock of {node} is right again"
+        : is(Type::Cpu)                           ? "The processor of {node} is as fast as before"
         : is(Type::Disk)                          ? "The disk of {node} is well again"
         : m_episode.amount == 1                   ? "A message rule ends"
                                                   : "{amount} message rules end";

@@ -246,6 +246,37 @@ private:
                    {{"route", route}, {"who", m_narrator.names(nodes)}});
     }
 
+    [[nodiscard]] std::string queueClause(const QueueStay& stay) const
+    {
+        return say(stay.resource == trace::Resource::Cpu
+                       ? "it stood in the queue for the processor of {from}"
+                       : stay.resource == trace::Resource::Uplink
+                       ? "it stood in the send queue of {from}"
+                       : "it stood in the queue of the link from {from} to {to}",
+                   {{"from", m_about.nameOf(stay.node)}, {"to", m_about.nameOf(stay.peer)}});
+    }
+
+    void appendAhead(std::string& text, const QueueStay& stay) const
+    {
+        constexpr std::size_t maxGroups = 3;
+        std::vector<std::string> groups;
+        std::uint64_t others = 0;
+        for (const auto& [type, count] : stay.ahead) {
+            if (groups.size() < maxGroups) {
+                groups.push_back(picture::grouped(count) + " × "
+                                 + (type.empty() ? say("timer") : type));
+            } else {
+                others += count;
+            }
+        }
+        if (others > 0) {
+            groups.push_back(say("{number} more", {{"number", picture::grouped(others)}}));
+        }
+        if (!groups.empty()) {
+            append(text, say("Served ahead of it: {list}.", {{"list", m_narrator.listed(groups)}}));
+        }
+    }
+
     /// What is known of a leg that has no cause.
     [[nodiscard]] std::string plain(const analysis::Leg& leg) const
     {
@@ -343,12 +374,18 @@ private:
                        {{"text", text}});
         }
         const bool pauses = !isRoutine && !isOver && !text.empty() && leg.kind == Is::Retry;
+        if (passage.queue.resource != trace::Resource::None && !passage.queue.overflow) {
+            text = text.empty()
+                ? queueClause(passage.queue)
+                : say("{one}; {other}", {{"one", text}, {"other", queueClause(passage.queue)}});
+        }
         text = text.empty() ? plain(leg) : text;
         text = passage.told < passage.length() / 4 * 3
             ? say(passage.told < passage.length() / 2 ? "Among other things, {text}."
                                                       : "Above all, {text}.",
                   {{"text", text}})
             : m_narrator.sentence(m_words.phrases ? text : capitalised(text));
+        appendAhead(text, passage.queue);
         if (isRoutine && passage.disks > passage.length() / 10) {
             append(text, say("Disks took {time}.", {{"time", time(passage.disks)}}));
         }

@@ -140,6 +140,9 @@ std::string needOfChance(const sim::World& world)
         }
     }
     for (const auto& member : world.setup()->members) {
+        if (world.settings().hasLimits() || world.cpuOf(member.id) != faults::CpuCondition{}) {
+            return "a node with limits";
+        }
         if (world.isRejoining(member.id)) {
             return "a replaced node that has not caught up";
         }

@@ -4,6 +4,7 @@
 #include "engine/import/json/json_files.h"
 #include "engine/import/members/member_log.h"
 #include "engine/trace/late_record.h"
+#include "engine/trace/queues.h"
 
 #include <algorithm>
 #include <charconv>
@@ -33,9 +34,10 @@ std::uint8_t exportedDetail(Kind kind, std::string_view word)
     case Kind::Duplicate:
         return exportedEnumerator<trace::Channel>(word).value_or(0);
     case Kind::Drop:
-        return word == trace::unknownFateWord
-            ? trace::unknownFate
-            : exportedEnumerator<trace::DropReason>(word).value_or(0);
+        return word == trace::unknownFateWord ? trace::unknownFate
+            : word == trace::unsentWord       ? trace::droppedUnsent
+            : word == trace::overflowWord     ? trace::droppedByOverflow
+                                          : exportedEnumerator<trace::DropReason>(word).value_or(0);
     case Kind::Crash:
         return exportedEnumerator<trace::CrashReason>(word).value_or(0);
     case Kind::Write:

@@ -84,6 +84,15 @@ std::string diskText(const Value& disk)
     return kind == "healthy" ? "ok" : std::string(kind);
 }
 
+std::string cpuText(const Value& cpu)
+{
+    const auto time = durationIn(cpu, "time");
+    const auto factor = realField(cpu, "factor");
+    return time != Duration{} ? "slow=" + toScenarioText(time)
+        : factor != 1         ? fmt::format("slow={}", factor)
+                              : "ok";
+}
+
 std::string latencyText(const Value& model)
 {
     const auto kind = kindIn(model);
@@ -138,6 +147,8 @@ std::string conditionOf(const trace::Event& event)
         return clockText(event.payload->describe());
     case Kind::Disk:
         return diskText(event.payload->describe());
+    case Kind::Cpu:
+        return cpuText(event.payload->describe());
     case Kind::Link:
         return linkText(event.payload->describe());
     default:
@@ -151,6 +162,8 @@ bool restoresCondition(const trace::Event& event)
     return set.exists()
         && (event.kind == Kind::Clock
                 ? durationIn(set, "offset") == Duration{} && realField(set, "rate") == 1
+                : event.kind == Kind::Cpu
+                ? durationIn(set, "time") == Duration{} && realField(set, "factor") == 1
                 : kindIn(set) == "healthy");
 }
 

@@ -28,6 +28,7 @@ bool beginsTrouble(const analysis::Model& model, const trace::Event& event)
         return event.detail != 0;
     case Kind::Clock:
     case Kind::Disk:
+    case Kind::Cpu:
         return !restoresCondition(event);
     case Kind::Link: {
         const auto verb = event.cause ? model.actAt(event.cause).verb : acts::Verb::Heal;

@@ -99,7 +99,8 @@ FaultTexts textsOfFault(const OverviewFrame& frame, const FaultBar& bar)
         const bool isOneWay = event.detail == static_cast<std::uint8_t>(trace::Direction::OneWay);
         text = frame.about.nameOf(target.node) + (isOneWay ? "→" : "–")
             + frame.about.nameOf(target.peer) + ": " + conditionOf(event);
-    } else if (target.kind == Kind::Disk || target.kind == Kind::Clock) {
+    } else if (target.kind == Kind::Disk || target.kind == Kind::Clock
+               || target.kind == Kind::Cpu) {
         text = frame.about.nameOf(target.node) + " · " + text;
     }
     // Faults that are drawn as one need not have the same settings.

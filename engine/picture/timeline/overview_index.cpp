@@ -2,6 +2,7 @@
 
 #include "engine/picture/drawing/meaning.h"
 #include "engine/picture/drawing/names.h"
+#include "engine/picture/drawing/sentence.h"
 #include "engine/picture/timeline/overview_meters.h"
 #include "engine/picture/timeline/timeline_frame.h"
 #include "engine/trace/silence.h"
@@ -147,6 +148,8 @@ void OverviewIndex::take(EventId id, const trace::Event& event)
         return renew(!payloadHolds(m_trace->about(), event, "!offset and rate=1|1.0"));
     case Kind::Disk:
         return renew(!payloadHolds(m_trace->about(), event, "kind=healthy"));
+    case Kind::Cpu:
+        return renew(!restoresCondition(event));
     case Kind::Violation:
         return mark();
     case Kind::Gap:
@@ -341,10 +344,10 @@ std::vector<std::vector<NodeId>> equalMembers(const OverviewIndex& index, Instan
             const auto hasFault = [&](Kind kind) {
                 return newestSpanIn(index.faultsOf(kind, member.id), since, now) != nullptr;
             };
-            const bool differs =
-                std::ranges::count(apart, member.id) > 0
-                || std::ranges::any_of(
-                    std::array{Kind::Crash, Kind::Pause, Kind::Disk, Kind::Clock}, hasFault)
+            const bool differs = std::ranges::count(apart, member.id) > 0
+                || std::ranges::any_of(std::array{Kind::Crash, Kind::Pause, Kind::Disk, Kind::Clock,
+                                                  Kind::Cpu},
+                                       hasFault)
                 || (role != nullptr
                     && (!foldsBusy || (role->isOpen() && role->tone != describe::Tone::Busy)));
             if (!differs && std::ranges::count(members, member.id) > 0) {

@@ -1,11 +1,13 @@
 // The overview's lanes: a band for each role that stands out, and for each time a node was down.
 #include "engine/picture/drawing/absence.h"
 #include "engine/picture/drawing/fitting.h"
+#include "engine/picture/drawing/utilisation.h"
 #include "engine/picture/timeline/overview_frame.h"
 #include "engine/picture/timeline/overview_meters.h"
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 
 namespace lightcone::picture {
 
@@ -154,16 +156,19 @@ private:
             const bool isStrong = span.tone == describe::Tone::Strong;
             rank = std::max<int>(rank, !isStrong ? Busy : span.isOpen() ? Leads : Led);
         }
-        for (const auto kind : {Kind::Crash, Kind::Pause, Kind::Disk, Kind::Clock}) {
+        for (const auto kind : {Kind::Crash, Kind::Pause, Kind::Disk, Kind::Clock, Kind::Cpu}) {
             rank = std::max<int>(
                 rank, m_frame.barsOf(index.faultsOf(kind, node)).empty() ? Plain : Failed);
         }
         return std::max<int>(rank, isTold(node) ? Failed : Plain);
     }
 
-    /// Whether the story knows of a fault or a state that shows in its meter.
+    /// Whether it was busy, or the story knows of a fault or a state that shows in its meter.
     [[nodiscard]] bool isTold(NodeId node) const
     {
+        if (!m_frame.barsOf(m_frame.index.meters().busyOf(node).spans).empty()) {
+            return true;
+        }
         const auto isSeen = [&](const ToldSpan& each) {
             return each.node == node && each.span.to >= m_frame.scale.first
                 && each.span.from <= m_frame.scale.last();
@@ -182,7 +187,7 @@ private:
         for (const auto& bar : m_partitions) {
             look.push_back(static_cast<double>(index.cutsOf(bar.first).sideOf(node)));
         }
-        for (const auto kind : {Kind::Crash, Kind::Pause, Kind::Disk, Kind::Clock}) {
+        for (const auto kind : {Kind::Crash, Kind::Pause, Kind::Disk, Kind::Clock, Kind::Cpu}) {
             for (const auto& bar : m_frame.barsOf(index.faultsOf(kind, node))) {
                 look.insert(look.end(),
                             {static_cast<double>(kind), std::round(bar.from), std::round(bar.to)});
@@ -286,6 +291,7 @@ public:
         for (const auto& [rect, texts, ink, subject] : m_unlabelled) {
             pointAt(rect, texts, ink, subject);
         }
+        drawBusy();
         if (m_meter != nullptr) {
             namePeak(readings);
         } else {
@@ -345,6 +351,28 @@ private:
                     RectItem{{column.left, base - height, column.right - column.left, height},
                              0,
                              {isHigh ? Ink::Cursor : Ink::Calm, 0.42}});
+            }
+        }
+    }
+
+    /// A bar under the lane, so that the node's role stays visible.
+    void drawBusy()
+    {
+        const auto& busy = m_frame.index.meters().busyOf(m_node);
+        for (const auto& bar : m_frame.barsOf(busy.spans)) {
+            const auto peaks = std::span(busy.peaks).subspan(bar.first, bar.count);
+            const auto& peak = *std::ranges::max_element(peaks, {}, &trace::Utilisation::percent);
+            const auto text = fill(m_frame.words.said("peak: {}"),
+                                   {utilisationText(m_frame.about, peak, m_frame.words)});
+            const auto subject =
+                m_frame.subjectOf(Subject::Kind::Event, busy.spans[bar.first].event, m_node,
+                                  text + "\n" + m_frame.timeOf(busy.spans, bar));
+            const auto rect = rectOf(bar);
+            m_frame.drawing.add(
+                RectItem{{rect.x, rect.y + rect.height - 1, rect.width, 4}, 0, {Ink::Cursor, 0.8}},
+                subject);
+            if (!labelAtEnd(rect, text, subject)) {
+                labelAtEnd(rect, std::to_string(peak.percent) + " %", subject);
             }
         }
     }

@@ -78,6 +78,13 @@ void OverviewMeters::take(EventId id, const trace::Event& event)
     for (; m_countsWaits && m_marks < marks.size() && marks[m_marks].step < id.value; ++m_marks) {
         takeMark(marks[m_marks]);
     }
+    if (m_unreadReport) {
+        takeUtilisation(std::exchange(m_unreadReport, {}));
+    }
+    if (const auto period = trace::startOfPeriod(event.at); period > m_period) {
+        m_period = period;
+        m_unreadReport = id;
+    }
     if (event.kind == trace::Kind::Deliver && !m_tracks.empty()) {
         takeMessage(event);
     } else if (event.kind == trace::Kind::Crash || event.kind == trace::Kind::Gap) {
@@ -86,6 +93,29 @@ void OverviewMeters::take(EventId id, const trace::Event& event)
             wait = isOver ? end(wait, event.at) : std::next(wait);
         }
     }
+}
+
+void OverviewMeters::takeUtilisation(EventId report)
+{
+    for (const auto& busy : trace::utilisationAt(*m_trace, report)) {
+        auto& [spans, peaks] = m_busy[busy.node];
+        if (spans.empty() || spans.back().to < busy.from) {
+            spans.push_back({busy.from, m_period, report});
+            peaks.push_back(busy);
+        }
+        spans.back().to = m_period;
+        if (busy.percent > peaks.back().percent) {
+            spans.back().event = report;
+            peaks.back() = busy;
+        }
+    }
+}
+
+const BusyTrack& OverviewMeters::busyOf(NodeId node) const
+{
+    static const BusyTrack idle;
+    const auto found = m_busy.find(node);
+    return found != m_busy.end() ? found->second : idle;
 }
 
 bool OverviewMeters::count(NodeId node, std::string_view kind, std::string_view name, Instant at)

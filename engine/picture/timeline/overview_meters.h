@@ -1,6 +1,8 @@
 #pragma once
 
+#include "engine/picture/timeline/overview_index.h"
 #include "engine/trace/marks.h"
+#include "engine/trace/queues.h"
 #include "engine/trace/trace.h"
 
 #include <map>
@@ -41,6 +43,13 @@ private:
     std::vector<int> m_peaks{0}; ///< for each block of levels
 };
 
+/// The times in which a node's processor or one of its links was busy.
+struct BusyTrack
+{
+    TimeSpans spans{};
+    std::vector<trace::Utilisation> peaks{}; ///< for each span
+};
+
 /// Counts what the card's meters ask for, from messages and marks.
 class OverviewMeters
 {
@@ -58,6 +67,8 @@ public:
     /// How many keys were last asked of that node; 0 if the keys are too many to count.
     [[nodiscard]] std::uint64_t keysOf(NodeId) const;
 
+    [[nodiscard]] const BusyTrack& busyOf(NodeId) const;
+
     static constexpr std::size_t mostKeys = 999;
 
 private:
@@ -66,6 +77,7 @@ private:
     /// The nodes whose meters count each wait.
     using Waits = std::map<Topic, std::vector<NodeId>>;
 
+    void takeUtilisation(EventId);
     void takeMessage(const trace::Event&);
     void takeMark(const trace::Marks::Entry&);
     bool count(NodeId, std::string_view kind, std::string_view name, Instant);
@@ -78,6 +90,9 @@ private:
     std::uint64_t m_requests = 0;
     Waits m_waits;
     std::map<std::string, NodeId> m_keys;
+    std::map<NodeId, BusyTrack> m_busy;
+    Instant m_period{}; ///< the start of the newest period of utilisation
+    EventId m_unreadReport{};
 };
 
 } // namespace lightcone::picture

@@ -179,7 +179,7 @@ bool isOfOneNode(const trace::Event& event)
     return event.node
         && (event.kind == Kind::Crash || event.kind == Kind::Restart || event.kind == Kind::Pause
             || event.kind == Kind::Resume || event.kind == Kind::Clock || event.kind == Kind::Disk
-            || event.kind == Kind::Gap);
+            || event.kind == Kind::Cpu || event.kind == Kind::Gap);
 }
 
 std::size_t countAtOnce(const Frame& frame, EventId id)

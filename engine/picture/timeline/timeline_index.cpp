@@ -36,6 +36,7 @@ bool isLandmark(Kind kind)
     case Kind::Link:
     case Kind::Clock:
     case Kind::Disk:
+    case Kind::Cpu:
     case Kind::Act:
     case Kind::Say:
     case Kind::Ask:

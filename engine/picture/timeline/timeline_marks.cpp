@@ -53,6 +53,7 @@ std::string signText(const Frame& frame, const trace::Event& event)
                     {name, about.nameOf(event.peer)});
     case Kind::Clock:
     case Kind::Disk:
+    case Kind::Cpu:
     case Kind::Link:
         return conditionOf(event);
     case Kind::Act:
@@ -80,8 +81,8 @@ struct MarkSign
 bool isOnLane(Kind kind)
 {
     return kind == Kind::Crash || kind == Kind::Restart || kind == Kind::Pause
-        || kind == Kind::Resume || kind == Kind::Clock || kind == Kind::Disk || kind == Kind::Gap
-        || kind == Kind::Cut || kind == Kind::Heal || kind == Kind::Link;
+        || kind == Kind::Resume || kind == Kind::Clock || kind == Kind::Disk || kind == Kind::Cpu
+        || kind == Kind::Gap || kind == Kind::Cut || kind == Kind::Heal || kind == Kind::Link;
 }
 
 /// The row of an event's mark; between two lanes if it concerns both.

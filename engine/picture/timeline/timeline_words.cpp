@@ -44,6 +44,7 @@ SignLook signLookOf(const trace::Event& event)
         return {Mark::Rule, Ink::Strong, 4};
     case Kind::Link:
         return {Mark::Link, Ink::Strong, 4};
+    case Kind::Cpu:
     case Kind::Clock:
         return {Mark::Clock, Ink::Strong, 4};
     case Kind::Disk:
@@ -116,6 +117,8 @@ std::string landmarkWords(const trace::About& about, const trace::Event& event, 
         return ruleWords(about, event, words);
     case Kind::Link:
         return words.said("network") + ": " + conditionOf(event);
+    case Kind::Cpu:
+        return words.said("processor") + ": " + conditionOf(event);
     case Kind::Clock:
         return words.said("clock") + ": " + conditionOf(event);
     case Kind::Disk:

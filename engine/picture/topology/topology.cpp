@@ -150,6 +150,7 @@ Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
     drawLinks(wiring, exchanges);
     drawWall(wiring, regions);
     drawing.place(std::move(regionNames), {});
+    auto badges = drawLimits(wiring);
     drawLost(wiring);
     for (const auto& [node, rect] : layout.nodes) {
         const auto* known = state.node(node);
@@ -160,6 +161,7 @@ Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
     drawClients(drawing, context, layout, trace, exchanges, wiring.sides);
     drawMarks(wiring);
     drawFlights(wiring);
+    drawing.place(std::move(badges), {});
     drawHeader(drawing, context);
     drawing.enlarge(placed.factor, placed.offset);
     auto whole = nodesPanel(options.width, options.height);

@@ -58,6 +58,10 @@ void drawWall(Wiring&, const std::vector<Rect>& regions);
 /// Draws the links, the ways of data, and how they are cut or changed.
 void drawLinks(Wiring&, const Exchanges&);
 
+/// Thickens the links that are busy. Returns a badge for each node that is busy or slowed, to be
+/// drawn over the messages.
+Drawing drawLimits(Wiring&);
+
 /// Draws the messages that were lost a moment ago: they fall out of the picture.
 void drawLost(Wiring&);
 

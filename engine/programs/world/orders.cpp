@@ -165,6 +165,9 @@ Result<Order> orderOf(const scenario::Statement& statement, const Settings& sett
         return fail("only actions on the cluster can be done by hand, not '" + toText(statement)
                     + "'");
     }
+    if (std::holds_alternative<acts::SetCpu>(*act)) {
+        return fail("only a simulation can slow a processor");
+    }
     if (std::holds_alternative<acts::Reseed>(*act)) {
         return fail("only a simulation can be reseeded");
     }

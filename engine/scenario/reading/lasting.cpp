@@ -49,6 +49,12 @@ struct RepairOfForm
         return SetClock{act.node, Duration::zero(), 1.0};
     }
 
+    Repair operator()(const acts::SetCpu& act) const
+    {
+        const acts::SetCpu repair{act.node};
+        return act == repair ? std::nullopt : Repair(repair);
+    }
+
     Repair operator()(const SetDisk& act) const
     {
         const bool lasts = act.state == DiskState::Slow || act.state == DiskState::Full

@@ -53,6 +53,9 @@ bool isIdleIn(const sim::World& world, const sim::Action& action)
                 return std::ranges::all_of(world.partsOf(each), [&](const sim::Action& part) {
                     return isIdleIn(world, part);
                 });
+            } else if constexpr (std::is_same_v<Action, sim::SetCpu>) {
+                return each.condition == faults::CpuCondition{}
+                && world.cpuOf(each.node) == each.condition;
             } else if constexpr (std::is_same_v<Action, sim::SetDisk>) {
                 return each.condition.kind == faults::DiskKind::Healthy
                     && world.diskOf(each.node).kind == faults::DiskKind::Healthy;

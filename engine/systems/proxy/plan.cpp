@@ -269,6 +269,9 @@ Result<PlanPtr> planOf(scenario::Scenario scenario, const std::vector<scenario::
 Result<sim::Action> actionOf(const scenario::Act& act, const Plan& plan,
                              const query::Cluster* nodes)
 {
+    if (std::holds_alternative<acts::SetCpu>(act)) {
+        return fail("only a simulation can slow a processor");
+    }
     if (std::holds_alternative<acts::Reseed>(act)) {
         return fail("only a simulation can be reseeded");
     }

@@ -9,7 +9,7 @@ namespace {
 constexpr std::uint64_t asCause = 1;
 constexpr std::uint64_t fresh = 2;
 constexpr std::uint64_t farther = 3;
-constexpr auto lastKind = static_cast<std::uint8_t>(Kind::Gap);
+constexpr auto lastKind = static_cast<std::uint8_t>(Kind::Cpu);
 
 } // namespace
 

@@ -4,6 +4,7 @@
 #include "engine/node/effects.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/queues.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -50,8 +51,10 @@ std::string Wording::detail(const Event& event) const
     case Kind::Duplicate:
         return named<Channel>(event.detail);
     case Kind::Drop:
-        return hasUnknownFate(event) ? std::string(unknownFateWord)
-                                     : named<DropReason>(event.detail);
+        return hasUnknownFate(event)            ? std::string(unknownFateWord)
+            : event.detail == droppedUnsent     ? std::string(unsentWord)
+            : event.detail == droppedByOverflow ? std::string(overflowWord)
+                                                : named<DropReason>(event.detail);
     case Kind::Crash:
         return named<CrashReason>(event.detail);
     case Kind::Write:
@@ -156,6 +159,8 @@ std::string Wording::aboutWorld(const Event& event) const
         return fmt::format("link to {} changes: {}", name(event.peer), what);
     case Kind::Clock:
         return fmt::format("clock changes: {}", what);
+    case Kind::Cpu:
+        return fmt::format("processor changes: {}", what);
     case Kind::Disk:
         return fmt::format("disk changes: {}", what);
     case Kind::Expect:

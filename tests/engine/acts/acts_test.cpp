@@ -62,6 +62,9 @@ const SampleLine sampleLines[]{
     {"load stop", Verb::Load},
     {"partition {n1 n2}", Verb::Partition, "n1n2"},
     {"reseed 7", Verb::Reseed},
+    {"cpu n1 slow=5ms", Verb::SetCpu, "n1", "slow=5ms"},
+    {"cpu n1 slow=10", Verb::SetCpu, "n1", "slow=10"},
+    {"cpu n1 ok", Verb::SetCpu, "n1"},
 };
 
 scenario::PlanPtr clusterOf(const std::string& words)

@@ -81,6 +81,9 @@ TEST(Settings, eachIsSetByItsNameAndWrittenBack)
         {"retryRefused", "true"},
         {"bandwidth", "1.5MB/s"},
         {"geography", "twoRegions"},
+        {"cpuTime", "10us"},
+        {"cpuQueue", "64"},
+        {"nodeBandwidth", "80MB/s"},
     };
     ASSERT_EQ(texts.size(), settingCards().size());
     for (const auto& [name, text] : texts) {

@@ -2,6 +2,7 @@
 
 #include "views/run/evidence.h"
 #include "views/window/parts/request_answer.h"
+#include "views/window/stage/rate_slider.h"
 
 #include <QBoxLayout>
 #include <QCompleter>
@@ -46,6 +47,7 @@ Controls::Controls(const WindowContext& shared, const Actions& actions, QWidget*
     acting->setSpacing(controlGap);
     m_answer = new RequestAnswer(shared.theme, shared.run, m_acting);
     acting->addLayout(makeActs());
+    acting->addWidget(new RateSlider(shared, m_acting));
     acting->addLayout(makeRequest());
     acting->addWidget(m_answer);
 

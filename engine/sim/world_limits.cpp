@@ -1,0 +1,213 @@
+#include "engine/sim/world.h"
+
+#include <algorithm>
+
+/// Processors, and the marks of all queues.
+namespace lightcone::sim {
+
+using trace::Life;
+using trace::Resource;
+
+void World::addProcessors()
+{
+    m_processors.resize(m_machines.size(), Processor{.stepTime = settings().cpuTime});
+    startReports();
+}
+
+faults::CpuCondition World::cpuOf(NodeId member) const
+{
+    return m_processors.empty() ? faults::CpuCondition{} : m_processors[placeOf(member)].condition;
+}
+
+void World::setCpu(const SetCpu& set)
+{
+    addProcessors();
+    const auto& [factor, time] = set.condition;
+    auto& cpu = m_processors[placeOf(set.node)];
+    cpu.condition = set.condition;
+    cpu.stepTime = time > Duration::zero()
+        ? time
+        : faults::queueTime(static_cast<double>(settings().cpuTime.count()) * factor);
+    planCpu(placeOf(set.node));
+}
+
+/// Whether this entry of the agenda has to pass the processor of its owner.
+bool World::needsCpu(Slot owner, const Due& due) const
+{
+    if (!isMember(owner) || m_machines[owner].life != Life::Up
+        || (m_processors[owner].stepTime == Duration::zero()
+            && m_processors[owner].queue.empty())) {
+        return false;
+    }
+    if (due.kind != DueKind::Message) {
+        return due.kind == DueKind::Timer;
+    }
+    const auto& packet = m_packets[due.where];
+    return !packet.lost && !m_network.isCut(idOf(packet.from), idOf(owner));
+}
+
+/// A timer can be armed again while it is queued, and a person can take a message away.
+bool World::isStillDue(const Due& due) const
+{
+    return due.order
+        == (due.kind == DueKind::Timer ? m_timers[due.where].alarm.order
+                                       : m_packets[due.where].order);
+}
+
+/// Moves the top of the agenda to the processor's queue. False if there is no room, which never
+/// holds for the member's own timers and messages.
+bool World::enqueue(Slot owner)
+{
+    const auto due = m_agenda.top();
+    auto& queue = m_processors[owner].queue;
+    if (due.kind == DueKind::Timer) {
+        m_timers[due.where].alarm.lineOrder = 0;
+    } else if (queue.size() > settings().cpuQueue && m_packets[due.where].from != owner) {
+        return false;
+    }
+    m_agenda.pop();
+    // forgetVotesBefore() puts a message back, and it must keep its turn.
+    const auto turnOf = [](const Due& each) { return std::pair(each.at, each.order); };
+    queue.insert(std::ranges::upper_bound(queue, turnOf(due), {}, turnOf), due);
+    if (queue.front().order == due.order) {
+        planCpu(owner);
+    }
+    return true;
+}
+
+/// An arrival makes no event, so settle() queues all arrivals before the next event in advance. An
+/// act can come before them, and change their fate.
+void World::returnFutureArrivals()
+{
+    for (Slot owner = 0; owner < m_processors.size(); ++owner) {
+        auto& queue = m_processors[owner].queue;
+        for (; !queue.empty() && queue.back().at > m_instant; queue.pop_back()) {
+            if (const auto& due = queue.back(); due.kind == DueKind::Message) {
+                m_agenda.push(due);
+            } else if (isStillDue(due)) {
+                m_agenda.set(m_timers[due.where].alarm, due);
+            }
+        }
+        if (queue.empty()) {
+            planCpu(owner);
+        }
+    }
+}
+
+void World::planCpu(Slot owner)
+{
+    auto& cpu = m_processors[owner];
+    while (!cpu.queue.empty() && !isStillDue(cpu.queue.front())) {
+        cpu.queue.pop_front();
+    }
+    if (cpu.queue.empty() || m_machines[owner].life != Life::Up) {
+        cpu.order = 0;
+        cpu.busy.plan(m_instant, m_instant, m_instant);
+        return;
+    }
+    const auto start = std::max(cpu.freeSince, cpu.queue.front().at);
+    cpu.order = nextOrder();
+    cpu.busy.plan(m_instant, start, start + cpu.stepTime);
+    m_agenda.push({start + cpu.stepTime, cpu.order, owner, DueKind::Cpu});
+}
+
+/// After a crash, a pause or its end. Work that was begun is done again.
+void World::restartCpu(Slot owner, trace::Sink* sink)
+{
+    if (m_processors.empty()) {
+        return;
+    }
+    auto& cpu = m_processors[owner];
+    if (m_machines[owner].life == Life::Crashed) {
+        for (const auto& due : std::exchange(cpu.queue, {})) {
+            if (due.kind == DueKind::Message && isStillDue(due)) {
+                drop(due.where, trace::DropReason::Down, sink);
+            }
+        }
+    }
+    cpu.freeSince = m_instant;
+    planCpu(owner);
+}
+
+bool World::confirmCpu()
+{
+    const auto top = m_agenda.top();
+    const auto& cpu = m_processors[top.where];
+    if (cpu.order == top.order && isStillDue(cpu.queue.front())) {
+        return true;
+    }
+    m_agenda.pop();
+    if (cpu.order == top.order) {
+        planCpu(top.where);
+    }
+    return false;
+}
+
+/// A step happens at the end of its processor time, so nothing that it sends leaves earlier.
+void World::finishCpu(Slot owner, trace::Sink* sink)
+{
+    auto& cpu = m_processors[owner];
+    // The guard against saved disks may just have stopped the member.
+    if (!cpu.queue.empty() && isStillDue(cpu.queue.front())) {
+        const auto due = cpu.queue.front();
+        cpu.queue.pop_front();
+        m_cpuWait = trace::QueueWait{Resource::Cpu, due.at, std::max(cpu.freeSince, due.at)};
+        if (due.kind == DueKind::Message) {
+            deliver(due.where, sink);
+        } else {
+            fireTimer(due.where, sink);
+        }
+        m_cpuWait.reset();
+    }
+    cpu.freeSince = m_instant;
+    planCpu(owner);
+}
+
+/// At the message's Send or Deliver: see trace::queueWaitsOf().
+void World::markWaits(const Packet& packet, EventId event, trace::Sink& sink) const
+{
+    const auto mark = [&](const trace::QueueWait& wait) {
+        if (auto* marks = sink.markerOf(event)) {
+            trace::markQueueWait(*marks, wait);
+        }
+    };
+    if (packet.bottleneck != Resource::None && packet.firstByte > packet.sent) {
+        mark({packet.bottleneck, packet.sent, packet.firstByte});
+    }
+    if (event == packet.name && packet.to < m_processors.size() && packet.heldBy == 0
+        && m_processors[packet.to].stepTime > Duration::zero()) {
+        mark({Resource::Cpu, packet.due, Instant::max()});
+    }
+}
+
+void World::startReports()
+{
+    m_nextReport =
+        std::min(m_nextReport, trace::startOfPeriod(m_instant) + trace::utilisationPeriod);
+}
+
+/// Periods without an event are reported together with the one before them.
+void World::reportUtilisation(trace::Sink* sink)
+{
+    const auto from = m_nextReport - trace::utilisationPeriod;
+    const auto end = trace::startOfPeriod(m_instant);
+    m_nextReport = end + trace::utilisationPeriod;
+    auto* marks = sink != nullptr ? sink->markerOf(m_last) : nullptr;
+    const auto report = [&](BusyTime& busy, Resource resource, NodeId node, NodeId peer) {
+        const auto percent = static_cast<std::uint32_t>(busy.take(end) / ((end - from) / 100));
+        if (marks != nullptr && percent >= trace::busyPercent) {
+            trace::markUtilisation(*marks, {resource, node, peer, from, percent});
+        }
+    };
+    for (Slot owner = 0; owner < m_processors.size(); ++owner) {
+        report(m_processors[owner].busy, Resource::Cpu, idOf(owner), {});
+    }
+    for (auto& [link, busy] : m_busyLinks) {
+        const bool isUplink = link.first == link.second;
+        report(busy, isUplink ? Resource::Uplink : Resource::Link, idOf(link.first),
+               isUplink ? NodeId{} : idOf(link.second));
+    }
+    std::erase_if(m_busyLinks, [&](const auto& each) { return each.second.until() <= end; });
+}
+
+} // namespace lightcone::sim

@@ -1,0 +1,106 @@
+#include "engine/trace/queues.h"
+
+#include <algorithm>
+#include <array>
+
+namespace lightcone::trace {
+namespace {
+
+// Files store these names of subjects. A subject's number is `from`, and `needed` is the resource.
+constexpr std::string_view queueWaitSubject = "machine.wait";
+constexpr std::string_view utilisationSubject = "machine.busy";
+
+/// Leaves out what only a damaged file has.
+template <class Take>
+void forEachQueueMark(const Marks& marks, EventId event, std::string_view subject, Take take)
+{
+    for (auto i = firstMarkOfEvent(marks, event); i < marks.size() && marks[i].step == event.value;
+         ++i) {
+        const auto& mark = marks[i];
+        const Instant from{Duration(static_cast<Duration::rep>(mark.subject))};
+        if (marks.word(mark.subjectName) == subject && from >= Instant{} && mark.needed > 0
+            && mark.needed <= static_cast<std::uint16_t>(Resource::Link)) {
+            take(static_cast<Resource>(mark.needed), from, mark);
+        }
+    }
+}
+
+std::uint64_t storedNanoseconds(Duration time)
+{
+    return static_cast<std::uint64_t>(time.count());
+}
+
+} // namespace
+
+void markQueueWait(node::MarkSink& marks, const QueueWait& wait)
+{
+    marks.add({.kind = node::MarkKind::Works,
+               .subject = {queueWaitSubject, storedNanoseconds(wait.from.time_since_epoch())},
+               .other = {"", storedNanoseconds(wait.to - wait.from)},
+               .needed = static_cast<std::size_t>(wait.resource)});
+}
+
+void markUtilisation(node::MarkSink& marks, const Utilisation& busy)
+{
+    const std::array ends{busy.node, busy.peer};
+    marks.add({.kind = node::MarkKind::Works,
+               .subject = {utilisationSubject, storedNanoseconds(busy.from.time_since_epoch())},
+               .other = {"", busy.percent},
+               .peers = ends,
+               .needed = static_cast<std::size_t>(busy.resource)});
+}
+
+bool isQueueMark(const Marks& marks, const Marks::Entry& mark)
+{
+    return mark.kind == node::MarkKind::Works
+        && (marks.word(mark.subjectName) == queueWaitSubject
+            || marks.word(mark.subjectName) == utilisationSubject);
+}
+
+std::uint64_t firstMarkOfEvent(const Marks& marks, EventId event)
+{
+    std::uint64_t first = 0;
+    for (auto end = marks.size(); first < end;) {
+        const auto middle = first + (end - first) / 2;
+        if (marks[middle].step < event.value) {
+            first = middle + 1;
+        } else {
+            end = middle;
+        }
+    }
+    return first;
+}
+
+std::vector<QueueWait> queueWaitsOf(const Trace& trace, EventId event)
+{
+    std::vector<QueueWait> waits;
+    forEachQueueMark(
+        trace.marks(), event, queueWaitSubject,
+        [&](Resource resource, Instant from, const Marks::Entry& mark) {
+            const auto length = std::min(mark.other, storedNanoseconds(Instant::max() - from));
+            waits.push_back({resource, from, from + Duration(static_cast<Duration::rep>(length))});
+        });
+    return waits;
+}
+
+std::vector<Utilisation> utilisationAt(const Trace& trace, EventId event)
+{
+    if (!event || event.value > trace.size() || trace[event].at <= Instant{}) {
+        return {};
+    }
+    const auto end = startOfPeriod(trace[event].at);
+    const EventId first(eventAt(trace, end - Duration(1)).value + 1);
+    std::vector<Utilisation> all;
+    forEachQueueMark(trace.marks(), first, utilisationSubject,
+                     [&](Resource resource, Instant from, const Marks::Entry& mark) {
+                         const auto& ends = trace.marks().peersOf(mark);
+                         if (ends.size() == 2 && from < end && mark.other <= 100) {
+                             all.push_back({resource, ends[0], ends[1], from,
+                                            static_cast<std::uint32_t>(mark.other)});
+                         }
+                     });
+    std::ranges::stable_sort(all, std::ranges::greater{}, &Utilisation::percent);
+    return all;
+}
+
+} // namespace lightcone::trace

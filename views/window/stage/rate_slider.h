@@ -1,0 +1,33 @@
+#pragma once
+
+#include "engine/scenario/load_watch.h"
+#include "views/run/of_trace.h"
+#include "views/window/window_context.h"
+
+#include <QWidget>
+
+class QLabel;
+class QSlider;
+
+namespace lightcone::window {
+
+/// Changes the rate of the traffic, and shows only while there is some. One drag is one act.
+class RateSlider final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    RateSlider(const WindowContext& shared, QWidget* parent);
+
+private:
+    void refresh();
+    void showRate(double requestsASecond);
+
+    WindowContext m_shared;
+    run::OfTrace<scenario::LoadWatch> m_load{m_shared.run};
+    std::optional<double> m_shownRate;
+    QSlider* m_slider;
+    QLabel* m_label;
+};
+
+} // namespace lightcone::window

@@ -15,6 +15,9 @@ template <class Handler>
 void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, Handler handler)
 {
     auto& machine = m_machines[place];
+    if (auto* marks = m_cpuWait && sink != nullptr ? sink->markerOf(event) : nullptr) {
+        trace::markQueueWait(*marks, *m_cpuWait);
+    }
     auto& node = machine.node.own();
     m_sights[place].node = &node;
     if (!m_replaced.empty() && !machine.comeback) {
@@ -23,9 +26,6 @@ void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, H
     m_effects.clear();
     const auto notes = sink != nullptr ? node::Notes::Read : node::Notes::Unread;
     auto* marks = sink != nullptr ? sink->markerOf(event) : nullptr;
-    if (m_cpuWait && marks != nullptr) {
-        trace::markQueueWait(*marks, *m_cpuWait);
-    }
     handler(node, node::Moment{machine.clock.local(m_instant), machine.dice, notes, marks});
     machine.lastStep = event;
     m_step = Step{event, place, boots, m_instant};

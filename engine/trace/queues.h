@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/trace/marks.h"
 #include "engine/trace/trace.h"
 
 #include <vector>

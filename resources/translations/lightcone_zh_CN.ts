@@ -2486,6 +2486,22 @@
         <translation>%1 的磁盘：%2</translation>
     </message>
     <message>
+        <source>the processor of %1: %2</source>
+        <translation>%1 的处理器：%2</translation>
+    </message>
+    <message>
+        <source>processor</source>
+        <translation>处理器</translation>
+    </message>
+    <message>
+        <source>the sender crashed before it had left</source>
+        <translation>还没发出，发送方就崩溃了</translation>
+    </message>
+    <message>
+        <source>the receiver&apos;s queue is full</source>
+        <translation>接收方的队列已满</translation>
+    </message>
+    <message>
         <source>all links: %1</source>
         <translation>所有链路：%1</translation>
     </message>
@@ -3175,6 +3191,17 @@
     <message>
         <source>Panels</source>
         <translation>面板</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::RateSlider</name>
+    <message>
+        <source>The rate of the traffic</source>
+        <translation>流量的速率</translation>
+    </message>
+    <message>
+        <source>%1 requests/s</source>
+        <translation>每秒 %1 个请求</translation>
     </message>
 </context>
 <context>

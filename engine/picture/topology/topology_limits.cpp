@@ -1,5 +1,3 @@
-#include "engine/analysis/model.h"
-#include "engine/picture/drawing/sentence.h"
 #include "engine/picture/drawing/utilisation.h"
 #include "engine/picture/topology/topology_card.h"
 #include "engine/picture/topology/topology_wires.h"
@@ -8,24 +6,6 @@
 
 namespace lightcone::picture {
 namespace {
-
-std::set<NodeId> slowedNodesAt(const trace::Trace& trace, EventId last)
-{
-    std::set<NodeId> slowed;
-    const analysis::Model model(trace, last);
-    for (const auto& act : model.acts()) {
-        if (act.verb != acts::Verb::SetCpu || act.event >= model.size()) {
-            continue;
-        }
-        const auto& change = trace[EventId(act.event.value + 1)];
-        if (change.kind == trace::Kind::Cpu && !restoresCondition(change)) {
-            slowed.insert(change.node);
-        } else {
-            slowed.erase(change.node);
-        }
-    }
-    return slowed;
-}
 
 /// Above or below the node's card. `share` of it is filled.
 void addLimitBadge(Drawing& badges, Wiring& wiring, NodeId node, std::string text, Ink ink,

@@ -217,7 +217,7 @@ TEST(NewRunDialog, WritesWhatTheCardProposesButDoesNotRememberIt)
     const auto scenario = dialog.scenario();
     EXPECT_EQ(scenario.toStdString(),
               "cluster partitioning seed=1 clientPatience=2s tokens=6 retry=400ms "
-              "clientTimeout=900ms clients=42\n"
+              "clientTimeout=900ms cpuTime=10us nodeBandwidth=80MB/s clients=42\n"
               "regions threeContinents\nload loop=open rate=20/s arrivals=even keys=64 mix=\"put:1 "
               "get:1\"\n");
     const auto remembered = dialog.remembered();

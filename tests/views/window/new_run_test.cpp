@@ -5,6 +5,9 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 
+#include <QLabel>
+#include <QSlider>
+
 #include <gmock/gmock.h>
 
 namespace lightcone::window {
@@ -78,6 +81,28 @@ TEST_F(NewRunWithTraffic, ItPlaysInRealTimeUnlessTheUserChoseASpeed)
     EXPECT_EQ(transport.pace(), Transport::defaultPace);
     play("load_balancer", Transport::realPace + 1);
     EXPECT_EQ(run.snapshot().pace.factor, 2);
+}
+
+TEST_F(NewRunWithTraffic, OneDragOfTheSliderChangesOnlyTheRate)
+{
+    play("raft", Transport::defaultPace);
+    auto& slider = *window.findChild<QSlider*>("trafficRate");
+    EXPECT_FALSE(slider.parentWidget()->isHidden());
+    const auto before = slider.value();
+    const auto text = [&] { return run.session().asScenario().value(); };
+    slider.setSliderDown(true);
+    slider.setSliderPosition(before + 1);
+    slider.setSliderPosition(before + 3);
+    slider.setSliderDown(false);
+    ASSERT_TRUE(testing_support::waitUntil(
+        [&] { return slider.parentWidget()->findChild<QLabel*>()->text() == "100 requests/s"; }));
+    EXPECT_THAT(text(), testing::HasSubstr("load loop=open rate=100/s arrivals=even keys=8"));
+    EXPECT_THAT(text(), testing::Not(testing::HasSubstr("rate=50/s")));
+    run.session().undo();
+    run.soon();
+    EXPECT_TRUE(testing_support::waitUntil([&] { return slider.value() == before; }));
+    run.act("load stop");
+    EXPECT_TRUE(testing_support::waitUntil([&] { return slider.parentWidget()->isHidden(); }));
 }
 
 TEST_F(NewRunWithTraffic, AScenarioWithOtherLinesStillPausesAtItsEnd)

@@ -171,6 +171,14 @@ private:
             remarks.push_back(m_say("Steps take no processor time here, so this does not show what "
                                     "a node can serve. Our real nodes have about {a}.",
                                     {acts::toText(limits)}));
+        } else if (measure.name == "throughput") {
+            const auto& members = m_experiment.cluster->about.members;
+            const auto front = std::ranges::find(members, true, &node::Member::takesRequests);
+            if (front != members.end() && !front->role.empty()) {
+                remarks.push_back(m_say("Every request passes {a} or a node of the same role. Once "
+                                        "those are busy, more of the other nodes serve no more.",
+                                        {front->name}));
+            }
         }
         const bool crashes = std::ranges::any_of(design.lines, [](const RunLine& each) {
             const auto* act = formOf<acts::NodeAction>(each.line);

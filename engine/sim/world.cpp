@@ -56,6 +56,17 @@ std::vector<NodeId> endsOf(const node::Setup& setup, std::uint32_t clients)
     return ends;
 }
 
+/// How many of the first servers have the same fixed role, as routers do. Where steps take time,
+/// clients spread over them; otherwise the first one would limit the whole cluster.
+std::ptrdiff_t equalServerCount(const node::Setup& setup, const std::vector<NodeId>& servers)
+{
+    const auto& role = setup.member(servers.front())->role;
+    const auto differs = [&](NodeId id) {
+        return role.empty() || setup.member(id)->role != role || setup.member(id)->spare;
+    };
+    return std::find_if(servers.begin() + 1, servers.end(), differs) - servers.begin();
+}
+
 std::vector<trace::Region> checkedRegions(const node::Setup& setup, const Settings& settings)
 {
     auto regions = acts::regionsOf(settings.geography, setup.members, settings.clients);
@@ -97,8 +108,10 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
         addProcessors();
     }
     check(!servers.empty(), "a cluster in which somebody takes requests");
+    const auto equals = settings.cpuTime > Duration::zero() ? equalServerCount(*setup, servers) : 1;
     for (std::uint32_t number = 1; number <= settings.clients; ++number) {
         m_callers.push_back({node::Client(clientId(number), servers, settings.client(), protocol)});
+        std::rotate(servers.begin(), servers.begin() + 1, servers.begin() + equals);
     }
 }
 

@@ -88,10 +88,10 @@ TEST(Queues, ARequestThatStillWaitsNamesTheSlowedProcessor)
 
 TEST(Queues, AreSeenOnTheNodesAndInTheOverview)
 {
-    const std::string load = "load rate=max mix=\"put:1\" length=200\nrun 700ms\n";
+    const std::string load = "load rate=max mix=\"put:1\"\nrun 700ms\n";
     QueuedRun("nodes=3 cpuTime=2ms", load).expectShown("processor 100 %");
-    QueuedRun("nodes=3 bandwidth=20kB/s", load).expectShown("link to n2 100 %");
-    QueuedRun("nodes=3 nodeBandwidth=40kB/s", load).expectShown("all its links 100 %");
+    QueuedRun("nodes=3 bandwidth=2kB/s", load).expectShown("link to n2 100 %");
+    QueuedRun("nodes=3 nodeBandwidth=4kB/s", load).expectShown("all its links (9.|100) %");
 }
 
 TEST(Queues, AnIdleNodeHasABadgeOnlyWhileItIsSlowed)

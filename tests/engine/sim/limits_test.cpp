@@ -18,7 +18,7 @@ using testing::SizeIs;
 struct LimitedRun : RingRun
 {
     explicit LimitedRun(std::initializer_list<std::pair<std::string, std::string>> limits)
-        : RingRun(settingsWith(limits), {.nodes = 1, .hold = 1h})
+        : RingRun(settingsWith(limits), {.hold = 1h})
     {
         until(0ms);
     }

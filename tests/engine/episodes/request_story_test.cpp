@@ -319,7 +319,9 @@ TEST(AStoryOfNewRun, TellsQueuesThatOutlastTheirFaultsBesideTheHealthyLatency)
 
 TEST(AStoryOfNewRun, SaysThatAnUnansweredWriteWasExecutedIfAndOnlyIfADiskHasIt)
 {
-    const NewRunStories run("partitioning", {"crash s2", "pause r1", "restart s2", "resume r1"});
+    // The requests named below are those of the run in which all clients begin at r1.
+    const NewRunStories run("partitioning cpuTime=0s nodeBandwidth=unlimited",
+                            {"crash s2", "pause r1", "restart s2", "resume r1"});
     std::set<RequestId> written;
     trace::forEach(
         *run.trace, EventId(1), run.state.event, [&](EventId, const trace::Event& event) {

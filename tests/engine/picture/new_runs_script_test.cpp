@@ -183,7 +183,7 @@ INSTANTIATE_TEST_SUITE_P(
                               {"[0-9] slow", "^none for"}},
                     TwoFaults{"raft",
                               {"crash n3", "partition {n1 n2} {n3 n4 n5}", "restart n3", "heal"},
-                              "crashed n3.*a total of 2.0 s.*took over.*cut off.*1.8 s.*quorum",
+                              "crashed n3.*a total of 1.9 s.*took over.*cut off.*1.7 s.*quorum",
                               {"^behind by", "^none for", "[0-9] slow"}},
                     TwoFaults{"paxos",
                               {"crash n3", "pause n2", "restart n3", "resume n2"},

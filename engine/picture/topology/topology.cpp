@@ -147,10 +147,10 @@ Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
     Wiring wiring(drawing, context, layout, trace);
     std::vector<Rect> regions;
     auto regionNames = drawRegions(wiring, regions);
+    auto badges = drawLimits(wiring);
     drawLinks(wiring, exchanges);
     drawWall(wiring, regions);
     drawing.place(std::move(regionNames), {});
-    auto badges = drawLimits(wiring);
     drawLost(wiring);
     for (const auto& [node, rect] : layout.nodes) {
         const auto* known = state.node(node);

@@ -7,7 +7,7 @@
 namespace lightcone::picture {
 namespace {
 
-/// Above or below the node's card. `share` of it is filled.
+/// Above or below the node's card. A bar at its lower edge shows `share`.
 void addLimitBadge(Drawing& badges, Wiring& wiring, NodeId node, std::string text, Ink ink,
                    double share)
 {
@@ -30,7 +30,8 @@ void addLimitBadge(Drawing& badges, Wiring& wiring, NodeId node, std::string tex
     }
     const Subject subject{Subject::Kind::Node, {}, node};
     badges.add(RectItem{*rect, 4, {Ink::Panel}, true, {ink, 1}, true}, subject);
-    badges.add(RectItem{{rect->x, rect->y, width * share, height}, 4, {ink, 0.18}}, subject);
+    badges.add(RectItem{{rect->x + 2, rect->y + height - 2, (width - 4) * share, 2}, 0, {ink}},
+               subject);
     badges.add(TextItem{{rect->x + 6, rect->y + 11}, std::move(text), ink, type, Typeface::UiBold},
                subject);
 }

@@ -56,6 +56,17 @@ std::vector<NodeId> endsOf(const node::Setup& setup, std::uint32_t clients)
     return ends;
 }
 
+/// How many of the first servers have the same fixed role, as routers do. Where steps take time,
+/// clients spread over them; otherwise the first one would limit the whole cluster.
+std::ptrdiff_t equalServerCount(const node::Setup& setup, const std::vector<NodeId>& servers)
+{
+    const auto& role = setup.member(servers.front())->role;
+    const auto differs = [&](NodeId id) {
+        return role.empty() || setup.member(id)->role != role || setup.member(id)->spare;
+    };
+    return std::find_if(servers.begin() + 1, servers.end(), differs) - servers.begin();
+}
+
 std::vector<trace::Region> checkedRegions(const node::Setup& setup, const Settings& settings)
 {
     auto regions = acts::regionsOf(settings.geography, setup.members, settings.clients);
@@ -93,9 +104,14 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
             m_agenda.push({m_instant, nextOrder(), place, DueKind::Boot});
         }
     }
+    if (settings.cpuTime > Duration::zero()) {
+        addProcessors();
+    }
     check(!servers.empty(), "a cluster in which somebody takes requests");
+    const auto equals = settings.cpuTime > Duration::zero() ? equalServerCount(*setup, servers) : 1;
     for (std::uint32_t number = 1; number <= settings.clients; ++number) {
         m_callers.push_back({node::Client(clientId(number), servers, settings.client(), protocol)});
+        std::rotate(servers.begin(), servers.begin() + 1, servers.begin() + equals);
     }
 }
 
@@ -108,6 +124,7 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
     m_agenda = Agenda(); // the members have been running; none boots by itself
     m_last = last;
     m_instant = now;
+    m_nextReport = trace::startOfPeriod(now) + trace::utilisationPeriod;
     for (auto& survivor : survivors) {
         const auto place = placeOf(survivor.id);
         auto& machine = m_machines[place];
@@ -238,7 +255,15 @@ void World::perform(const Due& due, trace::Sink* sink)
         return;
     }
     case DueKind::Message:
-        deliver(due.where, sink);
+        if (!m_processors.empty()
+            && needsCpu(m_packets[due.where].to, due)) { // enqueue() has refused it
+            drop(due.where, static_cast<trace::DropReason>(trace::droppedByOverflow), sink);
+        } else {
+            deliver(due.where, sink);
+        }
+        return;
+    case DueKind::Cpu:
+        finishCpu(due.where, sink);
         return;
     case DueKind::Timer:
         m_timers[due.where].alarm.lineOrder = 0;
@@ -291,6 +316,8 @@ bool World::confirmTop()
         inForce = m_machines[top.where].storage.order == top.order;
         owner = top.where;
         break;
+    case DueKind::Cpu:
+        return confirmCpu();
     case DueKind::Client:
         return m_agenda.confirmTop(m_callers[top.where].alarm);
     case DueKind::Arrival:
@@ -305,7 +332,7 @@ bool World::confirmTop()
         m_agenda.pop();
         return false;
     }
-    return true;
+    return m_processors.empty() || !needsCpu(owner, top) || !enqueue(owner);
 }
 
 std::optional<node::Observation> World::observation() const

@@ -147,6 +147,7 @@ Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
     Wiring wiring(drawing, context, layout, trace);
     std::vector<Rect> regions;
     auto regionNames = drawRegions(wiring, regions);
+    auto badges = drawLimits(wiring);
     drawLinks(wiring, exchanges);
     drawWall(wiring, regions);
     drawing.place(std::move(regionNames), {});
@@ -160,6 +161,7 @@ Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
     drawClients(drawing, context, layout, trace, exchanges, wiring.sides);
     drawMarks(wiring);
     drawFlights(wiring);
+    drawing.place(std::move(badges), {});
     drawHeader(drawing, context);
     drawing.enlarge(placed.factor, placed.offset);
     auto whole = nodesPanel(options.width, options.height);

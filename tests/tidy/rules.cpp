@@ -435,6 +435,14 @@ std::vector<Finding> checkShape(const Source& source)
                                 "unfinished work belongs in the tracker, not in the code"});
         }
     }
+    const bool isProtocol =
+        source.path.starts_with("engine/protocols/") && source.path.ends_with(".cpp");
+    for (std::size_t i = 0; isProtocol && i < source.code.size(); ++i) {
+        if (source.code[i].find("m_node.m_") != std::string::npos) {
+            findings.push_back({source.path, static_cast<int>(i) + 1,
+                                "a role lists the fields that it uses in its header"});
+        }
+    }
     checkNamespace(source, findings);
     checkJoinHeader(source, findings);
     return findings;

@@ -1,9 +1,15 @@
+#include "engine/protocols/replication/membership.h"
+
 #include "engine/describe/text.h"
-#include "engine/protocols/replication/replication.h"
+#include "engine/protocols/replication/committer.h"
+#include "engine/protocols/replication/log_storage.h"
+#include "engine/protocols/replication/primary.h"
+#include "engine/protocols/replication/shipper.h"
+#include "engine/protocols/replication/stall_detector.h"
+#include "engine/protocols/replication/wait_marks.h"
 
 #include <algorithm>
 
-// Leases, views, and a node's role in a view.
 namespace lightcone::protocols::replication {
 namespace {
 
@@ -33,22 +39,22 @@ std::string_view wordOf(Role role)
 
 } // namespace
 
-bool Replication::mayServe(const Moment& moment) const
+void Membership::start(const Moment& moment, const Durable& disk, Out& out)
 {
-    return makes(Mistake::NoFencing) || (m_leaseUntil && moment.now < *m_leaseUntil);
+    LogStorage(m_node).restore(disk);
+    m_admitting = disk.required;
+    m_readyAt = last();
+    m_confirmed = !predecessor();
+    Shipper(m_node).beginShipping(moment);
+    m_role = roleNow(moment);
+    Committer(m_node).advance(moment, out);
+    markStart(out);
+    WaitMarks(m_node).markWaits(moment, out);
+    heartbeat(moment, out);
+    out.applies("startsMember", m_epoch, last());
 }
 
-bool Replication::serves(const Moment& moment) const
-{
-    const bool first = front() == self();
-    const bool last = back() == self();
-    if (!mayServe(moment) || !(first || (isChain() && last))) {
-        return false;
-    }
-    return isChain() && !last ? true : m_confirmed && m_commit >= m_readyAt;
-}
-
-Role Replication::roleNow(const Moment& moment) const
+Role Membership::roleNow(const Moment& moment) const
 {
     if (!isMember(self())) {
         return Role::Joining;
@@ -66,7 +72,7 @@ Role Replication::roleNow(const Moment& moment) const
     return !isChain() ? Role::Primary : first ? Role::Head : Role::Tail;
 }
 
-void Replication::updateRole(const Moment& moment, Out& out)
+void Membership::updateRole(const Moment& moment, Out& out)
 {
     const auto role = roleNow(moment);
     if (role != m_role) {
@@ -75,14 +81,14 @@ void Replication::updateRole(const Moment& moment, Out& out)
             out.applies("stopsServing");
         }
         noteRole(out);
-        markWaits(moment, out);
+        WaitMarks(m_node).markWaits(moment, out);
         if (role == Role::Fenced && front() == self()) {
             out.infers(subject::leader, "", subject::lease(self()));
         }
     }
 }
 
-void Replication::noteRole(Out& out) const
+void Membership::noteRole(Out& out) const
 {
     if (m_role != Role::Primary || !lacksBackups()) {
         out.note("{}, view {}: {}", wordOf(m_role), m_epoch, namesOf(m_members));
@@ -96,22 +102,10 @@ void Replication::noteRole(Out& out) const
     }
 }
 
-void Replication::beginShipping(const Moment& moment)
+void Membership::heartbeat(const Moment& moment, Out& out)
 {
-    m_followers.clear();
-    for (const auto node : followersNow()) {
-        auto& follower = m_followers[node];
-        follower.next = last() + 1;
-        follower.resentAt = moment.now;
-    }
-    for (auto feed = m_feeds.to.begin(); feed != m_feeds.to.end();) {
-        feed = m_followers.contains(feed->first) ? feed + 1 : m_feeds.to.erase(feed);
-    }
-}
-
-void Replication::heartbeat(const Moment& moment, Out& out)
-{
-    const auto wanted = handsOver() ? std::optional(view()) : viewAfterStall(moment);
+    const auto wanted =
+        handsOver() ? std::optional(view()) : StallDetector(m_node).viewAfterStall(moment);
     out.applies("reports", m_epoch, last());
     out.send(
         monitor(),
@@ -119,11 +113,11 @@ void Replication::heartbeat(const Moment& moment, Out& out)
     if (wanted) {
         out.applies("reportsStall", wanted->members.size(), m_members.size());
         out.send(monitor(), Lease{*wanted, std::nullopt});
-        markStall(moment, *wanted, out);
+        StallDetector(m_node).markStall(moment, *wanted, out);
     }
-    advance(moment, out);
-    admitWhoCaughtUp(moment, out);
-    shipToAll(moment, out);
+    Committer(m_node).advance(moment, out);
+    Primary(m_node).admitWhoCaughtUp(moment, out);
+    Shipper(m_node).shipToAll(moment, out);
     // A node that receives nothing cannot know its exact lag. The lag is at least the time since
     // m_freshAsOf.
     const auto unheard = moment.now - m_freshAsOf;
@@ -137,16 +131,8 @@ void Replication::heartbeat(const Moment& moment, Out& out)
     out.arm(Timer::Heartbeat, parameters().heartbeat);
 }
 
-void Replication::onMessage(const Moment& moment, NodeId from, const Lease& lease, Out& out)
+void Membership::onMessage(const Moment& moment, NodeId from, const Lease& lease, Out& out)
 {
-    if (m_watch) {
-        if (isHandOver(from, lease.view)) {
-            admitHeirs(moment, from, lease.view, out);
-        } else {
-            hearOfStall(moment, from, lease.view, out);
-        }
-        return;
-    }
     m_untoldViews = 0;
     if (from != monitor() || lease.view.epoch < std::max(m_epoch, m_promised)) {
         out.applies("notesNoLease");
@@ -172,10 +158,10 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Lease& leas
         out.applies("notesNoLease");
     }
     updateRole(moment, out);
-    advance(moment, out);
+    Committer(m_node).advance(moment, out);
 }
 
-void Replication::takeView(const Moment& moment, const View& view, Out& out)
+void Membership::takeView(const Moment& moment, const View& view, Out& out)
 {
     const auto oldFront = front();
     const auto oldBack = back();
@@ -190,47 +176,23 @@ void Replication::takeView(const Moment& moment, const View& view, Out& out)
     m_agreed = 0;
     m_partsAt = 0;
     m_confirmed = !predecessor();
-    beginShipping(moment);
+    Shipper(m_node).beginShipping(moment);
     const bool newFront = front() == self() && oldFront != self();
     const bool newBack = isChain() && back() == self() && oldBack != self();
     if (newFront || newBack) {
-        takeOver(moment, out);
+        Primary(m_node).takeOver(moment, out);
     }
     if (front() != self()) {
-        forgetPendingWrites(out);
+        Primary(m_node).forgetPendingWrites(out);
     }
     m_role = roleNow(moment);
     noteRole(out);
-    advance(moment, out);
-    markWaits(moment, out);
-    shipToAll(moment, out);
+    Committer(m_node).advance(moment, out);
+    WaitMarks(m_node).markWaits(moment, out);
+    Shipper(m_node).shipToAll(moment, out);
 }
 
-/// Their clients retry on another node.
-void Replication::forgetPendingWrites(Out& out)
-{
-    for (const auto& write : m_writes) {
-        if (isSemiSync(parameters()) && !parameters().countsUnacknowledged) {
-            m_unacknowledged.emplace(epochAt(write.index), write.index);
-        }
-        out.infers(write.request, "viewChanged", subject::leader);
-        out.backsOff(write.request, "unanswered");
-    }
-    m_writes.clear();
-}
-
-/// Everything that the previous primary may have acknowledged is in this log. It must be committed
-/// before this node answers reads.
-void Replication::takeOver(const Moment&, Out& out)
-{
-    m_readyAt = last();
-    m_lagEntries = 0;
-    m_lagTime = {};
-    out.note("takes over in view {} with writes up to {}, {} of them done", m_epoch, last(),
-             m_commit);
-}
-
-void Replication::onMessage(const Moment&, NodeId from, const Seal& seal, Out& out)
+void Membership::onMessage(const Moment&, NodeId from, const Seal& seal, Out& out)
 {
     if (from != monitor() || seal.epoch < m_promised || seal.epoch <= m_epoch) {
         out.ignoresBecause("it knows of view {} already", m_promised);
@@ -245,7 +207,7 @@ void Replication::onMessage(const Moment&, NodeId from, const Seal& seal, Out& o
     out.send(from, Sealed{seal.epoch, Token{epochAt(last()), last()}});
 }
 
-void Replication::onMessage(const Moment& moment, NodeId from, const Outdated& outdated, Out& out)
+void Membership::onMessage(const Moment& moment, NodeId from, const Outdated& outdated, Out& out)
 {
     if (outdated.epoch <= m_epoch) {
         out.ignoresBecause("it knows of view {} already", m_epoch);
@@ -266,54 +228,35 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Outdated& o
     updateRole(moment, out);
 }
 
-bool Replication::isHeard(const Moment& moment, const Follower& follower) const
+void Membership::markStart(Out& out) const
 {
-    return follower.heardAt && moment.now - *follower.heardAt < parameters().suspectAfter;
+    out.learns(subject::lease(self()), "");
+    out.learns(subject::service(self()), "");
+    if (handsOver()) {
+        out.learns(subject::stall, "");
+    }
 }
 
-/// Whether all committed writes that the follower lacks are on their way to it. While clients
-/// write, a distant follower gets no closer by itself.
-bool Replication::isAlmostCaughtUp(const Moment& moment, NodeId node,
-                                   const Follower& follower) const
+/// Takes the monitor's grounds for the new view from the sender, and keeps them for the next node.
+void Membership::markViewTaken(Out& out) const
 {
-    const auto feed = m_feeds.to.find(node);
-    const bool getsSnapshot = feed != m_feeds.to.end() && feed->second.snapshot;
-    return parameters().admitsUnderLoad && isHeard(moment, follower) && follower.match != 0
-        && follower.next > std::max(m_commit, m_readyAt) && !getsSnapshot;
-}
-
-/// This node first makes its acknowledgements wait for the joining node, and then asks the monitor
-/// to admit that node. The monitor may decide at once and make the joining node the next primary or
-/// tail before this node knows.
-void Replication::admitWhoCaughtUp(const Moment& moment, Out& out)
-{
-    const bool admits = isChain() ? back() == self() : front() == self();
-    if (!admits || !isMember(self()) || !mayServe(moment)) {
+    if (!out.isMarking()) {
         return;
     }
-    for (const auto& [node, follower] : m_followers) {
-        if (isMember(node)) {
-            continue;
+    for (const auto each : {subject::leader, subject::admission, subject::service(self())}) {
+        out.ends(each);
+    }
+    out.learns(subject::leader, "");
+    out.learns(subject::view(m_epoch), "");
+    out.infers(subject::service(self()), "", subject::view(m_epoch));
+    for (const auto node : allReplicas()) {
+        if (!isMember(node)) {
+            out.learns(node == self() ? subject::admission : subject::lease(node), "",
+                       subject::lease(node));
         }
-        const bool async = !isChain() && parameters().acknowledge == Acknowledge::Async;
-        const auto needed = async ? last() - std::min<Index>(last(), parameters().maxBatch)
-                                  : std::max(m_commit, m_readyAt);
-        // Where members may lag, so may a new one. Elsewhere commits wait until it has them all.
-        const bool isClose = follower.match >= needed
-            || (!needsEachMember() && isAlmostCaughtUp(moment, node, follower));
-        // A primary with too few backups can commit nothing before it has admitted more.
-        const bool isReady = m_commit >= m_readyAt || async || waitsForMembers();
-        const bool caughtUp = isHeard(moment, follower) && isClose && isReady;
-        const bool alone = !isChain() || m_admitting.empty();
-        if (caughtUp && alone && m_admitting.insert(node).second) {
-            out.write(Require{m_epoch, node});
-            out.note("n{} has caught up: asks to let it in", node.value);
-            markWaits(moment, out);
-        }
-        if (m_admitting.contains(node)) {
-            out.applies("asksToAdmit", node, follower.match);
-            out.send(monitor(), Admit{m_epoch, node});
-        }
+    }
+    for (const auto& [client, read] : m_reads) {
+        out.infers(read.request, "viewChanged", subject::view(m_epoch));
     }
 }
 

@@ -1,12 +1,12 @@
-#include "engine/protocols/replication/replication.h"
+#include "engine/protocols/replication/monitor.h"
 
 #include <algorithm>
+#include <iterator>
+#include <utility>
 
-// The monitor decides who serves, like the master of van Renesse and Schneider (2004, §3). It makes
-// one change at a time, each with its own number, and removes no node before its lease has ended.
 namespace lightcone::protocols::replication {
 
-void Replication::startMonitor(const Moment& moment, Out& out)
+void Monitor::start(const Moment& moment, Out& out)
 {
     m_role = Role::Monitor;
     m_watch.emplace();
@@ -29,12 +29,12 @@ void Replication::startMonitor(const Moment& moment, Out& out)
     out.arm(Timer::Watch, parameters().heartbeat);
 }
 
-Epoch Replication::nextEpoch() const
+Epoch Monitor::nextEpoch() const
 {
     return std::max(m_epoch, m_promised) + 1;
 }
 
-bool Replication::isGone(const Moment& moment, NodeId node) const
+bool Monitor::isGone(const Moment& moment, NodeId node) const
 {
     const auto lease = makes(Mistake::NoFencing) ? Duration{} : longestLease(parameters());
     const auto leased = m_watch->leasedAt.find(node);
@@ -43,14 +43,14 @@ bool Replication::isGone(const Moment& moment, NodeId node) const
 }
 
 /// Whether at most one report of the node is overdue.
-bool Replication::isReporting(const Moment& moment, NodeId node) const
+bool Monitor::isReporting(const Moment& moment, NodeId node) const
 {
     const auto report = m_watch->reports.find(node);
     return report != m_watch->reports.end()
         && moment.now - report->second.heardAt <= 2 * parameters().heartbeat;
 }
 
-void Replication::onMessage(const Moment& moment, NodeId from, const Alive& alive, Out& out)
+void Monitor::onMessage(const Moment& moment, NodeId from, const Alive& alive, Out& out)
 {
     if (!m_watch) {
         return;
@@ -81,7 +81,7 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Alive& aliv
 }
 
 /// The service is available while the primary, or the head and the tail, report that they serve.
-void Replication::measureService(const Moment& moment, NodeId from, const Alive& alive, Out& out)
+void Monitor::measureService(const Moment& moment, NodeId from, const Alive& alive, Out& out)
 {
     auto& watch = *m_watch;
     const bool isStalled = watch.sealing && watch.sealing->epoch == 0;
@@ -114,13 +114,13 @@ void Replication::measureService(const Moment& moment, NodeId from, const Alive&
 }
 
 /// Counts the present outage as lasting until then, in place of what was counted of it before.
-void Replication::countOutage(Instant until)
+void Monitor::countOutage(Instant until)
 {
     m_watch->unavailable += until - std::max(m_watch->upAt, m_freshAsOf);
     m_freshAsOf = until;
 }
 
-void Replication::onMessage(const Moment& moment, NodeId from, const Admit& admit, Out& out)
+void Monitor::onMessage(const Moment& moment, NodeId from, const Admit& admit, Out& out)
 {
     const bool may = m_watch && !m_watch->sealing && admit.epoch == m_epoch
         && from == (isChain() ? back() : front()) && !isMember(admit.node)
@@ -147,7 +147,16 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Admit& admi
     decide(moment, std::move(next), out);
 }
 
-bool Replication::isHandOver(NodeId from, const View& wanted) const
+void Monitor::onProposal(const Moment& moment, NodeId from, const View& wanted, Out& out)
+{
+    if (isHandOver(from, wanted)) {
+        admitHeirs(moment, from, wanted, out);
+    } else {
+        hearOfStall(moment, from, wanted, out);
+    }
+}
+
+bool Monitor::isHandOver(NodeId from, const View& wanted) const
 {
     const auto isOutside = [&](NodeId node) {
         return node && node < monitor() && !isMember(node)
@@ -159,7 +168,7 @@ bool Replication::isHandOver(NodeId from, const View& wanted) const
 }
 
 /// Members that have lost data do not report, so the usual failover follows.
-void Replication::admitHeirs(const Moment& moment, NodeId from, const View& wanted, Out& out)
+void Monitor::admitHeirs(const Moment& moment, NodeId from, const View& wanted, Out& out)
 {
     out.note("hears that n{} has lost data: takes back {}", from.value, namesOf(wanted.members));
     out.applies("admitsHeirs");
@@ -169,7 +178,7 @@ void Replication::admitHeirs(const Moment& moment, NodeId from, const View& want
     decide(moment, std::move(next), out);
 }
 
-void Replication::decide(const Moment& moment, View next, Out& out)
+void Monitor::decide(const Moment& moment, View next, Out& out)
 {
     markDecision(next, out);
     auto& watch = *m_watch;
@@ -189,7 +198,7 @@ void Replication::decide(const Moment& moment, View next, Out& out)
     out.broadcast(allReplicas(), Lease{view(), std::nullopt});
 }
 
-void Replication::look(const Moment& moment, Out& out)
+void Monitor::look(const Moment& moment, Out& out)
 {
     out.arm(Timer::Watch, parameters().heartbeat);
     if (moment.now - m_watch->upAt > parameters().suspectAfter) {
@@ -242,7 +251,7 @@ void Replication::look(const Moment& moment, Out& out)
 
 /// Backups stop accepting entries from the old primary before the new one is chosen, so that the
 /// ends of their logs are known and stay the same.
-void Replication::beginSealing(const Moment& moment, const NodeSet& candidates, Out& out)
+void Monitor::beginSealing(const Moment& moment, const NodeSet& candidates, Out& out)
 {
     Sealing sealing;
     sealing.epoch = nextEpoch();
@@ -254,7 +263,7 @@ void Replication::beginSealing(const Moment& moment, const NodeSet& candidates, 
     m_watch->sealing = std::move(sealing);
 }
 
-void Replication::onMessage(const Moment& moment, NodeId from, const Sealed& sealed, Out& out)
+void Monitor::onMessage(const Moment& moment, NodeId from, const Sealed& sealed, Out& out)
 {
     if (!m_watch || !m_watch->sealing || sealed.epoch == 0
         || m_watch->sealing->epoch != sealed.epoch || !m_watch->sealing->asked.contains(from)) {
@@ -271,7 +280,7 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Sealed& sea
 
 /// Asks the silent backups again. With semiSync, one of them may have the only copy of an
 /// acknowledged write, so the monitor waits longer for those that still report to it.
-void Replication::continueSealing(const Moment& moment, Out& out)
+void Monitor::continueSealing(const Moment& moment, Out& out)
 {
     const auto& sealing = *m_watch->sealing;
     NodeSet silent;
@@ -292,7 +301,7 @@ void Replication::continueSealing(const Moment& moment, Out& out)
 
 /// Each acknowledged write of the ending view is on k of its backups. If fewer than k are silent,
 /// the longest sealed log has them all.
-void Replication::learnUnacknowledged(const Token& longest, std::size_t answers)
+void Monitor::learnUnacknowledged(const Token& longest, std::size_t answers)
 {
     const auto silent = m_members.size() - 1 - answers;
     if (isSemiSync(parameters()) && !parameters().countsUnacknowledged && silent < parameters().k) {
@@ -301,7 +310,7 @@ void Replication::learnUnacknowledged(const Token& longest, std::size_t answers)
 }
 
 /// The backup that lacks the fewest writes takes over.
-void Replication::finishSealing(const Moment& moment, Out& out)
+void Monitor::finishSealing(const Moment& moment, Out& out)
 {
     const auto sealing = *m_watch->sealing;
     if (sealing.answers.empty()) {
@@ -332,6 +341,173 @@ void Replication::finishSealing(const Moment& moment, Out& out)
         out.applies("promotes", chosen->first, chosen->second.index, next.epoch);
     }
     decide(moment, std::move(next), out);
+}
+
+/// The monitor counts the outage, and renews no lease of those that are to leave. They are then
+/// removed like nodes that have failed.
+void Monitor::hearOfStall(const Moment& moment, NodeId from, const View& wanted, Out& out)
+{
+    auto& watch = *m_watch;
+    if (watch.sealing || wanted.epoch != m_epoch || !isMember(from)) {
+        out.ignoresBecause("the view has changed, or is changing");
+        return;
+    }
+    m_idleSince.erase(from); // Only a node with a lease reports a stall.
+    // The outage began before the report, but not before the last one ended.
+    if (m_freshAsOf <= watch.upAt) {
+        watch.upAt = std::clamp(moment.now - stallTime(parameters()), m_freshAsOf, watch.upAt);
+    }
+    watch.reports[front()].servedAt.reset();
+    Sealing parting;
+    std::vector<NodeId> leaving;
+    for (const auto node : m_members) {
+        if (wanted.has(node)) {
+            parting.asked.insert(node);
+        } else {
+            leaving.push_back(node);
+        }
+    }
+    out.applies("hearsStall");
+    if (!leaving.empty() && !parting.asked.empty()) {
+        watch.sealing = std::move(parting);
+        out.note("hears that n{} cannot reach a member: renews no lease of {}", from.value,
+                 namesOf(leaving));
+        for (const auto node : leaving) {
+            out.sleeps(subject::lease(node), "withheld");
+            out.learns(subject::lease(node), "withheld", subject::stall);
+        }
+    }
+}
+
+/// Returns whether the wait for the leases of those that leave is over. If another member has
+/// failed meanwhile, they stay, because the stall may have ended with it.
+bool Monitor::finishParting(const Moment& moment, Out& out)
+{
+    const auto staying = m_watch->sealing->asked;
+    const auto gone = [&](NodeId node) { return isGone(moment, node); };
+    std::vector<NodeId> leaving;
+    std::ranges::copy_if(m_members, std::back_inserter(leaving),
+                         [&](NodeId node) { return !staying.contains(node); });
+    if (std::ranges::any_of(staying, gone)) {
+        for (const auto node : leaving) {
+            m_watch->leasedAt[node] = moment.now;
+            out.ends(subject::lease(node));
+        }
+    } else if (!std::ranges::all_of(leaving, gone)) {
+        return false;
+    }
+    out.applies("endsParting");
+    m_watch->sealing.reset();
+    return true;
+}
+
+/// Called before the report is recorded.
+void Monitor::trackIdleness(const Moment& moment, NodeId from, const Alive& alive)
+{
+    if (!dropsDeaf() || !isMember(from)) {
+        return;
+    }
+    const auto& before = m_watch->reports[from];
+    // A new primary waits for backups that catch up, and a deaf one passes on its last writes.
+    if (!isChain() && alive.last != before.last) {
+        m_idleSince.clear();
+    }
+    if (alive.serves || moment.now - before.heardAt > parameters().suspectAfter) {
+        m_idleSince.erase(from);
+    } else if (from == front() || (isChain() && from == back())) {
+        m_idleSince.emplace(from, moment.now);
+    }
+}
+
+/// Whether another member could serve in its place. It must know this view, or a monitor that
+/// nobody hears would remove one member after the other. With semiSync, the backups that had a
+/// write may have left the view, so it must also have the whole log.
+bool Monitor::hasSuccessor(const Moment& moment, NodeId member) const
+{
+    const auto& own = m_watch->reports.at(member);
+    return std::ranges::any_of(m_watch->reports, [&](const auto& each) {
+        const auto& [node, report] = each;
+        const bool hasAll = report.last == own.last && report.lastEpoch == own.lastEpoch;
+        return node != member && isMember(node) && isReporting(moment, node)
+            && report.epoch == m_epoch && (hasAll || !isSemiSync(parameters()));
+    });
+}
+
+/// The monitor waits until a member with a lease would have reported a stall. The member may hear
+/// again at any time, so it is removed only when its leases have ended, like one that has failed.
+void Monitor::dropDeafMember(const Moment& moment, Out& out)
+{
+    const auto patience = stallTime(parameters()) + parameters().suspectAfter;
+    for (const auto member : m_members) {
+        const auto idle = m_idleSince.find(member);
+        if (idle == m_idleSince.end() || moment.now - idle->second <= patience
+            || !hasSuccessor(moment, member)) {
+            continue;
+        }
+        Sealing parting;
+        parting.asked = NodeSet(m_members.begin(), m_members.end());
+        parting.asked.erase(member);
+        m_watch->sealing = std::move(parting);
+        m_idleSince.clear();
+        if (isChain()) {
+            m_barredUntil[member] = m_epoch + viewsUntilDeaf;
+        }
+        out.applies("dropsDeaf", member);
+        out.note("hears n{}, which does not serve: renews its lease no more", member.value);
+        out.misses(subject::service(member), "service", member, patience);
+        out.sleeps(subject::lease(member), "withheld");
+        out.infers(subject::lease(member), "", subject::service(member));
+        return;
+    }
+}
+
+/// A backup needs no lease, but a chain admits a node as its tail. Each refusal is a new view, so
+/// the monitor refuses a node until that node can tell whether it is still deaf.
+bool Monitor::isBarred(NodeId node) const
+{
+    const auto barred = m_barredUntil.find(node);
+    return barred != m_barredUntil.end() && m_epoch < barred->second;
+}
+
+/// The monitor gives the node no lease, because it does not hear it.
+void Monitor::markSilent(NodeId node, Out& out) const
+{
+    out.sleeps(subject::lease(node), "withheld");
+    out.misses(subject::lease(node), "reports", node, parameters().suspectAfter);
+}
+
+/// A member that has reported since its last lease was refused one, and that has its ground.
+void Monitor::markGone(const Moment& moment, Out& out) const
+{
+    for (const auto node : m_members) {
+        const auto report = m_watch->reports.find(node);
+        const auto leased = m_watch->leasedAt.find(node);
+        const bool wasRefused = report != m_watch->reports.end()
+            && leased != m_watch->leasedAt.end() && report->second.heardAt > leased->second;
+        if (isGone(moment, node) && !wasRefused) {
+            markSilent(node, out);
+        }
+    }
+}
+
+/// A node that leaves or returns gives the view the ground for which it lost its lease.
+void Monitor::markDecision(const View& next, Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    if (next.front() != front()) {
+        out.ends(subject::leader);
+        out.infers(subject::leader, "", subject::lease(front()));
+    }
+    for (const auto node : allReplicas()) {
+        if (next.has(node) != isMember(node)) {
+            out.infers(subject::view(next.epoch), "", subject::lease(node));
+        }
+        if (next.has(node)) {
+            out.ends(subject::lease(node));
+        }
+    }
 }
 
 } // namespace lightcone::protocols::replication

@@ -37,6 +37,15 @@ Result<void> validate(const Parameters& parameters)
     return validateTimes(parameters);
 }
 
+std::vector<NodeId> replicasOf(const Parameters& parameters)
+{
+    std::vector<NodeId> replicas;
+    for (std::uint32_t number = 1; number <= parameters.nodes; ++number) {
+        replicas.emplace_back(number);
+    }
+    return replicas;
+}
+
 bool isSemiSync(const Parameters& parameters)
 {
     return parameters.strategy == Strategy::PrimaryBackup

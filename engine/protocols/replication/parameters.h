@@ -10,6 +10,7 @@
 #include <chrono>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace lightcone::protocols::replication {
 
@@ -113,6 +114,14 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
 
 /// Returns one sentence about the first parameter that is out of range.
 Result<void> validate(const Parameters&);
+
+inline NodeId monitorOf(const Parameters& parameters)
+{
+    return NodeId(parameters.nodes + 1);
+}
+
+/// All nodes but the monitor.
+std::vector<NodeId> replicasOf(const Parameters&);
 
 /// Whether a primary waits for k backups.
 bool isSemiSync(const Parameters&);

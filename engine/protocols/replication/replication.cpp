@@ -1,9 +1,74 @@
 #include "engine/protocols/replication/replication.h"
 
+#include "engine/node/releases.h"
+#include "engine/protocols/replication/anti_entropy.h"
+#include "engine/protocols/replication/backup.h"
+#include "engine/protocols/replication/hinted_handoff.h"
+#include "engine/protocols/replication/membership.h"
+#include "engine/protocols/replication/monitor.h"
+#include "engine/protocols/replication/primary.h"
+#include "engine/protocols/replication/quorum_coordinator.h"
+#include "engine/protocols/replication/quorum_replica.h"
+#include "engine/protocols/replication/reader.h"
+#include "engine/protocols/replication/shipper.h"
+
 #include <algorithm>
+#include <concepts>
 #include <utility>
 
 namespace lightcone::protocols::replication {
+namespace {
+
+template <class Handler, class Held>
+concept HandlesMessage = requires(Handler role, node::Moment moment, Held held,
+                                  Replication::Out out)
+{
+    role.onMessage(moment, NodeId{}, held, out);
+};
+
+/// Calls the first of the roles that has a handler for the message.
+template <class First, class... Others, class Held>
+void deliverToFirstOf(Replication& machine, const node::Moment& moment, NodeId from,
+                      const Held& message, Replication::Out& out)
+{
+    if constexpr (HandlesMessage<First, Held>) {
+        First(machine).onMessage(moment, from, message, out);
+    } else {
+        deliverToFirstOf<Others...>(machine, moment, from, message, out);
+    }
+}
+
+template <class Held>
+void deliverToRole(Replication& machine, const node::Moment& moment, NodeId from,
+                   const Held& message, Replication::Out& out)
+{
+    if constexpr (std::same_as<Held, Lease>) {
+        if (machine.isMonitor()) {
+            Monitor(machine).onProposal(moment, from, message.view, out);
+            return;
+        }
+    }
+    deliverToFirstOf<Monitor, Membership, Shipper, Backup, Reader, QuorumCoordinator, QuorumReplica,
+                     HintedHandoff, AntiEntropy>(machine, moment, from, message, out);
+}
+
+template <class Held>
+void askLogRole(Replication& machine, [[maybe_unused]] const node::Moment& moment, RequestId id,
+                const Held& request, Replication::Out& out)
+{
+    if constexpr (std::same_as<Held, kv::Get>) {
+        Reader(machine).read(moment, id, request.key, nullptr, out);
+    } else if constexpr (std::same_as<Held, GetAfter>) {
+        Reader(machine).read(moment, id, request.key, &request, out);
+    } else if constexpr (std::same_as<Held, PutOver> || std::same_as<Held, DeleteOver>) {
+        out.applies("refusesOtherStrategy");
+        out.refuse(id, "only strategy=quorum keeps versions: expected put, get, delete or cas");
+    } else {
+        Primary(machine).write(moment, id, request, out);
+    }
+}
+
+} // namespace
 
 Replication::Replication(node::Seat<Replication> seat)
     : m_seat(std::move(seat))
@@ -14,59 +79,18 @@ Replication::Replication(node::Seat<Replication> seat)
 
 void Replication::onStart(const Moment& moment, const Durable& disk, Out& out)
 {
-    if (isQuorum()) {
-        m_role = Role::Replica;
-        m_versions = disk.versions;
-        m_hints = disk.hints;
-        m_issued = disk.issued;
-        m_writer = disk.view.epoch == 0 ? disk.view.front() : NodeId{};
-        for (const auto& [key, versions] : m_versions) {
-            hearOf(versions);
-        }
-        for (const auto& [hint, versions] : m_hints) {
-            hearOf(versions);
-        }
-        // Building large trees takes seconds, which should pass before the node serves.
-        for (std::uint32_t range = 0; range < m_ring.ranges(); ++range) {
-            static_cast<void>(m_trees.hashAt(m_versions, range, 1));
-        }
-        m_lagEntries = m_hints.size();
-        m_conflicts = static_cast<std::uint64_t>(std::ranges::count_if(
-            m_versions, [](const auto& each) { return each.second.size() > 1; }));
-        out.applies("startsReplica", m_versions.size());
-        out.arm(Timer::Handoff, parameters().handoff);
-        out.arm(Timer::AntiEntropy, parameters().antiEntropy);
+    if (parameters().strategy == Strategy::Quorum) {
+        QuorumReplica(*this).start(disk, out);
         return;
     }
     m_epoch = disk.view.epoch == 0 ? 1 : disk.view.epoch;
-    m_members = disk.view.epoch == 0 ? allReplicas() : disk.view.members;
+    m_members = disk.view.epoch == 0 ? replicasOf(parameters()) : disk.view.members;
     m_promised = std::max(disk.promised, m_epoch);
-    if (self() == monitor()) {
-        startMonitor(moment, out);
-        return;
+    if (self() == monitorOf(parameters())) {
+        Monitor(*this).start(moment, out);
+    } else {
+        Membership(*this).start(moment, disk, out);
     }
-    m_log = disk.log;
-    m_logStart = disk.logStart;
-    m_snapshot = disk.snapshot;
-    if (m_snapshot) {
-        m_store = m_snapshot->store;
-        m_starts = m_snapshot->starts;
-        m_applied = m_commit = m_snapshot->last;
-    }
-    for (Index index = m_logStart; index <= last(); ++index) {
-        m_starts.emplace(entryAt(index)->epoch, index);
-    }
-    m_admitting = disk.required;
-    m_lost = disk.lost;
-    m_readyAt = last();
-    m_confirmed = !predecessor();
-    beginShipping(moment);
-    m_role = roleNow(moment);
-    advance(moment, out);
-    markStart(out);
-    markWaits(moment, out);
-    heartbeat(moment, out);
-    out.applies("startsMember", m_epoch, last());
 }
 
 void Replication::onMessage(const Moment& moment, NodeId from, const Message& message, Out& out)
@@ -74,42 +98,46 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Message& me
     if (m_suspects.erase(from) != 0) {
         out.applies("trustsAgain");
     }
-    std::visit([&](const auto& held) { onMessage(moment, from, held, out); }, message);
+    std::visit([&](const auto& held) { deliverToRole(*this, moment, from, held, out); }, message);
 }
 
 void Replication::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& out)
 {
     switch (timer) {
     case Timer::Heartbeat:
-        heartbeat(moment, out);
+        Membership(*this).heartbeat(moment, out);
         break;
     case Timer::Lease:
-        updateRole(moment, out);
+        Membership(*this).updateRole(moment, out);
         break;
     case Timer::Watch:
-        look(moment, out);
+        Monitor(*this).look(moment, out);
         break;
     case Timer::Hint:
-        standIn(moment, about, out);
+        QuorumCoordinator(*this).standIn(moment, about, out);
         break;
     case Timer::GiveUp:
-        giveUp(about, out);
+        QuorumCoordinator(*this).giveUp(about, out);
         break;
     case Timer::Handoff:
-        handOff(out);
+        HintedHandoff(*this).handOff(out);
         break;
     case Timer::AntiEntropy:
-        compareNext(out);
+        AntiEntropy(*this).compareNext(out);
         break;
     case Timer::PeerReplaced:
-        forgetCopies(NodeId(static_cast<std::uint32_t>(about)), out);
+        QuorumCoordinator(*this).forgetCopies(NodeId(static_cast<std::uint32_t>(about)), out);
         break;
     }
 }
 
-void Replication::onRequest(const Moment& moment, RequestId id, const Request& held, Out& out)
+void Replication::onRequest(const Moment& moment, RequestId id, const Request& request, Out& out)
 {
-    std::visit([&](const auto& each) { request(moment, id, each, out); }, held);
+    if (parameters().strategy == Strategy::Quorum) {
+        QuorumCoordinator(*this).onRequest(moment, id, request, out);
+        return;
+    }
+    std::visit([&](const auto& held) { askLogRole(*this, moment, id, held, out); }, request);
 }
 
 const Entry* Replication::entryAt(Index index) const
@@ -131,50 +159,26 @@ bool Replication::holds(const Token& token) const
     return token.index == 0 || (token.index <= last() && epochAt(token.index) == token.epoch);
 }
 
-std::vector<NodeId> Replication::allReplicas() const
+bool Replication::mustForget(NodeId peer) const
 {
-    std::vector<NodeId> replicas;
-    for (std::uint32_t number = 1; number <= parameters().nodes; ++number) {
-        replicas.emplace_back(number);
-    }
-    return replicas;
+    return node::hasChange(parameters().release, "forgetsLostCopies")
+        && std::ranges::any_of(m_operations, [&](const auto& each) {
+               return !each.second.answered && each.second.acks.contains(peer);
+           });
 }
 
-NodeId Replication::predecessor() const
+Siblings Replication::versionsOf(const std::string& key) const
 {
-    const auto place = std::find(m_members.begin(), m_members.end(), self());
-    const bool none = !isChain() || place == m_members.end() || place == m_members.begin();
-    return none ? NodeId{} : *(place - 1);
-}
-
-NodeId Replication::successor() const
-{
-    const auto place = std::find(m_members.begin(), m_members.end(), self());
-    const bool none = !isChain() || place == m_members.end() || place + 1 == m_members.end();
-    return none ? NodeId{} : *(place + 1);
-}
-
-/// The nodes that receive this node's log: for a primary all others, in the view or not; for a link
-/// of the chain the next one; for the tail the nodes that want to join after it.
-NodeSet Replication::followersNow() const
-{
-    NodeSet followers;
-    if (!isMember(self())) {
-        return followers;
+    Siblings versions;
+    if (const auto own = m_versions.find(key); own != m_versions.end()) {
+        versions = own->second;
     }
-    if (isChain() && back() != self()) {
-        followers.insert(successor());
-        return followers;
-    }
-    if (!isChain() && front() != self()) {
-        return followers;
-    }
-    for (const auto replica : allReplicas()) {
-        if (replica != self() && (!isChain() || !isMember(replica))) {
-            followers.insert(replica);
+    for (std::uint32_t owner = 1; !m_hints.empty() && owner <= parameters().nodes; ++owner) {
+        if (const auto held = m_hints.find({NodeId(owner), key}); held != m_hints.end()) {
+            mergeInto(versions, held->second, parameters().versions);
         }
     }
-    return followers;
+    return versions;
 }
 
 } // namespace lightcone::protocols::replication

@@ -34,8 +34,8 @@ BOOST_DESCRIBE_ENUM(Timer, Heartbeat, Lease, Watch, Hint, GiveUp, Handoff, AntiE
                     PeerReplaced)
 
 /// A node of a replicated key-value store: a primary or backup, a link of a chain, a replica of a
-/// quorum store, or the monitor that decides who serves. One source file for each part of the
-/// protocol.
+/// quorum store, or the monitor that decides who serves. It holds the state, and passes each input
+/// to a role: see RoleView.
 class Replication
 {
 public:
@@ -108,7 +108,7 @@ public:
     [[nodiscard]] Siblings versionsOf(const std::string& key) const;
 
     /// Whether it has lost data, and asks the monitor to go on with the members of view().
-    [[nodiscard]] bool handsOver() const { return m_admitting.contains(monitor()); }
+    [[nodiscard]] bool handsOver() const { return m_admitting.contains(monitorOf(parameters())); }
 
     /// nullptr if there is none, or it was discarded.
     [[nodiscard]] const Entry* entryAt(Index index) const;
@@ -120,196 +120,22 @@ public:
     [[nodiscard]] bool holds(const Token& token) const;
 
 private:
-    // monitor.cpp
-    void onMessage(const Moment&, NodeId, const Alive&, Out&);
-    void onMessage(const Moment&, NodeId, const Admit&, Out&);
-    void onMessage(const Moment&, NodeId, const Sealed&, Out&);
-    void startMonitor(const Moment&, Out&);
-    void look(const Moment&, Out&);
-    void beginSealing(const Moment&, const NodeSet& candidates, Out&);
-    void continueSealing(const Moment&, Out&);
-    void finishSealing(const Moment&, Out&);
-    void learnUnacknowledged(const Token& longest, std::size_t answers);
-    void decide(const Moment&, View, Out&);
-    void measureService(const Moment&, NodeId from, const Alive&, Out&);
-    void countOutage(Instant until);
-    [[nodiscard]] bool isGone(const Moment&, NodeId) const;
-    [[nodiscard]] bool isReporting(const Moment&, NodeId) const;
-    [[nodiscard]] bool isHandOver(NodeId from, const View& wanted) const;
-    void admitHeirs(const Moment&, NodeId from, const View& wanted, Out&);
-    [[nodiscard]] Epoch nextEpoch() const;
-
-    // deafness.cpp
-    void trackIdleness(const Moment&, NodeId from, const Alive&);
-    void dropDeafMember(const Moment&, Out&);
-    [[nodiscard]] bool hasSuccessor(const Moment&, NodeId member) const;
-    [[nodiscard]] bool isBarred(NodeId) const;
-    [[nodiscard]] bool staysOutOfChain() const;
-    [[nodiscard]] bool dropsDeaf() const;
-
-    // stalls.cpp
-    [[nodiscard]] std::optional<View> viewAfterStall(const Moment&) const;
-    [[nodiscard]] NodeSet silentMembers(const Moment&) const;
-    [[nodiscard]] bool hasWaitedLong(const Moment&) const;
-    [[nodiscard]] bool mayStepDown() const;
-    void hearOfStall(const Moment&, NodeId from, const View& wanted, Out&);
-    [[nodiscard]] bool finishParting(const Moment&, Out&);
-
-    // membership.cpp
-    void onMessage(const Moment&, NodeId, const Lease&, Out&);
-    void onMessage(const Moment&, NodeId, const Seal&, Out&);
-    void onMessage(const Moment&, NodeId, const Outdated&, Out&);
-    void takeView(const Moment&, const View&, Out&);
-    void takeOver(const Moment&, Out&);
-    void updateRole(const Moment&, Out&);
-    void noteRole(Out&) const;
-    void beginShipping(const Moment&);
-    void heartbeat(const Moment&, Out&);
-    void forgetPendingWrites(Out&);
-    void admitWhoCaughtUp(const Moment&, Out&);
-    [[nodiscard]] bool isAlmostCaughtUp(const Moment&, NodeId, const Follower&) const;
-    [[nodiscard]] bool isHeard(const Moment&, const Follower&) const;
-    [[nodiscard]] Role roleNow(const Moment&) const;
-    [[nodiscard]] bool mayServe(const Moment&) const;
-    [[nodiscard]] bool serves(const Moment&) const;
-
-    // shipping.cpp
-    void onMessage(const Moment&, NodeId, const Ship&, Out&);
-    void onMessage(const Moment&, NodeId, const Ack&, Out&);
-    void onMessage(const Moment&, NodeId, const Missing&, Out&);
-    void ship(const Moment&, NodeId to, Follower&, Out&);
-    void shipToAll(const Moment&, Out&);
-    void shipNews(const Moment&, NodeId to, Follower&, Out&);
-    void shipNewsToAll(const Moment&, Out&);
-    void hearOfFeed(const Moment&, NodeId from, const Follower&);
-    [[nodiscard]] kv::Portion nextPortion(NodeId to, Follower&);
-    [[nodiscard]] bool isAnswered(const Moment&, NodeId from, const Missing&, Index gap,
-                                  bool needsSnapshot);
-    [[nodiscard]] bool accepts(NodeId from, const View&, Out&);
-    [[nodiscard]] bool followsOn(const Moment&, NodeId from, const Ship&, Out&);
-    void askFor(const Moment&, NodeId from, Index index, Out&);
-    [[nodiscard]] bool take(const Moment&, NodeId from, const Ship&, Out&);
-    [[nodiscard]] Index surplusFrom(const Ship&, Index end) const;
-    void append(Index first, const Log& entries, node::Sync, Out&);
-    void discardFrom(Index first, Out&);
-    [[nodiscard]] LostRanges lostFrom(Index first) const;
-    void learnLag(const Moment&, const Ship&, Out&);
-    void judgePastReads(Index index, const Entry&, Out&);
-
-    // snapshot.cpp
-    void onMessage(const Moment&, NodeId, const Piece&, Out&);
-    void takeSnapshot(Out&);
-    void considerSnapshot(const Moment&, Out&);
-    [[nodiscard]] Index lastToDiscard() const;
-    void sendPiece(const Moment&, NodeId to, const Missing&, Out&);
-    [[nodiscard]] bool needs(Index last, const ViewStarts& starts) const;
-    void rebuildFrom(const PartialSnapshot&, Out&);
-    void rollBackTo(Index index);
-
-    // commit.cpp
-    void accept(const Moment&, RequestId, Command, Out&);
-    void advance(const Moment&, Out&);
-    void commitUpTo(const Moment&, Index, Out&);
-    void answer(const Moment&, RequestId, kv::Result, Out&);
-    [[nodiscard]] Index safeIndex() const;
-    [[nodiscard]] NodeSet awaitedJoiners(const Moment&) const;
-    [[nodiscard]] bool needsEachMember() const;
-    [[nodiscard]] NodeSet requiredBackups() const;
-    [[nodiscard]] bool lacksBackups() const;
-    [[nodiscard]] bool waitsForMembers() const { return lacksBackups() && !parameters().fallBack; }
-    [[nodiscard]] NodeId predecessor() const;
-    [[nodiscard]] NodeId successor() const;
-    [[nodiscard]] NodeSet followersNow() const;
-
-    // reads.cpp
-    void read(const Moment&, RequestId, const std::string& key, const GetAfter* session, Out&);
-    void readAtBackup(const Moment&, RequestId, const std::string& key, const GetAfter*, Out&);
-    void readAtLink(const Moment&, RequestId, const std::string& key, Out&);
-    void answerRead(const Moment&, RequestId, const std::string& key, const GetAfter*, Out&);
-    void onMessage(const Moment&, NodeId, const AskTail&, Out&);
-    void onMessage(const Moment&, NodeId, const TailSays&, Out&);
-    [[nodiscard]] bool isDirty(const std::string& key) const;
-
-    // requests.cpp
-    void write(const Moment&, RequestId, Command, Out&);
-    void request(const Moment&, RequestId, const kv::Put&, Out&);
-    void request(const Moment&, RequestId, const kv::Get&, Out&);
-    void request(const Moment&, RequestId, const kv::Delete&, Out&);
-    void request(const Moment&, RequestId, const kv::Cas&, Out&);
-    void request(const Moment&, RequestId, const GetAfter&, Out&);
-    void request(const Moment&, RequestId, const PutOver&, Out&);
-    void request(const Moment&, RequestId, const DeleteOver&, Out&);
-
-    // coordinator.cpp: quorums
-    void coordinate(const Moment&, Coordination, Out&);
-    void begin(const Moment&, std::uint64_t number, Coordination&, Out&);
-    void ask(std::uint64_t number, Coordination&, NodeId, NodeId owner, Out&);
-    void answerMyself(const Moment&, std::uint64_t number, NodeId owner, Out&);
-    void standIn(const Moment&, std::uint64_t number, Out&);
-    void giveUp(std::uint64_t number, Out&);
-    void end(std::uint64_t number, Out&);
-    void onMessage(const Moment&, NodeId, const StoreVersions&, Out&);
-    void onMessage(const Moment&, NodeId, const Stored&, Out&);
-    void onMessage(const Moment&, NodeId, const Fetch&, Out&);
-    void onMessage(const Moment&, NodeId, const Fetched&, Out&);
-    void gathered(const Moment&, std::uint64_t number, NodeId from, const Siblings&, Out&);
-    void beginWriting(const Moment&, std::uint64_t number, Coordination&, Out&);
-    [[nodiscard]] Version newVersion(const Coordination&, Out&);
-    void hearOf(const Siblings& versions);
-    void forgetCallers();
-    void written(std::uint64_t number, NodeId from, Out&);
-    void forgetCopies(NodeId peer, Out&);
-    bool keep(const std::string& key, const Siblings& versions, Out&);
-
-    // repair.cpp: quorums
-    void repair(const Coordination&, Out&);
-    void hold(const HintKey& hint, const Siblings& versions, Out&);
-    void holdFor(const HintKey& hint, const Siblings& versions, Out&);
-    void handOff(Out&);
-    [[nodiscard]] std::pair<Hints::const_iterator, Hints::const_iterator> dueHints(NodeId) const;
-    void compareNext(Out&);
-    static void sendInParts(NodeId to, Exchange, Out&);
-    void onMessage(const Moment&, NodeId, const HandOff&, Out&);
-    void onMessage(const Moment&, NodeId, const HandedOff&, Out&);
-    void onMessage(const Moment&, NodeId, const Compare&, Out&);
-    void onMessage(const Moment&, NodeId, const Exchange&, Out&);
-
-    // marks.cpp
-    [[nodiscard]] bool needsAnyBackups() const;
-    void markWait(const Moment&, node::Subject waiter, Index, Out&) const;
-    void markFollowers(const Moment&, node::Subject waiter, Index, Out&) const;
-    void markPassing(const Moment&, Index after, Out&) const;
-    void markWaits(const Moment&, Out&) const;
-    void markStored(NodeId follower, Index before, Index match, Out&) const;
-    void markNoLease(Out&) const;
-    void markUnserved(const Moment&, RequestId, Out&) const;
-    void markRedirect(const Moment&, RequestId, Out&) const;
-    void markStart(Out&) const;
-    void markViewTaken(Out&) const;
-    void markStall(const Moment&, const View& wanted, Out&) const;
-    void markSilent(NodeId, Out&) const;
-    void markGone(const Moment&, Out&) const;
-    void markDecision(const View& next, Out&) const;
-    void markQuorum(std::uint64_t number, const Coordination&, Out&) const;
-    void markOverdue(const Moment&, std::uint64_t number, const Coordination&, Out&) const;
-
-    [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
-    [[nodiscard]] bool isChain() const { return parameters().strategy == Strategy::Chain; }
-    [[nodiscard]] bool isQuorum() const { return parameters().strategy == Strategy::Quorum; }
-    [[nodiscard]] NodeId monitor() const { return NodeId(parameters().nodes + 1); }
-    [[nodiscard]] kv::FeedLimits feedLimits() const
-    {
-        const auto& set = parameters();
-        return {set.catchUpWindow, set.catchUpLog, set.heartbeat, set.suspectAfter};
-    }
-    [[nodiscard]] std::vector<NodeId> allReplicas() const;
-    [[nodiscard]] bool isMember(NodeId node) const
-    {
-        return std::ranges::find(m_members, node) != m_members.end();
-    }
-    [[nodiscard]] NodeId front() const { return m_members.empty() ? NodeId{} : m_members.front(); }
-    [[nodiscard]] NodeId back() const { return m_members.empty() ? NodeId{} : m_members.back(); }
-    [[nodiscard]] LogPlace place() { return {m_log, m_logStart}; }
+    friend class RoleView;
+    friend class LogRole;
+    friend class Monitor;
+    friend class Membership;
+    friend class Primary;
+    friend class Shipper;
+    friend class Backup;
+    friend class Committer;
+    friend class Reader;
+    friend class LogStorage;
+    friend class StallDetector;
+    friend class WaitMarks;
+    friend class QuorumCoordinator;
+    friend class QuorumReplica;
+    friend class HintedHandoff;
+    friend class AntiEntropy;
 
     node::Seat<Replication> m_seat;
     kv::ImageReader m_imageReader{};

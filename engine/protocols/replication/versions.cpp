@@ -140,4 +140,13 @@ std::vector<std::string> valuesOf(const Siblings& siblings)
     return values;
 }
 
+std::size_t bytesOfKey(const std::string& key, const Siblings& versions)
+{
+    auto bytes = key.size();
+    for (const auto& version : versions) {
+        bytes += version.value ? version.value->size() : 0;
+    }
+    return bytes;
+}
+
 } // namespace lightcone::protocols::replication

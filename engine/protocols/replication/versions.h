@@ -71,6 +71,9 @@ Clock contextOf(const Siblings& siblings);
 /// The distinct values, without deletions, in order.
 std::vector<std::string> valuesOf(const Siblings& siblings);
 
+/// The lengths of the key and its values.
+std::size_t bytesOfKey(const std::string& key, const Siblings& versions);
+
 constexpr auto facets(describe::Tag<Version>)
 {
     using describe::Facet;

@@ -1,15 +1,11 @@
-#include "engine/protocols/replication/replication.h"
+#include "engine/protocols/replication/stall_detector.h"
 
 #include <algorithm>
-#include <iterator>
 
-// Writes that wait although the monitor hears every member: a link between two members is cut, or
-// the view has too few backups. Only the node that ships the log can see that. It sends the monitor
-// a Lease with the members that should go on.
 namespace lightcone::protocols::replication {
 
 /// The members that this node waits for, and that have not answered it for too long.
-NodeSet Replication::silentMembers(const Moment& moment) const
+NodeSet StallDetector::silentMembers(const Moment& moment) const
 {
     NodeSet silent;
     for (const auto& [node, follower] : m_followers) {
@@ -26,7 +22,7 @@ NodeSet Replication::silentMembers(const Moment& moment) const
 
 /// Whether the oldest write that is not committed has waited for too long. Its time can be that of
 /// another clock; a time in the future must not hide a stall.
-bool Replication::hasWaitedLong(const Moment& moment) const
+bool StallDetector::hasWaitedLong(const Moment& moment) const
 {
     const auto* oldest = entryAt(m_commit + 1);
     return oldest != nullptr
@@ -36,7 +32,7 @@ bool Replication::hasWaitedLong(const Moment& moment) const
 /// Whether a primary that reaches too few backups may leave its role to one of them. They may still
 /// reach each other. One of them must have every acknowledged write. A primary that has not served
 /// yet stays, or the role would go round for as long as a backup is cut off from all.
-bool Replication::mayStepDown() const
+bool StallDetector::mayStepDown() const
 {
     const auto hasAll = [&](const auto& each) {
         return isMember(each.first) && each.second.match >= m_commit;
@@ -47,7 +43,7 @@ bool Replication::mayStepDown() const
 }
 
 /// The view that this node asks for if it is stalled. It is the present one if no other would help.
-std::optional<View> Replication::viewAfterStall(const Moment& moment) const
+std::optional<View> StallDetector::viewAfterStall(const Moment& moment) const
 {
     if (parameters().dropAfter == Duration::zero() || !mayServe(moment) || !isMember(self())) {
         return std::nullopt;
@@ -81,62 +77,11 @@ std::optional<View> Replication::viewAfterStall(const Moment& moment) const
     return wanted;
 }
 
-/// The monitor counts the outage, and renews no lease of those that are to leave. They are then
-/// removed like nodes that have failed.
-void Replication::hearOfStall(const Moment& moment, NodeId from, const View& wanted, Out& out)
+void StallDetector::markStall(const Moment& moment, const View& wanted, Out& out) const
 {
-    auto& watch = *m_watch;
-    if (watch.sealing || wanted.epoch != m_epoch || !isMember(from)) {
-        out.ignoresBecause("the view has changed, or is changing");
-        return;
+    if (out.isMarking() && wanted.members != m_members) {
+        out.misses(subject::stall, "follower", silentMembers(moment), 1, stallTime(parameters()));
     }
-    m_idleSince.erase(from); // Only a node with a lease reports a stall.
-    // The outage began before the report, but not before the last one ended.
-    if (m_freshAsOf <= watch.upAt) {
-        watch.upAt = std::clamp(moment.now - stallTime(parameters()), m_freshAsOf, watch.upAt);
-    }
-    watch.reports[front()].servedAt.reset();
-    Sealing parting;
-    std::vector<NodeId> leaving;
-    for (const auto node : m_members) {
-        if (wanted.has(node)) {
-            parting.asked.insert(node);
-        } else {
-            leaving.push_back(node);
-        }
-    }
-    out.applies("hearsStall");
-    if (!leaving.empty() && !parting.asked.empty()) {
-        watch.sealing = std::move(parting);
-        out.note("hears that n{} cannot reach a member: renews no lease of {}", from.value,
-                 namesOf(leaving));
-        for (const auto node : leaving) {
-            out.sleeps(subject::lease(node), "withheld");
-            out.learns(subject::lease(node), "withheld", subject::stall);
-        }
-    }
-}
-
-/// Returns whether the wait for the leases of those that leave is over. If another member has
-/// failed meanwhile, they stay, because the stall may have ended with it.
-bool Replication::finishParting(const Moment& moment, Out& out)
-{
-    const auto staying = m_watch->sealing->asked;
-    const auto gone = [&](NodeId node) { return isGone(moment, node); };
-    std::vector<NodeId> leaving;
-    std::ranges::copy_if(m_members, std::back_inserter(leaving),
-                         [&](NodeId node) { return !staying.contains(node); });
-    if (std::ranges::any_of(staying, gone)) {
-        for (const auto node : leaving) {
-            m_watch->leasedAt[node] = moment.now;
-            out.ends(subject::lease(node));
-        }
-    } else if (!std::ranges::all_of(leaving, gone)) {
-        return false;
-    }
-    out.applies("endsParting");
-    m_watch->sealing.reset();
-    return true;
 }
 
 } // namespace lightcone::protocols::replication

@@ -1,8 +1,10 @@
-#include "engine/protocols/replication/replication.h"
+#include "engine/protocols/replication/reader.h"
+
+#include "engine/protocols/replication/committer.h"
 
 #include <algorithm>
+#include <utility>
 
-// Which node may answer a read, and with which state.
 namespace lightcone::protocols::replication {
 
 void Session::hear(const Request& request, const Reply& reply)
@@ -27,8 +29,8 @@ Request Session::ask(const Request& request) const
     return get != nullptr && knows ? Request(GetAfter{get->key, written, seen}) : request;
 }
 
-void Replication::read(const Moment& moment, RequestId id, const std::string& key,
-                       const GetAfter* session, Out& out)
+void Reader::read(const Moment& moment, RequestId id, const std::string& key,
+                  const GetAfter* session, Out& out)
 {
     const auto answers = isChain() ? back() : front();
     if (isMember(self()) && answers == self()) {
@@ -59,8 +61,8 @@ void Replication::read(const Moment& moment, RequestId id, const std::string& ke
     }
 }
 
-void Replication::answerRead(const Moment& moment, RequestId id, const std::string& key,
-                             const GetAfter* session, Out& out)
+void Reader::answerRead(const Moment& moment, RequestId id, const std::string& key,
+                        const GetAfter* session, Out& out)
 {
     auto result = m_store.get(key);
     m_answered = PendingRead{id, key};
@@ -83,8 +85,8 @@ void Replication::answerRead(const Moment& moment, RequestId id, const std::stri
 /// A backup knows the maximum age of its copy: the primary returns the newest time that this node
 /// reported, together with the commit index of that moment. So the bound does not depend on
 /// synchronised clocks.
-void Replication::readAtBackup(const Moment& moment, RequestId id, const std::string& key,
-                               const GetAfter* session, Out& out)
+void Reader::readAtBackup(const Moment& moment, RequestId id, const std::string& key,
+                          const GetAfter* session, Out& out)
 {
     const auto bound = parameters().maxStaleness;
     if (bound > Duration{} && moment.now - m_freshAsOf > bound) {
@@ -126,7 +128,7 @@ void Replication::readAtBackup(const Moment& moment, RequestId id, const std::st
 /// CRAQ §2.3: a link answers alone if the key's newest version is clean. Otherwise it asks the tail
 /// for the newest committed version. Every write passes every link before it is committed, so a
 /// clean key is up to date.
-void Replication::readAtLink(const Moment& moment, RequestId id, const std::string& key, Out& out)
+void Reader::readAtLink(const Moment& moment, RequestId id, const std::string& key, Out& out)
 {
     if (!mayServe(moment)) {
         out.refusesBecause("it has no lease");
@@ -144,7 +146,7 @@ void Replication::readAtLink(const Moment& moment, RequestId id, const std::stri
     }
 }
 
-bool Replication::isDirty(const std::string& key) const
+bool Reader::isDirty(const std::string& key) const
 {
     for (auto index = m_commit + 1; index <= last(); ++index) {
         if (keyOf(entryAt(index)->command) == key) {
@@ -154,7 +156,7 @@ bool Replication::isDirty(const std::string& key) const
     return false;
 }
 
-void Replication::onMessage(const Moment& moment, NodeId from, const AskTail& ask, Out& out)
+void Reader::onMessage(const Moment& moment, NodeId from, const AskTail& ask, Out& out)
 {
     if (ask.epoch == m_epoch && back() == self() && serves(moment)) {
         out.applies("tellsCommitted", m_commit);
@@ -170,7 +172,7 @@ void Replication::onMessage(const Moment& moment, NodeId from, const AskTail& as
     }
 }
 
-void Replication::onMessage(const Moment& moment, NodeId, const TailSays& says, Out& out)
+void Reader::onMessage(const Moment& moment, NodeId, const TailSays& says, Out& out)
 {
     const auto found = m_reads.find(says.request.client);
     if (says.epoch != m_epoch || found == m_reads.end() || found->second.request != says.request
@@ -180,7 +182,7 @@ void Replication::onMessage(const Moment& moment, NodeId, const TailSays& says, 
     }
     const auto read = found->second;
     m_reads.erase(found);
-    commitUpTo(moment, says.commit, out);
+    Committer(m_node).commitUpTo(moment, says.commit, out);
     if (isMember(self()) && mayServe(moment)) {
         out.applies("readsAsTailSays");
         answerRead(moment, read.request, read.key, nullptr, out);
@@ -188,6 +190,25 @@ void Replication::onMessage(const Moment& moment, NodeId, const TailSays& says, 
         markUnserved(moment, read.request, out);
         out.applies("refusesWithoutLease");
         out.backsOff(read.request, "unanswered");
+    }
+}
+
+/// Counts reads that this node has answered without a write that had been accepted earlier.
+void Reader::judgePastReads(Index index, const Entry& entry, Out& out)
+{
+    const auto& key = keyOf(entry.command);
+    for (auto read = m_pastReads.begin(); read != m_pastReads.end();) {
+        const bool missed = read->key == key && read->applied < index && entry.at < read->at;
+        if (!missed) {
+            ++read;
+            continue;
+        }
+        const auto by = Duration(read->at - entry.at);
+        ++m_staleReads;
+        m_worstStaleness = std::max(m_worstStaleness, by);
+        out.note("c{}'s read of {} was stale: it missed a write accepted {} before",
+                 read->client.value - firstClient, key, toText(by));
+        read = m_pastReads.erase(read);
     }
 }
 

@@ -1,14 +1,54 @@
-#include "engine/node/releases.h"
-#include "engine/protocols/replication/replication.h"
+#include "engine/protocols/replication/quorum_coordinator.h"
+
+#include "engine/protocols/replication/hinted_handoff.h"
+#include "engine/protocols/replication/quorum_replica.h"
 
 #include <algorithm>
+#include <concepts>
 #include <utility>
 
-// Reads and writes of a quorum store. The node that receives a request coordinates it (Dynamo
-// §4.5).
 namespace lightcone::protocols::replication {
+namespace {
 
-void Replication::coordinate(const Moment& moment, Coordination operation, Out& out)
+/// A write replaces the versions that its client has read or, without a context, those of R nodes.
+template <class Held>
+Coordination coordinationOf(RequestId id, const Held& request)
+{
+    Coordination operation;
+    operation.request = id;
+    operation.key = request.key;
+    operation.isRead = std::same_as<Held, kv::Get> || std::same_as<Held, GetAfter>;
+    operation.looksFirst = std::same_as<Held, kv::Put> || std::same_as<Held, kv::Delete>;
+    if constexpr (std::same_as<Held, kv::Put> || std::same_as<Held, PutOver>) {
+        operation.value = request.value;
+    }
+    if constexpr (std::same_as<Held, PutOver> || std::same_as<Held, DeleteOver>) {
+        operation.context = request.context;
+    }
+    return operation;
+}
+
+bool hasAnswered(NodeId node, const Coordination& operation)
+{
+    return operation.found.contains(node) || operation.acks.contains(node);
+}
+
+} // namespace
+
+void QuorumCoordinator::onRequest(const Moment& moment, RequestId id, const Request& request,
+                                  Out& out)
+{
+    if (std::holds_alternative<kv::Cas>(request)) {
+        out.applies("refusesOtherStrategy");
+        out.refuse(id, "a quorum store has nobody who could compare and swap alone");
+        return;
+    }
+    coordinate(moment,
+               std::visit([&](const auto& held) { return coordinationOf(id, held); }, request),
+               out);
+}
+
+void QuorumCoordinator::coordinate(const Moment& moment, Coordination operation, Out& out)
 {
     for (const auto& [number, each] : m_operations) {
         if (each.request == operation.request && !each.answered) {
@@ -39,8 +79,8 @@ void Replication::coordinate(const Moment& moment, Coordination operation, Out& 
 }
 
 /// Asks all N nodes, and a stand-in for each node that seems to have failed.
-void Replication::begin(const Moment& moment, std::uint64_t number, Coordination& operation,
-                        Out& out)
+void QuorumCoordinator::begin(const Moment& moment, std::uint64_t number, Coordination& operation,
+                              Out& out)
 {
     operation.asked.clear();
     const bool keepsIt = m_ring.keeps(self(), m_ring.rangeOf(operation.key));
@@ -60,8 +100,8 @@ void Replication::begin(const Moment& moment, std::uint64_t number, Coordination
     }
 }
 
-void Replication::ask(std::uint64_t number, Coordination& operation, NodeId node, NodeId owner,
-                      Out& out)
+void QuorumCoordinator::ask(std::uint64_t number, Coordination& operation, NodeId node,
+                            NodeId owner, Out& out)
 {
     operation.asked.insert(node);
     if (node == self()) {
@@ -74,27 +114,28 @@ void Replication::ask(std::uint64_t number, Coordination& operation, NodeId node
     }
 }
 
-void Replication::answerMyself(const Moment& moment, std::uint64_t number, NodeId owner, Out& out)
+void QuorumCoordinator::answerMyself(const Moment& moment, std::uint64_t number, NodeId owner,
+                                     Out& out)
 {
     const auto& operation = m_operations.find(number)->second;
     if (operation.phase == Phase::Reading) {
-        gathered(moment, number, self(), versionsOf(operation.key), out);
+        gathered(moment, number, self(), m_node.versionsOf(operation.key), out);
         return;
     }
     if (owner) {
         if (m_hints.empty()) {
             out.infers(subject::hints, "", subject::operation(number));
         }
-        holdFor({owner, operation.key}, operation.versions, out);
+        HintedHandoff(m_node).holdFor({owner, operation.key}, operation.versions, out);
     } else {
-        keep(operation.key, operation.versions, out);
+        QuorumReplica(m_node).keep(operation.key, operation.versions, out);
     }
     written(number, self(), out);
 }
 
 /// §4.6: another node stands in for one that has not answered. It keeps the version with a hint
 /// that names the owner, and answers reads in the meantime.
-void Replication::standIn(const Moment& moment, std::uint64_t number, Out& out)
+void QuorumCoordinator::standIn(const Moment& moment, std::uint64_t number, Out& out)
 {
     const auto found = m_operations.find(number);
     if (found == m_operations.end() || (found->second.isRead && found->second.answered)) {
@@ -138,7 +179,7 @@ void Replication::standIn(const Moment& moment, std::uint64_t number, Out& out)
     }
 }
 
-void Replication::giveUp(std::uint64_t number, Out& out)
+void QuorumCoordinator::giveUp(std::uint64_t number, Out& out)
 {
     const auto found = m_operations.find(number);
     if (found == m_operations.end()) {
@@ -159,7 +200,7 @@ void Replication::giveUp(std::uint64_t number, Out& out)
     end(number, out);
 }
 
-void Replication::end(std::uint64_t number, Out& out)
+void QuorumCoordinator::end(std::uint64_t number, Out& out)
 {
     const auto found = m_operations.find(number);
     if (found->second.isRead && found->second.answered) {
@@ -170,7 +211,8 @@ void Replication::end(std::uint64_t number, Out& out)
     out.disarm(Timer::Hint, number);
 }
 
-void Replication::onMessage(const Moment& moment, NodeId from, const Fetched& fetched, Out& out)
+void QuorumCoordinator::onMessage(const Moment& moment, NodeId from, const Fetched& fetched,
+                                  Out& out)
 {
     const auto found = m_operations.find(fetched.operation);
     if (found != m_operations.end() && found->second.phase == Phase::Reading
@@ -181,8 +223,8 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Fetched& fe
     }
 }
 
-void Replication::gathered(const Moment& moment, std::uint64_t number, NodeId from,
-                           const Siblings& versions, Out& out)
+void QuorumCoordinator::gathered(const Moment& moment, std::uint64_t number, NodeId from,
+                                 const Siblings& versions, Out& out)
 {
     auto& operation = m_operations.find(number)->second;
     if (operation.answered) {
@@ -217,11 +259,47 @@ void Replication::gathered(const Moment& moment, std::uint64_t number, NodeId fr
     }
 }
 
+/// All nodes have answered the read, or it has timed out. Nodes that lacked versions get them now.
+/// It is also known now whether the client got the newest version.
+void QuorumCoordinator::repair(const Coordination& operation, Out& out)
+{
+    const auto versioning = parameters().versions;
+    Duration missed{};
+    for (const auto& version : operation.versions) {
+        if (!covers(*operation.answered, {version}, versioning)) {
+            missed = std::max(missed, Duration(operation.begunAt - version.at));
+        }
+    }
+    if (missed > Duration{}) {
+        ++m_staleReads;
+        m_worstStaleness = std::max(m_worstStaleness, missed);
+        out.note("the read of {} was stale: it missed a write begun {} before", operation.key,
+                 toText(missed));
+    }
+    if (!parameters().readRepair) {
+        return;
+    }
+    const auto range = m_ring.rangeOf(operation.key);
+    for (const auto& [node, versions] : operation.found) {
+        if (!m_ring.keeps(node, range) || covers(versions, operation.versions, versioning)) {
+            continue;
+        }
+        out.applies("repairsOnRead", node);
+        ++m_repaired;
+        out.note("brings n{} up to date on {}", node.value, operation.key);
+        if (node == self()) {
+            QuorumReplica(m_node).keep(operation.key, operation.versions, out);
+        } else {
+            out.send(node, StoreVersions{0, operation.key, operation.versions, {}});
+        }
+    }
+}
+
 /// A request that arrives twice is written once, because a second version would replace later
 /// writes of others. The first version is sent again, which changes nothing where it has been
 /// replaced.
-void Replication::beginWriting(const Moment& moment, std::uint64_t number, Coordination& operation,
-                               Out& out)
+void QuorumCoordinator::beginWriting(const Moment& moment, std::uint64_t number,
+                                     Coordination& operation, Out& out)
 {
     const auto& caller = m_callers[operation.request.client];
     if (caller.sequence > operation.request.sequence) {
@@ -248,7 +326,7 @@ void Replication::beginWriting(const Moment& moment, std::uint64_t number, Coord
 
 /// The timestamp is the start of the operation, or just after the newest version that was found.
 /// Writes of others since then are later.
-Version Replication::newVersion(const Coordination& operation, Out& out)
+Version QuorumCoordinator::newVersion(const Coordination& operation, Out& out)
 {
     const bool byTime = parameters().versions == Versioning::LastWriterWins;
     Version version;
@@ -259,8 +337,8 @@ Version Replication::newVersion(const Coordination& operation, Out& out)
         known.add(contextOf(own->second));
     }
     auto& issued = m_issued[operation.key];
-    issued = std::max(issued, known.newestOf(writer()));
-    version.dot = {writer(), ++issued};
+    issued = std::max(issued, known.newestOf(m_node.writer()));
+    version.dot = {m_node.writer(), ++issued};
     version.at = operation.begunAt;
     for (const auto& seen : operation.versions) {
         version.at = std::max(version.at, seen.at + Duration(1));
@@ -277,7 +355,7 @@ Version Replication::newVersion(const Coordination& operation, Out& out)
 }
 
 /// Remembers which clients wrote these versions, and when.
-void Replication::hearOf(const Siblings& versions)
+void QuorumCoordinator::hearOf(const Siblings& versions)
 {
     for (const auto& version : versions) {
         if (!version.request) {
@@ -293,7 +371,7 @@ void Replication::hearOf(const Siblings& versions)
 }
 
 /// Keeps the clients that have written most recently.
-void Replication::forgetCallers()
+void QuorumCoordinator::forgetCallers()
 {
     constexpr std::size_t mostCallers = 1024;
     while (m_callers.size() > mostCallers) {
@@ -304,7 +382,7 @@ void Replication::forgetCallers()
     }
 }
 
-void Replication::onMessage(const Moment&, NodeId from, const Stored& stored, Out& out)
+void QuorumCoordinator::onMessage(const Moment&, NodeId from, const Stored& stored, Out& out)
 {
     const auto found = m_operations.find(stored.operation);
     if (found != m_operations.end() && found->second.phase == Phase::Writing
@@ -315,7 +393,7 @@ void Replication::onMessage(const Moment&, NodeId from, const Stored& stored, Ou
     }
 }
 
-void Replication::written(std::uint64_t number, NodeId from, Out& out)
+void QuorumCoordinator::written(std::uint64_t number, NodeId from, Out& out)
 {
     auto& operation = m_operations.find(number)->second;
     if (operation.answered) {
@@ -340,18 +418,10 @@ void Replication::written(std::uint64_t number, NodeId from, Out& out)
     }
 }
 
-bool Replication::mustForget(NodeId peer) const
-{
-    return node::hasChange(parameters().release, "forgetsLostCopies")
-        && std::ranges::any_of(m_operations, [&](const auto& each) {
-               return !each.second.answered && each.second.acks.contains(peer);
-           });
-}
-
 /// The new disk may have copied the key from replicas that did not have the write yet.
-void Replication::forgetCopies(NodeId peer, Out& out)
+void QuorumCoordinator::forgetCopies(NodeId peer, Out& out)
 {
-    if (!mustForget(peer)) {
+    if (!m_node.mustForget(peer)) {
         return;
     }
     out.applies("forgetsLostCopy", peer);
@@ -363,63 +433,49 @@ void Replication::forgetCopies(NodeId peer, Out& out)
     }
 }
 
-void Replication::onMessage(const Moment&, NodeId from, const StoreVersions& store, Out& out)
+/// The coordinator's own answer needs no wait.
+void QuorumCoordinator::markQuorum(std::uint64_t number, const Coordination& operation,
+                                   Out& out) const
 {
-    if (store.owner && store.owner != self()) {
-        if (m_hints.empty()) {
-            out.learns(subject::hints, "", subject::operation(store.operation));
-        }
-        holdFor({store.owner, store.key}, store.versions, out);
-    } else {
-        keep(store.key, store.versions, out);
+    if (!out.isMarking() || operation.answered) {
+        return;
     }
-    if (store.operation != 0) {
-        out.send(from, Stored{store.operation});
-    }
-}
-
-void Replication::onMessage(const Moment&, NodeId from, const Fetch& fetch, Out& out)
-{
-    out.applies("sendsVersions");
-    out.send(from, Fetched{fetch.operation, versionsOf(fetch.key)});
-}
-
-Siblings Replication::versionsOf(const std::string& key) const
-{
-    Siblings versions;
-    if (const auto own = m_versions.find(key); own != m_versions.end()) {
-        versions = own->second;
-    }
-    for (std::uint32_t owner = 1; !m_hints.empty() && owner <= parameters().nodes; ++owner) {
-        if (const auto held = m_hints.find({NodeId(owner), key}); held != m_hints.end()) {
-            mergeInto(versions, held->second, parameters().versions);
+    Peers peers;
+    for (const auto node : operation.asked) {
+        if (node != self() && !hasAnswered(node, operation)) {
+            peers.push_back(node);
         }
     }
-    return versions;
+    const bool reads = operation.phase == Phase::Reading;
+    const auto quorum = reads ? readQuorum(parameters()) : parameters().w;
+    if (const auto have = operation.asked.size() - peers.size(); have < quorum) {
+        out.waits(operation.request, reads ? "readQuorum" : "writeQuorum", spanOf(peers),
+                  quorum - have, subject::operation(number));
+    }
 }
 
-bool Replication::keep(const std::string& key, const Siblings& versions, Out& out)
+/// One keeper that is overdue, or was so in an earlier operation, is enough for stand-ins. The
+/// other keepers are then suspected with it, before they can answer.
+void QuorumCoordinator::markOverdue(const Moment& moment, std::uint64_t number,
+                                    const Coordination& operation, Out& out) const
 {
-    hearOf(versions);
-    if (versions.empty()) {
-        return false;
+    if (!out.isMarking() || !parameters().sloppy) {
+        return;
     }
-    auto& mine = m_versions[key];
-    const bool conflicted = mine.size() > 1;
-    if (!mergeInto(mine, versions, parameters().versions)) {
-        out.applies("keepsOwn");
-        return false;
+    const bool isLate = moment.now - operation.begunAt >= parameters().hintAfter;
+    for (const auto node : m_ring.keepers(m_ring.rangeOf(operation.key))) {
+        if (node == self() || hasAnswered(node, operation)) {
+            continue;
+        }
+        if (isLate) {
+            out.misses(subject::suspect(node), "keepers", node, parameters().hintAfter);
+        }
+        if (isLate || m_suspects.contains(node)) {
+            out.infers(subject::operation(number), "", subject::suspect(node));
+        } else {
+            out.infers(subject::suspect(node), "", subject::operation(number));
+        }
     }
-    m_trees.noteChange(key);
-    m_conflicts += (mine.size() > 1 ? 1 : 0) - (conflicted ? 1 : 0);
-    if (mine.size() > 1) {
-        out.applies("keepsSiblings", mine.size());
-        out.note("{} has {} versions that had not seen each other", key, mine.size());
-    } else {
-        out.applies("keepsNewer");
-    }
-    out.write(Keep{key, mine});
-    return true;
 }
 
 } // namespace lightcone::protocols::replication

@@ -1,32 +1,16 @@
-#include "engine/protocols/replication/replication.h"
+#include "engine/protocols/replication/committer.h"
+
+#include "engine/protocols/replication/log_storage.h"
 
 #include <boost/container/small_vector.hpp>
 
 #include <algorithm>
 #include <utility>
 
-// Commits writes and answers their clients.
 namespace lightcone::protocols::replication {
 
-void Replication::accept(const Moment& moment, RequestId id, Command command, Out& out)
-{
-    const bool waits = std::any_of(m_writes.begin(), m_writes.end(),
-                                   [&](const PendingWrite& write) { return write.request == id; });
-    if (waits) {
-        out.ignoresBecause("it works on this request already");
-        return;
-    }
-    append(last() + 1, Log{Entry{m_epoch, moment.now, id, std::move(command)}}, node::Sync::Forced,
-           out);
-    out.applies("ordersWrite", last(), m_epoch);
-    m_writes.push_back({id, last()});
-    shipNewsToAll(moment, out);
-    advance(moment, out);
-    markWait(moment, id, last(), out);
-}
-
 /// The nodes whose disks must have a write before it is committed.
-NodeSet Replication::requiredBackups() const
+NodeSet Committer::requiredBackups() const
 {
     NodeSet required = m_admitting;
     if (!isChain()) {
@@ -36,21 +20,9 @@ NodeSet Replication::requiredBackups() const
     return required;
 }
 
-/// Whether the view has fewer than the k backups of semiSync.
-bool Replication::lacksBackups() const
-{
-    return isSemiSync(parameters()) && m_members.size() <= parameters().k;
-}
-
-/// Whether commits would wait for one more member.
-bool Replication::needsEachMember() const
-{
-    return isChain() || parameters().acknowledge == Acknowledge::Sync || lacksBackups();
-}
-
 /// The nodes outside the view that commits wait for, so that these nodes get all committed writes
 /// and can be admitted. The monitor knows nothing of this wait, so it ends if a node falls silent.
-NodeSet Replication::awaitedJoiners(const Moment& moment) const
+NodeSet Committer::awaitedJoiners(const Moment& moment) const
 {
     NodeSet joiners;
     for (const auto& [node, follower] : m_followers) {
@@ -62,7 +34,7 @@ NodeSet Replication::awaitedJoiners(const Moment& moment) const
 }
 
 /// The last write that the members allow to commit, as the primary or the tail sees it.
-Index Replication::safeIndex() const
+Index Committer::safeIndex() const
 {
     if (waitsForMembers()) {
         return m_commit;
@@ -87,13 +59,13 @@ Index Replication::safeIndex() const
     return std::min(last(), matches[enough - 1]);
 }
 
-void Replication::advance(const Moment& moment, Out& out)
+void Committer::advance(const Moment& moment, Out& out)
 {
     const bool judges = isMember(self()) && (isChain() ? back() == self() : front() == self());
     if (judges && mayServe(moment) && m_confirmed) {
         auto safe = safeIndex();
         for (const auto node : awaitedJoiners(moment)) {
-            safe = std::min(safe, m_followers[node].match);
+            safe = std::min(safe, m_followers.at(node).match);
         }
         if (safe > m_commit) {
             const auto when = parameters().acknowledge;
@@ -132,7 +104,7 @@ void Replication::advance(const Moment& moment, Out& out)
 
 /// Executes committed writes. The node that received the request answers the client, if it may
 /// still serve.
-void Replication::commitUpTo(const Moment& moment, Index index, Out& out)
+void Committer::commitUpTo(const Moment& moment, Index index, Out& out)
 {
     if (index <= m_commit) {
         return;
@@ -165,13 +137,13 @@ void Replication::commitUpTo(const Moment& moment, Index index, Out& out)
             out.infers({"effect", node::Subject(entry.request).number}, "executed");
         }
     }
-    considerSnapshot(moment, out);
+    LogStorage(m_node).considerSnapshot(moment, out);
     if (const auto before = predecessor()) {
         out.send(before, Ack{m_epoch, m_commit, m_commit, moment.now});
     }
 }
 
-void Replication::answer(const Moment&, RequestId id, kv::Result result, Out& out)
+void Committer::answer(const Moment&, RequestId id, kv::Result result, Out& out)
 {
     if (parameters().reads == Reads::Single || isChain()) {
         out.reply(id, std::move(result));

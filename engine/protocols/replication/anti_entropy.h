@@ -1,0 +1,27 @@
+#pragma once
+
+#include "engine/protocols/replication/role_view.h"
+
+namespace lightcone::protocols::replication {
+
+/// Finds and repairs differences between replicas with Merkle trees (Dynamo §4.7).
+class AntiEntropy : public RoleView
+{
+public:
+    using RoleView::RoleView;
+
+    void compareNext(Out&);
+    void onMessage(const Moment&, NodeId from, const Compare&, Out&);
+    void onMessage(const Moment&, NodeId from, const Exchange&, Out&);
+
+private:
+    static void sendInParts(NodeId to, Exchange whole, Out&);
+
+    MerkleTrees& m_trees = m_node.m_trees;
+    std::uint64_t& m_compared = m_node.m_compared;
+    std::uint64_t& m_repaired = m_node.m_repaired;
+    const HashRing& m_ring = m_node.m_ring;
+    const Versions& m_versions = m_node.m_versions;
+};
+
+} // namespace lightcone::protocols::replication

@@ -1,0 +1,255 @@
+#include "engine/protocols/replication/backup.h"
+
+#include "engine/protocols/replication/committer.h"
+#include "engine/protocols/replication/log_storage.h"
+#include "engine/protocols/replication/membership.h"
+#include "engine/protocols/replication/reader.h"
+#include "engine/protocols/replication/shipper.h"
+#include "engine/protocols/replication/wait_marks.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::protocols::replication {
+
+/// Accepts entries only from the primary or the previous link, and only in a view that has not
+/// ended.
+bool Backup::accepts(NodeId from, const View& theirs, Out& out)
+{
+    if (theirs.epoch < m_promised) {
+        out.refusesBecause("view {} is over", theirs.epoch);
+        out.applies("refusesOldView", theirs.epoch, m_promised);
+        out.send(from, Outdated{m_promised});
+        return false;
+    }
+    const auto feeder = !isChain() ? front() : isMember(self()) ? predecessor() : back();
+    if (theirs.epoch != m_epoch || from != feeder) {
+        out.ignoresBecause("it takes writes only from n{}", feeder.value);
+        return false;
+    }
+    return true;
+}
+
+/// The tail does not ask to admit a node that does not answer it.
+bool Backup::staysOutOfChain() const
+{
+    return m_untoldViews >= viewsUntilDeaf && !isMember(self());
+}
+
+void Backup::onMessage(const Moment& moment, NodeId from, const Ship& ship, Out& out)
+{
+    if (ship.view.epoch > m_epoch && ship.view.epoch >= m_promised) {
+        Membership(m_node).takeView(moment, ship.view, out);
+        m_untoldViews += isChain() && dropsDeaf() ? 1 : 0;
+    }
+    if (!accepts(from, ship.view, out)) {
+        return;
+    }
+    if (staysOutOfChain()) {
+        out.ignoresBecause("it does not hear the monitor");
+        return;
+    }
+    m_feeder = from;
+    m_feederEcho = std::max(m_feederEcho, ship.at);
+    if (from == predecessor() && !m_confirmed) {
+        m_confirmed = true;
+    }
+    const auto known = last();
+    if (!followsOn(moment, from, ship, out) || !take(moment, from, ship, out)) {
+        learnLag(moment, ship, out);
+        return;
+    }
+    const auto match = ship.after + ship.entries.size();
+    // The tail decides itself which writes are committed. All other nodes are told.
+    if (!isChain() || back() != self()) {
+        if (std::min(ship.commit, match) > m_commit) {
+            out.applies("executesCommitted", std::min(ship.commit, match));
+        }
+        Committer(m_node).commitUpTo(moment, std::min(ship.commit, match), out);
+    }
+    Committer(m_node).advance(moment, out);
+    WaitMarks(m_node).markPassing(moment, known, out);
+    learnLag(moment, ship, out);
+    m_agreed = std::max(m_agreed, match);
+    out.send(from, Ack{m_epoch, match, m_commit, moment.now});
+    Membership(m_node).updateRole(moment, out);
+}
+
+/// Two logs that agree on an entry's index and view agree on all entries before it, because only
+/// one node assigns indexes in a view and sends them in order.
+bool Backup::followsOn(const Moment& moment, NodeId from, const Ship& ship, Out& out)
+{
+    if (ship.after > last()) {
+        out.refusesBecause("it lacks write {}", last() + 1);
+        out.applies("asksForGap", last() + 1);
+        askFor(moment, from, last() + 1, out);
+        return false;
+    }
+    const auto mine = epochAt(ship.after);
+    if (mine == ship.afterEpoch) {
+        return true;
+    }
+    out.refusesBecause("its write {} is another one", ship.after);
+    const auto start = m_starts.find(mine);
+    out.applies("asksFurtherBack", ship.after);
+    askFor(moment, from, start == m_starts.end() ? 1 : start->second, out);
+    return false;
+}
+
+/// Asks for the entries from there on; 0: for a snapshot, because nothing here can be kept.
+void Backup::askFor(const Moment& moment, NodeId from, Index index, Out& out)
+{
+    Missing missing{m_epoch, index, index > 1 ? epochAt(index - 1) : 0, 0, 0, moment.now};
+    if (m_receiving) {
+        missing.snapshot = m_receiving->last;
+        missing.offset = m_receiving->data.size();
+    }
+    out.send(from, missing);
+}
+
+/// Adds the new entries. Entries that the sender's log does not have were never committed, so they
+/// are discarded. Returns false if they are in this node's snapshot, which cannot be undone.
+bool Backup::take(const Moment& moment, NodeId from, const Ship& ship, Out& out)
+{
+    const auto keeps = m_snapshot ? m_snapshot->last : 0;
+    const auto end = ship.after + ship.entries.size();
+    auto first = ship.after + 1;
+    while (first <= end && epochAt(first) == ship.entries[first - ship.after - 1].epoch) {
+        ++first;
+    }
+    const bool parts = first <= end && first <= last();
+    const auto cut = parts ? first : surplusFrom(ship, end);
+    if (cut <= last()) {
+        if (cut <= keeps) {
+            m_partsAt = cut;
+            out.refusesBecause("its snapshot has other writes");
+            out.applies("asksFurtherBack", cut);
+            askFor(moment, from, 0, out);
+            return false;
+        }
+        if (parts || !makes(Mistake::TrustsOldHeartbeats)) {
+            out.applies("discardsWrites", cut, m_epoch);
+        }
+        LogStorage(m_node).discardFrom(cut, out);
+    } else if (first > end) {
+        out.applies("confirmsHeartbeat", end);
+    }
+    if (isChain() && !isMember(self()) && m_admitting.insert(self()).second) {
+        out.write(Require{m_epoch, self()});
+    }
+    if (first <= end) {
+        const auto fresh = ship.entries.slice(first - ship.after - 1, end + 1 - first);
+        for (std::size_t i = 0; i < fresh.size(); ++i) {
+            Reader(m_node).judgePastReads(first + i, fresh[i], out);
+        }
+        if (out.isMarking() && !makes(Mistake::AcknowledgesOnReceipt)) {
+            out.applies("storesWrites", end);
+        }
+        LogStorage(m_node).append(
+            first, fresh,
+            makes(Mistake::AcknowledgesOnReceipt) ? node::Sync::Lazy : node::Sync::Forced, out);
+        if (isMember(self())) {
+            Shipper(m_node).shipNewsToAll(moment, out);
+        }
+    }
+    return true;
+}
+
+/// The first entry here that the sender's log never had; the index after the end of this log if
+/// there is none. The message may have been overtaken by later ones of the same view.
+///
+/// A primary's log gains no entry of an older view while its own view lasts. So an entry of an
+/// older view beyond the end of any of its messages is surplus.
+///
+/// The log of a link does gain such entries: those that the previous link still had to pass on. An
+/// old message must not remove them from the next link, because clients may rely on that copy. But
+/// a member has no surplus, because its log is a prefix of the log of the previous link. A node
+/// outside the chain is made such a prefix once in each view, before it first answers. Its disk
+/// records that, because the node is then in the list of nodes being admitted.
+Index Backup::surplusFrom(const Ship& ship, Index end) const
+{
+    const auto none = last() + 1;
+    if (isChain() && makes(Mistake::TrustsOldHeartbeats)) {
+        const auto beyond = std::max(ship.last, end) + 1;
+        return beyond <= last() && epochAt(beyond) < m_epoch ? beyond : none;
+    }
+    if (isChain()) {
+        const bool isPrefix = isMember(self()) || m_admitting.contains(self());
+        return isPrefix ? none : std::min(none, std::max(end, m_commit) + 1);
+    }
+    const bool reachesTheEnd = ship.last <= end;
+    return reachesTheEnd && end < last() && epochAt(end + 1) < m_epoch ? end + 1 : none;
+}
+
+/// How far this node is behind: in writes, and in the time since the oldest of them was accepted,
+/// on the clock of the node that accepted it.
+void Backup::learnLag(const Moment& moment, const Ship& ship, Out&)
+{
+    m_lagEntries = ship.last > m_applied ? ship.last - m_applied : 0;
+    const auto* oldest = entryAt(m_applied + 1);
+    const auto since = oldest != nullptr ? oldest->at : ship.at;
+    m_lagTime = m_lagEntries == 0 ? Duration{} : std::max(Duration{}, Duration(moment.now - since));
+    if (m_applied >= ship.commit) {
+        m_freshAsOf = std::max(m_freshAsOf, ship.echo);
+    }
+}
+
+void Backup::onMessage(const Moment& moment, NodeId from, const Piece& piece, Out& out)
+{
+    if (piece.view.epoch > m_epoch && piece.view.epoch >= m_promised) {
+        Membership(m_node).takeView(moment, piece.view, out);
+    }
+    if (!accepts(from, piece.view, out)) {
+        return;
+    }
+    if (m_receiving && !needs(m_receiving->last, m_receiving->starts)) {
+        m_receiving.reset();
+    }
+    if (!needs(piece.last, piece.starts)) {
+        out.applies("skipsPiece");
+        // This log agrees with the snapshot, but may differ after it. The sender must learn that,
+        // or it offers the same snapshot again and again.
+        if (piece.offset == 0 && m_partsAt == 0) {
+            out.refusesBecause("it has all that the snapshot covers");
+            askFor(moment, from, piece.last + 1, out);
+        } else {
+            out.ignoresBecause("the snapshot is of no use to it");
+        }
+        return;
+    }
+    const bool same = m_receiving && m_receiving->last == piece.last;
+    if (same && m_receiving->starts != piece.starts) {
+        m_receiving.reset(); // begun in an older view, from a log that differs from this one
+    }
+    if (piece.offset == 0 && (!m_receiving || !same)) {
+        m_receiving = PartialSnapshot{piece.last, piece.starts, {}};
+    }
+    const bool fits =
+        m_receiving && m_receiving->last == piece.last && m_receiving->data.size() == piece.offset;
+    if (!fits) {
+        out.applies("skipsPiece");
+        out.ignoresBecause("it waits for another piece");
+        return; // a repeat, or part of another snapshot: the next heartbeat asks again
+    }
+    m_receiving->data += piece.data;
+    if (!piece.done) {
+        out.applies("storesPiece");
+        askFor(moment, from, 0, out);
+        return;
+    }
+    LogStorage(m_node).rebuildFrom(*std::exchange(m_receiving, std::nullopt), out);
+    askFor(moment, from, last() + 1, out);
+}
+
+/// Whether a snapshot of the sender is useful. If this node's own snapshot differs from the
+/// sender's log, any snapshot is useful that includes everything this node has acknowledged in this
+/// view.
+bool Backup::needs(Index last, const ViewStarts& starts) const
+{
+    if (m_partsAt != 0) {
+        return last >= m_agreed;
+    }
+    return last > this->last() || epochAt(last) != viewOf(starts, last);
+}
+
+} // namespace lightcone::protocols::replication

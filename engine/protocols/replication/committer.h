@@ -1,0 +1,34 @@
+#pragma once
+
+#include "engine/protocols/replication/role_view.h"
+
+namespace lightcone::protocols::replication {
+
+/// Commits writes and answers their clients. The primary or the tail decides; the others are told.
+class Committer : public LogRole
+{
+public:
+    using LogRole::LogRole;
+
+    void advance(const Moment&, Out&);
+    void commitUpTo(const Moment&, Index index, Out&);
+
+private:
+    [[nodiscard]] NodeSet requiredBackups() const;
+    [[nodiscard]] NodeSet awaitedJoiners(const Moment&) const;
+    [[nodiscard]] Index safeIndex() const;
+    void answer(const Moment&, RequestId, kv::Result result, Out&);
+
+    NodeSet& m_waitsFor = m_node.m_waitsFor;
+    Index& m_commit = m_node.m_commit;
+    Index& m_applied = m_node.m_applied;
+    kv::Store& m_store = m_node.m_store;
+    std::vector<PendingWrite>& m_writes = m_node.m_writes;
+    const Epoch& m_epoch = m_node.m_epoch;
+    const std::vector<NodeId>& m_members = m_node.m_members;
+    const bool& m_confirmed = m_node.m_confirmed;
+    const NodeSet& m_admitting = m_node.m_admitting;
+    const PerNode<Follower>& m_followers = m_node.m_followers;
+};
+
+} // namespace lightcone::protocols::replication

@@ -1,0 +1,102 @@
+#include "engine/protocols/replication/hinted_handoff.h"
+
+#include "engine/kv/batch.h"
+#include "engine/protocols/replication/quorum_coordinator.h"
+#include "engine/protocols/replication/quorum_replica.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::protocols::replication {
+
+/// Sets the versions that are held for a node; none: the node has them.
+void HintedHandoff::hold(const HintKey& hint, const Siblings& versions, Out& out)
+{
+    if (versions.empty()) {
+        m_hints.erase(hint);
+    } else {
+        m_hints[hint] = versions;
+    }
+    if (m_hints.empty()) {
+        out.ends(subject::hints);
+    }
+    m_lagEntries = m_hints.size();
+    out.write(Hold{hint, versions});
+}
+
+void HintedHandoff::holdFor(const HintKey& hint, const Siblings& versions, Out& out)
+{
+    out.applies("holdsHint", hint.owner);
+    QuorumCoordinator(m_node).hearOf(versions);
+    const auto held = m_hints.find(hint);
+    auto merged = held == m_hints.end() ? Siblings{} : held->second;
+    if (mergeInto(merged, versions, parameters().versions)) {
+        out.note("holds {} for n{}", hint.key, hint.owner.value);
+        hold(hint, merged, out);
+    }
+}
+
+/// The hints to send to a node now. Their number is limited, because the node may be down for long.
+std::pair<Hints::const_iterator, Hints::const_iterator> HintedHandoff::dueHints(NodeId owner) const
+{
+    kv::Batch batch(parameters().window);
+    const auto first = m_hints.lower_bound({owner, {}});
+    const auto end = std::find_if(first, m_hints.end(), [&](const auto& each) {
+        return each.first.owner != owner || !batch.add(bytesOfKey(each.first.key, each.second));
+    });
+    return {first, end};
+}
+
+void HintedHandoff::handOff(Out& out)
+{
+    if (!m_hints.empty()) {
+        out.applies("handsOff", m_hints.size());
+    }
+    for (std::uint32_t owner = 1; !m_hints.empty() && owner <= parameters().nodes; ++owner) {
+        for (auto [each, end] = dueHints(NodeId(owner)); each != end; ++each) {
+            out.send(NodeId(owner), HandOff{each->first.key, each->second});
+        }
+    }
+    out.arm(Timer::Handoff, parameters().handoff);
+}
+
+void HintedHandoff::onMessage(const Moment&, NodeId from, const HandOff& hint, Out& out)
+{
+    QuorumReplica(m_node).keep(hint.key, hint.versions, out);
+    Clock received;
+    for (const auto& version : hint.versions) {
+        received.add(version.dot);
+    }
+    out.send(from, HandedOff{hint.key, std::move(received)});
+}
+
+void HintedHandoff::onMessage(const Moment&, NodeId from, const HandedOff& handed, Out& out)
+{
+    const auto held = m_hints.find({from, handed.key});
+    if (held == m_hints.end()) {
+        out.ignoresBecause("it has handed that over already");
+        return;
+    }
+    auto rest = held->second;
+    rest.erase(std::remove_if(rest.begin(), rest.end(),
+                              [&](const Version& each) { return handed.received.has(each.dot); }),
+               rest.end());
+    if (rest.size() == held->second.size()) {
+        out.ignoresBecause("it has handed that over already");
+        return;
+    }
+    out.applies("dropsHint");
+    ++m_repaired;
+    out.note("has handed {} over to n{}", handed.key, from.value);
+    const auto waiting = dueHints(from).second;
+    const bool makesRoom = rest.empty() && waiting != m_hints.end() && waiting->first.owner == from
+        && held->first < waiting->first;
+    hold({from, handed.key}, rest, out);
+    if (makesRoom) {
+        for (auto each = waiting, end = dueHints(from).second; each != end; ++each) {
+            out.send(from, HandOff{each->first.key, each->second});
+        }
+    }
+}
+
+} // namespace lightcone::protocols::replication

@@ -1,0 +1,55 @@
+#pragma once
+
+#include "engine/protocols/replication/role_view.h"
+
+namespace lightcone::protocols::replication {
+
+/// Decides who serves, like the master of van Renesse and Schneider (2004, §3). It makes one change
+/// at a time, each with its own number, and removes no node before its lease has ended.
+class Monitor : public RoleView
+{
+public:
+    using RoleView::RoleView;
+
+    void start(const Moment&, Out&);
+    void onMessage(const Moment&, NodeId from, const Alive&, Out&);
+    void onMessage(const Moment&, NodeId from, const Admit&, Out&);
+    void onProposal(const Moment&, NodeId from, const View& wanted, Out&);
+    void look(const Moment&, Out&);
+    void onMessage(const Moment&, NodeId from, const Sealed&, Out&);
+
+private:
+    [[nodiscard]] Epoch nextEpoch() const;
+    [[nodiscard]] bool isGone(const Moment&, NodeId node) const;
+    [[nodiscard]] bool isReporting(const Moment&, NodeId node) const;
+    void measureService(const Moment&, NodeId from, const Alive& alive, Out&);
+    void countOutage(Instant until);
+    [[nodiscard]] bool isHandOver(NodeId from, const View& wanted) const;
+    void admitHeirs(const Moment&, NodeId from, const View& wanted, Out&);
+    void decide(const Moment&, View next, Out&);
+    void beginSealing(const Moment&, const NodeSet& candidates, Out&);
+    void continueSealing(const Moment&, Out&);
+    void learnUnacknowledged(const Token& longest, std::size_t answers);
+    void finishSealing(const Moment&, Out&);
+    void hearOfStall(const Moment&, NodeId from, const View& wanted, Out&);
+    [[nodiscard]] bool finishParting(const Moment&, Out&);
+    void trackIdleness(const Moment&, NodeId from, const Alive& alive);
+    [[nodiscard]] bool hasSuccessor(const Moment&, NodeId member) const;
+    void dropDeafMember(const Moment&, Out&);
+    [[nodiscard]] bool isBarred(NodeId node) const;
+    void markSilent(NodeId node, Out&) const;
+    void markGone(const Moment&, Out&) const;
+    void markDecision(const View& next, Out&) const;
+
+    Role& m_role = m_node.m_role;
+    Epoch& m_epoch = m_node.m_epoch;
+    std::vector<NodeId>& m_members = m_node.m_members;
+    Epoch& m_promised = m_node.m_promised;
+    Instant& m_freshAsOf = m_node.m_freshAsOf;
+    std::optional<Watch>& m_watch = m_node.m_watch;
+    Unacknowledged& m_unacknowledged = m_node.m_unacknowledged;
+    PerNode<Instant>& m_idleSince = m_node.m_idleSince;
+    PerNode<Epoch>& m_barredUntil = m_node.m_barredUntil;
+};
+
+} // namespace lightcone::protocols::replication

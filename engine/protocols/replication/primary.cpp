@@ -1,0 +1,105 @@
+#include "engine/protocols/replication/primary.h"
+
+#include "engine/protocols/replication/committer.h"
+#include "engine/protocols/replication/log_storage.h"
+#include "engine/protocols/replication/shipper.h"
+#include "engine/protocols/replication/wait_marks.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::protocols::replication {
+
+void Primary::write(const Moment& moment, RequestId id, Command command, Out& out)
+{
+    if (front() != self() || !isMember(self())) {
+        markRedirect(moment, id, out);
+        out.applies("redirects", front(), m_epoch);
+        out.redirect(id, front());
+    } else if (!mayServe(moment)) {
+        markUnserved(moment, id, out);
+        out.refusesBecause("it has no lease");
+        out.applies("refusesWithoutLease");
+        out.redirect(id, NodeId{});
+    } else {
+        accept(moment, id, std::move(command), out);
+    }
+}
+
+void Primary::accept(const Moment& moment, RequestId id, Command command, Out& out)
+{
+    const bool waits = std::any_of(m_writes.begin(), m_writes.end(),
+                                   [&](const PendingWrite& write) { return write.request == id; });
+    if (waits) {
+        out.ignoresBecause("it works on this request already");
+        return;
+    }
+    LogStorage(m_node).append(last() + 1, Log{Entry{m_epoch, moment.now, id, std::move(command)}},
+                              node::Sync::Forced, out);
+    out.applies("ordersWrite", last(), m_epoch);
+    m_writes.push_back({id, last()});
+    Shipper(m_node).shipNewsToAll(moment, out);
+    Committer(m_node).advance(moment, out);
+    WaitMarks(m_node).markWait(moment, id, last(), out);
+}
+
+/// Everything that the previous primary may have acknowledged is in this log. It must be committed
+/// before this node answers reads.
+void Primary::takeOver(const Moment&, Out& out)
+{
+    m_readyAt = last();
+    m_lagEntries = 0;
+    m_lagTime = {};
+    out.note("takes over in view {} with writes up to {}, {} of them done", m_epoch, last(),
+             m_commit);
+}
+
+/// Their clients retry on another node.
+void Primary::forgetPendingWrites(Out& out)
+{
+    for (const auto& write : m_writes) {
+        if (isSemiSync(parameters()) && !parameters().countsUnacknowledged) {
+            m_unacknowledged.emplace(epochAt(write.index), write.index);
+        }
+        out.infers(write.request, "viewChanged", subject::leader);
+        out.backsOff(write.request, "unanswered");
+    }
+    m_writes.clear();
+}
+
+/// This node first makes its acknowledgements wait for the joining node, and then asks the monitor
+/// to admit that node. The monitor may decide at once and make the joining node the next primary or
+/// tail before this node knows.
+void Primary::admitWhoCaughtUp(const Moment& moment, Out& out)
+{
+    const bool admits = isChain() ? back() == self() : front() == self();
+    if (!admits || !isMember(self()) || !mayServe(moment)) {
+        return;
+    }
+    for (const auto& [node, follower] : m_followers) {
+        if (isMember(node)) {
+            continue;
+        }
+        const bool async = !isChain() && parameters().acknowledge == Acknowledge::Async;
+        const auto needed = async ? last() - std::min<Index>(last(), parameters().maxBatch)
+                                  : std::max(m_commit, m_readyAt);
+        // Where members may lag, so may a new one. Elsewhere commits wait until it has them all.
+        const bool isClose = follower.match >= needed
+            || (!needsEachMember() && isAlmostCaughtUp(moment, node, follower));
+        // A primary with too few backups can commit nothing before it has admitted more.
+        const bool isReady = m_commit >= m_readyAt || async || waitsForMembers();
+        const bool caughtUp = isHeard(moment, follower) && isClose && isReady;
+        const bool alone = !isChain() || m_admitting.empty();
+        if (caughtUp && alone && m_admitting.insert(node).second) {
+            out.write(Require{m_epoch, node});
+            out.note("n{} has caught up: asks to let it in", node.value);
+            WaitMarks(m_node).markWaits(moment, out);
+        }
+        if (m_admitting.contains(node)) {
+            out.applies("asksToAdmit", node, follower.match);
+            out.send(monitor(), Admit{m_epoch, node});
+        }
+    }
+}
+
+} // namespace lightcone::protocols::replication

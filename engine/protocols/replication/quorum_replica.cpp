@@ -1,0 +1,80 @@
+#include "engine/protocols/replication/quorum_replica.h"
+
+#include "engine/protocols/replication/hinted_handoff.h"
+#include "engine/protocols/replication/quorum_coordinator.h"
+
+#include <algorithm>
+
+namespace lightcone::protocols::replication {
+
+void QuorumReplica::start(const Durable& disk, Out& out)
+{
+    m_role = Role::Replica;
+    m_versions = disk.versions;
+    m_hints = disk.hints;
+    m_issued = disk.issued;
+    m_writer = disk.view.epoch == 0 ? disk.view.front() : NodeId{};
+    for (const auto& [key, versions] : m_versions) {
+        QuorumCoordinator(m_node).hearOf(versions);
+    }
+    for (const auto& [hint, versions] : m_hints) {
+        QuorumCoordinator(m_node).hearOf(versions);
+    }
+    // Building large trees takes seconds, which should pass before the node serves.
+    for (std::uint32_t range = 0; range < m_ring.ranges(); ++range) {
+        static_cast<void>(m_trees.hashAt(m_versions, range, 1));
+    }
+    m_lagEntries = m_hints.size();
+    m_conflicts = static_cast<std::uint64_t>(
+        std::ranges::count_if(m_versions, [](const auto& each) { return each.second.size() > 1; }));
+    out.applies("startsReplica", m_versions.size());
+    out.arm(Timer::Handoff, parameters().handoff);
+    out.arm(Timer::AntiEntropy, parameters().antiEntropy);
+}
+
+void QuorumReplica::onMessage(const Moment&, NodeId from, const StoreVersions& store, Out& out)
+{
+    if (store.owner && store.owner != self()) {
+        if (m_hints.empty()) {
+            out.learns(subject::hints, "", subject::operation(store.operation));
+        }
+        HintedHandoff(m_node).holdFor({store.owner, store.key}, store.versions, out);
+    } else {
+        keep(store.key, store.versions, out);
+    }
+    if (store.operation != 0) {
+        out.send(from, Stored{store.operation});
+    }
+}
+
+void QuorumReplica::onMessage(const Moment&, NodeId from, const Fetch& fetch, Out& out)
+{
+    out.applies("sendsVersions");
+    out.send(from, Fetched{fetch.operation, m_node.versionsOf(fetch.key)});
+}
+
+bool QuorumReplica::keep(const std::string& key, const Siblings& versions, Out& out)
+{
+    QuorumCoordinator(m_node).hearOf(versions);
+    if (versions.empty()) {
+        return false;
+    }
+    auto& mine = m_versions[key];
+    const bool conflicted = mine.size() > 1;
+    if (!mergeInto(mine, versions, parameters().versions)) {
+        out.applies("keepsOwn");
+        return false;
+    }
+    m_trees.noteChange(key);
+    m_conflicts += (mine.size() > 1 ? 1 : 0) - (conflicted ? 1 : 0);
+    if (mine.size() > 1) {
+        out.applies("keepsSiblings", mine.size());
+        out.note("{} has {} versions that had not seen each other", key, mine.size());
+    } else {
+        out.applies("keepsNewer");
+    }
+    out.write(Keep{key, mine});
+    return true;
+}
+
+} // namespace lightcone::protocols::replication

@@ -1,0 +1,113 @@
+#include "engine/protocols/replication/role_view.h"
+
+#include <algorithm>
+
+namespace lightcone::protocols::replication {
+
+NodeId LogRole::predecessor() const
+{
+    const auto place = std::find(members().begin(), members().end(), self());
+    const bool none = !isChain() || place == members().end() || place == members().begin();
+    return none ? NodeId{} : *(place - 1);
+}
+
+NodeId LogRole::successor() const
+{
+    const auto place = std::find(members().begin(), members().end(), self());
+    const bool none = !isChain() || place == members().end() || place + 1 == members().end();
+    return none ? NodeId{} : *(place + 1);
+}
+
+/// The nodes that receive this node's log: for a primary all others, in the view or not; for a link
+/// of the chain the next one; for the tail the nodes that want to join after it.
+NodeSet LogRole::followersNow() const
+{
+    NodeSet followers;
+    if (!isMember(self())) {
+        return followers;
+    }
+    if (isChain() && back() != self()) {
+        followers.insert(successor());
+        return followers;
+    }
+    if (!isChain() && front() != self()) {
+        return followers;
+    }
+    for (const auto replica : allReplicas()) {
+        if (replica != self() && (!isChain() || !isMember(replica))) {
+            followers.insert(replica);
+        }
+    }
+    return followers;
+}
+
+bool LogRole::mayServe(const Moment& moment) const
+{
+    return makes(Mistake::NoFencing) || (leaseUntil() && moment.now < *leaseUntil());
+}
+
+bool LogRole::serves(const Moment& moment) const
+{
+    const bool first = front() == self();
+    const bool last = back() == self();
+    if (!mayServe(moment) || !(first || (isChain() && last))) {
+        return false;
+    }
+    return isChain() && !last ? true : m_node.confirmed() && m_node.commit() >= readyAt();
+}
+
+/// Whether the view has fewer than the k backups of semiSync.
+bool LogRole::lacksBackups() const
+{
+    return isSemiSync(parameters()) && members().size() <= parameters().k;
+}
+
+/// Whether commits would wait for one more member.
+bool LogRole::needsEachMember() const
+{
+    return isChain() || parameters().acknowledge == Acknowledge::Sync || lacksBackups();
+}
+
+bool LogRole::isHeard(const Moment& moment, const Follower& follower) const
+{
+    return follower.heardAt && moment.now - *follower.heardAt < parameters().suspectAfter;
+}
+
+/// Whether all committed writes that the follower lacks are on their way to it. While clients
+/// write, a distant follower gets no closer by itself.
+bool LogRole::isAlmostCaughtUp(const Moment& moment, NodeId node, const Follower& follower) const
+{
+    const auto feed = feeds().to.find(node);
+    const bool getsSnapshot = feed != feeds().to.end() && feed->second.snapshot;
+    return parameters().admitsUnderLoad && isHeard(moment, follower) && follower.match != 0
+        && follower.next > std::max(m_node.commit(), readyAt()) && !getsSnapshot;
+}
+
+void LogRole::markNoLease(Out& out) const
+{
+    out.misses(subject::lease(self()), "noLease", monitor(), parameters().lease);
+}
+
+/// Why this node turns away a request that it should serve.
+void LogRole::markUnserved(const Moment& moment, RequestId id, Out& out) const
+{
+    if (mayServe(moment)) {
+        out.infers(id, "takingOver", subject::service(self()));
+    } else {
+        markNoLease(out);
+        out.infers(id, "fenced", subject::lease(self()));
+    }
+}
+
+/// A member without a lease may name a node that should have been replaced. For a backup, that is
+/// so only if its primary no longer keeps it up to date.
+void LogRole::markRedirect(const Moment& moment, RequestId id, Out& out) const
+{
+    if (out.isMarking() && isMember(self()) && !mayServe(moment)
+        && (isChain() || moment.now - freshAsOf() > parameters().suspectAfter)) {
+        markNoLease(out);
+        out.infers(id, "", subject::lease(self()));
+    }
+}
+
+} // namespace lightcone::protocols::replication

@@ -1,0 +1,98 @@
+#pragma once
+
+#include "engine/protocols/replication/replication.h"
+
+#include <boost/container/small_vector.hpp>
+
+#include <algorithm>
+#include <span>
+#include <vector>
+
+namespace lightcone::protocols::replication {
+
+/// The base of the roles. A role is a view of a node that lasts for one call. Its header lists the
+/// fields that it changes or reads.
+class RoleView
+{
+public:
+    using Out = Replication::Out;
+    using Moment = node::Moment;
+
+    explicit RoleView(Replication& machine)
+        : m_node(machine)
+    {
+    }
+
+protected:
+    using Peers = boost::container::small_vector<NodeId, 8>;
+    static std::span<const NodeId> spanOf(const Peers& peers)
+    {
+        return {peers.data(), peers.size()};
+    }
+
+    /// A node is deaf if it reaches the monitor but does not hear it, and so gets no lease. It
+    /// concludes that when it has learned so many views in a row from replicas alone.
+    static constexpr std::uint32_t viewsUntilDeaf = 3;
+
+    [[nodiscard]] NodeId self() const { return m_node.self(); }
+    [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
+    [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
+    [[nodiscard]] bool isChain() const { return parameters().strategy == Strategy::Chain; }
+    [[nodiscard]] bool dropsDeaf() const
+    {
+        return parameters().dropsDeaf && parameters().dropAfter != Duration::zero();
+    }
+    [[nodiscard]] NodeId monitor() const { return monitorOf(parameters()); }
+    [[nodiscard]] std::vector<NodeId> allReplicas() const { return replicasOf(parameters()); }
+    [[nodiscard]] kv::FeedLimits feedLimits() const
+    {
+        const auto& set = parameters();
+        return {set.catchUpWindow, set.catchUpLog, set.heartbeat, set.suspectAfter};
+    }
+
+    [[nodiscard]] View view() const { return m_node.view(); }
+    [[nodiscard]] const std::vector<NodeId>& members() const { return m_node.m_members; }
+    [[nodiscard]] bool isMember(NodeId node) const
+    {
+        return std::ranges::find(members(), node) != members().end();
+    }
+    [[nodiscard]] NodeId front() const { return members().empty() ? NodeId{} : members().front(); }
+    [[nodiscard]] NodeId back() const { return members().empty() ? NodeId{} : members().back(); }
+
+    Replication& m_node; ///< to call other roles
+};
+
+/// What all roles of a primary, a backup or a link of a chain may ask. It changes nothing.
+class LogRole : public RoleView
+{
+public:
+    using RoleView::RoleView;
+
+protected:
+    [[nodiscard]] Index last() const { return m_node.last(); }
+    [[nodiscard]] const Entry* entryAt(Index index) const { return m_node.entryAt(index); }
+    [[nodiscard]] Epoch epochAt(Index index) const { return m_node.epochAt(index); }
+    [[nodiscard]] bool holds(const Token& token) const { return m_node.holds(token); }
+    [[nodiscard]] bool handsOver() const { return m_node.handsOver(); }
+    [[nodiscard]] bool waitsForMembers() const { return lacksBackups() && !parameters().fallBack; }
+    [[nodiscard]] NodeId predecessor() const;
+    [[nodiscard]] NodeId successor() const;
+    [[nodiscard]] NodeSet followersNow() const;
+    [[nodiscard]] bool mayServe(const Moment&) const;
+    [[nodiscard]] bool serves(const Moment&) const;
+    [[nodiscard]] bool lacksBackups() const;
+    [[nodiscard]] bool needsEachMember() const;
+    [[nodiscard]] bool isHeard(const Moment&, const Follower&) const;
+    [[nodiscard]] bool isAlmostCaughtUp(const Moment&, NodeId node, const Follower&) const;
+    void markNoLease(Out&) const;
+    void markUnserved(const Moment&, RequestId, Out&) const;
+    void markRedirect(const Moment&, RequestId, Out&) const;
+
+private:
+    [[nodiscard]] const std::optional<Instant>& leaseUntil() const { return m_node.m_leaseUntil; }
+    [[nodiscard]] Index readyAt() const { return m_node.m_readyAt; }
+    [[nodiscard]] Instant freshAsOf() const { return m_node.m_freshAsOf; }
+    [[nodiscard]] const kv::Feeds& feeds() const { return m_node.m_feeds; }
+};
+
+} // namespace lightcone::protocols::replication

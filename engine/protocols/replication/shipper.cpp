@@ -1,0 +1,253 @@
+#include "engine/protocols/replication/shipper.h"
+
+#include "engine/kv/batch.h"
+#include "engine/protocols/replication/committer.h"
+#include "engine/protocols/replication/log_storage.h"
+#include "engine/protocols/replication/wait_marks.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::protocols::replication {
+
+void Shipper::beginShipping(const Moment& moment)
+{
+    m_followers.clear();
+    for (const auto node : followersNow()) {
+        auto& follower = m_followers[node];
+        follower.next = last() + 1;
+        follower.resentAt = moment.now;
+    }
+    for (auto feed = m_feeds.to.begin(); feed != m_feeds.to.end();) {
+        feed = m_followers.contains(feed->first) ? feed + 1 : m_feeds.to.erase(feed);
+    }
+}
+
+void Shipper::shipToAll(const Moment& moment, Out& out)
+{
+    for (auto& [node, follower] : m_followers) {
+        ship(moment, node, follower, out);
+    }
+}
+
+void Shipper::shipNewsToAll(const Moment& moment, Out& out)
+{
+    for (auto& [node, follower] : m_followers) {
+        shipNews(moment, node, follower, out);
+    }
+}
+
+/// A follower that is busy catching up gets no empty message for each write.
+void Shipper::shipNews(const Moment& moment, NodeId to, Follower& follower, Out& out)
+{
+    const auto* feed = m_feeds.find(to);
+    if (feed == nullptr || !feed->isBusy() || nextPortion(to, follower).count != 0) {
+        ship(moment, to, follower, out);
+    }
+}
+
+/// The entries from `follower.next` on for which the windows have room. Only a feed weighs them.
+kv::Portion Shipper::nextPortion(NodeId to, Follower& follower)
+{
+    follower.next = std::clamp<Index>(follower.next, m_logStart, last() + 1);
+    const auto after = follower.next - 1;
+    const auto ahead = after > follower.match ? after - follower.match : 0;
+    const auto room = parameters().window > ahead ? parameters().window - ahead : 0;
+    const auto most = std::min(Index{parameters().maxBatch}, room);
+    auto* feed = m_feeds.find(to);
+    if (feed == nullptr) {
+        return {kv::batchLength(m_log, after + 1 - m_logStart, most), 0};
+    }
+    if (feed->snapshot) {
+        return {};
+    }
+    if (ahead == 0) {
+        feed->turnTo(std::nullopt); // It may wait for entries that this log no longer has.
+    }
+    return feed->portion(m_log, after + 1 - m_logStart, most, feedLimits());
+}
+
+/// Sends the next entries without waiting for acknowledgements, up to the window. Without entries
+/// it is a heartbeat, from which the receiver learns what it has missed.
+void Shipper::ship(const Moment& moment, NodeId to, Follower& follower, Out& out)
+{
+    const auto [count, bytes] = nextPortion(to, follower);
+    const auto after = follower.next - 1;
+    Ship message;
+    message.view = view();
+    message.after = after;
+    message.afterEpoch = epochAt(after);
+    message.entries = m_log.slice(after + 1 - m_logStart, count);
+    message.last = last();
+    message.commit = m_commit;
+    message.at = moment.now;
+    // A node that has just restarted does not know which writes are committed. So its message must
+    // not tell the receiver that its copy is up to date.
+    message.echo = serves(moment) ? follower.echo : Instant{};
+    out.send(to, std::move(message));
+    follower.next = after + count + 1;
+    if (auto* feed = m_feeds.find(to); feed != nullptr && count != 0) {
+        feed->send(moment.now, follower.next, bytes);
+    }
+}
+
+void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& out)
+{
+    const auto found = m_followers.find(from);
+    if (ack.epoch != m_epoch || found == m_followers.end()) {
+        out.ignoresBecause("it ships nothing there in view {}", ack.epoch);
+        return;
+    }
+    auto& follower = found->second;
+    const auto before = follower.match;
+    follower.match = std::max(follower.match, ack.match);
+    follower.next = std::max(follower.next, follower.match + 1);
+    out.applies("notesCopy", follower.match);
+    hearOfFeed(moment, from, follower);
+    follower.heardAt = moment.now;
+    follower.echo = std::max(follower.echo, ack.at);
+    if (from == successor()) {
+        if (std::min(ack.commit, last()) > m_commit) {
+            out.applies("executesCommitted", std::min(ack.commit, last()));
+        }
+        Committer(m_node).commitUpTo(moment, std::min(ack.commit, last()), out);
+    }
+    Committer(m_node).advance(moment, out);
+    WaitMarks(m_node).markStored(from, before, ack.match, out);
+    // A repeated acknowledgement gets no answer. Otherwise, where messages are duplicated, their
+    // number would keep growing.
+    if (ack.match > before && follower.next <= last()) {
+        shipNews(moment, from, follower, out);
+    }
+}
+
+/// A follower is fed from a gap or a long silence on, until it acknowledges while nothing is left
+/// to send.
+void Shipper::hearOfFeed(const Moment& moment, NodeId from, const Follower& follower)
+{
+    const bool wasAway =
+        follower.heardAt && moment.now - *follower.heardAt > parameters().suspectAfter;
+    auto* feed = wasAway ? m_feeds.open(from, feedLimits()) : m_feeds.find(from);
+    if (feed == nullptr) {
+        return;
+    }
+    if (follower.next > last()) {
+        m_feeds.to.erase(from);
+        return;
+    }
+    if (feed->snapshot) {
+        feed->turnTo(std::nullopt);
+    }
+    feed->hear(moment.now, feedLimits(), follower.match + 1);
+    feed->confirm(moment.now, feedLimits(), follower.match + 1);
+}
+
+void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missing, Out& out)
+{
+    const auto found = m_followers.find(from);
+    if (missing.epoch != m_epoch || found == m_followers.end()) {
+        out.ignoresBecause("it ships nothing there in view {}", missing.epoch);
+        return;
+    }
+    auto& follower = found->second;
+    follower.heardAt = moment.now;
+    follower.echo = std::max(follower.echo, missing.at);
+    if (missing.from == 1) {
+        // An operator may have replaced its disk. Forgetting a match is always safe.
+        follower.match = 0;
+    }
+    auto index = std::min(missing.from, last() + 1);
+    while (index > 1 && epochAt(index - 1) > missing.before) {
+        // This node has no entry of that view: continue where the view of its own entry begins.
+        index = m_starts.find(epochAt(index - 1))->second;
+    }
+    const bool needsSnapshot = missing.from == 0 || index < m_logStart;
+    if (isAnswered(moment, from, missing, needsSnapshot ? m_logStart - 1 : index, needsSnapshot)) {
+        out.applies("holdsAnswer");
+        out.ignoresBecause("it has just sent that again");
+    } else if (needsSnapshot) {
+        sendPiece(moment, from, missing, out);
+    } else {
+        follower.next = index;
+        out.applies("shipsAgain", index);
+        ship(moment, from, follower, out);
+    }
+}
+
+/// Several complaints about the same gap may be on their way. Each answer can cause the next
+/// complaint, so only one of them gets an answer. If this one does, that is recorded.
+bool Shipper::isAnswered(const Moment& moment, NodeId from, const Missing& missing, Index gap,
+                         bool needsSnapshot)
+{
+    auto& follower = m_followers[from];
+    const bool goesOn =
+        needsSnapshot && m_image && missing.offset > 0 && missing.snapshot == m_image->last;
+    const bool isKnown = !goesOn && gap != 0 && follower.resentFrom == gap;
+    const auto since = moment.now - follower.resentAt;
+    if (isKnown && since >= Duration::zero() && since < parameters().heartbeat / 2) {
+        return true;
+    }
+    if (auto* feed = m_feeds.open(from, feedLimits())) {
+        feed->hear(moment.now, feedLimits(), gap);
+        if (needsSnapshot != feed->snapshot.has_value() || (!needsSnapshot && !isKnown)) {
+            feed->turnTo(std::nullopt);
+        } else if (needsSnapshot && missing.snapshot == *feed->snapshot) {
+            feed->confirm(moment.now, feedLimits(), missing.offset);
+        }
+        if (!feed->admitQuestion(moment.now, feedLimits())) {
+            return true;
+        }
+    }
+    if (!goesOn) {
+        follower.resentFrom = gap;
+        follower.resentAt = moment.now;
+    }
+    return false;
+}
+
+void Shipper::sendPiece(const Moment& moment, NodeId to, const Missing& missing, Out& out)
+{
+    auto* feed = m_feeds.find(to);
+    const bool isInUse = m_image && missing.offset > 0 && missing.snapshot == m_image->last;
+    // A node whose snapshot differs from this log cannot roll back entries that it has
+    // acknowledged. It has acknowledged at most the entries that this node had when it took over.
+    const bool isTooOld =
+        missing.from == 0 && m_snapshot && m_snapshot->last < std::min(m_applied, m_readyAt);
+    // A node that takes pieces can use this snapshot, and will need the entries after it.
+    if (!m_snapshot || (isTooOld && !(isInUse && feed != nullptr))) {
+        LogStorage(m_node).takeSnapshot(out);
+    }
+    if (!m_image || (m_image->last != m_snapshot->last && !isInUse)) {
+        auto data = kv::smallImageOf(m_snapshot->store);
+        auto store = data.empty() ? m_snapshot->store : kv::Store();
+        m_image = std::make_shared<const SnapshotImage>(
+            SnapshotImage{m_snapshot->last, m_snapshot->starts, std::move(data), std::move(store)});
+    }
+    const auto& image = *m_image;
+    const auto partAt = [&](std::size_t offset) {
+        return m_imageReader.read(image.data, image.store, offset,
+                                  kv::pieceLength(feed, feedLimits(), parameters().snapshotChunk));
+    };
+    const auto wanted = missing.snapshot == image.last ? missing.offset : 0;
+    auto part = partAt(wanted);
+    if (part.offset != wanted) {
+        part = partAt(0);
+    }
+    if (feed != nullptr) {
+        feed->sendPiece(moment.now, image.last, part.offset, part.data.size(), part.done);
+    }
+    Piece piece;
+    piece.view = view();
+    piece.last = image.last;
+    piece.starts = image.starts;
+    piece.offset = part.offset;
+    piece.data = std::move(part.data);
+    piece.done = part.done;
+    if (piece.offset == 0) {
+        out.note("sends n{} a snapshot up to number {}", to.value, image.last);
+    }
+    out.applies("sendsSnapshot", image.last);
+    out.send(to, std::move(piece));
+}
+
+} // namespace lightcone::protocols::replication

@@ -1,0 +1,103 @@
+#include "engine/protocols/replication/wait_marks.h"
+
+#include <algorithm>
+
+namespace lightcone::protocols::replication {
+
+/// Whether any k backups will do. A node outside the view could become one of them.
+bool WaitMarks::needsAnyBackups() const
+{
+    return isSemiSync(parameters()) && (!lacksBackups() || waitsForMembers());
+}
+
+/// What keeps this node from committing the log up to there, or from answering.
+void WaitMarks::markWait(const Moment& moment, node::Subject waiter, Index index, Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    if (successor() && index > m_commit && m_role != Role::Fenced) {
+        out.waits(waiter, "successor", successor(), subject::write(index));
+    } else if (!mayServe(moment)) {
+        out.waitsBehind(waiter, "fenced", subject::lease(self()));
+    } else if (!m_confirmed) {
+        out.waits(waiter, "predecessor", predecessor(), subject::view(m_epoch));
+    } else if (index > m_commit) {
+        markFollowers(moment, waiter, index, out);
+    }
+}
+
+void WaitMarks::markFollowers(const Moment& moment, node::Subject waiter, Index index,
+                              Out& out) const
+{
+    const bool any = needsAnyBackups();
+    Peers peers;
+    for (const auto& [node, follower] : m_followers) {
+        const bool lacks = follower.match < index;
+        if (any ? lacks || !isMember(node)
+                : lacks
+                    && (isMember(node) || m_admitting.contains(node)
+                        || isAlmostCaughtUp(moment, node, follower))) {
+            peers.push_back(node);
+        }
+    }
+    const auto have = m_followers.size() - peers.size();
+    if (any && have < parameters().k) {
+        out.waits(waiter, "backups", spanOf(peers), parameters().k - have, subject::admission);
+    } else if (!peers.empty()) {
+        out.waits(waiter, "copies", spanOf(peers), peers.size(), subject::write(index));
+    }
+}
+
+/// The writes after that one, on a link behind the head.
+void WaitMarks::markPassing(const Moment& moment, Index after, Out& out) const
+{
+    if (!out.isMarking() || !predecessor()) {
+        return;
+    }
+    // After a restart the whole log seems uncommitted, but clients wait only for its end.
+    const auto old = last() - std::min<Index>(last(), parameters().window);
+    for (auto index = std::max({after, m_commit, old}) + 1; index <= last(); ++index) {
+        markWait(moment, subject::write(index), index, out);
+    }
+}
+
+/// Marks every wait again, because the view or the lease has changed.
+void WaitMarks::markWaits(const Moment& moment, Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    if (!isMember(self())) {
+        out.waits(subject::admission, "admission", monitor());
+        return;
+    }
+    if (m_role == Role::Fenced) {
+        markNoLease(out);
+        out.waits(subject::lease(self()), "lease", monitor());
+    }
+    if (m_role != Role::Backup && m_role != Role::Middle && !serves(moment)) {
+        markWait(moment, subject::service(self()), m_readyAt, out);
+    }
+    for (const auto& write : m_writes) {
+        markWait(moment, write.request, write.index, out);
+    }
+    markPassing(moment, 0, out);
+}
+
+/// The follower has stored the writes after `before`, up to `match`.
+void WaitMarks::markStored(NodeId follower, Index before, Index match, Out& out) const
+{
+    if (!out.isMarking() || isChain() || (needsAnyBackups() && !isMember(follower))) {
+        return;
+    }
+    auto write = std::ranges::upper_bound(m_writes, before, {}, &PendingWrite::index);
+    for (; write != m_writes.end() && write->index <= match; ++write) {
+        out.hears(write->request, follower);
+    }
+    if (m_readyAt > std::max(before, m_commit) && m_readyAt <= match) {
+        out.hears(subject::service(self()), follower);
+    }
+}
+
+} // namespace lightcone::protocols::replication

@@ -4,7 +4,6 @@
 #include "engine/protocols/replication/quorum_replica.h"
 
 #include <algorithm>
-#include <iterator>
 #include <limits>
 #include <utility>
 
@@ -56,21 +55,24 @@ void AntiEntropy::onMessage(const Moment&, NodeId from, const Compare& compare, 
 
 /// Splits a large leaf into several messages. These ask for no reply, because each reply would
 /// repeat the other parts. The receiver's keys come in a comparison in the opposite direction.
-void AntiEntropy::sendInParts(NodeId to, Exchange whole, Out& out)
+void AntiEntropy::sendInParts(NodeId to, const Exchange& whole, Out& out)
 {
-    while (true) {
+    auto next = whole.keys.begin();
+    do {
         kv::Batch batch(std::numeric_limits<std::size_t>::max());
-        const auto end = std::find_if(whole.keys.begin(), whole.keys.end(), [&](const auto& each) {
+        const auto end = std::find_if(next, whole.keys.end(), [&](const auto& each) {
             return !batch.add(bytesOfKey(each.first, each.second));
         });
-        if (end == whole.keys.end()) {
-            out.send(to, std::move(whole));
+        if (next == whole.keys.begin() && end == whole.keys.end()) {
+            out.send(to, whole);
             return;
         }
-        whole.reply = false;
-        out.send(to, Exchange{whole.range, whole.place, {whole.keys.begin(), end}, false});
-        whole.keys.erase(whole.keys.begin(), end);
-    }
+        Exchange part{whole.range, whole.place, {}, false};
+        for (; next != end; ++next) {
+            part.keys[next->first] = next->second;
+        }
+        out.send(to, std::move(part));
+    } while (next != whole.keys.end());
 }
 
 void AntiEntropy::onMessage(const Moment&, NodeId from, const Exchange& exchange, Out& out)
@@ -93,11 +95,11 @@ void AntiEntropy::onMessage(const Moment&, NodeId from, const Exchange& exchange
     if (!exchange.reply) {
         return;
     }
-    for (auto each = mine.begin(); each != mine.end();) {
-        const auto theirs = exchange.keys.find(each->first);
-        const bool known = theirs != exchange.keys.end()
-            && covers(theirs->second, each->second, parameters().versions);
-        each = known ? mine.erase(each) : std::next(each);
+    for (const auto& [key, theirs] : exchange.keys) {
+        const auto own = mine.find(key);
+        if (own != mine.end() && covers(theirs, own->second, parameters().versions)) {
+            mine.erase(key);
+        }
     }
     if (!mine.empty()) {
         m_repaired += mine.size();

@@ -15,7 +15,7 @@ public:
     void onMessage(const Moment&, NodeId from, const Exchange&, Out&);
 
 private:
-    static void sendInParts(NodeId to, Exchange whole, Out&);
+    static void sendInParts(NodeId to, const Exchange& whole, Out&);
 
     MerkleTrees& m_trees = m_node.m_trees;
     std::uint64_t& m_compared = m_node.m_compared;

@@ -36,7 +36,7 @@ struct Durable
     LostRanges lost{};
     Versions versions{};
     Hints hints{};
-    std::map<std::string, std::uint64_t> issued{};
+    IssuedNumbers issued{};
 
     [[nodiscard]] Index last() const { return logStart - 1 + log.size(); }
     [[nodiscard]] const Entry* at(Index index) const

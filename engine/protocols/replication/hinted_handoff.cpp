@@ -40,7 +40,7 @@ void HintedHandoff::holdFor(const HintKey& hint, const Siblings& versions, Out& 
 std::pair<Hints::const_iterator, Hints::const_iterator> HintedHandoff::dueHints(NodeId owner) const
 {
     kv::Batch batch(parameters().window);
-    const auto first = m_hints.lower_bound({owner, {}});
+    const auto first = m_hints.from({owner, {}});
     const auto end = std::find_if(first, m_hints.end(), [&](const auto& each) {
         return each.first.owner != owner || !batch.add(bytesOfKey(each.first.key, each.second));
     });
@@ -91,9 +91,10 @@ void HintedHandoff::onMessage(const Moment&, NodeId from, const HandedOff& hande
     const auto waiting = dueHints(from).second;
     const bool makesRoom = rest.empty() && waiting != m_hints.end() && waiting->first.owner == from
         && held->first < waiting->first;
+    const auto next = makesRoom ? waiting->first : HintKey{};
     hold({from, handed.key}, rest, out);
     if (makesRoom) {
-        for (auto each = waiting, end = dueHints(from).second; each != end; ++each) {
+        for (auto each = m_hints.from(next), end = dueHints(from).second; each != end; ++each) {
             out.send(from, HandOff{each->first.key, each->second});
         }
     }

@@ -23,23 +23,28 @@ void MerkleTrees::noteChange(const std::string& key)
     const auto leaf = leafOf(key);
     auto index = 1 + m_ring.rangeOf(key);
     for (auto level = m_depth; level > 0; --level) {
-        m_vertices[index].hash.reset();
-        const auto side = (leaf >> (level - 1)) & 1U;
-        if (m_vertices[index].children.at(side) == 0) {
-            m_vertices[index].children.at(side) = static_cast<std::uint32_t>(m_vertices.size());
-            m_vertices.emplace_back();
+        auto& vertex = m_vertices[index]; // adds it if it is new
+        vertex.hash.reset();
+        auto& child = vertex.children.at((leaf >> (level - 1)) & 1U);
+        if (child == 0) {
+            child = static_cast<std::uint32_t>(m_vertices.size());
         }
-        index = m_vertices[index].children.at(side);
+        index = child;
     }
-    m_vertices[index].hash.reset();
-    m_vertices[index].keys.insert(key);
+    auto& vertex = m_vertices[index];
+    vertex.hash.reset();
+    if (!vertex.keys.contains(key)) {
+        vertex.keys[key] = {};
+    }
 }
 
 std::uint32_t MerkleTrees::vertexAt(const Versions& versions, std::uint32_t range,
                                     std::uint64_t place)
 {
     if (m_vertices.empty()) {
-        m_vertices.assign(1 + m_ring.ranges(), Vertex{.hash = 0});
+        for (std::uint32_t index = 0; index <= m_ring.ranges(); ++index) {
+            m_vertices[index].hash = 0;
+        }
         for (const auto& [key, siblings] : versions) {
             noteChange(key);
         }
@@ -49,27 +54,27 @@ std::uint32_t MerkleTrees::vertexAt(const Versions& versions, std::uint32_t rang
     }
     auto index = 1 + range;
     for (auto level = std::bit_width(place) - 1; level > 0; --level) {
-        index = m_vertices[index].children.at((place >> (level - 1)) & 1U);
+        index = m_vertices.at(index).children.at((place >> (level - 1)) & 1U);
     }
     return index;
 }
 
 std::uint64_t MerkleTrees::hashOf(const Versions& versions, std::uint32_t index)
 {
-    auto& vertex = m_vertices[index];
+    const auto& vertex = m_vertices.at(index);
     if (vertex.hash) {
         return *vertex.hash;
     }
     if (vertex.keys.empty()) {
         const auto [left, right] = vertex.children;
-        return vertex.hash.emplace(
-            describe::hashOf(std::pair(hashOf(versions, left), hashOf(versions, right))));
+        const std::pair below(hashOf(versions, left), hashOf(versions, right));
+        return m_vertices[index].hash.emplace(describe::hashOf(below));
     }
     Hasher hasher;
-    for (const auto& key : vertex.keys) {
+    for (const auto& [key, none] : vertex.keys) {
         hasher.add(describe::toBytes(std::pair(key, versions.at(key))));
     }
-    return vertex.hash.emplace(hasher.value());
+    return m_vertices[index].hash.emplace(hasher.value());
 }
 
 std::uint64_t MerkleTrees::hashAt(const Versions& versions, std::uint32_t range,
@@ -82,8 +87,8 @@ Versions MerkleTrees::keysOf(const Versions& versions, std::uint32_t range, std:
 {
     const auto index = vertexAt(versions, range, leaf);
     Versions keys;
-    for (const auto& key : m_vertices[index].keys) {
-        keys.emplace_hint(keys.end(), key, versions.at(key));
+    for (const auto& [key, none] : m_vertices.at(index).keys) {
+        keys[key] = versions.at(key);
     }
     return keys;
 }

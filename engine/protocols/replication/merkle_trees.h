@@ -6,10 +6,9 @@
 #include <array>
 #include <cstdint>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
-#include <vector>
+#include <variant>
 
 namespace lightcone::protocols::replication {
 
@@ -45,7 +44,7 @@ private:
     {
         std::optional<std::uint64_t> hash{}; ///< none: a key below it has changed
         std::array<std::uint32_t, 2> children{}; ///< indexes of vertices; 0: none
-        std::set<std::string> keys{}; ///< of a leaf
+        kv::SharedMap<std::string, std::monostate> keys{}; ///< of a leaf
     };
 
     [[nodiscard]] std::uint32_t vertexAt(const Versions&, std::uint32_t range, std::uint64_t place);
@@ -53,8 +52,8 @@ private:
 
     HashRing m_ring;
     std::uint32_t m_depth;
-    std::vector<Vertex>
-        m_vertices; ///< an empty one, the roots, and the rest; none before first use
+    /// By index: an empty one, the roots, and the rest; none before first use.
+    kv::SharedMap<std::uint32_t, Vertex> m_vertices;
 };
 
 } // namespace lightcone::protocols::replication

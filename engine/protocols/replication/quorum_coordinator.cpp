@@ -378,7 +378,7 @@ void QuorumCoordinator::forgetCallers()
         m_callers.erase(
             std::min_element(m_callers.begin(), m_callers.end(), [](const auto& a, const auto& b) {
                 return a.second.written.at < b.second.written.at;
-            }));
+            })->first);
     }
 }
 

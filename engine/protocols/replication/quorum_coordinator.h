@@ -36,11 +36,11 @@ private:
 
     std::uint64_t& m_staleReads = m_node.m_staleReads;
     Duration& m_worstStaleness = m_node.m_worstStaleness;
-    std::map<std::string, std::uint64_t>& m_issued = m_node.m_issued;
+    IssuedNumbers& m_issued = m_node.m_issued;
     std::map<std::uint64_t, Coordination>& m_operations = m_node.m_operations;
     NodeSet& m_suspects = m_node.m_suspects;
     std::uint64_t& m_repaired = m_node.m_repaired;
-    std::map<NodeId, Caller>& m_callers = m_node.m_callers;
+    kv::SharedMap<NodeId, Caller>& m_callers = m_node.m_callers;
     const HashRing& m_ring = m_node.m_ring;
     const Versions& m_versions = m_node.m_versions;
     const Hints& m_hints = m_node.m_hints;

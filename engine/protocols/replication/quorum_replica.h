@@ -22,7 +22,7 @@ private:
     std::uint64_t& m_conflicts = m_node.m_conflicts;
     Versions& m_versions = m_node.m_versions;
     Hints& m_hints = m_node.m_hints;
-    std::map<std::string, std::uint64_t>& m_issued = m_node.m_issued;
+    IssuedNumbers& m_issued = m_node.m_issued;
     NodeId& m_writer = m_node.m_writer;
     const HashRing& m_ring = m_node.m_ring;
 };

@@ -179,7 +179,7 @@ private:
     std::uint64_t m_conflicts = 0; ///< keys with several versions
     Versions m_versions{};
     Hints m_hints{};
-    std::map<std::string, std::uint64_t> m_issued{}; ///< this coordinator's newest number, by key
+    IssuedNumbers m_issued{};
     std::map<std::uint64_t, Coordination> m_operations{};
     NodeSet m_suspects{}; ///< nodes that have not answered lately
     std::uint64_t m_compared = 0; ///< the number of comparisons that it has begun
@@ -189,7 +189,7 @@ private:
     Index m_partsAt = 0; ///< the index at which its snapshot differs from the sender's log; 0:
                          ///< nowhere
     std::optional<PendingRead> m_answered{}; ///< the newest read that it has answered
-    std::map<NodeId, Caller> m_callers{}; ///< the clients of a quorum store that it knows
+    kv::SharedMap<NodeId, Caller> m_callers{}; ///< the clients of a quorum store that it knows
     kv::Feeds m_feeds{}; ///< the followers that catch up
     Unacknowledged m_unacknowledged{}; ///< as a former primary or the monitor knows
     NodeId m_writer{}; ///< none: its own name

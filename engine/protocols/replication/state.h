@@ -196,7 +196,7 @@ struct HintKey
     friend auto operator<=>(const HintKey&, const HintKey&) = default;
 };
 BOOST_DESCRIBE_STRUCT(HintKey, (), (owner, key))
-using Hints = std::map<HintKey, Siblings>;
+using Hints = kv::SharedMap<HintKey, Siblings>;
 
 constexpr auto facets(describe::Tag<Watch>)
 {

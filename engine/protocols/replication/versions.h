@@ -1,10 +1,10 @@
 #pragma once
 
 #include "engine/core/time.h"
+#include "engine/kv/shared_map.h"
 #include "engine/protocols/replication/entry.h"
 #include "engine/protocols/replication/parameters.h"
 
-#include <map>
 #include <string>
 
 /// Versions of a value in a quorum store, and how two sets of them are merged.
@@ -57,7 +57,10 @@ BOOST_DESCRIBE_STRUCT(Version, (), (dot, context, at, request, value))
 
 /// Concurrent versions of one key: none replaces another. Sorted by dot.
 using Siblings = std::vector<Version>;
-using Versions = std::map<std::string, Siblings>;
+using Versions = kv::SharedMap<std::string, Siblings>;
+
+/// A coordinator's newest number, by key.
+using IssuedNumbers = kv::SharedMap<std::string, std::uint64_t>;
 
 /// Adds new versions and removes replaced ones. Returns whether anything changed.
 bool mergeInto(Siblings& siblings, const Siblings& more, Versioning versioning);

@@ -126,6 +126,7 @@ INSTANTIATE_TEST_SUITE_P(
                     Sample{"views/theme/a.cpp",
                            "int a; // FIX"
                            "ME\n"},
+                    Sample{"engine/protocols/raft/a.cpp", "++m_node.m_term;\n"},
                     Sample{"views/theme/a.cpp", std::string(701, '\n')}));
 
 class Sound : public testing::TestWithParam<Sample>

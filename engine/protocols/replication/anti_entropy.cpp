@@ -1,6 +1,7 @@
 #include "engine/protocols/replication/anti_entropy.h"
 
 #include "engine/kv/batch.h"
+#include "engine/protocols/replication/pacer.h"
 #include "engine/protocols/replication/quorum_replica.h"
 
 #include <algorithm>
@@ -32,7 +33,7 @@ void AntiEntropy::compareNext(Out& out)
     out.arm(Timer::AntiEntropy, parameters().antiEntropy);
 }
 
-void AntiEntropy::onMessage(const Moment&, NodeId from, const Compare& compare, Out& out)
+void AntiEntropy::onMessage(const Moment& moment, NodeId from, const Compare& compare, Out& out)
 {
     const auto [range, place, hash] = compare;
     if (range >= m_ring.ranges() || !m_trees.has(place)) {
@@ -49,13 +50,23 @@ void AntiEntropy::onMessage(const Moment&, NodeId from, const Compare& compare, 
         }
         return;
     }
+    if (!Pacer(m_node).hasRoom(from)) {
+        Pacer(m_node).defer(moment, from, MerkleLeaf{range, place}, out);
+        return;
+    }
     out.applies("exchangesKeys");
-    sendInParts(from, Exchange{range, place, m_trees.keysOf(m_versions, range, place), true}, out);
+    sendLeaf(moment, from, {range, place}, out);
+}
+
+void AntiEntropy::sendLeaf(const Moment& moment, NodeId to, const MerkleLeaf& leaf, Out& out)
+{
+    const auto [range, place] = leaf;
+    sendInParts(moment, to, {range, place, m_trees.keysOf(m_versions, range, place), true}, out);
 }
 
 /// Splits a large leaf into several messages. These ask for no reply, because each reply would
 /// repeat the other parts. The receiver's keys come in a comparison in the opposite direction.
-void AntiEntropy::sendInParts(NodeId to, const Exchange& whole, Out& out)
+void AntiEntropy::sendInParts(const Moment& moment, NodeId to, const Exchange& whole, Out& out)
 {
     auto next = whole.keys.begin();
     do {
@@ -64,18 +75,18 @@ void AntiEntropy::sendInParts(NodeId to, const Exchange& whole, Out& out)
             return !batch.add(bytesOfKey(each.first, each.second));
         });
         if (next == whole.keys.begin() && end == whole.keys.end()) {
-            out.send(to, whole);
+            Pacer(m_node).send(moment, to, whole, out);
             return;
         }
         Exchange part{whole.range, whole.place, {}, false};
         for (; next != end; ++next) {
             part.keys[next->first] = next->second;
         }
-        out.send(to, std::move(part));
+        Pacer(m_node).send(moment, to, std::move(part), out);
     } while (next != whole.keys.end());
 }
 
-void AntiEntropy::onMessage(const Moment&, NodeId from, const Exchange& exchange, Out& out)
+void AntiEntropy::onMessage(const Moment& moment, NodeId from, const Exchange& exchange, Out& out)
 {
     if (exchange.range >= m_ring.ranges() || !m_ring.keeps(self(), exchange.range)) {
         out.ignoresBecause("it does not keep these keys");
@@ -101,10 +112,13 @@ void AntiEntropy::onMessage(const Moment&, NodeId from, const Exchange& exchange
             mine.erase(key);
         }
     }
-    if (!mine.empty()) {
+    if (!mine.empty() && !Pacer(m_node).hasRoom(from)) {
+        Pacer(m_node).defer(moment, from, MerkleLeaf{exchange.range, exchange.place}, out);
+    } else if (!mine.empty()) {
         m_repaired += mine.size();
         out.applies("exchangesKeys");
-        sendInParts(from, Exchange{exchange.range, exchange.place, std::move(mine), false}, out);
+        sendInParts(moment, from, Exchange{exchange.range, exchange.place, std::move(mine), false},
+                    out);
     }
 }
 

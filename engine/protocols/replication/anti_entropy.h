@@ -13,9 +13,10 @@ public:
     void compareNext(Out&);
     void onMessage(const Moment&, NodeId from, const Compare&, Out&);
     void onMessage(const Moment&, NodeId from, const Exchange&, Out&);
+    void sendLeaf(const Moment&, NodeId to, const MerkleLeaf&, Out&);
 
 private:
-    static void sendInParts(NodeId to, const Exchange& whole, Out&);
+    void sendInParts(const Moment&, NodeId to, const Exchange& whole, Out&);
 
     MerkleTrees& m_trees = m_node.m_trees;
     std::uint64_t& m_compared = m_node.m_compared;

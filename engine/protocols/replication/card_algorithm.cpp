@@ -209,6 +209,28 @@ constexpr node::RuleRow stragglerRules[] = {
      "sloppy"},
 };
 
+constexpr node::RuleRow pacingRules[] = {
+    {"pacesReplica",
+     "A replica answers too late, or many hints wait for it: limit the bytes under way.",
+     "In a long queue, every answer comes too late.", "Lightcone's addition",
+     "{node} limits what it has under way to {1}."},
+    {"waitsForRoom", "The window is full: keep the message back.",
+     "What has not been sent can still be dropped when nobody waits for it.",
+     "Lightcone's addition", "{node} keeps a message for {1} back. Enough is under way there."},
+    {"notesRoom", "Answers make room: send the newest requests, then hints, then keys that differ.",
+     "The newest request has the best chance to end in time.", "Lightcone's addition",
+     "{node} checks its window to {1}, and sends what fits."},
+    {"probesLink", "Messages wait, and no answer comes: send a small probe.",
+     "A second copy of a large message would make the queue longer.", "Lightcone's addition",
+     "{node} sends {1} a probe instead of repeating anything."},
+    {"answersProbe", "A probe arrives: answer it.",
+     "The sender learns that its earlier messages have left the link.", "Lightcone's addition",
+     "{node} answers the probe of {from}."},
+    {"endsPacing", "The replica keeps up, or seems down: lift the limit.",
+     "A limit delays bursts that the link could carry.", "Lightcone's addition",
+     "{node} no longer limits what it sends to {1}."},
+};
+
 constexpr node::RuleRow leaseRules[] = {
     {"reports", "The heartbeat is due: report to the monitor, and ship to followers.",
      "That renews leases, and shows lost writes.", "Common practice",
@@ -372,6 +394,7 @@ constexpr node::GroupRow ruleGroups[] = {
     {"As a replica", replicaRules, node::Shown::Open, "strategy=quorum"},
     {"Making copies equal", repairRules, node::Shown::Open, "strategy=quorum"},
     {"Slow and late answers", stragglerRules, node::Shown::Folded, "strategy=quorum"},
+    {"Full links", pacingRules, node::Shown::Folded, "strategy=quorum"},
     {"Heartbeats and leases", leaseRules, node::Shown::Folded, "strategy!=quorum"},
     {"Turning clients away", clientRules, node::Shown::Folded},
     {"Questions to the tail", tailRules, node::Shown::Folded, "strategy=chain and reads=any"},
@@ -416,7 +439,8 @@ constexpr node::MeaningRow meaningRows[] = {
     {"StoreVersions", "",
      "A repair: a read has shown {from} that {to} is behind on {message.key}."},
     {"Stored", "", "{from} has the version on its disk, or a newer one."},
-    {"Fetch", "", "{from} asks which versions of {message.key} {to} has."},
+    {"Fetch", "key", "{from} asks which versions of {message.key} {to} has."},
+    {"Fetch", "", "A probe: {from} asks whether its earlier messages have left the link."},
     {"Fetched", "", "{from} sends the versions that it has of the key."},
     {"HandOff", "", "{from} delivers versions of {message.key} that it has held for {to}."},
     {"HandedOff", "", "{from} has the held versions now, so {to} may delete them."},

@@ -1,6 +1,7 @@
 #include "engine/protocols/replication/hinted_handoff.h"
 
 #include "engine/kv/batch.h"
+#include "engine/protocols/replication/pacer.h"
 #include "engine/protocols/replication/quorum_coordinator.h"
 #include "engine/protocols/replication/quorum_replica.h"
 
@@ -47,17 +48,37 @@ std::pair<Hints::const_iterator, Hints::const_iterator> HintedHandoff::dueHints(
     return {first, end};
 }
 
-void HintedHandoff::handOff(Out& out)
+void HintedHandoff::handOff(const Moment& moment, Out& out)
 {
     if (!m_hints.empty()) {
         out.applies("handsOff", m_hints.size());
     }
     for (std::uint32_t owner = 1; !m_hints.empty() && owner <= parameters().nodes; ++owner) {
-        for (auto [each, end] = dueHints(NodeId(owner)); each != end; ++each) {
-            out.send(NodeId(owner), HandOff{each->first.key, each->second});
-        }
+        offerTo(NodeId(owner), out);
     }
+    Pacer(m_node).review(moment, out);
     out.arm(Timer::Handoff, parameters().handoff);
+}
+
+/// Hints that fit into the smallest window are simply sent again each time.
+void HintedHandoff::offerTo(NodeId owner, Out& out)
+{
+    const auto [first, end] = dueHints(owner);
+    std::uint64_t bytes = 0;
+    for (auto each = first; each != end; ++each) {
+        bytes += Pacer::weightOf(each->first.key, each->second);
+    }
+    Pacer pacer(m_node);
+    if (bytes > kv::Feed::leastWindow) {
+        pacer.begin(owner, out);
+    }
+    if (bytes != 0 && pacer.isPaced(owner)) {
+        pacer.offerHints(owner);
+        return;
+    }
+    for (auto each = first; each != end; ++each) {
+        out.send(owner, HandOff{each->first.key, each->second});
+    }
 }
 
 void HintedHandoff::onMessage(const Moment&, NodeId from, const HandOff& hint, Out& out)
@@ -88,7 +109,7 @@ void HintedHandoff::onMessage(const Moment&, NodeId from, const HandedOff& hande
     out.applies("dropsHint");
     ++m_repaired;
     out.note("has handed {} over to n{}", handed.key, from.value);
-    const auto waiting = dueHints(from).second;
+    const auto waiting = Pacer(m_node).isPaced(from) ? m_hints.end() : dueHints(from).second;
     const bool makesRoom = rest.empty() && waiting != m_hints.end() && waiting->first.owner == from
         && held->first < waiting->first;
     const auto next = makesRoom ? waiting->first : HintKey{};

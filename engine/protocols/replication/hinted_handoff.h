@@ -11,11 +11,12 @@ public:
     using RoleView::RoleView;
 
     void holdFor(const HintKey& hint, const Siblings& versions, Out&);
-    void handOff(Out&);
+    void handOff(const Moment&, Out&);
     void onMessage(const Moment&, NodeId from, const HandOff&, Out&);
     void onMessage(const Moment&, NodeId from, const HandedOff&, Out&);
 
 private:
+    void offerTo(NodeId owner, Out&);
     void hold(const HintKey& hint, const Siblings& versions, Out&);
     [[nodiscard]] std::pair<Hints::const_iterator, Hints::const_iterator>
     dueHints(NodeId owner) const;

@@ -154,6 +154,17 @@ struct Fetch
 };
 BOOST_DESCRIBE_STRUCT(Fetch, (), (operation, key))
 
+/// A Fetch whose answer only shows that the link has carried all before it. Operations have random
+/// numbers of 64 bits.
+inline Fetch probeOf(std::uint64_t position)
+{
+    return {position & UINT32_MAX, {}};
+}
+inline bool isProbe(const Fetch& fetch)
+{
+    return fetch.key.empty() && fetch.operation <= UINT32_MAX;
+}
+
 struct Fetched
 {
     std::uint64_t operation = 0;

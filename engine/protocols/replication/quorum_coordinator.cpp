@@ -1,6 +1,7 @@
 #include "engine/protocols/replication/quorum_coordinator.h"
 
 #include "engine/protocols/replication/hinted_handoff.h"
+#include "engine/protocols/replication/pacer.h"
 #include "engine/protocols/replication/quorum_replica.h"
 
 #include <algorithm>
@@ -86,7 +87,7 @@ void QuorumCoordinator::begin(const Moment& moment, std::uint64_t number, Coordi
     const bool keepsIt = m_ring.keeps(self(), m_ring.rangeOf(operation.key));
     const auto keepers = m_ring.keepers(m_ring.rangeOf(operation.key));
     for (const auto keeper : keepers) {
-        ask(number, operation, keeper, {}, out);
+        ask(moment, number, operation, keeper, {}, out);
     }
     markQuorum(number, operation, out);
     out.arm(Timer::Hint, parameters().hintAfter, number);
@@ -100,17 +101,28 @@ void QuorumCoordinator::begin(const Moment& moment, std::uint64_t number, Coordi
     }
 }
 
-void QuorumCoordinator::ask(std::uint64_t number, Coordination& operation, NodeId node,
-                            NodeId owner, Out& out)
+void QuorumCoordinator::ask(const Moment& moment, std::uint64_t number, Coordination& operation,
+                            NodeId node, NodeId owner, Out& out)
 {
     operation.asked.insert(node);
     if (node == self()) {
         return; // no message: answerMyself()
     }
-    if (operation.phase == Phase::Reading) {
-        out.send(node, Fetch{number, operation.key});
+    if (Pacer(m_node).hasRoom(node)) {
+        sendAsk(moment, number, operation, node, owner, out);
     } else {
-        out.send(node, StoreVersions{number, operation.key, operation.versions, owner});
+        Pacer(m_node).defer(moment, node, DeferredAsk{number, operation.phase, owner}, out);
+    }
+}
+
+void QuorumCoordinator::sendAsk(const Moment& moment, std::uint64_t number,
+                                const Coordination& operation, NodeId to, NodeId owner, Out& out)
+{
+    if (operation.phase == Phase::Reading) {
+        Pacer(m_node).send(moment, to, Fetch{number, operation.key}, out);
+    } else {
+        Pacer(m_node).send(moment, to,
+                           StoreVersions{number, operation.key, operation.versions, owner}, out);
     }
 }
 
@@ -170,7 +182,7 @@ void QuorumCoordinator::standIn(const Moment& moment, std::uint64_t number, Out&
         }
         mine = *next == self() ? keeper : mine;
         out.applies("asksStandIn", *next, keeper);
-        ask(number, operation, *next, keeper, out);
+        ask(moment, number, operation, *next, keeper, out);
         markQuorum(number, operation, out);
     }
     out.arm(Timer::Hint, parameters().hintAfter, number);
@@ -179,13 +191,18 @@ void QuorumCoordinator::standIn(const Moment& moment, std::uint64_t number, Out&
     }
 }
 
-void QuorumCoordinator::giveUp(std::uint64_t number, Out& out)
+void QuorumCoordinator::giveUp(const Moment& moment, std::uint64_t number, Out& out)
 {
     const auto found = m_operations.find(number);
     if (found == m_operations.end()) {
         return;
     }
     auto& operation = found->second;
+    for (const auto node : operation.asked) {
+        if (!hasAnswered(node, operation)) {
+            Pacer(m_node).noteOverdue(node);
+        }
+    }
     if (!operation.answered) {
         const bool reading = operation.phase == Phase::Reading;
         out.note("gives up: {} of {} answered",
@@ -197,14 +214,14 @@ void QuorumCoordinator::giveUp(std::uint64_t number, Out& out)
     } else {
         out.applies("closesRequest");
     }
-    end(number, out);
+    end(moment, number, out);
 }
 
-void QuorumCoordinator::end(std::uint64_t number, Out& out)
+void QuorumCoordinator::end(const Moment& moment, std::uint64_t number, Out& out)
 {
     const auto found = m_operations.find(number);
     if (found->second.isRead && found->second.answered) {
-        repair(found->second, out);
+        repair(moment, found->second, out);
     }
     m_operations.erase(found);
     out.disarm(Timer::GiveUp, number);
@@ -255,13 +272,13 @@ void QuorumCoordinator::gathered(const Moment& moment, std::uint64_t number, Nod
         out.hears(operation.request, from);
     }
     if (operation.answered && operation.found.size() == operation.asked.size()) {
-        end(number, out);
+        end(moment, number, out);
     }
 }
 
 /// All nodes have answered the read, or it has timed out. Nodes that lacked versions get them now.
 /// It is also known now whether the client got the newest version.
-void QuorumCoordinator::repair(const Coordination& operation, Out& out)
+void QuorumCoordinator::repair(const Moment& moment, const Coordination& operation, Out& out)
 {
     const auto versioning = parameters().versions;
     Duration missed{};
@@ -281,7 +298,8 @@ void QuorumCoordinator::repair(const Coordination& operation, Out& out)
     }
     const auto range = m_ring.rangeOf(operation.key);
     for (const auto& [node, versions] : operation.found) {
-        if (!m_ring.keeps(node, range) || covers(versions, operation.versions, versioning)) {
+        if (!m_ring.keeps(node, range) || covers(versions, operation.versions, versioning)
+            || !Pacer(m_node).hasRoom(node)) {
             continue;
         }
         out.applies("repairsOnRead", node);
@@ -290,7 +308,8 @@ void QuorumCoordinator::repair(const Coordination& operation, Out& out)
         if (node == self()) {
             QuorumReplica(m_node).keep(operation.key, operation.versions, out);
         } else {
-            out.send(node, StoreVersions{0, operation.key, operation.versions, {}});
+            Pacer(m_node).send(moment, node,
+                               StoreVersions{0, operation.key, operation.versions, {}}, out);
         }
     }
 }
@@ -306,11 +325,11 @@ void QuorumCoordinator::beginWriting(const Moment& moment, std::uint64_t number,
         out.note("c{} has gone on: its request of {} comes too late",
                  operation.request.client.value - firstClient, operation.key);
         out.applies("closesRequest");
-        end(number, out);
+        end(moment, number, out);
         return;
     }
     if (moment.now - operation.begunAt >= parameters().giveUpAfter) {
-        giveUp(number, out); // This node was paused, so what it has read is old.
+        giveUp(moment, number, out); // This node was paused, so what it has read is old.
         return;
     }
     const bool isRepeat = caller.written.request == operation.request;

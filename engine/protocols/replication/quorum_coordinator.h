@@ -12,8 +12,10 @@ public:
     using RoleView::RoleView;
 
     void onRequest(const Moment&, RequestId, const Request&, Out&);
+    void sendAsk(const Moment&, std::uint64_t number, const Coordination&, NodeId to, NodeId owner,
+                 Out&);
     void standIn(const Moment&, std::uint64_t number, Out&);
-    void giveUp(std::uint64_t number, Out&);
+    void giveUp(const Moment&, std::uint64_t number, Out&);
     void onMessage(const Moment&, NodeId from, const Fetched&, Out&);
     void hearOf(const Siblings& versions);
     void onMessage(const Moment&, NodeId from, const Stored&, Out&);
@@ -22,11 +24,11 @@ public:
 private:
     void coordinate(const Moment&, Coordination, Out&);
     void begin(const Moment&, std::uint64_t number, Coordination&, Out&);
-    void ask(std::uint64_t number, Coordination&, NodeId node, NodeId owner, Out&);
+    void ask(const Moment&, std::uint64_t number, Coordination&, NodeId node, NodeId owner, Out&);
     void answerMyself(const Moment&, std::uint64_t number, NodeId owner, Out&);
-    void end(std::uint64_t number, Out&);
+    void end(const Moment&, std::uint64_t number, Out&);
     void gathered(const Moment&, std::uint64_t number, NodeId from, const Siblings& versions, Out&);
-    void repair(const Coordination&, Out&);
+    void repair(const Moment&, const Coordination&, Out&);
     void beginWriting(const Moment&, std::uint64_t number, Coordination&, Out&);
     [[nodiscard]] Version newVersion(const Coordination&, Out&);
     void forgetCallers();

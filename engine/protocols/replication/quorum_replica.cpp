@@ -49,7 +49,7 @@ void QuorumReplica::onMessage(const Moment&, NodeId from, const StoreVersions& s
 
 void QuorumReplica::onMessage(const Moment&, NodeId from, const Fetch& fetch, Out& out)
 {
-    out.applies("sendsVersions");
+    out.applies(isProbe(fetch) ? "answersProbe" : "sendsVersions");
     out.send(from, Fetched{fetch.operation, m_node.versionsOf(fetch.key)});
 }
 

@@ -6,6 +6,7 @@
 #include "engine/protocols/replication/hinted_handoff.h"
 #include "engine/protocols/replication/membership.h"
 #include "engine/protocols/replication/monitor.h"
+#include "engine/protocols/replication/pacer.h"
 #include "engine/protocols/replication/primary.h"
 #include "engine/protocols/replication/quorum_coordinator.h"
 #include "engine/protocols/replication/quorum_replica.h"
@@ -98,7 +99,12 @@ void Replication::onMessage(const Moment& moment, NodeId from, const Message& me
     if (m_suspects.erase(from) != 0) {
         out.applies("trustsAgain");
     }
+    const bool madeRoom =
+        (!m_overdue.empty() || !m_paced.empty()) && Pacer(*this).hear(moment, from, message, out);
     std::visit([&](const auto& held) { deliverToRole(*this, moment, from, held, out); }, message);
+    if (madeRoom) {
+        Pacer(*this).flush(moment, from, out);
+    }
 }
 
 void Replication::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& out)
@@ -117,10 +123,10 @@ void Replication::onTimer(const Moment& moment, Timer timer, std::uint64_t about
         QuorumCoordinator(*this).standIn(moment, about, out);
         break;
     case Timer::GiveUp:
-        QuorumCoordinator(*this).giveUp(about, out);
+        QuorumCoordinator(*this).giveUp(moment, about, out);
         break;
     case Timer::Handoff:
-        HintedHandoff(*this).handOff(out);
+        HintedHandoff(*this).handOff(moment, out);
         break;
     case Timer::AntiEntropy:
         AntiEntropy(*this).compareNext(out);

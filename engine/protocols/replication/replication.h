@@ -101,6 +101,13 @@ public:
 
     [[nodiscard]] std::uint64_t compared() const { return m_compared; }
 
+    /// Whether it has the same hash there. Call it after the message, when the hash is known.
+    [[nodiscard]] bool agreesWith(const Compare& compare) const
+    {
+        return MerkleTrees(m_trees).hashAt(m_versions, compare.range, compare.place)
+            == compare.hash;
+    }
+
     /// The name in the dots that it issues.
     [[nodiscard]] NodeId writer() const { return m_writer ? m_writer : self(); }
 
@@ -136,6 +143,7 @@ private:
     friend class QuorumReplica;
     friend class HintedHandoff;
     friend class AntiEntropy;
+    friend class Pacer;
 
     node::Seat<Replication> m_seat;
     kv::ImageReader m_imageReader{};
@@ -196,6 +204,8 @@ private:
     PerNode<Instant> m_idleSince{}; ///< the monitor: members that should serve, and do not
     PerNode<Epoch> m_barredUntil{}; ///< the monitor: the first view that may admit a deaf node
     std::uint32_t m_untoldViews = 0; ///< learned from replicas since it last heard the monitor
+    NodeSet m_overdue{}; ///< replicas that have not answered since an operation timed out
+    PerNode<PacedPeer> m_paced{};
 
     BOOST_DESCRIBE_CLASS(Replication, (), (), (),
                          (m_role, m_epoch, m_members, m_waitsFor, m_log, m_commit, m_applied,
@@ -206,7 +216,7 @@ private:
                           m_lost, m_watch, m_conflicts, m_versions, m_hints, m_issued, m_operations,
                           m_suspects, m_compared, m_repaired, m_agreed, m_partsAt, m_answered,
                           m_callers, m_feeds, m_unacknowledged, m_writer, m_idleSince,
-                          m_barredUntil, m_untoldViews))
+                          m_barredUntil, m_untoldViews, m_overdue, m_paced))
 };
 
 constexpr auto facets(Tag<Replication>)
@@ -251,7 +261,9 @@ constexpr auto facets(Tag<Replication>)
                       FieldFacet{"writer", Facet::Detail},
                       FieldFacet{"idleSince", Facet::Detail},
                       FieldFacet{"barredUntil", Facet::Detail},
-                      FieldFacet{"untoldViews", Facet::Detail}};
+                      FieldFacet{"untoldViews", Facet::Detail},
+                      FieldFacet{"overdue", Facet::Detail},
+                      FieldFacet{"paced", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::replication

@@ -111,8 +111,9 @@ public:
     {
         const auto& message = node::payloadAs<Message>(payload);
         const auto* view = viewIn(message);
+        const auto* fetch = std::get_if<Fetch>(&message);
         const bool relies = std::holds_alternative<Seal>(message)
-            || std::holds_alternative<Fetch>(message)
+            || (fetch != nullptr && !isProbe(*fetch))
             || (view != nullptr && view->has(node::machineOf<Replication>(node).self()));
         return m_isDone || !relies;
     }
@@ -127,17 +128,14 @@ public:
     }
 
     void afterMessage(const node::Node& node, NodeId from, const node::Payload& payload,
-                      const node::Effects& effects) override
+                      const node::Effects&) override
     {
         const auto& machine = node::machineOf<Replication>(node);
         const auto& message = node::payloadAs<Message>(payload);
         if (const auto* ship = std::get_if<Ship>(&message)) {
             afterShip(machine, *ship);
         } else if (const auto* compare = std::get_if<Compare>(&message)) {
-            const auto isSend = [](const auto& each) {
-                return std::holds_alternative<node::Send>(each);
-            };
-            if (std::ranges::none_of(effects, isSend)) { // The hashes are equal.
+            if (machine.agreesWith(*compare)) {
                 markCopied(machine, from, compare->range, compare->place);
             }
         } else if (const auto* leaf = std::get_if<Exchange>(&message);

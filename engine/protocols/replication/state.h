@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/kv/backoff.h"
 #include "engine/kv/store.h"
 #include "engine/protocols/replication/entry.h"
 #include "engine/protocols/replication/hash_ring.h"
@@ -197,6 +198,39 @@ struct HintKey
 };
 BOOST_DESCRIBE_STRUCT(HintKey, (), (owner, key))
 using Hints = kv::SharedMap<HintKey, Siblings>;
+
+/// A coordinator's message that waits for room.
+struct DeferredAsk
+{
+    std::uint64_t operation = 0;
+    Phase phase = Phase::Reading;
+    NodeId owner{}; ///< the replica for which the peer stands in
+};
+BOOST_DESCRIBE_STRUCT(DeferredAsk, (), (operation, phase, owner))
+
+struct MerkleLeaf
+{
+    std::uint32_t range = 0;
+    std::uint64_t place = 0;
+    friend bool operator==(const MerkleLeaf&, const MerkleLeaf&) = default;
+};
+BOOST_DESCRIBE_STRUCT(MerkleLeaf, (), (range, place))
+
+/// What is under way to a slow replica of a quorum store, and what waits.
+struct PacedPeer
+{
+    kv::Feed feed{}; ///< its positions number the messages
+    std::uint64_t sent = 0; ///< the position of the last one
+    std::vector<std::uint64_t> tags{}; ///< by which the answer to each unanswered one is known
+    kv::Backoff probes{};
+    std::vector<DeferredAsk> asks{}; ///< oldest first
+    std::vector<MerkleLeaf> leaves{}; ///< that differ
+    std::optional<std::string> nextHint{}; ///< a key; none: no hints are being offered
+    std::uint64_t lastHint = 0; ///< a position
+    std::optional<Instant> fullAt{}; ///< when a message last found no room
+};
+BOOST_DESCRIBE_STRUCT(PacedPeer, (),
+                      (feed, sent, tags, probes, asks, leaves, nextHint, lastHint, fullAt))
 
 constexpr auto facets(describe::Tag<Watch>)
 {

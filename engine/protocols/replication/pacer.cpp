@@ -1,0 +1,264 @@
+#include "engine/protocols/replication/pacer.h"
+
+#include "engine/node/releases.h"
+#include "engine/protocols/replication/anti_entropy.h"
+#include "engine/protocols/replication/quorum_coordinator.h"
+
+#include <algorithm>
+#include <concepts>
+
+namespace lightcone::protocols::replication {
+namespace {
+
+constexpr std::uint32_t maxProbeDoublings = 3;
+
+/// The same for a message and its answer; 0 if it gets none.
+std::uint64_t answerTagOf(const Message& message)
+{
+    return std::visit(
+        []<class Body>([[maybe_unused]] const Body& body) -> std::uint64_t {
+            if constexpr (std::same_as<Body, StoreVersions> || std::same_as<Body, Stored>) {
+                return body.operation;
+            } else if constexpr (std::same_as<Body, Fetch> || std::same_as<Body, Fetched>) {
+                return ~body.operation;
+            } else if constexpr (std::same_as<Body, HandOff> || std::same_as<Body, HandedOff>) {
+                return placeOf(body.key);
+            } else {
+                return 0;
+            }
+        },
+        message);
+}
+
+} // namespace
+
+std::uint64_t Pacer::weightOf(const std::string& key, const Siblings& versions)
+{
+    constexpr std::uint64_t aroundValues = 32;
+    return aroundValues + bytesOfKey(key, versions);
+}
+
+/// A feed keeps its queue near one `heartbeat`. A write stands in it twice, and must end in time.
+kv::FeedLimits Pacer::limits() const
+{
+    const auto timeout = parameters().giveUpAfter;
+    return {kv::FeedLimits::usualWindow, 0, timeout / 8, timeout};
+}
+
+bool Pacer::hasRoom(NodeId peer) const
+{
+    const auto found = m_paced.find(peer);
+    return found == m_paced.end() || found->second.feed.room(limits()) > 0;
+}
+
+void Pacer::begin(NodeId peer, Out& out)
+{
+    if (node::recoversFromOverload(parameters().release) && m_paced.try_emplace(peer).second) {
+        m_overdue.erase(peer);
+        out.applies("pacesReplica", peer);
+    }
+}
+
+void Pacer::noteOverdue(NodeId peer)
+{
+    if (!isPaced(peer) && node::recoversFromOverload(parameters().release)) {
+        m_overdue.insert(peer);
+    }
+}
+
+/// A Fetch counts with the answer that this node would give, which bounds the way back too.
+void Pacer::count(const Moment& moment, PacedPeer& peer, const Message& message) const
+{
+    auto bytes = weightOf({}, {});
+    if (const auto* fetch = std::get_if<Fetch>(&message)) {
+        bytes = weightOf(fetch->key, m_node.versionsOf(fetch->key));
+    } else if (const auto* store = std::get_if<StoreVersions>(&message)) {
+        bytes = weightOf(store->key, store->versions);
+    } else if (const auto* hint = std::get_if<HandOff>(&message)) {
+        bytes = weightOf(hint->key, hint->versions);
+    } else if (const auto* exchange = std::get_if<Exchange>(&message)) {
+        for (const auto& [key, versions] : exchange->keys) {
+            bytes += weightOf(key, versions);
+        }
+    }
+    peer.feed.send(moment.now, ++peer.sent, bytes);
+    peer.tags.push_back(answerTagOf(message));
+    peer.probes.repeatedAt = moment.now;
+}
+
+void Pacer::defer(const Moment& moment, NodeId to, const DeferredAsk& ask, Out& out)
+{
+    auto& peer = m_paced.at(to);
+    auto& asks = peer.asks;
+    asks.erase(asks.begin(),
+               std::ranges::find_if(asks, [&](const auto& each) { return isWanted(each); }));
+    asks.push_back(ask);
+    peer.fullAt = moment.now;
+    out.applies("waitsForRoom", to);
+    probe(moment, to, peer, out);
+}
+
+void Pacer::defer(const Moment& moment, NodeId to, const MerkleLeaf& leaf, Out& out)
+{
+    auto& peer = m_paced.at(to);
+    if (std::ranges::find(peer.leaves, leaf) == peer.leaves.end()) {
+        peer.leaves.push_back(leaf);
+    }
+    peer.fullAt = moment.now;
+    out.applies("waitsForRoom", to);
+    probe(moment, to, peer, out);
+}
+
+void Pacer::offerHints(NodeId owner)
+{
+    auto& peer = m_paced.at(owner);
+    const bool areSettled = peer.lastHint + peer.tags.size() <= peer.sent;
+    if (!peer.nextHint && areSettled) {
+        peer.nextHint.emplace();
+    }
+}
+
+/// A link keeps its order, so all that was sent before an answered message has arrived or is lost.
+bool Pacer::hear(const Moment& moment, NodeId from, const Message& message, Out& out)
+{
+    const auto* stored = std::get_if<Stored>(&message);
+    const auto* fetched = std::get_if<Fetched>(&message);
+    if ((stored != nullptr || fetched != nullptr) && m_overdue.erase(from) != 0) {
+        if (m_operations.contains(stored != nullptr ? stored->operation : fetched->operation)) {
+            out.applies("trustsAgain");
+        } else {
+            begin(from, out);
+        }
+    }
+    if (!isPaced(from)
+        || (stored == nullptr && fetched == nullptr
+            && !std::holds_alternative<HandedOff>(message))) {
+        return false;
+    }
+    auto& peer = m_paced.at(from);
+    out.applies("notesRoom", from);
+    peer.feed.hear(moment.now, limits(), 0);
+    const auto tag = std::ranges::find(peer.tags, answerTagOf(message));
+    if (tag == peer.tags.end()) { // It answers what was sent before the pacing began.
+        peer.probes.repeats = std::min(peer.probes.repeats, maxProbeDoublings);
+        return false;
+    }
+    const auto index = static_cast<std::size_t>(tag - peer.tags.begin());
+    for (std::size_t i = 0; i < index; ++i) {
+        peer.feed.unanswered.at(i).isTimed = peer.tags[i] == 0;
+    }
+    peer.feed.confirm(moment.now, limits(), peer.feed.unanswered.at(index).end);
+    peer.tags.erase(peer.tags.begin(), tag + 1);
+    peer.probes.repeats = 0;
+    return true;
+}
+
+void Pacer::flush(const Moment& moment, NodeId to, Out& out)
+{
+    auto& peer = m_paced.at(to);
+    while (hasWork(to, peer) && hasRoom(to) && sendNext(moment, to, peer, out)) {
+        out.applies("notesRoom", to);
+    }
+    if (hasWork(to, peer)) {
+        probe(moment, to, peer, out);
+    }
+}
+
+/// Clients come first, and the newest of them: in a long queue, the oldest would be given up before
+/// its answer is back.
+bool Pacer::sendNext(const Moment& moment, NodeId to, PacedPeer& peer, Out& out)
+{
+    while (!peer.asks.empty()) {
+        const auto ask = peer.asks.back();
+        peer.asks.pop_back();
+        if (isWanted(ask)) {
+            QuorumCoordinator(m_node).sendAsk(moment, ask.operation, m_operations.at(ask.operation),
+                                              to, ask.owner, out);
+            return true;
+        }
+    }
+    if (peer.nextHint && peer.tags.size() < parameters().window) {
+        const auto hint = m_hints.from({to, *peer.nextHint});
+        peer.nextHint.reset();
+        if (hint != m_hints.end() && hint->first.owner == to) {
+            send(moment, to, HandOff{hint->first.key, hint->second}, out);
+            peer.lastHint = peer.sent;
+            if (const auto next = std::next(hint);
+                next != m_hints.end() && next->first.owner == to) {
+                peer.nextHint = next->first.key;
+            }
+            return true;
+        }
+    }
+    if (peer.leaves.empty()) {
+        return false;
+    }
+    const auto leaf = peer.leaves.front();
+    peer.leaves.erase(peer.leaves.begin());
+    AntiEntropy(m_node).sendLeaf(moment, to, leaf, out);
+    return true;
+}
+
+/// Repeats nothing large. The answer to a probe stands in for that of the last message, which gets
+/// none or is overdue.
+void Pacer::probe(const Moment& moment, NodeId to, PacedPeer& peer, Out& out) const
+{
+    if (peer.tags.empty()) {
+        return;
+    }
+    const auto interval =
+        std::max(limits().heartbeat, 2 * peer.feed.quickest.value_or(Duration::zero()));
+    const auto waited = moment.now - peer.probes.repeatedAt; // negative if the clock was set back
+    if (peer.tags.back() == 0) {
+        peer.tags.back() = answerTagOf(probeOf(peer.sent));
+    } else if (waited >= Duration::zero()
+               && waited
+                   < kv::backedOff(interval, std::min(peer.probes.repeats, maxProbeDoublings))) {
+        return;
+    } else if (peer.tags.back() != answerTagOf(probeOf(peer.sent))) {
+        peer.feed.send(moment.now, ++peer.sent, 0, /*isLast=*/true);
+        peer.tags.push_back(answerTagOf(probeOf(peer.sent)));
+    }
+    peer.probes = {peer.probes.repeats + 1, moment.now};
+    out.applies("probesLink", to);
+    out.send(to, probeOf(peer.sent));
+}
+
+/// An acknowledged write still goes to its other replicas; an answered read needs no more.
+bool Pacer::isWanted(const DeferredAsk& ask) const
+{
+    const auto found = m_operations.find(ask.operation);
+    return found != m_operations.end() && found->second.phase == ask.phase
+        && !(found->second.isRead && found->second.answered);
+}
+
+bool Pacer::hasWork(NodeId to, const PacedPeer& peer) const
+{
+    const auto hint = m_hints.from({to, {}});
+    return !peer.leaves.empty() || (hint != m_hints.end() && hint->first.owner == to)
+        || std::any_of(peer.asks.rbegin(), peer.asks.rend(),
+                       [&](const auto& each) { return isWanted(each); });
+}
+
+/// Pacing ends when the window has long been large enough, or when the peer answers nothing. A node
+/// of release 0.5 that fills a new disk answers no probe, and still needs its leaves.
+void Pacer::review(const Moment& moment, Out& out)
+{
+    constexpr std::uint32_t maxProbes = 32;
+    constexpr int calmTimeouts = 16;
+    for (auto each = m_paced.begin(); each != m_paced.end();) {
+        auto& [to, peer] = *each;
+        const bool isCalm = peer.fullAt
+            ? std::chrono::abs(moment.now - *peer.fullAt) > calmTimeouts * limits().timeout
+            : peer.tags.empty();
+        if ((isCalm && !hasWork(to, peer)) || peer.probes.repeats > maxProbes) {
+            out.applies("endsPacing", to);
+            each = m_paced.erase(each);
+        } else {
+            flush(moment, to, out);
+            ++each;
+        }
+    }
+}
+
+} // namespace lightcone::protocols::replication

@@ -1,6 +1,5 @@
 #include "engine/describe/change_encoder.h"
 #include "tests/engine/protocols/replication/cluster.h"
-#include "tests/support/recovery.h"
 
 #include <gtest/gtest.h>
 

@@ -90,6 +90,28 @@ TEST(ReplacedMonitor, TakesTheNewestViewOfAllReplicas)
     EXPECT_GT(monitor.opened().promised, newest.epoch);
 }
 
+TEST(ReplacedKeeper, AnswersProbesAndTakesNoDeferredLeafForEqual)
+{
+    test::Rejoining<Replication> keeper(rescue(), 1,
+                                        {.strategy = Strategy::Quorum, .merkleDepth = 0});
+    keeper.hear(2, {});
+    keeper.hear(3, {});
+    EXPECT_TRUE(keeper.offer(2, probeOf(1)));
+    const Siblings large{Version{.dot = {NodeId(2), 1}, .value = std::string(2000, 'v')}};
+    keeper.offer(2, StoreVersions{1, "x", large, NodeId(3)});
+    keeper.driven.fire(Timer::Handoff); // fills the window to n3
+    keeper.driven.fire(Timer::AntiEntropy);
+    keeper.driven.fire(Timer::AntiEntropy);
+    for (const auto hash : {77U, 0U}) {
+        for (const auto range : {0U, 1U, 2U}) {
+            keeper.offer(2, Compare{range, 1, 0});
+            keeper.offer(3, Compare{range, 1, hash});
+            EXPECT_TRUE(keeper.driven.effects().empty());
+        }
+        EXPECT_EQ(keeper.hasCaughtUp(), hash == 0);
+    }
+}
+
 TEST(ReplacedKeeper, CountsWhenItHasComparedEachRangeWithEnoughOthers)
 {
     test::Rejoining<Replication> keeper(rescue(), 1,

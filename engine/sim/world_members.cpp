@@ -15,6 +15,9 @@ template <class Handler>
 void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, Handler handler)
 {
     auto& machine = m_machines[place];
+    if (auto* marks = m_cpuWait && sink != nullptr ? sink->markerOf(event) : nullptr) {
+        trace::markQueueWait(*marks, *m_cpuWait);
+    }
     auto& node = machine.node.own();
     m_sights[place].node = &node;
     if (!m_replaced.empty() && !machine.comeback) {
@@ -78,6 +81,10 @@ void World::crash(Slot place, trace::CrashReason reason, EventId cause, trace::S
         m_agenda.push(due);
     }
     machine.parked.clear();
+    restartCpu(place, sink);
+    if (settings().hasLimits()) {
+        dropUnsent(place, sink);
+    }
 }
 
 void World::pause(Slot place, EventId cause, trace::Sink* sink)
@@ -85,6 +92,7 @@ void World::pause(Slot place, EventId cause, trace::Sink* sink)
     auto& machine = m_machines[place];
     record(sink, [&] { return Event{cause, m_instant, machine.id, {}, Kind::Pause}; });
     machine.life = Life::Paused;
+    restartCpu(place, sink);
 }
 
 void World::resume(Slot place, EventId cause, trace::Sink* sink)
@@ -92,6 +100,7 @@ void World::resume(Slot place, EventId cause, trace::Sink* sink)
     auto& machine = m_machines[place];
     record(sink, [&] { return Event{cause, m_instant, machine.id, {}, Kind::Resume}; });
     machine.life = Life::Up;
+    restartCpu(place, sink);
     for (const auto& due : machine.parked) {
         m_agenda.push(due);
     }

@@ -334,6 +334,10 @@ constexpr node::RuleRow viewRules[] = {
 };
 
 constexpr node::RuleRow catchUpRules[] = {
+    {"pacesFollowers",
+     "Its lease ends while shipped writes still arrive: limit the bytes under way.",
+     "Its reports to the monitor may wait behind them.", "Lightcone's addition",
+     "{node} limits what it has under way to its followers."},
     {"asksFurtherBack", "Its log differs from the sender's: ask from further back.",
      "Repair begins where the two logs still agree.", "Common practice",
      "{node} asks {from} for earlier writes. Their logs differ at write {1}."},

@@ -1,5 +1,7 @@
 #include "engine/protocols/replication/primary.h"
 
+#include "engine/kv/pace.h"
+#include "engine/node/releases.h"
 #include "engine/protocols/replication/committer.h"
 #include "engine/protocols/replication/log_storage.h"
 #include "engine/protocols/replication/shipper.h"
@@ -26,12 +28,31 @@ void Primary::write(const Moment& moment, RequestId id, Command command, Out& ou
     }
 }
 
+/// A client that has given up a write sends its next one. If each joined a long backlog, it would
+/// grow without bound.
+bool Primary::hasBacklog() const
+{
+    return node::recoversFromOverload(parameters().release)
+        && kv::contentBytes(m_log, m_commit + 1 - m_logStart, last() - m_commit)
+        > kv::Feed::leastWindow;
+}
+
 void Primary::accept(const Moment& moment, RequestId id, Command command, Out& out)
 {
-    const bool waits = std::any_of(m_writes.begin(), m_writes.end(),
-                                   [&](const PendingWrite& write) { return write.request == id; });
-    if (waits) {
-        out.ignoresBecause("it works on this request already");
+    Index earlier = 0;
+    for (const auto& pending : m_writes) {
+        if (pending.request == id) {
+            out.ignoresBecause("it works on this request already");
+            return;
+        }
+        if (pending.request.client == id.client
+            && moment.now - entryAt(pending.index)->at > parameters().suspectAfter) {
+            earlier = pending.index;
+        }
+    }
+    if (earlier != 0 && hasBacklog()) {
+        out.ignoresBecause("a write of this client still waits in its log");
+        WaitMarks(m_node).markWait(moment, id, earlier, out);
         return;
     }
     LogStorage(m_node).append(last() + 1, Log{Entry{m_epoch, moment.now, id, std::move(command)}},

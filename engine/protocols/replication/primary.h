@@ -17,6 +17,7 @@ public:
     void admitWhoCaughtUp(const Moment&, Out&);
 
 private:
+    [[nodiscard]] bool hasBacklog() const;
     void accept(const Moment&, RequestId, Command, Out&);
 
     std::uint64_t& m_lagEntries = m_node.m_lagEntries;
@@ -26,6 +27,8 @@ private:
     std::vector<PendingWrite>& m_writes = m_node.m_writes;
     Unacknowledged& m_unacknowledged = m_node.m_unacknowledged;
     const Epoch& m_epoch = m_node.m_epoch;
+    const Log& m_log = m_node.m_log;
+    const Index& m_logStart = m_node.m_logStart;
     const Index& m_commit = m_node.m_commit;
     const PerNode<Follower>& m_followers = m_node.m_followers;
 };

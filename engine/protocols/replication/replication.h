@@ -206,6 +206,8 @@ private:
     std::uint32_t m_untoldViews = 0; ///< learned from replicas since it last heard the monitor
     NodeSet m_overdue{}; ///< replicas that have not answered since an operation timed out
     PerNode<PacedPeer> m_paced{};
+    std::optional<Instant>
+        m_congestedAt{}; ///< while it feeds all followers: when a write last waited
 
     BOOST_DESCRIBE_CLASS(Replication, (), (), (),
                          (m_role, m_epoch, m_members, m_waitsFor, m_log, m_commit, m_applied,
@@ -216,7 +218,7 @@ private:
                           m_lost, m_watch, m_conflicts, m_versions, m_hints, m_issued, m_operations,
                           m_suspects, m_compared, m_repaired, m_agreed, m_partsAt, m_answered,
                           m_callers, m_feeds, m_unacknowledged, m_writer, m_idleSince,
-                          m_barredUntil, m_untoldViews, m_overdue, m_paced))
+                          m_barredUntil, m_untoldViews, m_overdue, m_paced, m_congestedAt))
 };
 
 constexpr auto facets(Tag<Replication>)
@@ -263,7 +265,8 @@ constexpr auto facets(Tag<Replication>)
                       FieldFacet{"barredUntil", Facet::Detail},
                       FieldFacet{"untoldViews", Facet::Detail},
                       FieldFacet{"overdue", Facet::Detail},
-                      FieldFacet{"paced", Facet::Detail}};
+                      FieldFacet{"paced", Facet::Detail},
+                      FieldFacet{"congestedAt", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::replication

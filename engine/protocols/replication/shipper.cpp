@@ -1,6 +1,8 @@
 #include "engine/protocols/replication/shipper.h"
 
 #include "engine/kv/batch.h"
+#include "engine/kv/pace.h"
+#include "engine/node/releases.h"
 #include "engine/protocols/replication/committer.h"
 #include "engine/protocols/replication/log_storage.h"
 #include "engine/protocols/replication/wait_marks.h"
@@ -20,6 +22,9 @@ void Shipper::beginShipping(const Moment& moment)
     }
     for (auto feed = m_feeds.to.begin(); feed != m_feeds.to.end();) {
         feed = m_followers.contains(feed->first) ? feed + 1 : m_feeds.to.erase(feed);
+    }
+    if (m_congestedAt) {
+        openFeeds();
     }
 }
 
@@ -103,6 +108,9 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
     follower.match = std::max(follower.match, ack.match);
     follower.next = std::max(follower.next, follower.match + 1);
     out.applies("notesCopy", follower.match);
+    if (follower.match > before) {
+        watchCongestion(moment, follower, out);
+    }
     hearOfFeed(moment, from, follower);
     follower.heardAt = moment.now;
     follower.echo = std::max(follower.echo, ack.at);
@@ -121,6 +129,39 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
     }
 }
 
+/// Where a node's links share one queue, its reports wait behind the log, and it loses its lease
+/// while followers still confirm. From then on it feeds all followers, until their windows have
+/// long been large enough.
+void Shipper::watchCongestion(const Moment& moment, const Follower& follower, Out& out)
+{
+    constexpr int calmHeartbeats = 100;
+    if (m_congestedAt && follower.next <= last()) {
+        m_congestedAt = moment.now;
+    } else if (m_congestedAt
+               && std::chrono::abs(moment.now - *m_congestedAt)
+                   > calmHeartbeats * parameters().heartbeat) {
+        m_congestedAt.reset();
+    }
+    if (m_congestedAt || mayServe(moment) || !node::recoversFromOverload(parameters().release)) {
+        return;
+    }
+    const auto first = std::max(follower.match + 1, m_logStart);
+    const auto end = std::min(follower.next, last() + 1);
+    if (first < end
+        && kv::contentBytes(m_log, first - m_logStart, end - first) > kv::Feed::leastWindow) {
+        out.applies("pacesFollowers");
+        m_congestedAt = moment.now;
+        openFeeds();
+    }
+}
+
+void Shipper::openFeeds()
+{
+    for (const auto& [node, follower] : m_followers) {
+        m_feeds.open(node, feedLimits());
+    }
+}
+
 /// A follower is fed from a gap or a long silence on, until it acknowledges while nothing is left
 /// to send.
 void Shipper::hearOfFeed(const Moment& moment, NodeId from, const Follower& follower)
@@ -131,7 +172,7 @@ void Shipper::hearOfFeed(const Moment& moment, NodeId from, const Follower& foll
     if (feed == nullptr) {
         return;
     }
-    if (follower.next > last()) {
+    if (follower.next > last() && !m_congestedAt) {
         m_feeds.to.erase(from);
         return;
     }

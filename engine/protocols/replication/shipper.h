@@ -20,6 +20,8 @@ private:
     void shipNews(const Moment&, NodeId to, Follower&, Out&);
     [[nodiscard]] kv::Portion nextPortion(NodeId to, Follower&);
     void ship(const Moment&, NodeId to, Follower&, Out&);
+    void watchCongestion(const Moment&, const Follower&, Out&);
+    void openFeeds();
     void hearOfFeed(const Moment&, NodeId from, const Follower&);
     [[nodiscard]] bool isAnswered(const Moment&, NodeId from, const Missing&, Index gap,
                                   bool needsSnapshot);
@@ -29,6 +31,7 @@ private:
     PerNode<Follower>& m_followers = m_node.m_followers;
     SnapshotImagePtr& m_image = m_node.m_image;
     kv::Feeds& m_feeds = m_node.m_feeds;
+    std::optional<Instant>& m_congestedAt = m_node.m_congestedAt;
     const Epoch& m_epoch = m_node.m_epoch;
     const Log& m_log = m_node.m_log;
     const Index& m_commit = m_node.m_commit;

@@ -79,6 +79,23 @@ TEST(ReplicationPacing, EndsAfterACalmTime)
     }
 }
 
+TEST(ReplicationPacing, AClientAddsNoSecondWriteToALongBacklog)
+{
+    for (const std::size_t length : {1U, 2000U}) {
+        Process primary;
+        primary.lease(all);
+        primary.ask(kv::Put{"x", std::string(length, 'v')});
+        primary.pass(std::chrono::seconds(1));
+        primary.lease(all);
+        const auto second = primary.ask(kv::Put{"x", "2"});
+        EXPECT_EQ(primary.machine().last(), length == 1 ? 2U : 1U);
+        primary.receive(2, Ack{1, 1, 0, {}});
+        primary.receive(3, Ack{1, 1, 0, {}});
+        primary.askAgain(second, kv::Put{"x", "2"});
+        EXPECT_EQ(primary.machine().last(), 2U);
+    }
+}
+
 TEST(ReplicationRecording, AStepCostsTheSameInALargeQuorumStore)
 {
     Process process(1, quorumOf(3));

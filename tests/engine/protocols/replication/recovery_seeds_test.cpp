@@ -1,0 +1,106 @@
+#include "tests/support/recovery.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace lightcone::protocols::replication {
+namespace {
+
+constexpr auto overloadWithReads = R"(mix="put:2 get:1" keys=20 length=2000)";
+
+test::RecoveryPlan overloadPlan(const std::string& settings,
+                                const std::string& load = "mix=put:1 keys=20 length=2000")
+{
+    return {"replication bandwidth=100kB/s " + settings, load};
+}
+
+TEST(ReplicationOverload, RecoversWithSynchronousBackups)
+{
+    test::expectRecovery(overloadPlan("acknowledge=sync"));
+}
+
+TEST(ReplicationOverload, RecoversWithSemiSynchronousBackups)
+{
+    test::expectRecovery(overloadPlan("acknowledge=semiSync"));
+}
+
+TEST(ReplicationOverload, RecoversWithAsynchronousBackups)
+{
+    test::expectRecovery(
+        overloadPlan("acknowledge=async cpuTime=2ms", "mix=put:1 keys=20 length=500"));
+}
+
+TEST(ReplicationOverload, RecoversWithReadsAtBackups)
+{
+    test::expectRecovery(overloadPlan("reads=any", overloadWithReads));
+}
+
+TEST(ReplicationOverload, RecoversInAChain)
+{
+    test::expectRecovery(overloadPlan("strategy=chain"));
+}
+
+TEST(ReplicationOverload, RecoversWithCraq)
+{
+    test::expectRecovery(overloadPlan("strategy=chain reads=any", overloadWithReads));
+}
+
+TEST(ReplicationOverload, RecoversWithQuorums)
+{
+    test::expectRecovery(overloadPlan("strategy=quorum"));
+}
+
+TEST(ReplicationOverload, RecoversWithSloppyQuorums)
+{
+    test::expectRecovery(overloadPlan("strategy=quorum nodes=4 sloppy=true"));
+}
+
+TEST(ReplicationOverload, RecoversWithLastWriterWins)
+{
+    test::expectRecovery(overloadPlan("strategy=quorum versions=lastWriterWins"));
+}
+
+TEST(ReplicationOverload, RecoversWhenAllLinksShareAQueue)
+{
+    test::expectRecovery(overloadPlan("nodeBandwidth=150kB/s"));
+}
+
+TEST(ReplicationOverload, RecoversInAChainWhoseLinksShareAQueue)
+{
+    test::expectRecovery(overloadPlan("strategy=chain nodeBandwidth=100kB/s"));
+}
+
+TEST(ReplicationOverload, RecoversWithQuorumsWhoseLinksShareAQueue)
+{
+    test::expectRecovery(overloadPlan("strategy=quorum nodeBandwidth=150kB/s"));
+}
+
+TEST(ReplicationOverload, QuorumsRecoverOnlyWithTheNewSteps)
+{
+    EXPECT_THAT(test::failedRecoveries(overloadPlan("strategy=quorum release=0.5"), 2),
+                testing::Not(testing::IsEmpty()));
+}
+
+TEST(ReplicationOverload, HintsDrainThroughANarrowLink)
+{
+    for (const std::string release : {"0.5", "0.6"}) {
+        const auto replies = test::usefulRepliesOf("cluster replication strategy=quorum nodes=4 "
+                                                   "sloppy=true clients=4 antiEntropy=1m release="
+                                                   + release + R"(
+crash n3
+load rate=100/s mix="put:1" keys=500 length=200 duration=4s
+run 4.2s
+link n1 n3 bandwidth=10kB/s
+link n2 n3 bandwidth=10kB/s
+link n4 n3 bandwidth=10kB/s
+load rate=10/s mix="put:1" keys=500 length=200
+restart n3
+run 15s
+expect sum(lagEntries) < 5
+)");
+        EXPECT_EQ(replies.failures.size(), release == "0.5" ? 1U : 0U) << release;
+    }
+}
+
+} // namespace
+} // namespace lightcone::protocols::replication

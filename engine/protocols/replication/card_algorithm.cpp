@@ -211,7 +211,7 @@ constexpr node::RuleRow stragglerRules[] = {
 
 constexpr node::RuleRow pacingRules[] = {
     {"pacesReplica",
-     "A replica answers too late, or many hints wait for it: limit the bytes under way.",
+     "An answer is too late, a probe arrives, or many hints wait: limit the bytes under way.",
      "In a long queue, every answer comes too late.", "Lightcone's addition",
      "{node} limits what it has under way to {1}."},
     {"waitsForRoom", "The window is full: keep the message back.",

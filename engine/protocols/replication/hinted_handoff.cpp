@@ -54,14 +54,14 @@ void HintedHandoff::handOff(const Moment& moment, Out& out)
         out.applies("handsOff", m_hints.size());
     }
     for (std::uint32_t owner = 1; !m_hints.empty() && owner <= parameters().nodes; ++owner) {
-        offerTo(NodeId(owner), out);
+        offerTo(moment, NodeId(owner), out);
     }
     Pacer(m_node).review(moment, out);
     out.arm(Timer::Handoff, parameters().handoff);
 }
 
 /// Hints that fit into the smallest window are simply sent again each time.
-void HintedHandoff::offerTo(NodeId owner, Out& out)
+void HintedHandoff::offerTo(const Moment& moment, NodeId owner, Out& out)
 {
     const auto [first, end] = dueHints(owner);
     std::uint64_t bytes = 0;
@@ -70,7 +70,7 @@ void HintedHandoff::offerTo(NodeId owner, Out& out)
     }
     Pacer pacer(m_node);
     if (bytes > kv::Feed::leastWindow) {
-        pacer.begin(owner, out);
+        pacer.begin(moment, owner, out);
     }
     if (bytes != 0 && pacer.isPaced(owner)) {
         pacer.offerHints(owner);

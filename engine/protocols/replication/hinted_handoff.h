@@ -16,7 +16,7 @@ public:
     void onMessage(const Moment&, NodeId from, const HandedOff&, Out&);
 
 private:
-    void offerTo(NodeId owner, Out&);
+    void offerTo(const Moment&, NodeId owner, Out&);
     void hold(const HintKey& hint, const Siblings& versions, Out&);
     [[nodiscard]] std::pair<Hints::const_iterator, Hints::const_iterator>
     dueHints(NodeId owner) const;

@@ -51,18 +51,44 @@ bool Pacer::hasRoom(NodeId peer) const
     return found == m_paced.end() || found->second.feed.room(limits()) > 0;
 }
 
-void Pacer::begin(NodeId peer, Out& out)
+void Pacer::begin(const Moment& moment, NodeId peer, Out& out)
 {
-    if (node::recoversFromOverload(parameters().release) && m_paced.try_emplace(peer).second) {
+    if (node::recoversFromOverload(parameters().release) && !isPaced(peer)) {
+        m_paced[peer].fullAt = moment.now;
         m_overdue.erase(peer);
         out.applies("pacesReplica", peer);
     }
 }
 
-void Pacer::noteOverdue(NodeId peer)
+void Pacer::beginWithAll(const Moment& moment, Out& out)
+{
+    for (const auto peer : allReplicas()) {
+        if (peer != self()) {
+            begin(moment, peer, out);
+        }
+    }
+}
+
+void Pacer::noteOverdue(NodeId peer, const Coordination& operation)
 {
     if (!isPaced(peer) && node::recoversFromOverload(parameters().release)) {
-        m_overdue.insert(peer);
+        m_overdue[peer] += bytesOfKey(operation.key, operation.versions);
+    }
+}
+
+/// Only a late answer tells a full link from a peer that is down.
+void Pacer::judgeDelay(const Moment& moment, NodeId from, std::uint64_t operation,
+                       std::uint64_t bytes, Out& out)
+{
+    const auto overdue = m_overdue.find(from);
+    if (overdue == m_overdue.end()) {
+        return;
+    }
+    if (m_operations.contains(operation)) {
+        out.applies("trustsAgain");
+        m_overdue.erase(overdue);
+    } else if (overdue->second + bytes > kv::Feed::leastWindow) {
+        beginWithAll(moment, out);
     }
 }
 
@@ -123,16 +149,14 @@ bool Pacer::hear(const Moment& moment, NodeId from, const Message& message, Out&
 {
     const auto* stored = std::get_if<Stored>(&message);
     const auto* fetched = std::get_if<Fetched>(&message);
-    if ((stored != nullptr || fetched != nullptr) && m_overdue.erase(from) != 0) {
-        if (m_operations.contains(stored != nullptr ? stored->operation : fetched->operation)) {
-            out.applies("trustsAgain");
-        } else {
-            begin(from, out);
-        }
+    if (stored != nullptr) {
+        judgeDelay(moment, from, stored->operation, 0, out);
+    } else if (fetched != nullptr) {
+        judgeDelay(moment, from, fetched->operation, bytesOfKey({}, fetched->versions), out);
+    } else if (!std::holds_alternative<HandedOff>(message)) {
+        return false;
     }
-    if (!isPaced(from)
-        || (stored == nullptr && fetched == nullptr
-            && !std::holds_alternative<HandedOff>(message))) {
+    if (!isPaced(from)) {
         return false;
     }
     auto& peer = m_paced.at(from);
@@ -248,9 +272,8 @@ void Pacer::review(const Moment& moment, Out& out)
     constexpr int calmTimeouts = 16;
     for (auto each = m_paced.begin(); each != m_paced.end();) {
         auto& [to, peer] = *each;
-        const bool isCalm = peer.fullAt
-            ? std::chrono::abs(moment.now - *peer.fullAt) > calmTimeouts * limits().timeout
-            : peer.tags.empty();
+        const bool isCalm =
+            std::chrono::abs(moment.now - peer.fullAt) > calmTimeouts * limits().timeout;
         if ((isCalm && !hasWork(to, peer)) || peer.probes.repeats > maxProbes) {
             out.applies("endsPacing", to);
             each = m_paced.erase(each);

@@ -16,10 +16,14 @@ public:
 
     [[nodiscard]] bool isPaced(NodeId peer) const { return m_paced.contains(peer); }
     [[nodiscard]] bool hasRoom(NodeId peer) const;
-    void begin(NodeId peer, Out&);
+    void begin(const Moment&, NodeId peer, Out&);
+
+    /// On a sign of overload, here or at a peer. Clients that get no answer move on together, and
+    /// would flood one link after the other.
+    void beginWithAll(const Moment&, Out&);
 
     /// The peer has not answered an operation before it was given up.
-    void noteOverdue(NodeId peer);
+    void noteOverdue(NodeId peer, const Coordination&);
 
     /// Sends at once, and counts the message if the peer is paced.
     template <class Body>
@@ -48,6 +52,7 @@ public:
     void review(const Moment&, Out&);
 
 private:
+    void judgeDelay(const Moment&, NodeId from, std::uint64_t operation, std::uint64_t bytes, Out&);
     void count(const Moment&, PacedPeer&, const Message&) const;
     [[nodiscard]] bool sendNext(const Moment&, NodeId to, PacedPeer&, Out&);
     void probe(const Moment&, NodeId to, PacedPeer&, Out&) const;
@@ -55,7 +60,7 @@ private:
     [[nodiscard]] bool hasWork(NodeId to, const PacedPeer&) const;
     [[nodiscard]] kv::FeedLimits limits() const;
 
-    NodeSet& m_overdue = m_node.m_overdue;
+    PerNode<std::uint64_t>& m_overdue = m_node.m_overdue;
     PerNode<PacedPeer>& m_paced = m_node.m_paced;
     const Hints& m_hints = m_node.m_hints;
     const std::map<std::uint64_t, Coordination>& m_operations = m_node.m_operations;

@@ -200,7 +200,7 @@ void QuorumCoordinator::giveUp(const Moment& moment, std::uint64_t number, Out& 
     auto& operation = found->second;
     for (const auto node : operation.asked) {
         if (!hasAnswered(node, operation)) {
-            Pacer(m_node).noteOverdue(node);
+            Pacer(m_node).noteOverdue(node, operation);
         }
     }
     if (!operation.answered) {

@@ -1,6 +1,7 @@
 #include "engine/protocols/replication/quorum_replica.h"
 
 #include "engine/protocols/replication/hinted_handoff.h"
+#include "engine/protocols/replication/pacer.h"
 #include "engine/protocols/replication/quorum_coordinator.h"
 
 #include <algorithm>
@@ -47,8 +48,11 @@ void QuorumReplica::onMessage(const Moment&, NodeId from, const StoreVersions& s
     }
 }
 
-void QuorumReplica::onMessage(const Moment&, NodeId from, const Fetch& fetch, Out& out)
+void QuorumReplica::onMessage(const Moment& moment, NodeId from, const Fetch& fetch, Out& out)
 {
+    if (isProbe(fetch)) {
+        Pacer(m_node).beginWithAll(moment, out);
+    }
     out.applies(isProbe(fetch) ? "answersProbe" : "sendsVersions");
     out.send(from, Fetched{fetch.operation, m_node.versionsOf(fetch.key)});
 }

@@ -204,7 +204,7 @@ private:
     PerNode<Instant> m_idleSince{}; ///< the monitor: members that should serve, and do not
     PerNode<Epoch> m_barredUntil{}; ///< the monitor: the first view that may admit a deaf node
     std::uint32_t m_untoldViews = 0; ///< learned from replicas since it last heard the monitor
-    NodeSet m_overdue{}; ///< replicas that have not answered since an operation timed out
+    PerNode<std::uint64_t> m_overdue{}; ///< bytes that timed out since its last timely answer
     PerNode<PacedPeer> m_paced{};
     std::optional<Instant>
         m_congestedAt{}; ///< while it feeds all followers: when a write last waited

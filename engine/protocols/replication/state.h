@@ -227,7 +227,7 @@ struct PacedPeer
     std::vector<MerkleLeaf> leaves{}; ///< that differ
     std::optional<std::string> nextHint{}; ///< a key; none: no hints are being offered
     std::uint64_t lastHint = 0; ///< a position
-    std::optional<Instant> fullAt{}; ///< when a message last found no room
+    Instant fullAt{}; ///< when the pacing began, or a message last found no room
 };
 BOOST_DESCRIBE_STRUCT(PacedPeer, (),
                       (feed, sent, tags, probes, asks, leaves, nextHint, lastHint, fullAt))

@@ -12,6 +12,16 @@ PutOver largePutOf(const std::string& key)
     return {key, std::string(2000, 'v'), {}};
 }
 
+/// A write that n2 confirms at once. Returns its operation, and whether it was sent to n3.
+std::pair<std::uint64_t, bool> writeWithSecond(Process& process, const PutOver& put)
+{
+    process.ask(put);
+    const auto operation = process.sentTo<StoreVersions>(2).value().operation;
+    const bool isSent = process.sentTo<StoreVersions>(3).has_value();
+    process.receive(2, Stored{operation});
+    return {operation, isSent};
+}
+
 /// n1 after an answer of n3 has come too late, with a full window to n3. Returns what fills it.
 std::uint64_t fillWindowToThird(Process& process)
 {
@@ -19,20 +29,30 @@ std::uint64_t fillWindowToThird(Process& process)
     const auto late = process.sentTo<StoreVersions>(3).value().operation;
     process.fire(Timer::GiveUp, late);
     process.receive(3, Stored{late});
-    process.ask(largePutOf("first"));
-    return process.sentTo<StoreVersions>(3).value().operation;
+    return writeWithSecond(process, largePutOf("first")).first;
+}
+
+TEST(ReplicationPacing, SilenceAloneLimitsNothingButAProbeDoes)
+{
+    Process process(1, quorumOf(3));
+    for (int i = 0; i < 3; ++i) {
+        const auto [operation, isSent] = writeWithSecond(process, largePutOf("a"));
+        EXPECT_TRUE(isSent);
+        process.fire(Timer::GiveUp, operation);
+    }
+    process.receive(2, probeOf(1));
+    EXPECT_TRUE(writeWithSecond(process, largePutOf("a")).second);
+    EXPECT_FALSE(writeWithSecond(process, largePutOf("a")).second);
 }
 
 TEST(ReplicationPacing, SendsTheNewestWriteFirstAndDropsWhatWasGivenUp)
 {
     Process process(1, quorumOf(3));
     auto underWay = fillWindowToThird(process);
-    for (const auto* key : {"a", "b", "c"}) {
-        process.ask(PutOver{key, std::string(9000, 'v'), {}});
-        EXPECT_FALSE(process.sentTo<StoreVersions>(3));
-        ASSERT_TRUE(process.sentTo<StoreVersions>(2)) << "silence alone limits nothing";
+    for (const auto* key : {"a", "b"}) {
+        EXPECT_FALSE(writeWithSecond(process, {key, std::string(9000, 'v'), {}}).second);
     }
-    process.fire(Timer::GiveUp, process.sentTo<StoreVersions>(2)->operation);
+    process.fire(Timer::GiveUp, writeWithSecond(process, largePutOf("c")).first);
     for (const auto* key : {"b", "a"}) {
         process.receive(3, Stored{underWay});
         ASSERT_EQ(process.sent<StoreVersions>().size(), 1U);
@@ -68,14 +88,12 @@ TEST(ReplicationPacing, EndsAfterACalmTime)
 {
     Process process(1, quorumOf(3));
     fillWindowToThird(process);
-    process.ask(largePutOf("a"));
-    process.fire(Timer::GiveUp, process.sentTo<StoreVersions>(2).value().operation);
     for (const bool isOver : {false, true}) {
         process.pass(std::chrono::seconds(isOver ? 7 : 1));
         process.fire(Timer::Handoff);
-        process.ask(largePutOf("b"));
-        EXPECT_EQ(process.sentTo<StoreVersions>(3).has_value(), isOver);
-        process.fire(Timer::GiveUp, process.sentTo<StoreVersions>(2).value().operation);
+        const auto [operation, isSent] = writeWithSecond(process, largePutOf("b"));
+        EXPECT_EQ(isSent, isOver);
+        process.fire(Timer::GiveUp, operation);
     }
 }
 

@@ -3,6 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 namespace lightcone::protocols::replication {
 namespace {
 
@@ -79,6 +81,23 @@ TEST(ReplicationOverload, QuorumsRecoverOnlyWithTheNewSteps)
 {
     EXPECT_THAT(test::failedRecoveries(overloadPlan("strategy=quorum release=0.5"), 2),
                 testing::Not(testing::IsEmpty()));
+}
+
+TEST(ReplicationOverload, APrimaryWhoseOneQueueIsFullGoesOnServing)
+{
+    const auto worstSecondIn = [](const std::string& release) {
+        using std::chrono::seconds;
+        const auto replies = test::usefulRepliesOf(
+            "cluster replication clients=64 nodeBandwidth=200kB/s release=" + release
+            + "\nrun 500ms\nload rate=max mix=put:1 keys=5 length=2000\nrun 10s\n");
+        auto worst = replies.perSecond(seconds(2), seconds(3)); // after the first burst
+        for (int second = 3; second < 10; ++second) {
+            worst = std::min(worst, replies.perSecond(seconds(second), seconds(second + 1)));
+        }
+        return worst;
+    };
+    EXPECT_GT(worstSecondIn("0.6"), 25); // The queue has room for 49.
+    EXPECT_LT(worstSecondIn("0.5"), 25);
 }
 
 TEST(ReplicationOverload, HintsDrainThroughANarrowLink)

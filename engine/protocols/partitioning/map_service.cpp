@@ -1,22 +1,17 @@
-#include "engine/protocols/partitioning/partitioning.h"
+#include "engine/protocols/partitioning/map_service.h"
+
+#include "engine/protocols/partitioning/rebalancer.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
-// The map service: the only node that decides which node owns which shard. It completes each
-// change.
 namespace lightcone::protocols::partitioning {
-namespace {
 
-/// After a split, a merge or a cancelled move, a shard stays unchanged for this many reports.
-constexpr int quietReports = 5;
-
-} // namespace
-
-void Partitioning::foundMap(const Moment& moment, Out& out)
+void MapService::start(const Moment& moment, Out& out)
 {
     if (m_directory.version == 0) {
-        commit(FoundMap{m_placement->initialPlaces(), m_placement->initialStores()}, out);
+        commit(FoundMap{m_placement.initialPlaces(), m_placement.initialStores()}, out);
     }
     m_version = m_directory.version;
     m_load = m_directory.changes.size() + m_directory.wishes.size();
@@ -29,14 +24,14 @@ void Partitioning::foundMap(const Moment& moment, Out& out)
 }
 
 /// The latest time, on this node's clock, at which a lease ends if it is renewed now.
-Instant Partitioning::leaseEnd(const Moment& moment) const
+Instant MapService::leaseEnd(const Moment& moment) const
 {
     const auto longest =
         static_cast<double>(parameters().lease.count()) * parameters().leaseDriftBound;
     return moment.now + Duration(static_cast<std::int64_t>(longest));
 }
 
-void Partitioning::onMessage(const Moment&, NodeId from, const AskMap&, Out& out)
+void MapService::onMessage(const Moment&, NodeId from, const AskMap&, Out& out)
 {
     if (m_role == Role::MapService) {
         out.applies("sendsMap", m_directory.version);
@@ -44,7 +39,7 @@ void Partitioning::onMessage(const Moment&, NodeId from, const AskMap&, Out& out
     }
 }
 
-void Partitioning::onMessage(const Moment& moment, NodeId from, const Report& news, Out& out)
+void MapService::onMessage(const Moment& moment, NodeId from, const Report& news, Out& out)
 {
     const auto store = m_directory.stores.find(from);
     if (store == m_directory.stores.end()) {
@@ -69,59 +64,25 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Report& ne
         const auto perSecond =
             static_cast<double>(load->requests) * 1e9 / static_cast<double>(over);
         m_known[place.shard] = {load->keys, static_cast<std::uint64_t>(perSecond)};
-        addToAverage(*load, news.over);
+        Rebalancer(m_node).addToAverage(*load, news.over);
     }
     if (countSilence(moment, from)) {
         pump(out);
     }
-    sumLoads();
-    considerShape(moment, out);
+    Rebalancer(m_node).sumLoads();
+    Rebalancer(m_node).considerShape(moment, out);
 }
 
-/// Adds up the load of each node and how uneven the loads are.
-void Partitioning::sumLoads()
-{
-    auto loads = std::move(m_loads);
-    loads.clear();
-    for (const auto& [node, store] : m_directory.stores) {
-        if (store.membership == Membership::Active) {
-            loads[node] = {};
-        }
-    }
-    for (const auto& place : m_directory.places) {
-        auto& load = loads[place.owner];
-        ++load.shards;
-        if (const auto known = m_known.find(place.shard); known != m_known.end()) {
-            load.keys += known->second.keys;
-            load.rate += known->second.rate;
-        }
-    }
-    std::uint64_t most = 0;
-    std::uint64_t all = 0;
-    std::size_t heard = 0;
-    for (const auto& [node, load] : loads) {
-        if (!isSilent(node)) {
-            most = std::max(most, load.rate);
-            all += load.rate;
-            ++heard;
-        }
-    }
-    m_skew = all == 0
-        ? 0
-        : static_cast<double>(most) * static_cast<double>(heard) / static_cast<double>(all);
-    m_loads = std::move(loads);
-}
-
-std::size_t Partitioning::movesUnderWay() const
+std::size_t MapService::movesUnderWay() const
 {
     return static_cast<std::size_t>(
         std::ranges::count_if(m_directory.changes, [&](const auto& each) {
-            return each.second.kind == ChangeKind::Move && !isStalled(each.second);
+            return each.second.kind == ChangeKind::Move && !planner().isStalled(each.second);
         }));
 }
 
 /// Begins planned moves while there is capacity.
-void Partitioning::pump(Out& out)
+void MapService::pump(Out& out)
 {
     pumpJoins(out);
     avoidSilent(out);
@@ -138,7 +99,7 @@ void Partitioning::pump(Out& out)
         const auto from = m_directory.stores.find(place->owner);
         const bool lost =
             from != m_directory.stores.end() && from->second.membership == Membership::Lost;
-        if (m_directory.changeOf(shard) != nullptr || lost || isPostponed(shard)) {
+        if (m_directory.changeOf(shard) != nullptr || lost || planner().isPostponed(shard)) {
             continue;
         }
         Change move;
@@ -152,7 +113,7 @@ void Partitioning::pump(Out& out)
     m_load = m_directory.changes.size() + m_directory.wishes.size();
 }
 
-void Partitioning::pumpJoins(Out& out)
+void MapService::pumpJoins(Out& out)
 {
     const auto joins = m_directory.joins;
     for (const auto shard : joins) {
@@ -169,7 +130,7 @@ void Partitioning::pumpJoins(Out& out)
         }
         if (left->owner != right->owner) {
             // A shard that must leave its node does not wait for a silent one.
-            if (!isSilent(left->owner) || isActive(m_directory.stores, right->owner)) {
+            if (!planner().isSilent(left->owner) || isActive(m_directory.stores, right->owner)) {
                 out.ends(subjects::plan(right->shard));
                 out.infers(subjects::plan(right->shard), "", subjects::plan(shard));
                 commit(SetWishes{{{right->shard, right->owner, left->owner}}}, out);
@@ -185,7 +146,7 @@ void Partitioning::pumpJoins(Out& out)
     }
 }
 
-void Partitioning::begin(Change change, Out& out)
+void MapService::begin(Change change, Out& out)
 {
     change.number = m_directory.version + 1;
     switch (change.kind) {
@@ -214,7 +175,7 @@ void Partitioning::begin(Change change, Out& out)
 }
 
 /// Tells the responsible node what to do.
-void Partitioning::drive(const Change& change, Out& out)
+void MapService::drive(const Change& change, Out& out)
 {
     const auto number = change.number;
     switch (change.kind) {
@@ -243,7 +204,7 @@ void Partitioning::drive(const Change& change, Out& out)
     }
 }
 
-void Partitioning::driveAll(const Moment& moment, Out& out)
+void MapService::driveAll(const Moment& moment, Out& out)
 {
     replaceLost(moment, out);
     for (const auto& [number, change] : m_directory.changes) {
@@ -261,7 +222,7 @@ void Partitioning::driveAll(const Moment& moment, Out& out)
 }
 
 /// The new owner has the shard.
-void Partitioning::handOver(Epoch number, std::uint64_t keys, Out& out)
+void MapService::handOver(Epoch number, std::uint64_t keys, Out& out)
 {
     const auto found = m_directory.changes.find(number);
     if (found == m_directory.changes.end() || found->second.step != ChangeStep::Working) {
@@ -275,21 +236,17 @@ void Partitioning::handOver(Epoch number, std::uint64_t keys, Out& out)
     if (change.kind == ChangeKind::Move) {
         drive(m_directory.changes.at(number), out);
     }
-    sumLoads();
+    Rebalancer(m_node).sumLoads();
     pump(out);
 }
 
-void Partitioning::onMessage(const Moment&, NodeId, const Handed& news, Out& out)
+void MapService::onMessage(const Moment&, NodeId, const Handed& news, Out& out)
 {
     handOver(news.number, news.keys, out);
 }
 
-void Partitioning::onMessage(const Moment&, NodeId, const Released& news, Out& out)
+void MapService::onMessage(const Moment&, NodeId, const Released& news, Out& out)
 {
-    if (m_role == Role::Storage) {
-        cancelMove(news, out);
-        return;
-    }
     const auto found = m_directory.changes.find(news.number);
     if (found != m_directory.changes.end() && found->second.step == ChangeStep::Releasing) {
         out.applies("endsMove");
@@ -298,7 +255,7 @@ void Partitioning::onMessage(const Moment&, NodeId, const Released& news, Out& o
     }
 }
 
-void Partitioning::onMessage(const Moment& moment, NodeId, const Reshaped& news, Out& out)
+void MapService::onMessage(const Moment& moment, NodeId, const Reshaped& news, Out& out)
 {
     const auto found = m_directory.changes.find(news.number);
     if (found == m_directory.changes.end()) {
@@ -319,8 +276,8 @@ void Partitioning::onMessage(const Moment& moment, NodeId, const Reshaped& news,
         m_averages.erase(change.other);
     }
     // Wait before the next change: the known load belongs to the old shape.
-    keepQuiet(moment, change.shard);
-    keepQuiet(moment, change.other);
+    Rebalancer(m_node).keepQuiet(moment, change.shard);
+    Rebalancer(m_node).keepQuiet(moment, change.other);
     if (!news.done) {
         out.note("shard {} stays as it is", change.shard);
     } else if (change.kind == ChangeKind::Split) {
@@ -333,13 +290,8 @@ void Partitioning::onMessage(const Moment& moment, NodeId, const Reshaped& news,
     pump(out);
 }
 
-void Partitioning::keepQuiet(const Moment& moment, ShardId shard)
-{
-    m_quiet[shard] = moment.now + quietReports * parameters().report;
-}
-
 /// Lost nodes whose leases have ended no longer serve: their shards go to other nodes.
-void Partitioning::replaceLost(const Moment& moment, Out& out)
+void MapService::replaceLost(const Moment& moment, Out& out)
 {
     const auto stores = m_directory.stores;
     for (const auto& [node, store] : stores) {
@@ -351,7 +303,7 @@ void Partitioning::replaceLost(const Moment& moment, Out& out)
     }
 }
 
-void Partitioning::replaceLost(NodeId lost, Out& out)
+void MapService::replaceLost(NodeId lost, Out& out)
 {
     const auto changes = m_directory.changes;
     for (const auto& [number, change] : changes) {
@@ -372,13 +324,13 @@ void Partitioning::replaceLost(NodeId lost, Out& out)
     for (const auto& place : places) {
         if (place.owner == lost && m_directory.changeOf(place.shard) == nullptr) {
             const auto wish = m_directory.wishes.find(place.shard);
-            grant(place, lost, wish != m_directory.wishes.end() ? wish->second : refugeOf(place),
-                  out);
+            grant(place, lost,
+                  wish != m_directory.wishes.end() ? wish->second : planner().refugeOf(place), out);
         }
     }
 }
 
-void Partitioning::grant(const Place& place, NodeId lost, NodeId to, Out& out)
+void MapService::grant(const Place& place, NodeId lost, NodeId to, Out& out)
 {
     Change change;
     change.kind = ChangeKind::Grant;
@@ -388,6 +340,75 @@ void Partitioning::grant(const Place& place, NodeId lost, NodeId to, Out& out)
     out.applies("grantsLost", place.shard, lost, to);
     begin(std::move(change), out);
     out.infers(subjects::change(m_directory.version), "", subjects::lease(lost));
+}
+
+bool MapService::isUnwanted(const Change& move) const
+{
+    return parameters().cancelsMoves
+        && (m_directory.wishes.contains(move.shard) || planner().isSilent(move.to));
+}
+
+void MapService::endCancelled(const Moment& moment, const Change& move, Out& out)
+{
+    const bool isWantedAgain = !m_directory.wishes.contains(move.shard);
+    out.applies("endsCancelled", move.shard, move.to);
+    commit(EndChange{move.number, false, {}}, out);
+    out.note("change {} is cancelled: shard {} stays {}'s", move.number, move.shard,
+             nameOf(move.from));
+    if (isWantedAgain) {
+        commit(SetWishes{{{move.shard, move.from, move.to}}}, out);
+    } else {
+        giveUpMerge(move.shard, out);
+        Rebalancer(m_node).keepQuiet(moment, move.shard);
+    }
+    out.send(move.to, NewMap{m_directory.version, m_directory.places});
+    pump(out);
+}
+
+/// A merge with the shard to the left would begin the same move again.
+void MapService::giveUpMerge(ShardId right, Out& out)
+{
+    const auto& places = m_directory.places;
+    const auto place = std::ranges::find(places, right, &Place::shard);
+    if (place != places.begin() && m_directory.joins.contains(std::prev(place)->shard)) {
+        commit(WishJoin{std::prev(place)->shard, false}, out);
+    }
+}
+
+/// Time counts only while reports arrive: a map service that was paused or cut off suspects nobody.
+/// Returns whether a node has become silent, or is back.
+bool MapService::countSilence(const Moment& moment, NodeId reporter)
+{
+    if (parameters().silentAfter == 0) {
+        return false;
+    }
+    const auto passed = std::clamp<Duration>(moment.now - std::exchange(m_heardAt, moment.now),
+                                             Duration(0), parameters().report);
+    bool isNews = false;
+    for (const auto& [node, store] : m_directory.stores) {
+        const bool was = planner().isSilent(node);
+        auto& silence = m_silences[node];
+        silence = node == reporter ? Duration(0) : silence + passed;
+        isNews = isNews || was != planner().isSilent(node);
+    }
+    return isNews;
+}
+
+/// Shards of drained and lost nodes do not wait for a silent target, if there is another.
+void MapService::avoidSilent(Out& out)
+{
+    for (const auto& place : m_directory.places) {
+        const auto target = planner().goesTo(place);
+        if (!planner().isSilent(target) || isActive(m_directory.stores, place.owner)) {
+            continue;
+        }
+        if (const auto refuge = planner().refugeOf(place); refuge && !planner().isSilent(refuge)) {
+            out.note("{} does not report: shard {} goes to {} instead", nameOf(target), place.shard,
+                     nameOf(refuge));
+            out.applies("avoidsSilent", place.shard, target, refuge);
+            commit(SetWishes{{{place.shard, target, refuge}}}, out);
+        }
+    }
 }
 
 } // namespace lightcone::protocols::partitioning

@@ -1,10 +1,11 @@
+#include "engine/protocols/partitioning/migration.h"
+
 #include "engine/kv/batch.h"
-#include "engine/protocols/partitioning/partitioning.h"
+#include "engine/protocols/partitioning/storage_node.h"
 
 #include <algorithm>
 #include <utility>
 
-// Moves a shard from one storage node to another: copy, catch up, hand over, forward.
 namespace lightcone::protocols::partitioning {
 namespace {
 
@@ -32,7 +33,7 @@ Cells takeCells(Keys& keys, const kv::Entries& entries, std::size_t mostKeys)
 
 } // namespace
 
-void Partitioning::onMessage(const Moment&, NodeId from, const Migrate& order, Out& out)
+void Migration::onMessage(const Moment&, NodeId from, const Migrate& order, Out& out)
 {
     const auto found = m_holdings.shards.find(order.shard);
     if (found == m_holdings.shards.end()) {
@@ -70,7 +71,7 @@ void Partitioning::onMessage(const Moment&, NodeId from, const Migrate& order, O
     beginAttempt(order.shard, order.number, order.to, out);
 }
 
-void Partitioning::beginAttempt(ShardId id, Epoch number, NodeId to, Out& out)
+void Migration::beginAttempt(ShardId id, Epoch number, NodeId to, Out& out)
 {
     commit(BeginAttempt{m_holdings.attempts + 1}, out);
     Outgoing going;
@@ -84,7 +85,7 @@ void Partitioning::beginAttempt(ShardId id, Epoch number, NodeId to, Out& out)
     nextPiece(id, out);
 }
 
-void Partitioning::nextPiece(ShardId id, Out& out)
+void Migration::nextPiece(ShardId id, Out& out)
 {
     auto& going = m_outgoing.at(id);
     const auto& entries = m_holdings.shards.at(id).entries;
@@ -116,7 +117,7 @@ void Partitioning::nextPiece(ShardId id, Out& out)
     sendPiece(id, out);
 }
 
-void Partitioning::sendPiece(ShardId id, Out& out)
+void Migration::sendPiece(ShardId id, Out& out)
 {
     const auto found = m_outgoing.find(id);
     if (found == m_outgoing.end()) {
@@ -134,8 +135,14 @@ void Partitioning::sendPiece(ShardId id, Out& out)
     out.arm(Timer::Resend, parameters().retry, id);
 }
 
+void Migration::repeatPiece(ShardId id, Out& out)
+{
+    out.applies("repeatsPiece", id);
+    sendPiece(id, out);
+}
+
 /// A key was written while its shard is being copied.
-void Partitioning::noteWrite(ShardId id, const std::string& key)
+void Migration::noteWrite(ShardId id, const std::string& key)
 {
     const auto going = m_outgoing.find(id);
     if (going == m_outgoing.end()) {
@@ -147,7 +154,7 @@ void Partitioning::noteWrite(ShardId id, const std::string& key)
     }
 }
 
-void Partitioning::onMessage(const Moment& moment, NodeId from, const Copy& piece, Out& out)
+void Migration::onMessage(const Moment& moment, NodeId from, const Copy& piece, Out& out)
 {
     const auto held = m_holdings.shards.find(piece.shard);
     if (held != m_holdings.shards.end() && held->second.epoch >= piece.number) {
@@ -180,7 +187,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Copy& piec
     out.send(from, Copied{piece.number, piece.shard, piece.attempt, piece.piece});
 }
 
-void Partitioning::adopt(const Moment& moment, NodeId from, const Copy& piece, Out& out)
+void Migration::adopt(const Moment& moment, NodeId from, const Copy& piece, Out& out)
 {
     out.applies("adopts");
     commit(Adopt{piece}, out);
@@ -188,10 +195,10 @@ void Partitioning::adopt(const Moment& moment, NodeId from, const Copy& piece, O
     out.note("owns shard {} with {} keys from now on", piece.shard,
              m_holdings.shards.at(piece.shard).entries.size());
     sayAdopted(from, piece.shard, piece.number, out);
-    serveHeld(moment, piece.shard, out);
+    StorageNode(m_node).serveHeld(moment, piece.shard, out);
 }
 
-void Partitioning::sayAdopted(NodeId from, ShardId id, Epoch number, Out& out)
+void Migration::sayAdopted(NodeId from, ShardId id, Epoch number, Out& out)
 {
     const Adopted news{number, id, m_holdings.shards.at(id).entries.size()};
     if (from != mapService()) {
@@ -200,7 +207,7 @@ void Partitioning::sayAdopted(NodeId from, ShardId id, Epoch number, Out& out)
     out.send(mapService(), news);
 }
 
-void Partitioning::onMessage(const Moment&, NodeId from, const Copied& answer, Out& out)
+void Migration::onMessage(const Moment&, NodeId from, const Copied& answer, Out& out)
 {
     const auto found = m_outgoing.find(answer.shard);
     if (found == m_outgoing.end()) {
@@ -219,12 +226,8 @@ void Partitioning::onMessage(const Moment&, NodeId from, const Copied& answer, O
     }
 }
 
-void Partitioning::onMessage(const Moment&, NodeId from, const Adopted& news, Out& out)
+void Migration::onMessage(const Moment&, NodeId from, const Adopted& news, Out& out)
 {
-    if (m_role == Role::MapService) {
-        handOver(news.number, news.keys, out);
-        return;
-    }
     const auto going = m_outgoing.find(news.shard);
     if (going != m_outgoing.end() && going->second.number == news.number) {
         out.send(mapService(), Handed{news.number, news.shard, news.keys});
@@ -234,7 +237,7 @@ void Partitioning::onMessage(const Moment&, NodeId from, const Adopted& news, Ou
     }
 }
 
-void Partitioning::retire(ShardId id, Epoch number, NodeId to, Out& out)
+void Migration::retire(ShardId id, Epoch number, NodeId to, Out& out)
 {
     m_outgoing.erase(id);
     m_asked.erase(id);
@@ -244,7 +247,16 @@ void Partitioning::retire(ShardId id, Epoch number, NodeId to, Out& out)
     out.arm(Timer::Discard, parameters().retention, id);
 }
 
-void Partitioning::onMessage(const Moment&, NodeId from, const Release& order, Out& out)
+void Migration::discard(ShardId id, Out& out)
+{
+    const auto shard = m_holdings.shards.find(id);
+    if (shard != m_holdings.shards.end() && shard->second.standing == Standing::Retired) {
+        out.applies("discardsCopy", id);
+        commit(Discard{id}, out);
+    }
+}
+
+void Migration::onMessage(const Moment&, NodeId from, const Release& order, Out& out)
 {
     const auto found = m_holdings.shards.find(order.shard);
     if (found == m_holdings.shards.end()) {
@@ -263,7 +275,7 @@ void Partitioning::onMessage(const Moment&, NodeId from, const Release& order, O
     }
 }
 
-void Partitioning::onMessage(const Moment& moment, NodeId from, const Grant& grant, Out& out)
+void Migration::onMessage(const Moment& moment, NodeId from, const Grant& grant, Out& out)
 {
     const auto found = m_holdings.shards.find(grant.shard);
     if (found != m_holdings.shards.end() && found->second.epoch >= grant.number) {
@@ -280,7 +292,54 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Grant& gra
     out.note("takes shard {} over with {} keys: its owner is lost", grant.shard,
              m_holdings.shards.at(grant.shard).entries.size());
     sayAdopted(from, grant.shard, grant.number, out);
-    serveHeld(moment, grant.shard, out);
+    StorageNode(m_node).serveHeld(moment, grant.shard, out);
+}
+
+/// Only the owner can cancel a move, because only it knows whether the handover has begun. It
+/// answers the Migrate that follows this order.
+void Migration::cancelMove(const Released& order, Out& out)
+{
+    const auto found = m_holdings.shards.find(order.shard);
+    if (!parameters().cancelsMoves || found == m_holdings.shards.end()
+        || order.number <= std::max(found->second.epoch, found->second.asked)) {
+        out.ignoresBecause("the move is over already");
+        return;
+    }
+    const auto going = m_outgoing.find(order.shard);
+    const bool isGoing = going != m_outgoing.end();
+    if (isGoing && going->second.number > order.number) {
+        out.ignoresBecause("the order is outdated");
+        return;
+    }
+    if (found->second.standing != Standing::Owned
+        || (isGoing && going->second.phase == Phase::HandingOver)) {
+        out.refusesBecause("the new owner may serve the shard already");
+        return;
+    }
+    out.applies("cancelsMove");
+    m_outgoing.erase(order.shard);
+    out.disarm(Timer::Resend, order.shard);
+    // The record keeps a late Migrate from beginning the move again.
+    commit(CutShard{order.shard, order.number, 0, {}, {}}, out);
+    out.note("keeps shard {}: its move is cancelled", order.shard);
+}
+
+/// The target discards the pieces of moves that the map has begun, and no longer shows.
+void Migration::discardCancelled(const NewMap& map, Out& out)
+{
+    std::vector<Copy> ended;
+    for (const auto& [id, arriving] : m_holdings.incoming) {
+        const auto place = std::ranges::find(map.places, id, &Place::shard);
+        if (arriving.number <= map.version
+            && (place == map.places.end() || place->movesTo != self())) {
+            ended.push_back({.number = arriving.number, .shard = id});
+        }
+    }
+    for (const auto& piece : ended) {
+        out.applies("discardsPieces", piece.shard);
+        commit(KeepPiece{mapService(), piece}, out);
+        out.note("discards its part of shard {}: the move is cancelled", piece.shard);
+    }
 }
 
 } // namespace lightcone::protocols::partitioning

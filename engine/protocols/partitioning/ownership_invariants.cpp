@@ -1,4 +1,5 @@
 #include "engine/protocols/partitioning/ledger.h"
+#include "engine/protocols/partitioning/planner.h"
 
 #include <algorithm>
 #include <map>
@@ -260,7 +261,8 @@ public:
             return before != 0 && each.first > before && each.second.kind == ChangeKind::Move;
         });
         const auto moves = std::ranges::count_if(directory.changes, [&](const auto& each) {
-            return each.second.kind == ChangeKind::Move && !step.machine().isStalled(each.second);
+            return each.second.kind == ChangeKind::Move
+                && !Planner(step.machine()).isStalled(each.second);
         });
         const auto most = step.machine().parameters().concurrentMoves;
         if (begins && moves > static_cast<std::ptrdiff_t>(most)) {

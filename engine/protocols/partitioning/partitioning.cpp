@@ -1,5 +1,11 @@
 #include "engine/protocols/partitioning/partitioning.h"
 
+#include "engine/protocols/partitioning/map_service.h"
+#include "engine/protocols/partitioning/migration.h"
+#include "engine/protocols/partitioning/operators.h"
+#include "engine/protocols/partitioning/router.h"
+#include "engine/protocols/partitioning/storage_node.h"
+
 #include <algorithm>
 #include <type_traits>
 #include <utility>
@@ -8,10 +14,18 @@ namespace lightcone::protocols::partitioning {
 namespace {
 
 template <class T>
-constexpr bool isOperators =
-    std::is_same_v<
-        T,
-        Add> || std::is_same_v<T, Drain> || std::is_same_v<T, Lose> || std::is_same_v<T, Move> || std::is_same_v<T, Split> || std::is_same_v<T, Merge> || std::is_same_v<T, Rebalance>;
+concept IsForOperators = requires(Operators role, const node::Moment& moment, const T& request,
+                                  Partitioning::Out& out)
+{
+    role.operate(moment, RequestId{}, request, out);
+};
+
+template <class View, class T>
+concept Handles = requires(View role, const node::Moment& moment, const T& message,
+                           Partitioning::Out& out)
+{
+    role.onMessage(moment, NodeId{}, message, out);
+};
 
 } // namespace
 
@@ -29,48 +43,67 @@ void Partitioning::onStart(const Moment& moment, const Durable& disk, Out& out)
     m_holdings = disk.holdings;
     switch (m_role) {
     case Role::Router:
-        out.applies("startsRouter");
-        askMap(out);
+        Router(*this).start(out);
         break;
     case Role::MapService:
-        foundMap(moment, out);
+        MapService(*this).start(moment, out);
         break;
     case Role::Storage:
-        foundStore(out);
-        m_reportedAt = moment.now;
-        report(moment, out);
-        out.applies("startsStore");
+        StorageNode(*this).start(moment, out);
         break;
+    }
+}
+
+template <class Held>
+void Partitioning::deliver(const Moment& moment, NodeId from, const Held& message, Out& out)
+{
+    if constexpr (Handles<Router, Held>) {
+        Router(*this).onMessage(moment, from, message, out);
+    } else if constexpr (Handles<MapService, Held>) {
+        MapService(*this).onMessage(moment, from, message, out);
+    } else if constexpr (Handles<Migration, Held>) {
+        Migration(*this).onMessage(moment, from, message, out);
+    } else {
+        StorageNode(*this).onMessage(moment, from, message, out);
     }
 }
 
 void Partitioning::onMessage(const Moment& moment, NodeId from, const Message& message, Out& out)
 {
-    std::visit([&](const auto& held) { onMessage(moment, from, held, out); }, message);
+    // These three have a second meaning for another role.
+    const auto* map = std::get_if<NewMap>(&message);
+    const auto* released = std::get_if<Released>(&message);
+    const auto* adopted = std::get_if<Adopted>(&message);
+    if (map != nullptr && m_role == Role::Storage) {
+        Migration(*this).discardCancelled(*map, out);
+    } else if (map != nullptr && m_role == Role::MapService) {
+        out.ignoresBecause("it is no router");
+    } else if (released != nullptr && m_role == Role::Storage) {
+        Migration(*this).cancelMove(*released, out);
+    } else if (adopted != nullptr && m_role == Role::MapService) {
+        MapService(*this).handOver(adopted->number, adopted->keys, out);
+    } else {
+        std::visit([&](const auto& held) { deliver(moment, from, held, out); }, message);
+    }
 }
 
 void Partitioning::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out& out)
 {
     switch (timer) {
     case Timer::Again:
-        tryAgain(about, out);
+        Router(*this).tryAgain(about, out);
         break;
     case Timer::Drive:
-        driveAll(moment, out);
+        MapService(*this).driveAll(moment, out);
         break;
     case Timer::Report:
-        report(moment, out);
+        StorageNode(*this).report(moment, out);
         break;
     case Timer::Resend:
-        out.applies("repeatsPiece", about);
-        sendPiece(about, out);
+        Migration(*this).repeatPiece(about, out);
         break;
     case Timer::Discard:
-        if (const auto shard = m_holdings.shards.find(about);
-            shard != m_holdings.shards.end() && shard->second.standing == Standing::Retired) {
-            out.applies("discardsCopy", about);
-            commit(Discard{about}, out);
-        }
+        Migration(*this).discard(about, out);
         break;
     }
 }
@@ -80,12 +113,12 @@ void Partitioning::onRequest(const Moment& moment, RequestId id, const Request& 
     std::visit(
         [&](const auto& held) {
             using Held = std::decay_t<decltype(held)>;
-            if constexpr (isOperators<Held>) {
+            if constexpr (IsForOperators<Held>) {
                 if (m_role != Role::MapService) {
                     out.applies("redirects", mapService());
                     out.redirect(id, mapService());
-                } else if (!repeatAnswer(id, out)) {
-                    operate(moment, id, held, out);
+                } else if (!Operators(*this).repeatAnswer(id, out)) {
+                    Operators(*this).operate(moment, id, held, out);
                 }
             } else if (m_role != Role::Router) {
                 // Clients are distributed over the routers.
@@ -93,13 +126,14 @@ void Partitioning::onRequest(const Moment& moment, RequestId id, const Request& 
                 out.applies("redirects", routerId(turn + 1));
                 out.redirect(id, routerId(turn + 1));
             } else if constexpr (std::is_same_v<Held, Scan>) {
-                gather(moment, id, Query{held.from, held.to, held.columns},
-                       m_placement->spansOfRows(held.from, held.to, held.columns), out);
+                Router(*this).gather(moment, id, Query{held.from, held.to, held.columns},
+                                     m_placement->spansOfRows(held.from, held.to, held.columns),
+                                     out);
             } else if constexpr (std::is_same_v<Held, Project>) {
-                gather(moment, id, Query{held.row, std::nullopt, held.columns},
-                       m_placement->pointsOfRow(held.row, held.columns), out);
+                Router(*this).gather(moment, id, Query{held.row, std::nullopt, held.columns},
+                                     m_placement->pointsOfRow(held.row, held.columns), out);
             } else {
-                route(moment, id, held, out);
+                Router(*this).route(moment, id, held, out);
             }
         },
         request);

@@ -24,11 +24,8 @@ enum class Timer : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Timer, Again, Drive, Report, Resend, Discard)
 
-/// A router, the map service or a storage node of a partitioned store. One source file for each
-/// part of the protocol: router (clients and owners), serving (a storage node's answers), migration
-/// (moving shards), cancellation (of moves), map_service (the map and its changes), operator (the
-/// operator's requests), balance (automatic splits, merges and moves), silence (nodes that do not
-/// report).
+/// A router, the map service or a storage node of a partitioned store. It holds the state, and
+/// passes each input to the class of its role.
 class Partitioning
 {
 public:
@@ -69,146 +66,19 @@ public:
     [[nodiscard]] const PerNode<StoreLoad>& loads() const { return m_loads; }
     [[nodiscard]] double skew() const { return m_skew; }
 
-    /// Whether the change waits for a node that does not report.
-    [[nodiscard]] bool isStalled(const Change&) const;
-
 private:
-    // router.cpp
-    void onMessage(const Moment&, NodeId, const NewMap&, Out&);
-    void onMessage(const Moment&, NodeId, const Done&, Out&);
-    void onMessage(const Moment&, NodeId, const Gathered&, Out&);
-    void onMessage(const Moment&, NodeId, const Moved&, Out&);
-    void route(const Moment&, RequestId, kv::Operation, Out&);
-    void gather(const Moment&, RequestId, Query, Spans, Out&);
-    Ask& newAsk(const Moment&, RequestId);
-    void dispatch(RequestId, Ask&, Out&);
-    void sendGathers(RequestId, Ask&, Out&);
-    void tryAgain(std::uint64_t number, Out&);
-    void askMap(Out&);
-    void count(const Moment&, NodeId last, const Ask&);
+    friend class RoleView;
+    friend class Router;
+    friend class StorageNode;
+    friend class Migration;
+    friend class MapService;
+    friend class Operators;
+    friend class Rebalancer;
+    friend class Planner;
 
-    // serving.cpp
-    void foundStore(Out&);
-    void onMessage(const Moment&, NodeId, const Do&, Out&);
-    void onMessage(const Moment&, NodeId, const Gather&, Out&);
-    void onMessage(const Moment&, NodeId, const Heard&, Out&);
-    void onMessage(const Moment&, NodeId, const SplitShard&, Out&);
-    void onMessage(const Moment&, NodeId, const MergeShards&, Out&);
-    void serve(ShardId, const Do&, Out&);
-    void serveHeld(const Moment&, ShardId, Out&);
-    [[nodiscard]] bool mayServe(const Moment&) const;
-    [[nodiscard]] bool serves(const Moment&, ShardId, Epoch, std::string_view point) const;
-    void collect(const Shard&, const Span&, const Gather&, Cells&, std::size_t& bytes) const;
-    void sayMoved(const Moment&, NodeId router, RequestId, const Spans&, Out&);
-    void markRejection(const Moment&, RequestId, std::string_view point, Out&) const;
-    [[nodiscard]] std::optional<Place> knowledgeOf(std::string_view point) const;
-    void countRequest(ShardId, const Point&);
-    void report(const Moment&, Out&);
-    [[nodiscard]] Point middleOf(ShardId) const;
+    template <class Held>
+    void deliver(const Moment&, NodeId from, const Held& message, Out&);
 
-    // migration.cpp
-    void onMessage(const Moment&, NodeId, const Migrate&, Out&);
-    void onMessage(const Moment&, NodeId, const Copy&, Out&);
-    void onMessage(const Moment&, NodeId, const Copied&, Out&);
-    void onMessage(const Moment&, NodeId, const Adopted&, Out&);
-    void onMessage(const Moment&, NodeId, const Release&, Out&);
-    void onMessage(const Moment&, NodeId, const Grant&, Out&);
-    void beginAttempt(ShardId, Epoch number, NodeId to, Out&);
-    void nextPiece(ShardId, Out&);
-    void sendPiece(ShardId, Out&);
-    void retire(ShardId, Epoch number, NodeId to, Out&);
-    void adopt(const Moment&, NodeId from, const Copy&, Out&);
-    void sayAdopted(NodeId from, ShardId, Epoch number, Out&);
-    void noteWrite(ShardId, const std::string& key);
-
-    // cancellation.cpp
-    [[nodiscard]] bool isUnwanted(const Change&) const;
-    void cancelMove(const Released&, Out&);
-    void endCancelled(const Moment&, const Change&, Out&);
-    void giveUpMerge(ShardId right, Out&);
-    void discardCancelled(const NewMap&, Out&);
-
-    // map_service.cpp
-    void foundMap(const Moment&, Out&);
-    [[nodiscard]] Instant leaseEnd(const Moment&) const;
-    void onMessage(const Moment&, NodeId, const AskMap&, Out&);
-    void onMessage(const Moment&, NodeId, const Report&, Out&);
-    void onMessage(const Moment&, NodeId, const Handed&, Out&);
-    void onMessage(const Moment&, NodeId, const Released&, Out&);
-    void onMessage(const Moment&, NodeId, const Reshaped&, Out&);
-    void handOver(Epoch number, std::uint64_t keys, Out&);
-    void begin(Change, Out&);
-    void drive(const Change&, Out&);
-    void driveAll(const Moment&, Out&);
-    void pump(Out&);
-    void pumpJoins(Out&);
-    void replaceLost(const Moment&, Out&);
-    void replaceLost(NodeId, Out&);
-    void grant(const Place&, NodeId lost, NodeId to, Out&);
-    void keepQuiet(const Moment&, ShardId);
-    void sumLoads();
-    [[nodiscard]] std::size_t movesUnderWay() const;
-
-    // silence.cpp
-    bool countSilence(const Moment&, NodeId reporter);
-    [[nodiscard]] bool isSilent(NodeId) const;
-    [[nodiscard]] bool isPostponed(ShardId) const;
-    [[nodiscard]] Stores takers(const Stores&) const;
-    [[nodiscard]] NodeId refugeOf(const Place&) const;
-    void avoidSilent(Out&);
-
-    // operator.cpp
-    void operate(const Moment&, RequestId, const Add&, Out&);
-    void operate(const Moment&, RequestId, const Drain&, Out&);
-    void operate(const Moment&, RequestId, const Lose&, Out&);
-    void operate(const Moment&, RequestId, const Move&, Out&);
-    void operate(const Moment&, RequestId, const Split&, Out&);
-    void operate(const Moment&, RequestId, const Merge&, Out&);
-    void operate(const Moment&, RequestId, const Rebalance&, Out&);
-    [[nodiscard]] bool repeatAnswer(RequestId, Out&) const;
-    void answer(RequestId, const Planned&, Out&);
-    void resize(RequestId, NodeId, Store, Out&);
-    [[nodiscard]] std::vector<Wish> wishesFor(const Stores& after, NodeId changed) const;
-    [[nodiscard]] double least(const Stores& after, NodeId changed) const;
-    void recordWishes(const std::vector<Wish>&, Out&);
-    void plan(RequestId, const std::vector<Wish>&, Out&);
-    [[nodiscard]] bool isStore(RequestId, NodeId, Out&) const;
-    [[nodiscard]] std::size_t activeStores(NodeId without = {}) const;
-
-    // balance.cpp
-    /// The weight of a shard, and its owner.
-    struct Weighed
-    {
-        ShardId shard;
-        NodeId owner;
-        double weight;
-        double variance; ///< of the weight
-    };
-    enum class Spread : std::uint8_t {
-        Displaced, ///< only shards that must leave their node
-        ToOne,
-        All,
-        Lasting, ///< like All, by the average load, and only for a gain that is no noise
-    };
-    void addToAverage(const ShardLoad&, Duration over);
-    [[nodiscard]] AverageLoad averageOf(ShardId) const;
-    [[nodiscard]] bool isHot(ShardId, std::uint64_t rate) const;
-    [[nodiscard]] bool isSkewLasting() const;
-    [[nodiscard]] double gainOf(const std::vector<Wish>&) const;
-    [[nodiscard]] std::vector<Wish> lastingMoves() const;
-    static Weighed* bestToMove(std::vector<Weighed>&, NodeId from, NodeId to, double gap);
-    void considerShape(const Moment&, Out&);
-    void considerSplit(const Moment&, const Place&, Out&);
-    void considerMerge(const Moment&, const Place&, const Place&, Out&);
-    [[nodiscard]] bool isQuiet(const Moment&, ShardId) const;
-    void considerMoves(const Moment&, Out&);
-    [[nodiscard]] std::vector<Weighed> weighed(Spread) const;
-    [[nodiscard]] double measureOf(const Place&) const;
-    [[nodiscard]] std::vector<Wish> evenly(const Stores& stores, Spread, NodeId joins = {}) const;
-    [[nodiscard]] NodeId leastLoaded(const Stores& stores) const;
-    [[nodiscard]] NodeId goesTo(const Place&) const;
-
-    [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] NodeId mapService() const { return mapId(parameters()); }
     [[nodiscard]] std::string nameOf(NodeId node) const;
 

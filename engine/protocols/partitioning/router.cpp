@@ -1,9 +1,8 @@
-#include "engine/protocols/partitioning/partitioning.h"
+#include "engine/protocols/partitioning/router.h"
 
 #include <algorithm>
 #include <utility>
 
-// A router: clients ask it, and it asks the owners of the keys according to its copy of the map.
 namespace lightcone::protocols::partitioning {
 namespace {
 
@@ -19,12 +18,18 @@ constexpr std::size_t usualShards = 8; ///< of one node in a scan
 
 } // namespace
 
-void Partitioning::askMap(Out& out)
+void Router::start(Out& out)
+{
+    out.applies("startsRouter");
+    askMap(out);
+}
+
+void Router::askMap(Out& out)
 {
     out.send(mapService(), AskMap{m_version});
 }
 
-Ask& Partitioning::newAsk(const Moment& moment, RequestId id)
+Ask& Router::newAsk(const Moment& moment, RequestId id)
 {
     auto& ask = m_asks[id];
     ask.number = ++m_asksBegun;
@@ -33,10 +38,10 @@ Ask& Partitioning::newAsk(const Moment& moment, RequestId id)
     return ask;
 }
 
-void Partitioning::route(const Moment& moment, RequestId id, kv::Operation operation, Out& out)
+void Router::route(const Moment& moment, RequestId id, kv::Operation operation, Out& out)
 {
     const auto& key = kv::keyOf(operation);
-    if (!m_placement->pointOf(key)) {
+    if (!m_placement.pointOf(key)) {
         out.applies("refusesQuery");
         out.refuse(id,
                    fmt::format("no group of columns has '{}': groups are {}", columnOf(key),
@@ -51,7 +56,7 @@ void Partitioning::route(const Moment& moment, RequestId id, kv::Operation opera
     dispatch(id, ask, out);
 }
 
-void Partitioning::gather(const Moment& moment, RequestId id, Query query, Spans spans, Out& out)
+void Router::gather(const Moment& moment, RequestId id, Query query, Spans spans, Out& out)
 {
     if (spans.empty()) {
         out.applies("refusesQuery");
@@ -74,7 +79,7 @@ void Partitioning::gather(const Moment& moment, RequestId id, Query query, Spans
     dispatch(id, ask, out);
 }
 
-void Partitioning::dispatch(RequestId id, Ask& ask, Out& out)
+void Router::dispatch(RequestId id, Ask& ask, Out& out)
 {
     ask.waits = false;
     const auto doublings = ask.query ? std::min(ask.tries, mostDoublings) : 0;
@@ -83,7 +88,7 @@ void Partitioning::dispatch(RequestId id, Ask& ask, Out& out)
         sendGathers(id, ask, out);
         return;
     }
-    const auto point = *m_placement->pointOf(kv::keyOf(*ask.operation));
+    const auto point = *m_placement.pointOf(kv::keyOf(*ask.operation));
     const auto* place = find(m_places, point);
     if (place == nullptr) {
         ask.waits = true;
@@ -100,7 +105,7 @@ void Partitioning::dispatch(RequestId id, Ask& ask, Out& out)
     out.waits(id, "owner", place->owner);
 }
 
-void Partitioning::sendGathers(RequestId id, Ask& ask, Out& out)
+void Router::sendGathers(RequestId id, Ask& ask, Out& out)
 {
     PerNode<Places> parts;
     auto unknown = ask.missing;
@@ -139,7 +144,7 @@ void Partitioning::sendGathers(RequestId id, Ask& ask, Out& out)
     }
 }
 
-void Partitioning::tryAgain(std::uint64_t number, Out& out)
+void Router::tryAgain(std::uint64_t number, Out& out)
 {
     const auto found = std::ranges::find_if(
         m_asks, [&](const auto& each) { return each.second.number == number; });
@@ -160,16 +165,8 @@ void Partitioning::tryAgain(std::uint64_t number, Out& out)
     dispatch(id, ask, out);
 }
 
-void Partitioning::onMessage(const Moment&, NodeId, const NewMap& map, Out& out)
+void Router::onMessage(const Moment&, NodeId, const NewMap& map, Out& out)
 {
-    if (m_role == Role::Storage) {
-        discardCancelled(map, out);
-        return;
-    }
-    if (m_role != Role::Router) {
-        out.ignoresBecause("it is no router");
-        return;
-    }
     const bool newer = map.version > m_version;
     bool learned = false;
     for (const auto& place : map.places) {
@@ -192,7 +189,7 @@ void Partitioning::onMessage(const Moment&, NodeId, const NewMap& map, Out& out)
     }
 }
 
-void Partitioning::onMessage(const Moment& moment, NodeId from, const Done& done, Out& out)
+void Router::onMessage(const Moment& moment, NodeId from, const Done& done, Out& out)
 {
     const auto found = m_asks.find(done.request);
     if (found == m_asks.end() || !found->second.operation) {
@@ -208,7 +205,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Done& done
     m_load = m_asks.size();
 }
 
-void Partitioning::onMessage(const Moment& moment, NodeId from, const Gathered& part, Out& out)
+void Router::onMessage(const Moment& moment, NodeId from, const Gathered& part, Out& out)
 {
     const auto found = m_asks.find(part.request);
     if (found == m_asks.end() || !found->second.query) {
@@ -219,7 +216,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Gathered& 
     for (const auto& cell : part.cells) {
         // Another attempt may return the same span as read at a different time. All columns of a
         // row must be read at the same time.
-        const auto point = m_placement->pointOf(cell.key);
+        const auto point = m_placement.pointOf(cell.key);
         const bool isMissing = point && std::ranges::any_of(ask.missing, [&](const Span& span) {
                                    return span.contains(*point);
                                });
@@ -264,7 +261,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Gathered& 
     m_load = m_asks.size();
 }
 
-void Partitioning::onMessage(const Moment&, NodeId, const Moved& moved, Out& out)
+void Router::onMessage(const Moment&, NodeId, const Moved& moved, Out& out)
 {
     bool learned = false;
     for (const auto& place : moved.places) {
@@ -291,7 +288,7 @@ void Partitioning::onMessage(const Moment&, NodeId, const Moved& moved, Out& out
     }
 }
 
-void Partitioning::count(const Moment& moment, NodeId last, const Ask& ask)
+void Router::count(const Moment& moment, NodeId last, const Ask& ask)
 {
     ++(ask.nodes.size() > 1 ? m_touching.several : m_touching.one);
     m_touching.nodes = ask.nodes.size();

@@ -1,13 +1,15 @@
-#include "engine/protocols/partitioning/partitioning.h"
+#include "engine/protocols/partitioning/operators.h"
+
+#include "engine/protocols/partitioning/map_service.h"
+#include "engine/protocols/partitioning/rebalancer.h"
 
 #include <algorithm>
 #include <utility>
 
-// The operator's requests to the map service. The answer contains the decision; the moves follow.
 namespace lightcone::protocols::partitioning {
 
 /// Whether this request of the operator was already decided.
-bool Partitioning::repeatAnswer(RequestId id, Out& out) const
+bool Operators::repeatAnswer(RequestId id, Out& out) const
 {
     const auto known = m_directory.answered.find(id.client);
     if (known == m_directory.answered.end() || known->second.sequence < id.sequence) {
@@ -20,13 +22,13 @@ bool Partitioning::repeatAnswer(RequestId id, Out& out) const
     return true;
 }
 
-void Partitioning::answer(RequestId id, const Planned& planned, Out& out)
+void Operators::answer(RequestId id, const Planned& planned, Out& out)
 {
     commit(Answer{id, planned}, out);
     out.reply(id, planned);
 }
 
-bool Partitioning::isStore(RequestId id, NodeId node, Out& out) const
+bool Operators::isStore(RequestId id, NodeId node, Out& out) const
 {
     const auto stores = storeIds(parameters());
     if (std::ranges::find(stores, node) == stores.end()) {
@@ -46,7 +48,7 @@ bool Partitioning::isStore(RequestId id, NodeId node, Out& out) const
     return true;
 }
 
-std::size_t Partitioning::activeStores(NodeId without) const
+std::size_t Operators::activeStores(NodeId without) const
 {
     return static_cast<std::size_t>(
         std::ranges::count_if(m_directory.stores, [&](const auto& each) {
@@ -54,55 +56,7 @@ std::size_t Partitioning::activeStores(NodeId without) const
         }));
 }
 
-NodeId Partitioning::goesTo(const Place& place) const
-{
-    const auto wish = m_directory.wishes.find(place.shard);
-    return wish != m_directory.wishes.end() ? wish->second
-        : place.movesTo                     ? place.movesTo
-                                            : place.owner;
-}
-
-/// The shards that move if these are the nodes.
-std::vector<Wish> Partitioning::wishesFor(const Stores& after, NodeId changed) const
-{
-    const auto member = after.find(changed);
-    const bool joins = member->second.membership == Membership::Active;
-    if (!isHashed(parameters().strategy)) {
-        return evenly(after, joins ? Spread::ToOne : Spread::Displaced, changed);
-    }
-    std::vector<Wish> wishes;
-    for (const auto& place : m_directory.places) {
-        const auto was = goesTo(place);
-        const auto owner = m_placement->ownerOf(place, after);
-        // A shard that an operator has placed stays there, unless that node leaves.
-        const bool placed = m_placement->ownerOf(place, m_directory.stores) != was;
-        const bool mustGo = !joins && was == changed;
-        if (was != owner && (!placed || mustGo)) {
-            wishes.push_back({place.shard, was, owner});
-        }
-    }
-    return wishes;
-}
-
-/// The share of the key space that must move so that every node has its weight's share.
-double Partitioning::least(const Stores& after, NodeId changed) const
-{
-    const auto member = after.find(changed);
-    if (member->second.membership != Membership::Active) {
-        double held = 0;
-        for (const auto& place : m_directory.places) {
-            held += goesTo(place) == changed ? measureOf(place) : 0;
-        }
-        return held;
-    }
-    double all = 0;
-    for (const auto& [node, store] : after) {
-        all += store.membership == Membership::Active ? store.weight : 0;
-    }
-    return member->second.weight / all;
-}
-
-void Partitioning::recordWishes(const std::vector<Wish>& wishes, Out& out)
+void Operators::recordWishes(const std::vector<Wish>& wishes, Out& out)
 {
     if (!wishes.empty()) {
         commit(SetWishes{wishes}, out);
@@ -112,19 +66,19 @@ void Partitioning::recordWishes(const std::vector<Wish>& wishes, Out& out)
     }
 }
 
-void Partitioning::resize(RequestId id, NodeId node, Store store, Out& out)
+void Operators::resize(RequestId id, NodeId node, Store store, Out& out)
 {
     auto after = m_directory.stores;
     after[node] = store;
-    const auto wishes = wishesFor(after, node);
+    const auto wishes = planner().wishesFor(after, node);
     Resize news;
     news.node = node;
     news.joins = store.membership == Membership::Active;
     news.shards = wishes.size();
     for (const auto& wish : wishes) {
-        news.share += measureOf(*m_directory.place(wish.shard));
+        news.share += planner().measureOf(*m_directory.place(wish.shard));
     }
-    news.least = least(after, node);
+    news.least = planner().least(after, node);
     news.monotone = parameters().strategy != Strategy::Modulo || makes(Mistake::ModuloSoldAsCheap);
     if (parameters().strategy != Strategy::Modulo) {
         out.applies(news.joins ? "fillsNode" : "emptiesNode", node, wishes.size(),
@@ -141,11 +95,11 @@ void Partitioning::resize(RequestId id, NodeId node, Store store, Out& out)
     out.note("version {}: {} {}, {} of {} shards move", m_directory.version, nameOf(node), deed,
              wishes.size(), m_directory.places.size());
     answer(id, {m_directory.version, wishes.size(), news.share, news.least}, out);
-    sumLoads();
-    pump(out);
+    Rebalancer(m_node).sumLoads();
+    MapService(m_node).pump(out);
 }
 
-void Partitioning::operate(const Moment& moment, RequestId id, const Add& order, Out& out)
+void Operators::operate(const Moment& moment, RequestId id, const Add& order, Out& out)
 {
     if (!isStore(id, order.node, out)) {
         return;
@@ -158,10 +112,10 @@ void Partitioning::operate(const Moment& moment, RequestId id, const Add& order,
     }
     // A node that was being drained may still serve under its lease.
     m_leases.try_emplace(order.node, moment.now);
-    resize(id, order.node, {m_placement->weights().at(order.node), Membership::Active}, out);
+    resize(id, order.node, {m_placement.weights().at(order.node), Membership::Active}, out);
 }
 
-void Partitioning::operate(const Moment&, RequestId id, const Drain& order, Out& out)
+void Operators::operate(const Moment&, RequestId id, const Drain& order, Out& out)
 {
     if (!isStore(id, order.node, out)) {
         return;
@@ -180,7 +134,7 @@ void Partitioning::operate(const Moment&, RequestId id, const Drain& order, Out&
     resize(id, order.node, {known->second.weight, Membership::Draining}, out);
 }
 
-void Partitioning::operate(const Moment&, RequestId id, const Lose& order, Out& out)
+void Operators::operate(const Moment&, RequestId id, const Lose& order, Out& out)
 {
     if (parameters().lease == Duration(0)) {
         out.applies("refusesLoss", order.node);
@@ -208,19 +162,19 @@ void Partitioning::operate(const Moment&, RequestId id, const Lose& order, Out& 
 }
 
 /// Moves that the operator requested explicitly.
-void Partitioning::plan(RequestId id, const std::vector<Wish>& wishes, Out& out)
+void Operators::plan(RequestId id, const std::vector<Wish>& wishes, Out& out)
 {
     double share = 0;
     for (const auto& wish : wishes) {
-        share += measureOf(*m_directory.place(wish.shard));
+        share += planner().measureOf(*m_directory.place(wish.shard));
     }
     out.applies("plansMoves", wishes.size());
     recordWishes(wishes, out);
     answer(id, {m_directory.version, wishes.size(), share, 0}, out);
-    pump(out);
+    MapService(m_node).pump(out);
 }
 
-void Partitioning::operate(const Moment&, RequestId id, const Move& order, Out& out)
+void Operators::operate(const Moment&, RequestId id, const Move& order, Out& out)
 {
     const auto* place = m_directory.place(order.shard);
     if (place == nullptr) {
@@ -239,16 +193,16 @@ void Partitioning::operate(const Moment&, RequestId id, const Move& order, Out& 
         out.refuse(id, fmt::format("{} takes no shards: add it first", nameOf(order.to)));
         return;
     }
-    const auto was = goesTo(*place);
-    if (was != order.to && isSilent(was)) {
-        giveUpMerge(order.shard, out);
+    const auto was = planner().goesTo(*place);
+    if (was != order.to && planner().isSilent(was)) {
+        MapService(m_node).giveUpMerge(order.shard, out);
     }
     plan(id,
          was == order.to ? std::vector<Wish>{} : std::vector<Wish>{{order.shard, was, order.to}},
          out);
 }
 
-void Partitioning::operate(const Moment&, RequestId id, const Split& order, Out& out)
+void Operators::operate(const Moment&, RequestId id, const Split& order, Out& out)
 {
     const auto* place = m_directory.place(order.shard);
     if (parameters().strategy != Strategy::Range || place == nullptr) {
@@ -279,12 +233,12 @@ void Partitioning::operate(const Moment&, RequestId id, const Split& order, Out&
     split.from = place->owner;
     split.at = order.at.value_or("");
     out.applies("ordersSplit", place->owner);
-    begin(std::move(split), out);
+    MapService(m_node).begin(std::move(split), out);
     out.learns(subjects::change(m_directory.version), "ordered");
     answer(id, {m_directory.version, 0, 0, 0}, out);
 }
 
-void Partitioning::operate(const Moment&, RequestId id, const Merge& order, Out& out)
+void Operators::operate(const Moment&, RequestId id, const Merge& order, Out& out)
 {
     const auto* place = m_directory.place(order.shard);
     if (parameters().strategy != Strategy::Range) {
@@ -302,23 +256,23 @@ void Partitioning::operate(const Moment&, RequestId id, const Merge& order, Out&
         out.applies("plansMerge");
         commit(WishJoin{order.shard, true}, out);
         out.learns(subjects::plan(order.shard), "ordered");
-        pump(out);
+        MapService(m_node).pump(out);
         answer(id, {m_directory.version, 0, 0, 0}, out);
     }
 }
 
-void Partitioning::operate(const Moment&, RequestId id, const Rebalance&, Out& out)
+void Operators::operate(const Moment&, RequestId id, const Rebalance&, Out& out)
 {
     std::vector<Wish> wishes;
     if (isHashed(parameters().strategy)) {
         for (const auto& place : m_directory.places) {
-            const auto owner = m_placement->ownerOf(place, m_directory.stores);
-            if (owner && goesTo(place) != owner) {
-                wishes.push_back({place.shard, goesTo(place), owner});
+            const auto owner = m_placement.ownerOf(place, m_directory.stores);
+            if (owner && planner().goesTo(place) != owner) {
+                wishes.push_back({place.shard, planner().goesTo(place), owner});
             }
         }
     } else {
-        wishes = evenly(m_directory.stores, Spread::All);
+        wishes = planner().evenly(m_directory.stores, Planner::Spread::All);
     }
     plan(id, wishes, out);
 }

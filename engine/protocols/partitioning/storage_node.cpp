@@ -1,10 +1,11 @@
-#include "engine/protocols/partitioning/partitioning.h"
+#include "engine/protocols/partitioning/storage_node.h"
+
+#include "engine/protocols/partitioning/migration.h"
 
 #include <algorithm>
 #include <iterator>
 #include <utility>
 
-// A storage node: serves its shards, rejects requests for others, and splits and merges shards.
 namespace lightcone::protocols::partitioning {
 namespace {
 
@@ -17,11 +18,19 @@ constexpr unsigned roundBits = 32;
 
 } // namespace
 
-void Partitioning::foundStore(Out& out)
+void StorageNode::start(const Moment& moment, Out& out)
+{
+    foundStore(out);
+    m_reportedAt = moment.now;
+    report(moment, out);
+    out.applies("startsStore");
+}
+
+void StorageNode::foundStore(Out& out)
 {
     if (!m_holdings.founded) {
         Places mine;
-        for (auto& place : m_placement->initialPlaces()) {
+        for (auto& place : m_placement.initialPlaces()) {
             if (place.owner == self()) {
                 mine.push_back(std::move(place));
             }
@@ -37,7 +46,8 @@ void Partitioning::foundStore(Out& out)
         out.learns(subjects::lease(self()), "newLease");
     }
     if (parameters().cancelsMoves && !m_holdings.incoming.empty()) {
-        askMap(out); // The moves may have been cancelled while this node was down.
+        // The moves may have been cancelled while this node was down.
+        out.send(mapService(), AskMap{m_version});
     }
     std::vector<ShardId> frozen;
     for (const auto& [id, shard] : m_holdings.shards) {
@@ -50,17 +60,17 @@ void Partitioning::foundStore(Out& out)
     for (const auto id : frozen) {
         // The new owner may have everything or nothing: the handover begins again.
         const auto& shard = m_holdings.shards.at(id);
-        beginAttempt(id, shard.handed, shard.to, out);
+        Migration(m_node).beginAttempt(id, shard.handed, shard.to, out);
     }
 }
 
-bool Partitioning::mayServe(const Moment& moment) const
+bool StorageNode::mayServe(const Moment& moment) const
 {
     return parameters().lease == Duration(0) || moment.now < m_leaseUntil;
 }
 
-bool Partitioning::serves(const Moment& moment, ShardId id, Epoch epoch,
-                          std::string_view point) const
+bool StorageNode::serves(const Moment& moment, ShardId id, Epoch epoch,
+                         std::string_view point) const
 {
     const auto found = m_holdings.shards.find(id);
     if (found == m_holdings.shards.end()) {
@@ -74,9 +84,9 @@ bool Partitioning::serves(const Moment& moment, ShardId id, Epoch epoch,
         && mayServe(moment);
 }
 
-void Partitioning::onMessage(const Moment& moment, NodeId from, const Do& ask, Out& out)
+void StorageNode::onMessage(const Moment& moment, NodeId from, const Do& ask, Out& out)
 {
-    const auto point = m_placement->pointOf(kv::keyOf(ask.operation));
+    const auto point = m_placement.pointOf(kv::keyOf(ask.operation));
     if (m_role != Role::Storage || !point) {
         out.ignoresBecause("it stores no such keys");
         return;
@@ -111,10 +121,10 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Do& ask, O
     }
 }
 
-void Partitioning::serve(ShardId id, const Do& ask, Out& out)
+void StorageNode::serve(ShardId id, const Do& ask, Out& out)
 {
     const auto& key = kv::keyOf(ask.operation);
-    countRequest(id, *m_placement->pointOf(key));
+    countRequest(id, *m_placement.pointOf(key));
     const auto& shard = m_holdings.shards.at(id);
     if (kv::isRead(ask.operation)) {
         if (out.isMarking() && !makes(Mistake::NoVersionCheck)) {
@@ -129,7 +139,7 @@ void Partitioning::serve(ShardId id, const Do& ask, Out& out)
         }
         commit(Execute{id, ask.request, ask.operation}, out);
         out.infers({"effect", node::Subject(ask.request).number}, "executed");
-        noteWrite(id, key);
+        Migration(m_node).noteWrite(id, key);
     } else {
         out.applies("repeatsResult");
         if (out.isMarking() && shard.repeated(ask.request)->outcome == kv::Outcome::Stale) {
@@ -139,7 +149,7 @@ void Partitioning::serve(ShardId id, const Do& ask, Out& out)
     out.send(ask.router, Done{ask.request, id, shard.epoch, *shard.repeated(ask.request)});
 }
 
-void Partitioning::serveHeld(const Moment& moment, ShardId id, Out& out)
+void StorageNode::serveHeld(const Moment& moment, ShardId id, Out& out)
 {
     const auto held = std::exchange(m_held, {});
     for (const auto& ask : held) {
@@ -153,8 +163,8 @@ void Partitioning::serveHeld(const Moment& moment, ShardId id, Out& out)
 }
 
 /// Appends the wanted cells of a span and adds up their bytes. Stops above mostScanBytes.
-void Partitioning::collect(const Shard& shard, const Span& span, const Gather& wanted, Cells& cells,
-                           std::size_t& bytes) const
+void StorageNode::collect(const Shard& shard, const Span& span, const Gather& wanted, Cells& cells,
+                          std::size_t& bytes) const
 {
     const auto to = wanted.to ? *wanted.to : wanted.from + '\0';
     const auto bound = keyBoundOf(to);
@@ -168,14 +178,14 @@ void Partitioning::collect(const Shard& shard, const Span& span, const Gather& w
         const bool inside = row >= wanted.from && (to.empty() || row < to);
         const bool column =
             wanted.columns.empty() || wanted.columns.contains(std::string(columnOf(key)));
-        if (inside && column && span.contains(*m_placement->pointOf(key))) {
+        if (inside && column && span.contains(*m_placement.pointOf(key))) {
             cells.push_back({key, value});
             bytes += scanBytesOf(key, value);
         }
     }
 }
 
-void Partitioning::onMessage(const Moment& moment, NodeId from, const Gather& ask, Out& out)
+void StorageNode::onMessage(const Moment& moment, NodeId from, const Gather& ask, Out& out)
 {
     Gathered part{ask.request, {}, {}};
     part.covered.reserve(ask.spans.size());
@@ -209,7 +219,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId from, const Gather& as
     }
 }
 
-std::optional<Place> Partitioning::knowledgeOf(std::string_view point) const
+std::optional<Place> StorageNode::knowledgeOf(std::string_view point) const
 {
     std::optional<Place> best;
     for (const auto& [id, shard] : m_holdings.shards) {
@@ -228,8 +238,8 @@ std::optional<Place> Partitioning::knowledgeOf(std::string_view point) const
     return best;
 }
 
-void Partitioning::sayMoved(const Moment& moment, NodeId router, RequestId request,
-                            const Spans& spans, Out& out)
+void StorageNode::sayMoved(const Moment& moment, NodeId router, RequestId request,
+                           const Spans& spans, Out& out)
 {
     Moved moved{request, {}};
     for (const auto& span : spans) {
@@ -258,8 +268,8 @@ void Partitioning::sayMoved(const Moment& moment, NodeId router, RequestId reque
 }
 
 /// The shard has not arrived yet, the lease has ended, or the router's map is old.
-void Partitioning::markRejection(const Moment& moment, RequestId request, std::string_view point,
-                                 Out& out) const
+void StorageNode::markRejection(const Moment& moment, RequestId request, std::string_view point,
+                                Out& out) const
 {
     out.ends(request);
     for (const auto& [id, arriving] : m_holdings.incoming) {
@@ -283,7 +293,7 @@ void Partitioning::markRejection(const Moment& moment, RequestId request, std::s
     out.infers(request, "", lease);
 }
 
-void Partitioning::countRequest(ShardId id, const Point& point)
+void StorageNode::countRequest(ShardId id, const Point& point)
 {
     auto& asked = m_asked[id];
     ++asked.requests;
@@ -297,7 +307,7 @@ void Partitioning::countRequest(ShardId id, const Point& point)
     asked.recent.push_back(point);
 }
 
-void Partitioning::report(const Moment& moment, Out& out)
+void StorageNode::report(const Moment& moment, Out& out)
 {
     Report news;
     news.round = ++m_round;
@@ -324,7 +334,7 @@ void Partitioning::report(const Moment& moment, Out& out)
     out.arm(Timer::Report, parameters().report);
 }
 
-void Partitioning::onMessage(const Moment& moment, NodeId, const Heard& heard, Out& out)
+void StorageNode::onMessage(const Moment& moment, NodeId, const Heard& heard, Out& out)
 {
     m_version = std::max(m_version, heard.version);
     const auto sent = m_reports.find(heard.round);
@@ -340,7 +350,7 @@ void Partitioning::onMessage(const Moment& moment, NodeId, const Heard& heard, O
     m_reports.erase(m_reports.begin(), std::next(sent));
 }
 
-Point Partitioning::middleOf(ShardId id) const
+Point StorageNode::middleOf(ShardId id) const
 {
     const auto& shard = m_holdings.shards.at(id);
     std::vector<Point> points;
@@ -349,7 +359,7 @@ Point Partitioning::middleOf(ShardId id) const
         points = asked->second.recent;
     } else {
         for (const auto& [key, value] : shard.entries) {
-            points.push_back(*m_placement->pointOf(key));
+            points.push_back(*m_placement.pointOf(key));
         }
         points.erase(std::unique(points.begin(), points.end()), points.end());
     }
@@ -366,7 +376,7 @@ Point Partitioning::middleOf(ShardId id) const
     return at != points.end() && *at > shard.begin ? *at : Point();
 }
 
-void Partitioning::onMessage(const Moment&, NodeId from, const SplitShard& order, Out& out)
+void StorageNode::onMessage(const Moment&, NodeId from, const SplitShard& order, Out& out)
 {
     const auto found = m_holdings.shards.find(order.shard);
     if (found == m_holdings.shards.end()) {
@@ -390,7 +400,7 @@ void Partitioning::onMessage(const Moment&, NodeId from, const SplitShard& order
     }
     CutShard cut{order.shard, order.number, order.into, at, {}};
     for (const auto& [key, value] : shard.entries) {
-        if (!at.empty() && *m_placement->pointOf(key) >= at) {
+        if (!at.empty() && *m_placement.pointOf(key) >= at) {
             cut.right.push_back(key);
         }
     }
@@ -408,7 +418,7 @@ void Partitioning::onMessage(const Moment&, NodeId from, const SplitShard& order
     out.send(from, Reshaped{order.number, !at.empty(), at});
 }
 
-void Partitioning::onMessage(const Moment&, NodeId from, const MergeShards& order, Out& out)
+void StorageNode::onMessage(const Moment&, NodeId from, const MergeShards& order, Out& out)
 {
     const auto left = m_holdings.shards.find(order.left);
     const auto right = m_holdings.shards.find(order.right);

@@ -1,17 +1,9 @@
-#include "engine/protocols/partitioning/partitioning.h"
+#include "engine/protocols/partitioning/planner.h"
 
 #include <algorithm>
-#include <utility>
 
-// Splits, merges and moves that depend on the size and load of shards.
 namespace lightcone::protocols::partitioning {
 namespace {
-
-/// A node is overloaded if it gets this many times the mean load.
-constexpr double mostSkew = 1.5;
-
-/// The number of reports between two load checks. The load needs time to follow moved shards.
-constexpr int balanceReports = 5;
 
 /// An automatic move leaves its target at least this share below the load that its source had.
 /// It is also the least gain of a whole plan.
@@ -23,26 +15,105 @@ bool exceedsNoise(double difference, double variance)
     return difference > 0 && difference * difference > 9 * variance;
 }
 
-double inSeconds(Duration duration)
-{
-    return static_cast<double>(duration.count()) / 1e9;
-}
-
 } // namespace
 
-void Partitioning::addToAverage(const ShardLoad& load, Duration over)
+/// Silence decides only where shards go and when, never who owns them, so a wrong suspicion loses
+/// nothing.
+bool Planner::isSilent(NodeId node) const
 {
-    const auto& given = parameters();
-    if (given.loadMemory == 0 || over <= Duration(0) || (!given.balance && given.splitLoad == 0)) {
-        return;
-    }
-    const auto kept = 1 - 1.0 / given.loadMemory;
-    auto& average = m_averages[load.shard];
-    average.requests = average.requests * kept + static_cast<double>(load.requests);
-    average.seconds = average.seconds * kept + inSeconds(over);
+    const auto silence = m_silences.find(node);
+    return silence != m_silences.end()
+        && silence->second > parameters().silentAfter * parameters().report;
 }
 
-AverageLoad Partitioning::averageOf(ShardId shard) const
+/// Whether the change waits for a node that does not report.
+bool Planner::isStalled(const Change& change) const
+{
+    return isSilent(change.to) || (change.kind != ChangeKind::Grant && isSilent(change.from));
+}
+
+/// Whether the shard cannot go to its destination before a silent node is back.
+bool Planner::isPostponed(ShardId shard) const
+{
+    const auto* place = m_directory.place(shard);
+    const auto* change = m_directory.changeOf(shard);
+    return (change != nullptr && isStalled(*change))
+        || (place != nullptr && (isSilent(place->owner) || isSilent(goesTo(*place))));
+}
+
+/// The active stores that report. If none does, all active ones.
+Stores Planner::takers(const Stores& stores) const
+{
+    Stores active;
+    Stores heard;
+    for (const auto& [node, store] : stores) {
+        if (store.membership == Membership::Active) {
+            active[node] = store;
+            if (!isSilent(node)) {
+                heard[node] = store;
+            }
+        }
+    }
+    return heard.empty() ? active : heard;
+}
+
+/// The node for a shard that cannot stay with its owner.
+NodeId Planner::refugeOf(const Place& place) const
+{
+    const auto stores = takers(m_directory.stores);
+    return isHashed(parameters().strategy) ? m_placement.ownerOf(place, stores)
+                                           : leastLoaded(stores);
+}
+
+NodeId Planner::goesTo(const Place& place) const
+{
+    const auto wish = m_directory.wishes.find(place.shard);
+    return wish != m_directory.wishes.end() ? wish->second
+        : place.movesTo                     ? place.movesTo
+                                            : place.owner;
+}
+
+/// The shards that move if these are the nodes.
+std::vector<Wish> Planner::wishesFor(const Stores& after, NodeId changed) const
+{
+    const auto member = after.find(changed);
+    const bool joins = member->second.membership == Membership::Active;
+    if (!isHashed(parameters().strategy)) {
+        return evenly(after, joins ? Spread::ToOne : Spread::Displaced, changed);
+    }
+    std::vector<Wish> wishes;
+    for (const auto& place : m_directory.places) {
+        const auto was = goesTo(place);
+        const auto owner = m_placement.ownerOf(place, after);
+        // A shard that an operator has placed stays there, unless that node leaves.
+        const bool placed = m_placement.ownerOf(place, m_directory.stores) != was;
+        const bool mustGo = !joins && was == changed;
+        if (was != owner && (!placed || mustGo)) {
+            wishes.push_back({place.shard, was, owner});
+        }
+    }
+    return wishes;
+}
+
+/// The share of the key space that must move so that every node has its weight's share.
+double Planner::least(const Stores& after, NodeId changed) const
+{
+    const auto member = after.find(changed);
+    if (member->second.membership != Membership::Active) {
+        double held = 0;
+        for (const auto& place : m_directory.places) {
+            held += goesTo(place) == changed ? measureOf(place) : 0;
+        }
+        return held;
+    }
+    double all = 0;
+    for (const auto& [node, store] : after) {
+        all += store.membership == Membership::Active ? store.weight : 0;
+    }
+    return member->second.weight / all;
+}
+
+AverageLoad Planner::averageOf(ShardId shard) const
 {
     const auto found = m_averages.find(shard);
     return found == m_averages.end() ? AverageLoad{} : found->second;
@@ -50,7 +121,7 @@ AverageLoad Partitioning::averageOf(ShardId shard) const
 
 /// Where a merge can undo the split, the average must agree unless the report is far above the
 /// limit.
-bool Partitioning::isHot(ShardId shard, std::uint64_t rate) const
+bool Planner::isHot(ShardId shard, std::uint64_t rate) const
 {
     const auto& given = parameters();
     if (given.splitLoad == 0 || rate <= given.splitLoad) {
@@ -63,7 +134,7 @@ bool Partitioning::isHot(ShardId shard, std::uint64_t rate) const
 }
 
 /// Whether a node is overloaded on average. That is unknown while a shard has no report.
-bool Partitioning::isSkewLasting() const
+bool Planner::isSkewLasting() const
 {
     std::map<NodeId, double> loads;
     double most = 0;
@@ -83,7 +154,7 @@ bool Partitioning::isSkewLasting() const
 }
 
 /// A shard's share of the whole: of the ring, or of the keys if points have no measure.
-double Partitioning::measureOf(const Place& place) const
+double Planner::measureOf(const Place& place) const
 {
     if (isHashed(parameters().strategy)) {
         return place.share;
@@ -101,7 +172,7 @@ double Partitioning::measureOf(const Place& place) const
 }
 
 /// Weighs shards by requests; without requests by keys. An empty shard has a small weight.
-std::vector<Partitioning::Weighed> Partitioning::weighed(Spread spread) const
+std::vector<Planner::Weighed> Planner::weighed(Spread spread) const
 {
     const bool busy =
         std::ranges::any_of(m_known, [](const auto& each) { return each.second.rate > 0; });
@@ -125,8 +196,8 @@ std::vector<Partitioning::Weighed> Partitioning::weighed(Spread spread) const
 }
 
 /// The heaviest shard of `from` that surely weighs less than the gap; nullptr if there is none.
-Partitioning::Weighed* Partitioning::bestToMove(std::vector<Weighed>& shards, NodeId from,
-                                                NodeId to, double gap)
+Planner::Weighed* Planner::bestToMove(std::vector<Weighed>& shards, NodeId from, NodeId to,
+                                      double gap)
 {
     double variance = 0;
     for (const auto& shard : shards) {
@@ -146,7 +217,7 @@ Partitioning::Weighed* Partitioning::bestToMove(std::vector<Weighed>& shards, No
 /// asks for it, the heaviest useful shards move from the fullest store to the emptiest or the
 /// joining one. This repeats until no move improves the balance. Silent stores neither give nor
 /// take.
-std::vector<Wish> Partitioning::evenly(const Stores& stores, Spread spread, NodeId joins) const
+std::vector<Wish> Planner::evenly(const Stores& stores, Spread spread, NodeId joins) const
 {
     auto shards = weighed(spread);
     std::map<NodeId, double> loads;
@@ -201,7 +272,7 @@ std::vector<Wish> Partitioning::evenly(const Stores& stores, Spread spread, Node
     return list;
 }
 
-NodeId Partitioning::leastLoaded(const Stores& stores) const
+NodeId Planner::leastLoaded(const Stores& stores) const
 {
     std::map<NodeId, std::uint64_t> shards;
     for (const auto& [node, store] : stores) {
@@ -219,84 +290,9 @@ NodeId Partitioning::leastLoaded(const Stores& stores) const
     return least == shards.end() ? NodeId{} : least->first;
 }
 
-void Partitioning::considerShape(const Moment& moment, Out& out)
-{
-    const auto& bounds = parameters();
-    const bool reshapes = bounds.splitKeys != 0 || bounds.splitLoad != 0 || bounds.mergeKeys != 0;
-    const auto places = reshapes ? m_directory.places : Places();
-    for (std::size_t i = 0; i < places.size(); ++i) {
-        considerSplit(moment, places[i], out);
-        if (i + 1 < places.size()) {
-            considerMerge(moment, places[i], places[i + 1], out);
-        }
-    }
-    if (parameters().balance) {
-        considerMoves(moment, out);
-    }
-}
-
-bool Partitioning::isQuiet(const Moment& moment, ShardId shard) const
-{
-    const auto quiet = m_quiet.find(shard);
-    return quiet != m_quiet.end() && moment.now < quiet->second;
-}
-
-void Partitioning::considerSplit(const Moment& moment, const Place& place, Out& out)
-{
-    const auto known = m_known.find(place.shard);
-    if (known == m_known.end() || isQuiet(moment, place.shard)
-        || m_directory.changeOf(place.shard) != nullptr || isSilent(place.owner)
-        || (m_directory.wishes.contains(place.shard) && !isPostponed(place.shard))) {
-        return;
-    }
-    const auto& bounds = parameters();
-    const bool large = bounds.splitKeys != 0 && known->second.keys > bounds.splitKeys;
-    const bool hot = isHot(place.shard, known->second.rate);
-    if (!large && !hot) {
-        return;
-    }
-    out.note("shard {} has {} keys and is asked {} times a second: too {}", place.shard,
-             known->second.keys, known->second.rate, large ? "large" : "hot");
-    out.applies("splitsLarge", place.shard, known->second.keys, known->second.rate);
-    Change split;
-    split.kind = ChangeKind::Split;
-    split.shard = place.shard;
-    split.other = m_directory.newest + 1;
-    split.from = place.owner;
-    begin(std::move(split), out);
-}
-
-void Partitioning::considerMerge(const Moment& moment, const Place& left, const Place& right,
-                                 Out& out)
-{
-    const auto& bounds = parameters();
-    const auto a = m_known.find(left.shard);
-    const auto b = m_known.find(right.shard);
-    if (bounds.mergeKeys == 0 || a == m_known.end() || b == m_known.end()) {
-        return;
-    }
-    const auto rate = std::max(static_cast<double>(a->second.rate + b->second.rate),
-                               averageOf(left.shard).rate() + averageOf(right.shard).rate());
-    const bool quiet = bounds.splitLoad == 0 || 2 * rate < bounds.splitLoad;
-    const auto busy = [&](ShardId shard) {
-        return isQuiet(moment, shard) || m_directory.changeOf(shard) != nullptr
-            || m_directory.wishes.contains(shard) || m_directory.joins.contains(shard);
-    };
-    if (a->second.keys + b->second.keys > bounds.mergeKeys || !quiet || busy(left.shard)
-        || busy(right.shard) || isSilent(left.owner) || isSilent(right.owner)) {
-        return;
-    }
-    out.note("shards {} and {} have {} keys together: too small", left.shard, right.shard,
-             a->second.keys + b->second.keys);
-    out.applies("mergesSmall", left.shard, right.shard, a->second.keys + b->second.keys);
-    commit(WishJoin{left.shard, true}, out);
-    out.infers(subjects::plan(left.shard), "");
-    pump(out);
-}
-
 /// By how much the moves lower the sum of the squares of the nodes' average loads. The unit is the
 /// square of the mean.
-double Partitioning::gainOf(const std::vector<Wish>& wishes) const
+double Planner::gainOf(const std::vector<Wish>& wishes) const
 {
     std::map<NodeId, double> loads;
     double all = 0;
@@ -317,7 +313,7 @@ double Partitioning::gainOf(const std::vector<Wish>& wishes) const
 
 /// The averages decide whether shards move. The newest reports choose them, if that is about as
 /// good.
-std::vector<Wish> Partitioning::lastingMoves() const
+std::vector<Wish> Planner::lastingMoves() const
 {
     const auto lasting = evenly(m_directory.stores, Spread::Lasting);
     const auto gain = gainOf(lasting);
@@ -328,35 +324,6 @@ std::vector<Wish> Partitioning::lastingMoves() const
     // More moves must gain more.
     const auto needed = newest.size() > lasting.size() ? 1 + leastGain : 1 - leastGain;
     return gainOf(newest) >= needed * gain ? newest : lasting;
-}
-
-void Partitioning::considerMoves(const Moment& moment, Out& out)
-{
-    const bool early = moment.now < m_balancedAt + balanceReports * parameters().report;
-    if (m_skew < mostSkew || early) {
-        return;
-    }
-    const bool rests =
-        std::ranges::all_of(m_directory.wishes,
-                            [&](const auto& each) { return isPostponed(each.first); })
-        && std::ranges::all_of(m_directory.changes,
-                               [&](const auto& each) { return isStalled(each.second); });
-    const bool averages = parameters().loadMemory != 0;
-    if (!rests || (averages && !isSkewLasting())) {
-        return;
-    }
-    const auto wishes = averages ? lastingMoves() : evenly(m_directory.stores, Spread::All);
-    if (!wishes.empty()) {
-        m_balancedAt = moment.now;
-        out.note("one node is asked {:.1f} times as much as the mean: {} shards move", m_skew,
-                 wishes.size());
-        out.applies("balances", wishes.size());
-        commit(SetWishes{wishes}, out);
-        for (const auto& wish : wishes) {
-            out.infers(subjects::plan(wish.shard), "");
-        }
-        pump(out);
-    }
 }
 
 } // namespace lightcone::protocols::partitioning

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "engine/protocols/partitioning/planner.h"
+#include "engine/protocols/partitioning/role_view.h"
+
+namespace lightcone::protocols::partitioning {
+
+/// The only node that decides which node owns which shard. It completes each change.
+class MapService : public RoleView
+{
+public:
+    using RoleView::RoleView;
+
+    void start(const Moment&, Out&);
+    void onMessage(const Moment&, NodeId, const AskMap&, Out&);
+    void onMessage(const Moment&, NodeId, const Report&, Out&);
+    void onMessage(const Moment&, NodeId, const Handed&, Out&);
+    void onMessage(const Moment&, NodeId, const Released&, Out&);
+    void onMessage(const Moment&, NodeId, const Reshaped&, Out&);
+    void handOver(Epoch number, std::uint64_t keys, Out&);
+    void begin(Change, Out&);
+    void driveAll(const Moment&, Out&);
+    void pump(Out&);
+    void giveUpMerge(ShardId right, Out&);
+
+private:
+    [[nodiscard]] bool isUnwanted(const Change&) const;
+    void endCancelled(const Moment&, const Change&, Out&);
+    [[nodiscard]] Instant leaseEnd(const Moment&) const;
+    void drive(const Change&, Out&);
+    void pumpJoins(Out&);
+    void replaceLost(const Moment&, Out&);
+    void replaceLost(NodeId, Out&);
+    void grant(const Place&, NodeId lost, NodeId to, Out&);
+    [[nodiscard]] std::size_t movesUnderWay() const;
+    bool countSilence(const Moment&, NodeId reporter);
+    void avoidSilent(Out&);
+    [[nodiscard]] Planner planner() const { return Planner(m_node); }
+
+    const Role& m_role = m_node.m_role;
+    Epoch& m_version = m_node.m_version;
+    std::uint64_t& m_load = m_node.m_load;
+    const Directory& m_directory = m_node.m_directory;
+    std::map<ShardId, KnownLoad>& m_known = m_node.m_known;
+    PerNode<Instant>& m_leases = m_node.m_leases;
+    PerNode<Duration>& m_silences = m_node.m_silences;
+    Instant& m_heardAt = m_node.m_heardAt;
+    std::map<ShardId, AverageLoad>& m_averages = m_node.m_averages;
+};
+
+} // namespace lightcone::protocols::partitioning

@@ -1,0 +1,39 @@
+#pragma once
+
+#include "engine/protocols/partitioning/role_view.h"
+
+namespace lightcone::protocols::partitioning {
+
+/// On a storage node: both ends of a move. It copies a shard, catches up and hands it over, or
+/// receives and adopts one.
+class Migration : public RoleView
+{
+public:
+    using RoleView::RoleView;
+
+    void onMessage(const Moment&, NodeId, const Migrate&, Out&);
+    void onMessage(const Moment&, NodeId, const Copy&, Out&);
+    void onMessage(const Moment&, NodeId, const Copied&, Out&);
+    void onMessage(const Moment&, NodeId, const Adopted&, Out&);
+    void onMessage(const Moment&, NodeId, const Release&, Out&);
+    void onMessage(const Moment&, NodeId, const Grant&, Out&);
+    void beginAttempt(ShardId, Epoch number, NodeId to, Out&);
+    void repeatPiece(ShardId, Out&);
+    void discard(ShardId, Out&);
+    void noteWrite(ShardId, const std::string& key);
+    void cancelMove(const Released&, Out&);
+    void discardCancelled(const NewMap&, Out&);
+
+private:
+    void nextPiece(ShardId, Out&);
+    void sendPiece(ShardId, Out&);
+    void retire(ShardId, Epoch number, NodeId to, Out&);
+    void adopt(const Moment&, NodeId from, const Copy&, Out&);
+    void sayAdopted(NodeId from, ShardId, Epoch number, Out&);
+
+    const Holdings& m_holdings = m_node.m_holdings;
+    std::map<ShardId, Outgoing>& m_outgoing = m_node.m_outgoing;
+    std::map<ShardId, Asked>& m_asked = m_node.m_asked;
+};
+
+} // namespace lightcone::protocols::partitioning

@@ -1,0 +1,71 @@
+#pragma once
+
+#include "engine/protocols/partitioning/partitioning.h"
+
+namespace lightcone::protocols::partitioning {
+
+inline double inSeconds(Duration duration)
+{
+    return static_cast<double>(duration.count()) / 1e9;
+}
+
+/// On the map service: computes where shards should go, and avoids nodes that have stopped
+/// reporting. It changes nothing.
+class Planner
+{
+public:
+    /// A node is overloaded if it gets this many times the mean load.
+    static constexpr double mostSkew = 1.5;
+
+    /// The weight of a shard, and its owner.
+    struct Weighed
+    {
+        ShardId shard;
+        NodeId owner;
+        double weight;
+        double variance; ///< of the weight
+    };
+    enum class Spread : std::uint8_t {
+        Displaced, ///< only shards that must leave their node
+        ToOne,
+        All,
+        Lasting, ///< like All, by the average load, and only for a gain that is no noise
+    };
+
+    explicit Planner(const Partitioning& node)
+        : m_node(node)
+    {
+    }
+
+    [[nodiscard]] bool isSilent(NodeId) const;
+    [[nodiscard]] bool isStalled(const Change&) const;
+    [[nodiscard]] bool isPostponed(ShardId) const;
+    [[nodiscard]] NodeId refugeOf(const Place&) const;
+    [[nodiscard]] std::vector<Wish> wishesFor(const Stores& after, NodeId changed) const;
+    [[nodiscard]] double least(const Stores& after, NodeId changed) const;
+    [[nodiscard]] AverageLoad averageOf(ShardId) const;
+    [[nodiscard]] bool isHot(ShardId, std::uint64_t rate) const;
+    [[nodiscard]] bool isSkewLasting() const;
+    [[nodiscard]] std::vector<Wish> lastingMoves() const;
+    [[nodiscard]] std::vector<Wish> evenly(const Stores& stores, Spread, NodeId joins = {}) const;
+    [[nodiscard]] double measureOf(const Place&) const;
+    [[nodiscard]] NodeId goesTo(const Place&) const;
+
+private:
+    [[nodiscard]] Stores takers(const Stores&) const;
+    [[nodiscard]] double gainOf(const std::vector<Wish>&) const;
+    static Weighed* bestToMove(std::vector<Weighed>&, NodeId from, NodeId to, double gap);
+    [[nodiscard]] std::vector<Weighed> weighed(Spread) const;
+    [[nodiscard]] NodeId leastLoaded(const Stores& stores) const;
+
+    [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
+
+    const Partitioning& m_node;
+    const Placement& m_placement = m_node.placement();
+    const Directory& m_directory = m_node.m_directory;
+    const std::map<ShardId, KnownLoad>& m_known = m_node.m_known;
+    const PerNode<Duration>& m_silences = m_node.m_silences;
+    const std::map<ShardId, AverageLoad>& m_averages = m_node.m_averages;
+};
+
+} // namespace lightcone::protocols::partitioning

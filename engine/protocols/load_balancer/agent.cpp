@@ -1,9 +1,9 @@
-#include "engine/protocols/load_balancer/load_balancer.h"
+#include "engine/protocols/load_balancer/agent.h"
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
-// The client library: sends requests, retries within a budget, hedges, and reports results.
 namespace lightcone::protocols::load_balancer {
 namespace {
 
@@ -28,17 +28,18 @@ std::uint64_t aboutOf(std::uint64_t serial, std::uint32_t attempt)
 
 } // namespace
 
-void LoadBalancer::startAgent()
+void Agent::start(Out& out)
 {
+    out.applies("startsAgent");
     m_role = Role::Agent;
     m_tokens = fullBudget(parameters());
 }
 
-void LoadBalancer::request(const Moment& moment, RequestId id, const Fetch& fetch, Out& out)
+void Agent::request(const Moment& moment, RequestId id, const Fetch& fetch, Out& out)
 {
     if (tier() != Tier::Agents) {
-        out.applies("redirects", m_plan->homeOf(id.client));
-        out.redirect(id, m_plan->homeOf(id.client));
+        out.applies("redirects", m_plan.homeOf(id.client));
+        out.redirect(id, m_plan.homeOf(id.client));
         return;
     }
     const bool underWay = std::any_of(m_open.begin(), m_open.end(),
@@ -56,9 +57,9 @@ void LoadBalancer::request(const Moment& moment, RequestId id, const Fetch& fetc
 
 /// Each client has one home agent. If a client returns after a redirect, its home agent did not
 /// answer.
-bool LoadBalancer::redirectHome(RequestId id, Out& out)
+bool Agent::redirectHome(RequestId id, Out& out)
 {
-    const auto home = m_plan->homeOf(id.client);
+    const auto home = m_plan.homeOf(id.client);
     if (home == self() || !m_strays.insert(id.client).second) {
         return false;
     }
@@ -70,9 +71,9 @@ bool LoadBalancer::redirectHome(RequestId id, Out& out)
 /// A client stays with an agent that refuses, although another one may reach the backends. So an
 /// agent whose requests keep failing passes each new one on. It takes those that come back, and so
 /// finds out when it works again.
-bool LoadBalancer::passOn(RequestId id, Out& out)
+bool Agent::passOn(RequestId id, Out& out)
 {
-    const auto& agents = m_plan->agents;
+    const auto& agents = m_plan.agents;
     if (agents.size() == 1 || parameters().passOnAfter == 0) {
         return false;
     }
@@ -92,7 +93,7 @@ bool LoadBalancer::passOn(RequestId id, Out& out)
     const auto own = static_cast<std::size_t>(std::ranges::find(agents, self()) - agents.begin());
     const auto other = agents[(own + 1 + id.sequence % (agents.size() - 1)) % agents.size()];
     out.note("has failed {} requests in a row: passes this one on to {}", failures,
-             m_plan->nameOf(other));
+             m_plan.nameOf(other));
     out.infers(id, "passedOn", newest);
     remember({id, NodeId{}, 0});
     out.applies("passesOn", other, failures);
@@ -100,7 +101,7 @@ bool LoadBalancer::passOn(RequestId id, Out& out)
     return true;
 }
 
-void LoadBalancer::remember(const Ended& ended)
+void Agent::remember(const Ended& ended)
 {
     m_ended.push_back(ended);
     if (m_ended.size() > endedKept) {
@@ -108,7 +109,7 @@ void LoadBalancer::remember(const Ended& ended)
     }
 }
 
-bool LoadBalancer::answerAgain(RequestId id, Out& out)
+bool Agent::answerAgain(RequestId id, Out& out)
 {
     const auto known = std::find_if(m_ended.begin(), m_ended.end(), [&](const Ended& each) {
         return each.request == id && each.attempts > 0;
@@ -125,7 +126,7 @@ bool LoadBalancer::answerAgain(RequestId id, Out& out)
     return true;
 }
 
-void LoadBalancer::attempt(const Moment& moment, std::uint64_t serial, Out& out)
+void Agent::attempt(const Moment& moment, std::uint64_t serial, Out& out)
 {
     auto& open = m_open.at(serial);
     const auto balancer = pickBalancer(moment, open);
@@ -149,7 +150,7 @@ void LoadBalancer::attempt(const Moment& moment, std::uint64_t serial, Out& out)
 }
 
 /// The next balancer in turn that answers; near ones first if distance matters.
-NodeId LoadBalancer::pickBalancer(const Moment& moment, const Open& open)
+NodeId Agent::pickBalancer(const Moment& moment, const Open& open)
 {
     const auto isSilent = [&](NodeId balancer) {
         const auto since = m_silent.find(balancer);
@@ -160,7 +161,7 @@ NodeId LoadBalancer::pickBalancer(const Moment& moment, const Open& open)
         return std::any_of(open.underWay.begin(), open.underWay.end(),
                            [&](const Attempt& each) { return each.balancer == balancer; });
     };
-    auto nodes = m_plan->balancers;
+    auto nodes = m_plan.balancers;
     const auto keep = [&](auto keeps) {
         std::vector<NodeId> kept;
         std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(kept), keeps);
@@ -169,8 +170,8 @@ NodeId LoadBalancer::pickBalancer(const Moment& moment, const Open& open)
     keep([&](NodeId each) { return !isSilent(each); });
     keep([&](NodeId each) { return !isAsked(each); });
     if (parameters().strategy == Strategy::Geography) {
-        for (const auto region : m_plan->nearestTo(m_plan->regionOf(self()))) {
-            const auto isThere = [&](NodeId each) { return m_plan->regionOf(each) == region; };
+        for (const auto region : m_plan.nearestTo(m_plan.regionOf(self()))) {
+            const auto isThere = [&](NodeId each) { return m_plan.regionOf(each) == region; };
             if (std::any_of(nodes.begin(), nodes.end(), isThere)) {
                 keep(isThere);
                 break;
@@ -182,7 +183,7 @@ NodeId LoadBalancer::pickBalancer(const Moment& moment, const Open& open)
     return next == nodes.end() ? nodes.front() : *next;
 }
 
-void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Relay& relay, Out& out)
+void Agent::onMessage(const Moment& moment, NodeId from, const Relay& relay, Out& out)
 {
     m_silent.erase(from);
     const auto found = std::find_if(m_open.begin(), m_open.end(), [&](const auto& each) {
@@ -233,8 +234,8 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Relay& rel
     }
 }
 
-void LoadBalancer::attemptFailed(const Moment& moment, std::uint64_t serial, std::string_view why,
-                                 Out& out)
+void Agent::attemptFailed(const Moment& moment, std::uint64_t serial, std::string_view why,
+                          Out& out)
 {
     auto& open = m_open.at(serial);
     ++open.failures;
@@ -261,7 +262,7 @@ void LoadBalancer::attemptFailed(const Moment& moment, std::uint64_t serial, std
     }
 }
 
-void LoadBalancer::onAttemptTimeout(const Moment& moment, std::uint64_t about, Out& out)
+void Agent::onAttemptTimeout(const Moment& moment, std::uint64_t about, Out& out)
 {
     const auto serial = about >> attemptBits;
     const auto number = static_cast<std::uint32_t>(about & ((1U << attemptBits) - 1));
@@ -279,9 +280,21 @@ void LoadBalancer::onAttemptTimeout(const Moment& moment, std::uint64_t about, O
     attemptFailed(moment, serial, "no answer came in time", out);
 }
 
+void Agent::retry(const Moment& moment, std::uint64_t serial, Out& out)
+{
+    ++m_retries;
+    attempt(moment, serial, out);
+}
+
+void Agent::onDeadline(std::uint64_t serial, Out& out)
+{
+    out.applies("meetsDeadline");
+    report(serial, "its deadline has passed", out);
+}
+
 /// Dean and Barroso, The Tail at Scale (2013): a second attempt starts when the first takes longer
 /// than most requests. The first answer counts.
-void LoadBalancer::hedge(const Moment& moment, std::uint64_t serial, Out& out)
+void Agent::hedge(const Moment& moment, std::uint64_t serial, Out& out)
 {
     const auto& open = m_open.at(serial);
     if (open.underWay.size() == 1 && open.attempts < parameters().attempts && takeToken()) {
@@ -291,7 +304,7 @@ void LoadBalancer::hedge(const Moment& moment, std::uint64_t serial, Out& out)
     }
 }
 
-bool LoadBalancer::takeToken()
+bool Agent::takeToken()
 {
     if (makes(Mistake::UnlimitedRetries)) {
         return true;
@@ -304,16 +317,16 @@ bool LoadBalancer::takeToken()
 }
 
 /// Exponential back-off with full jitter.
-Duration LoadBalancer::pauseBefore(std::uint32_t retry, Dice& dice) const
+Duration Agent::pauseBefore(std::uint32_t failures, Dice& dice) const
 {
     auto most = parameters().backOff;
-    for (std::uint32_t i = 1; i < retry && most < parameters().mostBackOff; ++i) {
+    for (std::uint32_t i = 1; i < failures && most < parameters().mostBackOff; ++i) {
         most = std::min(2 * most, parameters().mostBackOff);
     }
     return dice.between(Duration::zero(), most);
 }
 
-void LoadBalancer::finish(std::uint64_t serial, NodeId backend, Out& out)
+void Agent::finish(std::uint64_t serial, NodeId backend, Out& out)
 {
     const auto open = std::move(m_open.at(serial));
     m_open.erase(serial);
@@ -335,7 +348,7 @@ void LoadBalancer::finish(std::uint64_t serial, NodeId backend, Out& out)
     }
 }
 
-void LoadBalancer::report(std::uint64_t serial, std::string_view why, Out& out)
+void Agent::report(std::uint64_t serial, std::string_view why, Out& out)
 {
     const auto& open = m_open.at(serial);
     markFailure(open, out);
@@ -343,6 +356,17 @@ void LoadBalancer::report(std::uint64_t serial, std::string_view why, Out& out)
                fmt::format("failed after {} attempt{}: {}", open.attempts,
                            open.attempts == 1 ? "" : "s", why));
     finish(serial, NodeId{}, out);
+}
+
+/// A request fails only if all of its attempts do.
+void Agent::markFailure(const Open& open, Out& out) const
+{
+    for (const auto& each : open.underWay) {
+        out.givesUp(subjects::attempt(self(), open.request, each.number));
+    }
+    for (auto number = open.attempts; out.isMarking() && number > 0; --number) {
+        out.infers(open.request, "", subjects::attempt(self(), open.request, number));
+    }
 }
 
 } // namespace lightcone::protocols::load_balancer

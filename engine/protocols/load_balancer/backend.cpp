@@ -1,9 +1,11 @@
-#include "engine/protocols/load_balancer/load_balancer.h"
+#include "engine/protocols/load_balancer/backend.h"
+
+#include "engine/protocols/load_balancer/operators.h"
 #include "engine/protocols/load_balancer/service.h"
 
 #include <algorithm>
+#include <cmath>
 
-// A backend: a queue, a limit of parallel requests, and service times.
 namespace lightcone::protocols::load_balancer {
 namespace {
 
@@ -12,7 +14,7 @@ constexpr Duration meteredOver = std::chrono::seconds(1);
 
 } // namespace
 
-void LoadBalancer::startBackend(const Moment&, const Durable& disk, Out& out)
+void Backend::start(const Moment&, const Durable& disk, Out& out)
 {
     m_role = Role::Backend;
     m_meteredAt = m_startedAt;
@@ -26,7 +28,7 @@ void LoadBalancer::startBackend(const Moment&, const Durable& disk, Out& out)
     }
 }
 
-void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Forward& forward, Out& out)
+void Backend::onMessage(const Moment& moment, NodeId from, const Forward& forward, Out& out)
 {
     const Job job{forward.ticket, from, moment.now};
     const auto isIt = [&](const Job& each) {
@@ -60,7 +62,7 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Forward& f
     }
 }
 
-void LoadBalancer::serve(const Moment& moment, const Job& job, Out& out)
+void Backend::serve(const Moment& moment, const Job& job, Out& out)
 {
     const auto serial = ++m_serial;
     m_running[serial] = job;
@@ -71,7 +73,7 @@ void LoadBalancer::serve(const Moment& moment, const Job& job, Out& out)
     out.arm(Timer::Service, Duration(static_cast<std::int64_t>(whole)), serial);
 }
 
-void LoadBalancer::onServed(const Moment& moment, std::uint64_t serial, Out& out)
+void Backend::onServed(const Moment& moment, std::uint64_t serial, Out& out)
 {
     const auto job = m_running.at(serial);
     m_running.erase(serial);
@@ -87,7 +89,7 @@ void LoadBalancer::onServed(const Moment& moment, std::uint64_t serial, Out& out
 }
 
 /// A request that is being served cannot be withdrawn.
-void LoadBalancer::onMessage(const Moment&, NodeId from, const Withdraw& withdraw, Out& out)
+void Backend::onMessage(const Moment&, NodeId from, const Withdraw& withdraw, Out& out)
 {
     const auto erased = std::erase_if(m_waiting, [&](const Job& each) {
         return each.ticket == withdraw.ticket && each.balancer == from;
@@ -101,7 +103,7 @@ void LoadBalancer::onMessage(const Moment&, NodeId from, const Withdraw& withdra
 }
 
 /// A health check takes the same path as requests, so it fails when they fail.
-void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Probe& probe, Out& out)
+void Backend::onMessage(const Moment& moment, NodeId from, const Probe& probe, Out& out)
 {
     const bool passes = makes(Mistake::ShallowHealthChecks) || !moment.dice.chance(m_failing);
     if (!passes) {
@@ -113,13 +115,13 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Probe& pro
     out.send(from, ProbeAnswer{probe.round, passes, reportNow()});
 }
 
-void LoadBalancer::respond(const Job& job, Outcome outcome, Out& out)
+void Backend::respond(const Job& job, Outcome outcome, Out& out)
 {
     out.send(job.balancer, Response{job.ticket, outcome, reportNow()});
 }
 
 /// The factor by which cold caches slow a request down: from coldTimes down to 1.
-double LoadBalancer::coldness(Instant now) const
+double Backend::coldness(Instant now) const
 {
     const auto whole = static_cast<double>(parameters().warmUp.count());
     const auto gone = static_cast<double>((now - m_startedAt).count());
@@ -127,14 +129,24 @@ double LoadBalancer::coldness(Instant now) const
     return 1 + (parameters().coldTimes - 1) * left;
 }
 
-Report LoadBalancer::reportNow() const
+Report Backend::reportNow() const
 {
     return {static_cast<std::uint32_t>(m_waiting.size()),
             static_cast<std::uint32_t>(m_running.size()), m_utilisation, m_boot};
 }
 
+void Backend::updateRole(Instant now)
+{
+    const bool isFull =
+        m_waiting.size() >= parameters().queueLimit && m_running.size() >= parameters().concurrency;
+    m_role = isFull                   ? Role::Full
+        : m_slow > 1 || m_failing > 0 ? Role::Degraded
+        : coldness(now) > 1           ? Role::Warming
+                                      : Role::Backend;
+}
+
 /// Updates the utilisation with the load since the last call.
-void LoadBalancer::meter(Instant now)
+void Backend::meter(Instant now)
 {
     const auto gone = std::max((now - m_meteredAt).count(), std::int64_t{0});
     const auto fading =
@@ -142,6 +154,97 @@ void LoadBalancer::meter(Instant now)
     const auto busy = static_cast<double>(m_running.size()) / parameters().concurrency;
     m_utilisation = m_utilisation * fading + busy * (1 - fading);
     m_meteredAt = now;
+}
+
+void Backend::request(const Moment&, RequestId id, const Slow& slow, Out& out)
+{
+    if (!Operators(m_node).accept(Tier::Backends, id, out)) {
+        return;
+    }
+    if (!(slow.times >= 1 && slow.times <= 10'000)) {
+        out.applies("refusesChange");
+        out.refuse(id, "expected from 1 to 10000 times as long");
+        return;
+    }
+    out.applies("changesSpeed");
+    m_slow = slow.times;
+    out.learns(subjects::slow, "slow");
+    out.note("takes {} as usual",
+             m_slow == 1 ? "as long" : fmt::format("{} times as long", m_slow));
+    Operators(m_node).confirm(id, out);
+}
+
+void Backend::request(const Moment&, RequestId id, const Fail& failing, Out& out)
+{
+    if (!Operators(m_node).accept(Tier::Backends, id, out)) {
+        return;
+    }
+    if (!(failing.share >= 0 && failing.share <= 1)) {
+        out.applies("refusesChange");
+        out.refuse(id, "expected a share from 0 to 1");
+        return;
+    }
+    out.applies("changesFailures");
+    m_failing = failing.share;
+    out.learns(subjects::failing, "failing");
+    out.note("fails {} of 100 requests", std::round(100 * m_failing));
+    Operators(m_node).confirm(id, out);
+}
+
+void Backend::markService(Instant now, const Job& job, Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    const auto slowedBy = [&](std::string_view what, node::Subject ground) {
+        out.infers(subjects::job(job), what, ground);
+        if (!m_waiting.empty()) {
+            out.infers(subjects::backlog, what, ground);
+        }
+    };
+    out.works(subjects::job(job), "service");
+    if (m_slow > 1) {
+        slowedBy("", subjects::slow);
+    }
+    if (coldness(now) > 1) {
+        slowedBy("cold", subjects::boot);
+    }
+}
+
+/// The job finds the backend busy. A queue grows because the backend is slow, or because it gets
+/// the share of others. One job in it is usual, and is no sign of that.
+void Backend::markBusy(const Job& job, Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    const auto subject = subjects::job(job);
+    if (m_waiting.empty()) {
+        out.ends(subjects::backlog);
+        out.works(subjects::backlog, "service");
+        out.infers(subjects::backlog, "", subjects::job(m_running.begin()->second));
+    }
+    // A node that was paused passes on all at once what has waited for it.
+    constexpr std::size_t burst = 8;
+    constexpr Duration moment = std::chrono::milliseconds(10);
+    if (m_waiting.size() == burst && job.arrived - m_waiting.front().arrived < moment) {
+        auto senders = m_plan.agents;
+        senders.push_back(job.balancer);
+        out.misses(subjects::backlog, "burst", senders, senders.size(), 4 * moment);
+    }
+    if (m_waiting.size() + 1 >= parameters().queueLimit) {
+        out.ends(subjects::full);
+        out.infers(subjects::full, "", subjects::backlog);
+        out.learns(subjects::full, "queue", subjects::shortage);
+    }
+    if (m_waiting.size() >= parameters().queueLimit) {
+        out.infers(subject, "full", subjects::full);
+        return;
+    }
+    out.waitsBehind(subject, "queue", subjects::backlog);
+    if (!m_waiting.empty()) {
+        out.learns(subject, "queue", subjects::shortage);
+    }
 }
 
 } // namespace lightcone::protocols::load_balancer

@@ -1,8 +1,10 @@
-#include "engine/protocols/load_balancer/load_balancer.h"
+#include "engine/protocols/load_balancer/balancer.h"
+
+#include "engine/protocols/load_balancer/health.h"
+#include "engine/protocols/load_balancer/picker.h"
 
 #include <algorithm>
 
-// A balancer forwards attempts to backends and returns their results.
 namespace lightcone::protocols::load_balancer {
 namespace {
 
@@ -22,23 +24,23 @@ void explainFailure(Outcome outcome, NodeId backend, const Plan& plan, LoadBalan
 
 } // namespace
 
-void LoadBalancer::startBalancer(const Moment& moment, const Durable& disk, Out& out)
+void Balancer::start(const Moment& moment, const Durable& disk, Out& out)
 {
     m_role = Role::Balancer;
     m_boot = disk.boot + 1;
     out.write(Booted{m_boot});
-    m_round = roundsBegin();
+    m_round = Health(m_node).roundsBegin();
     m_configuration = disk.configuration;
     // Backends may have been added or removed since the configuration was stored.
     const auto& stored = disk.configuration;
-    m_configuration.weights = m_plan->weights;
-    std::copy_n(stored.weights.begin(), std::min(stored.weights.size(), m_plan->weights.size()),
+    m_configuration.weights = m_plan.weights;
+    std::copy_n(stored.weights.begin(), std::min(stored.weights.size(), m_plan.weights.size()),
                 m_configuration.weights.begin());
-    if (!validateWeights(m_configuration.weights, m_plan->backends.size())) {
-        m_configuration.weights = m_plan->weights;
+    if (!validateWeights(m_configuration.weights, m_plan.backends.size())) {
+        m_configuration.weights = m_plan.weights;
     }
     for (const auto backend : stored.drained) {
-        if (!std::ranges::binary_search(m_plan->backends, backend)) {
+        if (!std::ranges::binary_search(m_plan.backends, backend)) {
             m_configuration.drained.erase(backend);
         }
     }
@@ -47,17 +49,17 @@ void LoadBalancer::startBalancer(const Moment& moment, const Durable& disk, Out&
     } else {
         out.applies("startsBalancer", m_configuration.version);
     }
-    for (const auto backend : m_plan->backends) {
+    for (const auto backend : m_plan.backends) {
         auto& upstream = m_backends[backend];
         upstream.standing =
             m_configuration.drained.contains(backend) ? Standing::Drained : Standing::Up;
     }
-    markShortage(out);
+    Health(m_node).markShortage(out);
     // Balancers that probe at the same time would all see the same state.
     out.arm(Timer::Probe, moment.dice.between(Duration::zero(), parameters().probeEvery));
 }
 
-void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, Out& out)
+void Balancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, Out& out)
 {
     const bool known = std::any_of(m_errands.begin(), m_errands.end(), [&](const auto& each) {
         const auto& errand = each.second;
@@ -68,9 +70,9 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, 
         out.ignoresBecause("it has this request already");
         return;
     }
-    endSlowStarts(moment, out);
+    Health(m_node).endSlowStarts(moment, out);
     const auto subject = subjects::attempt(from, ask.request, ask.attempt);
-    const auto backend = pick(moment, from, ask, out);
+    const auto backend = Picker(m_node).pick(moment, from, ask, out);
     if (!backend) {
         out.applies("hasNoBackend");
         ++m_failed;
@@ -84,16 +86,16 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, 
     m_errands[ticket] = {from, ask.request, ask.attempt, backend, moment.now, upstream.turn};
     ++upstream.inFlight;
     ++upstream.sinceReport;
-    countPick(backend);
+    Picker(m_node).countPick(backend);
     out.send(backend, Forward{ticket, ask.key, ask.attempt});
     out.waits(subject, "backend", backend, subjects::job({ticket, self()}));
     out.arm(Timer::Upstream, parameters().upstreamTimeout, ticket);
 }
 
-void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Response& response, Out& out)
+void Balancer::onMessage(const Moment& moment, NodeId from, const Response& response, Out& out)
 {
     if (parameters().reports == Reports::Responses) {
-        heed(moment, from, response.report, out);
+        Health(m_node).heed(moment, from, response.report, out);
     }
     const auto errand = m_errands.find(response.ticket);
     if (errand != m_errands.end()) {
@@ -110,7 +112,7 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Response& 
     }
 }
 
-void LoadBalancer::onUpstreamTimeout(const Moment& moment, Ticket ticket, Out& out)
+void Balancer::onUpstreamTimeout(const Moment& moment, Ticket ticket, Out& out)
 {
     const auto errand = m_errands.find(ticket);
     out.applies("timesOutBackend", errand->second.backend, errand->second.agent);
@@ -121,8 +123,8 @@ void LoadBalancer::onUpstreamTimeout(const Moment& moment, Ticket ticket, Out& o
     settle(moment, errand, Outcome::TimedOut, out);
 }
 
-void LoadBalancer::settle(const Moment& moment, Errands::const_iterator place, Outcome outcome,
-                          Out& out)
+void Balancer::settle(const Moment& moment, LoadBalancer::Errands::const_iterator place,
+                      Outcome outcome, Out& out)
 {
     const auto [ticket, errand] = *place;
     m_errands.erase(place);
@@ -131,15 +133,15 @@ void LoadBalancer::settle(const Moment& moment, Errands::const_iterator place, O
     ++(outcome == Outcome::Served ? m_served : m_failed);
     out.send(errand.agent, Relay{errand.request, errand.attempt, outcome, errand.backend});
     if (outcome != Outcome::Served) {
-        explainFailure(outcome, errand.backend, *m_plan, out);
+        explainFailure(outcome, errand.backend, m_plan, out);
         penalise(moment, errand, ticket, out);
     }
-    judgeOutcome(moment, errand, outcome, out);
+    Health(m_node).judgeOutcome(moment, errand, outcome, out);
 }
 
 /// A failure counts as an open request for as long as a timeout would take. Otherwise a backend
 /// that fails at once looks idle and gets all requests.
-void LoadBalancer::penalise(const Moment& moment, const Errand& errand, Ticket ticket, Out& out)
+void Balancer::penalise(const Moment& moment, const Errand& errand, Ticket ticket, Out& out)
 {
     const auto rest = errand.sentAt + parameters().upstreamTimeout - moment.now;
     if (rest <= Duration::zero() || makes(Mistake::FailuresLookIdle)) {
@@ -151,8 +153,15 @@ void LoadBalancer::penalise(const Moment& moment, const Errand& errand, Ticket t
     out.arm(Timer::Penalty, std::min(rest, parameters().upstreamTimeout), about);
 }
 
+void Balancer::endPenalty(std::uint64_t about, Out& out)
+{
+    const NodeId backend(static_cast<std::uint32_t>(about >> 32));
+    out.applies("endsPenalty", backend);
+    --m_backends[backend].penalties;
+}
+
 /// The result is unknown, but it has taken at least this long.
-void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Cancel& cancel, Out& out)
+void Balancer::onMessage(const Moment& moment, NodeId from, const Cancel& cancel, Out& out)
 {
     const auto place = std::find_if(m_errands.begin(), m_errands.end(), [&](const auto& each) {
         const auto& errand = each.second;
@@ -169,12 +178,29 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Cancel& ca
     auto& upstream = m_backends[errand.backend];
     --upstream.inFlight;
     const auto took = moment.now - errand.sentAt;
-    if (took > decayed(upstream, moment.now)) {
-        measure(moment, upstream, Outcome::Served, took);
+    if (took > Health(m_node).decayed(upstream, moment.now)) {
+        Health(m_node).measure(moment, upstream, Outcome::Served, took);
     }
     out.ends(subjects::attempt(errand));
     out.applies("cancels", errand.backend);
     out.send(errand.backend, Withdraw{ticket});
+}
+
+/// Each backend is out, or has as many open requests as it may.
+void Balancer::markNoBackend(node::Subject attempt, Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    constexpr std::size_t mostRead = 8; // of the oldest open requests
+    out.infers(attempt, "noBackend", subjects::shortage);
+    NodeSet seen;
+    for (std::size_t i = 0; i < std::min(m_errands.size(), mostRead); ++i) {
+        const auto& errand = m_errands.nth(i)->second;
+        if (m_node.admits(errand.backend) && seen.insert(errand.backend).second) {
+            out.infers(attempt, "noBackend", subjects::attempt(errand));
+        }
+    }
 }
 
 } // namespace lightcone::protocols::load_balancer

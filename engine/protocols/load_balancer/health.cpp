@@ -1,8 +1,9 @@
-#include "engine/protocols/load_balancer/load_balancer.h"
+#include "engine/protocols/load_balancer/health.h"
+
+#include "engine/protocols/load_balancer/configurator.h"
 
 #include <algorithm>
 
-// Which backends a balancer trusts: health checks, ejection, slow start, latency.
 namespace lightcone::protocols::load_balancer {
 namespace {
 
@@ -17,12 +18,12 @@ bool isFailure(Outcome outcome)
 
 } // namespace
 
-void LoadBalancer::probe(const Moment& moment, Out& out)
+void Health::probe(const Moment& moment, Out& out)
 {
     out.applies("probes");
     endSlowStarts(moment, out);
     bool isAnyDown = false;
-    for (const auto backend : m_plan->backends) {
+    for (const auto backend : m_plan.backends) {
         if (m_round != roundsBegin() && m_backends[backend].probe != m_round) {
             judgeProbe(moment, backend, false, out);
         }
@@ -33,12 +34,12 @@ void LoadBalancer::probe(const Moment& moment, Out& out)
         markShortage(out);
     }
     ++m_round;
-    out.broadcast(m_plan->backends, Probe{m_round});
-    tellPeers(out);
+    out.broadcast(m_plan.backends, Probe{m_round});
+    Configurator(m_node).tellPeers(out);
     out.arm(Timer::Probe, parameters().probeEvery);
 }
 
-void LoadBalancer::onMessage(const Moment& moment, NodeId from, const ProbeAnswer& answer, Out& out)
+void Health::onMessage(const Moment& moment, NodeId from, const ProbeAnswer& answer, Out& out)
 {
     auto& upstream = m_backends[from];
     if (answer.round != m_round || upstream.probe == m_round) {
@@ -51,7 +52,7 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const ProbeAnswe
     judgeProbe(moment, from, answer.passed, out);
 }
 
-void LoadBalancer::judgeProbe(const Moment& moment, NodeId backend, bool passed, Out& out)
+void Health::judgeProbe(const Moment& moment, NodeId backend, bool passed, Out& out)
 {
     auto& upstream = m_backends[backend];
     if (parameters().unhealthyAfter == 0) {
@@ -80,7 +81,7 @@ void LoadBalancer::judgeProbe(const Moment& moment, NodeId backend, bool passed,
 
 /// Handles a backend's report. A backend that has booted again is cold, even if nobody noticed the
 /// restart.
-void LoadBalancer::heed(const Moment& moment, NodeId backend, const Report& report, Out& out)
+void Health::heed(const Moment& moment, NodeId backend, const Report& report, Out& out)
 {
     auto& upstream = m_backends[backend];
     const auto before = upstream.report.boot;
@@ -91,8 +92,8 @@ void LoadBalancer::heed(const Moment& moment, NodeId backend, const Report& repo
     upstream.report.utilisation =
         report.utilisation >= 0 && report.utilisation <= 1 ? report.utilisation : 1;
     upstream.sinceReport = 0;
-    if (before != 0 && report.boot > before && admits(backend)) {
-        out.note("hears that {} has booted again", m_plan->nameOf(backend));
+    if (before != 0 && report.boot > before && m_node.admits(backend)) {
+        out.note("hears that {} has booted again", m_plan.nameOf(backend));
         startSlowly(moment, upstream);
         if (upstream.standing == Standing::SlowStart) {
             out.applies("startsSlowly", backend);
@@ -103,8 +104,7 @@ void LoadBalancer::heed(const Moment& moment, NodeId backend, const Report& repo
     }
 }
 
-void LoadBalancer::judgeOutcome(const Moment& moment, const Errand& errand, Outcome outcome,
-                                Out& out)
+void Health::judgeOutcome(const Moment& moment, const Errand& errand, Outcome outcome, Out& out)
 {
     const auto backend = errand.backend;
     auto& upstream = m_backends[backend];
@@ -124,7 +124,7 @@ void LoadBalancer::judgeOutcome(const Moment& moment, const Errand& errand, Outc
 
 /// Finagle's peak EWMA: an increase counts at once, a decrease gradually. A failure counts like a
 /// timeout.
-void LoadBalancer::measure(const Moment& moment, Upstream& upstream, Outcome outcome, Duration took)
+void Health::measure(const Moment& moment, Upstream& upstream, Outcome outcome, Duration took)
 {
     if (outcome != Outcome::Served && !makes(Mistake::FailuresLookIdle)) {
         took = std::max(took, parameters().upstreamTimeout);
@@ -136,7 +136,7 @@ void LoadBalancer::measure(const Moment& moment, Upstream& upstream, Outcome out
     upstream.latencyAt = moment.now;
 }
 
-void LoadBalancer::considerEjection(const Moment& moment, const Errand& failed, Out& out)
+void Health::considerEjection(const Moment& moment, const Errand& failed, Out& out)
 {
     const auto backend = failed.backend;
     auto& upstream = m_backends[backend];
@@ -144,7 +144,7 @@ void LoadBalancer::considerEjection(const Moment& moment, const Errand& failed, 
     const auto ejected = std::count_if(m_backends.begin(), m_backends.end(),
                                        [](const auto& each) { return each.second.ejected; });
     if (after == 0 || upstream.failuresInRow < after
-        || static_cast<std::size_t>(ejected) >= mostEjected()
+        || static_cast<std::size_t>(ejected) >= m_node.mostEjected()
         || makes(Mistake::ShallowHealthChecks)) {
         return;
     }
@@ -157,34 +157,28 @@ void LoadBalancer::considerEjection(const Moment& moment, const Errand& failed, 
     out.infers(subject, isSwamped ? "swamped" : "ejected", subjects::attempt(failed));
     upstream.ejections = std::min(upstream.ejections + 1, mostEjections);
     out.applies("ejects", backend, upstream.failuresInRow, upstream.ejections);
-    out.note("ejects {} after {} failures in a row", m_plan->nameOf(backend),
+    out.note("ejects {} after {} failures in a row", m_plan.nameOf(backend),
              upstream.failuresInRow);
     out.arm(Timer::Readmit, parameters().ejectFor * upstream.ejections, backend.value);
     changeStanding(moment, backend, out);
 }
 
-std::size_t LoadBalancer::mostEjected() const
-{
-    return static_cast<std::size_t>(parameters().mostEjected
-                                    * static_cast<double>(m_plan->backends.size()));
-}
-
-void LoadBalancer::readmit(const Moment& moment, NodeId backend, Out& out)
+void Health::readmit(const Moment& moment, NodeId backend, Out& out)
 {
     out.applies("readmits", backend);
     m_backends[backend].ejected = false;
     if (parameters().forgiveEvery > Duration::zero()) {
-        m_silent[backend] = moment.now;
+        m_healthySince[backend] = moment.now;
     }
     changeStanding(moment, backend, out);
 }
 
 /// As in Envoy, each interval in which a backend is healthy takes one ejection off its count. A
 /// backend whose newest request failed has to serve one first.
-void LoadBalancer::forgive(const Moment& moment, NodeId backend)
+void Health::forgive(const Moment& moment, NodeId backend)
 {
-    const auto found = m_silent.find(backend);
-    if (found == m_silent.end()) {
+    const auto found = m_healthySince.find(backend);
+    if (found == m_healthySince.end()) {
         return;
     }
     auto& since = found->second;
@@ -198,12 +192,12 @@ void LoadBalancer::forgive(const Moment& moment, NodeId backend)
         since += every;
     }
     if (upstream.ejections == 0) {
-        m_silent.erase(found);
+        m_healthySince.erase(found);
     }
 }
 
 /// Called after every change that affects a backend's standing.
-void LoadBalancer::changeStanding(const Moment& moment, NodeId backend, Out& out)
+void Health::changeStanding(const Moment& moment, NodeId backend, Out& out)
 {
     auto& upstream = m_backends[backend];
     const auto before = upstream.standing;
@@ -231,7 +225,7 @@ void LoadBalancer::changeStanding(const Moment& moment, NodeId backend, Out& out
     if (!parameters().keepsTurns) {
         m_turn.current.clear();
     }
-    const auto name = m_plan->nameOf(backend);
+    const auto name = m_plan.nameOf(backend);
     switch (upstream.standing) {
     case Standing::Up:
     case Standing::SlowStart:
@@ -246,12 +240,12 @@ void LoadBalancer::changeStanding(const Moment& moment, NodeId backend, Out& out
     case Standing::Ejected:
         break; // already reported
     }
-    if (!admits(backend)) {
+    if (!m_node.admits(backend)) {
         upstream.startedSlowlyAt.reset();
     }
 }
 
-void LoadBalancer::startSlowly(const Moment& moment, Upstream& upstream) const
+void Health::startSlowly(const Moment& moment, Upstream& upstream) const
 {
     upstream.failuresInRow = 0;
     ++upstream.turn;
@@ -261,10 +255,10 @@ void LoadBalancer::startSlowly(const Moment& moment, Upstream& upstream) const
     }
 }
 
-void LoadBalancer::endSlowStarts(const Moment& moment, Out& out)
+void Health::endSlowStarts(const Moment& moment, Out& out)
 {
     for (auto& [backend, upstream] : m_backends) {
-        if (upstream.startedSlowlyAt && rampOf(upstream, moment.now) >= 1) {
+        if (upstream.startedSlowlyAt && m_node.rampOf(upstream, moment.now) >= 1) {
             upstream.startedSlowlyAt.reset();
             upstream.standing = Standing::Up;
             markShortage(out);
@@ -275,28 +269,58 @@ void LoadBalancer::endSlowStarts(const Moment& moment, Out& out)
     }
 }
 
-/// From 0 to 1 during slow start.
-double LoadBalancer::rampOf(const Upstream& upstream, Instant now) const
-{
-    if (!upstream.startedSlowlyAt) {
-        return 1;
-    }
-    const auto gone = static_cast<double>((now - *upstream.startedSlowlyAt).count());
-    return std::clamp(gone / static_cast<double>(parameters().slowStart.count()), 0.0, 1.0);
-}
-
 /// The remaining weight of old measurements, from 1 to 0.
-double LoadBalancer::fading(const Upstream& upstream, Instant now) const
+double Health::fading(const Upstream& upstream, Instant now) const
 {
     const auto gone =
         static_cast<double>(std::max((now - upstream.latencyAt).count(), std::int64_t{0}));
     return portableExp(-gone / static_cast<double>(parameters().latencyMemory.count()));
 }
 
-Duration LoadBalancer::decayed(const Upstream& upstream, Instant now) const
+Duration Health::decayed(const Upstream& upstream, Instant now) const
 {
     return Duration(static_cast<std::int64_t>(static_cast<double>(upstream.latency.count())
                                               * fading(upstream, now)));
+}
+
+/// Joins the grounds of all backends that are out, so that a request needs only one mark for them.
+void Health::markShortage(Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    out.ends(subjects::shortage);
+    out.infers(subjects::shortage, "");
+    for (const auto& [backend, upstream] : m_backends) {
+        if (upstream.standing != Standing::Up) {
+            out.infers(subjects::shortage, "", subjects::standing(upstream.standing, backend));
+        }
+    }
+    const auto algorithm = parameters().algorithm;
+    const bool goesByWeight = algorithm != Algorithm::Random && algorithm != Algorithm::RoundRobin
+        && algorithm != Algorithm::Maglev;
+    const auto [least, most] = std::ranges::minmax(m_configuration.weights);
+    if (m_configuration.weights != m_plan.weights
+        && (least == 0 || (goesByWeight && least < most))) {
+        out.infers(subjects::shortage, "", subjects::weights);
+    }
+}
+
+/// Each failed check renews the ground: another fault may keep a backend down than brought it down.
+void Health::markDown(NodeId backend, Out& out) const
+{
+    const auto& upstream = m_backends.at(backend);
+    const auto down = subjects::standing(Standing::Down, backend);
+    if (!upstream.down) {
+        out.ends(down);
+    }
+    out.infers(down, "down");
+    if (upstream.probe == m_round) {
+        out.learns(down, "", subjects::failing);
+    } else {
+        const auto rounds = upstream.down ? 1 : upstream.probesFailed;
+        out.misses(down, "probes", backend, rounds * parameters().probeEvery);
+    }
 }
 
 } // namespace lightcone::protocols::load_balancer

@@ -1,6 +1,13 @@
 #include "engine/protocols/load_balancer/load_balancer.h"
 
+#include "engine/protocols/load_balancer/agent.h"
+#include "engine/protocols/load_balancer/backend.h"
+#include "engine/protocols/load_balancer/balancer.h"
+#include "engine/protocols/load_balancer/configurator.h"
+#include "engine/protocols/load_balancer/health.h"
+
 #include <algorithm>
+#include <type_traits>
 
 namespace lightcone::protocols::load_balancer {
 namespace {
@@ -30,6 +37,13 @@ Way wayOf(const Message& message)
     return std::visit(Ways(), message);
 }
 
+template <class View, class T>
+concept Handles = requires(View role, const node::Moment& moment, const T& message,
+                           LoadBalancer::Out& out)
+{
+    role.onMessage(moment, NodeId{}, message, out);
+};
+
 } // namespace
 
 LoadBalancer::LoadBalancer(node::Seat<LoadBalancer> seat)
@@ -44,15 +58,30 @@ void LoadBalancer::onStart(const Moment& moment, const Durable& disk, Out& out)
     m_startedAt = moment.now;
     switch (tier()) {
     case Tier::Agents:
-        out.applies("startsAgent");
-        startAgent();
+        Agent(*this).start(out);
         break;
     case Tier::Balancers:
-        startBalancer(moment, disk, out);
+        Balancer(*this).start(moment, disk, out);
         break;
     case Tier::Backends:
-        startBackend(moment, disk, out);
+        Backend(*this).start(moment, disk, out);
         break;
+    }
+}
+
+template <class Held>
+void LoadBalancer::deliver(const Moment& moment, NodeId from, const Held& message, Out& out)
+{
+    if constexpr (Handles<Agent, Held>) {
+        Agent(*this).onMessage(moment, from, message, out);
+    } else if constexpr (Handles<Balancer, Held>) {
+        Balancer(*this).onMessage(moment, from, message, out);
+    } else if constexpr (Handles<Health, Held>) {
+        Health(*this).onMessage(moment, from, message, out);
+    } else if constexpr (Handles<Configurator, Held>) {
+        Configurator(*this).onMessage(moment, from, message, out);
+    } else {
+        Backend(*this).onMessage(moment, from, message, out);
     }
 }
 
@@ -66,9 +95,9 @@ void LoadBalancer::onMessage(const Moment& moment, NodeId from, const Message& m
         return;
     }
     if (tier() == Tier::Backends) {
-        meter(moment.now);
+        Backend(*this).meter(moment.now);
     }
-    std::visit([&](const auto& held) { onMessage(moment, from, held, out); }, message);
+    std::visit([&](const auto& held) { deliver(moment, from, held, out); }, message);
     countQueue();
 }
 
@@ -77,38 +106,35 @@ void LoadBalancer::onTimer(const Moment& moment, Timer timer, std::uint64_t abou
     m_asOf = moment.now;
     switch (timer) {
     case Timer::Attempt:
-        onAttemptTimeout(moment, about, out);
+        Agent(*this).onAttemptTimeout(moment, about, out);
         break;
     case Timer::Retry:
-        ++m_retries;
-        attempt(moment, about, out);
+        Agent(*this).retry(moment, about, out);
         break;
     case Timer::Hedge:
-        hedge(moment, about, out);
+        Agent(*this).hedge(moment, about, out);
         break;
     case Timer::Deadline:
-        out.applies("meetsDeadline");
-        report(about, "its deadline has passed", out);
+        Agent(*this).onDeadline(about, out);
         break;
     case Timer::Upstream:
-        onUpstreamTimeout(moment, about, out);
+        Balancer(*this).onUpstreamTimeout(moment, about, out);
         break;
     case Timer::Penalty:
-        out.applies("endsPenalty", NodeId(static_cast<std::uint32_t>(about >> 32)));
-        --m_backends[NodeId(static_cast<std::uint32_t>(about >> 32))].penalties;
+        Balancer(*this).endPenalty(about, out);
         break;
     case Timer::Probe:
-        probe(moment, out);
+        Health(*this).probe(moment, out);
         break;
     case Timer::Readmit:
-        readmit(moment, NodeId(static_cast<std::uint32_t>(about)), out);
+        Health(*this).readmit(moment, NodeId(static_cast<std::uint32_t>(about)), out);
         break;
     case Timer::Weigh:
-        weighNext(moment, out);
+        Configurator(*this).weighNext(moment, out);
         break;
     case Timer::Service:
-        meter(moment.now);
-        onServed(moment, about, out);
+        Backend(*this).meter(moment.now);
+        Backend(*this).onServed(moment, about, out);
         break;
     case Timer::Warm:
         out.applies("warmsUp");
@@ -120,13 +146,22 @@ void LoadBalancer::onTimer(const Moment& moment, Timer timer, std::uint64_t abou
 void LoadBalancer::onRequest(const Moment& moment, RequestId id, const Request& held, Out& out)
 {
     m_asOf = moment.now;
-    std::visit([&](const auto& each) { request(moment, id, each, out); }, held);
+    std::visit(
+        [&]<class Held>(const Held& each) {
+            if constexpr (std::is_same_v<Held, Fetch>) {
+                Agent(*this).request(moment, id, each, out);
+            } else if constexpr (std::is_same_v<Held, Slow> || std::is_same_v<Held, Fail>) {
+                Backend(*this).request(moment, id, each, out);
+            } else {
+                Configurator(*this).request(moment, id, each, out);
+            }
+        },
+        held);
     countQueue();
 }
 
 void LoadBalancer::countQueue()
 {
-    const auto& p = parameters();
     switch (tier()) {
     case Tier::Agents:
         m_queue = m_open.size();
@@ -136,12 +171,37 @@ void LoadBalancer::countQueue()
         break;
     case Tier::Backends:
         m_queue = m_waiting.size() + m_running.size();
-        m_role = m_waiting.size() >= p.queueLimit && m_running.size() >= p.concurrency ? Role::Full
-            : m_slow > 1 || m_failing > 0 ? Role::Degraded
-            : coldness(m_asOf) > 1        ? Role::Warming
-                                          : Role::Backend;
+        Backend(*this).updateRole(m_asOf);
         break;
     }
+}
+
+bool LoadBalancer::admits(NodeId backend) const
+{
+    const auto& upstream = m_backends.at(backend);
+    return !upstream.ejected && !upstream.down && !m_configuration.drained.contains(backend);
+}
+
+std::uint32_t LoadBalancer::limitOf(const Upstream& upstream, Instant now) const
+{
+    const auto most = parameters().maxInFlight;
+    const auto part = static_cast<std::uint32_t>(rampOf(upstream, now) * most);
+    return std::max(1U, part);
+}
+
+std::size_t LoadBalancer::mostEjected() const
+{
+    return static_cast<std::size_t>(parameters().mostEjected
+                                    * static_cast<double>(m_plan->backends.size()));
+}
+
+double LoadBalancer::rampOf(const Upstream& upstream, Instant now) const
+{
+    if (!upstream.startedSlowlyAt) {
+        return 1;
+    }
+    const auto gone = static_cast<double>((now - *upstream.startedSlowlyAt).count());
+    return std::clamp(gone / static_cast<double>(parameters().slowStart.count()), 0.0, 1.0);
 }
 
 } // namespace lightcone::protocols::load_balancer

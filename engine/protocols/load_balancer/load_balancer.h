@@ -36,9 +36,8 @@ BOOST_DESCRIBE_ENUM(Timer, Attempt, Retry, Hedge, Deadline, Upstream, Penalty, P
                     Weigh, Service, Warm)
 
 /// A node of a service behind load balancers: an agent that sends the clients' requests, a balancer
-/// or a backend, as its plan says. One source file for each part of the protocol: agent; balancer
-/// (requests and responses), picking (the choice of a backend), health (probes, ejection, slow
-/// start), operators (weights, draining); backend.
+/// or a backend, as its plan says. It holds the state, and passes each input to the class of its
+/// role.
 class LoadBalancer
 {
 public:
@@ -100,6 +99,9 @@ public:
     /// start.
     [[nodiscard]] std::uint32_t limitOf(const Upstream& upstream, Instant now) const;
 
+    /// From 0 to 1 during slow start.
+    [[nodiscard]] double rampOf(const Upstream&, Instant now) const;
+
     /// The maximum number of ejected backends.
     [[nodiscard]] std::size_t mostEjected() const;
 
@@ -111,110 +113,17 @@ public:
     [[nodiscard]] std::uint64_t boot() const { return m_boot; }
 
 private:
-    // agent.cpp
-    void startAgent();
-    void request(const Moment&, RequestId, const Fetch&, Out&);
-    bool redirectHome(RequestId, Out&);
-    bool passOn(RequestId, Out&);
-    void remember(const Ended&);
-    bool answerAgain(RequestId, Out&);
-    void attempt(const Moment&, std::uint64_t serial, Out&);
-    [[nodiscard]] NodeId pickBalancer(const Moment&, const Open&);
-    void onMessage(const Moment&, NodeId, const Relay&, Out&);
-    void attemptFailed(const Moment&, std::uint64_t serial, std::string_view why, Out&);
-    void onAttemptTimeout(const Moment&, std::uint64_t about, Out&);
-    void hedge(const Moment&, std::uint64_t serial, Out&);
-    void finish(std::uint64_t serial, NodeId backend, Out&);
-    void report(std::uint64_t serial, std::string_view why, Out&);
-    [[nodiscard]] Duration pauseBefore(std::uint32_t retry, Dice&) const;
-    bool takeToken();
+    friend class Agent;
+    friend class Balancer;
+    friend class Picker;
+    friend class Health;
+    friend class Configurator;
+    friend class Backend;
+    friend class Operators;
 
-    // balancer.cpp
-    void startBalancer(const Moment&, const Durable&, Out&);
-    void onMessage(const Moment&, NodeId, const Ask&, Out&);
-    void onMessage(const Moment&, NodeId, const Response&, Out&);
-    void onMessage(const Moment&, NodeId, const Cancel&, Out&);
-    void onUpstreamTimeout(const Moment&, Ticket, Out&);
-    void settle(const Moment&, Errands::const_iterator place, Outcome, Out&);
-    void penalise(const Moment&, const Errand&, Ticket, Out&);
-
-    // picking.cpp
-    [[nodiscard]] NodeId pick(const Moment&, NodeId agent, const Ask&, Out&);
-    [[nodiscard]] std::vector<Candidate> candidates(const Moment&, NodeId agent) const;
-    [[nodiscard]] std::vector<Candidate> ofNearestRegion(const Moment&, NodeId agent,
-                                                         std::vector<Candidate>) const;
-    void leaveOutAvoided(const Ask&, std::vector<Candidate>&) const;
-    void thinOutSlowStarters(const Moment&, std::vector<Candidate>&) const;
-    void leaveOutCostly(std::vector<Candidate>&) const;
-    [[nodiscard]] double costOf(const Upstream&, Instant now) const;
-    [[nodiscard]] const MaglevTable& maglev();
-    [[nodiscard]] NodeId pickInRegion(const std::vector<Candidate>&, Dice&, Out&);
-    void restartTurns();
-    [[nodiscard]] std::uint64_t picks() const;
-    void countPick(NodeId backend);
-
-    // health.cpp
-    void probe(const Moment&, Out&);
-    void onMessage(const Moment&, NodeId, const ProbeAnswer&, Out&);
-    void judgeProbe(const Moment&, NodeId backend, bool passed, Out&);
-    void heed(const Moment&, NodeId backend, const Report&, Out&);
-    void judgeOutcome(const Moment&, const Errand&, Outcome, Out&);
-    void measure(const Moment&, Upstream&, Outcome, Duration took);
-    void considerEjection(const Moment&, const Errand& failed, Out&);
-    void readmit(const Moment&, NodeId backend, Out&);
-    void forgive(const Moment&, NodeId backend);
-    void changeStanding(const Moment&, NodeId backend, Out&);
-    void startSlowly(const Moment&, Upstream&) const;
-    void endSlowStarts(const Moment&, Out&);
-    [[nodiscard]] double rampOf(const Upstream&, Instant now) const;
-    [[nodiscard]] double fading(const Upstream&, Instant now) const;
-    [[nodiscard]] Duration decayed(const Upstream&, Instant now) const;
-
-    // operators.cpp
-    void request(const Moment&, RequestId, const Weigh&, Out&);
-    void request(const Moment&, RequestId, const Drain&, Out&);
-    void request(const Moment&, RequestId, const Undrain&, Out&);
-    void request(const Moment&, RequestId, const Slow&, Out&);
-    void request(const Moment&, RequestId, const Fail&, Out&);
-    [[nodiscard]] bool isFor(Tier, RequestId, Out&) const;
-    [[nodiscard]] bool wasDone(RequestId, Out&) const;
-    void confirm(RequestId, Out&);
-    void answerOperator(RequestId, std::uint64_t version, Out&) const;
-    [[nodiscard]] bool isBackend(NodeId, RequestId, Out&) const;
-    void change(const Moment&, Configuration, Out&);
-    void weighNext(const Moment&, Out&);
-    void tellPeers(Out&);
-    void onMessage(const Moment&, NodeId, const Configure&, Out&);
-    void onMessage(const Moment&, NodeId, const Configured&, Out&);
-    [[nodiscard]] std::uint64_t nextVersion() const;
-
-    // backend.cpp
-    void startBackend(const Moment&, const Durable&, Out&);
-    void onMessage(const Moment&, NodeId, const Forward&, Out&);
-    void onMessage(const Moment&, NodeId, const Withdraw&, Out&);
-    void onMessage(const Moment&, NodeId, const Probe&, Out&);
-    void serve(const Moment&, const Job&, Out&);
-    void onServed(const Moment&, std::uint64_t serial, Out&);
-    void respond(const Job&, Outcome, Out&);
-    [[nodiscard]] double coldness(Instant now) const;
-    [[nodiscard]] Report reportNow() const;
-    void meter(Instant now);
-
-    // marks.cpp
-    void markFailure(const Open&, Out&) const;
-    void markNoBackend(node::Subject attempt, Out&) const;
-    void markShortage(Out&) const;
-    void markDown(NodeId backend, Out&) const;
-    void markChange(const Configuration& next, Out&) const;
-    void markService(Instant now, const Job&, Out&) const;
-    void markBusy(const Job&, Out&) const;
-
-    /// Probe rounds start here, so that an answer to a probe from before a crash does not count for
-    /// a newer one.
-    [[nodiscard]] std::uint64_t roundsBegin() const { return (m_boot - 1) << 32; }
-
+    template <class Held>
+    void deliver(const Moment&, NodeId from, const Held& message, Out&);
     void countQueue();
-    [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
 
     node::Seat<LoadBalancer> m_seat;
     std::shared_ptr<const Plan> m_plan;

@@ -1,9 +1,11 @@
-#include "engine/protocols/load_balancer/load_balancer.h"
+#include "engine/protocols/load_balancer/picker.h"
+
+#include "engine/protocols/load_balancer/health.h"
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
-// Which backends can be used for a request, and which one is chosen.
 namespace lightcone::protocols::load_balancer {
 namespace {
 
@@ -30,20 +32,7 @@ void keepIfAny(Candidates& candidates, Keeps keeps)
 
 } // namespace
 
-bool LoadBalancer::admits(NodeId backend) const
-{
-    const auto& upstream = m_backends.at(backend);
-    return !upstream.ejected && !upstream.down && !m_configuration.drained.contains(backend);
-}
-
-std::uint32_t LoadBalancer::limitOf(const Upstream& upstream, Instant now) const
-{
-    const auto most = parameters().maxInFlight;
-    const auto part = static_cast<std::uint32_t>(rampOf(upstream, now) * most);
-    return std::max(1U, part);
-}
-
-NodeId LoadBalancer::pick(const Moment& moment, NodeId agent, const Ask& ask, Out& out)
+NodeId Picker::pick(const Moment& moment, NodeId agent, const Ask& ask, Out& out)
 {
     auto list = candidates(moment, agent);
     if (list.empty()) {
@@ -72,7 +61,7 @@ NodeId LoadBalancer::pick(const Moment& moment, NodeId agent, const Ask& ask, Ou
         return pickInRegion(list, moment.dice, out);
     }
     Tables tables;
-    tables.ring = &m_plan->ring;
+    tables.ring = &m_plan.ring;
     if (algorithm == Algorithm::Maglev) {
         tables.maglev = &maglev();
     }
@@ -82,11 +71,11 @@ NodeId LoadBalancer::pick(const Moment& moment, NodeId agent, const Ask& ask, Ou
 
 /// Each region has a round of its own. With one round for all, requests for two regions that
 /// alternate would always get the first backend of each.
-NodeId LoadBalancer::pickInRegion(const Candidates& list, Dice& dice, Out& out)
+NodeId Picker::pickInRegion(const Candidates& list, Dice& dice, Out& out)
 {
-    const auto region = m_plan->regionOf(list.front().backend);
+    const auto region = m_plan.regionOf(list.front().backend);
     const auto first = *std::ranges::find_if(
-        m_plan->backends, [&](NodeId each) { return m_plan->regionOf(each) == region; });
+        m_plan.backends, [&](NodeId each) { return m_plan.regionOf(each) == region; });
     auto& last = m_turn.current[first];
     m_turn.last = NodeId(static_cast<std::uint32_t>(last));
     last = choose(Algorithm::RoundRobin, list, {}, m_turn, {}, 0, dice, &out).value;
@@ -95,7 +84,7 @@ NodeId LoadBalancer::pickInRegion(const Candidates& list, Dice& dice, Out& out)
 
 /// A new configuration begins a new round of round robin. Changes in quick succession do not, or
 /// the last backends would never have their turn.
-void LoadBalancer::restartTurns()
+void Picker::restartTurns()
 {
     if (!parameters().keepsTurns) {
         m_turn = {};
@@ -113,12 +102,13 @@ void LoadBalancer::restartTurns()
 }
 
 /// The backends that are up, have a weight, and have room for one more request.
-std::vector<Candidate> LoadBalancer::candidates(const Moment& moment, NodeId agent) const
+std::vector<Candidate> Picker::candidates(const Moment& moment, NodeId agent) const
 {
     Candidates list;
     for (const auto& [backend, upstream] : m_backends) {
-        const auto weight = weightOf(backend);
-        if (weight > 0 && admits(backend) && upstream.inFlight < limitOf(upstream, moment.now)) {
+        const auto weight = m_node.weightOf(backend);
+        if (weight > 0 && m_node.admits(backend)
+            && upstream.inFlight < m_node.limitOf(upstream, moment.now)) {
             list.push_back({backend, weight, upstream.inFlight + upstream.penalties,
                             costOf(upstream, moment.now)});
         }
@@ -130,23 +120,23 @@ std::vector<Candidate> LoadBalancer::candidates(const Moment& moment, NodeId age
 
 /// The backends of the agent's own region. If that region is down or nearly full, those of the next
 /// nearest.
-std::vector<Candidate> LoadBalancer::ofNearestRegion(const Moment& moment, NodeId agent,
-                                                     Candidates list) const
+std::vector<Candidate> Picker::ofNearestRegion(const Moment& moment, NodeId agent,
+                                               Candidates list) const
 {
     Candidates nearestAtAll;
-    for (const auto region : m_plan->nearestTo(m_plan->regionOf(agent))) {
+    for (const auto region : m_plan.nearestTo(m_plan.regionOf(agent))) {
         Candidates there;
         std::uint64_t open = 0;
         std::uint64_t room = 0;
         for (const auto& each : list) {
-            if (m_plan->regionOf(each.backend) == region) {
+            if (m_plan.regionOf(each.backend) == region) {
                 there.push_back(each);
             }
         }
         for (const auto& [backend, upstream] : m_backends) {
-            if (m_plan->regionOf(backend) == region && admits(backend)) {
+            if (m_plan.regionOf(backend) == region && m_node.admits(backend)) {
                 open += upstream.inFlight;
-                room += limitOf(upstream, moment.now);
+                room += m_node.limitOf(upstream, moment.now);
             }
         }
         if (!there.empty()
@@ -161,7 +151,7 @@ std::vector<Candidate> LoadBalancer::ofNearestRegion(const Moment& moment, NodeI
 }
 
 /// Leaves out backends where the request has failed or is being tried, as long as there are others.
-void LoadBalancer::leaveOutAvoided(const Ask& ask, Candidates& list) const
+void Picker::leaveOutAvoided(const Ask& ask, Candidates& list) const
 {
     auto avoid = ask.avoid;
     if (ask.attempt > 1) {
@@ -178,18 +168,18 @@ void LoadBalancer::leaveOutAvoided(const Ask& ask, Candidates& list) const
 
 /// A backend in slow start takes part in a choice with a probability that grows until slow start
 /// ends.
-void LoadBalancer::thinOutSlowStarters(const Moment& moment, Candidates& list) const
+void Picker::thinOutSlowStarters(const Moment& moment, Candidates& list) const
 {
     keepIfAny(list, [&](const Candidate& each) {
         const auto& upstream = m_backends.at(each.backend);
         return !upstream.startedSlowlyAt
-            || moment.dice.chance(std::max(leastPart, rampOf(upstream, moment.now)));
+            || moment.dice.chance(std::max(leastPart, m_node.rampOf(upstream, moment.now)));
     });
 }
 
 /// Algorithms that ignore the cost choose among backends that cost at most this many times the
 /// median.
-void LoadBalancer::leaveOutCostly(Candidates& list) const
+void Picker::leaveOutCostly(Candidates& list) const
 {
     const auto strategy = parameters().strategy;
     if (strategy != Strategy::Performance && strategy != Strategy::Load) {
@@ -205,7 +195,7 @@ void LoadBalancer::leaveOutCostly(Candidates& list) const
     keepIfAny(list, [&](const Candidate& each) { return each.cost <= most; });
 }
 
-double LoadBalancer::costOf(const Upstream& upstream, Instant now) const
+double Picker::costOf(const Upstream& upstream, Instant now) const
 {
     const double open = 1.0 + upstream.inFlight + upstream.penalties;
     switch (parameters().strategy) {
@@ -215,7 +205,8 @@ double LoadBalancer::costOf(const Upstream& upstream, Instant now) const
     case Strategy::Performance: {
         // Finagle's peak EWMA: latency times waiting requests. A backend without measurements
         // counts as the fastest, so that it gets measured.
-        const auto latency = std::max<std::int64_t>(decayed(upstream, now).count(), 1);
+        const auto latency =
+            std::max<std::int64_t>(Health(m_node).decayed(upstream, now).count(), 1);
         return static_cast<double>(latency) * open;
     }
     case Strategy::Load: {
@@ -230,11 +221,11 @@ double LoadBalancer::costOf(const Upstream& upstream, Instant now) const
     return open;
 }
 
-const MaglevTable& LoadBalancer::maglev()
+const MaglevTable& Picker::maglev()
 {
     std::vector<NodeId> up;
     for (const auto& [backend, upstream] : m_backends) {
-        if (admits(backend) && weightOf(backend) > 0) {
+        if (m_node.admits(backend) && m_node.weightOf(backend) > 0) {
             up.push_back(backend);
         }
     }
@@ -246,7 +237,7 @@ const MaglevTable& LoadBalancer::maglev()
     return m_maglev->second;
 }
 
-std::uint64_t LoadBalancer::picks() const
+std::uint64_t Picker::picks() const
 {
     std::uint64_t all = 0;
     for (const auto& [each, upstream] : m_backends) {
@@ -255,7 +246,7 @@ std::uint64_t LoadBalancer::picks() const
     return all;
 }
 
-void LoadBalancer::countPick(NodeId backend)
+void Picker::countPick(NodeId backend)
 {
     const auto part = 1.0 / static_cast<double>(std::min(picks() + 1, sharesOf));
     for (auto& [each, upstream] : m_backends) {

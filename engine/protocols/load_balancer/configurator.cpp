@@ -1,0 +1,171 @@
+#include "engine/protocols/load_balancer/configurator.h"
+
+#include "engine/protocols/load_balancer/health.h"
+#include "engine/protocols/load_balancer/operators.h"
+#include "engine/protocols/load_balancer/picker.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::protocols::load_balancer {
+namespace {
+
+/// With the mistake, the time between the changes of two weights.
+constexpr Duration betweenWeights = std::chrono::milliseconds(50);
+
+} // namespace
+
+bool Configurator::isBackend(NodeId node, RequestId id, Out& out) const
+{
+    const auto& backends = m_plan.backends;
+    if (std::find(backends.begin(), backends.end(), node) != backends.end()) {
+        return true;
+    }
+    out.applies("refusesChange");
+    out.refuse(id, "expected a backend such as b1");
+    return false;
+}
+
+void Configurator::request(const Moment& moment, RequestId id, const Weigh& weigh, Out& out)
+{
+    if (!Operators(m_node).accept(Tier::Balancers, id, out)) {
+        return;
+    }
+    if (const auto valid = validateWeights(weigh.weights, m_plan.backends.size()); !valid) {
+        out.applies("refusesChange");
+        out.refuse(id, valid.error().message);
+        return;
+    }
+    auto changed = m_configuration;
+    changed.version = nextVersion();
+    if (makes(Mistake::WeightsOneByOne)) {
+        m_weightsToCome = weigh.weights;
+        m_configuration.version = changed.version;
+        weighNext(moment, out);
+    } else {
+        changed.weights = weigh.weights;
+        out.applies("weighs", changed.version);
+        change(moment, std::move(changed), out);
+    }
+    Operators(m_node).confirm(id, out);
+}
+
+void Configurator::weighNext(const Moment& moment, Out& out)
+{
+    const auto place = m_configuration.weights.size() - m_weightsToCome.size();
+    auto changed = m_configuration;
+    changed.weights[place] = m_weightsToCome.front();
+    m_weightsToCome.erase(m_weightsToCome.begin());
+    change(moment, std::move(changed), out);
+    if (!m_weightsToCome.empty()) {
+        out.arm(Timer::Weigh, betweenWeights);
+    }
+}
+
+void Configurator::request(const Moment& moment, RequestId id, const Drain& drain, Out& out)
+{
+    if (!Operators(m_node).accept(Tier::Balancers, id, out) || !isBackend(drain.backend, id, out)) {
+        return;
+    }
+    out.applies("drains", drain.backend);
+    auto changed = m_configuration;
+    if (changed.drained.insert(drain.backend).second) {
+        changed.version = nextVersion();
+        change(moment, std::move(changed), out);
+    }
+    Operators(m_node).confirm(id, out);
+}
+
+void Configurator::request(const Moment& moment, RequestId id, const Undrain& undrain, Out& out)
+{
+    if (!Operators(m_node).accept(Tier::Balancers, id, out)
+        || !isBackend(undrain.backend, id, out)) {
+        return;
+    }
+    out.applies("undrains", undrain.backend);
+    auto changed = m_configuration;
+    if (changed.drained.erase(undrain.backend) > 0) {
+        changed.version = nextVersion();
+        change(moment, std::move(changed), out);
+    }
+    Operators(m_node).confirm(id, out);
+}
+
+/// The change applies at once, and is on disk before anyone else sees it.
+void Configurator::change(const Moment& moment, Configuration configuration, Out& out)
+{
+    markChange(configuration, out);
+    m_configuration = std::move(configuration);
+    Picker(m_node).restartTurns();
+    out.write(m_configuration);
+    out.note("works by version {}", m_configuration.version);
+    for (const auto backend : m_plan.backends) {
+        Health(m_node).changeStanding(moment, backend, out);
+    }
+    Health(m_node).markShortage(out);
+    tellPeers(out);
+}
+
+/// No two balancers ever use the same number.
+std::uint64_t Configurator::nextVersion() const
+{
+    const auto count = m_plan.balancers.size();
+    const auto own = m_plan.placeOf(self()) + 1;
+    const auto rounds =
+        m_configuration.version < own ? 0 : (m_configuration.version - own) / count + 1;
+    return rounds * count + own;
+}
+
+/// Repeated with each round of probes, until the others confirm it.
+void Configurator::tellPeers(Out& out)
+{
+    if (m_configuration.version == 0) {
+        return;
+    }
+    for (const auto peer : m_plan.balancers) {
+        if (peer != self() && m_known[peer] < m_configuration.version) {
+            out.send(peer, Configure{m_configuration});
+        }
+    }
+}
+
+void Configurator::onMessage(const Moment& moment, NodeId from, const Configure& told, Out& out)
+{
+    const auto& backends = m_plan.backends;
+    const auto& drained = told.configuration.drained;
+    if (!validateWeights(told.configuration.weights, backends.size())
+        || !std::includes(backends.begin(), backends.end(), drained.begin(), drained.end())) {
+        out.ignoresBecause("the settings do not fit its backends");
+        return;
+    }
+    if (told.configuration.version > m_configuration.version) {
+        m_weightsToCome.clear();
+        out.disarm(Timer::Weigh);
+        m_known[from] = told.configuration.version;
+        change(moment, told.configuration, out);
+    }
+    out.applies("sharesSettings", m_configuration.version);
+    out.send(from, Configured{told.configuration.version});
+}
+
+void Configurator::onMessage(const Moment&, NodeId from, const Configured& known, Out& out)
+{
+    out.applies("notesShared");
+    m_known[from] = std::max(m_known[from], known.version);
+}
+
+/// An operator has asked for the change, here or at the balancer that passes it on.
+void Configurator::markChange(const Configuration& next, Out& out) const
+{
+    for (const auto backend : next.drained) {
+        if (!m_configuration.drained.contains(backend)) {
+            out.infers(subjects::standing(Standing::Drained, backend), "outOfUse");
+            out.learns(subjects::standing(Standing::Drained, backend), "drained");
+        }
+    }
+    if (next.weights != m_configuration.weights || !m_weightsToCome.empty()) {
+        out.learns(subjects::weights, "weights");
+    }
+}
+
+} // namespace lightcone::protocols::load_balancer

@@ -1,0 +1,45 @@
+#pragma once
+
+#include "engine/protocols/load_balancer/role_view.h"
+
+namespace lightcone::protocols::load_balancer {
+
+/// On a balancer: which backends it trusts. Health checks, ejection, slow start and latency.
+class Health : public RoleView
+{
+public:
+    using RoleView::RoleView;
+
+    void probe(const Moment&, Out&);
+    void onMessage(const Moment&, NodeId, const ProbeAnswer&, Out&);
+    void heed(const Moment&, NodeId backend, const Report&, Out&);
+    void judgeOutcome(const Moment&, const Errand&, Outcome, Out&);
+    void measure(const Moment&, Upstream&, Outcome, Duration took);
+    void readmit(const Moment&, NodeId backend, Out&);
+    void changeStanding(const Moment&, NodeId backend, Out&);
+    void endSlowStarts(const Moment&, Out&);
+    [[nodiscard]] Duration decayed(const Upstream&, Instant now) const;
+    void markShortage(Out&) const;
+
+    /// Probe rounds start here, so that an answer to a probe from before a crash does not count for
+    /// a newer one.
+    [[nodiscard]] std::uint64_t roundsBegin() const { return (m_boot - 1) << 32; }
+
+private:
+    void judgeProbe(const Moment&, NodeId backend, bool passed, Out&);
+    void considerEjection(const Moment&, const Errand& failed, Out&);
+    void forgive(const Moment&, NodeId backend);
+    void startSlowly(const Moment&, Upstream&) const;
+    [[nodiscard]] double fading(const Upstream&, Instant now) const;
+    void markDown(NodeId backend, Out&) const;
+
+    std::uint64_t& m_ejections = m_node.m_ejections;
+    const std::uint64_t& m_boot = m_node.m_boot;
+    PerNode<Instant>& m_healthySince = m_node.m_silent;
+    const Configuration& m_configuration = m_node.m_configuration;
+    PerNode<Upstream>& m_backends = m_node.m_backends;
+    Turn& m_turn = m_node.m_turn;
+    std::uint64_t& m_round = m_node.m_round;
+};
+
+} // namespace lightcone::protocols::load_balancer

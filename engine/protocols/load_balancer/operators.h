@@ -1,0 +1,26 @@
+#pragma once
+
+#include "engine/protocols/load_balancer/role_view.h"
+
+namespace lightcone::protocols::load_balancer {
+
+/// On a balancer or a backend: answers operators, and lets a repeated request change nothing.
+class Operators : public RoleView
+{
+public:
+    using RoleView::RoleView;
+
+    [[nodiscard]] bool accept(Tier, RequestId, Out&) const;
+    void confirm(RequestId, Out&);
+
+private:
+    [[nodiscard]] bool wasDone(RequestId, Out&) const;
+    void answerOperator(RequestId, std::uint64_t version, Out&) const;
+
+    const Configuration& m_configuration = m_node.m_configuration;
+    const double& m_slow = m_node.m_slow;
+    const double& m_failing = m_node.m_failing;
+    std::deque<Operated>& m_operated = m_node.m_operated;
+};
+
+} // namespace lightcone::protocols::load_balancer

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "engine/protocols/load_balancer/role_view.h"
+
+namespace lightcone::protocols::load_balancer {
+
+/// On a balancer: which backends can be used for a request, and which one is chosen.
+class Picker : public RoleView
+{
+public:
+    using RoleView::RoleView;
+
+    [[nodiscard]] NodeId pick(const Moment&, NodeId agent, const Ask&, Out&);
+    void restartTurns();
+    void countPick(NodeId backend);
+
+private:
+    [[nodiscard]] std::vector<Candidate> candidates(const Moment&, NodeId agent) const;
+    [[nodiscard]] std::vector<Candidate> ofNearestRegion(const Moment&, NodeId agent,
+                                                         std::vector<Candidate>) const;
+    void leaveOutAvoided(const Ask&, std::vector<Candidate>&) const;
+    void thinOutSlowStarters(const Moment&, std::vector<Candidate>&) const;
+    void leaveOutCostly(std::vector<Candidate>&) const;
+    [[nodiscard]] double costOf(const Upstream&, Instant now) const;
+    [[nodiscard]] const MaglevTable& maglev();
+    [[nodiscard]] NodeId pickInRegion(const std::vector<Candidate>&, Dice&, Out&);
+    [[nodiscard]] std::uint64_t picks() const;
+
+    PerNode<Upstream>& m_backends = m_node.m_backends;
+    const LoadBalancer::Errands& m_errands = m_node.m_errands;
+    Turn& m_turn = m_node.m_turn;
+    std::shared_ptr<const std::pair<std::vector<NodeId>, MaglevTable>>& m_maglev = m_node.m_maglev;
+};
+
+} // namespace lightcone::protocols::load_balancer

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "engine/protocols/load_balancer/load_balancer.h"
+
+namespace lightcone::protocols::load_balancer {
+
+/// The base of the roles. A role lives for one call, and names the fields of the node that it uses.
+class RoleView
+{
+public:
+    using Moment = node::Moment;
+    using Out = LoadBalancer::Out;
+
+    explicit RoleView(LoadBalancer& node)
+        : m_node(node)
+    {
+    }
+
+protected:
+    [[nodiscard]] NodeId self() const { return m_node.self(); }
+    [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
+    [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
+    [[nodiscard]] Tier tier() const { return m_node.tier(); }
+
+    LoadBalancer& m_node;
+    const Plan& m_plan = m_node.plan();
+};
+
+} // namespace lightcone::protocols::load_balancer

@@ -51,7 +51,11 @@ void Agent::request(const Moment& moment, RequestId id, const Fetch& fetch, Out&
     m_open[serial] = {id, fetch.key, moment.now, 0, 0, {}, {}};
     // Finagle's retry budget: each request adds a fraction, each retry costs a whole one.
     m_tokens = std::min<std::uint64_t>(m_tokens + paidInBy(parameters()), fullBudget(parameters()));
-    out.arm(Timer::Deadline, parameters().deadline, serial);
+    auto timeLeft = parameters().deadline;
+    if (moment.deadline.at && recovers()) {
+        timeLeft = std::min(timeLeft, moment.deadline.timeLeft(moment.now));
+    }
+    out.arm(Timer::Deadline, timeLeft, serial);
     attempt(moment, serial, out);
 }
 

@@ -97,6 +97,9 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Response& resp
     if (parameters().reports == Reports::Responses) {
         Health(m_node).heed(moment, from, response.report, out);
     }
+    if (response.outcome == Outcome::Served) {
+        Health(m_node).countServed(moment, from, response.report);
+    }
     const auto errand = m_errands.find(response.ticket);
     if (errand != m_errands.end()) {
         const auto subject = subjects::attempt(errand->second);

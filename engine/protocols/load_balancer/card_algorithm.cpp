@@ -144,8 +144,7 @@ constexpr node::RuleRow attemptRules[] = {
      "hedgeAfter"},
     {"meetsDeadline", "The request's deadline passes: report a failure.",
      "A later answer would be of no use.", "Beyer et al. 2016, §22",
-     "{node} reports a failure to its client. No attempt has succeeded within "
-     "{parameters.deadline}."},
+     "{node} reports a failure to its client. No attempt has succeeded in time."},
     {"cancels", "The agent no longer needs an attempt: tell its backend.",
      "Needless work delays other requests.", "Dean and Barroso 2013",
      "{node} withdraws an attempt from {1}. {from} no longer needs it.", "cancels"},
@@ -179,6 +178,9 @@ constexpr node::RuleRow probeRules[] = {
      "So it also knows of backends that get no requests.", "Common practice",
      "{node} notes the health of {from}. That backend reports a queue of "
      "{message.report.waiting}."},
+    {"sparesBusy", "A backend with a queue serves as much as others: count no time-out.",
+     "Ejecting a backend that is only busy would overload the rest.", "Lightcone's addition",
+     "{node} does not count this time-out against {1}. That backend is only busy.", "ejectAfter"},
     {"readmits", "The time of an ejection is over: lift it.",
      "Only new requests can show whether the backend works again.", "Envoy",
      "{node} lifts the ejection of {1}. Its time is over.", "ejectAfter"},

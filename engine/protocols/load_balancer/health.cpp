@@ -104,6 +104,15 @@ void Health::heed(const Moment& moment, NodeId backend, const Report& report, Ou
     }
 }
 
+void Health::countServed(const Moment& moment, NodeId backend, const Report& report)
+{
+    if (recovers() && parameters().ejectAfter != 0) {
+        auto& throughput = m_throughputs[backend];
+        throughput = {throughput.servedAt(moment.now, parameters()) + 1, moment.now,
+                      report.waiting > 0};
+    }
+}
+
 void Health::judgeOutcome(const Moment& moment, const Errand& errand, Outcome outcome, Out& out)
 {
     const auto backend = errand.backend;
@@ -116,6 +125,8 @@ void Health::judgeOutcome(const Moment& moment, const Errand& errand, Outcome ou
     forgive(moment, backend);
     if (outcome == Outcome::Served) {
         upstream.failuresInRow = 0;
+    } else if (outcome == Outcome::TimedOut && m_node.isOnlyBusy(backend)) {
+        out.applies("sparesBusy", backend);
     } else if (isFailure(outcome)) {
         ++upstream.failuresInRow;
         considerEjection(moment, errand, out);

@@ -13,6 +13,7 @@ public:
     void probe(const Moment&, Out&);
     void onMessage(const Moment&, NodeId, const ProbeAnswer&, Out&);
     void heed(const Moment&, NodeId backend, const Report&, Out&);
+    void countServed(const Moment&, NodeId backend, const Report&);
     void judgeOutcome(const Moment&, const Errand&, Outcome, Out&);
     void measure(const Moment&, Upstream&, Outcome, Duration took);
     void readmit(const Moment&, NodeId backend, Out&);
@@ -40,6 +41,7 @@ private:
     PerNode<Upstream>& m_backends = m_node.m_backends;
     Turn& m_turn = m_node.m_turn;
     std::uint64_t& m_round = m_node.m_round;
+    PerNode<Throughput>& m_throughputs = m_node.m_throughputs;
 };
 
 } // namespace lightcone::protocols::load_balancer

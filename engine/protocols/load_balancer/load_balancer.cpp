@@ -189,6 +189,24 @@ std::uint32_t LoadBalancer::limitOf(const Upstream& upstream, Instant now) const
     return std::max(1U, part);
 }
 
+bool LoadBalancer::isOnlyBusy(NodeId backend) const
+{
+    const auto own = m_throughputs.find(backend);
+    if (own == m_throughputs.end() || !own->second.hadQueue
+        || m_asOf - own->second.at >= parameters().upstreamTimeout) {
+        return false;
+    }
+    double others = 0;
+    double served = 0;
+    for (const auto& [other, throughput] : m_throughputs) {
+        if (other != backend && admits(other) && weightOf(other) > 0) {
+            ++others;
+            served += throughput.servedAt(m_asOf, parameters());
+        }
+    }
+    return 2 * own->second.servedAt(m_asOf, parameters()) * others >= served;
+}
+
 std::size_t LoadBalancer::mostEjected() const
 {
     return static_cast<std::size_t>(parameters().mostEjected

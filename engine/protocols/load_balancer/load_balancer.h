@@ -102,6 +102,10 @@ public:
     /// From 0 to 1 during slow start.
     [[nodiscard]] double rampOf(const Upstream&, Instant now) const;
 
+    /// Whether the backend works off a queue at least half as fast as the others serve. Its
+    /// time-outs then show overload, which an ejection would make worse.
+    [[nodiscard]] bool isOnlyBusy(NodeId backend) const;
+
     /// The maximum number of ejected backends.
     [[nodiscard]] std::size_t mostEjected() const;
 
@@ -164,6 +168,7 @@ private:
     Instant m_startedAt{};
     Instant m_meteredAt{}; ///< utilisation is computed up to here
     std::deque<Operated> m_operated{}; ///< each client's newest change here
+    PerNode<Throughput> m_throughputs{}; ///< of a balancer's backends
 
     // Computed from the backends that are up; cached because it is expensive.
     std::shared_ptr<const std::pair<std::vector<NodeId>, MaglevTable>> m_maglev;
@@ -173,7 +178,8 @@ private:
                           m_ejections, m_asOf, m_boot, m_serial, m_open, m_ended, m_tokens,
                           m_strays, m_silent, m_lastBalancer, m_configuration, m_backends,
                           m_errands, m_turn, m_round, m_known, m_weightsToCome, m_waiting,
-                          m_running, m_slow, m_failing, m_startedAt, m_meteredAt, m_operated))
+                          m_running, m_slow, m_failing, m_startedAt, m_meteredAt, m_operated,
+                          m_throughputs))
 };
 
 constexpr auto facets(Tag<LoadBalancer>)
@@ -190,7 +196,7 @@ constexpr auto facets(Tag<LoadBalancer>)
         FieldFacet{"turn", Facet::Detail},         FieldFacet{"round", Facet::Detail},
         FieldFacet{"known", Facet::Detail},        FieldFacet{"weightsToCome", Facet::Detail},
         FieldFacet{"startedAt", Facet::Detail},    FieldFacet{"meteredAt", Facet::Detail},
-        FieldFacet{"operated", Facet::Detail}};
+        FieldFacet{"operated", Facet::Detail},     FieldFacet{"throughputs", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::load_balancer

@@ -441,7 +441,9 @@ private:
 
     static Verdict judge(const Step& step, Known& known, const Relay& relay, std::uint32_t after)
     {
-        if (known.ejected || relay.outcome == Outcome::Overloaded) {
+        const bool isBusy = relay.outcome == Outcome::Overloaded
+            || (relay.outcome == Outcome::TimedOut && step.machine().isOnlyBusy(relay.backend));
+        if (known.ejected || isBusy) {
             return std::nullopt;
         }
         known.failures = relay.outcome == Outcome::Served ? 0 : known.failures + 1;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/node/releases.h"
 #include "engine/protocols/load_balancer/load_balancer.h"
 
 namespace lightcone::protocols::load_balancer {
@@ -19,6 +20,7 @@ public:
 protected:
     [[nodiscard]] NodeId self() const { return m_node.self(); }
     [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
+    [[nodiscard]] bool recovers() const { return node::recoversFromOverload(parameters().release); }
     [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] Tier tier() const { return m_node.tier(); }
 

@@ -1,10 +1,12 @@
 #pragma once
 
+#include "engine/core/dice.h"
 #include "engine/protocols/load_balancer/messages.h"
 
 #include <boost/describe/class.hpp>
 #include <boost/describe/enum.hpp>
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <deque>
@@ -117,6 +119,22 @@ constexpr auto facets(Tag<Upstream>)
     return std::array{FieldFacet{"inFlight", Facet::Level}, FieldFacet{"share", Facet::Share},
                       FieldFacet{"latencyAt", Facet::Detail}, FieldFacet{"probe", Facet::Detail}};
 }
+
+/// How much a backend has served lately, in time or too late.
+struct Throughput
+{
+    double served = 0; ///< a request counts 1/e after upstreamTimeout
+    Instant at{}; ///< of the newest one
+    bool hadQueue = false; ///< at that time
+
+    [[nodiscard]] double servedAt(Instant now, const Parameters& parameters) const
+    {
+        const auto gone = static_cast<double>(std::max(now - at, Duration::zero()).count());
+        return served
+            * portableExp(-gone / static_cast<double>(parameters.upstreamTimeout.count()));
+    }
+};
+BOOST_DESCRIBE_STRUCT(Throughput, (), (served, at, hadQueue))
 
 /// A request that a backend has not answered yet.
 struct Errand

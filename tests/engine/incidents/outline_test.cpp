@@ -135,7 +135,7 @@ TEST(Incidents, ARiseOfTheLoadBeginsOne)
 TEST(Incidents, HarmAfterAllRepairsIsTheHeadline)
 {
     EXPECT_THAT(storyOfOne("cluster load_balancer seed=1 service=logNormal spread=0.5 "
-                           "clientTimeout=1s clientPatience=1s clients=242\n"
+                           "clientTimeout=1s clientPatience=1s clients=242 release=0.5\n"
                            "load loop=open rate=240/s keys=64\nat 3.6s crash b1\nat 6.6s pause "
                            "b3\nat 10.7s restart b1\nat 13.6s resume b3\nat 20s stop\n",
                            false),

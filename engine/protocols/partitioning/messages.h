@@ -100,6 +100,9 @@ struct Migrate
 BOOST_DESCRIBE_STRUCT(Migrate, (), (number, shard, to))
 
 /// One piece of a moving shard. The last one hands it over.
+///
+/// With attempt 0 it is a probe, which has no content, and whose number from 1 is in `piece`. The
+/// target only confirms it. Nodes before release 0.6 ignore it.
 struct Copy
 {
     Epoch number = 0;

@@ -1,9 +1,11 @@
 #include "engine/protocols/partitioning/migration.h"
 
 #include "engine/kv/batch.h"
+#include "engine/kv/feed.h"
 #include "engine/protocols/partitioning/storage_node.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 namespace lightcone::protocols::partitioning {
@@ -12,6 +14,18 @@ namespace {
 /// If writes arrive faster than they can be copied, the shard is handed over after this many
 /// rounds.
 constexpr std::uint32_t mostRounds = 4;
+
+/// A target of an earlier release answers no probe. It gets the piece again after so many, and
+/// again whenever their number has doubled.
+constexpr std::uint64_t probesBeforeRepeat = 32;
+
+/// About the size of the current piece.
+std::size_t pieceBytes(const Outgoing& going, const Shard& shard)
+{
+    constexpr std::size_t sessionBytes = 8;
+    return bytesOf(going.cells)
+        + (going.phase == Phase::HandingOver ? sessionBytes * shard.sessions.size() : 0);
+}
 
 /// Removes as many of the first keys as fit into one message, and returns them with their values.
 template <class Keys>
@@ -82,6 +96,7 @@ void Migration::beginAttempt(ShardId id, Epoch number, NodeId to, Out& out)
         going.rest.push_back(key);
     }
     m_outgoing[id] = std::move(going);
+    m_probes.erase(id);
     nextPiece(id, out);
 }
 
@@ -135,10 +150,47 @@ void Migration::sendPiece(ShardId id, Out& out)
     out.arm(Timer::Resend, parameters().retry, id);
 }
 
+/// A large piece may still be on its way, and a second copy would hold up all that follow. So a
+/// probe goes after it instead.
 void Migration::repeatPiece(ShardId id, Out& out)
 {
+    const auto going = m_outgoing.find(id);
+    if (going != m_outgoing.end() && recovers()
+        && pieceBytes(going->second, m_holdings.shards.at(id)) > kv::Feed::little) {
+        auto& probes = m_probes[id];
+        const auto unanswered = ++probes.sent - probes.beforeAnswer;
+        if (probes.areAnswered || unanswered < probesBeforeRepeat
+            || !std::has_single_bit(unanswered)) {
+            out.applies("probesTarget", id);
+            out.send(going->second.to,
+                     Copy{.number = going->second.number, .shard = id, .piece = probes.sent});
+            out.arm(Timer::Resend, parameters().retry, id);
+            return;
+        }
+        probes.beforePiece = probes.sent;
+    }
     out.applies("repeatsPiece", id);
     sendPiece(id, out);
+}
+
+/// Links keep their order: if the probe was sent after the piece, that or its answer is lost.
+void Migration::onProbeAnswer(const Copied& answer, Out& out)
+{
+    auto& probes = m_probes[answer.shard];
+    probes.areAnswered = true;
+    out.applies("hearsProbe");
+    if (probes.beforePiece < answer.piece && answer.piece <= probes.sent) {
+        probes.beforePiece = probes.sent;
+        out.applies("repeatsPiece", answer.shard);
+        sendPiece(answer.shard, out);
+    }
+}
+
+void Migration::stopSending(ShardId id, Out& out)
+{
+    m_outgoing.erase(id);
+    m_probes.erase(id);
+    out.disarm(Timer::Resend, id);
 }
 
 /// A key was written while its shard is being copied.
@@ -160,6 +212,11 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Copy& piece, 
     if (held != m_holdings.shards.end() && held->second.epoch >= piece.number) {
         out.applies("reportsChange");
         sayAdopted(from, piece.shard, piece.number, out);
+        return;
+    }
+    if (piece.attempt == 0 && recovers()) {
+        out.applies("answersProbe");
+        out.send(from, Copied{piece.number, piece.shard, 0, piece.piece});
         return;
     }
     const auto arriving = m_holdings.incoming.find(piece.shard);
@@ -215,9 +272,14 @@ void Migration::onMessage(const Moment&, NodeId from, const Copied& answer, Out&
         return;
     }
     auto& going = found->second;
-    const bool fits = going.to == from && going.number == answer.number
-        && going.attempt == answer.attempt && going.piece == answer.piece;
-    if (fits && going.phase != Phase::HandingOver) {
+    const bool isOfMove = going.to == from && going.number == answer.number;
+    const bool fits = isOfMove && going.attempt == answer.attempt && going.piece == answer.piece;
+    if (isOfMove && answer.attempt == 0 && recovers()) {
+        onProbeAnswer(answer, out);
+    } else if (fits && going.phase != Phase::HandingOver) {
+        if (const auto probes = m_probes.find(answer.shard); probes != m_probes.end()) {
+            probes->second.beforePiece = probes->second.beforeAnswer = probes->second.sent;
+        }
         out.applies("sendsNextPiece");
         ++going.piece;
         nextPiece(answer.shard, out);
@@ -239,9 +301,8 @@ void Migration::onMessage(const Moment&, NodeId from, const Adopted& news, Out& 
 
 void Migration::retire(ShardId id, Epoch number, NodeId to, Out& out)
 {
-    m_outgoing.erase(id);
+    stopSending(id, out);
     m_asked.erase(id);
-    out.disarm(Timer::Resend, id);
     out.applies("retires", id, to);
     commit(Retire{id, number, to}, out);
     out.arm(Timer::Discard, parameters().retention, id);
@@ -283,8 +344,7 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Grant& grant,
         sayAdopted(from, grant.shard, grant.number, out);
         return;
     }
-    m_outgoing.erase(grant.shard);
-    out.disarm(Timer::Resend, grant.shard);
+    stopSending(grant.shard, out);
     out.disarm(Timer::Discard, grant.shard);
     out.learns(subjects::change(grant.number), "");
     commit(TakeOver{grant}, out);
@@ -317,8 +377,7 @@ void Migration::cancelMove(const Released& order, Out& out)
         return;
     }
     out.applies("cancelsMove");
-    m_outgoing.erase(order.shard);
-    out.disarm(Timer::Resend, order.shard);
+    stopSending(order.shard, out);
     // The record keeps a late Migrate from beginning the move again.
     commit(CutShard{order.shard, order.number, 0, {}, {}}, out);
     out.note("keeps shard {}: its move is cancelled", order.shard);

@@ -27,6 +27,8 @@ public:
 private:
     void nextPiece(ShardId, Out&);
     void sendPiece(ShardId, Out&);
+    void onProbeAnswer(const Copied&, Out&);
+    void stopSending(ShardId, Out&);
     void retire(ShardId, Epoch number, NodeId to, Out&);
     void adopt(const Moment&, NodeId from, const Copy&, Out&);
     void sayAdopted(NodeId from, ShardId, Epoch number, Out&);
@@ -34,6 +36,7 @@ private:
     const Holdings& m_holdings = m_node.m_holdings;
     std::map<ShardId, Outgoing>& m_outgoing = m_node.m_outgoing;
     std::map<ShardId, Asked>& m_asked = m_node.m_asked;
+    std::map<ShardId, Probes>& m_probes = m_node.m_probes;
 };
 
 } // namespace lightcone::protocols::partitioning

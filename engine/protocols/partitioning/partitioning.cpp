@@ -43,7 +43,7 @@ void Partitioning::onStart(const Moment& moment, const Durable& disk, Out& out)
     m_holdings = disk.holdings;
     switch (m_role) {
     case Role::Router:
-        Router(*this).start(out);
+        Router(*this).start(moment, out);
         break;
     case Role::MapService:
         MapService(*this).start(moment, out);
@@ -91,7 +91,7 @@ void Partitioning::onTimer(const Moment& moment, Timer timer, std::uint64_t abou
 {
     switch (timer) {
     case Timer::Again:
-        Router(*this).tryAgain(about, out);
+        Router(*this).tryAgain(moment, about, out);
         break;
     case Timer::Drive:
         MapService(*this).driveAll(moment, out);

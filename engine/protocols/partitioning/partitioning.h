@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/kv/repeats.h"
 #include "engine/node/hosted.h"
 #include "engine/protocols/partitioning/marks.h"
 #include "engine/protocols/partitioning/state.h"
@@ -114,12 +115,17 @@ private:
     PerNode<Duration> m_silences{}; ///< for how long only other nodes have reported
     Instant m_heardAt{}; ///< when the newest report arrived
     std::map<ShardId, AverageLoad> m_averages{};
+    Deadlines m_deadlines{};
+    kv::Repeats m_repeats{};
+    Instant m_mapAskedAt{};
+    std::map<ShardId, Probes> m_probes{};
 
     BOOST_DESCRIBE_CLASS(Partitioning, (), (), (),
                          (m_role, m_version, m_load, m_directory, m_holdings, m_places, m_asks,
                           m_asksBegun, m_touching, m_loads, m_skew, m_known, m_quiet, m_balancedAt,
                           m_leases, m_outgoing, m_held, m_asked, m_round, m_reports, m_reportedAt,
-                          m_leaseUntil, m_silences, m_heardAt, m_averages))
+                          m_leaseUntil, m_silences, m_heardAt, m_averages, m_deadlines, m_repeats,
+                          m_mapAskedAt, m_probes))
 };
 
 constexpr auto facets(Tag<Partitioning>)
@@ -133,7 +139,9 @@ constexpr auto facets(Tag<Partitioning>)
         FieldFacet{"round", Facet::Detail},      FieldFacet{"reports", Facet::Detail},
         FieldFacet{"reportedAt", Facet::Detail}, FieldFacet{"leaseUntil", Facet::Detail},
         FieldFacet{"silences", Facet::Detail},   FieldFacet{"heardAt", Facet::Detail},
-        FieldFacet{"averages", Facet::Detail},
+        FieldFacet{"averages", Facet::Detail},   FieldFacet{"deadlines", Facet::Detail},
+        FieldFacet{"repeats", Facet::Detail},    FieldFacet{"mapAskedAt", Facet::Detail},
+        FieldFacet{"probes", Facet::Detail},
     };
 }
 

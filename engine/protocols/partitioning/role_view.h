@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/node/releases.h"
 #include "engine/protocols/partitioning/partitioning.h"
 
 namespace lightcone::protocols::partitioning {
@@ -19,6 +20,7 @@ public:
 protected:
     [[nodiscard]] NodeId self() const { return m_node.self(); }
     [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
+    [[nodiscard]] bool recovers() const { return node::recoversFromOverload(parameters().release); }
     [[nodiscard]] bool makes(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] NodeId mapService() const { return m_node.mapService(); }
     [[nodiscard]] std::string nameOf(NodeId node) const { return m_node.nameOf(node); }

@@ -1,5 +1,8 @@
 #include "engine/protocols/partitioning/router.h"
 
+#include "engine/kv/backoff.h"
+#include "engine/kv/batch.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -14,18 +17,38 @@ constexpr std::uint32_t mostTries = 40;
 constexpr std::uint32_t mostScanTries = 8;
 constexpr std::uint32_t mostDoublings = 4;
 
+/// Other operations back off less, so that they soon find an owner that is back.
+constexpr std::uint32_t mostCrowdedDoublings = 2;
+
+/// What a try costs at least besides its key and values: the answer, and a fetch of the map.
+constexpr std::uint64_t tryBytes = 64;
+
 constexpr std::size_t usualShards = 8; ///< of one node in a scan
 
 } // namespace
 
-void Router::start(Out& out)
+void Router::start(const Moment& moment, Out& out)
 {
     out.applies("startsRouter");
-    askMap(out);
+    askMap(moment, out);
 }
 
-void Router::askMap(Out& out)
+/// The retries of a few requests overload nothing.
+bool Router::isCrowded() const
 {
+    return (!m_repeats.to.empty() || m_asks.size() * tryBytes > kv::Feed::little) && recovers();
+}
+
+void Router::askMap(const Moment& moment, Out& out)
+{
+    if (isCrowded() && m_mapAskedAt <= moment.now
+        && moment.now < m_mapAskedAt + parameters().retry) {
+        out.applies("sharesFetch");
+        return;
+    }
+    if (recovers()) {
+        m_mapAskedAt = moment.now;
+    }
     out.send(mapService(), AskMap{m_version});
 }
 
@@ -35,7 +58,24 @@ Ask& Router::newAsk(const Moment& moment, RequestId id)
     ask.number = ++m_asksBegun;
     ask.begun = moment.now;
     m_load = m_asks.size();
+    if (moment.deadline.at && recovers()) {
+        m_deadlines[ask.number] = moment.deadline;
+    }
     return ask;
+}
+
+void Router::remove(std::map<RequestId, Ask>::iterator ask)
+{
+    m_deadlines.erase(ask->second.number);
+    m_repeats.forget(ask->second.number);
+    m_asks.erase(ask);
+    m_load = m_asks.size();
+}
+
+node::Deadline Router::deadlineOf(const Ask& ask) const
+{
+    const auto found = m_deadlines.find(ask.number);
+    return found == m_deadlines.end() ? node::Deadline{} : found->second;
 }
 
 void Router::route(const Moment& moment, RequestId id, kv::Operation operation, Out& out)
@@ -53,7 +93,7 @@ void Router::route(const Moment& moment, RequestId id, kv::Operation operation, 
     }
     auto& ask = newAsk(moment, id);
     ask.operation = std::move(operation);
-    dispatch(id, ask, out);
+    dispatch(moment, id, ask, out);
 }
 
 void Router::gather(const Moment& moment, RequestId id, Query query, Spans spans, Out& out)
@@ -76,16 +116,15 @@ void Router::gather(const Moment& moment, RequestId id, Query query, Spans spans
     auto& ask = newAsk(moment, id);
     ask.query = std::move(query);
     ask.missing = std::move(spans);
-    dispatch(id, ask, out);
+    dispatch(moment, id, ask, out);
 }
 
-void Router::dispatch(RequestId id, Ask& ask, Out& out)
+void Router::dispatch(const Moment& moment, RequestId id, Ask& ask, Out& out)
 {
     ask.waits = false;
-    const auto doublings = ask.query ? std::min(ask.tries, mostDoublings) : 0;
-    out.arm(Timer::Again, parameters().retry * (1U << doublings), ask.number);
+    armRetry(ask, out);
     if (ask.query) {
-        sendGathers(id, ask, out);
+        sendGathers(moment, id, ask, out);
         return;
     }
     const auto point = *m_placement.pointOf(kv::keyOf(*ask.operation));
@@ -94,18 +133,18 @@ void Router::dispatch(RequestId id, Ask& ask, Out& out)
         ask.waits = true;
         out.waits(id, "map", mapService());
         out.applies("waitsForMap");
-        askMap(out);
+        askMap(moment, out);
         return;
     }
     const auto epoch = makes(Mistake::NoVersionCheck) ? 0 : place->epoch;
     if (out.isMarking() && !makes(Mistake::NoVersionCheck)) {
         out.applies("routes", place->owner, place->shard, epoch);
     }
-    out.send(place->owner, Do{id, self(), place->shard, epoch, *ask.operation});
+    send(moment, ask, place->owner, Do{id, self(), place->shard, epoch, *ask.operation}, out);
     out.waits(id, "owner", place->owner);
 }
 
-void Router::sendGathers(RequestId id, Ask& ask, Out& out)
+void Router::sendGathers(const Moment& moment, RequestId id, Ask& ask, Out& out)
 {
     PerNode<Places> parts;
     auto unknown = ask.missing;
@@ -127,14 +166,14 @@ void Router::sendGathers(RequestId id, Ask& ask, Out& out)
         out.applies("scatters", parts.size());
     }
     for (auto& [node, spans] : parts) {
-        out.send(node,
-                 Gather{id, std::move(spans), ask.query->from, ask.query->to, ask.query->columns});
+        send(moment, ask, node,
+             Gather{id, std::move(spans), ask.query->from, ask.query->to, ask.query->columns}, out);
     }
     if (!unknown.empty()) {
         ask.waits = true;
         out.waits(id, "map", mapService());
         out.applies("waitsForMap");
-        askMap(out);
+        askMap(moment, out);
     } else if (out.isMarking()) {
         std::vector<NodeId> owners;
         for (const auto& [node, spans] : parts) {
@@ -144,7 +183,36 @@ void Router::sendGathers(RequestId id, Ask& ask, Out& out)
     }
 }
 
-void Router::tryAgain(std::uint64_t number, Out& out)
+void Router::send(const Moment& moment, const Ask& ask, NodeId owner, Message&& message, Out& out)
+{
+    if (recovers()) {
+        const auto bytes = tryBytes + (ask.operation ? kv::bytesOf(*ask.operation) : 0);
+        m_repeats.send(ask.number, owner, moment.now, {m_asks.size(), bytes}, ask.tries > 0);
+    }
+    out.sendWithin(deadlineOf(ask).timeLeft(moment.now), owner, std::move(message));
+}
+
+void Router::armRetry(const Ask& ask, Out& out) const
+{
+    const auto most = ask.query ? mostDoublings : isCrowded() ? mostCrowdedDoublings : 0;
+    out.arm(Timer::Again, kv::backedOff(parameters().retry, std::min(ask.tries, most)), ask.number);
+}
+
+/// An owner that is only slow must not get all its work twice.
+bool Router::admitRetry(const Moment& moment, const Ask& ask)
+{
+    const auto* place =
+        ask.operation ? find(m_places, *m_placement.pointOf(kv::keyOf(*ask.operation))) : nullptr;
+    if (place != nullptr) {
+        const auto sent = m_repeats.to.find(place->owner);
+        if (sent == m_repeats.to.end() || !sent->second.open.contains(ask.number)) {
+            m_repeats.forget(ask.number); // It need not wait for a former owner.
+        }
+    }
+    return m_repeats.admit(ask.number, moment.now, parameters().retry);
+}
+
+void Router::tryAgain(const Moment& moment, std::uint64_t number, Out& out)
 {
     const auto found = std::ranges::find_if(
         m_asks, [&](const auto& each) { return each.second.number == number; });
@@ -152,20 +220,30 @@ void Router::tryAgain(std::uint64_t number, Out& out)
         return;
     }
     auto& [id, ask] = *found;
+    if (deadlineOf(ask).hasPassed(moment.now)) {
+        out.applies("dropsExpired", id.client, id.sequence);
+        out.givesUp(id);
+        remove(found);
+        return;
+    }
     if (++ask.tries >= (ask.query ? mostScanTries : mostTries)) {
         out.note("gives up: nobody has answered {} times", ask.tries);
         out.applies("givesUp", ask.tries, id.client, id.sequence);
         out.givesUp(id);
-        m_asks.erase(found);
-        m_load = m_asks.size();
+        remove(found);
+        return;
+    }
+    if (!admitRetry(moment, ask)) {
+        out.applies("defersRetry", id.client, id.sequence);
+        armRetry(ask, out);
         return;
     }
     out.applies("triesAgain", ask.tries);
-    askMap(out);
-    dispatch(id, ask, out);
+    askMap(moment, out);
+    dispatch(moment, id, ask, out);
 }
 
-void Router::onMessage(const Moment&, NodeId, const NewMap& map, Out& out)
+void Router::onMessage(const Moment& moment, NodeId, const NewMap& map, Out& out)
 {
     const bool newer = map.version > m_version;
     bool learned = false;
@@ -184,32 +262,34 @@ void Router::onMessage(const Moment&, NodeId, const NewMap& map, Out& out)
     out.applies("takesMap");
     for (auto& [id, ask] : m_asks) {
         if (ask.waits) {
-            dispatch(id, ask, out);
+            dispatch(moment, id, ask, out);
         }
     }
 }
 
 void Router::onMessage(const Moment& moment, NodeId from, const Done& done, Out& out)
 {
+    m_repeats.hear(from, moment.now);
     const auto found = m_asks.find(done.request);
     if (found == m_asks.end() || !found->second.operation) {
-        out.ignoresBecause("the request is over already");
+        ignoreLate(from, done.result.value ? done.result.value->size() : 0, out);
         return;
     }
+    m_repeats.answer(found->second.number, from);
     found->second.nodes = {from};
     count(moment, from, found->second);
     out.disarm(Timer::Again, found->second.number);
     out.applies("answersClient");
     out.reply(done.request, done.result);
-    m_asks.erase(found);
-    m_load = m_asks.size();
+    remove(found);
 }
 
 void Router::onMessage(const Moment& moment, NodeId from, const Gathered& part, Out& out)
 {
+    m_repeats.hear(from, moment.now);
     const auto found = m_asks.find(part.request);
     if (found == m_asks.end() || !found->second.query) {
-        out.ignoresBecause("the request is over already");
+        ignoreLate(from, bytesOf(part.cells), out);
         return;
     }
     auto& ask = found->second;
@@ -227,6 +307,7 @@ void Router::onMessage(const Moment& moment, NodeId from, const Gathered& part, 
     for (const auto& span : part.covered) {
         ask.missing = without(std::move(ask.missing), span.view());
     }
+    m_repeats.answer(ask.number, from);
     ask.nodes.insert(from);
     const bool isTooLarge = part.covered.empty();
     if (!ask.missing.empty() && !isTooLarge) {
@@ -257,12 +338,12 @@ void Router::onMessage(const Moment& moment, NodeId from, const Gathered& part, 
         out.applies("answersClient");
         out.reply(part.request, std::move(whole));
     }
-    m_asks.erase(found);
-    m_load = m_asks.size();
+    remove(found);
 }
 
-void Router::onMessage(const Moment&, NodeId, const Moved& moved, Out& out)
+void Router::onMessage(const Moment& moment, NodeId from, const Moved& moved, Out& out)
 {
+    m_repeats.hear(from, moment.now);
     bool learned = false;
     for (const auto& place : moved.places) {
         learned = learn(m_places, place) || learned;
@@ -276,15 +357,25 @@ void Router::onMessage(const Moment&, NodeId, const Moved& moved, Out& out)
     if (found == m_asks.end()) {
         return;
     }
+    m_repeats.answer(found->second.number, from);
     if (learned) {
-        dispatch(found->first, found->second, out);
+        dispatch(moment, found->first, found->second, out);
     } else {
         // That node knows no more than this router. The map service may know more.
         found->second.waits = true;
         out.learns(moved.request, "");
         out.backsOff(moved.request, "again");
         out.applies("waitsForMap");
-        askMap(out);
+        askMap(moment, out);
+    }
+}
+
+void Router::ignoreLate(NodeId from, std::size_t bytes, Out& out)
+{
+    out.ignoresBecause("the request is over already");
+    if (recovers()) {
+        out.applies("dropsLateAnswer");
+        m_repeats.hearDuplicate(from, bytes);
     }
 }
 

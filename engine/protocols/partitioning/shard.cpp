@@ -74,6 +74,15 @@ void Incoming::put(const Cells& cells)
     putInto(entries, cells);
 }
 
+std::size_t bytesOf(const Cells& cells)
+{
+    std::size_t bytes = 0;
+    for (const auto& cell : cells) {
+        bytes += cell.key.size() + (cell.value ? cell.value->size() : 0);
+    }
+    return bytes;
+}
+
 void mergeSessions(Sessions& into, const Sessions& other)
 {
     for (const auto& [client, session] : other) {

@@ -40,6 +40,9 @@ BOOST_DESCRIBE_STRUCT(Cell, (), (key, value))
 
 using Cells = std::vector<Cell>;
 
+/// The lengths of their keys and values.
+std::size_t bytesOf(const Cells&);
+
 /// A part of the key space and its data.
 struct Shard
 {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/node/deadline.h"
 #include "engine/protocols/partitioning/durable.h"
 
 #include <boost/describe/class.hpp>
@@ -50,6 +51,9 @@ struct Ask
 };
 BOOST_DESCRIBE_STRUCT(Ask, (),
                       (number, begun, tries, waits, operation, query, missing, found, nodes))
+
+/// By the number of the Ask.
+using Deadlines = boost::container::flat_map<std::uint64_t, node::Deadline>;
 
 /// How many nodes a router's operations involve.
 struct Touching
@@ -120,6 +124,16 @@ struct Outgoing
     std::uint32_t rounds = 0; ///< rounds of catching up
 };
 BOOST_DESCRIBE_STRUCT(Outgoing, (), (number, to, attempt, phase, piece, cells, rest, dirty, rounds))
+
+/// The probes of one move: see Copy.
+struct Probes
+{
+    std::uint64_t sent = 0;
+    std::uint64_t beforePiece = 0; ///< how many were sent before the newest piece
+    std::uint64_t beforeAnswer = 0; ///< the same for the target's newest confirmation
+    bool areAnswered = false;
+};
+BOOST_DESCRIBE_STRUCT(Probes, (), (sent, beforePiece, beforeAnswer, areAnswered))
 
 /// The recent requests for one shard.
 struct Asked

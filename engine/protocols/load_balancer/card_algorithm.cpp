@@ -178,7 +178,7 @@ constexpr node::RuleRow probeRules[] = {
      "So it also knows of backends that get no requests.", "Common practice",
      "{node} notes the health of {from}. That backend reports a queue of "
      "{message.report.waiting}."},
-    {"sparesBusy", "A backend with a queue serves as much as others: count no time-out.",
+    {"sparesBusy", "A backend is only busy with its queue: count no time-out.",
      "Ejecting a backend that is only busy would overload the rest.", "Lightcone's addition",
      "{node} does not count this time-out against {1}. That backend is only busy.", "ejectAfter"},
     {"readmits", "The time of an ejection is over: lift it.",

@@ -198,13 +198,15 @@ bool LoadBalancer::isOnlyBusy(NodeId backend) const
     }
     double others = 0;
     double served = 0;
+    bool areAllBusy = true;
     for (const auto& [other, throughput] : m_throughputs) {
         if (other != backend && admits(other) && weightOf(other) > 0) {
             ++others;
+            areAllBusy = areAllBusy && throughput.hadQueue;
             served += throughput.servedAt(m_asOf, parameters());
         }
     }
-    return 2 * own->second.servedAt(m_asOf, parameters()) * others >= served;
+    return areAllBusy || 2 * own->second.servedAt(m_asOf, parameters()) * others >= served;
 }
 
 std::size_t LoadBalancer::mostEjected() const

@@ -102,8 +102,8 @@ public:
     /// From 0 to 1 during slow start.
     [[nodiscard]] double rampOf(const Upstream&, Instant now) const;
 
-    /// Whether the backend works off a queue at least half as fast as the others serve. Its
-    /// time-outs then show overload, which an ejection would make worse.
+    /// Whether the backend works off a queue, and the others have queues too or serve at most twice
+    /// as much. Its time-outs then show overload, which an ejection would make worse.
     [[nodiscard]] bool isOnlyBusy(NodeId backend) const;
 
     /// The maximum number of ejected backends.

@@ -38,11 +38,12 @@ TEST(BalancerRecovery, Hedging)
 }
 
 // By default half of the backends stay, which is just enough for half of the capacity.
-TEST(BalancerRecovery, WhereMostMayBeEjectedNeedsTheNewSteps)
+TEST(BalancerRecovery, WithManyLongEjectionsNeedsTheNewSteps)
 {
-    test::expectRecovery(withSlowBackends("mostEjected=0.75"));
-    EXPECT_FALSE(
-        test::failedRecoveries(withSlowBackends("mostEjected=0.75 release=0.5"), 9).empty());
+    auto plan = withSlowBackends("mostEjected=0.75 ejectFor=10s");
+    EXPECT_THAT(test::failedRecoveries(plan, 1), testing::IsEmpty()) << "a spike of load";
+    plan.cluster += " release=0.5";
+    EXPECT_THAT(test::failedRecoveries(plan, 1), testing::SizeIs(1));
 }
 
 } // namespace

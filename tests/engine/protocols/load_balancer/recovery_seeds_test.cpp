@@ -1,0 +1,50 @@
+#include "tests/support/recovery.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace lightcone::protocols::load_balancer {
+namespace {
+
+test::RecoveryPlan withSlowBackends(const std::string& settings)
+{
+    return {.cluster = "load_balancer serviceTime=25ms " + settings, .load = "keys=200"};
+}
+
+TEST(BalancerRecovery, RoundRobin)
+{
+    test::expectRecovery(withSlowBackends(""));
+}
+
+TEST(BalancerRecovery, LeastConnectionsByLatency)
+{
+    test::expectRecovery(withSlowBackends("algorithm=leastConnections strategy=performance"));
+}
+
+TEST(BalancerRecovery, TwoChoicesByLoadWithTwoBalancers)
+{
+    test::expectRecovery(
+        withSlowBackends("algorithm=twoChoices strategy=load agents=2 balancers=2"));
+}
+
+TEST(BalancerRecovery, Maglev)
+{
+    test::expectRecovery(withSlowBackends("algorithm=maglev tableSize=101"));
+}
+
+TEST(BalancerRecovery, Hedging)
+{
+    test::expectRecovery(withSlowBackends("hedgeAfter=80ms"));
+}
+
+// By default half of the backends stay, which is just enough for half of the capacity.
+TEST(BalancerRecovery, WithManyLongEjectionsNeedsTheNewSteps)
+{
+    auto plan = withSlowBackends("mostEjected=0.75 ejectFor=10s");
+    EXPECT_THAT(test::failedRecoveries(plan, 1), testing::IsEmpty()) << "a spike of load";
+    plan.cluster += " release=0.5";
+    EXPECT_THAT(test::failedRecoveries(plan, 1), testing::SizeIs(1));
+}
+
+} // namespace
+} // namespace lightcone::protocols::load_balancer

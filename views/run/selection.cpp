@@ -38,6 +38,121 @@ Selection::Selection(RunView& run)
 {
 }
 
+std::vector<Selection::Level> Selection::path() const
+{
+    std::vector<Level> levels;
+    if (range()) {
+        levels.push_back(m_range ? Level::Range : Level::Incident);
+    }
+    if (m_request || m_episode) {
+        levels.push_back(m_request ? Level::Request : Level::Episode);
+    }
+    if (const auto& cursor = m_run.cursor(); !cursor.followsEnd() && cursor.event() != anchor()) {
+        levels.push_back(Level::Step);
+    }
+    return levels;
+}
+
+EventId Selection::anchor() const
+{
+    return m_request || m_episode ? m_figureAnchor
+        : range()                 ? m_rangeAnchor
+                                  : EventId(m_run.events());
+}
+
+const incidents::Incident* Selection::incident() const
+{
+    if (m_incident && m_run.outline()) {
+        for (const auto& entry : m_run.outline()->entries) {
+            const auto* each = std::get_if<incidents::Incident>(&entry);
+            if (each != nullptr && each->event == m_incident) {
+                return each;
+            }
+        }
+    }
+    return nullptr;
+}
+
+std::optional<TimeRange> Selection::range() const
+{
+    const auto* selected = incident();
+    return selected != nullptr ? TimeRange{selected->range.from, selected->range.to} : m_range;
+}
+
+std::optional<TimeRange> Selection::innerRange() const
+{
+    if (m_request) {
+        const auto& request = m_request->request;
+        return TimeRange{m_run.timeOf(request.first),
+                         request.isOpen() ? m_run.now() : m_run.timeOf(request.end)};
+    }
+    if (m_episode) {
+        return TimeRange{m_episode->from, m_episode->open ? m_run.now() : m_episode->to};
+    }
+    return range();
+}
+
+void Selection::selectRange(Instant from, Instant to)
+{
+    if (!m_run.trace()) {
+        return;
+    }
+    forget();
+    const TimeRange clamped{std::clamp(std::min(from, to), Instant{}, m_run.now()),
+                            std::clamp(std::max(from, to), Instant{}, m_run.now())};
+    if (clamped.from < clamped.to) {
+        const auto middle = clamped.from + (clamped.to - clamped.from) / 2;
+        m_range = clamped;
+        m_rangeAnchor = std::min(trace::eventAt(*m_run.trace(), middle), EventId(m_run.events()));
+        m_run.cursor().setEvent(m_rangeAnchor, middle);
+        m_run.cursor().setNode({});
+    }
+    emit m_run.selectionChanged();
+}
+
+void Selection::selectIncident(EventId id)
+{
+    forget();
+    m_incident = id;
+    if (const auto* selected = incident()) {
+        const auto result = selected->episodes.empty()
+            ? EventId{}
+            : focusOf(m_run.story()->episodes[selected->episodes.front()], *m_run.trace()).event;
+        m_rangeAnchor = m_run.has(result) ? result : id;
+        m_run.cursor().setEvent(m_rangeAnchor, m_run.timeOf(m_rangeAnchor));
+        m_run.cursor().setNode({});
+    }
+    emit m_run.selectionChanged();
+}
+
+void Selection::leave()
+{
+    if (const auto depth = path().size(); depth > 0) {
+        truncate(depth - 1);
+    }
+}
+
+void Selection::truncate(std::size_t depth)
+{
+    if (depth >= path().size()) {
+        return;
+    }
+    auto& cursor = m_run.cursor();
+    if (depth == 0) {
+        forget();
+        cursor.setMessage({});
+        cursor.setInstant(EventId(m_run.events()), m_run.now());
+        cursor.setFollowsEnd(true);
+    } else {
+        if (depth == 1 && range()) {
+            forgetFigure();
+        }
+        cursor.setEvent(anchor(), m_run.timeOf(anchor()));
+    }
+    cursor.setNode(m_request ? m_request->request.id.client : NodeId{});
+    emit m_run.selectionChanged();
+}
+
 void Selection::pick(const episodes::RequestPick& wanted)
 {
     if (m_run.trace()) {
@@ -50,8 +165,9 @@ void Selection::pick(const episodes::RequestPick& wanted)
 
 void Selection::selectEpisode(const episodes::Episode& episode)
 {
-    forget();
+    forgetFigure();
     m_episode = episode;
+    m_figureAnchor = m_run.cursor().event();
     retell();
     m_isPicking = true;
     emit m_run.selectionChanged();
@@ -75,6 +191,13 @@ void Selection::clear()
 }
 
 void Selection::forget()
+{
+    m_range.reset();
+    m_incident = {};
+    forgetFigure();
+}
+
+void Selection::forgetFigure()
 {
     m_request.reset();
     m_episode.reset();
@@ -117,7 +240,9 @@ void Selection::take()
         return;
     }
     if (!told->figure) {
-        return clear();
+        forgetFigure();
+        emit m_run.selectionChanged();
+        return;
     }
     m_request = told->request;
     m_figure = told->figure;
@@ -128,6 +253,11 @@ void Selection::take()
         m_isAlone = m_figure->hasMessages() && (isNew || m_isAlone) && holdsCursor();
     } else if (isNew) {
         m_episode.reset();
+        if (const auto outer = range(), inner = innerRange();
+            outer && (inner->to < outer->from || inner->from > outer->to)) {
+            m_range.reset();
+            m_incident = {};
+        }
         // The requests around it say more if it has no messages, or if it contradicts them.
         const auto& judged = m_run.linearizability();
         m_isAlone = !m_request->shown.nodes.empty()
@@ -148,6 +278,7 @@ void Selection::goToItsEnd()
         return m_run.cursor().setEvent(m_stops.back(), m_run.timeOf(m_stops.back()));
     }
     const auto end = m_request->request.isOpen() ? EventId(m_run.events()) : m_request->request.end;
+    m_figureAnchor = end;
     if (!m_request->request.isOpen() || !m_run.cursor().followsEnd()) {
         m_run.cursor().setEvent(end, m_run.timeOf(end));
     }
@@ -165,6 +296,11 @@ bool Selection::holdsCursor() const
 
 void Selection::followCursor()
 {
+    if ((m_range || m_incident) && m_run.cursor().followsEnd()) {
+        m_range.reset();
+        m_incident = {};
+        emit m_run.selectionChanged();
+    }
     if (m_isAlone && (!holdsCursor() || m_run.cursor().cone())) {
         showAlone(false);
     }

@@ -9,24 +9,61 @@ namespace lightcone::episodes {
 struct Figure;
 }
 
+namespace lightcone::incidents {
+struct Incident;
+}
+
 namespace lightcone::run {
 
 class RunView;
 
-/// The request or the episode that the user has selected. It belongs to the trace that is shown.
-/// RunView::selectionChanged() announces each change.
+struct TimeRange
+{
+    Instant from{};
+    Instant to{};
+    friend bool operator==(const TimeRange&, const TimeRange&) = default;
+};
+
+/// What the user has selected: a path from the whole run down to one step, which every pane obeys.
+/// It belongs to the trace that is shown. RunView::selectionChanged() announces each change, except
+/// that of the step, which is the cursor's.
 class Selection
 {
 public:
     using RequestPtr = std::shared_ptr<const episodes::RequestStory>;
 
+    /// From the outside in. A path has at most one of the first two, and one of the next two.
+    enum class Level : std::uint8_t { Range, Incident, Episode, Request, Step };
+
     explicit Selection(RunView& run);
+
+    /// Empty for the whole run.
+    [[nodiscard]] std::vector<Level> path() const;
+
+    /// Replaces the path, and moves the cursor to the middle. The bounds may come in any order, and
+    /// are clamped to the run. It ends when the cursor follows the end of the run again.
+    void selectRange(Instant from, Instant to);
+    /// The same for the incident with that Incident::event; the cursor goes to its first result.
+    void selectIncident(EventId id);
+
+    /// Keeps the first `depth` levels, and moves the cursor back to where the last of them put it.
+    void truncate(std::size_t depth);
+    /// Leaves the innermost level.
+    void leave();
+
+    /// The time of the selected range or incident.
+    [[nodiscard]] std::optional<TimeRange> range() const;
+    /// The time of the selected request or episode, or else range().
+    [[nodiscard]] std::optional<TimeRange> innerRange() const;
+    /// Valid until RunView::storyChanged().
+    [[nodiscard]] const incidents::Incident* incident() const;
 
     /// Another thread finds the request and its story. Then the cursor goes to its end, and
     /// RunView::requestPicked() follows. If no request fits, none is selected.
     void pick(const episodes::RequestPick& wanted);
     /// Its figure follows, and is shown alone if the cursor is within it by then.
     void selectEpisode(const episodes::Episode& episode);
+    /// The cursor stays where it is.
     void clear();
 
     /// Makes the figure again, as after a change of language.
@@ -52,6 +89,8 @@ private:
     friend class RunView;
 
     void forget();
+    void forgetFigure();
+    [[nodiscard]] EventId anchor() const;
     void take();
     void followEpisode();
     void followCursor();
@@ -59,6 +98,10 @@ private:
     [[nodiscard]] bool holdsCursor() const;
 
     RunView& m_run;
+    std::optional<TimeRange> m_range;
+    EventId m_incident;
+    EventId m_rangeAnchor; ///< where the range or the incident put the cursor
+    EventId m_figureAnchor; ///< where the request or the episode put it
     RequestPtr m_request;
     std::optional<episodes::Episode> m_episode;
     bool m_isAlone = false;

@@ -3,10 +3,8 @@
 #include "app/output/printable_output.h"
 #include "app/version.h"
 #include "engine/cluster/module.h"
-#include "engine/describe/text.h"
 #include "engine/modules/modules.h"
 #include "engine/node/catalog.h"
-#include "engine/node/parameters.h"
 #include "engine/scenario/picture_flaws.h"
 #include "engine/session/library/library.h"
 #include "engine/session/library/resources.h"
@@ -57,33 +55,6 @@ std::vector<const node::Protocol*> inCourseOrder(const std::vector<session::Libr
         add(protocol);
     }
     return protocols;
-}
-
-start::Protocol startable(const node::Card& card)
-{
-    start::Protocol made{
-        QString::fromStdString(card.id), QString::fromStdString(card.title), {}, {}};
-    for (const auto& parameter : card.parameters) {
-        if (parameter.name != "mistake" && !parameter.forOldSteps) {
-            made.settings.push_back({QString::fromStdString(parameter.name),
-                                     QString::fromStdString(parameter.text),
-                                     QString::fromStdString(describe::toText(parameter.byDefault)),
-                                     QString::fromStdString(node::valuesText(parameter))});
-            const auto& shape = *parameter.byDefault.shape();
-            auto& choices = made.settings.back().choices;
-            if (shape.kind == describe::ShapeKind::Bool) {
-                choices << QStringLiteral("true") << QStringLiteral("false");
-            }
-            for (const auto& each : shape.enumerators) {
-                choices << QString::fromStdString(each.name);
-            }
-        }
-    }
-    for (const auto& mistake : card.mistakes) {
-        made.mistakes.push_back(
-            {QString::fromStdString(mistake.name), QString::fromStdString(mistake.text)});
-    }
-    return made;
 }
 
 std::vector<library::ProtocolGroup> shelves(const QString& language)
@@ -143,7 +114,7 @@ void listProtocols(window::Services& services)
     }
     const auto folder = resources() + QStringLiteral("/scenarios");
     for (const auto* protocol : inCourseOrder(session::wholeLibrary(folder.toStdString()))) {
-        services.protocols.push_back(startable(protocol->card()));
+        services.protocols.push_back(start::protocolOfCard(protocol->card()));
     }
 }
 

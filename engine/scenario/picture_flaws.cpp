@@ -439,10 +439,10 @@ private:
         const std::map<std::string, std::string> choices{
             {"is", "wait failure fault mishap recovery catchUp adaptation condition"},
             {"tone", "good bad"}};
-        const auto meanings =
-            partsBetween("write message reply role state each locks times is needs among "
-                         "tone title many reason subject wait now band alarm after same none",
-                         " ");
+        const auto meanings = partsBetween(
+            "write message reply role state each locks times is needs among "
+            "tone title many reason subject wait now band alarm after same none repair",
+            " ");
         m_where = "the episode '" + row.name + "'";
         checkParameters(row.when);
         const auto roots = checkSubject(row);

@@ -177,18 +177,25 @@ void BranchingSession::answer(std::string choice)
 
 Result<void> BranchingSession::act(std::string_view line, EventId at)
 {
-    auto name = published()->current()->read(line);
-    if (!name) {
-        return name.error();
+    return actTogether({std::string(line)}, at);
+}
+
+Result<void> BranchingSession::actTogether(const std::vector<std::string>& lines, EventId at)
+{
+    std::vector<UserAct> group;
+    for (const auto& line : lines) {
+        auto name = published()->current()->read(line);
+        if (!name) {
+            return name.error();
+        }
+        group.push_back({line, std::move(*name)});
     }
     std::unique_lock lock(m_mutex);
     // While a run plays, its end is the one that the user saw last.
     const bool atEnd = m_seen && m_seen->snapshot.current == m_published->snapshot.current
         && at >= m_seen->current()->last;
     lock.unlock();
-    post([this, act = UserAct{std::string(line), std::move(*name)}, at, atEnd] {
-        m_core.act(act, at, atEnd);
-    });
+    post([this, group = std::move(group), at, atEnd] { m_core.actTogether(group, at, atEnd); });
     return {};
 }
 

@@ -272,6 +272,17 @@ public:
 
     /// Writes the current branch to a .lightcone file, on the calling thread.
     virtual Result<void> save(const std::string& path, const Progress&) = 0;
+
+    /// Like act() for each line, on one branch. One undo() takes all of them back.
+    virtual Result<void> actTogether(const std::vector<std::string>& lines, EventId at)
+    {
+        for (const auto& line : lines) {
+            if (auto done = act(line, at); !done) {
+                return done;
+            }
+        }
+        return {};
+    }
 };
 
 } // namespace lightcone::session

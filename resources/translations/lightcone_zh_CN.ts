@@ -875,6 +875,10 @@
         <translation>时间线上显示的部分</translation>
     </message>
     <message>
+        <source>The selection</source>
+        <translation>当前选择</translation>
+    </message>
+    <message>
         <source>Around the cursor</source>
         <translation>光标附近</translation>
     </message>
@@ -1044,6 +1048,10 @@
     <message>
         <source>The selected request</source>
         <translation>选中的请求</translation>
+    </message>
+    <message>
+        <source>The selected incident</source>
+        <translation>选中的事故</translation>
     </message>
     <message>
         <source>The selected episode</source>
@@ -1733,24 +1741,12 @@
 <context>
     <name>lightcone::window::Controls</name>
     <message>
-        <source>What if…</source>
-        <translation>如果…</translation>
-    </message>
-    <message>
         <source>Traffic</source>
         <translation>流量</translation>
     </message>
     <message>
-        <source>Heal</source>
-        <translation>恢复链路</translation>
-    </message>
-    <message>
-        <source>Fork</source>
-        <translation>分叉</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
+        <source>Repair all</source>
+        <translation>全部修复</translation>
     </message>
     <message>
         <source>A client&apos;s request</source>
@@ -3372,10 +3368,38 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::Stage</name>
+    <name>lightcone::window::SelectionPath</name>
     <message>
-        <source>Lists beside the timeline</source>
-        <translation>列表放在时间线旁</translation>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>Leaves the selection (Esc)</source>
+        <translation>退出当前选择 (Esc)</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>incident</source>
+        <translation>事故</translation>
+    </message>
+    <message>
+        <source>incident at %1</source>
+        <translation>%1 的事故</translation>
+    </message>
+    <message>
+        <source>event %1</source>
+        <translation>事件 %1</translation>
+    </message>
+    <message>
+        <source>The whole run</source>
+        <translation>整个运行</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>运行</translation>
     </message>
 </context>
 <context>
@@ -4539,6 +4563,18 @@
         <translation>变慢或丢包的链路保持不变。再恢复一次即可将它们也复原。</translation>
     </message>
     <message>
+        <source>&amp;Repair all</source>
+        <translation>全部修复(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Not all can be repaired. %1: %2</source>
+        <translation>无法全部修复。%1：%2</translation>
+    </message>
+    <message>
+        <source>No fault is known that could be repaired.</source>
+        <translation>没有已知的可修复故障。</translation>
+    </message>
+    <message>
         <source>&amp;Heal all links</source>
         <translation>恢复所有链路(&amp;H)</translation>
     </message>
@@ -5008,6 +5044,10 @@
     <message>
         <source>Its new name:</source>
         <translation>新名称：</translation>
+    </message>
+    <message>
+        <source>Leave the selection</source>
+        <translation>退出当前选择</translation>
     </message>
     <message>
         <source>Remove the branch</source>
@@ -5578,6 +5618,18 @@
     <message>
         <source>&amp;Protocol</source>
         <translation>协议(&amp;P)</translation>
+    </message>
+    <message>
+        <source>▾ Fewer settings</source>
+        <translation>▾ 收起设置</translation>
+    </message>
+    <message>
+        <source>▸ More settings (%1 changed)</source>
+        <translation>▸ 更多设置（已改 %1 项）</translation>
+    </message>
+    <message>
+        <source>▸ More settings</source>
+        <translation>▸ 更多设置</translation>
     </message>
     <message>
         <source>&amp;Seed</source>
@@ -6317,10 +6369,6 @@
     <message>
         <source>Story of the request</source>
         <translation>请求的经过</translation>
-    </message>
-    <message>
-        <source>Closes the request (Esc)</source>
-        <translation>关闭此请求（Esc）</translation>
     </message>
     <message>
         <source>What if not?</source>

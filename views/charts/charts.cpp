@@ -68,6 +68,7 @@ Charts::Charts(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
         }
     };
     connect(&run, &run::RunView::grew, this, soon);
+    connect(&run, &run::RunView::selectionChanged, this, soon);
     connect(&cursor, &theme::Cursor::changed, this, &Charts::refreshCursor);
     connect(&m_surveyor, &Measurer::surveyed, this, &Charts::receive);
     restart();
@@ -223,7 +224,8 @@ void Charts::showTopics(const std::vector<Topic>& topics)
         panel->setMinimumHeight(panelHeight);
         panel->setLog(m_log);
         connect(panel, &Panel::percentileChosen, this, &Charts::percentileChosen);
-        connect(panel, &Panel::brushed, &m_cursor, &theme::Cursor::show);
+        connect(panel, &Panel::brushed, this,
+                [this](Instant from, Instant to) { m_run.selection().selectRange(from, to); });
         connect(panel, &Panel::picked, this, [this, panel](Instant moment) {
             if (const auto pick = panel->plot()->requestAt(moment)) {
                 m_run.selection().pick(*pick);
@@ -324,6 +326,8 @@ void Charts::order()
     }
     if (m_window->isChecked()) {
         order.window = m_timeline;
+    } else if (const auto range = m_run.selection().range(); range && range->from < range->to) {
+        order.window = measure::Window{range->from, range->to};
     }
     m_surveyor.order(std::move(order));
 }
@@ -346,10 +350,14 @@ void Charts::receive(const MeasurementsPtr& survey)
 
 void Charts::refreshCursor()
 {
-    const bool follows = m_window->isChecked();
+    const auto& selection = m_run.selection();
+    auto band = m_window->isChecked() || selection.range() ? std::nullopt : m_timeline;
+    if (selection.request() || selection.episode()) {
+        band = measure::Window{selection.innerRange()->from, selection.innerRange()->to};
+    }
     for (auto* panel : m_panels) {
         panel->setMoment(m_cursor.instant());
-        panel->setBand(follows ? std::nullopt : m_timeline);
+        panel->setBand(band);
     }
 }
 

@@ -21,8 +21,8 @@
 
 namespace lightcone::charts {
 
-/// Charts of a run. They share one time axis, which shows the whole run or the timeline's range.
-/// They follow a run that continues. Selecting a range in a chart shows it on the timeline.
+/// Charts of a run. They share one time axis, which shows the whole run, the selected range or the
+/// timeline's. They follow a run that continues. Dragging in a chart selects a range.
 class Charts final : public QWidget
 {
     Q_OBJECT

@@ -513,7 +513,7 @@ void PlotView::keyPressEvent(QKeyEvent* event)
 {
     const auto area = chart()->plotArea();
     const bool moves = event->key() == Qt::Key_Left || event->key() == Qt::Key_Right;
-    if (!moves && event->key() != Qt::Key_Return && event->key() != Qt::Key_Escape) {
+    if (!moves && event->key() != Qt::Key_Return && (event->key() != Qt::Key_Escape || !m_hover)) {
         QWidget::keyPressEvent(event);
         return;
     }

@@ -115,6 +115,10 @@ EpisodeList::EpisodeList(const theme::Theme& theme, run::RunView& run,
         }
     });
     connect(&run, &run::RunView::storyChanged, this, &EpisodeList::invalidate);
+    connect(&run, &run::RunView::selectionChanged, this, [this] {
+        markCurrent();
+        invalidate();
+    });
     connect(&run, &run::RunView::changed, this, &EpisodeList::invalidate);
     connect(&run, &run::RunView::opened, this, [this] {
         m_followsEnd = true;
@@ -212,17 +216,17 @@ void EpisodeList::addRow()
         const auto* incident = incidentOf(place);
         const auto* episode = episodeOf(place);
         if (incident != nullptr && incident->typical) {
-            m_run.selection().pick({incident->typical->request.begin});
+            const auto request = incident->typical->request.begin;
+            selectRow(place);
+            m_run.selection().pick({request});
         } else if (const auto pick = episode != nullptr ? pickOf(*episode, m_run.trace()->about())
                                                         : std::nullopt) {
             m_run.selection().pick(*pick);
         }
     });
     connect(row, &EpisodeRow::copyWanted, this, [this, place] {
-        if (const auto* episode = episodeOf(place)) {
-            m_run.selection().selectEpisode(*episode);
-            emit copyWanted();
-        }
+        incidentOf(place) != nullptr ? selectRow(place) : choose(place);
+        emit copyWanted();
     });
     connect(row, &EpisodeRow::whatIfWanted, this, [this, place] {
         if (const auto act = undoableActOf(place)) {
@@ -356,8 +360,12 @@ void EpisodeList::showPresent(const Story* story, const picture::Words& words)
 std::size_t EpisodeList::currentRow() const
 {
     const auto& all = m_shown->entries;
-    const auto found =
-        m_shown->chosen ? std::ranges::find(all, m_shown->chosen, identityOf) : all.end();
+    const auto& selection = m_run.selection();
+    const auto* incident = selection.incident();
+    const auto chosen = incident != nullptr ? incident->event
+        : selection.episode()               ? selection.episode()->event
+                                            : EventId{};
+    const auto found = chosen ? std::ranges::find(all, chosen, identityOf) : all.end();
     return found != all.end() ? static_cast<std::size_t>(found - all.begin()) : all.size() - 1;
 }
 
@@ -375,9 +383,24 @@ void EpisodeList::markCurrent()
     }
 }
 
+/// Selects the row's incident, or nothing if it has none.
+void EpisodeList::selectRow(std::size_t row)
+{
+    m_followsEnd = false;
+    m_scroll->ensureWidgetVisible(m_rows[row], 0, 0);
+    const auto* incident = incidentOf(row);
+    incident != nullptr ? m_run.selection().selectIncident(incident->event)
+                        : m_run.selection().clear();
+}
+
+/// Choosing the selected incident again opens its first episode.
 void EpisodeList::choose(std::size_t row)
 {
-    if (const auto* episode = episodeOf(row)) {
+    if (incidentOf(row) != nullptr
+        && (row != currentRow()
+            || m_run.selection().path() != std::vector{run::Selection::Level::Incident})) {
+        selectRow(row);
+    } else if (const auto* episode = episodeOf(row)) {
         goTo(row, *episode, focusOf(*episode, *m_run.trace()).event);
     }
 }
@@ -403,13 +426,13 @@ void EpisodeList::goTo(std::size_t row, const Episode& shown, EventId step)
         return;
     }
     const auto episode = shown; // the signals below can make the list anew
-    m_shown->chosen = identityOf(m_shown->entries[row]);
-    m_followsEnd = false;
-    markCurrent();
-    m_scroll->ensureWidgetVisible(m_rows[row], 0, 0);
+    selectRow(row);
     // A change of the load and the end of an incident have no figure.
-    const bool hasFigure = episode.kind != Kind::Start || !episode.evidence.empty();
-    hasFigure ? m_run.selection().selectEpisode(episode) : m_run.selection().clear();
+    const bool hasFigure =
+        incidentOf(row) == nullptr || episode.kind != Kind::Start || !episode.evidence.empty();
+    if (hasFigure) {
+        m_run.selection().selectEpisode(episode, step);
+    }
     const auto focus = focusOf(episode, *m_run.trace());
     const auto at = m_run.timeOf(step);
     m_run.cursor().setEvent(step, at);

@@ -55,7 +55,6 @@ private:
     {
         std::shared_ptr<const Story> story{};
         std::vector<incidents::Outline::Entry> entries{};
-        EventId chosen{}; ///< the identity of an entry; none: the newest one is current
     };
 
     [[nodiscard]] int endOfScroll() const;
@@ -72,6 +71,7 @@ private:
     void markCurrent();
     void choose(std::size_t row);
     void chooseLine(std::size_t row, std::size_t line);
+    void selectRow(std::size_t row);
     void goTo(std::size_t row, const Episode&, EventId step);
 
     const theme::Theme& m_theme;

@@ -2,6 +2,7 @@
 
 #include "engine/query/query.h"
 #include "views/export/preview.h"
+#include "views/run/selection.h"
 #include "views/run/word_completer.h"
 #include "views/theme/text.h"
 
@@ -82,7 +83,7 @@ ExportDialog::ExportDialog(const theme::Theme& theme, run::RunView& run, std::ve
             }
         },
         Qt::QueuedConnection);
-    connect(&run, &run::RunView::branchChanged, m_preview, &Preview::invalidate);
+    connect(&run, &run::RunView::selectionChanged, m_preview, &Preview::invalidate);
     connect(&run, &run::RunView::opened, this, &QWidget::close); // the offers were for another run
     offer(std::move(offers));
 }
@@ -92,6 +93,10 @@ void ExportDialog::buildForm()
     m_form->addRow(tr("Format"), m_format);
     m_range->addItems(
         {tr("The whole run"), tr("What the timeline shows"), tr("Around the cursor")});
+    if (m_run.selection().innerRange()) {
+        m_range->addItem(tr("The selection"));
+        m_range->setCurrentIndex(static_cast<int>(Range::Selected));
+    }
     m_form->addRow(tr("Range"), m_range);
     m_filter->setFont(m_theme.font(picture::Typeface::Data, theme::Type::small));
     m_filter->setPlaceholderText(tr("all events, or such as kind == drop"));
@@ -227,9 +232,14 @@ Result<Choice> ExportDialog::choice() const
         chosen().takesRange ? static_cast<Range>(m_range->currentIndex()) : Range::All;
     Choice choice{format(), EventId(1), EventId(m_run.events()), range == Range::All};
     choice.solutions = !chosen().takesSolutions || m_solutions->isChecked();
-    if (range == Range::Visible && m_visible && trace) {
-        choice.first = EventId(eventAt(*trace, m_visible->first - Duration(1)).value + 1);
-        choice.last = std::min(choice.last, eventAt(*trace, m_visible->second));
+    auto times = range == Range::Visible ? m_visible : std::nullopt;
+    if (const auto selected = m_run.selection().innerRange();
+        selected && range == Range::Selected) {
+        times.emplace(selected->from, selected->to);
+    }
+    if (times && trace) {
+        choice.first = EventId(eventAt(*trace, times->first - Duration(1)).value + 1);
+        choice.last = std::min(choice.last, eventAt(*trace, times->second));
     } else if (range == Range::Around) {
         const auto here = m_run.cursor().event().value;
         choice.first = EventId(here > around ? here - around : 1);

@@ -46,7 +46,7 @@ signals:
     void copied();
 
 private:
-    enum class Range : std::uint8_t { All, Visible, Around };
+    enum class Range : std::uint8_t { All, Visible, Around, Selected };
 
     void buildForm();
     QWidget* makeButtons();

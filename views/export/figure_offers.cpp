@@ -100,11 +100,25 @@ std::optional<Offer> Offers::selection() const
             run.states = nullptr; // they only serve to find episodes, and are slow to read
             return FigureList{std::invoke(module.figureOf, run.read(module, progress), episode)};
         };
+    } else if (const auto* incident = m_run.selection().incident();
+               incident != nullptr && !incident->episodes.empty()) {
+        find = [story = m_run.story(), indices = incident->episodes](
+                   const incidents::Module& module, KeptRun run, const Progress& progress) {
+            run.states = nullptr;
+            const auto figures = run.read(module, progress);
+            FigureList all;
+            for (std::size_t i = 0; i < indices.size() && !progress.cancelled(); ++i) {
+                all.push_back(std::invoke(module.figureOf, figures, story->episodes[indices[i]]));
+            }
+            return all;
+        };
     } else {
         return std::nullopt;
     }
     auto offer = figureOffer(
-        request ? tr("The selected request") : tr("The selected episode"),
+        request                           ? tr("The selected request")
+            : m_run.selection().episode() ? tr("The selected episode")
+                                          : tr("The selected incident"),
         tr("Its story and its messages, with long waits shortened and repeats folded."));
     offer.isSuggested = true;
     offer.prepare = [*this, find, run = KeptRun(m_run)](const Choice& choice) {

@@ -73,7 +73,7 @@ public:
     {
     }
 
-    /// The request or the episode that is selected now; nothing without one.
+    /// The request, episode or incident that is selected now; nothing without one.
     [[nodiscard]] std::optional<Offer> selection() const;
     [[nodiscard]] Offer allEpisodes() const;
     /// The figure that the command line names with one of the two.

@@ -4,7 +4,6 @@
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
-#include <QKeyEvent>
 #include <QLabel>
 #include <QPainter>
 #include <QScrollArea>
@@ -109,16 +108,6 @@ QWidget* RequestDetails::makePage()
         connect(label, &QLabel::linkActivated, this, &RequestDetails::follow, Qt::QueuedConnection);
     }
     m_title->setProperty("kind", "episodeTitle");
-    auto* close = new QToolButton;
-    close->setText(QStringLiteral("✕"));
-    close->setProperty("link", true);
-    close->setFocusPolicy(Qt::TabFocus);
-    close->setToolTip(tr("Closes the request (Esc)"));
-    close->setAccessibleName(close->toolTip());
-    connect(close, &QToolButton::clicked, this, [this] { m_run.selection().clear(); });
-    auto* top = new QHBoxLayout;
-    top->addWidget(m_title, 1);
-    top->addWidget(close, 0, Qt::AlignTop);
     auto* rule = new QFrame;
     rule->setProperty("kind", "rule");
     rule->setFixedHeight(1);
@@ -126,7 +115,7 @@ QWidget* RequestDetails::makePage()
     page->setObjectName(QStringLiteral("requestStory"));
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(Space::wide, Space::small, Space::medium, Space::small);
-    column->addLayout(top);
+    column->addWidget(m_title);
     column->addWidget(m_head);
     column->addWidget(new PassageBar(m_theme, m_run));
     column->addWidget(m_passages);
@@ -249,15 +238,6 @@ void RequestDetails::follow(const QString& link)
                           + q(analysis::nameOf(story->request.id, m_run.trace()->about())));
     } else if (verb == u"back") {
         cursor.setNode(story->request.id.client);
-    }
-}
-
-void RequestDetails::keyPressEvent(QKeyEvent* event)
-{
-    if (event->key() == Qt::Key_Escape && m_scroll->isVisible()) {
-        m_run.selection().clear();
-    } else {
-        QWidget::keyPressEvent(event);
     }
 }
 

@@ -32,9 +32,6 @@ signals:
     /// The query matches the events that were made for the request.
     void eventsWanted(const QString& query);
 
-protected:
-    void keyPressEvent(QKeyEvent* event) override;
-
 private:
     QWidget* makePage();
     void read();

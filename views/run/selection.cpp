@@ -14,6 +14,9 @@ std::vector<EventId> stopsOfEpisode(const episodes::Episode& episode, const pict
                                     const trace::Trace& trace)
 {
     std::set stops{focusOf(episode, trace).event};
+    if (episode.is(episodes::Type::Request) && !episode.dropped) {
+        stops.insert(episode.event); // it precedes the request's first message
+    }
     for (const auto& row : strand.rows) {
         if (row.kind != picture::Strand::Row::Kind::Wait) {
             stops.insert({row.event, row.end});
@@ -41,6 +44,9 @@ Selection::Selection(RunView& run)
 std::vector<Selection::Level> Selection::path() const
 {
     std::vector<Level> levels;
+    if (!m_run.trace()) {
+        return levels;
+    }
     if (range()) {
         levels.push_back(m_range ? Level::Range : Level::Incident);
     }
@@ -118,6 +124,7 @@ void Selection::selectIncident(EventId id)
         const auto result = selected->episodes.empty()
             ? EventId{}
             : focusOf(m_run.story()->episodes[selected->episodes.front()], *m_run.trace()).event;
+        m_announcedRange = range();
         m_rangeAnchor = m_run.has(result) ? result : id;
         m_run.cursor().setEvent(m_rangeAnchor, m_run.timeOf(m_rangeAnchor));
         m_run.cursor().setNode({});
@@ -150,12 +157,15 @@ void Selection::truncate(std::size_t depth)
         cursor.setEvent(anchor(), m_run.timeOf(anchor()));
     }
     cursor.setNode(m_request ? m_request->request.id.client : NodeId{});
+    m_isAlone = m_figure && m_figure->hasMessages() && holdsCursor();
     emit m_run.selectionChanged();
 }
 
 void Selection::pick(const episodes::RequestPick& wanted)
 {
     if (m_run.trace()) {
+        m_restored.reset();
+        m_restoredStep = {};
         m_run.judge();
         m_isPicking = true;
         m_run.m_storyWorker->ask(wanted);
@@ -163,14 +173,23 @@ void Selection::pick(const episodes::RequestPick& wanted)
     }
 }
 
-void Selection::selectEpisode(const episodes::Episode& episode)
+void Selection::selectEpisode(const episodes::Episode& episode, EventId step)
 {
     forgetFigure();
     m_episode = episode;
-    m_figureAnchor = m_run.cursor().event();
+    m_figureAnchor = step;
+    m_run.cursor().setEvent(step, m_run.timeOf(step));
     retell();
     m_isPicking = true;
     emit m_run.selectionChanged();
+}
+
+void Selection::selectStep(EventId event)
+{
+    if (m_run.has(event)) {
+        m_run.cursor().setNode(m_request ? (*m_run.trace())[event].node : NodeId{});
+        m_run.cursor().setEvent(event, m_run.timeOf(event));
+    }
 }
 
 void Selection::retell()
@@ -199,6 +218,7 @@ void Selection::forget()
 
 void Selection::forgetFigure()
 {
+    m_restored.reset();
     m_request.reset();
     m_episode.reset();
     m_figure.reset();
@@ -224,8 +244,19 @@ void Selection::followEpisode()
     }
 }
 
+void Selection::followIncident()
+{
+    if (m_incident && std::exchange(m_announcedRange, range()) != range()) {
+        emit m_run.selectionChanged();
+    }
+}
+
 void Selection::take()
 {
+    if (m_restored && m_run.story() && m_run.story()->last.value == m_run.events()) {
+        finishRestoring();
+    }
+    followIncident();
     if (m_episode && m_run.story()) {
         followEpisode();
     }
@@ -265,6 +296,7 @@ void Selection::take()
                  && judged->places->impossibleAt(m_request->request.begin) != nullptr);
         goToItsEnd();
         m_run.cursor().setNode(told->request->request.id.client);
+        selectStep(std::exchange(m_restoredStep, {}));
     }
     emit m_run.selectionChanged();
     if (isNew && told->request) {

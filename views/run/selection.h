@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/episodes/request/request_story.h"
+#include "engine/session/saving/saved_selection.h"
 
 #include <memory>
 #include <optional>
@@ -61,10 +62,18 @@ public:
     /// Another thread finds the request and its story. Then the cursor goes to its end, and
     /// RunView::requestPicked() follows. If no request fits, none is selected.
     void pick(const episodes::RequestPick& wanted);
-    /// Its figure follows, and is shown alone if the cursor is within it by then.
-    void selectEpisode(const episodes::Episode& episode);
+    /// Moves the cursor to `step`. Its figure follows, and is shown alone if the cursor is within
+    /// it.
+    void selectEpisode(const episodes::Episode& episode, EventId step);
+    /// Moves the cursor to a step of the request or the episode, and lets Details explain it.
+    void selectStep(EventId event);
     /// The cursor stays where it is.
     void clear();
+
+    /// Empty for a run that no scenario repeats.
+    [[nodiscard]] session::SavedSelection saved() const;
+    /// Takes effect when the run has been read. Levels that the run does not have are left out.
+    void restore(const session::SavedSelection& saved);
 
     /// Makes the figure again, as after a change of language.
     void retell();
@@ -92,6 +101,8 @@ private:
     void forgetFigure();
     [[nodiscard]] EventId anchor() const;
     void take();
+    void finishRestoring();
+    void followIncident();
     void followEpisode();
     void followCursor();
     void goToItsEnd();
@@ -100,6 +111,9 @@ private:
     RunView& m_run;
     std::optional<TimeRange> m_range;
     EventId m_incident;
+    std::optional<TimeRange> m_announcedRange; ///< of the incident, which can grow or vanish
+    std::optional<session::SavedSelection> m_restored; ///< waits for the story
+    EventId m_restoredStep; ///< waits for the request
     EventId m_rangeAnchor; ///< where the range or the incident put the cursor
     EventId m_figureAnchor; ///< where the request or the episode put it
     RequestPtr m_request;

@@ -12,6 +12,7 @@
 #include <QHeaderView>
 #include <QPainter>
 #include <QStyledItemDelegate>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -126,7 +127,7 @@ NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("New run"));
-    resize(720, 660);
+    resize(720, 380);
     for (auto& protocol : m_protocols) {
         translate(protocol);
         m_protocol->addItem(protocol.title, protocol.id);
@@ -154,7 +155,10 @@ NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
     m_needs->setProperty("kind", "small");
     m_needs->setWordWrap(true);
     column->addWidget(m_needs);
-    column->addWidget(m_settings, 1);
+    makeFolded();
+    column->addWidget(m_unfold, 0, Qt::AlignLeft);
+    column->addWidget(m_folded, 1);
+    column->addStretch();
     column->addWidget(buttons);
     connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewRunDialog::showProtocol);
     connect(m_mistake, &QComboBox::currentIndexChanged, this, &NewRunDialog::propose);
@@ -187,26 +191,46 @@ QLayout* NewRunDialog::makeForm()
     m_latency->setObjectName(QStringLiteral("latency")); // each field has its setting's name
     m_latency->setPlaceholderText(QStringLiteral("1ms..5ms"));
     m_latency->setToolTip(tr("How long a message travels, such as 5ms or 1ms..5ms"));
-    auto* form = new QFormLayout;
+    auto* form = m_form = new QFormLayout;
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     form->addRow(tr("&Protocol"), m_protocol);
-    form->addRow(tr("&Seed"), m_seed);
     form->addRow(tr("Re&gions"), m_regions);
-    form->addRow(tr("&Message delay"), m_latency);
     form->addRow(tr("Known m&istake"), m_mistake);
     form->addRow(tr("Traffic"), makeTraffic());
     m_doings->setProperty("kind", "small");
     m_doings->setTextFormat(Qt::PlainText);
     form->addRow(QString(), m_doings);
+    return form;
+}
+
+void NewRunDialog::makeFolded()
+{
+    m_unfold = new QToolButton(this);
+    m_unfold->setObjectName(QStringLiteral("moreSettings"));
+    m_unfold->setProperty("link", true);
+    connect(m_unfold, &QToolButton::clicked, this,
+            [this] { showAllSettings(m_folded->isHidden()); });
+    m_folded = new QWidget(this);
+    m_folded->hide();
+    auto* rows = new QVBoxLayout(m_folded);
+    rows->setContentsMargins(0, 0, 0, 0);
+    auto* form = new QFormLayout;
+    rows->addLayout(form);
+    rows->addWidget(m_settings, 1);
+    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    form->addRow(tr("&Seed"), m_seed);
+    form->addRow(tr("&Message delay"), m_latency);
     m_timeout->setObjectName(QStringLiteral("clientTimeout"));
     m_timeout->setToolTip(tr("How long a client waits for one node, before it tries the next"));
     form->addRow(tr("Client &time-out"), m_timeout);
     m_patience->setObjectName(QStringLiteral("clientPatience"));
     form->addRow(tr("Clients give &up after"), m_patience);
-    setTabOrder(m_seed, m_regions);
-    setTabOrder(m_rate, m_timeout);
-    setTabOrder(m_timeout, m_patience);
-    return form;
+    QWidget* previous = m_protocol;
+    for (auto* next :
+         std::initializer_list<QWidget*>{m_regions, m_mistake, m_traffic, m_rate, m_unfold, m_seed,
+                                         m_latency, m_timeout, m_patience, m_settings}) {
+        setTabOrder(std::exchange(previous, next), next);
+    }
 }
 
 void NewRunDialog::makeSettings()
@@ -292,6 +316,7 @@ void NewRunDialog::showProtocol()
         m_settings->setItem(row, 2, meaning);
         ++row;
     }
+    makeMainFields(protocol);
 
     for (const auto& line : std::as_const(m_earlier)) {
         if (protocolOf(line) == protocol.id) {
@@ -390,6 +415,7 @@ void NewRunDialog::propose()
     }
     m_needs->setText(lines.join(u'\n'));
     m_needs->setVisible(!lines.isEmpty());
+    refreshMainFields();
 }
 
 QString NewRunDialog::scenario() const

@@ -13,7 +13,15 @@
 #include <QStringList>
 #include <QTableWidget>
 
+#include <map>
 #include <vector>
+
+class QFormLayout;
+class QToolButton;
+
+namespace lightcone::node {
+struct Card;
+}
 
 namespace lightcone::start {
 
@@ -25,6 +33,7 @@ struct Setting
     QString value; ///< the default
     QString allowed; ///< "1 to 50"; empty: anything
     QStringList choices{}; ///< all its values, if it has few
+    bool isMain = false; ///< it is shown before the others are unfolded
 };
 
 /// A known mistake that a protocol can be run with.
@@ -42,6 +51,9 @@ struct Protocol
     std::vector<Setting> settings;
     std::vector<Mistake> mistakes;
 };
+
+/// Without the settings that only bring back the steps of earlier releases.
+Protocol protocolOfCard(const node::Card& card);
 
 /// What a person chose for earlier runs.
 struct Remembered
@@ -64,6 +76,7 @@ public:
     [[nodiscard]] bool hasTraffic() const;
 
     void choose(const QString& protocol);
+    void showAllSettings(bool all);
     void recall(const Remembered& remembered);
     /// What was recalled, with the choices of now.
     [[nodiscard]] Remembered remembered() const;
@@ -78,6 +91,9 @@ signals:
 
 private:
     QLayout* makeForm();
+    void makeFolded();
+    void makeMainFields(const Protocol& protocol);
+    void refreshMainFields();
     QLayout* makeTraffic();
     void makeSettings();
     void showProtocol();
@@ -101,6 +117,10 @@ private:
     QLineEdit* m_timeout;
     QLineEdit* m_patience;
     QLabel* m_doings; ///< of the clients
+    QFormLayout* m_form = nullptr;
+    std::map<int, QWidget*> m_mainFields; ///< by their row in m_settings
+    QToolButton* m_unfold = nullptr;
+    QWidget* m_folded = nullptr;
     bool m_hasOwnRate = false;
     QString m_added; ///< the settings that the mistake brings
 };

@@ -36,6 +36,9 @@ public:
 
     /// Shows the whole run without arrows, and keeps all of it in view while it grows.
     void showOverview();
+
+    /// All of that time: its messages if they are few enough to read, or else its overview.
+    void showRange(Instant from, Instant to);
     [[nodiscard]] bool showsOverview() const { return m_overview; }
 
     /// Shows the messages around the cursor.

@@ -89,6 +89,19 @@ void Canvas::showOverview()
     emit shownChanged();
 }
 
+void Canvas::showRange(Instant from, Instant to)
+{
+    takeSize();
+    m_fitted = true;
+    m_scale.folds.clear();
+    if (m_lesson || from >= to || eventsBetween(from, to) <= readableEvents
+        || !hasOverview(m_run.trace()->about())) {
+        return show(from, to);
+    }
+    setOverview(true);
+    setScale(m_scale.fitted(from, to));
+}
+
 void Canvas::showMessages()
 {
     if (!m_overview) {

@@ -144,9 +144,7 @@ void StrandView::keyPressEvent(QKeyEvent* event)
         : key == Qt::Key_End  ? selection.stops().back()
                               : EventId{};
     if (to) {
-        m_run.cursor().setEvent(to, m_run.timeOf(to));
-    } else if (key == Qt::Key_Escape) {
-        selection.clear();
+        selection.selectStep(to);
     } else {
         QAbstractScrollArea::keyPressEvent(event);
     }

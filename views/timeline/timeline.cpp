@@ -127,6 +127,24 @@ Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
     connect(&run, &run::RunView::branchChanged, this, &Timeline::apply);
     connect(&run, &run::RunView::stagingChanged, this, &Timeline::showParts);
     addRequestView(*whole, *tools);
+    followSelectedRange();
+}
+
+/// The canvas shows the selected range, and again after a request or an episode within it.
+void Timeline::followSelectedRange()
+{
+    connect(&m_run, &run::RunView::selectionChanged, this,
+            [this, shown = std::optional<run::TimeRange>(), hadFigure = false]() mutable {
+                const auto& selection = m_run.selection();
+                const auto before = std::exchange(shown, selection.range());
+                const bool hasFigure = selection.request() || selection.episode();
+                const bool returns = std::exchange(hadFigure, hasFigure);
+                if (shown && !hasFigure && (returns || shown != before)) {
+                    m_canvas->showRange(shown->from, shown->to);
+                } else if (before && !shown && m_run.trace() && m_canvas->showsOverview()) {
+                    m_canvas->fit();
+                }
+            });
 }
 
 /// While the selection is shown alone, its messages take the place of the whole run and its tools.
@@ -308,7 +326,7 @@ QLayout* Timeline::makeClocksButton()
         const auto& shown = m_canvas->prepared();
         const auto& staging = m_run.staging(); // a lesson has it once it has shown such clocks
         button->setVisible(shown && !shown->types.empty() && !m_canvas->showsOverview()
-                           && (!staging || staging->shows("lamport") || staging->shows("vectors")
+                           && ((staging && (staging->shows("lamport") || staging->shows("vectors")))
                                || m_canvas->clocks() != Clocks::None));
     };
     refresh();

@@ -57,6 +57,7 @@ signals:
 private:
     QWidget* makeScrollBar();
     QWidget* makeTools();
+    void followSelectedRange();
     void addRequestView(QWidget& whole, QWidget& tools);
     QLayout* makeAxisButtons();
     QLayout* makeOverviewButtons();

@@ -81,7 +81,7 @@ void Topology::placeNodeBar()
         m_nodeBar->hide();
         return;
     }
-    m_nodeBar->showBeside(node, shownName(node), *m_drawing, *m_layout, entries);
+    m_nodeBar->showBelow(node, shownName(node), *m_drawing, *m_layout, entries);
 }
 
 QMenu* Topology::regionMenu(const trace::Region& region, QWidget* parent)

@@ -1,15 +1,12 @@
 #include "views/topology/node_bar.h"
 
-#include "engine/picture/topology/bar_place.h"
 #include "views/theme/text.h"
 #include "views/theme/theme.h"
 
 #include <QLabel>
-#include <QPainter>
 #include <QToolButton>
 
 #include <algorithm>
-#include <array>
 #include <span>
 #include <utility>
 
@@ -55,69 +52,55 @@ void NodeBar::fill()
             [this, more] { emit menuWanted(more->mapToGlobal(more->rect().bottomLeft())); });
 }
 
-QSize NodeBar::arrange(int width)
+int NodeBar::rowHeight() const
 {
-    constexpr int margin = Space::tight / 2;
-    QRect all(margin, margin, m_name->sizeHint().width(), m_buttons.front()->sizeHint().height());
-    m_name->setGeometry(all);
-    QPoint at(all.right() + 1, margin);
-    for (auto* button : m_buttons) {
-        const auto size = button->sizeHint();
-        if (at.x() + size.width() > width) {
-            at = {margin, all.bottom() + 1};
-        }
-        button->setGeometry({at, size});
-        all |= button->geometry();
-        at.rx() += size.width();
-    }
-    return all.size() + QSize(2 * margin, 2 * margin);
+    return fontMetrics().height() + 6;
 }
 
-void NodeBar::showBeside(NodeId node, const QString& name, const picture::Drawing& drawing,
-                         const picture::TopologyLayout& layout, const std::vector<Entry>& entries)
+int NodeBar::overhang() const
 {
-    const auto pixels = [](const picture::Rect& rect) {
-        return QRectF(rect.x, rect.y, rect.width, rect.height).toRect();
+    constexpr int freeMargin = 14;
+    return rowHeight() - freeMargin;
+}
+
+int NodeBar::arrange(int maxWidth)
+{
+    int x = Space::tight;
+    const auto place = [&](QWidget& widget) {
+        widget.setGeometry(x, 0, widget.sizeHint().width(), rowHeight());
+        x += widget.width();
     };
-    const auto card = pixels(*layout.find(node));
-    const auto room = pixels({0, 0, drawing.width, drawing.height});
-    const bool isNew = std::exchange(m_entries, entries) != entries;
-    if (isNew) {
+    place(*m_name);
+    auto* more = m_buttons.back();
+    for (auto* button : m_buttons) {
+        const bool fits =
+            button == more || x + button->sizeHint().width() + more->sizeHint().width() <= maxWidth;
+        button->setVisible(fits);
+        if (fits) {
+            place(*button);
+        }
+    }
+    return x;
+}
+
+void NodeBar::showBelow(NodeId node, const QString& name, const picture::Drawing& drawing,
+                        const picture::TopologyLayout& layout, const std::vector<Entry>& entries)
+{
+    if (std::exchange(m_entries, entries) != entries) {
         m_name->setText(fontMetrics().elidedText(name, Qt::ElideMiddle, 110));
         fill();
     }
-    if (isNew || isHidden() || card != m_card || room.size() != m_room) {
-        m_card = card;
-        m_room = room.size();
-        const std::array widths{room.width(), 200, 160, 124, 0};
-        std::vector<picture::Extent> shapes;
-        for (const int width : widths) {
-            const QSizeF size = arrange(width);
-            shapes.push_back({size.width(), size.height()});
-        }
-        const auto place = placeBar(drawing, layout, node, shapes);
-        arrange(widths.at(place.shape));
-        setGeometry(pixels(place.rect));
+    const double wide = arrange(static_cast<int>(drawing.width) - 2 * Space::small);
+    const double high = rowHeight();
+    const picture::Rect room{0, 0, drawing.width, drawing.height};
+    picture::Rect bar{(room.width - wide) / 2, room.height + overhang() - high, wide, high};
+    // Zoomed or dragged cards can reach into the margin. If no row is free, the menu remains.
+    const auto isCovered = [&bar](const auto& each) { return bar.overlaps(each.second); };
+    while (bar.y >= 0 && std::ranges::any_of(layout.nodes, isCovered)) {
+        bar.y -= 1;
     }
-    setVisible(room.intersects(card));
-}
-
-void NodeBar::paintTail(QPainter& painter, const QColor& colour) const
-{
-    const auto nearest = [](const QRect& box, QPoint to, int inset) {
-        return QPoint(std::max(box.left() + inset, std::min(to.x(), box.right() - inset)),
-                      std::max(box.top() + inset, std::min(to.y(), box.bottom() - inset)));
-    };
-    const auto root = nearest(geometry(), m_card.center(), 10);
-    const auto tip = nearest(m_card, root, 2);
-    auto side = QLineF(root, tip).normalVector();
-    side.setLength(8);
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(colour);
-    painter.drawPolygon(QPolygonF{side.p2(), QPointF(tip), side.pointAt(-1)});
-    painter.restore();
+    setGeometry(QRectF(bar.x, bar.y, bar.width, bar.height).toRect());
+    setVisible(bar.y >= 0 && room.overlaps(*layout.find(node)));
 }
 
 } // namespace lightcone::topology

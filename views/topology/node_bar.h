@@ -11,7 +11,7 @@ class QLabel;
 
 namespace lightcone::topology {
 
-/// The buttons beside a selected node: what can be done to it.
+/// What can be done to the selected node: one row of buttons below the picture of the nodes.
 class NodeBar final : public QFrame
 {
     Q_OBJECT
@@ -27,13 +27,12 @@ public:
 
     explicit NodeBar(QWidget* parent);
 
-    /// Stands where it covers least, in one row or several. It stays there while the cards and the
-    /// entries do. The node must have a card.
-    void showBeside(NodeId, const QString& name, const picture::Drawing&,
-                    const picture::TopologyLayout&, const std::vector<Entry>& entries);
+    /// What the bar needs below the picture, whose lower margin it shares.
+    [[nodiscard]] int overhang() const;
 
-    /// Points from the bar to its node's card, in the parent's picture.
-    void paintTail(QPainter& painter, const QColor& colour) const;
+    /// The node must have a card. Entries that do not fit are left to the menu.
+    void showBelow(NodeId, const QString& name, const picture::Drawing&,
+                   const picture::TopologyLayout&, const std::vector<Entry>& entries);
 
 signals:
     void chosen(const QString& line);
@@ -42,14 +41,13 @@ signals:
 
 private:
     void fill();
-    /// Breaks name and buttons into rows of at most that width. Returns the size that they need.
-    QSize arrange(int width);
+    [[nodiscard]] int rowHeight() const;
+    /// Returns the width of the row.
+    int arrange(int maxWidth);
 
     std::vector<Entry> m_entries;
     QLabel* m_name;
     std::vector<QWidget*> m_buttons;
-    QRect m_card;
-    QSize m_room;
 };
 
 } // namespace lightcone::topology

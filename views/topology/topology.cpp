@@ -4,6 +4,7 @@
 #include "engine/picture/drawing/staging.h"
 #include "engine/picture/stage.h"
 #include "views/run/evidence.h"
+#include "views/run/selection.h"
 #include "views/run/staged_run.h"
 #include "views/run/unheard.h"
 #include "views/run/wording.h"
@@ -40,6 +41,20 @@ constexpr double zoomStep = 1.25; ///< for a key, and for a notch of the wheel
 QPointF toQt(picture::Point point)
 {
     return {point.x, point.y};
+}
+
+/// While a request is shown alone, the messages of other requests are left out.
+session::StatePtr withSelectedFlights(const session::StatePtr& state,
+                                      const run::Selection& selection)
+{
+    if (!selection.isAlone() || !selection.request()) {
+        return state;
+    }
+    auto own = std::make_shared<trace::ClusterState>(*state);
+    std::erase_if(own->flights, [&](const trace::Flight& flight) {
+        return !selection.request()->shown.has(flight.message);
+    });
+    return own;
 }
 
 } // namespace
@@ -86,6 +101,10 @@ Topology::Topology(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
         refresh();
     });
     connect(&run, &run::RunView::stateChanged, this, &Topology::refresh);
+    connect(&run, &run::RunView::selectionChanged, this, [this] {
+        m_shownState->reset();
+        refresh();
+    });
     connect(&run, &run::RunView::stagingChanged, this, &Topology::refresh);
     for (const auto signal : {&run::RunView::changed, &run::RunView::storyChanged}) {
         connect(&run, signal, this, [this] {
@@ -190,8 +209,9 @@ void Topology::refresh()
         return hideNodes();
     }
     const auto& about = m_run.trace()->about();
-    auto places = picture::placePictures(about, width(), height(), m_run.staging().get());
-    const picture::Rect all{0, 0, static_cast<double>(width()), static_cast<double>(height())};
+    const int high = height() - m_nodeBar->overhang();
+    auto places = picture::placePictures(about, width(), high, m_run.staging().get());
+    const picture::Rect all{0, 0, static_cast<double>(width()), static_cast<double>(high)};
     if (m_parts == Parts::Nodes && places.nodes.width > 0) {
         places = {all, {}};
     } else if (m_parts == Parts::Board && places.board.width > 0) {
@@ -212,7 +232,8 @@ void Topology::refresh()
     *m_shownState = state;
     m_shownOptions = wanted;
     *m_layout = picture::placeNodes(about, *state, wanted);
-    *m_drawing = picture::topology(about, *state, m_run.trace().get(), wanted, *m_measure);
+    *m_drawing = picture::topology(about, *withSelectedFlights(state, m_run.selection()),
+                                   m_run.trace().get(), wanted, *m_measure);
     m_legendButton->show();
     placeNodeBar();
     m_partitionButton->setVisible(offersFaults());
@@ -233,15 +254,6 @@ void Topology::paintEvent(QPaintEvent*)
         return;
     }
     m_painter->paint(painter, *m_drawing);
-    if (!m_nodeBar->isHidden()) {
-        QRegion ground(rect());
-        for (const auto& [node, card] : m_layout->nodes) {
-            ground -= QRectF(card.x, card.y, card.width, card.height).toRect();
-        }
-        painter.setClipRegion(ground);
-        m_nodeBar->paintTail(painter, m_theme.colour(picture::Ink::Text, 0.35));
-        painter.setClipping(false);
-    }
     if (m_drag == Drag::Line) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(QPen(m_theme.colour(picture::Ink::Bad), 4, Qt::DashLine, Qt::RoundCap));
@@ -559,7 +571,7 @@ void Topology::keyPressEvent(QKeyEvent* event)
             update();
             return;
         }
-        if (node || m_cursor.message()) {
+        if ((node || m_cursor.message()) && !(isClient(node) && m_run.selection().request())) {
             m_cursor.setNode({});
             return;
         }

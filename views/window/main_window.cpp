@@ -3,8 +3,10 @@
 #include "views/charts/panel.h"
 #include "views/charts/topic.h"
 #include "views/run/file_set.h"
+#include "views/run/selection.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
+#include "views/timeline/strand_view.h"
 #include "views/window/commands/experiment_commands.h"
 #include "views/window/commands/figure_commands.h"
 #include "views/window/commands/program_commands.h"
@@ -279,6 +281,7 @@ void MainWindow::showPath(const QString& path)
     m_library->mark(path);
     showTitle();
     m_lesson->setPath(path);
+    showToolsOfLesson();
     refreshActions();
 }
 
@@ -450,9 +453,16 @@ void MainWindow::askExportOfChart(charts::Panel* chart)
 std::vector<exporting::View> MainWindow::pictures() const
 {
     std::vector<exporting::View> views;
-    if (const auto& prepared = m_timeline->canvas().prepared()) {
-        views.push_back({tr("Timeline"), [prepared] { return prepared->drawing; },
-                         m_timeline->canvas().pictureOptions()});
+    const auto& selection = m_shared.run.selection();
+    const auto& canvas = m_timeline->canvas();
+    if (selection.isAlone()) {
+        const auto* strand = m_timeline->findChild<timeline::StrandView*>();
+        views.push_back({tr("Timeline"), [drawing = strand->drawing()] { return drawing; }});
+    } else if (const auto& prepared = canvas.prepared()) {
+        views.push_back({tr("Timeline"), [prepared] { return prepared->drawing; }});
+        if (!selection.innerRange() && !canvas.showsOverview()) {
+            views.back().timeline = canvas.pictureOptions();
+        }
     }
     views.push_back({tr("Topology"), [this] { return m_topology->drawing(); }});
     return views;

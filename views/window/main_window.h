@@ -141,6 +141,8 @@ private:
     void showAlgorithm(const QString& rule);
     void connectRequest();
     void connectFilter();
+    void showToolsOfLesson();
+    void leaveSelection();
     void showCounts();
     void showOperations();
 

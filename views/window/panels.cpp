@@ -1,5 +1,7 @@
 // The views of the main window, their places on the stage, and what connects them.
 
+#include "engine/scenario/scenario.h"
+#include "engine/trace/capabilities.h"
 #include "views/episodes/episode_list.h"
 #include "views/inspector/account_view.h"
 #include "views/inspector/code_dialog.h"
@@ -12,6 +14,7 @@
 #include "views/window/stage/filter_bar.h"
 #include "views/window/stage/picture_corners.h"
 #include "views/window/stage/run_heading.h"
+#include "views/window/stage/selection_path.h"
 #include "views/window/stage/selection_watch.h"
 
 #include <QStackedWidget>
@@ -80,7 +83,36 @@ void MainWindow::frameColumn()
         ofBranches << m_actions[id];
     }
     m_controls = new Controls(m_shared, m_actions, this);
-    m_stage->frameColumn(*new RunHeading(m_shared.run, ofBranches, this), *m_controls);
+    m_stage->frameColumn(*new RunHeading(m_shared.run, ofBranches, this),
+                         *new SelectionPath(m_shared.theme, m_shared.run, *m_actions["back"], this),
+                         *m_controls);
+}
+
+/// A lesson that sends requests, or picks messages by hand, shows the tools for that.
+void MainWindow::showToolsOfLesson()
+{
+    const auto& trace = m_shared.run.trace();
+    const bool isLesson =
+        trace && m_lesson->player().hasTexts() && !trace::capabilitiesOf(trace->about()).readsLines;
+    bool sends = false;
+    bool picks = false;
+    if (const auto parsed =
+            scenario::parseScenario(isLesson ? m_lesson->player().scenario() : "")) {
+        for (const auto& line : parsed->lines) {
+            const auto* act = std::get_if<acts::Act>(&line.statement);
+            sends = sends || std::get_if<acts::Request>(act) != nullptr;
+            picks = picks || std::get_if<acts::MessageAction>(act) != nullptr;
+        }
+    }
+    m_controls->showRequestRow(sends);
+    m_stage->setOffered(PanelId::Flights, picks);
+    m_stage->setNarrated(isLesson);
+}
+
+void MainWindow::leaveSelection()
+{
+    auto& selection = m_shared.run.selection();
+    lesson().isNarrating() ? selection.clear() : selection.leave(); // a lesson owns the cursor
 }
 
 void MainWindow::connectPanels()
@@ -93,6 +125,7 @@ void MainWindow::connectPanels()
 
     connect(m_stage, &Stage::columnWanted, this, [this] { m_lesson->tell(false); });
     connect(m_stage, &Stage::arranged, this, [this] {
+        m_actions["flights"]->setChecked(m_stage->panel(PanelId::Flights).offered);
         m_actions["beside"]->setChecked(m_stage->isSplit());
         m_actions["beside"]->setEnabled(!lesson().isNarrating());
     });
@@ -193,6 +226,13 @@ void MainWindow::connectRequest()
         reveal(PanelId::Timeline);
         if (!m_operations->isVisible()) {
             m_timeline->setFocus();
+        }
+    });
+    connect(m_stage, &Stage::backWanted, this, &MainWindow::leaveSelection);
+    connect(&run, &run::RunView::selectionChanged, this, [this, &run, had = false]() mutable {
+        const bool has = run.selection().request() != nullptr;
+        if (std::exchange(had, has) && !has) {
+            m_stage->sendBack(PanelId::Details);
         }
     });
     connect(details, &RequestDetails::faultWanted, this, [this, &run](EventId event) {

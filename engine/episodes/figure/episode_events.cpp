@@ -97,6 +97,12 @@ private:
         }
     }
 
+    /// A result that the operator's request of this episode has asked for, such as a moved shard.
+    [[nodiscard]] bool isOperatorsWrite(EventId result) const
+    {
+        return m_episode.is(Type::Request) && m_trace[result].kind == Is::Write;
+    }
+
     /// The witness stands for all requests, and for what happens to each of them.
     [[nodiscard]] bool isOfRequests(const Episode& result) const
     {
@@ -104,6 +110,9 @@ private:
             return result.kind == Kind::Outage;
         }
         const auto& event = m_trace[result.event];
+        if (isOperatorsWrite(result.event)) {
+            return false;
+        }
         const auto& own = m_witness->strand.events;
         return result.count > 1 || result.cost.failed > 0 || event.request
             || std::ranges::binary_search(own, event.kind == Is::Note ? event.cause : result.event);
@@ -164,14 +173,18 @@ private:
     void addWayTo(EventId result, bool isVote)
     {
         auto step = result;
-        if (const auto kind = m_trace[result].kind; kind == Is::Note || kind == Is::Send) {
+        if (const auto kind = m_trace[result].kind;
+            kind == Is::Note || kind == Is::Send || kind == Is::Write) {
             step = m_trace[result].cause;
         }
         if (isVote && step && m_trace[step].kind == Is::Timer) {
             addRound(step, result);
         }
         auto decided = result;
-        for (int hop = 0; hop < mostHops && step && m_trace[step].kind == Is::Deliver; ++hop) {
+        const auto goesOn = [&](int hop) {
+            return isOperatorsWrite(result) ? step >= m_episode.id() : hop < mostHops;
+        };
+        for (int hop = 0; goesOn(hop) && step && m_trace[step].kind == Is::Deliver; ++hop) {
             const auto send = analysis::sendOf(m_trace, step);
             if (!send) {
                 return;

@@ -70,15 +70,35 @@ private:
         return m_sheet.trace != nullptr && m_sheet.trace->marks().rules().size() > 0;
     }
 
+    /// A client follows no rules, so selecting one narrows nothing. Within a request, the newest
+    /// step of the cluster may belong to another request.
+    [[nodiscard]] EventId selectedStep() const
+    {
+        const auto& options = m_sheet.options;
+        const auto& trace = *m_sheet.trace;
+        if (options.selected && !isClient(options.selected)) {
+            return shownStep(trace, m_sheet.state, std::vector{options.selected});
+        }
+        if (!options.request) {
+            return shownStep(trace, m_sheet.state, options.lit.nodes);
+        }
+        const auto& events = options.request->events;
+        for (auto next = std::ranges::upper_bound(events, m_sheet.state.event);
+             next != events.begin();) {
+            const auto id = *--next;
+            if (const auto step = stepBehind(trace, id); step && !isClient(trace[step].node)) {
+                return step;
+            }
+        }
+        return {};
+    }
+
     EventId light()
     {
         if (!hasMarks() || m_view.isPlaying || m_sheet.isAsking()) {
             return {};
         }
-        const auto& options = m_sheet.options;
-        const auto step =
-            shownStep(*m_sheet.trace, m_sheet.state,
-                      options.selected ? std::vector{options.selected} : options.lit.nodes);
+        const auto step = selectedStep();
         const auto rules = rulesOfStep(*m_sheet.trace, step);
         const auto* main = mainRuleOf(rules);
         for (std::size_t row = 0; row < m_rows.size(); ++row) {

@@ -322,24 +322,14 @@ private:
                      m_sheet.body.x + m_sheet.body.width - rect.x - 4);
     }
 
-    /// As many of the texts as fit into a cell, and the number of the others.
+    /// The texts of all keys if they fit into a cell, or else the number of keys.
     [[nodiscard]] std::string folded(const std::vector<std::string>& texts, std::size_t all,
                                      Column column) const
     {
-        std::string line;
-        for (std::size_t count = 1; count <= texts.size(); ++count) {
-            auto longer = fmt::format(
-                "{}{}",
-                fmt::join(texts.begin(), texts.begin() + static_cast<std::ptrdiff_t>(count), " "),
-                count < all ? " +" + grouped(all - count) : "");
-            if (count > 1
-                && m_sheet.measure.width(longer, Typeface::Data, 10.5)
-                    > m_columns[column].width - 6) {
-                break;
-            }
-            line = std::move(longer);
-        }
-        return line;
+        const auto line = fmt::format("{}", fmt::join(texts, " "));
+        const bool fits = texts.size() == all
+            && m_sheet.measure.width(line, Typeface::Data, 10.5) <= m_columns[column].width - 6;
+        return fits || all <= 1 ? line : m_words.said(grouped(all) + " keys");
     }
 
     void drawLocks(std::size_t row, std::size_t lane, const TransactionPart& part)

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <list>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,7 @@ struct Track
     bool byAct = false; ///< its first act has created it, so undoing that act removes it
     bool hidden = false; ///< removed by an undo, and kept for a redo
     std::vector<Undone> undone{};
+    std::set<std::size_t> joinedActs{}; ///< counted from 1; each is undone with the act before it
 };
 
 /// The branches of a session, and which of them is current. It knows nothing of their sources but

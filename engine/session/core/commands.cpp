@@ -86,7 +86,12 @@ void SessionCore::remove(BranchId branch)
 void SessionCore::undo()
 {
     if (m_branches.canUndo()) {
-        changeBranch([this] { m_branches.undo(); });
+        changeBranch([this] {
+            while (m_branches.current().joinedActs.contains(source().acts())) {
+                m_branches.undo();
+            }
+            m_branches.undo();
+        });
     } else {
         m_problem = source().can().fork ? "There is nothing to undo on this branch"
                                         : "Actions on real nodes cannot be undone";
@@ -96,7 +101,13 @@ void SessionCore::undo()
 void SessionCore::redo()
 {
     if (m_branches.canRedo()) {
-        changeBranch([this] { m_branches.redo(); });
+        changeBranch([this] {
+            m_branches.redo();
+            while (m_branches.canRedo()
+                   && m_branches.current().joinedActs.contains(source().acts() + 1)) {
+                m_branches.redo();
+            }
+        });
     } else {
         m_problem = "There is nothing to redo";
     }
@@ -116,6 +127,24 @@ void SessionCore::act(const UserAct& act, EventId at, bool atEnd)
         const auto before = source().acts();
         source().act(act, m_playback);
         track->byAct = before == 0 && source().acts() == 1;
+    }
+}
+
+void SessionCore::actTogether(const std::vector<UserAct>& group, EventId at, bool atEnd)
+{
+    const auto branch = m_branches.current().id;
+    const auto before = source().acts();
+    atEnd = atEnd || (group.size() > 1 && at >= source().last());
+    for (const auto& each : group) {
+        act(each, at, atEnd || m_branches.current().id != branch);
+    }
+    auto& track = m_branches.current();
+    const auto first = (track.id == branch ? before : 0) + 1;
+    if (source().acts() >= first) {
+        track.joinedActs.erase(track.joinedActs.lower_bound(first), track.joinedActs.end());
+    }
+    for (auto number = first + 1; number <= source().acts(); ++number) {
+        track.joinedActs.insert(number);
     }
 }
 

@@ -48,6 +48,8 @@ public:
     /// At the end of the current branch, or on a new branch that begins earlier. atEnd: the user
     /// saw that event as the end, although the run has gone on since.
     void act(const UserAct&, EventId at, bool atEnd = false);
+    /// The same for several acts, which undo() and redo() treat as one.
+    void actTogether(const std::vector<UserAct>&, EventId at, bool atEnd);
 
     /// Forks the current branch and switches to the fork. nullptr if its source refuses.
     Track* branchOff(EventId, const std::string& name);

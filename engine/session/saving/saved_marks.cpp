@@ -1,5 +1,6 @@
 #include "engine/session/saving/saved_marks.h"
 
+#include "engine/session/saving/saved_selection.h"
 #include "engine/trace/hash.h"
 
 #include <algorithm>
@@ -96,7 +97,8 @@ std::string withMarks(std::string_view scenario, const SavedMarks& marks)
         const auto own = readMarks(line);
         if (own.annotations.empty() && !own.opensAt && own.steps.empty() && own.events.empty()
             && own.fingerprints.empty() && own.answers.empty() && own.release.empty()
-            && !line.starts_with("#: branch ") && !line.starts_with("#: |")) {
+            && !line.starts_with("#: branch ") && !line.starts_with("#: |")
+            && !line.starts_with(selectionMark)) {
             text.append(line).append("\n");
         }
     }

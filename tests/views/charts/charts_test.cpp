@@ -1,6 +1,7 @@
 #include "tests/views/real_run.h"
 #include "views/charts/charts.h"
 #include "views/charts/mark_labels.h"
+#include "views/run/selection.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
@@ -274,7 +275,6 @@ TEST_F(ChartsTest, DraggingSelectsARangeAndAClickAMoment)
 {
     open();
     auto& plotView = *panel(plot(Chart::Latency)).plot();
-    QSignalSpy shown(&itsCursor, &theme::Cursor::shown);
     const auto area = plotView.chart()->plotArea();
     const auto y = static_cast<int>(area.center().y());
     const auto at = [&](double share) {
@@ -284,15 +284,14 @@ TEST_F(ChartsTest, DraggingSelectsARangeAndAClickAMoment)
     QTest::mousePress(port, Qt::LeftButton, {}, at(0.25));
     QTest::mouseMove(port, at(0.5));
     QTest::mouseRelease(port, Qt::LeftButton, {}, at(0.5));
-    ASSERT_EQ(shown.count(), 1);
-    const auto first = shown.at(0).at(0).value<Instant>();
-    const auto last = shown.at(0).at(1).value<Instant>();
+    const auto [first, last] = itsRun.selection().range().value();
+    itsRun.selection().clear();
     const auto whole = itsCharts.survey()->window;
     const auto part = static_cast<double>((last - first).count())
         / static_cast<double>((whole.to - whole.from).count());
     EXPECT_NEAR(part, 0.25, 0.03);
     QTest::mouseClick(port, Qt::LeftButton, {}, at(0.75));
-    EXPECT_EQ(shown.count(), 1) << "a click is no brush";
+    EXPECT_FALSE(itsRun.selection().range()) << "a click is no brush";
     const auto moment = static_cast<double>(itsCursor.instant().time_since_epoch().count())
         / static_cast<double>(whole.to.time_since_epoch().count());
     EXPECT_NEAR(moment, 0.75, 0.03);

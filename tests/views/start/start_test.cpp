@@ -238,6 +238,7 @@ TEST(NewRunDialog, HasListsForChoicesAndRunsWhatIsBeingTyped)
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     dialog.show();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&dialog));
+    dialog.showAllSettings(true);
     auto& table = dialog.settings();
     table.setCurrentCell(1, 1);
     ASSERT_NE(table.findChild<QComboBox*>(), nullptr);

@@ -156,6 +156,8 @@ TEST_F(WhatHappened, TheBarOfANodeCoversNoNodeAndNoneOfItsLinks)
                 member.name);
             const QRectF pixels = nodes.findChild<topology::NodeBar*>()->geometry();
             const picture::Rect bar{pixels.x(), pixels.y(), pixels.width(), pixels.height()};
+            EXPECT_LT(bar.height, 30) << "one row";
+            EXPECT_EQ(bar.y + bar.height, nodes.height()) << "in one place";
             for (const auto& [other, card] : nodes.layout().nodes) {
                 EXPECT_FALSE(bar.overlaps(card)) << id << ' ' << member.name;
             }
@@ -296,11 +298,13 @@ TEST_F(WhatHappened, TabReachesAllOfTheColumnAndShowsWhereItIs)
     EXPECT_TRUE(list().rows().back()->isAncestorOf(QApplication::focusWidget()));
 }
 
-TEST_F(WhatHappened, AClickGoesToTheMessagesOfTheElection)
+TEST_F(WhatHappened, ASecondClickGoesToTheMessagesOfTheElection)
 {
     perform(crash);
     auto& timeline = *window().findChild<timeline::Timeline*>();
     timeline.showOverview();
+    QTest::mouseClick(list().rows().back(), Qt::LeftButton, {}, {10, 10});
+    EXPECT_NE(run().selection().incident(), nullptr);
     QTest::mouseClick(list().rows().back(), Qt::LeftButton, {}, {10, 10});
     const auto at = run().cursor().instant();
     EXPECT_GT(at, Instant(std::chrono::seconds(2)));

@@ -89,6 +89,7 @@ TEST_F(Opened, TabVisitsAllVisibleWidgets)
     settle();
     window.reveal(PanelId::Details);
     window.actions()["beside"]->trigger();
+    window.actions()["request"]->trigger();
     window.actions()["filter"]->trigger();
     settle();
     const auto* details = window.stage().panel(PanelId::Details).content;
@@ -142,6 +143,7 @@ TEST_F(Opened, SpacePlaysWhereverTheFocusIs)
         EXPECT_TRUE(plays(widget, Qt::MouseFocusReason))
             << widget->metaObject()->className() << " " << widget->accessibleName().toStdString();
     }
+    window.actions()["request"]->trigger();
     auto* send = window.findChild<QPushButton*>(QStringLiteral("sendRequest"));
     EXPECT_TRUE(plays(send, Qt::MouseFocusReason)) << "the user clicked it and goes on";
     EXPECT_FALSE(plays(send, Qt::TabFocusReason));

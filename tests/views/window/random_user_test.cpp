@@ -405,7 +405,8 @@ private:
         } else if (choice == 2) {
             trigger(anyOf(std::array{"step", "stepBack"}));
         } else if (choice == 3) {
-            const QRegularExpression names("showRequest|onlyThisRequest|backToRequest");
+            const QRegularExpression names(
+                "showRequest|onlyThisRequest|backToRequest|leaveSelection");
             anyOf(window().findChildren<QToolButton*>(names))->click();
         } else {
             auto* label = anyOf(story->findChildren<QLabel*>());

@@ -130,8 +130,7 @@ protected:
 TEST_F(FreeStage, HasAColumnBesideThePicturesAndTheTimeline)
 {
     EXPECT_EQ(window().size(), QSize(1280, 800));
-    EXPECT_EQ(tabs(),
-              "Timeline, Events, Requests, Charts, In flight | What happened, Details, Checks");
+    EXPECT_EQ(tabs(), "Timeline, Events, Requests, Charts | What happened, Details, Checks");
     const auto column = placeOf(PanelId::Happened);
     const auto pictures = placeOf(PanelId::Cluster);
     const auto timeline = placeOf(*window().findChild<timeline::Canvas*>());
@@ -141,7 +140,7 @@ TEST_F(FreeStage, HasAColumnBesideThePicturesAndTheTimeline)
     EXPECT_GT(timeline.top(), pictures.bottom());
     EXPECT_GT(timeline.width(), 880);
     EXPECT_GT(timeline.height(), 300) << "seven lanes and the ruler";
-    for (const auto* text : {"Heal", "Fork", "Undo", "Send", "Play", "Speed"}) {
+    for (const auto* text : {"Traffic", "Repair all", "Play", "Speed"}) {
         const auto place = placeOf(button(text));
         EXPECT_TRUE(place.top() > column.bottom() && place.right() < column.right()) << text;
         EXPECT_GT(place.width(), button(text).fontMetrics().horizontalAdvance(text) + 8) << text;
@@ -150,9 +149,10 @@ TEST_F(FreeStage, HasAColumnBesideThePicturesAndTheTimeline)
 
 TEST_F(FreeStage, KeepsItsControlsInASmallWindow)
 {
+    window().actions()["request"]->trigger();
     resizeTo(900, 560);
     EXPECT_EQ(window().size(), QSize(900, 560));
-    for (const auto* text : {"Heal", "Send", "Play", "Speed"}) {
+    for (const auto* text : {"Repair all", "Send", "Play", "Speed"}) {
         EXPECT_TRUE(window().rect().contains(placeOf(button(text)))) << text;
     }
     EXPECT_GE(window().findChild<Controls*>()->findChild<QLineEdit*>()->width(), 150);
@@ -165,9 +165,9 @@ TEST_F(FreeStage, ItsButtonsActOnTheRun)
     };
     run().act("isolate n1");
     ASSERT_TRUE(waitUntil([&] { return cuts() > 0; }));
-    button("Heal").click();
+    button("Repair all").click();
     ASSERT_TRUE(waitUntil([&] { return cuts() == 0; }));
-    button("Undo").click();
+    window().actions()["undo"]->trigger();
     EXPECT_TRUE(waitUntil([&] { return run().state() && cuts() > 0; }));
 
     auto* speeds = static_cast<QToolButton&>(button("Speed")).menu();
@@ -225,11 +225,10 @@ TEST_F(FreeStage, ListsStandBesideTheTimeline)
 {
     clickTab("Events");
     EXPECT_TRUE(shows(PanelId::Events) && !shows(PanelId::Timeline));
-    window().findChild<QToolButton*>("split")->click();
+    pressKey(Qt::SHIFT | Qt::Key_F9);
     EXPECT_GT(placeOf(PanelId::Events).left(), placeOf(PanelId::Timeline).right());
     EXPECT_GT(placeOf(PanelId::Timeline).width(), 500);
-    EXPECT_EQ(tabs(),
-              "Events, Requests, Charts, In flight | Timeline | What happened, Details, Checks");
+    EXPECT_EQ(tabs(), "Events, Requests, Charts | Timeline | What happened, Details, Checks");
     window().actions()["beside"]->trigger();
     EXPECT_TRUE(shows(PanelId::Timeline) && !shows(PanelId::Events));
 
@@ -346,7 +345,7 @@ TEST_F(FreeStage, HasOneFilterThatSaysWhereItIsWrong)
     pressKey(QKeySequence::Find);
     auto fields = window().findChildren<QLineEdit*>();
     fields.removeIf([](const QLineEdit* each) { return !each->isVisible(); });
-    EXPECT_EQ(fields.size(), 2) << "the filter and the request";
+    EXPECT_EQ(fields.size(), 1);
 
     auto& bar = *window().findChild<FilterBar*>();
     const auto enter = [&](const char* query) {
@@ -389,7 +388,7 @@ TEST_F(FreeStage, MenusAreShortAndThePaletteHasEveryCommand)
     for (const auto* title : window().menuBar()->actions()) {
         entries += entriesOf(title->menu());
     }
-    EXPECT_LE(entries, 58);
+    EXPECT_LE(entries, 63);
 
     QStringList listed;
     for (const auto& command : window().commands()) {

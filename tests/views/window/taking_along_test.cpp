@@ -87,7 +87,7 @@ TEST_F(TakingAlong, AnEpisodeIsOnTheScreenAsItIsCopied)
     };
     window().activateWindow();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
-    emit crash().chosen();
+    emit crash().lineChosen(0);
     ASSERT_TRUE(shows("crashed"));
     view()->setFocus();
     QTest::keyClick(view(), Qt::Key_C, Qt::ControlModifier);

@@ -78,7 +78,7 @@ void MainWindow::explainFixedRun(const QString& why)
                            "clock",        "diskSlow",       "diskFull",
                            "diskOk",       "line",           "undo",
                            "redo",         "fork",           "continueAsSimulation",
-                           "breakIt",      "traffic"}) {
+                           "breakIt",      "traffic",        "repair"}) {
         if (m_actions.has(id)) {
             m_actions.allow(id, m_actions[id]->isEnabled(), why);
         }

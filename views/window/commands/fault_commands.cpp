@@ -1,5 +1,6 @@
 #include "views/window/commands/fault_commands.h"
 
+#include "engine/course/repair.h"
 #include "engine/scenario/scenario.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/event_text.h"
@@ -11,6 +12,7 @@
 
 #include <QCursor>
 #include <QInputDialog>
+#include <QPointer>
 
 #include <algorithm>
 
@@ -50,6 +52,7 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
     });
     actions.add("heal", tr("&Heal all links"), {Qt::CTRL | Qt::SHIFT | Qt::Key_H},
                 [this] { heal(); });
+    actions.add("repair", tr("&Repair all"), {}, [this] { repair(); });
     actions.add("clock", {}, {}, [this] { askClock(); });
     actions.add("diskSlow", {}, {},
                 [this] { act(QStringLiteral("disk %1 slow=10").arg(selectedName())); });
@@ -104,6 +107,46 @@ void FaultCommands::heal()
     }
 }
 
+void FaultCommands::repair()
+{
+    auto& run = m_shared.run;
+    const auto at = m_shared.cursor.event();
+    const bool atEnd = at.value >= run.events();
+    // RunView::state() can lag behind the cursor, and miss the newest fault.
+    run.fetch(run.snapshot().current, at,
+              [self = QPointer(this), &run, at, atEnd,
+               trace = std::weak_ptr(run.trace())](const session::StatePtr& state) {
+                  if (self && trace.lock() == run.trace()) {
+                      self->repairAt(*state, atEnd ? EventId(run.events()) : at);
+                  }
+              });
+}
+
+void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
+{
+    auto& run = m_shared.run;
+    std::vector<std::string> lines;
+    QString refusal;
+    for (auto& line : course::repairLines(run.trace()->about(), state, !run.showsRealNodes())) {
+        if (const auto why = run.whyNot(line, at)) {
+            refusal = tr("Not all can be repaired. %1: %2").arg(q(line), translated(*why));
+        } else {
+            lines.push_back(std::move(line));
+        }
+    }
+    if (lines.empty()) {
+        emit told(tr("No fault is known that could be repaired."));
+    } else if (const auto done = run.session().actTogether(lines, at)) {
+        emit run.acted();
+        run.soon();
+    } else {
+        refusal = q(done.error().message);
+    }
+    if (!refusal.isEmpty()) {
+        emit run.failed(refusal);
+    }
+}
+
 void FaultCommands::undo()
 {
     m_undone = m_shared.run.snapshot().branch();
@@ -155,7 +198,7 @@ void FaultCommands::refresh()
 {
     const bool acts = m_shared.run.takesActs();
     const auto why = whyNot();
-    for (const auto* id : {"partition", "isolate", "slowLink", "rules", "heal"}) {
+    for (const auto* id : {"partition", "isolate", "slowLink", "rules", "heal", "repair"}) {
         m_actions.allow(QString::fromLatin1(id), acts, why);
     }
     const auto name = selectedName();

@@ -54,6 +54,8 @@ private:
     void switchTraffic();
     void undo();
     void heal();
+    void repair();
+    void repairAt(const trace::ClusterState& state, EventId at);
     void tellUndone();
     void refreshCrashAndPause(bool acts, const QString& why);
     void onSelected(acts::Verb verb);

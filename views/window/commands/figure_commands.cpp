@@ -23,7 +23,8 @@ FigureCommands::FigureCommands(const WindowContext& shared, Actions& actions, QW
     const auto refresh = [this, picture, mermaid] {
         const auto& selection = m_shared.run.selection();
         for (auto* action : {picture, mermaid}) {
-            action->setEnabled(selection.request() || selection.episode());
+            action->setEnabled(selection.request() || selection.episode()
+                               || selection.incident() != nullptr);
         }
     };
     connect(&shared.run, &run::RunView::selectionChanged, this, refresh);

@@ -8,6 +8,7 @@
 #include "engine/session/saving/saved_marks.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "views/run/file_set.h"
+#include "views/run/selection.h"
 #include "views/theme/text.h"
 #include "views/window/commands/experiment_commands.h"
 #include "views/window/commands/log_commands.h"
@@ -42,6 +43,13 @@ SessionFile savedSessionAt(const QString& path)
     return text && !session::readMarks(*text).fingerprints.empty()
         ? SessionFile{path, checksumOf(*text)}
         : SessionFile{};
+}
+
+session::SavedSelection savedSelectionAt(const QString& path)
+{
+    const auto text = QFileInfo(path).isFile() ? session::scenarioTextOf(path.toStdString())
+                                               : fail("a pipe can be read only once");
+    return text ? session::readSelection(*text) : session::SavedSelection{};
 }
 
 bool hasChangedOnDisk(const SessionFile& file)
@@ -180,6 +188,7 @@ void FileCommands::open(const QString& wanted)
         m_shared.settings.repeated = std::move(repeated);
         addRecent(path);
         emit opened();
+        m_shared.run.selection().restore(savedSelectionAt(path));
     }
 }
 
@@ -188,6 +197,7 @@ void FileCommands::reload()
     const auto before = m_shared.run.trace();
     open(m_path);
     if (m_shared.run.trace() != before && m_shared.run.snapshot().opensAt) {
+        m_shared.run.selection().clear();
         m_shared.transport.toStart();
     }
 }
@@ -356,6 +366,9 @@ bool FileCommands::saveSession(bool askName)
 {
     const auto title = tr("Save the session");
     auto text = m_shared.run.session().asSession(m_shared.cursor.event());
+    if (text) {
+        *text = session::withSelection(*text, m_shared.run.selection().saved());
+    }
     if (text && text->size() > session::mostScenarioBytes) {
         text = fail(tr("This session needs more than the 1 MiB that a scenario can have: remove a "
                        "branch, or save each as a recorded run.")

@@ -79,6 +79,8 @@ void MainWindow::addTimelineActions()
     m_actions.add("renameBranch", tr("Re&name the branch…"), {Qt::Key_F2},
                   [this] { renameBranch(); });
     m_actions.add("removeBranch", tr("Remove the branch"), {}, [this] { removeBranch(); });
+    m_actions.add("back", tr("Leave the selection"), {Qt::ALT | Qt::Key_Left, Qt::Key_Back},
+                  [this] { leaveSelection(); });
     m_actions.add("goTo", tr("&Go to event…"), {Qt::CTRL | Qt::Key_G}, [this] { askGoTo(); });
     m_actions.add("nextOfNode", tr("Next event of the selected node"), {Qt::CTRL | Qt::Key_Right},
                   [&transport] { transport.nextOfNode(); });
@@ -114,6 +116,13 @@ void MainWindow::addViewActions()
     m_actions
         .add("beside", tr("Lists beside the t&imeline"), {Qt::SHIFT | Qt::Key_F9},
              [this] { m_stage->setSplit(!m_stage->isSplit()); })
+        ->setCheckable(true);
+    m_actions
+        .add("flights", tr("In flight"), {},
+             [this] {
+                 m_actions["flights"]->isChecked() ? reveal(PanelId::Flights)
+                                                   : m_stage->setOffered(PanelId::Flights, false);
+             })
         ->setCheckable(true);
     m_actions.add("fill", tr("&Fill the window with this picture"), {Qt::Key_F9},
                   [this] { m_stage->toggleFill(); });
@@ -223,10 +232,11 @@ void MainWindow::buildMenus()
                          "shrink?", "follow?", "judge?",      "",         "fork",
                          "compare", "whatIf",  "experiment?", "breakIt?", "continueAsSimulation?"});
     addMenu(tr("F&aults"),
-            {"crash", "pauseNode", "", "partition", "slowLink", "rules", "heal", "", "traffic?",
-             "line"});
+            {"crash", "pauseNode", "", "partition", "slowLink", "rules", "heal", "repair", "",
+             "traffic?", "request", "line"});
     addMenu(tr("&View"),
-            {"library", "", "beside", "present", "resetLayout", "", "themes", "languages"});
+            {"library", "", "flights", "lamportClocks", "vectorClocks", "", "beside", "present",
+             "resetLayout", "", "themes", "languages"});
     addMenu(tr("&Help"), {"contents", "keys", "", "firstNode", "newLesson", "", "about"});
 
     auto* anything = new QToolButton(this);

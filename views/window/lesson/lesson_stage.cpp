@@ -48,7 +48,7 @@ LessonStage::LessonStage(const WindowContext& shared, topology::Topology& topolo
 {
     m_player.setAutomatic(shared.settings.goesOnByItself());
     stage.banners().addWidget(&notice);
-    stage.banners().addWidget(m_strip);
+    stage.narration().addWidget(m_strip);
     stage.setLessonColumn(*m_panel);
     new StageFooter(shared.theme, shared.run, stage);
 
@@ -214,7 +214,7 @@ void LessonStage::refresh()
         return;
     }
     m_narrating = telling;
-    // In a lesson, a message must not move the pictures.
+    // In a lesson, a message must not cover the pictures.
     const bool noticed = !m_notice.isHidden();
     (telling ? m_panel->notices() : m_stage.banners()).insertWidget(0, &m_notice);
     m_notice.setVisible(noticed);

@@ -264,6 +264,9 @@ void Transport::pause()
 // Moves the cursor through the recorded part. At its end the engine takes over.
 void Transport::tick()
 {
+    if (m_cursor.followsEnd()) { // the user has left the selected step
+        return toEnd();
+    }
     const auto passed = std::chrono::nanoseconds(m_since.nsecsElapsed());
     m_since.restart();
     const auto next = replayed(m_pace, {m_run.trace()}, m_cursor.instant(), m_run.now(), passed);
@@ -321,7 +324,8 @@ void Transport::stepForward()
     }
     const auto event = m_cursor.event();
     if (const auto own = m_run.selection().step(true)) {
-        goTo(own);
+        m_run.selection().selectStep(own);
+        emit changed();
     } else if (!atEnd()) {
         const auto known = m_steps->find(event);
         goTo(std::max(EventId(event.value + 1), known != m_steps->end() ? known->second : event));
@@ -342,7 +346,8 @@ void Transport::stepBack()
     const auto event = m_cursor.event();
     const auto later = m_steps->lower_bound(event);
     if (const auto own = m_run.selection().step(false)) {
-        goTo(own);
+        m_run.selection().selectStep(own);
+        emit changed();
     } else if (later != m_steps->begin() && std::prev(later)->second == event) {
         goTo(std::prev(later)->first);
     } else if (event) {

@@ -5,6 +5,7 @@
 
 #include <QBoxLayout>
 #include <QCompleter>
+#include <QKeyEvent>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
@@ -46,7 +47,11 @@ Controls::Controls(const WindowContext& shared, const Actions& actions, QWidget*
     acting->setSpacing(controlGap);
     m_answer = new RequestAnswer(shared.theme, shared.run, m_acting);
     acting->addLayout(makeActs());
-    acting->addLayout(makeRequest());
+    m_requestRow = new QWidget(m_acting);
+    m_requestRow->setLayout(makeRequest());
+    m_requestRow->layout()->setContentsMargins(0, 0, 0, 0);
+    m_requestRow->hide();
+    acting->addWidget(m_requestRow);
     acting->addWidget(m_answer);
 
     auto* rows = new QVBoxLayout(this);
@@ -82,9 +87,7 @@ QLayout* Controls::makeActs()
 {
     auto* row = makeControlRow();
     for (const auto& [id, text] :
-         {std::pair("traffic", tr("Traffic")), std::pair("heal", tr("Heal")),
-          std::pair("fork", tr("Fork")), std::pair("undo", tr("Undo")),
-          std::pair("whatIf", tr("What if…"))}) {
+         {std::pair("traffic", tr("Traffic")), std::pair("repair", tr("Repair all"))}) {
         if (m_actions.has(id)) {
             m_actions[id]->setIconText(text);
             row->addWidget(makeButton(m_actions[id], Qt::ToolButtonTextOnly),
@@ -173,8 +176,23 @@ void Controls::learnRequests()
     refresh();
 }
 
+void Controls::showRequestRow(bool shown)
+{
+    m_requestRow->setVisible(shown);
+}
+
+void Controls::keyPressEvent(QKeyEvent* event)
+{
+    if (event->key() == Qt::Key_Escape && m_requestRow->isAncestorOf(window()->focusWidget())) {
+        showRequestRow(false);
+    } else {
+        QWidget::keyPressEvent(event);
+    }
+}
+
 void Controls::focusRequest()
 {
+    showRequestRow(true);
     m_request->setFocus();
     m_request->selectAll();
 }

@@ -13,7 +13,7 @@ namespace lightcone::window {
 
 class RequestAnswer;
 
-/// The foot of the column: traffic, heal, fork and undo, a client's request, and the transport.
+/// The foot of the column: traffic, repair and the transport; on demand, a client's request.
 class Controls final : public QWidget
 {
     Q_OBJECT
@@ -23,8 +23,12 @@ public:
 
     [[nodiscard]] RunStatus& status() const { return *m_status; }
 
+    void showRequestRow(bool shown);
     void focusRequest();
     void sendRequest();
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     QToolButton* makeButton(QAction* action, Qt::ToolButtonStyle style);
@@ -39,6 +43,7 @@ private:
     WindowContext m_shared;
     const Actions& m_actions;
     QWidget* m_acting; ///< what a run that cannot be changed does not show
+    QWidget* m_requestRow = nullptr;
     QLineEdit* m_request = nullptr;
     QPushButton* m_send = nullptr;
     RequestAnswer* m_answer = nullptr;

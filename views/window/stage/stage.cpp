@@ -1,6 +1,9 @@
 #include "views/window/stage/stage.h"
 
+#include "views/window/stage/overlay.h"
+
 #include <QBoxLayout>
+#include <QCoreApplication>
 #include <QFrame>
 #include <QKeyEvent>
 #include <QPainter>
@@ -42,7 +45,7 @@ QBoxLayout* fillWithRows(QWidget& widget, const QMargins& margins = {})
 bool isPermanent(PanelId id)
 {
     return id != PanelId::Findings && id != PanelId::Library && id != PanelId::Follow
-        && id != PanelId::Lines && id != PanelId::Nodes;
+        && id != PanelId::Lines && id != PanelId::Nodes && id != PanelId::Flights;
 }
 
 int percentOf(int part, int whole)
@@ -84,10 +87,8 @@ void Stage::build()
     // The nodes and the board bring their own margins.
     m_middle = new QWidget(m_columns);
     auto* middle = fillWithRows(*m_middle, {0, Space::tight, Space::tight, Space::tight});
-    m_banners = new QVBoxLayout;
-    m_banners->setContentsMargins(Space::small, Space::tight, Space::small, 0);
-    m_banners->setSpacing(Space::tight);
-    middle->addLayout(m_banners);
+    m_narrationBand = new QWidget(m_middle);
+    middle->addWidget(m_narrationBand);
     m_rows = makeSplitter(Qt::Vertical, Space::tight, m_middle);
     middle->addWidget(m_rows, 1);
     makePane(Place::Upper, Pane::Look::Picture, m_rows);
@@ -102,15 +103,8 @@ void Stage::build()
         ->addWidget(makePane(Place::Aside, Pane::Look::Card, m_aside));
     m_columns->setStretchFactor(1, 1);
 
-    m_splitButton = new QToolButton(this);
-    m_splitButton->setObjectName(QStringLiteral("split"));
-    m_splitButton->setProperty("bare", true);
-    m_splitButton->setCheckable(true);
-    m_splitButton->setFixedSize(22, 20);
-    m_splitButton->setIconSize(QSize(14, 14));
-    m_splitButton->setFocusPolicy(Qt::TabFocus);
-    m_splitButton->setToolTip(tr("Lists beside the timeline"));
-    m_splitButton->setAccessibleName(m_splitButton->toolTip());
+    m_narration = &(new Overlay(m_theme, *m_narrationBand, Qt::TopEdge))->rows();
+    m_banners = &(new Overlay(m_theme, *m_rows, Qt::BottomEdge))->rows();
 }
 
 void Stage::connectPanes()
@@ -125,15 +119,7 @@ void Stage::connectPanes()
         connect(splitter, &QSplitter::splitterMoved, this,
                 [this, splitter] { noteSizes(splitter); });
     }
-    const auto dress = [this] {
-        m_splitButton->setIcon(
-            m_theme.icon(QStringLiteral("beside"),
-                         m_splitButton->isChecked() ? picture::Ink::Calm : picture::Ink::Muted));
-    };
-    dress();
-    connect(&m_theme, &theme::Theme::changed, this, dress);
-    connect(m_splitButton, &QToolButton::toggled, this, dress);
-    connect(m_splitButton, &QToolButton::clicked, this, &Stage::setSplit);
+    QCoreApplication::instance()->installEventFilter(this);
 }
 
 void Stage::add(PanelId id, const QString& title, QWidget* content, QWidget* tools)
@@ -142,10 +128,11 @@ void Stage::add(PanelId id, const QString& title, QWidget* content, QWidget* too
     arrange();
 }
 
-void Stage::frameColumn(QWidget& head, QWidget& foot)
+void Stage::frameColumn(QWidget& head, QWidget& path, QWidget& foot)
 {
     auto* rows = static_cast<QBoxLayout*>(m_column->layout());
     rows->insertWidget(0, &head);
+    rows->insertWidget(1, &path);
     rows->addWidget(&foot);
 }
 
@@ -168,7 +155,6 @@ void Stage::addFilter(QWidget& button, QWidget& bar)
 {
     auto& lower = pane(Place::Lower);
     lower.addButton(button);
-    lower.addButton(*m_splitButton);
     lower.addBar(bar);
 }
 
@@ -259,8 +245,8 @@ void Stage::arrange()
         pane(place).fillButton().setChecked(m_filled == place);
     }
     pane(Place::Lower).showTabs(!m_lesson || !isInFront(PanelId::Timeline));
-    m_splitButton->setVisible(!m_lesson);
-    m_splitButton->setChecked(isSplit());
+    const int twoLines = 2 * fontMetrics().lineSpacing() + 2 * Space::small + 2;
+    m_narrationBand->setFixedHeight(m_narrated && !m_lesson ? twoLines : 0);
 
     const bool below = shows(Place::Lower) || shows(Place::Side);
     const std::array<std::pair<QWidget*, bool>, 7> parts{
@@ -400,6 +386,12 @@ void Stage::setLesson(bool lesson)
     bringForward(PanelId::Timeline);
 }
 
+void Stage::setNarrated(bool narrated)
+{
+    m_narrated = narrated;
+    arrange();
+}
+
 void Stage::showPictures(bool upper, bool lower)
 {
     if (upper != m_lessonUpper || lower != m_lessonLower) {
@@ -462,6 +454,7 @@ void Stage::takeOver(const Stage& old)
     for (auto& each : m_panels) {
         each.raised = old.panel(each.id).raised;
     }
+    at(PanelId::Flights).offered = old.panel(PanelId::Flights).offered;
     m_raises = old.m_raises;
     m_splitForRun = old.m_splitForRun;
     restore(old.saved());
@@ -477,6 +470,19 @@ void Stage::resizeEvent(QResizeEvent* event)
     }
 }
 
+/// The pictures accept every mouse button, so the back button would never arrive here.
+bool Stage::eventFilter(QObject* watched, QEvent* event)
+{
+    const bool isBack =
+        (event->type() == QEvent::MouseButtonPress || event->type() == QEvent::MouseButtonDblClick)
+        && static_cast<QMouseEvent*>(event)->button() == Qt::BackButton
+        && isAncestorOf(qobject_cast<QWidget*>(watched));
+    if (isBack) {
+        emit backWanted();
+    }
+    return isBack;
+}
+
 void Stage::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter(this).fillRect(rect(), m_theme.colour(picture::Ink::Ground));
@@ -486,6 +492,8 @@ void Stage::keyPressEvent(QKeyEvent* event)
 {
     if (event->key() == Qt::Key_Escape && m_filled) {
         fillWith(std::nullopt);
+    } else if (event->key() == Qt::Key_Escape) {
+        emit backWanted();
     } else {
         QWidget::keyPressEvent(event);
     }

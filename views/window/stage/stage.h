@@ -27,7 +27,7 @@ public:
     /// A panel that only some runs have starts without a tab; see setOffered().
     void add(PanelId id, const QString& title, QWidget* content, QWidget* tools = nullptr);
     /// What stands above and below the column's tabs.
-    void frameColumn(QWidget& head, QWidget& foot);
+    void frameColumn(QWidget& head, QWidget& path, QWidget& foot);
     /// Takes the column's place while a lesson is told.
     void setLessonColumn(QWidget& column);
     /// Adds a row across the whole stage.
@@ -36,8 +36,12 @@ public:
     void addFooter(QWidget& footer);
     /// All pictures, with their banners and footers.
     [[nodiscard]] QWidget& pictures() const { return *m_middle; }
-    /// Messages above the pictures. They stay while a picture fills the window.
+    /// Messages that float over the lower edge of the pictures, and so move nothing.
     [[nodiscard]] QBoxLayout& banners() const { return *m_banners; }
+    /// The texts of a lesson that is explored freely. They float over a band above the pictures.
+    [[nodiscard]] QBoxLayout& narration() const { return *m_narration; }
+    /// Whether this run needs that band.
+    void setNarrated(bool narrated);
     /// The filter's button and row belong to the timeline's pane.
     void addFilter(QWidget& button, QWidget& bar);
 
@@ -90,9 +94,12 @@ signals:
     void arranged();
     /// A panel of the column is wanted, but a lesson has its place.
     void columnWanted();
+    /// Esc that no panel has used, or the mouse's back button.
+    void backWanted();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
@@ -134,7 +141,8 @@ private:
     QSplitter* m_columns = nullptr;
     QSplitter* m_rows = nullptr;
     QSplitter* m_halves = nullptr; ///< the timeline and what stands beside it
-    QToolButton* m_splitButton = nullptr;
+    QBoxLayout* m_narration = nullptr;
+    QWidget* m_narrationBand = nullptr;
 
     Sizes m_sizes;
     int m_suggestedShare = 0;
@@ -142,6 +150,7 @@ private:
     std::optional<Place> m_filled;
     bool m_split = false;
     bool m_splitForRun = false;
+    bool m_narrated = false;
     bool m_wide = false;
     bool m_lesson = false;
     bool m_lessonUpper = true;

@@ -1,0 +1,447 @@
+// One selection rules all panes, and the window shows little else.
+
+#include "engine/episodes/figure/figure.h"
+#include "engine/node/catalog.h"
+#include "engine/picture/algorithm/step_rules.h"
+#include "tests/support/flaws.h"
+#include "tests/views/window/real_window.h"
+#include "views/episodes/episode_list.h"
+#include "views/episodes/episode_row.h"
+#include "views/export/export_dialog.h"
+#include "views/run/selection.h"
+#include "views/timeline/strand_view.h"
+#include "views/topology/board_view.h"
+
+#include <QClipboard>
+#include <QDialogButtonBox>
+#include <QMenuBar>
+#include <QTabBar>
+#include <QTest>
+#include <QTextDocumentFragment>
+
+#include <gmock/gmock.h>
+
+namespace lightcone::window {
+namespace {
+
+using namespace std::chrono_literals;
+using testing_support::waitUntil;
+
+class OneSelection : public RealWindow
+{
+protected:
+    void open(const std::string& scenario, Duration length = 2s)
+    {
+        window().setWindowState(Qt::WindowNoState);
+        window().resize(1280, 800);
+        window().open(write("run.scenario", scenario));
+        runFor(length);
+        settle();
+    }
+
+    void settle() const
+    {
+        ASSERT_TRUE(waitUntil([&] {
+            QCoreApplication::processEvents();
+            return window().settled() && run().state()
+                && run().state()->event == run().cursor().event();
+        }));
+    }
+
+    template <class Widget>
+    Widget& the(const char* name = nullptr) const
+    {
+        return *window().findChild<Widget*>(QString::fromLatin1(name));
+    }
+
+    [[nodiscard]] std::string path() const
+    {
+        return QTextDocumentFragment::fromHtml(the<QLabel>("selectionPath").text())
+            .toPlainText()
+            .toStdString();
+    }
+
+    [[nodiscard]] episodes::EpisodeRow& lastRow() const
+    {
+        return *the<episodes::EpisodeList>().rows().back();
+    }
+
+    void pick(const episodes::RequestPick& request) const
+    {
+        run().selection().pick(request);
+        ASSERT_TRUE(waitUntil([&] { return run().selection().request() != nullptr; }));
+        settle();
+    }
+
+    void clickLine(episodes::Type type) const
+    {
+        const auto lines = std::get<incidents::Incident>(run().outline()->entries.back()).lines;
+        const auto line =
+            std::ranges::find_if(lines, [&](auto& each) { return each.episode.is(type); });
+        ASSERT_NE(line, lines.end());
+        emit lastRow().lineChosen(static_cast<std::size_t>(line - lines.begin()));
+        ASSERT_TRUE(waitUntil([&] { return run().selection().figure() != nullptr; }));
+        settle();
+    }
+
+    void expectKeptBySaving() const
+    {
+        const auto before = path();
+        const auto event = run().cursor().event();
+        const auto file = folder.filePath("saved.scenario");
+        QTimer::singleShot(0, &window(), [&] { chooseFile(the<QFileDialog>(), file); });
+        window().actions()["saveScenarioAs"]->trigger();
+        window().open(file);
+        EXPECT_TRUE(waitUntil([&] { return path() == before; })) << before << " is now " << path();
+        EXPECT_EQ(run().cursor().event(), event);
+        EXPECT_EQ(run().snapshot().problem, "");
+        EXPECT_FALSE(files().hasUnsavedWork());
+        settle();
+    }
+
+    const std::string commits = R"(cluster two_phase_commit sync=5ms clientPatience=400ms clients=20
+load loop=open rate=40/s arrivals=even keys=300 mix="{transact [write a 1, write b 1]}:1"
+at 1s crash p3
+at 1500ms restart p3
+run 1m
+)";
+};
+
+TEST_F(OneSelection, APathShowsItAndEscAndBackLeaveItLevelByLevel)
+{
+    open(commits);
+    EXPECT_EQ(path(), "The whole run");
+    emit lastRow().chosen();
+    const auto incident = path();
+    const auto inIncident = run().cursor().event();
+    EXPECT_EQ(incident, "Run › incident at 1.0 s");
+    pick({.from = Instant(1200ms), .to = Instant(1400ms), .prefersFailed = true});
+    const auto request = path();
+    EXPECT_THAT(request, testing::MatchesRegex(incident + " › c[0-9]+#[0-9]+"));
+
+    const std::vector<std::function<void()>> ways{
+        [&] { QTest::keyClick(&the<timeline::StrandView>(), Qt::Key_Escape); },
+        [&] { QTest::mouseClick(&the<topology::Topology>(), Qt::BackButton); },
+        [&] { the<QToolButton>("leaveSelection").click(); },
+        [&] { emit the<QLabel>("selectionPath").linkActivated("2"); }};
+    for (const auto& leave : ways) {
+        window().actions()["stepBack"]->trigger();
+        EXPECT_THAT(path(), testing::StartsWith(request + " › event "));
+        leave();
+        settle();
+        EXPECT_EQ(path(), request);
+        EXPECT_TRUE(the<QWidget>("requestStory").isVisible());
+    }
+    QTest::keyClick(&the<topology::Topology>(), Qt::Key_Escape);
+    EXPECT_EQ(path(), incident);
+    EXPECT_EQ(run().cursor().event(), inIncident);
+    EXPECT_TRUE(lastRow().isVisible());
+    QTest::keyClick(&the<timeline::Canvas>(), Qt::Key_Escape);
+    EXPECT_EQ(path(), "The whole run");
+    EXPECT_EQ(run().cursor().event().value, run().events());
+}
+
+TEST_F(OneSelection, ARangeRulesNodesTimelineChartsAndExport)
+{
+    open(commits);
+    run().selection().selectRange(Instant(1600ms), Instant(800ms));
+    settle();
+    EXPECT_THAT(allTexts(the<topology::Topology>().drawing()), testing::Contains("crashed"));
+    const auto& scale = the<timeline::Canvas>().scale();
+    EXPECT_LT(std::chrono::abs(scale.first - Instant(800ms)), 100ms);
+    EXPECT_LT(std::chrono::abs(scale.last() - Instant(1600ms)), 100ms);
+    window().reveal(PanelId::Charts);
+    settle();
+    EXPECT_EQ(the<charts::Charts>().survey()->window,
+              (measure::Window{Instant(800ms), Instant(1600ms)}));
+
+    window().actions()["export"]->trigger();
+    auto& dialog = the<exporting::ExportDialog>();
+    dialog.choose("Events");
+    dialog.findChild<QComboBox*>()->setCurrentText("csv");
+    dialog.suggest(folder.filePath("range"));
+    dialog.findChild<QDialogButtonBox*>()->buttons().front()->click();
+    QFile file(folder.filePath("range.csv"));
+    ASSERT_TRUE(waitUntil([&] { return file.open(QIODevice::ReadOnly); }));
+    EXPECT_EQ(static_cast<std::uint64_t>(file.readAll().count('\n') - 1),
+              eventAt(*run().trace(), Instant(1600ms)).value
+                  - eventAt(*run().trace(), Instant(800ms - 1ns)).value);
+    window().actions()["toEnd"]->trigger();
+    EXPECT_EQ(path(), "The whole run");
+}
+
+TEST_F(OneSelection, EachStepOfARequestLightsItsRuleAndOnlyItsMessagesFly)
+{
+    open(commits);
+    pick({.from = Instant(1200ms), .to = Instant(1400ms), .prefersFailed = true});
+    window().actions()["algorithm"]->trigger();
+    const auto request = run().selection().request();
+    const auto& trace = *run().trace();
+    const auto rows = picture::algorithmOf(trace.about());
+    const auto& lit = the<topology::BoardView>().algorithm().opened;
+    EXPECT_TRUE(lit) << "at its end, the rule of its last step";
+    std::set<std::string> seen;
+    while (run().cursor().event() > request->stops.front()) {
+        window().actions()["stepBack"]->trigger();
+        settle();
+        const auto rules =
+            picture::rulesOfStep(trace, picture::stepBehind(trace, run().cursor().event()));
+        if (const auto* rule = picture::mainRuleOf(rules)) {
+            ASSERT_TRUE(lit);
+            EXPECT_EQ(rows.at(*lit).rule->name, rule->row->name);
+            EXPECT_TRUE(the<inspector::Inspector>().isVisible());
+            seen.insert(rule->row->name);
+        }
+        for (const auto& item : the<topology::Topology>().drawing().items) {
+            EXPECT_TRUE(item.subject.kind != picture::Subject::Kind::Flight
+                        || request->shown.has(item.subject.event));
+        }
+    }
+    EXPECT_GE(seen.size(), 3U);
+}
+
+TEST_F(OneSelection, ASavedSessionKeepsEachLevel)
+{
+    open(commits);
+    run().act("pause p1", EventId(run().events() - 20));
+    ASSERT_TRUE(waitUntil([&] { return run().snapshot().branches.size() == 2; }));
+    settle();
+    run().selection().selectRange(Instant(1s), Instant(1500ms));
+    expectKeptBySaving();
+    pick({.from = Instant(1200ms), .to = Instant(1400ms)});
+    expectKeptBySaving();
+    window().actions()["stepBack"]->trigger();
+    expectKeptBySaving();
+    clickLine(episodes::Type::Crash);
+    EXPECT_EQ(path(), "Run › incident at 1.0 s › You crashed p3");
+    expectKeptBySaving();
+}
+
+TEST_F(OneSelection, DamagedLinesOfASavedOneDoNoHarm)
+{
+    open(commits);
+    const session::SavedSelection all{
+        std::pair(Instant(1s), Instant(2s)), Instant(1s), Instant(1s), "crash p3", "c1#1", true};
+    const auto text = session::withSelection("", all);
+    EXPECT_EQ(session::readSelection(text), all);
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        for (const auto* damage : {"", " ", "\n", "-", "99999999999999999999", "\xff"}) {
+            const auto read = session::readSelection(std::string(text).replace(i, 1, damage));
+            EXPECT_EQ(session::readSelection(session::withSelection("", read)), read);
+        }
+    }
+    run().selection().restore(
+        {std::pair(Instant(1h), Instant(2h)), Instant(7s), Instant(1s), "x", "c99#9", true});
+    ASSERT_TRUE(waitUntil([&] { return run().selection().saved() == session::SavedSelection(); }));
+    settle();
+    EXPECT_EQ(path(), "The whole run");
+}
+
+TEST_F(OneSelection, ADrainShowsOneMoveAndTheExportIsWhatTheWindowDraws)
+{
+    open("cluster partitioning tokens=6 clientTimeout=200ms clientPatience=500ms clients=12\n"
+         "load loop=open rate=20/s arrivals=even keys=64\nat 300ms crash s1\n"
+         "at 1500ms request drain s3 from c12 to map\nrun 1m\n");
+    clickLine(episodes::Type::Request);
+    ASSERT_TRUE(the<timeline::StrandView>().isVisible());
+    std::vector<std::string> sent;
+    for (const auto id : run().selection().stops()) {
+        if (const auto& event = (*run().trace())[id]; event.kind == trace::Kind::Send) {
+            sent.emplace_back(event.payload->name());
+        }
+    }
+    EXPECT_THAT(sent,
+                testing::AllOf(testing::Contains("Migrate").Times(1), testing::Contains("Copy"),
+                               testing::Contains("Adopted").Times(1),
+                               testing::Not(testing::Contains("Do"))));
+
+    clickLine(episodes::Type::Crash);
+    ASSERT_TRUE(the<timeline::StrandView>().isVisible());
+    QGuiApplication::clipboard()->clear();
+    window().actions()["export"]->trigger();
+    the<exporting::ExportDialog>().choose("Timeline");
+    the<exporting::ExportDialog>().findChild<QPushButton*>("copy")->click();
+    ASSERT_TRUE(waitUntil([] { return !QGuiApplication::clipboard()->image().isNull(); }));
+    EXPECT_NEAR(QGuiApplication::clipboard()->image().width(),
+                2 * the<timeline::StrandView>().drawing().width, 2);
+}
+
+class CalmWindow : public OneSelection
+{
+protected:
+    /// Menus, tabs, buttons, fields and sliders. Links in texts and scroll bars do not count.
+    [[nodiscard]] QStringList controlsInView() const
+    {
+        QStringList names;
+        for (const auto* menu : window().menuBar()->actions()) {
+            names << menu->text();
+        }
+        for (const auto& tab : picture::tabsOf(run().trace()->about(), {})) {
+            names << QString::fromStdString(tab.kind);
+        }
+        for (const auto* each : window().findChildren<QWidget*>()) {
+            if (each->visibleRegion().isEmpty()) {
+                continue;
+            }
+            const auto* tabs = qobject_cast<const QTabBar*>(each);
+            for (int i = 0; tabs != nullptr && i < tabs->count(); ++i) {
+                names << tabs->tabText(i);
+            }
+            if (each->inherits("QAbstractButton") || each->inherits("QLineEdit")
+                || each->inherits("QSlider") || each->inherits("QComboBox")) {
+                names << each->property("text").toString() + each->accessibleName();
+            }
+        }
+        return names;
+    }
+
+    [[nodiscard]] bool showsControl(const char* name) const
+    {
+        settle();
+        return !controlsInView().filter(name).isEmpty();
+    }
+};
+
+TEST_F(CalmWindow, HasFewerThanFortyControlsAndTheOthersComeOnDemand)
+{
+    open("cluster raft\nload loop=open rate=20/s\nat 1s crash leader\nrun 1m\n");
+    the<timeline::Timeline>().showOverview();
+    settle();
+    const auto controls = controlsInView();
+    RecordProperty("controls", static_cast<int>(controls.size()));
+    EXPECT_LT(controls.size(), 40) << controls.join(", ").toStdString();
+    the<timeline::Canvas>().showMessages();
+    for (const auto& [action, control] :
+         {std::pair("lamportClocks", "Clocks"), {"flights", "In flight"}, {"request", "Send"}}) {
+        EXPECT_FALSE(showsControl(control)) << control;
+        window().actions()[action]->trigger();
+        EXPECT_TRUE(showsControl(control)) << control;
+    }
+    QTest::keyClick(window().focusWidget(), Qt::Key_Escape);
+    EXPECT_FALSE(showsControl("Send"));
+}
+
+TEST_F(CalmWindow, ALessonHasTheToolsThatItUses)
+{
+    window().open(write("lesson.scenario",
+                        "cluster raft\nsay \"One.\"\nrequest put x 1\ndrop Vote from n2 to n1\n"));
+    window().actions()["lesson"]->trigger();
+    EXPECT_TRUE(the<QPushButton>("sendRequest").isVisible());
+    EXPECT_TRUE(window().stage().panel(PanelId::Flights).offered);
+    open("cluster raft\nrequest put x 1\nrun 1m\n");
+    EXPECT_FALSE(showsControl("Send") || showsControl("In flight"));
+}
+
+TEST_F(CalmWindow, BannersMoveNoPicture)
+{
+    window().open(write("lesson.scenario", "cluster raft\nrun 1s\nsay \"One.\"\nrun 1m\n"));
+    window().actions()["lesson"]->trigger();
+    runFor(1500ms);
+    const auto place = [&] {
+        settle();
+        const auto& nodes = the<topology::Topology>();
+        return QRect(nodes.mapTo(&window(), QPoint()), nodes.size());
+    };
+    const auto before = place();
+    EXPECT_FALSE(the<lessons::Strip>().visibleRegion().isEmpty());
+    the<lessons::Strip>().findChildren<QToolButton*>().back()->click();
+    EXPECT_EQ(place(), before);
+    auto& notice = the<Notice>();
+    notice.warn(QStringLiteral("A long sentence. ").repeated(30));
+    EXPECT_EQ(place(), before);
+    EXPECT_GE(notice.visibleRegion().boundingRect().height(),
+              notice.heightForWidth(notice.width()));
+    notice.hide();
+    settle();
+    EXPECT_EQ(notice.parentWidget()->height(), 0);
+}
+
+TEST_F(CalmWindow, OneButtonRepairsEverythingAndOneUndoTakesItBack)
+{
+    open("cluster load_balancer clients=3\nrequest slow 10 to b3\nrequest fail 1 to b3\nrun 200ms\n"
+         "crash b1\npause b3\nisolate b2\nlink lb1 b4 loss=0.5\nrule hold any from b4\n"
+         "disk b1 full\nclock b2 skew=+1s drift=2\nrun 1m\n",
+         1s);
+    const auto faults = [&] {
+        settle();
+        const auto& state = *run().state();
+        return state.links.size() + state.rules.size()
+            + static_cast<std::size_t>(std::ranges::count_if(state.nodes, [](const auto& node) {
+                   return !isClient(node.id)
+                       && (node.life != trace::Life::Up || !node.disk.empty() || node.clockRate != 1
+                           || node.clockOffset != 0s);
+               }));
+    };
+    const auto use = [&](const char* action) {
+        const auto before = run().events();
+        window().actions()[action]->trigger();
+        ASSERT_TRUE(waitUntil([&] { return run().events() != before; })) << action;
+        window().actions()["toEnd"]->trigger();
+    };
+    const auto broken = faults();
+    for (const bool inThePast : {true, false}) {
+        if (inThePast) {
+            run().selection().selectRange(Instant(300ms), Instant(500ms));
+        }
+        use("repair");
+        EXPECT_EQ(faults(), 0U);
+        EXPECT_EQ(run().snapshot().branches.size(), inThePast ? 2U : 1U);
+        use("undo");
+        use("redo");
+        EXPECT_EQ(faults(), 0U);
+        EXPECT_THAT(run().session().asScenario().value(),
+                    testing::ContainsRegex("request slow 1 [^\n]*b3.*request fail 0 [^\n]*b3"));
+        use("undo");
+        EXPECT_EQ(faults(), broken);
+        EXPECT_FALSE(run().session().canUndo());
+    }
+}
+
+TEST_F(CalmWindow, ACellCountsTheKeysThatItCannotShow)
+{
+    open(commits, 990ms);
+    const auto texts = allTexts(the<topology::BoardView>().board().drawing);
+    EXPECT_THAT(texts, testing::Contains(testing::MatchesRegex("[0-9]+ keys")));
+    EXPECT_THAT(texts, testing::Each(testing::Not(testing::ContainsRegex(" \\+[0-9]|[{}]"))));
+}
+
+TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
+{
+    std::vector<start::Protocol> protocols;
+    for (const auto* each : node::catalog()) {
+        protocols.push_back(start::protocolOfCard(each->card()));
+    }
+    ASSERT_GE(protocols.size(), 7U);
+    start::NewRunDialog dialog(protocols);
+    dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+    dialog.show();
+    for (const auto& protocol : protocols) {
+        SCOPED_TRACE(protocol.id.toStdString());
+        dialog.choose(protocol.id);
+        QCoreApplication::processEvents();
+        const auto fields = std::ranges::count_if(dialog.findChildren<QWidget*>(), [](auto* each) {
+            return each->isVisible()
+                && (each->inherits("QLineEdit") || each->inherits("QComboBox"));
+        });
+        EXPECT_THAT(fields, testing::AnyOf(5, 6));
+        for (const auto* old : {"dropsDeaf", "countsOnce", "release"}) {
+            EXPECT_TRUE(dialog.settings().findItems(old, Qt::MatchExactly).isEmpty()) << old;
+        }
+    }
+    dialog.choose("two_phase_commit");
+    auto& variant = *dialog.findChild<QComboBox*>("main.variant");
+    QTest::keyClick(&variant, Qt::Key_Down);
+    EXPECT_EQ(variant.currentText(), "presumed commit");
+    QTest::keyClicks(dialog.findChild<QLineEdit*>("main.participants"), "\b4");
+    EXPECT_TRUE(dialog.scenario().contains("variant=presumedCommit participants=4"));
+
+    auto& more = *dialog.findChild<QToolButton*>("moreSettings");
+    dialog.recall({{"cluster raft seed=1 nodes=3 preVote=false"}, 0});
+    EXPECT_EQ(dialog.findChild<QLineEdit*>("main.nodes")->text(), "3");
+    EXPECT_TRUE(more.text().contains("1 changed") && !dialog.settings().isVisible());
+    more.click();
+    EXPECT_TRUE(dialog.settings().isVisible() && dialog.seed().isVisible());
+}
+
+} // namespace
+} // namespace lightcone::window

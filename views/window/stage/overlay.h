@@ -1,0 +1,30 @@
+#pragma once
+
+#include "views/theme/theme.h"
+
+#include <QWidget>
+
+class QBoxLayout;
+
+namespace lightcone::window {
+
+/// Rows that float at the top or bottom edge of a sibling. They take no room from its layout.
+class Overlay final : public QWidget
+{
+public:
+    Overlay(const theme::Theme& theme, QWidget& anchor, Qt::Edge edge);
+
+    [[nodiscard]] QBoxLayout& rows() const { return *m_rows; }
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    const theme::Theme& m_theme;
+    QWidget& m_anchor;
+    Qt::Edge m_edge;
+    QBoxLayout* m_rows;
+};
+
+} // namespace lightcone::window

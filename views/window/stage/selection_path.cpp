@@ -1,0 +1,101 @@
+#include "views/window/stage/selection_path.h"
+
+#include "engine/analysis/requests.h"
+#include "engine/episodes/wording.h"
+#include "engine/incidents/incident.h"
+#include "views/run/local_time.h"
+#include "views/run/run_view.h"
+#include "views/run/wording.h"
+#include "views/theme/text.h"
+
+#include <QAction>
+#include <QBoxLayout>
+#include <QLabel>
+#include <QToolButton>
+
+namespace lightcone::window {
+
+SelectionPath::SelectionPath(const theme::Theme& theme, run::RunView& run, QAction& back,
+                             QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+    , m_run(run)
+    , m_path(new QLabel(this))
+{
+    m_path->setObjectName(QStringLiteral("selectionPath"));
+    m_path->setTextFormat(Qt::RichText);
+    m_path->setWordWrap(true);
+    m_path->setMinimumWidth(1);
+    auto* button = new QToolButton(this);
+    button->setObjectName(QStringLiteral("leaveSelection"));
+    button->setText(tr("Back"));
+    button->setToolTip(tr("Leaves the selection (Esc)"));
+    button->setProperty("link", true);
+    button->setFocusPolicy(Qt::TabFocus);
+    auto policy = button->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    button->setSizePolicy(policy);
+    m_back = button;
+
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(theme::Space::wide, 0, theme::Space::medium, 0);
+    row->setSpacing(0);
+    row->addWidget(m_path, 1);
+    row->addWidget(button, 0, Qt::AlignTop);
+
+    connect(button, &QToolButton::clicked, &back, &QAction::trigger);
+    // Queued, because the link replaces the text that it stands in.
+    connect(
+        m_path, &QLabel::linkActivated, this,
+        [this](const QString& depth) { m_run.selection().truncate(depth.toUInt()); },
+        Qt::QueuedConnection);
+    connect(&run, &run::RunView::selectionChanged, this, &SelectionPath::refresh);
+    connect(&run.cursor(), &theme::Cursor::changed, this, &SelectionPath::refresh);
+    connect(&theme, &theme::Theme::changed, this, &SelectionPath::refresh);
+    refresh();
+}
+
+QString SelectionPath::labelOf(run::Selection::Level level) const
+{
+    using Level = run::Selection::Level;
+    const auto& selection = m_run.selection();
+    const auto& about = m_run.trace()->about();
+    switch (level) {
+    case Level::Range:
+        return tr("%1 to %2")
+            .arg(run::timeIn(*m_run.trace(), selection.range()->from),
+                 run::timeIn(*m_run.trace(), selection.range()->to));
+    case Level::Incident: {
+        const auto time = q(episodes::instantText(selection.incident()->begins, about));
+        return time.isEmpty() ? tr("incident") : tr("incident at %1").arg(time);
+    }
+    case Level::Episode: {
+        constexpr int maxWidth = 220;
+        picture::Words words;
+        run::Wording::translate(words, about.card.id);
+        return fontMetrics().elidedText(q(wordingOf(*selection.episode(), about, words).title),
+                                        Qt::ElideRight, maxWidth);
+    }
+    case Level::Request:
+        return q(analysis::nameOf(selection.request()->request.id, about));
+    case Level::Step:
+        break;
+    }
+    return tr("event %1").arg(run::Wording::count(m_run.cursor().event().value));
+}
+
+void SelectionPath::refresh()
+{
+    const auto levels = m_run.selection().path();
+    QString html;
+    auto label = !m_run.trace() ? QString() : levels.empty() ? tr("The whole run") : tr("Run");
+    for (std::size_t depth = 0; depth < levels.size(); ++depth) {
+        html += QStringLiteral("<a href=\"%1\" style=\"color:%2; text-decoration:none\">%3</a> › ")
+                    .arg(QString::number(depth), m_theme.colour(picture::Ink::Calm).name(), label);
+        label = labelOf(levels[depth]).toHtmlEscaped().replace(u' ', QChar(QChar::Nbsp));
+    }
+    m_path->setText(html + QStringLiteral("<b>%1</b>").arg(label));
+    m_back->setVisible(!levels.empty());
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "views/run/selection.h"
+#include "views/theme/theme.h"
+
+#include <QWidget>
+
+class QLabel;
+
+namespace lightcone::window {
+
+/// The selection as a breadcrumb: "Run › incident at 3.0 s › c2#4 › step 812".
+class SelectionPath final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// back: leaves the innermost level.
+    SelectionPath(const theme::Theme& theme, run::RunView& run, QAction& back, QWidget* parent);
+
+private:
+    void refresh();
+    [[nodiscard]] QString labelOf(run::Selection::Level level) const;
+
+    const theme::Theme& m_theme;
+    run::RunView& m_run;
+    QLabel* m_path;
+    QWidget* m_back = nullptr;
+};
+
+} // namespace lightcone::window

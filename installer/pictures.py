@@ -30,6 +30,13 @@ at 31s restart n3
 at 58s isolate leader
 at 75s stop
 """
+TWO_FAULTS = """cluster raft nodes=5 seed=1 clients=60
+request campaign to n3
+load loop=open rate=30/s
+at 3s crash n3 for 6.5s
+at 6.5s partition {n1 n2 n3} {n4 n5} for 5.5s
+at 20s stop
+"""
 CALM_RUN = "cluster raft seed=1 clients=3\nrequest campaign to n1\nload rate=20/s\nrun 2s\n"
 
 
@@ -267,7 +274,7 @@ def watched_etcd() -> None:
 
 
 def film() -> None:
-    """The README's moving picture: the leader crashes, and the window says what followed."""
+    """The README's moving picture: two faults are dragged apart, and their outage goes."""
     frames = Path("frames")
     frames.mkdir()
 
@@ -276,16 +283,20 @@ def film() -> None:
             call("import", "-window", "root", frames / f"{len(list(frames.iterdir())):03}.bmp")
             time.sleep(0.15)
 
-    with window(scenario(CALM_RUN)):
-        play_to_the_end(2)
+    with window(scenario(TWO_FAULTS)):
+        play_to_the_end()
         click(OVERVIEW)
+        x, y = SECOND_FAULT
+        point(x, y)
+        record(5)
+        call("xdotool", "mousedown", 1)
+        for step in range(1, 15):
+            point(x + 13 * step, y)
+            time.sleep(0.5)
+            record(1)
         record(3)
-        click(FIRST_NODE, wait=0.3)
-        record(4)
-        press("ctrl+d", "Escape", wait=0.3)
-        press(*["ctrl+bracketleft"] * 7, "F5", wait=0)
-        record(20)
-        press("F5")
+        call("xdotool", "mouseup", 1)
+        time.sleep(3)
         record(1)
     call("convert", "-delay", 30, *sorted(frames.iterdir()),
          "(", "+clone", "-set", "delay", 300, ")",
@@ -297,6 +308,7 @@ def film() -> None:
 FIRST_NODE = (575, 95)
 LAST_EPISODE = (150, 430)
 WHAT_IF = (230, 515)
+SECOND_FAULT = (790, 737)
 OVERVIEW = (984, 412)
 
 SCENES: list[Callable[[], None]] = [

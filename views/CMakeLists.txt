@@ -16,7 +16,7 @@ lightcone_add_pch(views HEADERS ${LIGHTCONE_VIEWS_HEADERS} HOUSE ${LIGHTCONE_VIE
                   LIBRARIES ${LIGHTCONE_BASICS} Qt6::Widgets Qt6::Svg)
 
 # The engine lays the pictures out and Qt paints them, so little time is spent here.
-set(pictures theme run topology timeline charts)
+set(pictures theme run topology timeline charts strip)
 set(panels inspector events operations library connect experiment export lesson start logs episodes)
 list(TRANSFORM pictures PREPEND views/)
 list(TRANSFORM panels PREPEND views/)

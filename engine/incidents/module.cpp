@@ -59,6 +59,9 @@ extern "C" const void* lightconeModule()
                                               &measure::RequestTable::grow,
                                               &measure::RequestTable::rows,
                                               &measure::RequestTable::keepFitting,
-                                              measure::keepSlowest};
+                                              measure::keepSlowest,
+                                              incidents::summarizeRange,
+                                              incidents::runCostOf,
+                                              incidents::figureText};
     return &module;
 }

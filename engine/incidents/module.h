@@ -2,6 +2,7 @@
 
 #include "engine/episodes/figure/figure.h"
 #include "engine/episodes/step_ground.h"
+#include "engine/incidents/range_summary.h"
 #include "engine/incidents/wording.h"
 #include "engine/measure/request_table.h"
 #include "engine/session/story_reader.h"
@@ -49,6 +50,10 @@ struct Module
     decltype(&measure::RequestTable::rows) rows;
     decltype(&measure::RequestTable::keepFitting) keepFitting;
     decltype(&measure::keepSlowest) keepSlowest;
+
+    decltype(&incidents::summarizeRange) summarizeRange;
+    decltype(&incidents::runCostOf) runCostOf;
+    decltype(&incidents::figureText) figureText;
 };
 
 } // namespace lightcone::incidents

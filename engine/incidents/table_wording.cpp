@@ -1,6 +1,7 @@
 /// The words of a cost table.
 
 #include "engine/episodes/wording/narrator.h"
+#include "engine/incidents/range_summary.h"
 #include "engine/incidents/wording.h"
 
 #include <algorithm>
@@ -123,6 +124,18 @@ std::string conclusionText(const Conclusion& conclusion, const Incident& inciden
 
 } // namespace
 
+std::pair<std::string, std::string> figureText(const Impact& impact, Column column,
+                                               const trace::About& about,
+                                               const picture::Words& words)
+{
+    const episodes::Episode none;
+    const auto value = impact.of(column);
+    return {words.said(columnLabels.at(static_cast<std::size_t>(column)).first),
+            column == Column::Outage && value > 0
+                ? Narrator(none, about, words).time(Duration(value))
+                : picture::grouped(static_cast<std::uint64_t>(value))};
+}
+
 TableText textOf(const Incident& incident, const CostTable& table, const trace::About& about,
                  const picture::Words& words)
 {
@@ -155,10 +168,7 @@ TableText textOf(const Incident& incident, const CostTable& table, const trace::
             row.act = incident.suspects[omitted.front()].acts.front();
         }
         for (const auto column : columns) {
-            const auto value = table.seeds.front()[i].of(column);
-            row.cells.push_back(column == Column::Outage && value > 0
-                                    ? narrator.time(Duration(value))
-                                    : picture::grouped(static_cast<std::uint64_t>(value)));
+            row.cells.push_back(figureText(table.seeds.front()[i], column, about, words).second);
         }
     }
     const auto conclusion = conclusionOf(incident, table);

@@ -2733,6 +2733,107 @@
     </message>
 </context>
 <context>
+    <name>lightcone::strip::FaultEditor</name>
+    <message>
+        <source>its branch is gone</source>
+        <translation>它的分支已不存在</translation>
+    </message>
+    <message>
+        <source>The run stays as it was: %1.</source>
+        <translation>运行保持不变：%1。</translation>
+    </message>
+    <message>
+        <source>new fault at %1</source>
+        <translation>%1 处的新故障</translation>
+    </message>
+    <message>
+        <source>without the fault at %1</source>
+        <translation>去掉 %1 处的故障</translation>
+    </message>
+    <message>
+        <source>changed fault at %1</source>
+        <translation>%1 处修改过的故障</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::strip::FaultStrip</name>
+    <message>
+        <source>Faults and answers of the whole run</source>
+        <translation>整个运行的故障与应答</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>从 %1 起</translation>
+    </message>
+    <message>
+        <source>simulating, %1 %</source>
+        <translation>正在模拟，%1 %</translation>
+    </message>
+    <message>
+        <source>the same cost</source>
+        <translation>代价不变</translation>
+    </message>
+    <message>
+        <source>acts that no longer apply: %1</source>
+        <translation>不再适用的操作：%1</translation>
+    </message>
+    <message>
+        <source>Enter keeps it</source>
+        <translation>按 Enter 保留</translation>
+    </message>
+    <message>
+        <source>Drag it, or one of its ends. A right click offers more.</source>
+        <translation>可以拖动它或它的一端。右键有更多操作。</translation>
+    </message>
+    <message>
+        <source>Drag to select a range of time.</source>
+        <translation>拖动以选择一个时间段。</translation>
+    </message>
+    <message>
+        <source>Delete this fault</source>
+        <translation>删除这个故障</translation>
+    </message>
+    <message>
+        <source>Give it to %1</source>
+        <translation>转给 %1</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::strip::RangeDetails</name>
+    <message>
+        <source>Figures of the range</source>
+        <translation>这段时间的数据</translation>
+    </message>
+    <message>
+        <source>Counting…</source>
+        <translation>正在统计…</translation>
+    </message>
+    <message>
+        <source>The run shows no request in this range.</source>
+        <translation>运行中没有显示这段时间内的请求。</translation>
+    </message>
+    <message>
+        <source>Requests under way, by their longest wait</source>
+        <translation>进行中的请求，按最长的等待分组</translation>
+    </message>
+    <message>
+        <source>%1 neither slow nor failed</source>
+        <translation>%1 个既不慢也未失败</translation>
+    </message>
+    <message>
+        <source>%1 like this: %2</source>
+        <translation>%1 个与此类似：%2</translation>
+    </message>
+    <message>
+        <source>%1 without success</source>
+        <translation>%1 个未成功</translation>
+    </message>
+    <message>
+        <source>median %1</source>
+        <translation>中位数 %1</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::timeline::Minimap</name>
     <message>
         <source>The whole run</source>
@@ -4103,6 +4204,42 @@
     <message>
         <source>End an arrow at the selected event, or give it up</source>
         <translation>让箭头止于所选事件，或放弃箭头</translation>
+    </message>
+    <message>
+        <source>On the strip of faults</source>
+        <translation>在故障条上</translation>
+    </message>
+    <message>
+        <source>Select a fault, or none</source>
+        <translation>选择一个故障，或取消选择</translation>
+    </message>
+    <message>
+        <source>Move the fault, or else the cursor</source>
+        <translation>移动故障；未选故障时移动光标</translation>
+    </message>
+    <message>
+        <source>Move the start of the fault or the range</source>
+        <translation>移动故障或时间段的起点</translation>
+    </message>
+    <message>
+        <source>Move the end of the fault or the range</source>
+        <translation>移动故障或时间段的终点</translation>
+    </message>
+    <message>
+        <source>Give the fault to another node</source>
+        <translation>把故障转给另一个节点</translation>
+    </message>
+    <message>
+        <source>A new crash; with Shift a pause; Ctrl+Ins isolates</source>
+        <translation>新建崩溃；加 Shift 为暂停；Ctrl+Ins 为隔离</translation>
+    </message>
+    <message>
+        <source>Delete the fault</source>
+        <translation>删除故障</translation>
+    </message>
+    <message>
+        <source>Keep the change, or cancel it</source>
+        <translation>保留或取消修改</translation>
     </message>
     <message>
         <source>On a watched condition</source>

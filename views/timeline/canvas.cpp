@@ -120,6 +120,7 @@ void Canvas::begin()
 void Canvas::restart()
 {
     ++m_version;
+    m_previewTrace.reset();
     *m_prepared = nullptr;
     m_scale.folds.clear(); // they may not be quiet on this branch
     m_scale.steps.reset();
@@ -231,6 +232,11 @@ void Canvas::orderNow(bool glides)
     wanted.glides = glides && m_drag != Drag::Pan && !m_theme.reducedMotion();
     if (m_overview) {
         wanted.overview = overviewOptions();
+        wanted.onlyLanes = m_isAboveStrip && m_whole;
+        if (m_previewTrace) {
+            wanted.trace = m_previewTrace;
+            wanted.last = trace::newestEvent;
+        }
     }
     wanted.foldsEqual = m_foldsEqual && m_groups.empty() && !m_lesson;
     wanted.hidden = m_hidden;
@@ -250,8 +256,8 @@ void Canvas::receive(const RenderedTimelinePtr& picture)
     }
     const auto before = *m_prepared;
     m_pixels = pixelsOf(*picture);
-    if (picture->version == m_version) {
-        m_prepared.take(picture->trace, picture);
+    if (picture->version == m_version && !m_prepared.take(picture->trace, picture)) {
+        *m_prepared = nullptr; // a preview has other events, so only its pixels are shown
     }
     if (std::exchange(m_scale.gutter, picture->scale.gutter) != m_scale.gutter && m_whole) {
         order();

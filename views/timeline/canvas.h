@@ -41,6 +41,15 @@ public:
     void showRange(Instant from, Instant to);
     [[nodiscard]] bool showsOverview() const { return m_overview; }
 
+    /// Leaves the faults and answers out of the overview of the whole run.
+    void setAboveStrip(bool above);
+
+    /// The overview draws this run in place of the current branch; nullptr ends that.
+    void showPreview(trace::TracePtr trace, std::shared_ptr<const episodes::Story> story);
+
+    /// The button that is down will neither click nor pan.
+    void cancelPress() { m_drag = Drag::None; }
+
     /// Shows the messages around the cursor.
     void showMessages();
 
@@ -223,6 +232,9 @@ private:
     Drag m_drag = Drag::None;
     QPointF m_pressed;
     QPointF m_dragged;
+    bool m_isAboveStrip = false;
+    trace::TracePtr m_previewTrace;
+    std::shared_ptr<const episodes::Story> m_previewStory;
 };
 
 } // namespace lightcone::timeline

@@ -1,10 +1,10 @@
 /// Moves between the overview and the messages.
 #include "engine/episodes/overview.h"
 #include "engine/trace/capabilities.h"
+#include "views/run/time_axis.h"
 #include "views/timeline/canvas.h"
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 namespace lightcone::timeline {
@@ -64,20 +64,23 @@ void Canvas::setOverview(bool overview)
 picture::Scale Canvas::wholeRun() const
 {
     const auto end = std::max(m_run.now(), Instant(std::chrono::milliseconds(1)));
-    if (!m_overview) {
-        return m_scale.fitted(Instant{}, end);
+    return m_overview ? run::wholeRunScale(m_run, m_scale) : m_scale.fitted(Instant{}, end);
+}
+
+void Canvas::setAboveStrip(bool above)
+{
+    if (std::exchange(m_isAboveStrip, above) != above && m_overview) {
+        order();
     }
-    auto length = static_cast<double>(end.time_since_epoch().count());
-    // A growing run gets its room in steps, so that the picture stands still between them.
-    if (!m_run.isRecorded()) {
-        constexpr double step = 1.15;
-        length = std::max(length, m_run.showsRealNodes() ? 10e9 : 0.0);
-        length = std::pow(step, std::ceil(std::log(length) / std::log(step)));
+}
+
+void Canvas::showPreview(trace::TracePtr trace, std::shared_ptr<const episodes::Story> story)
+{
+    m_previewTrace = std::move(trace);
+    m_previewStory = std::move(story);
+    if (m_overview) {
+        order();
     }
-    auto scale = m_scale;
-    scale.first = {};
-    scale.nanosecondsPerPixel = length / std::max(1.0, scale.plotWidth() - 8);
-    return scale;
 }
 
 void Canvas::showOverview()
@@ -161,7 +164,7 @@ picture::OverviewOptions Canvas::overviewOptions() const
 {
     picture::OverviewOptions overview{
         .now = m_run.now(), .selected = m_cursor.node(), .words = options().words};
-    if (const auto& story = m_run.story()) {
+    if (const auto& story = m_previewTrace ? m_previewStory : m_run.story()) {
         showInOverview(*story, m_run.trace()->about(), overview);
     }
     return overview;

@@ -101,8 +101,11 @@ private:
             order.overview->matches = options.matches;
             made.isOverview = true;
             made.scale = order.scale;
-            made.drawing = picture::overview(*m_overview, order.scale, *order.overview,
-                                             *order.measure, &made.tips);
+            made.drawing = order.onlyLanes
+                ? picture::overviewLanes(*m_overview, order.scale, *order.overview, *order.measure,
+                                         &made.tips)
+                : picture::overview(*m_overview, order.scale, *order.overview, *order.measure,
+                                    &made.tips);
         } else if (options.steps) {
             auto steps =
                 picture::timelineSteps(*m_index, order.scale, order.view, options, *order.measure);

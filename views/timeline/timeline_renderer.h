@@ -32,6 +32,7 @@ struct RenderRequest
     bool glides = false; ///< from the previous picture
     std::optional<picture::OverviewOptions> overview{}; ///< instead of the messages
     bool foldsEqual = false; ///< members share lanes if there are too many
+    bool onlyLanes = false; ///< of the overview
     picture::MessageTypes hidden{};
     std::optional<query::Query> question{};
     std::uint64_t questionVersion = 0;

@@ -7,6 +7,7 @@
 #include "views/inspector/code_dialog.h"
 #include "views/operations/request_details.h"
 #include "views/run/wording.h"
+#include "views/strip/range_details.h"
 #include "views/topology/board_view.h"
 #include "views/window/main_window.h"
 #include "views/window/parts/log_panels.h"
@@ -16,6 +17,7 @@
 #include "views/window/stage/run_heading.h"
 #include "views/window/stage/selection_path.h"
 #include "views/window/stage/selection_watch.h"
+#include "views/window/stage/strip_pane.h"
 
 #include <QStackedWidget>
 #include <QToolButton>
@@ -57,10 +59,13 @@ void MainWindow::buildPanels()
     m_notice = new Notice(theme, this);
     m_lesson = new LessonStage(m_shared, *m_topology, *m_notice, *m_stage);
     new PictureCorners(theme, *m_stage, *m_topology);
+    auto* range = new strip::RangeDetails(theme, run, *m_inspector, this);
+    auto& editor = (new StripPane(theme, run, *m_stage, m_timeline->canvas()))->editor();
+    connect(&editor, &strip::FaultEditor::failed, this, &MainWindow::warn);
 
     m_stage->add(PanelId::Happened, tr("What happened"), m_happened);
     m_stage->add(PanelId::Details, tr("Details"),
-                 new operations::RequestDetails(theme, run, *m_inspector, canUndo, this));
+                 new operations::RequestDetails(theme, run, *range, canUndo, this));
     m_stage->add(PanelId::Checks, tr("Checks"), m_checks);
     m_stage->add(PanelId::Library, tr("Library"), m_library);
     m_stage->add(PanelId::Cluster, tr("Topology"), m_lesson);

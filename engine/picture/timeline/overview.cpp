@@ -270,6 +270,21 @@ Drawing overview(const OverviewIndex& index, const Scale& scale, const OverviewO
     return std::move(frame.drawing);
 }
 
+Drawing overviewLanes(const OverviewIndex& index, const Scale& scale,
+                      const OverviewOptions& options, const TextMeasure& measure,
+                      std::vector<std::string>* tips)
+{
+    OverviewFrame frame{index, index.about(), scale, options, options.words, measure, options.now};
+    drawGrid(frame.drawing, scale);
+    drawRuler(frame.drawing, scale, frame.about, options.words, measure);
+    drawOverviewLanes(frame, overviewTop, scale.height);
+    if (options.matches != nullptr) {
+        drawOverviewMatches(frame, *options.matches);
+    }
+    *tips = std::move(frame.tips);
+    return {scale.width, scale.height, std::move(frame.drawing.items)};
+}
+
 Drawing overview(const trace::TracePtr& trace, const OverviewRoom& room,
                  const OverviewOptions& options, const TextMeasure& measure)
 {

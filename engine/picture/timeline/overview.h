@@ -70,4 +70,8 @@ Drawing overview(const OverviewIndex&, const Scale&, const OverviewOptions&, con
 Drawing overview(const trace::TracePtr&, const OverviewRoom&, const OverviewOptions&,
                  const TextMeasure&);
 
+/// Only its lanes, for a place where runStrip() shows the faults and answers.
+Drawing overviewLanes(const OverviewIndex&, const Scale&, const OverviewOptions&,
+                      const TextMeasure&, std::vector<std::string>* tips);
+
 } // namespace lightcone::picture

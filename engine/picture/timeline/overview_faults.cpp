@@ -2,6 +2,7 @@
 #include "engine/picture/drawing/fitting.h"
 #include "engine/picture/drawing/sentence.h"
 #include "engine/picture/timeline/overview_frame.h"
+#include "engine/trace/event_text.h"
 #include "engine/trace/silence.h"
 
 #include <algorithm>
@@ -120,6 +121,65 @@ FaultTexts textsOfBar(const OverviewFrame& frame, const FaultBar& bar)
     return texts;
 }
 
+/// None outside of the strip, and for a fault that no act began.
+EventId actOfBar(const OverviewFrame& frame, const FaultBar& bar)
+{
+    const auto kind = bar.target->kind;
+    // A span of cuts is a state of the network, which several acts may have made.
+    if (frame.stripIndex == nullptr || kind == Kind::Cut || kind == Kind::Violation) {
+        return {};
+    }
+    const auto fault = frame.stripIndex->conditions().faultOf((*bar.spans)[bar.place.first].event);
+    return frame.index.trace()[fault].kind == Kind::Act ? fault : EventId{};
+}
+
+/// The cuts of each act as a fault of their own.
+void addCutsOfActs(const OverviewFrame& frame, std::map<FaultTarget, TimeSpans>& faults)
+{
+    const auto& trace = frame.index.trace();
+    const auto& states = frame.index.faultsOf(Kind::Cut);
+    const auto cutActs = frame.stripIndex->cutActs();
+    auto healedAt = Instant::min();
+    for (std::size_t i = 0; i < cutActs.size(); ++i) {
+        const auto id = cutActs[i];
+        const TimeSpan span{trace[id].at, frame.stripIndex->conditions().endOf(id), id};
+        const auto& act = frame.index.model().actAt(id);
+        const auto state = std::ranges::lower_bound(states, span.from, {}, &TimeSpan::from);
+        const bool isAlone = healedAt <= span.from && state != states.end()
+            && state->from == span.from
+            && (i + 1 == cutActs.size() || trace[cutActs[i + 1]].at > span.from);
+        FaultTarget target{Kind::Reply, {}, {}, trace::textOf(trace[id])};
+        if (act.verb == acts::Verb::Isolate && act.nodes.size() == 1) {
+            target.rule =
+                fill(frame.words.said("{} is cut off"), {namesInRow(frame.about, act.nodes)});
+        } else if (isAlone) {
+            const auto& cuts = frame.index.cutsOf(static_cast<std::size_t>(state - states.begin()));
+            target.rule = textsOfCuts(frame, cuts, id).front();
+            if (!cuts.sides.empty()) {
+                target.node = std::ranges::min(cuts.sides, {}, &std::vector<NodeId>::size).front();
+            }
+        }
+        while (faults.contains(target) && faults[target].back().to > span.from) {
+            ++target.peer.value; // the spans of one target must not overlap
+        }
+        faults[target].push_back(span);
+        healedAt = std::max(healedAt, span.to);
+    }
+}
+
+void addActBar(OverviewFrame& frame, const FaultBar& bar, const std::string& label,
+               const Rect& rect, const Subject& subject)
+{
+    if (const auto act = actOfBar(frame, bar); act && bar.others == 0 && bar.place.count == 1) {
+        const auto& span = (*bar.spans)[bar.place.first];
+        const auto& named = frame.index.model().actAt(act).nodes;
+        const bool isNamed = named.empty() || std::ranges::count(named, bar.target->node) > 0;
+        frame.actBars.push_back(
+            {act, isNamed ? bar.target->node : named.front(), frame.index.trace()[act].at,
+             span.isOpen() ? std::nullopt : std::optional(span.to), label, rect, subject});
+    }
+}
+
 /// In the order of their beginnings.
 std::vector<FaultBar> faultsInView(const OverviewFrame& frame,
                                    const std::map<FaultTarget, TimeSpans>& told)
@@ -127,6 +187,10 @@ std::vector<FaultBar> faultsInView(const OverviewFrame& frame,
     std::vector<FaultBar> all;
     for (const auto* faults : {&frame.index.faults(), &told}) {
         for (const auto& [target, spans] : *faults) {
+            if (target.kind == Kind::Cut && frame.stripIndex != nullptr
+                && !frame.stripIndex->cutActs().empty()) {
+                continue;
+            }
             for (const auto& place : frame.barsOf(spans)) {
                 all.push_back({&target, &spans, place, {target.node}, 0, place.to});
             }
@@ -135,7 +199,7 @@ std::vector<FaultBar> faultsInView(const OverviewFrame& frame,
     const auto timesOf = [&frame](const FaultBar& bar) {
         const auto& span = (*bar.spans)[bar.place.first];
         return std::tuple(span.from, span.to, bar.target->kind, bar.place.count,
-                          trace::isSilence(frame.index.trace(), span.event));
+                          trace::isSilence(frame.index.trace(), span.event), actOfBar(frame, bar));
     };
     std::ranges::stable_sort(all, {}, timesOf);
     std::vector<FaultBar> bars;
@@ -186,6 +250,9 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
             told[{Kind::Reply, fault.node, {}, fault.text}].push_back(fault.span);
         }
     }
+    if (frame.stripIndex != nullptr) {
+        addCutsOfActs(frame, told);
+    }
     for (const auto& bar : faultsInRows(faultsInView(frame, told), mostRows)) {
         rows = std::max(rows, bar.row + 1);
         const double width = bar.end - bar.place.from;
@@ -196,6 +263,7 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
         const auto subject =
             frame.subjectOf(Subject::Kind::Fault, (*bar.spans)[bar.place.first].event,
                             bar.target->node, texts.front() + time);
+        addActBar(frame, bar, texts.front(), rect, subject);
         const double opacity = bar.target->kind == Kind::Violation ? 0.9 : 0.45;
         frame.drawing.add(width > 12 ? RectItem{rect, 4, {Ink::Bad, 0.15}}
                                      : RectItem{rect, 0, {Ink::Bad, opacity}},

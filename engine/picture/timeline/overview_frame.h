@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/picture/timeline/overview.h"
+#include "engine/picture/timeline/run_strip.h"
 #include "engine/picture/timeline/timeline_frame.h"
 
 namespace lightcone::picture {
@@ -37,6 +37,8 @@ struct OverviewFrame
     Drawing drawing{};
     LabelSpace labels{};
     std::vector<std::string> tips{};
+    const RunStripIndex* stripIndex = nullptr; ///< if set, each act gets a bar of its own
+    std::vector<ActBar> actBars{};
 
     static constexpr double type = 11;
     static constexpr double shortestBar = 3;

@@ -65,6 +65,7 @@ public:
     void grow(EventId last = trace::newestEvent);
 
     [[nodiscard]] const trace::Trace& trace() const { return *m_trace; }
+    [[nodiscard]] const analysis::Model& model() const { return m_model; }
     [[nodiscard]] EventId size() const { return m_size; }
 
     /// The trace's, with short names for long ones.

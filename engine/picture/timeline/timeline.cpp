@@ -476,6 +476,11 @@ void drawGrid(Drawing& drawing, const Scale& scale)
     });
 }
 
+Duration roundStep(const Scale& scale, double pixels)
+{
+    return Duration(niceStep(scale.nanosecondsPerPixel, pixels));
+}
+
 void drawRuler(Drawing& drawing, const Scale& scale, const trace::About& about, const Words& words,
                const TextMeasure& measure)
 {

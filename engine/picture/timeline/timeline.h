@@ -92,6 +92,9 @@ struct Scale
     friend bool operator==(const Scale&, const Scale&) = default;
 };
 
+/// The shortest time of 1, 2 or 5 times a power of ten that is `pixels` wide.
+Duration roundStep(const Scale&, double pixels);
+
 /// Whether many clients share one lane.
 enum class Clients : std::uint8_t { Together, Apart };
 

@@ -3,6 +3,9 @@
 #include "engine/core/time.h"
 #include "tests/support/sanitized.h"
 
+#include <Qt>
+
+#include <array>
 #include <cstdint>
 #include <ctime>
 #include <string>
@@ -15,6 +18,9 @@ constexpr std::uint64_t hugeRun = 1'000'000;
 constexpr std::chrono::milliseconds longestStep(100);
 /// Another language builds the whole window again, however long the run is.
 constexpr std::chrono::milliseconds longestNewWindow(500);
+
+constexpr std::array stripKeys{Qt::Key_N,      Qt::Key_Down,   Qt::Key_Left,  Qt::Key_Right,
+                               Qt::Key_Return, Qt::Key_Delete, Qt::Key_Escape};
 
 /// The processor time of the calling thread. Other programs and threads do not add to it.
 inline Duration threadTime()

@@ -14,6 +14,7 @@
 #include "views/inspector/account_view.h"
 #include "views/run/selection.h"
 #include "views/start/new_run_dialog.h"
+#include "views/strip/fault_strip.h"
 #include "views/timeline/strand_view.h"
 #include "views/timeline/strips.h"
 #include "views/timeline/watch_row.h"
@@ -84,7 +85,8 @@ private:
             && m_done["shortened"] >= 4 && m_done["undo"] >= 4 && m_done["branch"] >= 3
             && m_done["search"] >= 2 && m_done["language"] >= 2 && m_done["drag"] >= 10
             && m_done["filter"] >= 5 && m_done["watch"] >= 3 && m_done["paint"] >= 20
-            && m_done["request"] >= 5 && m_done["export"] >= 3 && hasLearnedEnough();
+            && m_done["request"] >= 5 && m_done["export"] >= 3 && m_done["edit"] >= 3
+            && hasLearnedEnough();
     }
 
     bool hasLearnedEnough()
@@ -226,6 +228,8 @@ private:
             followRequest();
         } else if (m_dice.chance(wantsHugeRun() ? 0.25 : 0.03)) {
             takeAlong();
+        } else if (m_dice.chance(0.12)) {
+            useStrip();
         } else if (m_dice.chance(0.25)) {
             look();
         } else if (choice < 55) {
@@ -330,6 +334,37 @@ private:
         m_dragged = target;
         m_hand = at;
         sendMouse(*target, QEvent::MouseButtonPress, at);
+    }
+
+    /// Grips a fault, the answers or a lane of the overview, or presses the strip's keys.
+    void useStrip()
+    {
+        auto* faults = window().findChild<strip::FaultStrip*>();
+        auto* canvas = window().findChild<timeline::Canvas*>();
+        const auto shown = faults->runStrip();
+        m_doing = QStringLiteral("strip");
+        if (!shown || !faults->isVisible()) {
+            return;
+        }
+        if (m_dragged || m_dice.chance(0.4)) {
+            for (int i = 0; i < 3; ++i) {
+                QTest::keyClick(faults, anyOf(stripKeys),
+                                anyOf(std::array{Qt::NoModifier, Qt::ShiftModifier}));
+            }
+        } else {
+            canvas->showOverview();
+            m_dragged = anyOf(std::array<QWidget*, 3>{faults, faults, canvas});
+            m_hand = anyPlaceIn(*m_dragged);
+            if (m_dragged == faults && !shown->bars.empty() && m_dice.chance(0.7)) {
+                const auto bar = anyOf(shown->bars).rect;
+                m_hand =
+                    QPointF(bar.x + anyOf(std::array{0.0, 0.5, 1.0}) * bar.width, bar.centre().y)
+                        .toPoint();
+            }
+            sendMouse(*m_dragged, QEvent::MouseButtonPress, m_hand);
+            dragOn();
+        }
+        m_done["edit"] += faults->editor().isActive() ? 1 : 0;
     }
 
     void dragOn()
@@ -528,6 +563,7 @@ private:
     void point()
     {
         QList<QWidget*> targets{window().findChild<timeline::Canvas*>(),
+                                window().findChild<strip::FaultStrip*>(),
                                 window().findChild<topology::Topology*>()};
         auto* target = anyOf(targets);
         if (m_dice.chance(0.4)) {

@@ -2,6 +2,7 @@
 #include "tests/views/window/real_window.h"
 #include "views/charts/plot_view.h"
 #include "views/run/selection.h"
+#include "views/strip/fault_strip.h"
 #include "views/timeline/strand_view.h"
 #include "views/topology/board_view.h"
 
@@ -129,7 +130,12 @@ TEST_F(OneRequest, AnEpisodeAChartAndTheTimelineLeadToOne)
         return click(canvas,
                      placeOf(canvas.prepared()->drawing, picture::Subject::Kind::Operation));
     };
+    auto& answers = the<strip::FaultStrip>();
+    ASSERT_TRUE(waitUntil([&] { return answers.settled(); }));
+    EXPECT_THAT(click(answers, placeOf(answers.drawing(), picture::Subject::Kind::Operation)),
+                HasSubstr("Undone after"));
     the<timeline::Timeline>().showOverview();
+    canvas.pan(1); // the overview of the whole run leaves the answers to the strip
     EXPECT_THAT(clickTheCanvas(), HasSubstr("Undone after"));
     canvas.chooseSteps(false);
     the<timeline::Timeline>().showMessages(Instant(1s), Instant(1500ms));

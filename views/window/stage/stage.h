@@ -77,6 +77,9 @@ public:
     /// Which panes a lesson shows: that of the nodes and the board, and that of the timeline.
     void showPictures(bool upper, bool lower);
     void setPresenting(bool presenting);
+    /// Lessons and presentations show only their pictures, and so does a pane that fills the
+    /// window.
+    [[nodiscard]] bool showsStrip() const { return !m_lesson && !m_presenting && !m_filled; }
 
     /// Another run has opened: its story and its timeline come to the front.
     void startOver();

@@ -1,0 +1,300 @@
+#include "tests/views/window/painting.h"
+#include "tests/views/window/real_window.h"
+#include "views/run/selection.h"
+#include "views/strip/fault_strip.h"
+
+#include <QLabel>
+#include <QMenu>
+#include <QTest>
+#include <QTextDocumentFragment>
+
+#include <gmock/gmock.h>
+
+namespace lightcone::window {
+namespace {
+
+using namespace std::chrono_literals;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing_support::waitUntil;
+
+class Strip : public RealWindow
+{
+protected:
+    void open(const std::string& faults = "at 500ms crash n1 for 1s\nat 1s pause n2 for 1s\n",
+              const std::string& protocol = "raft nodes=3")
+    {
+        window().resize(1280, 800);
+        window().open(write("run.scenario",
+                            "cluster " + protocol + " clients=8\nload loop=open rate=20/s\n"
+                                + faults + "at 4s stop\n"));
+        runFor(4s);
+        canvas().showOverview();
+        settle();
+    }
+
+    [[nodiscard]] strip::FaultStrip& view() const
+    {
+        return *window().findChild<strip::FaultStrip*>();
+    }
+    [[nodiscard]] timeline::Canvas& canvas() const
+    {
+        return *window().findChild<timeline::Canvas*>();
+    }
+
+    /// Until all is drawn of the run, or of the draft while it is edited.
+    void settle() const
+    {
+        const auto& editor = view().editor();
+        QCoreApplication::processEvents();
+        ASSERT_TRUE(waitUntil([&] {
+            return run().judged() && view().settled()
+                && (editor.isEditing() ? editor.result() && editor.result()->draft == editor.draft()
+                                       : !editor.isActive() && canvas().settled());
+        }));
+    }
+
+    /// With their times in milliseconds.
+    [[nodiscard]] std::vector<std::string> bars() const
+    {
+        std::vector<std::string> all;
+        for (const auto& bar : view().runStrip()->bars) {
+            all.push_back(
+                fmt::format("{} {}-{}", bar.label, bar.from.time_since_epoch() / 1ms,
+                            bar.to ? std::to_string(bar.to->time_since_epoch() / 1ms) : ""));
+        }
+        return all;
+    }
+
+    [[nodiscard]] QPointF onBar(std::size_t index, Duration at) const
+    {
+        return {view().runStrip()->scale.x(Instant(at)),
+                view().runStrip()->bars.at(index).rect.centre().y};
+    }
+    [[nodiscard]] QPointF onAnswers(Duration at) const
+    {
+        return {view().runStrip()->scale.x(Instant(at)), view().height() - 10.0};
+    }
+    [[nodiscard]] QPointF onLane(std::size_t index, Duration at) const
+    {
+        const auto node = view().runStrip()->members.at(index);
+        for (const auto& item : canvas().prepared()->drawing.items) {
+            if (item.subject.kind == picture::Subject::Kind::Lane && item.subject.node == node) {
+                return {canvas().scale().x(Instant(at)),
+                        std::get<picture::RectItem>(item.shape).rect.centre().y};
+            }
+        }
+        throw std::runtime_error("the node has no lane");
+    }
+
+    void mouse(QWidget& target, QEvent::Type type, QPointF at) const
+    {
+        QMouseEvent event(type, at, target.mapToGlobal(at),
+                          type == QEvent::MouseMove ? Qt::NoButton : Qt::LeftButton,
+                          type == QEvent::MouseButtonRelease ? Qt::NoButton : Qt::LeftButton, held);
+        QApplication::sendEvent(&target, &event);
+    }
+    void hold(QWidget& target, QPointF from, QPointF to) const
+    {
+        mouse(target, QEvent::MouseButtonPress, from);
+        mouse(target, QEvent::MouseMove, (from + to) / 2);
+        mouse(target, QEvent::MouseMove, to);
+        settle();
+    }
+    void release(QWidget& target) const
+    {
+        mouse(target, QEvent::MouseButtonRelease, {});
+        settle();
+    }
+    void drag(QWidget& target, QPointF from, QPointF to) const
+    {
+        hold(target, from, to);
+        release(target);
+    }
+    void press(std::initializer_list<QKeyCombination> keys) const
+    {
+        for (const auto key : keys) {
+            QTest::keyClick(&view(), key.key(), key.keyboardModifiers());
+        }
+        settle();
+    }
+
+    [[nodiscard]] std::ptrdiff_t outlinesAt(QPointF at) const
+    {
+        return std::ranges::count_if(view().drawing().items, [&](const picture::Item& item) {
+            const auto* box = std::get_if<picture::RectItem>(&item.shape);
+            return box != nullptr && box->stroke.dash == picture::Dash::Dashed
+                && box->rect.contains({at.x(), at.y()});
+        });
+    }
+    [[nodiscard]] bool showsHarmAt(Duration time) const
+    {
+        const auto at = onAnswers(time);
+        return view().drawing().hit({at.x(), at.y()}).kind == picture::Subject::Kind::Operation;
+    }
+
+    Qt::KeyboardModifiers held;
+};
+
+TEST_F(Strip, TheRunFollowsADragAndOneUndoTakesItBack)
+{
+    open();
+    const auto old = run().trace();
+    const auto lanes = canvas().prepared()->image;
+    EXPECT_TRUE(showsHarmAt(1300ms));
+    hold(view(), onBar(1, 1500ms), onBar(1, 3s));
+    EXPECT_EQ(run().trace(), old);
+    EXPECT_FALSE(showsHarmAt(1300ms));
+    EXPECT_EQ(outlinesAt(onAnswers(1300ms)), 1);
+    EXPECT_EQ(outlinesAt(onBar(1, 1300ms)), 1);
+    EXPECT_TRUE(waitUntil([&] { return canvas().prepared()->image != lanes; }));
+    const auto change = view().editor().result()->costChange;
+    EXPECT_THAT(change, testing::ContainsRegex("outage .*s → "));
+    EXPECT_THAT(view().editLabel().toStdString(), HasSubstr(change));
+
+    release(view());
+    EXPECT_THAT(bars(), ElementsAre("n1 is down 500-1500", "n2 is paused 2500-3500"));
+    EXPECT_EQ(view().editLabel().toStdString(), change);
+    EXPECT_EQ(run().snapshot().branches.size(), 2U);
+    EXPECT_TRUE(canvas().showsOverview());
+
+    window().actions()["undo"]->trigger();
+    ASSERT_TRUE(waitUntil([&] { return run().trace() == old; }));
+    EXPECT_EQ(run().snapshot().branches.size(), 1U);
+    EXPECT_TRUE(view().editLabel().isEmpty());
+}
+
+TEST_F(Strip, EndsMoveAloneAndTheEndOfTheRunRemovesTheRepair)
+{
+    open("at 1s crash n1 for 1s\n");
+    drag(view(), onBar(0, 1s), onBar(0, 600ms));
+    EXPECT_THAT(bars(), ElementsAre("n1 is down 600-2000"));
+    drag(view(), onBar(0, 2s), onBar(0, 9s));
+    EXPECT_THAT(bars(), ElementsAre("n1 is down 600-"));
+    drag(view(), onBar(0, 4s), onBar(0, 3s));
+    EXPECT_THAT(bars(), ElementsAre("n1 is down 600-3000"));
+}
+
+TEST_F(Strip, LanesMakeFaultsAndTakeThem)
+{
+    open("");
+    held = Qt::ShiftModifier;
+    drag(canvas(), onLane(0, 2s), onLane(0, 1s));
+    held = {};
+    EXPECT_THAT(bars(), ElementsAre("n1 is paused 1000-2000"));
+    drag(canvas(), onLane(0, 1500ms), onLane(1, 2500ms));
+    EXPECT_THAT(bars(), ElementsAre("n2 is paused 2000-3000"));
+    const auto from = onBar(0, 2500ms);
+    drag(view(), from, {from.x(), view().mapFromGlobal(canvas().mapToGlobal(onLane(2, 1s))).y()});
+    EXPECT_THAT(bars(), ElementsAre("n3 is paused 2000-3000"));
+}
+
+TEST_F(Strip, OverlappingCutsHaveABarEachAndAMenu)
+{
+    open("at 1s isolate n1 for 1s\nat 1500ms isolate n2 for 1s\n");
+    EXPECT_THAT(bars(), ElementsAre("n1 is cut off 1000-2000", "n2 is cut off 1500-2500"));
+    const auto at = onBar(0, 1200ms).toPoint();
+    QContextMenuEvent event(QContextMenuEvent::Mouse, at, view().mapToGlobal(at));
+    QApplication::sendEvent(&view(), &event);
+    auto* menu = view().findChild<QMenu*>();
+    EXPECT_EQ(menu->actions().back()->text(), "Give it to n3");
+    menu->close();
+    menu->actions().front()->trigger();
+    settle();
+    EXPECT_THAT(bars(), ElementsAre("n2 is cut off 1500-2500"));
+}
+
+TEST_F(Strip, KeysDoTheSame)
+{
+    open("at 1s crash n1 for 1s\n");
+    press({Qt::Key_Down, Qt::Key_Right, Qt::Key_Right, Qt::SHIFT | Qt::Key_Right,
+           Qt::CTRL | Qt::Key_Left, Qt::SHIFT | Qt::Key_Up, Qt::Key_Return});
+    EXPECT_THAT(bars(), ElementsAre("n3 is down 1050-2150"));
+    EXPECT_EQ(run().snapshot().branches.size(), 2U);
+    press({Qt::Key_Delete});
+    EXPECT_THAT(bars(), ElementsAre());
+    run().selection().selectRange(Instant(2s), Instant(3s));
+    press({Qt::SHIFT | Qt::Key_Right, Qt::Key_N, Qt::SHIFT | Qt::Key_Down, Qt::Key_Return});
+    EXPECT_THAT(bars(), ElementsAre("n2 is down 2000-3050"));
+}
+
+TEST_F(Strip, ACancelledOrImpossibleDragChangesNothing)
+{
+    open("at 500ms crash n1 for 1s\nat 2s crash n1 for 1s\n");
+    hold(view(), onBar(1, 2500ms), onBar(1, 3s));
+    press({Qt::Key_Escape});
+    release(view());
+    hold(view(), onBar(1, 2500ms), onBar(1, 3s));
+    mouse(view(), QEvent::MouseMove, onBar(1, 2500ms));
+    release(view());
+    hold(view(), onBar(1, 2500ms), onBar(1, 1500ms));
+    EXPECT_THAT(view().editLabel().toStdString(), HasSubstr("n1"));
+    EXPECT_EQ(view().editor().preview(), nullptr);
+    release(view());
+    EXPECT_EQ(run().session().snapshot().branches.size(), 1U);
+}
+
+TEST_F(Strip, AnotherRunEndsADrag)
+{
+    open();
+    hold(view(), onBar(1, 1500ms), onBar(1, 3s));
+    open("", "saga");
+    mouse(view(), QEvent::MouseMove, {300, 30});
+    release(view());
+    paintEverything();
+    EXPECT_THAT(bars(), ElementsAre());
+    EXPECT_EQ(run().snapshot().branches.size(), 1U);
+}
+
+TEST_F(Strip, ARangeOfAForeignHistoryHasFiguresAndRequests)
+{
+    std::string history;
+    for (int second = 0; second < 5; ++second) {
+        history +=
+            fmt::format("{{:type :invoke :f :write :value {0} :process 0 :time {1}}}\n"
+                        "{{:type :ok :f :write :value {0} :process 0 :time {2}}}\n",
+                        second, second * 1'000'000'000LL, second * 1'000'000'000LL + 1'000'000);
+    }
+    window().open(write("history.edn", history));
+    ASSERT_TRUE(waitUntil([&] { return run().events() > 0; }));
+    settle();
+    EXPECT_FALSE(view().editor().canEdit());
+    drag(view(), onAnswers(3500ms), onAnswers(500ms));
+    EXPECT_EQ(run().selection().range(), (run::TimeRange{Instant(500ms), Instant(3500ms)}));
+    auto* label = window().findChild<QLabel*>("rangeSummary");
+    ASSERT_TRUE(label->isVisible());
+    ASSERT_TRUE(waitUntil([&] { return label->text().contains("<b>3</b> neither"); }));
+    EXPECT_THAT(QTextDocumentFragment::fromHtml(label->text()).toPlainText().toStdString(),
+                HasSubstr("successes\n3"));
+    emit label->linkActivated(label->text().section(u'"', 1, 1));
+    ASSERT_TRUE(waitUntil([&] { return run().selection().request() != nullptr; }));
+    EXPECT_EQ(run().selection().path().size(), 2U);
+}
+
+class StripOfProtocol : public Strip, public testing::WithParamInterface<const char*>
+{
+};
+
+INSTANTIATE_TEST_SUITE_P(All, StripOfProtocol,
+                         testing::Values("raft", "paxos", "two_phase_commit", "saga", "replication",
+                                         "partitioning", "load_balancer"));
+
+TEST_P(StripOfProtocol, TwoFaultsAreMadeDraggedApartSavedAndReopened)
+{
+    open("", GetParam());
+    drag(canvas(), onLane(1, 500ms), onLane(1, 1500ms));
+    drag(canvas(), onLane(2, 1s), onLane(2, 2s));
+    drag(view(), onBar(1, 1500ms), onBar(1, 3s));
+    const auto made = bars();
+    EXPECT_THAT(
+        made, ElementsAre(testing::EndsWith("down 500-1500"), testing::EndsWith("down 2500-3500")));
+    const auto trace = run().trace();
+    run().open(session::openScenario(run().session().asSession({}).value()).value());
+    ASSERT_TRUE(waitUntil([&] { return run().now() == Instant(4s); }));
+    settle();
+    EXPECT_EQ(bars(), made);
+    EXPECT_EQ(hashOf(*run().trace()), hashOf(*trace));
+}
+
+} // namespace
+} // namespace lightcone::window

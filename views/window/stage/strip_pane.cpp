@@ -1,0 +1,159 @@
+#include "views/window/stage/strip_pane.h"
+
+#include <QFrame>
+#include <QMouseEvent>
+#include <QVBoxLayout>
+
+namespace lightcone::window {
+
+namespace {
+
+// In pixels from the middle of a lane. Further away, a drag pans the overview.
+constexpr double lanePressReach = 8;
+constexpr double laneDropReach = 24;
+
+} // namespace
+
+StripPane::StripPane(const theme::Theme& theme, run::RunView& run, Stage& stage,
+                     timeline::Canvas& canvas)
+    : QWidget(&stage)
+    , m_run(run)
+    , m_canvas(canvas)
+    , m_strip(new strip::FaultStrip(theme, run, this))
+{
+    using theme::Space;
+    auto* card = new QFrame(this);
+    card->setProperty("kind", "sheet");
+    auto* inner = new QVBoxLayout(card);
+    inner->setContentsMargins(Space::wide, 2, Space::wide, 0);
+    inner->addWidget(m_strip);
+    auto* outer = new QVBoxLayout(this);
+    outer->setContentsMargins(Space::small, 0, Space::small, Space::tight);
+    outer->addWidget(card);
+    stage.addFooter(*this);
+
+    const auto place = [this, &stage] {
+        setVisible(stage.showsStrip());
+        m_canvas.setAboveStrip(stage.showsStrip());
+    };
+    place();
+    connect(&stage, &Stage::arranged, this, place);
+    connect(m_strip, &strip::FaultStrip::rangeSelected, this,
+            [&stage] { stage.bringForward(PanelId::Details); });
+    connect(&editor(), &strip::FaultEditor::previewChanged, this, [this] {
+        const auto preview = editor().preview();
+        m_canvas.showPreview(preview ? preview->edited.run.recording.trace : nullptr,
+                             {preview, preview ? &preview->cost.story : nullptr});
+    });
+    connect(&canvas, &timeline::Canvas::shownChanged, this, &StripPane::readLanes);
+    m_strip->setNodeFinder(
+        [this](QPointF global) { return laneAt(m_canvas.mapFromGlobal(global), laneDropReach); });
+    canvas.installEventFilter(this);
+}
+
+void StripPane::readLanes()
+{
+    const auto& shown = m_canvas.prepared();
+    if (editor().isActive() || !shown || !shown->isOverview) {
+        return;
+    }
+    m_lanes.clear();
+    for (const auto& item : shown->drawing.items) {
+        const auto* box = std::get_if<picture::RectItem>(&item.shape);
+        if (box != nullptr && item.subject.kind == picture::Subject::Kind::Lane
+            && box->rect.x < shown->scale.gutter) {
+            m_lanes.emplace_back(item.subject.node, box->rect.centre().y);
+        }
+    }
+}
+
+NodeId StripPane::laneAt(QPointF at, double reach) const
+{
+    if (m_lanes.empty() || !m_canvas.isVisible() || !m_canvas.showsOverview()) {
+        return {};
+    }
+    const auto distance = [&](const auto& lane) { return std::abs(lane.second - at.y()); };
+    const auto nearest = std::ranges::min(m_lanes, {}, distance);
+    return distance(nearest) <= reach ? nearest.first : NodeId{};
+}
+
+std::optional<StripPane::Target> StripPane::targetAt(QPointF at) const
+{
+    const auto& scale = m_canvas.scale();
+    const auto node = laneAt(at, lanePressReach);
+    if (!node || !isVisible() || !m_strip->runStrip() || !editor().canEdit()
+        || at.x() < scale.gutter || at.x() > scale.x(m_run.now()) + strip::gripReach) {
+        return std::nullopt;
+    }
+    const auto subject = m_canvas.subjectAt(at);
+    for (const auto& bar : m_strip->runStrip()->bars) {
+        if (subject.kind == picture::Subject::Kind::Fault && subject.event == bar.subject.event) {
+            const double left = scale.x(bar.from);
+            const double right = scale.x(bar.to.value_or(m_run.now()));
+            return Target{at, bar, strip::gripAt({left, 0, right - left, 0}, at.x())};
+        }
+    }
+    return Target{at, {.node = node}};
+}
+
+void StripPane::drag(const Target& target, const QMouseEvent& event)
+{
+    const auto& scale = m_canvas.scale();
+    const auto step = roundStep(scale, strip::mouseStep);
+    const auto first = scale.at(target.position.x());
+    const auto last = scale.at(event.position().x());
+    if (!target.bar.act) {
+        const auto from = strip::snapped(std::min({first, last, m_run.now() - step}), step);
+        const strip::FaultDraft empty{from, from, target.bar.node,
+                                      strip::newFaultVerb(event.modifiers())};
+        editor().update(empty.moved(strip::Grip::End, std::max({first - from, last - from, step}),
+                                    step, m_run.now()));
+        return;
+    }
+    auto draft = editor().original().moved(target.grip, last - first, step, m_run.now());
+    if (target.grip == strip::Grip::Whole) {
+        draft.giveTo(laneAt(event.position(), laneDropReach), target.bar);
+    }
+    editor().update(draft);
+}
+
+/// The canvas sees each press, so a click without a drag selects as usual.
+bool StripPane::eventFilter(QObject* /*watched*/, QEvent* event)
+{
+    const auto type = event->type();
+    if (type == QEvent::MouseButtonRelease) {
+        m_pressed->reset();
+        if (std::exchange(m_isDragging, false)) {
+            editor().commit();
+        }
+    }
+    if (type != QEvent::MouseButtonPress && type != QEvent::MouseMove) {
+        return false;
+    }
+    const auto& mouse = *static_cast<QMouseEvent*>(event);
+    if (type == QEvent::MouseButtonPress) {
+        m_isDragging = false;
+        *m_pressed = mouse.button() == Qt::LeftButton ? targetAt(mouse.position()) : std::nullopt;
+        return false;
+    }
+    const auto target = *m_pressed;
+    if (!target) {
+        const auto hovered =
+            mouse.buttons() == Qt::NoButton ? targetAt(mouse.position()) : std::nullopt;
+        if (hovered) {
+            m_canvas.setCursor(hovered->bar.act ? strip::cursorOf(hovered->grip) : Qt::CrossCursor);
+        }
+        return hovered.has_value();
+    }
+    if (!m_isDragging
+        && (mouse.position() - target->position).manhattanLength() >= strip::dragDistance) {
+        m_canvas.cancelPress();
+        m_isDragging = editor().begin(target->bar);
+    }
+    if (m_isDragging) {
+        drag(*target, mouse);
+    }
+    return true;
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,45 @@
+#pragma once
+
+#include "views/strip/fault_strip.h"
+#include "views/timeline/canvas.h"
+#include "views/window/stage/stage.h"
+
+namespace lightcone::window {
+
+/// The strip below the pictures. It also edits faults by drags along the lanes of the overview, and
+/// shows each preview there.
+class StripPane final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    StripPane(const theme::Theme& theme, run::RunView& run, Stage& stage, timeline::Canvas& canvas);
+
+    [[nodiscard]] strip::FaultEditor& editor() const { return m_strip->editor(); }
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    /// What a drag from a point of the overview would edit.
+    struct Target
+    {
+        QPointF position{};
+        picture::ActBar bar{}; ///< without an act: a new fault of its node
+        strip::Grip grip = strip::Grip::Whole;
+    };
+
+    void readLanes();
+    [[nodiscard]] NodeId laneAt(QPointF, double reach) const;
+    [[nodiscard]] std::optional<Target> targetAt(QPointF) const;
+    void drag(const Target&, const QMouseEvent&);
+
+    run::RunView& m_run;
+    timeline::Canvas& m_canvas;
+    strip::FaultStrip* m_strip;
+    std::vector<std::pair<NodeId, double>> m_lanes; ///< their middles; kept during a preview
+    run::OfTrace<std::optional<Target>> m_pressed{m_run};
+    bool m_isDragging = false;
+};
+
+} // namespace lightcone::window

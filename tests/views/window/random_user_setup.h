@@ -30,6 +30,10 @@ inline Duration threadTime()
     return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
 }
 
+inline const std::string hugeCluster =
+    "cluster raft nodes=5 clients=8\nregions threeZones\nload loop=open rate=400/s\n"
+    "at 5s crash leader\nat 9s partition {n1 n2} {n3 n4 n5}\nat 12s heal\n";
+
 inline const std::string busyCluster = R"(# <h1>Title</h1>
 # try: <h1>Crash one.</h1>
 #   do: crash n1; run 200ms

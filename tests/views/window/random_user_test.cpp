@@ -260,10 +260,7 @@ private:
         m_doing = QStringLiteral("return to a million events");
         const auto& branches = run().snapshot().branches;
         if (!window().path().endsWith(QStringLiteral("huge.scenario"))) {
-            window().open(write(
-                QStringLiteral("huge.scenario"),
-                "cluster raft nodes=5 clients=8\nregions threeZones\nload loop=open rate=400/s\n"
-                "at 5s crash leader\nat 9s partition {n1 n2} {n3 n4 n5}\nat 12s heal\n"));
+            window().open(write(QStringLiteral("huge.scenario"), hugeCluster));
         } else if (const auto longest =
                        std::ranges::max_element(branches, {}, &session::Branch::events);
                    longest->events >= hugeRun) {

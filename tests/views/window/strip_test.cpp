@@ -1,3 +1,4 @@
+#include "engine/trace/hash.h"
 #include "tests/views/window/painting.h"
 #include "tests/views/window/real_window.h"
 #include "views/run/selection.h"
@@ -293,7 +294,7 @@ TEST_P(StripOfProtocol, TwoFaultsAreMadeDraggedApartSavedAndReopened)
     ASSERT_TRUE(waitUntil([&] { return run().now() == Instant(4s); }));
     settle();
     EXPECT_EQ(bars(), made);
-    EXPECT_EQ(hashOf(*run().trace()), hashOf(*trace));
+    EXPECT_EQ(traceHash(*run().trace()), traceHash(*trace));
 }
 
 } // namespace

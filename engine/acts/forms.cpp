@@ -414,11 +414,17 @@ Act reseed(WordReader& words, Verb)
     return act;
 }
 
-Act load(WordReader& words, Verb)
+const std::vector<std::string>& loadSettings()
 {
     static const std::vector<std::string> known{"clients",      "loop",     "rate", "arrivals",
                                                 "think",        "duration", "mix",  "keys",
                                                 "distribution", "length",   "seed"};
+    return known;
+}
+
+Act load(WordReader& words, Verb)
+{
+    const auto& known = loadSettings();
     if (words.takeIf("stop")) {
         words.end();
         return Load{true};

@@ -22,4 +22,7 @@ Act request(WordReader&, Verb); ///< put x 1 from c2 to n1
 Act reseed(WordReader&, Verb);
 Act load(WordReader&, Verb); ///< rate=20/s
 
+/// The keys of a load line.
+const std::vector<std::string>& loadSettings();
+
 } // namespace lightcone::acts::forms

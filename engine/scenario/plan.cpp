@@ -427,7 +427,11 @@ std::string textOf(const Scenario& scenario, bool withInterventions)
             gone.insert(line);
         }
     };
-    remove(scenario.cluster.firstLine, scenario.cluster.lastLine);
+    const auto written = parseScenario(scenario.text);
+    const bool keepsCluster = !withInterventions && written && written->cluster == scenario.cluster;
+    if (!keepsCluster) {
+        remove(scenario.cluster.firstLine, scenario.cluster.lastLine);
+    }
     for (const auto& line : scenario.lines) {
         if (!withInterventions && line.when && line.when->kind == When::Kind::Event) {
             remove(line.place.line, line.lastLine);
@@ -437,7 +441,7 @@ std::string textOf(const Scenario& scenario, bool withInterventions)
     std::string_view rest = scenario.text;
     for (std::size_t number = 1; !rest.empty(); ++number) {
         const auto end = std::min(rest.find('\n'), rest.size());
-        if (number == scenario.cluster.firstLine) {
+        if (number == scenario.cluster.firstLine && !keepsCluster) {
             text += toText(scenario.cluster) + "\n";
         }
         if (!gone.contains(number)) {

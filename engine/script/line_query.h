@@ -33,6 +33,9 @@ public:
     LineQuery& operator=(const LineQuery&) = delete;
     ~LineQuery() = default;
 
+    /// Continues with an equal line of another plan.
+    void rebind(const scenario::PlannedLine& line) { m_line = &line; }
+
     /// Only events after that one can fit.
     void begin(EventId after) { m_judged = after; }
 

@@ -310,6 +310,41 @@ void Script::fail(const scenario::PlannedLine& line, judge::Verdict verdict)
     m_failures.push_back(std::move(verdict).on(line.text));
 }
 
+bool Script::canAdopt(std::span<const scenario::PlannedLine> lines, Instant now) const
+{
+    const auto looksBack = [](const auto& line) {
+        return line.query && line.query->asksPastStates();
+    };
+    const auto same = static_cast<std::size_t>(std::ranges::mismatch(m_lines, lines, {},
+                                                                     &scenario::PlannedLine::line,
+                                                                     &scenario::PlannedLine::line)
+                                                   .in1
+                                               - m_lines.begin());
+    if (m_stopped || m_end || same < m_next || !m_askPastStates.empty()
+        || std::ranges::any_of(lines, looksBack)) {
+        return false;
+    }
+    if (same > m_next || m_next == lines.size()) {
+        return true;
+    }
+    const auto& when = lines[m_next].line.when;
+    return when && when->kind == scenario::When::Kind::At && Instant(when->time) > now;
+}
+
+void Script::adopt(std::span<const scenario::PlannedLine> lines)
+{
+    if (m_next >= std::min(m_lines.size(), lines.size())
+        || m_lines[m_next].line != lines[m_next].line) {
+        m_states.resize(m_next);
+        m_queries.erase(m_next);
+    }
+    m_lines = lines;
+    m_states.resize(lines.size());
+    for (auto& [index, query] : m_queries) {
+        query.rebind(lines[index]);
+    }
+}
+
 void Script::leave(EventId at)
 {
     m_asked.reset();

@@ -113,6 +113,12 @@ public:
     /// Repeats what another run of the same events did.
     void leave(const ScriptEnd&);
 
+    /// Whether these lines would have done the same as its own up to `now`.
+    [[nodiscard]] bool canAdopt(std::span<const scenario::PlannedLine>, Instant now) const;
+
+    /// Continues with them. Requires canAdopt().
+    void adopt(std::span<const scenario::PlannedLine>);
+
     // Results
 
     [[nodiscard]] bool isStopped() const { return m_stopped; }

@@ -230,6 +230,18 @@ bool BranchingSession::addFork(SourcePtr source, const trace::TracePtr& parent, 
     return true;
 }
 
+bool BranchingSession::addEdit(SourcePtr source, const trace::TracePtr& parent, EditBranch edit)
+{
+    const auto now = published();
+    const auto found = std::ranges::find(now->snapshot.branches, parent, &Branch::trace);
+    if (found == now->snapshot.branches.end()) {
+        return false;
+    }
+    post([this, made = std::make_shared<SourcePtr>(std::move(source)), id = found->id,
+          edit = std::move(edit)] { m_core.addEdit(std::move(*made), id, edit); });
+    return true;
+}
+
 std::uint64_t BranchingSession::runVariant(Variant variant)
 {
     const auto number = ++m_variantsWanted;

@@ -71,6 +71,9 @@ public:
     /// to it. False if there is no such branch.
     bool addFork(SourcePtr, const trace::TracePtr& parent, EventId at, std::string name);
 
+    /// The same for the run of an edited scenario.
+    bool addEdit(SourcePtr, const trace::TracePtr& parent, EditBranch);
+
 protected:
     /// Queues a command for the session's thread.
     void post(std::function<void()>);

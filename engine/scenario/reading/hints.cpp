@@ -13,19 +13,6 @@
 namespace lightcone::scenario {
 namespace {
 
-const std::vector<std::string>& allVerbs()
-{
-    static const auto verbs = [] {
-        std::vector<std::string> all{"say",  "ask",   "until", "run",   "at",     "expect",
-                                     "stop", "let",   "stage", "show",  "hide",   "rename",
-                                     "draw", "erase", "vary",  "seeds", "measure"};
-        std::ranges::copy(acts::verbWords(), std::back_inserter(all));
-        std::ranges::sort(all);
-        return all;
-    }();
-    return verbs;
-}
-
 /// What other tools call our verbs.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 16> verbsElsewhere{{
     {"assert", "expect"},
@@ -95,6 +82,19 @@ std::string lettersOf(std::string_view word)
 }
 
 } // namespace
+
+const std::vector<std::string>& allVerbs()
+{
+    static const auto verbs = [] {
+        std::vector<std::string> all{"say",  "ask",   "until", "run",   "at",     "expect",
+                                     "stop", "let",   "stage", "show",  "hide",   "rename",
+                                     "draw", "erase", "vary",  "seeds", "measure"};
+        std::ranges::copy(acts::verbWords(), std::back_inserter(all));
+        std::ranges::sort(all);
+        return all;
+    }();
+    return verbs;
+}
 
 std::string verbSuggestion(const acts::WordReader& words)
 {

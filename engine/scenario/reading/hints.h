@@ -9,6 +9,9 @@
 /// What people may have meant. A line with such a hint in it can be read.
 namespace lightcone::scenario {
 
+/// The words with which a line after the cluster line can begin, sorted.
+const std::vector<std::string>& allVerbs();
+
 /// For a word that is no verb. `words` stands behind it.
 std::string verbSuggestion(const acts::WordReader& words);
 

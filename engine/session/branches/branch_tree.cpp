@@ -45,6 +45,12 @@ void BranchTree::detachForksOf(const Track& track)
     }
 }
 
+bool BranchTree::hasChildren(const Track& track) const
+{
+    return std::ranges::any_of(
+        m_tracks, [&](const Track& each) { return each.parent == track.id && !each.hidden; });
+}
+
 Track* BranchTree::find(BranchId id)
 {
     const auto found = std::ranges::find(m_tracks, id, &Track::id);

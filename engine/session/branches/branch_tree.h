@@ -28,6 +28,7 @@ struct Track
     SourceViewPtr view{}; ///< as it was last published
     bool byAct = false; ///< its first act has created it, so undoing that act removes it
     bool hidden = false; ///< removed by an undo, and kept for a redo
+    bool byEdit = false; ///< an edit of its parent has created it, so an undo removes it
     std::vector<Undone> undone{};
 };
 
@@ -45,6 +46,9 @@ public:
     /// Its children share no event with it any more.
     void detachForksOf(const Track&);
 
+    /// Hidden ones do not count.
+    [[nodiscard]] bool hasChildren(const Track&) const;
+
     /// nullptr if there is no such branch, or if it is hidden.
     Track* find(BranchId);
 
@@ -55,7 +59,7 @@ public:
     void setCurrent(Track& track) { m_current = &track; }
 
     // Of the current branch: undo.cpp
-    [[nodiscard]] bool canUndo() const { return m_current->source->acts() > 0; }
+    [[nodiscard]] bool canUndo() const;
     [[nodiscard]] bool canRedo() const { return !m_current->undone.empty(); }
     void undo();
     void redo();

@@ -7,12 +7,16 @@
 /// and keeps the old one for redo.
 namespace lightcone::session {
 
+bool BranchTree::canUndo() const
+{
+    return m_current->source->acts() > 0 || (m_current->byEdit && !hasChildren(*m_current));
+}
+
 void BranchTree::undo()
 {
     auto& track = current();
-    const bool hasChildren =
-        std::ranges::find(m_tracks, track.id, &Track::parent) != m_tracks.end();
-    if (track.byAct && track.source->acts() == 1 && !hasChildren) {
+    const auto acts = track.source->acts();
+    if ((acts == 0 || (track.byAct && acts == 1)) && !hasChildren(track)) {
         track.hidden = true;
         m_current = find(track.parent);
         m_current->undone.push_back({nullptr, track.id});
@@ -38,7 +42,11 @@ void BranchTree::redo()
 void BranchTree::forgetUndone(Track& track)
 {
     for (const auto& undone : std::exchange(track.undone, {})) {
-        m_tracks.remove_if([&](const Track& each) { return each.id == undone.child; });
+        if (const auto child = std::ranges::find(m_tracks, undone.child, &Track::id);
+            child != m_tracks.end()) {
+            forgetUndone(*child);
+            m_tracks.erase(child);
+        }
     }
 }
 

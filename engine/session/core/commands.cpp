@@ -1,6 +1,6 @@
 #include "engine/session/core/session_core.h"
 
-#include <algorithm>
+#include <utility>
 
 namespace lightcone::session {
 
@@ -141,6 +141,29 @@ void SessionCore::addFork(SourcePtr made, BranchId parent, EventId at, const std
     }
 }
 
+bool SessionCore::holdsWork(const Track& track) const
+{
+    return track.source->acts() > 0 || m_branches.hasChildren(track)
+        || !track.source->view(nullptr)->trace->annotations().upTo(track.source->last()).empty();
+}
+
+void SessionCore::addEdit(SourcePtr made, BranchId parent, const EditBranch& edit)
+{
+    auto* from = m_branches.find(parent);
+    if (from == nullptr) {
+        return;
+    }
+    const bool replaces = edit.amends && from->byEdit && !holdsWork(*from);
+    m_branches.forgetUndone(*from);
+    auto& track = m_branches.add(edit.name, std::move(made), from, edit.forkedAt);
+    track.byEdit = true;
+    track.story = edit.ownStory ? track.id : track.story;
+    changeBranch([&] { m_branches.setCurrent(track); });
+    if (replaces) {
+        m_branches.remove(*from);
+    }
+}
+
 void SessionCore::runVariant(const Variant& variant, std::uint64_t number)
 {
     const auto first = m_branches.all().front().source->view(nullptr);
@@ -166,10 +189,7 @@ void SessionCore::advanceVariant(const std::function<bool()>& mustYield)
     }
     auto* old = m_branches.find(m_variant);
     addStory(std::move(variant.source), variant.name, m_branches.all().front());
-    const auto& all = m_branches.all();
-    if (old != nullptr && old->name == m_variantName && old->source->acts() == 0
-        && std::ranges::find(all, old->id, &Track::parent) == all.end()
-        && old->source->view(nullptr)->trace->annotations().upTo(old->source->last()).empty()) {
+    if (old != nullptr && old->name == m_variantName && !holdsWork(*old)) {
         m_branches.remove(*old);
     }
     m_variant = m_branches.current().id;

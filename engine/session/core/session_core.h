@@ -10,6 +10,15 @@
 
 namespace lightcone::session {
 
+/// How the run of an edited scenario joins a session.
+struct EditBranch
+{
+    std::string name;
+    EventId forkedAt{};
+    bool ownStory = false;
+    bool amends = false; ///< see keepEdit()
+};
+
 /// A session without threads: the branches, the playback, stepping and undo. Its owner calls
 /// runSlice() again and again, and commands between two slices. Session explains the commands; here
 /// they are done at once. What differs between the kinds of runs is behind each branch's Source.
@@ -53,6 +62,7 @@ public:
     Track* branchOff(EventId, const std::string& name);
     void addBranch(SourcePtr, const std::string& name);
     void addFork(SourcePtr, BranchId parent, EventId at, const std::string& name);
+    void addEdit(SourcePtr, BranchId parent, const EditBranch&);
     void followScript(bool follows) { m_followsScript = follows; }
 
     /// The next slices run the variant instead of the current branch. It cancels one that has not
@@ -71,6 +81,7 @@ private:
 
     void advanceVariant(const std::function<bool()>& mustYield);
     void addStory(SourcePtr, const std::string& name, const Track& parent);
+    [[nodiscard]] bool holdsWork(const Track&) const;
     void takeNews();
     bool prepare();
     void halt(Source::Halt);

@@ -48,8 +48,8 @@ private:
     std::shared_ptr<const Base> m_base;
 };
 
-/// Simulates a typed text to its last line, and at least as far as the old run unless a line stops
-/// it. A text that names a program or a real system is an error.
+/// Simulates a typed text to its last line. If no line waits or stops after its last act, it runs
+/// at least as far as the old run. A text that names a program or a real system is an error.
 Result<EditedRun> runEditedText(const RunSoFar& old, const std::string& text, const Progress& = {});
 
 /// Adds the run as a branch of the one with that trace, and switches to it. One undo() removes it.

@@ -110,6 +110,24 @@ Runner::Runner(const Runner& other)
 {
 }
 
+std::unique_ptr<Runner> Runner::withPlan(scenario::PlanPtr plan) const
+{
+    const auto& acts = plan->interventions;
+    const auto ahead = std::ranges::find_if(
+        acts, [&](const auto& each) { return each.line.when->event >= last(); });
+    const auto done = std::span(*m_interventions).first(m_nextIntervention);
+    const auto same = [](const auto& one, const auto& other) { return one.line == other.line; };
+    if (!std::equal(acts.begin(), ahead, done.begin(), done.end(), same)
+        || !m_script.canAdopt(plan->lines, now())) {
+        return nullptr;
+    }
+    auto run = std::make_unique<Runner>(*this);
+    run->m_script.adopt(plan->lines);
+    run->m_interventions = std::make_shared<const std::vector<scenario::PlannedLine>>(acts);
+    run->m_plan = std::move(plan);
+    return run;
+}
+
 bool Runner::over() const
 {
     return m_script.isStopped()

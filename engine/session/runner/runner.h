@@ -46,6 +46,10 @@ public:
     Runner(scenario::PlanPtr plan, sim::World world, judge::Monitor monitor);
     ~Runner() = default;
 
+    /// A copy that continues with another plan for the same cluster; nullptr unless that plan is
+    /// known to make the same events up to here.
+    [[nodiscard]] std::unique_ptr<Runner> withPlan(scenario::PlanPtr) const;
+
     /// Saves time where a run is repeated in which no invariant breaks.
     void dropInvariants() { m_monitor = {}; }
 
@@ -67,6 +71,7 @@ public:
     /// Whether all lines and interventions are done, or a line stopped the run. The world may still
     /// continue.
     [[nodiscard]] bool over() const;
+    [[nodiscard]] bool isStopped() const { return m_script.isStopped(); }
 
     /// When the next event happens; nothing if there will be none.
     [[nodiscard]] std::optional<Instant> nextAt(const RunOutput&) const;

@@ -30,6 +30,8 @@ RestoredTree treeOf(std::vector<RestoredBranch> branches)
             tree.branches.find(BranchId(static_cast<std::uint32_t>(saved.parent))), forkedAt);
         track.story = branch.ownStory ? track.id : track.story;
         track.byAct = track.parent && inherited < acts.size() && acts[inherited].text == saved.name;
+        // A variant shares no event with its parent.
+        track.byEdit = branch.ownStory && forkedAt && !track.byAct;
         if (saved.current) {
             tree.branches.setCurrent(track);
             const auto marked = readMarks(branch.plan->scenario.text).opensAt;

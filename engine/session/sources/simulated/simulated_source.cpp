@@ -20,6 +20,23 @@ bool onlyStartsLoads(const scenario::Plan& plan)
     });
 }
 
+/// Between two events, the pace leaves the clock at any nanosecond. An act waits for a round time
+/// before the next event, so that its line is short.
+void waitForRoundTime(Simulation& simulation)
+{
+    const auto& run = simulation.run();
+    if (!run.last() || (*simulation.trace())[run.last()].at == run.now()) {
+        return;
+    }
+    for (Duration unit = std::chrono::milliseconds(1); unit > Duration(1); unit /= 10) {
+        const auto round = run.now() + (unit - run.now().time_since_epoch() % unit) % unit;
+        if (round < simulation.nextAt().value_or(Instant::max())) {
+            simulation.waitUntil(round);
+            return;
+        }
+    }
+}
+
 } // namespace
 
 SimulatedSource::SimulatedSource(std::unique_ptr<Simulation> simulation, Inherited inherited,
@@ -146,6 +163,7 @@ void SimulatedSource::act(const UserAct& act, Playback& playback)
         m_simulation->waitUntil(std::min(limit, m_simulation->nextAt().value_or(limit)));
     }
     const auto planned = readAct(run().plan(), act.line);
+    waitForRoundTime(*m_simulation);
     const auto done = planned ? m_simulation->intervene(*planned) : planned.error();
     if (done) {
         news().acted = true;

@@ -1,0 +1,272 @@
+/// What each line of a scenario did in a run.
+#include "engine/acts/regions.h"
+#include "engine/acts/stored_act.h"
+#include "engine/analysis/conditions.h"
+#include "engine/scenario/named_nodes.h"
+#include "engine/scenario/reading/lasting.h"
+#include "engine/session/editing/draft.h"
+#include "engine/session/runner/simulation.h"
+#include "engine/session/saving/saved_marks.h"
+
+#include <utility>
+
+namespace lightcone::session {
+namespace {
+
+/// A line runs before the steps of its instant, so an act that came after one needs a later time.
+Instant timeOfManualAct(const trace::Trace& trace, const scenario::When& when)
+{
+    const auto at = saturatedSum(when.event ? trace[when.event].at : Instant{}, when.time);
+    for (auto id = when.event; id && trace[id].at == at && at != Instant{}; --id.value) {
+        const auto cause = trace[id].cause;
+        if (trace::isStep(trace[id]) && !(cause && trace[cause].kind == trace::Kind::Act)) {
+            return std::chrono::ceil<std::chrono::microseconds>(at + Duration(1));
+        }
+    }
+    return at;
+}
+
+std::optional<acts::MessageName> nameOfMessage(EventId message, const sim::World& world)
+{
+    const auto packets = world.packets();
+    const auto found = std::ranges::find(packets, message, &sim::Packet::name);
+    if (found == packets.end()) {
+        return std::nullopt;
+    }
+    const auto older = std::count_if(packets.begin(), found, [&](const sim::Packet& each) {
+        return each.from == found->from && each.to == found->to
+            && each.payload->name() == found->payload->name();
+    });
+    const auto nodes = world.everyone();
+    return acts::MessageName{std::string(found->payload->name()),
+                             {{world.nameOf(nodes[found->from])}},
+                             {{world.nameOf(nodes[found->to])}},
+                             static_cast<std::uint32_t>(older + 1)};
+}
+
+/// `begin` is known, and the line has not failed.
+Instant endOfLine(const DraftLine& line, const script::LineState& state, const trace::Trace& trace)
+{
+    using Is = script::LineState::Is;
+    if (const auto* run = line.as<scenario::RunFor>()) {
+        return saturatedSum(line.begin, run->time);
+    }
+    const auto* until = line.as<scenario::Until>();
+    if (until == nullptr) {
+        return line.begin;
+    }
+    if (state.is == Is::NotJudged) {
+        return saturatedSum(line.begin, until->within.value_or(script::Options{}.longestWait));
+    }
+    return state.is == Is::Held ? std::max(line.begin, state.at ? trace[state.at].at : Instant{})
+                                : Instant::max();
+}
+
+} // namespace
+
+EventId actEventBefore(const trace::Trace& trace, EventId last)
+{
+    while (last && trace[last].kind != trace::Kind::Act) {
+        --last.value;
+    }
+    return last;
+}
+
+Result<Draft> Draft::of(const RunSoFar& run, const SimulationView& view, const Progress& progress)
+{
+    const auto parsed = scenario::parseScenario(withMarks(view.plan->about.scenario, {}));
+    if (!parsed) {
+        return parsed.error();
+    }
+    const auto atEnd = view.runAt(run.last(), nullptr, progress.cancelled);
+    if (!atEnd) {
+        return fail("cancelled");
+    }
+    Draft draft;
+    draft.m_trace = run.recording.trace;
+    draft.m_end = run.end;
+    draft.m_leftScript = view.scriptEnd.has_value();
+    draft.split(*parsed);
+    if (draft.script().size() != atEnd->lines().size() || atEnd->last() != run.last()) {
+        return fail("this run is not that of its scenario");
+    }
+    draft.readManualActs(view);
+    draft.readScript(*atEnd, view);
+    if (const auto done = draft.readTargets(view, progress); !done) {
+        return done.error();
+    }
+    draft.readFaults();
+    return draft;
+}
+
+void Draft::split(const scenario::Scenario& scenario)
+{
+    std::string_view rest = scenario.text;
+    std::size_t number = 0;
+    const auto take = [&] {
+        const auto line = rest.substr(0, std::min(rest.find('\n'), rest.size() - 1) + 1);
+        rest.remove_prefix(line.size());
+        ++number;
+        return line;
+    };
+    for (const auto& line : scenario.lines) {
+        auto& between = m_lines.emplace_back();
+        auto& own = m_lines.emplace_back(DraftLine{.line = line});
+        while (number + 1 < line.place.line) {
+            const auto text = take();
+            own.comment += text;
+            if (!text.starts_with('#')) {
+                between.text += std::exchange(own.comment, {});
+            }
+        }
+        while (number < line.lastLine) {
+            own.text += take();
+        }
+    }
+    m_lines.push_back({std::string(rest)});
+}
+
+/// The branch may have other manual acts than its text. They go to the end, in their order.
+void Draft::readManualActs(const SimulationView& view)
+{
+    Lines manual;
+    for (const auto& each : *view.interventions) {
+        if (std::holds_alternative<scenario::Stop>(each.line.statement)) {
+            continue;
+        }
+        const auto written = std::ranges::find_if(
+            m_lines, [&](const DraftLine& line) { return line.line == each.line; });
+        if (written == m_lines.end()) {
+            manual.push_back({toText(each.line) + "\n", each.line});
+        } else {
+            manual.splice(manual.end(), m_lines, written);
+        }
+        auto& line = manual.back();
+        const EventId next(each.line.when->event.value + 1);
+        if (next.value <= m_trace->size()) {
+            line.begin = line.end = timeOfManualAct(*m_trace, *each.line.when);
+            line.event = (*m_trace)[next].kind == trace::Kind::Act ? next : EventId{};
+            m_end = std::max(m_end, line.begin);
+        }
+    }
+    for (auto& line : m_lines) {
+        if (line.isManual()) {
+            line = {line.comment};
+        }
+    }
+    m_lines.splice(m_lines.end(), manual);
+}
+
+void Draft::readScript(const Runner& run, const SimulationView& view)
+{
+    using Is = script::LineState::Is;
+    const auto lines = script();
+    Instant clock{};
+    bool isCut = false;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        auto& line = *lines[i];
+        const auto& state = run.lines()[i];
+        const bool isAct = line.as<acts::Act>() != nullptr;
+        line.begin = startOfLine(*line.line, clock).value();
+        if (isCut || (view.scriptEnd && i >= view.scriptEnd->line)) {
+            line.obsolete = "the run has left it out";
+        } else if (state.is == Is::Failed
+                   && (isAct || line.waits() || line.as<scenario::Let>() != nullptr)) {
+            line.obsolete = "it has failed";
+        } else if (line.as<scenario::Stop>() != nullptr && line.begin < m_end) {
+            line.obsolete = "the run has gone on";
+        } else if (isAct && state.is == Is::Done) {
+            line.event = actEventBefore(*m_trace, state.at);
+            line.begin = (*m_trace)[line.event].at;
+        }
+        isCut = !line.obsolete.empty();
+        line.end = endOfLine(line, state, *m_trace);
+        clock = line.as<scenario::Stop>() != nullptr ? Instant::max() : line.end;
+    }
+    for (std::size_t i = 0; (isCut || m_leftScript) && i < lines.size(); ++i) {
+        lines[i]->lostRepair = lines[i]->event && !run.lines()[i].decidedAt;
+    }
+}
+
+/// Roles, queries and the numbers of messages need the run as it was just before their act.
+Result<void> Draft::readTargets(const SimulationView& view, const Progress& progress)
+{
+    const auto& about = m_trace->about();
+    std::unique_ptr<Runner> run;
+    for (auto& line : m_lines) {
+        line.pinned = line.event ? acts::writtenActOf((*m_trace)[line.event]) : std::nullopt;
+        if (!line.pinned) {
+            line.event = {};
+            continue;
+        }
+        if (progress.cancelled()) {
+            return fail("cancelled");
+        }
+        const auto before = [&]() -> const Runner& {
+            run = view.runAt(EventId(line.event.value - 1), std::move(run));
+            return *run;
+        };
+        for (auto* who : scenario::referencesIn(*line.pinned)) {
+            const auto& word = who->words.text;
+            if (who->query
+                || (!about.names().find(word) && findRegion(about.regions, word) == nullptr)) {
+                const auto node = scenario::nodeOf(*who, {view.plan, &before().cluster()});
+                *who = node ? acts::NodeReference{{about.nameOf(*node)}} : *who;
+            }
+        }
+        auto* act = std::get_if<acts::MessageAction>(&*line.pinned);
+        if (act != nullptr && !act->name && act->verb != acts::Verb::Pick) {
+            act->name = nameOfMessage(act->message, before().world());
+            act->message = act->name ? EventId{} : act->message;
+        }
+    }
+    return {};
+}
+
+void Draft::readFaults()
+{
+    analysis::Conditions conditions(*m_trace);
+    std::set<EventId> all;
+    std::set<EventId> lasting;
+    forEach(*m_trace, EventId(1), EventId(m_trace->size()),
+            [&](EventId id, const trace::Event& event) {
+                conditions.see(id, event);
+                const auto act = conditions.faultOf(id);
+                std::erase_if(lasting, [&](EventId fault) {
+                    const bool hasEnded = !conditions.lasts(fault);
+                    if (hasEnded && act != id) {
+                        m_repairs[fault] = act;
+                    }
+                    return hasEnded;
+                });
+                if (act != id && conditions.lasts(act)) {
+                    all.insert(act);
+                    lasting.insert(act);
+                    m_repairs.erase(act); // a full disk can crash its node again
+                }
+            });
+    for (const auto& line : m_lines) {
+        if (all.contains(line.event)) {
+            m_faults.push_back(faultOf(line));
+        }
+    }
+    std::ranges::sort(m_faults, {}, &EditableFault::event);
+}
+
+EditableFault Draft::faultOf(const DraftLine& line) const
+{
+    EditableFault fault{line.event, line.pinned.value(), {}, (*m_trace)[line.event].at};
+    for (const auto* who : scenario::referencesIn(fault.act)) {
+        const auto& members = m_trace->about().members;
+        const auto member = std::ranges::find(members, who->words.text, &node::Member::name);
+        if (member != members.end()) {
+            fault.nodes.push_back(member->id);
+        }
+    }
+    if (const auto repair = m_repairs.find(line.event); repair != m_repairs.end()) {
+        fault.to = (*m_trace)[repair->second].at;
+    }
+    return fault;
+}
+
+} // namespace lightcone::session

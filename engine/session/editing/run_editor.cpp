@@ -1,0 +1,315 @@
+#include "engine/session/editing/run_editor.h"
+
+#include "engine/session/branching_session.h"
+#include "engine/session/editing/draft.h"
+#include "engine/session/saving/saved_marks.h"
+#include "engine/session/what_if/resumed.h"
+#include "engine/trace/hash.h"
+
+#include <array>
+#include <fmt/format.h>
+
+namespace lightcone::session {
+namespace {
+
+Result<scenario::PlanPtr> planOfText(const std::string& text, scenario::Protocols known)
+{
+    auto parsed = scenario::parseScenario(text);
+    return parsed ? prepare(std::move(*parsed), {}, known) : parsed.error();
+}
+
+/// Continues with another plan from the last keyframe that its changes do not touch; nullptr if
+/// there is none.
+std::unique_ptr<Simulation> resumeWithPlan(const SimulationView& view,
+                                           const scenario::PlanPtr& plan)
+{
+    for (EventId event(view.events); event && event >= view.inherited;) {
+        const auto frame = view.keyframes->before(event);
+        if (!frame->last()) {
+            break;
+        }
+        if (auto run = frame->withPlan(plan)) {
+            return std::make_unique<Simulation>(*view.trace, std::move(run),
+                                                view.trace->about().origin);
+        }
+        event = EventId(frame->last().value - 1);
+    }
+    return nullptr;
+}
+
+/// Advances past questions while `goesOn` accepts the time of the next event. `end` is the time
+/// that counts as all of the progress.
+template <class Condition>
+Result<void> advanceWhile(Simulation& simulation, Instant end, const Progress& progress,
+                          Condition goesOn)
+{
+    constexpr std::uint64_t stepsBetweenReports = 256;
+    const auto& run = simulation.run();
+    for (std::uint64_t steps = 0;
+         !run.isStopped() && goesOn(simulation.nextAt().value_or(Instant::max())); ++steps) {
+        if (steps % stepsBetweenReports == 0) {
+            progress.report(static_cast<double>(std::min(run.now(), end).time_since_epoch().count())
+                            / static_cast<double>(end.time_since_epoch().count() + 1));
+            if (progress.cancelled()) {
+                return fail("cancelled");
+            }
+        }
+        const auto before = run.last();
+        if (!simulation.advance()) {
+            break;
+        }
+        simulation.answered();
+        if (fillsTheMemory(before, run.last())) {
+            return fail(fmt::format("a run of {} events fills the memory", run.last().value));
+        }
+    }
+    return {};
+}
+
+/// Finds the first line of a draft that fails, or that keeps a later one from its time.
+class ConflictFinder
+{
+public:
+    ConflictFinder(Draft& draft, const Runner& run)
+        : m_run(run)
+        , m_lines(draft.script())
+        , m_due(m_lines.size(), Instant::max())
+    {
+        for (auto i = m_lines.size(); i-- > 1;) {
+            const auto& line = *m_lines[i];
+            const bool isTimed = line.as<acts::Act>() != nullptr || startOfLine(*line.line, {});
+            m_due[i - 1] = isTimed && line.begin <= draft.end() ? line.begin : m_due[i];
+        }
+    }
+
+    /// `next` is the time of the run's next event.
+    DraftLine* before(Instant next)
+    {
+        for (; m_index < m_lines.size(); ++m_index) {
+            auto* line = m_lines[m_index];
+            const auto is = m_run.lines()[m_index].is;
+            if (is == Is::Ahead || (is == Is::Waiting && line->waits())) {
+                return next > m_due[m_index] ? line : nullptr;
+            }
+            if (is == Is::Failed && line->as<scenario::Expect>() == nullptr
+                && line->as<scenario::Ask>() == nullptr) {
+                return line;
+            }
+        }
+        return nullptr;
+    }
+
+    /// Why that line has failed; empty if it is only late.
+    [[nodiscard]] std::string failure() const
+    {
+        return m_run.lines()[m_index].is == Is::Failed ? m_run.report()[m_index].verdict.text : "";
+    }
+
+private:
+    using Is = script::LineState::Is;
+
+    const Runner& m_run;
+    std::vector<DraftLine*> m_lines;
+    std::vector<Instant> m_due; ///< when each line must be done
+    std::size_t m_index = 0;
+};
+
+Result<void> resolveConflict(Draft& draft, DraftLine* line, const std::string& failure)
+{
+    if (line == nullptr || line->isEdited) {
+        return fail(failure);
+    }
+    if (!failure.empty() || line->waits() || std::exchange(line->needsTime, true)) {
+        draft.drop(*line, failure.empty() ? "it would delay a later line" : failure);
+    }
+    return {};
+}
+
+/// Simulates from the start, so that all keyframes have this plan.
+Result<EditedRun> runWholePlan(const RunSoFar& old, const scenario::PlanPtr& plan, Instant end,
+                               bool toLastLine, const Progress& progress)
+{
+    Simulation simulation(plan);
+    const auto& run = simulation.run();
+    const auto done = advanceWhile(simulation, old.end, progress, [&](Instant next) {
+        return next <= end || (toLastLine && !run.over());
+    });
+    if (!done) {
+        return done.error();
+    }
+    if (!run.isStopped()) {
+        simulation.waitUntil(std::max(end, run.now()));
+    }
+    const auto other =
+        trace::firstDifference(old.trace(), old.last(), *simulation.trace(), run.last());
+    return EditedRun{plan->scenario.text, Resumable{}.resultOf(simulation),
+                     other ? EventId(other->value - 1) : run.last()};
+}
+
+/// Whether views can keep what they know of the nodes and of the lesson.
+bool continuesStory(const trace::About& old, const scenario::Scenario& edited)
+{
+    const auto narrates = [](const scenario::Scenario& scenario) {
+        return scenario.stage || std::ranges::any_of(scenario.lines, [](const auto& line) {
+                   return std::holds_alternative<scenario::Say>(line.statement)
+                       || std::holds_alternative<scenario::Ask>(line.statement);
+               });
+    };
+    const auto before = scenario::parseScenario(old.scenario);
+    return before && before->cluster == edited.cluster && !narrates(*before) && !narrates(edited);
+}
+
+} // namespace
+
+struct RunEditor::Base
+{
+    RunSoFar run;
+    SimulationView view;
+    Draft draft;
+
+    [[nodiscard]] Result<scenario::PlanPtr> planOf(const std::string& text) const
+    {
+        return planOfText(text, std::array{view.plan->protocol});
+    }
+};
+
+bool isEditable(const Branch& branch)
+{
+    return branch.trace && branch.can.repeat
+        && (branch.can.grow || node::findProtocol(branch.trace->about().card.id) != nullptr);
+}
+
+Result<RunEditor> RunEditor::of(const RunSoFar& run, const Progress& progress)
+{
+    const auto source = Resumable::of(run, progress);
+    if (source && source->prior.states) {
+        return fail("it began as a live run, which no scenario can repeat");
+    }
+    auto draft = source ? Draft::of(run, source->view, progress) : source.error();
+    if (!draft) {
+        return draft.error();
+    }
+    RunEditor editor;
+    editor.m_base = std::make_shared<const Base>(Base{run, source->view, std::move(*draft)});
+    return editor;
+}
+
+const std::vector<EditableFault>& RunEditor::faults() const
+{
+    return m_base->draft.faults();
+}
+
+std::string RunEditor::text() const
+{
+    auto draft = m_base->draft;
+    draft.showTimes();
+    return draft.text();
+}
+
+Result<EditedRun> RunEditor::preview(const FaultEdit& edit, const Progress& progress) const
+{
+    auto draft = m_base->draft;
+    auto done = draft.edit(edit);
+    std::unique_ptr<Simulation> simulation;
+    auto fork = m_base->run.last();
+    // Each round resolves one conflict, and goes on from the keyframe before it.
+    while (done) {
+        draft.keepTimes();
+        const auto plan = m_base->planOf(draft.text());
+        if (!plan) {
+            done = resolveConflict(draft, draft.lineAt(plan.error().line), plan.error().message);
+            continue;
+        }
+        auto resumed = simulation ? resumeWithPlan(simulation->view(), *plan) : nullptr;
+        resumed = resumed ? std::move(resumed) : resumeWithPlan(m_base->view, *plan);
+        simulation = resumed ? std::move(resumed) : std::make_unique<Simulation>(*plan);
+        const auto& run = simulation->run();
+        fork = std::min(fork, run.last());
+        ConflictFinder finder(draft, run);
+        DraftLine* conflict = nullptr;
+        done = advanceWhile(*simulation, draft.end(), progress, [&](Instant next) {
+            conflict = finder.before(next);
+            return conflict == nullptr && next <= draft.end();
+        });
+        if (conflict == nullptr) {
+            break;
+        }
+        done = resolveConflict(draft, conflict, finder.failure());
+    }
+    if (!done) {
+        return done.error();
+    }
+    const auto trace = simulation->view().trace;
+    EditedRun edited{draft.text(), {{trace, nullptr}, draft.end()}, fork, {}, 0, draft.skipped()};
+    const auto number = draft.editedLine();
+    std::size_t index = 0;
+    for (const auto& each : simulation->run().plan().scenario.lines) {
+        const bool isManual = each.when && each.when->kind == scenario::When::Kind::Event;
+        if (number != 0 && each.place.line >= number) {
+            edited.line = each.place.line;
+            edited.fault = isManual ? EventId(each.when->event.value + 1)
+                                    : actEventBefore(*trace, simulation->run().lines()[index].at);
+            break;
+        }
+        index += isManual ? 0 : 1;
+    }
+    return edited;
+}
+
+Result<EditedRun> RunEditor::apply(const FaultEdit& edit, const Progress& progress) const
+{
+    auto half = progress;
+    half.report = [&](double part) { progress.report(part / 2); };
+    auto edited = preview(edit, half);
+    half.report = [&](double part) { progress.report((1 + part) / 2); };
+    const auto plan = edited ? m_base->planOf(edited->text) : edited.error();
+    const auto whole =
+        plan ? runWholePlan(m_base->run, *plan, edited->run.end, false, half) : plan.error();
+    if (!whole) {
+        return whole.error();
+    }
+    edited->run = whole->run;
+    edited->fork = whole->fork;
+    return edited;
+}
+
+Result<EditedRun> runEditedText(const RunSoFar& old, const std::string& text,
+                                const Progress& progress)
+{
+    auto plan = planOfText(text, node::catalog());
+    if (const auto plain = withMarks(text, {}); plan && plain != text) {
+        plan = planOfText(plain, node::catalog());
+    }
+    if (!plan) {
+        return plan.error();
+    }
+    auto end = old.end;
+    for (const auto& line : (*plan)->lines) {
+        if (script::statementOf<acts::Act>(line) != nullptr) {
+            end = old.end;
+        } else if (script::statementOf<scenario::RunFor>(line) != nullptr
+                   || script::statementOf<scenario::Until>(line) != nullptr) {
+            end = Instant::min();
+        }
+    }
+    return runWholePlan(old, *plan, end, true, progress);
+}
+
+bool keepEdit(Session& session, const trace::TracePtr& parent, const EditedRun& edited,
+              const std::string& name, bool amends)
+{
+    auto* branching = dynamic_cast<BranchingSession*>(&session);
+    const auto source = Resumable::behind(edited.run.recording.states.get());
+    if (branching == nullptr || !source) {
+        return false;
+    }
+    const auto& run = *edited.run.recording.run;
+    auto simulation = std::make_unique<Simulation>(source->view, std::make_unique<Runner>(run),
+                                                   source->view.trace->about().origin);
+    return branching->addEdit(
+        std::make_unique<SimulatedSource>(std::move(simulation),
+                                          SimulatedSource::Inherited{{}, run.interventionsDone()}),
+        parent, {name, edited.fork, !continuesStory(parent->about(), run.plan().scenario), amends});
+}
+
+} // namespace lightcone::session

@@ -26,7 +26,7 @@ public:
     [[nodiscard]] picture::Drawing drawing() const;
     /// What stands beside the edited bar.
     [[nodiscard]] QString editLabel() const;
-    [[nodiscard]] bool settled() const { return runStrip() && m_received == m_serial; }
+    [[nodiscard]] bool settled() const { return !m_input.trace || m_received == m_serial; }
 
     /// Lets a bar be dropped on a node elsewhere. The function takes a global position.
     void setNodeFinder(std::function<NodeId(QPointF)> finder) { m_nodeAt = std::move(finder); }

@@ -5,6 +5,7 @@
 #include "views/run/file_set.h"
 #include "views/run/selection.h"
 #include "views/run/wording.h"
+#include "views/strip/fault_strip.h"
 #include "views/theme/text.h"
 #include "views/timeline/strand_view.h"
 #include "views/window/commands/experiment_commands.h"
@@ -381,7 +382,8 @@ void MainWindow::frame()
 bool MainWindow::settled() const
 {
     return !m_files->isOpening() && m_shared.run.judged() && m_timeline->canvas().settled()
-        && m_happened->settled() && m_charts->settled() && m_logPanels->digester().settled();
+        && m_happened->settled() && m_charts->settled() && m_logPanels->digester().settled()
+        && findChild<strip::FaultStrip*>()->settled();
 }
 
 exporting::ExportDialog& MainWindow::askExport()

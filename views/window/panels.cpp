@@ -235,7 +235,9 @@ void MainWindow::connectRequest()
     });
     connect(m_stage, &Stage::backWanted, this, &MainWindow::leaveSelection);
     connect(&run, &run::RunView::selectionChanged, this, [this, &run, had = false]() mutable {
-        const bool has = run.selection().request() != nullptr;
+        const auto& selection = run.selection();
+        const bool has =
+            selection.request() || (selection.range() && selection.incident() == nullptr);
         if (std::exchange(had, has) && !has) {
             m_stage->sendBack(PanelId::Details);
         }

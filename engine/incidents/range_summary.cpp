@@ -48,6 +48,10 @@ analysis::Leg anonymousLeg(analysis::Leg leg)
         auto cause = *leg.cause;
         for (auto& wait : cause.waits) {
             hideClient(wait.node);
+            if (leg.isOfFailedTry && wait.row != 0 && wait.peers.empty()) {
+                wait.node =
+                    NodeId(firstClient); // a client hears "no leader" from each node in turn
+            }
             wait.subject = wait.other = 0;
         }
         leg.cause = std::make_shared<const analysis::Cause>(std::move(cause));

@@ -2743,15 +2743,15 @@
         <translation>运行保持不变：%1。</translation>
     </message>
     <message>
-        <source>new fault at %1</source>
+        <source>added at %1</source>
         <translation>%1 处的新故障</translation>
     </message>
     <message>
-        <source>without the fault at %1</source>
+        <source>deleted at %1</source>
         <translation>去掉 %1 处的故障</translation>
     </message>
     <message>
-        <source>changed fault at %1</source>
+        <source>edited at %1</source>
         <translation>%1 处修改过的故障</translation>
     </message>
 </context>

@@ -250,9 +250,9 @@ void FaultEditor::receive(const DraftResultPtr& result, bool isFinal)
 
 QString FaultEditor::branchName() const
 {
-    return (!m_bar.act              ? tr("new fault at %1")
-                : m_draft.isDeleted ? tr("without the fault at %1")
-                                    : tr("changed fault at %1"))
+    return (!m_bar.act              ? tr("added at %1")
+                : m_draft.isDeleted ? tr("deleted at %1")
+                                    : tr("edited at %1"))
         .arg(run::Wording::at(m_draft.from));
 }
 

@@ -45,6 +45,11 @@ StripPane::StripPane(const theme::Theme& theme, run::RunView& run, Stage& stage,
         m_canvas.showPreview(preview ? preview->edited.run.recording.trace : nullptr,
                              {preview, preview ? &preview->cost.story : nullptr});
     });
+    connect(&editor(), &strip::FaultEditor::began, this, [this] {
+        if (!m_canvas.showsOverview()) {
+            m_canvas.showOverview();
+        }
+    });
     connect(&canvas, &timeline::Canvas::shownChanged, this, &StripPane::readLanes);
     m_strip->setNodeFinder(
         [this](QPointF global) { return laneAt(m_canvas.mapFromGlobal(global), laneDropReach); });
@@ -54,7 +59,7 @@ StripPane::StripPane(const theme::Theme& theme, run::RunView& run, Stage& stage,
 void StripPane::readLanes()
 {
     const auto& shown = m_canvas.prepared();
-    if (editor().isActive() || !shown || !shown->isOverview) {
+    if (!shown || !shown->isOverview || shown->drawing.items.empty()) {
         return;
     }
     m_lanes.clear();

@@ -1,6 +1,7 @@
 #include "views/strip/fault_editor.h"
 
 #include "engine/modules/modules.h"
+#include "views/run/selection.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
@@ -242,6 +243,7 @@ void FaultEditor::receive(const DraftResultPtr& result, bool isFinal)
             emit failed(tr("The run stays as it was: %1.").arg(why));
             return;
         }
+        m_run.selection().truncate(0); // its event numbers mean other events now
         m_run.soon();
     }
     emit previewChanged();

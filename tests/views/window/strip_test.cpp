@@ -291,7 +291,7 @@ TEST_P(StripOfProtocol, TwoFaultsAreMadeDraggedApartSavedAndReopened)
         made, ElementsAre(testing::EndsWith("down 500-1500"), testing::EndsWith("down 2500-3500")));
     const auto trace = run().trace();
     run().open(session::openScenario(run().session().asSession({}).value()).value());
-    ASSERT_TRUE(waitUntil([&] { return run().now() == Instant(4s); }));
+    ASSERT_TRUE(waitUntil([&] { return run().events() == trace->size(); }));
     settle();
     EXPECT_EQ(bars(), made);
     EXPECT_EQ(traceHash(*run().trace()), traceHash(*trace));

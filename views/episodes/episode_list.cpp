@@ -210,6 +210,11 @@ void EpisodeList::addRow()
         label->setFocusPolicy(Qt::NoFocus); // it gets the focus only in the current row
     }
     connect(row, &EpisodeRow::chosen, this, [this, place] { choose(place); });
+    connect(row, &EpisodeRow::messagesWanted, this, [this, place] {
+        if (const auto* episode = episodeOf(place)) {
+            goTo(place, *episode, focusOf(*episode, *m_run.trace()).event);
+        }
+    });
     connect(row, &EpisodeRow::lineChosen, this,
             [this, place](std::size_t line) { chooseLine(place, line); });
     connect(row, &EpisodeRow::requestWanted, this, [this, place] {

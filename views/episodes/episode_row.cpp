@@ -131,7 +131,7 @@ EpisodeRow::EpisodeRow(const theme::Theme& theme, QWidget* parent)
     grid->addWidget(m_copy, 7, 0, 1, 2, Qt::AlignLeft);
     connect(m_copy, &QToolButton::clicked, this, &EpisodeRow::copyWanted);
     connect(m_request, &QToolButton::clicked, this, &EpisodeRow::requestWanted);
-    connect(m_messages, &QToolButton::clicked, this, &EpisodeRow::chosen);
+    connect(m_messages, &QToolButton::clicked, this, &EpisodeRow::messagesWanted);
     connect(m_whatIf, &QToolButton::clicked, this, &EpisodeRow::whatIfWanted);
 }
 

@@ -39,6 +39,7 @@ public:
 
 signals:
     void chosen();
+    void messagesWanted();
     void lineChosen(std::size_t line);
     void whatIfWanted();
     void rerunWanted(lightcone::EventId act);

@@ -58,6 +58,13 @@ std::vector<bool> minorOf(const std::vector<describe::FieldShape>& fields)
             }
         }
     }
+    // A state that is folded anyway also folds its raw structures. A log has readable rows.
+    for (std::size_t i = 0; i < fields.size() && major < fields.size(); ++i) {
+        const auto kind = fields[i].shape->kind;
+        const bool isStructure = kind == ShapeKind::List || kind == ShapeKind::Set
+            || kind == ShapeKind::Map || kind == ShapeKind::Record;
+        minor[i] = minor[i] || (isStructure && fields[i].facet != Facet::Log);
+    }
     return minor;
 }
 

@@ -26,6 +26,20 @@ std::vector<EventId> stopsOfEpisode(const episodes::Episode& episode, const pict
     return {stops.begin(), stops.end()};
 }
 
+/// Halfway from the incident's last fault to the recovery that follows it.
+Instant instantUnderFaults(const incidents::Incident& incident)
+{
+    TimeRange span{incident.begins, incident.range.to};
+    for (const auto& line : incident.lines) {
+        if (line.episode.kind == episodes::Kind::Fault) {
+            span = {line.at, incident.range.to};
+        } else if (line.episode.kind == episodes::Kind::Recovery) {
+            span.to = std::min(span.to, line.at);
+        }
+    }
+    return span.from + (span.to - span.from) / 2;
+}
+
 /// A request can take effect after its client has given up.
 bool mayHaveGoneOn(const episodes::RequestStory& story, const RunView& run)
 {
@@ -121,11 +135,9 @@ void Selection::selectIncident(EventId id)
     forget();
     m_incident = id;
     if (const auto* selected = incident()) {
-        const auto result = selected->episodes.empty()
-            ? EventId{}
-            : focusOf(m_run.story()->episodes[selected->episodes.front()], *m_run.trace()).event;
+        const auto worst = trace::eventAt(*m_run.trace(), instantUnderFaults(*selected));
         m_announcedRange = range();
-        m_rangeAnchor = m_run.has(result) ? result : id;
+        m_rangeAnchor = std::min(worst, EventId(m_run.events()));
         m_run.cursor().setEvent(m_rangeAnchor, m_run.timeOf(m_rangeAnchor));
         m_run.cursor().setNode({});
     }

@@ -44,7 +44,7 @@ public:
     /// Replaces the path, and moves the cursor to the middle. The bounds may come in any order, and
     /// are clamped to the run. It ends when the cursor follows the end of the run again.
     void selectRange(Instant from, Instant to);
-    /// The same for the incident with that Incident::event; the cursor goes to its first result.
+    /// The same for the incident with that Incident::event; the cursor goes where its faults act.
     void selectIncident(EventId id);
 
     /// Keeps the first `depth` levels, and moves the cursor back to where the last of them put it.

@@ -67,7 +67,10 @@ void NewRunDialog::makeMainFields(const Protocol& protocol)
         } else {
             auto* list = new QComboBox(this);
             for (const auto& choice : setting.choices) {
-                auto label = run::Glossary::text(protocol.id.toStdString(), choice.toStdString());
+                // The prefix keeps a value apart from the same word in a node's state.
+                auto label =
+                    run::Glossary::text(protocol.id.toStdString(), "choice/" + choice.toStdString())
+                        .section(u'/', -1);
                 label.replace(QRegularExpression("(?<=[a-z])(?=[A-Z])"), QStringLiteral(" "));
                 list->addItem(label.toLower(), choice);
             }

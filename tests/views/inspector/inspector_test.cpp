@@ -261,6 +261,7 @@ TEST_F(Watched, InspectorFoldsWhatFewPeopleNeed)
         EXPECT_TRUE(visible().contains(field)) << field;
     }
     EXPECT_FALSE(visible().contains("leaseUntil"));
+    EXPECT_FALSE(visible().contains("votes")) << "a raw structure";
     const int height = tree->height();
     const QSignalSpy changed(&inspector, &Inspector::allFieldsChanged);
     QToolButton* more = nullptr;
@@ -269,7 +270,7 @@ TEST_F(Watched, InspectorFoldsWhatFewPeopleNeed)
     }
     ASSERT_NE(more, nullptr);
     more->click();
-    EXPECT_TRUE(visible().contains("leaseUntil"));
+    EXPECT_TRUE(visible().contains("leaseUntil") && visible().contains("votes"));
     EXPECT_GT(tree->height(), height);
     ASSERT_EQ(changed.count(), 1);
     EXPECT_TRUE(changed[0][0].toBool());

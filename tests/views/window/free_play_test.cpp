@@ -180,6 +180,7 @@ TEST_F(FreePlay, TheAnswerAppearsBesideTheRequest)
     runFor(1s);
     run().act("load clients=2 rate=100/s"); // its answers are not meant
     auto* field = window().findChild<Controls*>()->findChild<QLineEdit*>();
+    window().actions()["request"]->trigger();
     for (const auto* request : {"put y 42", "get y"}) {
         field->setText(request);
         QTest::keyClick(field, Qt::Key_Return);

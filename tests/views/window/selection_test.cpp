@@ -115,6 +115,8 @@ TEST_F(OneSelection, APathShowsItAndEscAndBackLeaveItLevelByLevel)
     const auto incident = path();
     const auto inIncident = run().cursor().event();
     EXPECT_EQ(incident, "Run › incident at 1.0 s");
+    settle();
+    EXPECT_THAT(allTexts(the<topology::Topology>().drawing()), testing::Contains("crashed"));
     pick({.from = Instant(1200ms), .to = Instant(1400ms), .prefersFailed = true});
     const auto request = path();
     EXPECT_THAT(request, testing::MatchesRegex(incident + " › c[0-9]+#[0-9]+"));
@@ -203,7 +205,7 @@ TEST_F(OneSelection, EachStepOfARequestLightsItsRuleAndOnlyItsMessagesFly)
 TEST_F(OneSelection, ASavedSessionKeepsEachLevel)
 {
     open(commits);
-    run().act("pause p1", EventId(run().events() - 20));
+    run().act("load stop", EventId(run().events() - 20));
     ASSERT_TRUE(waitUntil([&] { return run().snapshot().branches.size() == 2; }));
     settle();
     run().selection().selectRange(Instant(1s), Instant(1500ms));

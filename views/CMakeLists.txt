@@ -17,7 +17,8 @@ lightcone_add_pch(views HEADERS ${LIGHTCONE_VIEWS_HEADERS} HOUSE ${LIGHTCONE_VIE
 
 # The engine lays the pictures out and Qt paints them, so little time is spent here.
 set(pictures theme run topology timeline charts)
-set(panels inspector events operations library connect experiment export lesson start logs episodes)
+set(panels inspector events operations library connect experiment export lesson start logs episodes
+           editor)
 list(TRANSFORM pictures PREPEND views/)
 list(TRANSFORM panels PREPEND views/)
 lightcone_unit(NAME lightcone_views_pictures TYPE STATIC PROFILE views FOLDERS ${pictures}

@@ -5771,6 +5771,67 @@
     </message>
 </context>
 <context>
+    <name>lightcone::editor::Document</name>
+    <message>
+        <source>edited text</source>
+        <translation>编辑后的文本</translation>
+    </message>
+    <message>
+        <source>This run takes no other text.</source>
+        <translation>这次运行不能换用其他文本。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::editor::ScenarioPane</name>
+    <message>
+        <source>The text of the scenario</source>
+        <translation>场景的文本</translation>
+    </message>
+    <message>
+        <source>Errors in the scenario</source>
+        <translation>场景中的错误</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>Only the text of a simulation can be edited.</source>
+        <translation>只有模拟的文本可以编辑。</translation>
+    </message>
+    <message>
+        <source>Simulating…</source>
+        <translation>正在模拟…</translation>
+    </message>
+    <message>
+        <source>The last good run stays until the text is right.</source>
+        <translation>文本改对之前，保留上一次正确的运行。</translation>
+    </message>
+    <message>
+        <source>The run follows the text.</source>
+        <translation>运行随文本而变。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::ScenarioCommands</name>
+    <message>
+        <source>Scenario</source>
+        <translation>场景</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>视图</translation>
+    </message>
+    <message>
+        <source>Scenario te&amp;xt</source>
+        <translation>场景文本(&amp;X)</translation>
+    </message>
+    <message>
+        <source>%1 has changed on disk. It is not reloaded, because this session has unsaved work.</source>
+        <translation>%1 已在磁盘上更改。此会话有未保存的工作，因此没有重新加载。</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::window::LessonWriter</name>
     <message>
         <source>Help</source>

@@ -1,5 +1,6 @@
 #include "engine/core/check.h"
 #include "engine/scenario/plan.h"
+#include "engine/scenario/reading/typing.h"
 #include "engine/scenario/scenario.h"
 
 #include <algorithm>
@@ -38,6 +39,9 @@ void checkLine(const scenario::Line& line)
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     const std::string_view text(reinterpret_cast<const char*>(data), std::min(size, longestText));
+    static const auto raft = scenario::prepare(*scenario::parseScenario("cluster raft")).value();
+    check(text.ends_with(scenario::completionsAfter(text, raft->about).prefix),
+          "a completion of the text's end");
     const auto scenario = scenario::parseScenario(text, "fuzz.scenario");
     if (!scenario) {
         checkPlace(scenario.error(), text);

@@ -8,6 +8,7 @@
 #include "views/window/commands/experiment_commands.h"
 #include "views/window/commands/figure_commands.h"
 #include "views/window/commands/program_commands.h"
+#include "views/window/commands/scenario_commands.h"
 #include "views/window/commands/text_commands.h"
 #include "views/window/commands/timeline_commands.h"
 #include "views/window/compare/compare_page.h"
@@ -93,6 +94,7 @@ void MainWindow::takeOver(MainWindow& old)
     refreshActions();
     show();
     m_lesson->takeOver(*old.m_lesson);
+    findChild<ScenarioCommands*>()->takeOver(*old.findChild<ScenarioCommands*>());
     m_experiments->takeOver(*old.m_experiments);
     if (old.startPage().isShown()) {
         startPage().show();

@@ -210,6 +210,7 @@ TEST_F(Recovery, SaveAsksBeforeItOverwritesWhatAnotherHasSaved)
     act("crash n1");
     expectFileDialog(file);
     save();
+    act("crash n3"); // without unsaved work, this window would reload the file
     auto other = std::move(desktop);
     start(file);
     act("crash n2");
@@ -218,7 +219,6 @@ TEST_F(Recovery, SaveAsksBeforeItOverwritesWhatAnotherHasSaved)
     ASSERT_THAT(theirs, HasSubstr("crash n2"));
 
     desktop = std::move(other);
-    act("crash n3");
     expectQuestion(QMessageBox::Cancel);
     save();
     expectQuestion(QMessageBox::Save);

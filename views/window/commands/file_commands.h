@@ -89,6 +89,9 @@ public:
     /// Marks this run as containing work that the user wants to keep.
     void keep() { m_unsaved.keep(); }
 
+    /// Says that the file holds all work of the run as it is now.
+    void markSaved() { m_unsaved.begin(m_shared.run); }
+
     [[nodiscard]] const UnsavedWork& unsaved() const { return m_unsaved; }
 
     /// Marks the run that was just opened as unsaved work of that file, which may be empty.

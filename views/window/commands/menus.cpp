@@ -1,6 +1,7 @@
 #include "engine/find/module.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
+#include "views/window/commands/scenario_commands.h"
 #include "views/window/dialogs/page.h"
 #include "views/window/main_window.h"
 #include "views/window/stage/controls.h"
@@ -164,7 +165,9 @@ void MainWindow::addLookActions()
 
 void MainWindow::addHelpActions()
 {
-    new LessonWriter(m_shared, m_actions, *m_files, *m_notice, m_lesson->player(), *this);
+    const auto* writer =
+        new LessonWriter(m_shared, m_actions, *m_files, *m_notice, m_lesson->player(), *this);
+    new ScenarioCommands(m_shared, m_actions, *m_files, *m_stage, *writer);
     m_actions.begin(tr("Help"));
     m_actions.add("contents", tr("&Manual"), {}, [this] {
         showManual(m_shared.services.manual, QStringLiteral("start.md"), *this);
@@ -217,7 +220,7 @@ void MainWindow::buildMenus()
              "saveScenarioAs", "export", "", "quit"});
     addMenu(tr("&Edit"),
             {"undo", "redo", "", "copyFigure?", "copyMermaid?", "copyText", "pasteText", "",
-             "filter", "note"});
+             "filter", "note", "scenarioText"});
     addMenu(tr("&Run"), {"play",    "step",    "stepBack",    "toStart",  "toEnd",
                          "lesson?", "",        "byHand",      "until",    "find",
                          "shrink?", "follow?", "judge?",      "",         "fork",

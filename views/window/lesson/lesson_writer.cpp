@@ -5,7 +5,6 @@
 #include "views/theme/text.h"
 #include "views/window/dialogs/page.h"
 
-#include <QApplication>
 #include <QDesktopServices>
 #include <QDialog>
 #include <QDir>
@@ -14,12 +13,8 @@
 #include <QTextCursor>
 #include <QUrl>
 
-#include <utility>
-
 namespace lightcone::window {
 namespace {
-
-constexpr int untilWritten = 200; ///< milliseconds
 
 constexpr const char* lessonTemplate = R"(# My lesson
 # What does it ask? And what is the answer?
@@ -55,40 +50,15 @@ LessonWriter::LessonWriter(const WindowContext& shared, Actions& actions, FileCo
         showManual(m_shared.services.manual, QStringLiteral("reference/scenarios.md"), m_window);
     });
     actions.add("newLesson", tr("New &lesson…"), {}, [this] { askNew(); });
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(untilWritten);
-    connect(&m_soon, &QTimer::timeout, this, &LessonWriter::read);
-    connect(&m_watcher, &QFileSystemWatcher::fileChanged, &m_soon, qOverload<>(&QTimer::start));
-    // Many editors replace the file, which ends the watch of the old one.
-    connect(&m_watcher, &QFileSystemWatcher::directoryChanged, this, [this] {
-        if (!m_watcher.files().contains(m_path) && QFileInfo::exists(m_path)) {
-            m_watcher.addPath(m_path);
-            m_soon.start();
-        }
-    });
+    connect(&m_file, &run::FileWatch::changed, this, &LessonWriter::read);
     connect(&files, &FileCommands::pathChanged, this, [this](const QString& path) {
         const bool isLesson = path.endsWith(QStringLiteral(".scenario")) && m_player.hasTexts()
             && m_shared.run.can().grow && m_shared.run.can().repeat
             && !m_shared.run.snapshot().opensAt;
-        watch(isLesson || path == m_path ? path : QString());
+        if (path != m_file.path()) {
+            m_file.watch(isLesson ? path : QString());
+        }
     });
-}
-
-/// An empty path ends the watch.
-void LessonWriter::watch(const QString& path)
-{
-    if (std::exchange(m_path, path) == path) {
-        return;
-    }
-    m_soon.stop();
-    if (const auto old = m_watcher.files() + m_watcher.directories(); !old.isEmpty()) {
-        m_watcher.removePaths(old);
-    }
-    if (!path.isEmpty()) {
-        m_watcher.addPaths({path, QFileInfo(path).absolutePath()});
-        const auto text = session::scenarioTextOf(path.toStdString());
-        m_text = text ? *text : std::string();
-    }
 }
 
 void LessonWriter::askNew()
@@ -101,8 +71,8 @@ void LessonWriter::askNew()
     if (dialog.exec() != QDialog::Accepted || !follow(dialog.selectedFiles().value(0))) {
         return;
     }
-    if (!QDesktopServices::openUrl(QUrl::fromLocalFile(m_path))) {
-        m_notice.tell(tr("Open %1 in a text editor. The window follows it.").arg(m_path));
+    if (!QDesktopServices::openUrl(QUrl::fromLocalFile(path()))) {
+        m_notice.tell(tr("Open %1 in a text editor. The window follows it.").arg(path()));
     }
 }
 
@@ -114,34 +84,32 @@ bool LessonWriter::follow(const QString& path)
             return false;
         }
     }
-    watch(path);
-    m_text.clear();
+    m_file.watch(path);
     read();
     return true;
 }
 
-/// Runs the file if it has changed, up to the step that was shown. An error leaves the last run
+/// Runs the file up to the step that was shown. An error leaves the last run
 /// that worked.
 void LessonWriter::read()
 {
-    if (m_files.isOpening() || QApplication::activeModalWidget() != nullptr) {
-        m_soon.start();
+    if (m_files.isOpening()) {
+        m_file.retry();
         return;
     }
-    const auto text = session::scenarioTextOf(m_path.toStdString());
     // The window itself may have saved its session there.
-    if (!text || std::exchange(m_text, *text) == *text || m_files.sessionFile().path == m_path) {
+    if (m_files.sessionFile().path == path()) {
         return;
     }
-    const auto plan = session::planOf(m_path.toStdString());
+    const auto plan = session::planOf(path().toStdString());
     if (!plan) {
         m_notice.warn(q(plan.error().text()));
         return;
     }
     m_notice.hide();
-    const auto step = m_files.path() == m_path ? m_player.bookmark() : course::Bookmark{};
+    const auto step = m_files.path() == path() ? m_player.bookmark() : course::Bookmark{};
     const auto before = m_shared.run.trace();
-    m_files.open(m_path);
+    m_files.open(path());
     if (m_shared.run.trace() != before && m_player.isTelling()) {
         m_player.skipTo(step);
     }

@@ -1,14 +1,13 @@
 #pragma once
 
 #include "views/lesson/player.h"
+#include "views/run/file_watch.h"
 #include "views/window/commands/actions.h"
 #include "views/window/commands/file_commands.h"
 #include "views/window/parts/notice.h"
 #include "views/window/window_context.h"
 
-#include <QFileSystemWatcher>
 #include <QObject>
-#include <QTimer>
 
 namespace lightcone::window {
 
@@ -24,10 +23,10 @@ public:
 
     /// Writes a template if there is no such file, and runs the file now and after each change.
     bool follow(const QString& path);
+    [[nodiscard]] const QString& path() const { return m_file.path(); }
 
 private:
     void askNew();
-    void watch(const QString& path);
     void read();
 
     WindowContext m_shared;
@@ -35,10 +34,7 @@ private:
     Notice& m_notice;
     lessons::Player& m_player;
     QWidget& m_window;
-    QString m_path;
-    std::string m_text; ///< of the file, when it was last read
-    QFileSystemWatcher m_watcher;
-    QTimer m_soon; ///< editors write a file in several steps
+    run::FileWatch m_file;
 };
 
 } // namespace lightcone::window

@@ -28,6 +28,7 @@ enum class PanelId : std::uint8_t {
     Charts,
     Nodes,
     Flights,
+    Scenario, ///< always beside the timeline
 };
 
 /// A view with its tab.

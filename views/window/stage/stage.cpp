@@ -198,6 +198,9 @@ Stage::Place Stage::placeOf(PanelId id) const
     if (id == PanelId::Details && m_wide) {
         return Place::Aside;
     }
+    if (id == PanelId::Scenario) {
+        return Place::Side;
+    }
     if (id < PanelId::Timeline) {
         return id < PanelId::Cluster ? Place::Column : Place::Upper;
     }

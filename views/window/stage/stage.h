@@ -123,7 +123,7 @@ private:
     [[nodiscard]] bool shows(Place place) const;
 
     const theme::Theme& m_theme;
-    std::array<StagePanel, static_cast<std::size_t>(PanelId::Flights) + 1> m_panels;
+    std::array<StagePanel, static_cast<std::size_t>(PanelId::Scenario) + 1> m_panels;
     std::array<Pane*, places.size()> m_panes{};
     QWidget* m_column = nullptr;
     QWidget* m_middle = nullptr;

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "engine/session/editing/run_editor.h"
+#include "engine/session/open.h"
+#include "engine/trace/hash.h"
+#include "tests/engine/session/watched.h"
+
+namespace lightcone::session {
+
+inline Instant atMs(std::int64_t milliseconds)
+{
+    return Instant(std::chrono::milliseconds(milliseconds));
+}
+
+/// What `lightcone-cli run` does with a text.
+inline Recording commandLineRun(const std::string& text)
+{
+    return recordScenario(prepare(scenario::parseScenario(text).value()).value()).value();
+}
+
+/// A session whose faults are edited as in the window.
+struct EditedSession : Watched
+{
+    explicit EditedSession(const std::string& text)
+        : Watched(openScenario(text).value())
+    {
+    }
+
+    Branch branch() { return rest().branch(); }
+    std::uint64_t hash() { return trace::traceHash(*branch().trace); }
+    RunEditor editor() { return RunEditor::of(RunSoFar::of(branch())).value(); }
+    EventId fault(std::size_t index) { return editor().faults().at(index).event; }
+
+    void runTo(std::int64_t milliseconds)
+    {
+        for (auto now = branch().now; now < atMs(milliseconds); now = branch().now) {
+            session->runFor(atMs(milliseconds) - now);
+        }
+    }
+
+    void click(std::int64_t milliseconds, const std::string& line)
+    {
+        runTo(milliseconds);
+        EXPECT_TRUE(act(line));
+        rest();
+    }
+
+    /// Expects the same events of the preview, of the new branch, and of its saved text.
+    Result<EditedRun> edit(const FaultEdit& edit, bool amends = false)
+    {
+        const auto base = editor();
+        auto preview = base.preview(edit);
+        if (preview) {
+            EXPECT_TRUE(
+                keepEdit(*session, branch().trace, base.apply(edit).value(), "edit", amends));
+            const auto kept = hash();
+            const auto saved = session->asSession({}).value();
+            EXPECT_EQ(trace::traceHash(preview->run.trace()), kept) << preview->text;
+            EXPECT_EQ(trace::traceHash(*commandLineRun(saved).trace), kept) << saved;
+        }
+        return preview;
+    }
+};
+
+} // namespace lightcone::session

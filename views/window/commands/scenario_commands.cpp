@@ -1,0 +1,95 @@
+#include "views/window/commands/scenario_commands.h"
+
+#include "engine/session/runner/recording.h"
+#include "engine/session/saving/saved_marks.h"
+#include "views/window/lesson/lesson_writer.h"
+
+#include <QFileInfo>
+
+namespace lightcone::window {
+
+using editor::Document;
+
+ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions,
+                                   FileCommands& files, Stage& stage, const LessonWriter& lessons)
+    : QObject(&files)
+    , m_shared(shared)
+    , m_files(files)
+    , m_stage(stage)
+    , m_pane(new editor::ScenarioPane(shared.theme, shared.run, &stage))
+{
+    stage.add(PanelId::Scenario, tr("Scenario"), m_pane);
+    stage.setOffered(PanelId::Scenario, false);
+    actions.begin(tr("View"));
+    auto* action = actions.add("scenarioText", tr("Scenario te&xt"), {Qt::Key_F3}, [this] {
+        if (m_stage.isShown(PanelId::Scenario)) {
+            m_stage.setOffered(PanelId::Scenario, false);
+        } else {
+            m_stage.reveal(PanelId::Scenario);
+            m_pane->setFocus();
+        }
+    });
+    action->setCheckable(true);
+    connect(&stage, &Stage::arranged, this,
+            [this, action] { action->setChecked(m_stage.isShown(PanelId::Scenario)); });
+
+    auto& document = m_pane->document();
+    const auto watch = [this, &document, &lessons] {
+        const auto& path = m_files.shownPath();
+        const auto can = m_shared.run.can();
+        const bool isLesson = path == lessons.path() && path != m_files.sessionFile().path;
+        const bool follows =
+            QFileInfo(path).suffix() == u"scenario" && can.repeat && can.grow && !isLesson;
+        document.file().watch(follows ? path : QString());
+    };
+    connect(&files, &FileCommands::pathChanged, this, watch);
+    connect(&files, &FileCommands::saved, this, watch);
+    connect(&document.file(), &run::FileWatch::changed, this, &ScenarioCommands::reload);
+    connect(&document, &Document::applied, this, [this, &document] {
+        if (std::exchange(m_reloaded, {}) == document.text() && !m_hadWork) {
+            m_files.markSaved();
+        } else {
+            m_files.keep();
+        }
+    });
+    connect(&document, &Document::changed, this, [this, &document] {
+        if (document.state() == Document::State::Wrong && document.text() == m_reloaded) {
+            m_stage.reveal(PanelId::Scenario);
+        }
+    });
+}
+
+void ScenarioCommands::takeOver(const ScenarioCommands& old)
+{
+    if (old.m_stage.isShown(PanelId::Scenario)) {
+        m_stage.reveal(PanelId::Scenario);
+    }
+    if (old.m_pane->document().isAhead()) {
+        m_pane->document().edit(old.m_pane->document().text());
+    }
+}
+
+/// A scenario comes as a branch, so nothing is lost. A saved session has branches of its own: it
+/// replaces the run, unless that holds unsaved work.
+void ScenarioCommands::reload(const QString& text)
+{
+    auto& document = m_pane->document();
+    const auto bytes = text.toStdString();
+    m_hadWork = m_files.hasUnsavedWork();
+    if (m_files.isOpening()) {
+        document.file().retry();
+    } else if (session::readMarks(bytes).fingerprints.empty()) {
+        m_reloaded = text;
+        m_hadWork ? document.replace(text) : document.edit(text);
+    } else if (m_hadWork || document.isAhead()) {
+        emit m_files.told(
+            tr("%1 has changed on disk. It is not reloaded, because this session has unsaved work.")
+                .arg(QFileInfo(document.file().path()).fileName()));
+    } else if (const auto plan = session::planOf(document.file().path().toStdString()); !plan) {
+        emit m_shared.run.failed(QString::fromStdString(plan.error().text()));
+    } else {
+        m_files.open(document.file().path());
+    }
+}
+
+} // namespace lightcone::window

@@ -6,6 +6,7 @@
 
 #include <QLabel>
 #include <QMenu>
+#include <QPlainTextEdit>
 #include <QTest>
 #include <QTextDocumentFragment>
 
@@ -25,13 +26,14 @@ protected:
     void open(const std::string& faults = "at 500ms crash n1 for 1s\nat 1s pause n2 for 1s\n",
               const std::string& protocol = "raft nodes=3")
     {
-        window().resize(1280, 800);
         window().open(write("run.scenario",
                             "cluster " + protocol + " clients=8\nload loop=open rate=20/s\n"
                                 + faults + "at 4s stop\n"));
         runFor(4s);
+        window().resize(1280, 800);
         canvas().showOverview();
         settle();
+        ASSERT_GT(view().runStrip()->scale.width, 800);
     }
 
     [[nodiscard]] strip::FaultStrip& view() const
@@ -163,6 +165,24 @@ TEST_F(Strip, TheRunFollowsADragAndOneUndoTakesItBack)
     ASSERT_TRUE(waitUntil([&] { return run().trace() == old; }));
     EXPECT_EQ(run().snapshot().branches.size(), 1U);
     EXPECT_TRUE(view().editLabel().isEmpty());
+}
+
+TEST_F(Strip, TheTextFollowsADragWhichIsUnsavedWork)
+{
+    open("at 1s crash n1 for 1s # mine\n");
+    window().actions()["scenarioText"]->trigger();
+    settle();
+    const auto* text =
+        window().stage().panel(PanelId::Scenario).content->findChild<QPlainTextEdit*>();
+    const auto isMoved = [&] {
+        return text->toPlainText().contains("at 2s crash n1 for 1s # mine");
+    };
+    hold(view(), onBar(0, 1500ms), onBar(0, 2500ms));
+    EXPECT_TRUE(isMoved());
+    EXPECT_FALSE(files().hasUnsavedWork());
+    release(view());
+    EXPECT_TRUE(waitUntil(isMoved));
+    EXPECT_TRUE(files().hasUnsavedWork());
 }
 
 TEST_F(Strip, EndsMoveAloneAndTheEndOfTheRunRemovesTheRepair)

@@ -2,6 +2,7 @@
 
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
+#include "views/strip/fault_editor.h"
 #include "views/window/lesson/lesson_writer.h"
 
 #include <QFileInfo>
@@ -32,6 +33,16 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions
     action->setCheckable(true);
     connect(&stage, &Stage::arranged, this,
             [this, action] { action->setChecked(m_stage.isShown(PanelId::Scenario)); });
+
+    const auto* faults = stage.findChild<strip::FaultEditor*>();
+    connect(faults, &strip::FaultEditor::previewChanged, this, [this, faults] {
+        const auto preview = faults->preview();
+        m_pane->showPreview(preview ? QString::fromStdString(preview->edited.text) : QString(),
+                            preview ? static_cast<int>(preview->edited.line) : 0);
+        if (faults->state() == strip::FaultEditor::State::Committed) {
+            m_files.keep();
+        }
+    });
 
     auto& document = m_pane->document();
     const auto watch = [this, &document, &lessons] {

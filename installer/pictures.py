@@ -309,7 +309,7 @@ FIRST_NODE = (575, 95)
 LAST_EPISODE = (150, 430)
 WHAT_IF = (230, 515)
 SECOND_FAULT = (790, 737)
-OVERVIEW = (1012, 390)
+OVERVIEW = (1012, 396)
 
 SCENES: list[Callable[[], None]] = [
     lessons, tour, own_run, checks, programs, real_nodes, started_etcd, watched_etcd, haproxy,

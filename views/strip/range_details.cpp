@@ -6,6 +6,7 @@
 
 #include <QLabel>
 #include <QScrollArea>
+#include <QTimer>
 #include <QVBoxLayout>
 
 namespace lightcone::strip {
@@ -35,7 +36,6 @@ RangeDetails::RangeDetails(const theme::Theme& theme, run::RunView& run, QWidget
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(m_scroll);
     column->addWidget(&others);
-    setFocusProxy(&others);
     connect(m_text, &QLabel::linkActivated, this, [this](const QString& link) {
         if (const EventId request(link.toULongLong()); m_shown->summary && m_run.has(request)) {
             m_run.selection().pick({request});

@@ -3,6 +3,7 @@
 #include "engine/picture/timeline/overview_frame.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lightcone::picture {
 

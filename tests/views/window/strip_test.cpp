@@ -30,6 +30,7 @@ protected:
                             "cluster " + protocol + " clients=8\nload loop=open rate=20/s\n"
                                 + faults + "at 4s stop\n"));
         runFor(4s);
+        window().setWindowState(Qt::WindowNoState);
         window().resize(1280, 800);
         canvas().showOverview();
         settle();

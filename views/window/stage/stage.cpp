@@ -282,7 +282,7 @@ void Stage::applySizes()
     m_columns->setSizes({column, std::max(width() - beside, 1), aside});
 
     constexpr int scale = 100; // above any minimum size, which would distort the shares
-    const int forStrip = showsStrip() ? 5 : 0; // it has two rows that the overview would need
+    const int forStrip = showsStrip() ? 6 : 0; // it has two rows that the overview would need
     const int upper = chosen(m_sizes.upper, chosen(m_suggestedShare, usualUpperShare) + forStrip);
     m_rows->setSizes({upper * scale, (100 - upper) * scale});
     const int side = chosen(m_sizes.side, usualSideShare);

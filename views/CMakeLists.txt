@@ -16,8 +16,9 @@ lightcone_add_pch(views HEADERS ${LIGHTCONE_VIEWS_HEADERS} HOUSE ${LIGHTCONE_VIE
                   LIBRARIES ${LIGHTCONE_BASICS} Qt6::Widgets Qt6::Svg)
 
 # The engine lays the pictures out and Qt paints them, so little time is spent here.
-set(pictures theme run topology timeline charts)
-set(panels inspector events operations library connect experiment export lesson start logs episodes)
+set(pictures theme run topology timeline charts strip)
+set(panels inspector events operations library connect experiment export lesson start logs episodes
+           editor)
 list(TRANSFORM pictures PREPEND views/)
 list(TRANSFORM panels PREPEND views/)
 lightcone_unit(NAME lightcone_views_pictures TYPE STATIC PROFILE views FOLDERS ${pictures}

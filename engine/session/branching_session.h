@@ -51,6 +51,7 @@ public:
     void answer(std::string choice) final;
 
     Result<void> act(std::string_view line, EventId at) final;
+    Result<void> actTogether(const std::vector<std::string>& lines, EventId at) final;
     void fork(EventId at, std::string name) final;
     bool addBranch(const std::string& scenario, const std::string& name) final;
     std::uint64_t runVariant(Variant) final;
@@ -70,6 +71,9 @@ public:
     /// Adds a source that was made elsewhere as a fork of the branch with that trace, and switches
     /// to it. False if there is no such branch.
     bool addFork(SourcePtr, const trace::TracePtr& parent, EventId at, std::string name);
+
+    /// The same for the run of an edited scenario.
+    bool addEdit(SourcePtr, const trace::TracePtr& parent, EditBranch);
 
 protected:
     /// Queues a command for the session's thread.

@@ -875,6 +875,10 @@
         <translation>时间线上显示的部分</translation>
     </message>
     <message>
+        <source>The selection</source>
+        <translation>当前选择</translation>
+    </message>
+    <message>
         <source>Around the cursor</source>
         <translation>光标附近</translation>
     </message>
@@ -1044,6 +1048,10 @@
     <message>
         <source>The selected request</source>
         <translation>选中的请求</translation>
+    </message>
+    <message>
+        <source>The selected incident</source>
+        <translation>选中的事故</translation>
     </message>
     <message>
         <source>The selected episode</source>
@@ -1733,24 +1741,12 @@
 <context>
     <name>lightcone::window::Controls</name>
     <message>
-        <source>What if…</source>
-        <translation>如果…</translation>
-    </message>
-    <message>
         <source>Traffic</source>
         <translation>流量</translation>
     </message>
     <message>
-        <source>Heal</source>
-        <translation>恢复链路</translation>
-    </message>
-    <message>
-        <source>Fork</source>
-        <translation>分叉</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
+        <source>Repair all</source>
+        <translation>全部修复</translation>
     </message>
     <message>
         <source>A client&apos;s request</source>
@@ -2753,6 +2749,107 @@
     </message>
 </context>
 <context>
+    <name>lightcone::strip::FaultEditor</name>
+    <message>
+        <source>its branch is gone</source>
+        <translation>它的分支已不存在</translation>
+    </message>
+    <message>
+        <source>The run stays as it was: %1.</source>
+        <translation>运行保持不变：%1。</translation>
+    </message>
+    <message>
+        <source>added at %1</source>
+        <translation>%1 处的新故障</translation>
+    </message>
+    <message>
+        <source>deleted at %1</source>
+        <translation>去掉 %1 处的故障</translation>
+    </message>
+    <message>
+        <source>edited at %1</source>
+        <translation>%1 处修改过的故障</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::strip::FaultStrip</name>
+    <message>
+        <source>Faults and answers of the whole run</source>
+        <translation>整个运行的故障与应答</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>从 %1 起</translation>
+    </message>
+    <message>
+        <source>simulating, %1 %</source>
+        <translation>正在模拟，%1 %</translation>
+    </message>
+    <message>
+        <source>the same cost</source>
+        <translation>代价不变</translation>
+    </message>
+    <message>
+        <source>acts that no longer apply: %1</source>
+        <translation>不再适用的操作：%1</translation>
+    </message>
+    <message>
+        <source>Enter keeps it</source>
+        <translation>按 Enter 保留</translation>
+    </message>
+    <message>
+        <source>Drag it, or one of its ends. A right click offers more.</source>
+        <translation>可以拖动它或它的一端。右键有更多操作。</translation>
+    </message>
+    <message>
+        <source>Drag to select a range of time.</source>
+        <translation>拖动以选择一个时间段。</translation>
+    </message>
+    <message>
+        <source>Delete this fault</source>
+        <translation>删除这个故障</translation>
+    </message>
+    <message>
+        <source>Give it to %1</source>
+        <translation>转给 %1</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::strip::RangeDetails</name>
+    <message>
+        <source>Figures of the range</source>
+        <translation>这段时间的数据</translation>
+    </message>
+    <message>
+        <source>Counting…</source>
+        <translation>正在统计…</translation>
+    </message>
+    <message>
+        <source>The run shows no request in this range.</source>
+        <translation>运行中没有显示这段时间内的请求。</translation>
+    </message>
+    <message>
+        <source>Requests under way, by their longest wait</source>
+        <translation>进行中的请求，按最长的等待分组</translation>
+    </message>
+    <message>
+        <source>%1 neither slow nor failed</source>
+        <translation>%1 个既不慢也未失败</translation>
+    </message>
+    <message>
+        <source>%1 like this: %2</source>
+        <translation>%1 个与此类似：%2</translation>
+    </message>
+    <message>
+        <source>%1 without success</source>
+        <translation>%1 个未成功</translation>
+    </message>
+    <message>
+        <source>median %1</source>
+        <translation>中位数 %1</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::timeline::Minimap</name>
     <message>
         <source>The whole run</source>
@@ -3399,10 +3496,38 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::Stage</name>
+    <name>lightcone::window::SelectionPath</name>
     <message>
-        <source>Lists beside the timeline</source>
-        <translation>列表放在时间线旁</translation>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>Leaves the selection (Esc)</source>
+        <translation>退出当前选择 (Esc)</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>incident</source>
+        <translation>事故</translation>
+    </message>
+    <message>
+        <source>incident at %1</source>
+        <translation>%1 的事故</translation>
+    </message>
+    <message>
+        <source>event %1</source>
+        <translation>事件 %1</translation>
+    </message>
+    <message>
+        <source>The whole run</source>
+        <translation>整个运行</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>运行</translation>
     </message>
 </context>
 <context>
@@ -4108,6 +4233,42 @@
         <translation>让箭头止于所选事件，或放弃箭头</translation>
     </message>
     <message>
+        <source>On the strip of faults</source>
+        <translation>在故障条上</translation>
+    </message>
+    <message>
+        <source>Select a fault, or none</source>
+        <translation>选择一个故障，或取消选择</translation>
+    </message>
+    <message>
+        <source>Move the fault, or else the cursor</source>
+        <translation>移动故障；未选故障时移动光标</translation>
+    </message>
+    <message>
+        <source>Move the start of the fault or the range</source>
+        <translation>移动故障或时间段的起点</translation>
+    </message>
+    <message>
+        <source>Move the end of the fault or the range</source>
+        <translation>移动故障或时间段的终点</translation>
+    </message>
+    <message>
+        <source>Give the fault to another node</source>
+        <translation>把故障转给另一个节点</translation>
+    </message>
+    <message>
+        <source>A new crash; with Shift a pause; Ctrl+Ins isolates</source>
+        <translation>新建崩溃；加 Shift 为暂停；Ctrl+Ins 为隔离</translation>
+    </message>
+    <message>
+        <source>Delete the fault</source>
+        <translation>删除故障</translation>
+    </message>
+    <message>
+        <source>Keep the change, or cancel it</source>
+        <translation>保留或取消修改</translation>
+    </message>
+    <message>
         <source>On a watched condition</source>
         <translation>在被监视的条件上</translation>
     </message>
@@ -4564,6 +4725,18 @@
     <message>
         <source>Slow or lossy links stay. Heal again to restore them too.</source>
         <translation>变慢或丢包的链路保持不变。再恢复一次即可将它们也复原。</translation>
+    </message>
+    <message>
+        <source>&amp;Repair all</source>
+        <translation>全部修复(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Not all can be repaired. %1: %2</source>
+        <translation>无法全部修复。%1：%2</translation>
+    </message>
+    <message>
+        <source>No fault is known that could be repaired.</source>
+        <translation>没有已知的可修复故障。</translation>
     </message>
     <message>
         <source>&amp;Heal all links</source>
@@ -5047,6 +5220,10 @@
     <message>
         <source>Its new name:</source>
         <translation>新名称：</translation>
+    </message>
+    <message>
+        <source>Leave the selection</source>
+        <translation>退出当前选择</translation>
     </message>
     <message>
         <source>Remove the branch</source>
@@ -5619,6 +5796,18 @@
         <translation>协议(&amp;P)</translation>
     </message>
     <message>
+        <source>▾ Fewer settings</source>
+        <translation>▾ 收起设置</translation>
+    </message>
+    <message>
+        <source>▸ More settings (%1 changed)</source>
+        <translation>▸ 更多设置（已改 %1 项）</translation>
+    </message>
+    <message>
+        <source>▸ More settings</source>
+        <translation>▸ 更多设置</translation>
+    </message>
+    <message>
         <source>&amp;Seed</source>
         <translation>种子(&amp;S)</translation>
     </message>
@@ -5807,6 +5996,67 @@
     <message>
         <source>Lessons about “%1”</source>
         <translation>关于“%1”的课程</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::editor::Document</name>
+    <message>
+        <source>edited text</source>
+        <translation>编辑后的文本</translation>
+    </message>
+    <message>
+        <source>This run takes no other text.</source>
+        <translation>这次运行不能换用其他文本。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::editor::ScenarioPane</name>
+    <message>
+        <source>The text of the scenario</source>
+        <translation>场景的文本</translation>
+    </message>
+    <message>
+        <source>Errors in the scenario</source>
+        <translation>场景中的错误</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>Only the text of a simulation can be edited.</source>
+        <translation>只有模拟的文本可以编辑。</translation>
+    </message>
+    <message>
+        <source>Simulating…</source>
+        <translation>正在模拟…</translation>
+    </message>
+    <message>
+        <source>The last good run stays until the text is right.</source>
+        <translation>文本改对之前，保留上一次正确的运行。</translation>
+    </message>
+    <message>
+        <source>The run follows the text.</source>
+        <translation>运行随文本而变。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::ScenarioCommands</name>
+    <message>
+        <source>Scenario</source>
+        <translation>场景</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>视图</translation>
+    </message>
+    <message>
+        <source>Scenario te&amp;xt</source>
+        <translation>场景文本(&amp;X)</translation>
+    </message>
+    <message>
+        <source>%1 has changed on disk. It is not reloaded, because this session has unsaved work.</source>
+        <translation>%1 已在磁盘上更改。此会话有未保存的工作，因此没有重新加载。</translation>
     </message>
 </context>
 <context>
@@ -6356,10 +6606,6 @@
     <message>
         <source>Story of the request</source>
         <translation>请求的经过</translation>
-    </message>
-    <message>
-        <source>Closes the request (Esc)</source>
-        <translation>关闭此请求（Esc）</translation>
     </message>
     <message>
         <source>What if not?</source>

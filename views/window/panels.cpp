@@ -1,10 +1,13 @@
 // The views of the main window, their places on the stage, and what connects them.
 
+#include "engine/scenario/scenario.h"
+#include "engine/trace/capabilities.h"
 #include "views/episodes/episode_list.h"
 #include "views/inspector/account_view.h"
 #include "views/inspector/code_dialog.h"
 #include "views/operations/request_details.h"
 #include "views/run/wording.h"
+#include "views/strip/range_details.h"
 #include "views/topology/board_view.h"
 #include "views/window/main_window.h"
 #include "views/window/parts/log_panels.h"
@@ -12,7 +15,9 @@
 #include "views/window/stage/filter_bar.h"
 #include "views/window/stage/picture_corners.h"
 #include "views/window/stage/run_heading.h"
+#include "views/window/stage/selection_path.h"
 #include "views/window/stage/selection_watch.h"
+#include "views/window/stage/strip_pane.h"
 
 #include <QStackedWidget>
 #include <QToolButton>
@@ -54,10 +59,13 @@ void MainWindow::buildPanels()
     m_notice = new Notice(theme, this);
     m_lesson = new LessonStage(m_shared, *m_topology, *m_notice, *m_stage);
     new PictureCorners(theme, *m_stage, *m_topology);
+    auto* range = new strip::RangeDetails(theme, run, *m_inspector, this);
+    auto& editor = (new StripPane(theme, run, *m_stage, m_timeline->canvas()))->editor();
+    connect(&editor, &strip::FaultEditor::failed, this, &MainWindow::warn);
 
     m_stage->add(PanelId::Happened, tr("What happened"), m_happened);
     m_stage->add(PanelId::Details, tr("Details"),
-                 new operations::RequestDetails(theme, run, *m_inspector, canUndo, this));
+                 new operations::RequestDetails(theme, run, *range, canUndo, this));
     m_stage->add(PanelId::Checks, tr("Checks"), m_checks);
     m_stage->add(PanelId::Library, tr("Library"), m_library);
     m_stage->add(PanelId::Cluster, tr("Topology"), m_lesson);
@@ -80,7 +88,36 @@ void MainWindow::frameColumn()
         ofBranches << m_actions[id];
     }
     m_controls = new Controls(m_shared, m_actions, this);
-    m_stage->frameColumn(*new RunHeading(m_shared.run, ofBranches, this), *m_controls);
+    m_stage->frameColumn(*new RunHeading(m_shared.run, ofBranches, this),
+                         *new SelectionPath(m_shared.theme, m_shared.run, *m_actions["back"], this),
+                         *m_controls);
+}
+
+/// A lesson that sends requests, or picks messages by hand, shows the tools for that.
+void MainWindow::showToolsOfLesson()
+{
+    const auto& trace = m_shared.run.trace();
+    const bool isLesson =
+        trace && m_lesson->player().hasTexts() && !trace::capabilitiesOf(trace->about()).readsLines;
+    bool sends = false;
+    bool picks = false;
+    if (const auto parsed =
+            scenario::parseScenario(isLesson ? m_lesson->player().scenario() : "")) {
+        for (const auto& line : parsed->lines) {
+            const auto* act = std::get_if<acts::Act>(&line.statement);
+            sends = sends || std::get_if<acts::Request>(act) != nullptr;
+            picks = picks || std::get_if<acts::MessageAction>(act) != nullptr;
+        }
+    }
+    m_controls->showRequestRow(sends);
+    m_stage->setOffered(PanelId::Flights, picks);
+    m_stage->setNarrated(isLesson);
+}
+
+void MainWindow::leaveSelection()
+{
+    auto& selection = m_shared.run.selection();
+    lesson().isNarrating() ? selection.clear() : selection.leave(); // a lesson owns the cursor
 }
 
 void MainWindow::connectPanels()
@@ -93,6 +130,7 @@ void MainWindow::connectPanels()
 
     connect(m_stage, &Stage::columnWanted, this, [this] { m_lesson->tell(false); });
     connect(m_stage, &Stage::arranged, this, [this] {
+        m_actions["flights"]->setChecked(m_stage->panel(PanelId::Flights).offered);
         m_actions["beside"]->setChecked(m_stage->isSplit());
         m_actions["beside"]->setEnabled(!lesson().isNarrating());
     });
@@ -193,6 +231,15 @@ void MainWindow::connectRequest()
         reveal(PanelId::Timeline);
         if (!m_operations->isVisible()) {
             m_timeline->setFocus();
+        }
+    });
+    connect(m_stage, &Stage::backWanted, this, &MainWindow::leaveSelection);
+    connect(&run, &run::RunView::selectionChanged, this, [this, &run, had = false]() mutable {
+        const auto& selection = run.selection();
+        const bool has =
+            selection.request() || (selection.range() && selection.incident() == nullptr);
+        if (std::exchange(had, has) && !has) {
+            m_stage->sendBack(PanelId::Details);
         }
     });
     connect(details, &RequestDetails::faultWanted, this, [this, &run](EventId event) {

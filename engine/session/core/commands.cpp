@@ -1,6 +1,6 @@
 #include "engine/session/core/session_core.h"
 
-#include <algorithm>
+#include <utility>
 
 namespace lightcone::session {
 
@@ -86,7 +86,12 @@ void SessionCore::remove(BranchId branch)
 void SessionCore::undo()
 {
     if (m_branches.canUndo()) {
-        changeBranch([this] { m_branches.undo(); });
+        changeBranch([this] {
+            while (m_branches.current().joinedActs.contains(source().acts())) {
+                m_branches.undo();
+            }
+            m_branches.undo();
+        });
     } else {
         m_problem = source().can().fork ? "There is nothing to undo on this branch"
                                         : "Actions on real nodes cannot be undone";
@@ -96,7 +101,13 @@ void SessionCore::undo()
 void SessionCore::redo()
 {
     if (m_branches.canRedo()) {
-        changeBranch([this] { m_branches.redo(); });
+        changeBranch([this] {
+            m_branches.redo();
+            while (m_branches.canRedo()
+                   && m_branches.current().joinedActs.contains(source().acts() + 1)) {
+                m_branches.redo();
+            }
+        });
     } else {
         m_problem = "There is nothing to redo";
     }
@@ -119,6 +130,24 @@ void SessionCore::act(const UserAct& act, EventId at, bool atEnd)
     }
 }
 
+void SessionCore::actTogether(const std::vector<UserAct>& group, EventId at, bool atEnd)
+{
+    const auto branch = m_branches.current().id;
+    const auto before = source().acts();
+    atEnd = atEnd || (group.size() > 1 && at >= source().last());
+    for (const auto& each : group) {
+        act(each, at, atEnd || m_branches.current().id != branch);
+    }
+    auto& track = m_branches.current();
+    const auto first = (track.id == branch ? before : 0) + 1;
+    if (source().acts() >= first) {
+        track.joinedActs.erase(track.joinedActs.lower_bound(first), track.joinedActs.end());
+    }
+    for (auto number = first + 1; number <= source().acts(); ++number) {
+        track.joinedActs.insert(number);
+    }
+}
+
 /// Adds a branch with a scenario of its own, and switches to it.
 void SessionCore::addStory(SourcePtr made, const std::string& name, const Track& parent)
 {
@@ -138,6 +167,29 @@ void SessionCore::addFork(SourcePtr made, BranchId parent, EventId at, const std
     if (const auto* from = m_branches.find(parent)) {
         auto& track = m_branches.add(name, std::move(made), from, at);
         changeBranch([&] { m_branches.setCurrent(track); });
+    }
+}
+
+bool SessionCore::holdsWork(const Track& track) const
+{
+    return track.source->acts() > 0 || m_branches.hasChildren(track)
+        || !track.source->view(nullptr)->trace->annotations().upTo(track.source->last()).empty();
+}
+
+void SessionCore::addEdit(SourcePtr made, BranchId parent, const EditBranch& edit)
+{
+    auto* from = m_branches.find(parent);
+    if (from == nullptr) {
+        return;
+    }
+    const bool replaces = edit.amends && from->byEdit && !holdsWork(*from);
+    m_branches.forgetUndone(*from);
+    auto& track = m_branches.add(edit.name, std::move(made), from, edit.forkedAt);
+    track.byEdit = true;
+    track.story = edit.ownStory ? track.id : track.story;
+    changeBranch([&] { m_branches.setCurrent(track); });
+    if (replaces) {
+        m_branches.remove(*from);
     }
 }
 
@@ -166,10 +218,7 @@ void SessionCore::advanceVariant(const std::function<bool()>& mustYield)
     }
     auto* old = m_branches.find(m_variant);
     addStory(std::move(variant.source), variant.name, m_branches.all().front());
-    const auto& all = m_branches.all();
-    if (old != nullptr && old->name == m_variantName && old->source->acts() == 0
-        && std::ranges::find(all, old->id, &Track::parent) == all.end()
-        && old->source->view(nullptr)->trace->annotations().upTo(old->source->last()).empty()) {
+    if (old != nullptr && old->name == m_variantName && !holdsWork(*old)) {
         m_branches.remove(*old);
     }
     m_variant = m_branches.current().id;

@@ -3,6 +3,9 @@
 #include "engine/core/time.h"
 #include "tests/support/sanitized.h"
 
+#include <Qt>
+
+#include <array>
 #include <cstdint>
 #include <ctime>
 #include <string>
@@ -16,6 +19,9 @@ constexpr std::chrono::milliseconds longestStep(100);
 /// Another language builds the whole window again, however long the run is.
 constexpr std::chrono::milliseconds longestNewWindow(500);
 
+constexpr std::array stripKeys{Qt::Key_N,      Qt::Key_Down,   Qt::Key_Left,  Qt::Key_Right,
+                               Qt::Key_Return, Qt::Key_Delete, Qt::Key_Escape};
+
 /// The processor time of the calling thread. Other programs and threads do not add to it.
 inline Duration threadTime()
 {
@@ -23,6 +29,10 @@ inline Duration threadTime()
     clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
     return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
 }
+
+inline const std::string hugeCluster =
+    "cluster raft nodes=5 clients=8\nregions threeZones\nload loop=open rate=400/s\n"
+    "at 5s crash leader\nat 9s partition {n1 n2} {n3 n4 n5}\nat 12s heal\n";
 
 inline const std::string busyCluster = R"(# <h1>Title</h1>
 # try: <h1>Crash one.</h1>

@@ -204,6 +204,8 @@ void ScenarioEdit::complete(bool isAsked)
     }
     m_words->setStringList(words);
     m_completer->setCompletionPrefix(q(found.prefix));
+    m_completer->popup()->setStyleSheet(QStringLiteral("QListView { border: 1px solid %1 }")
+                                            .arg(m_theme.colour(Ink::Faint).name()));
     auto box = cursorRect().translated(viewport()->pos());
     box.setWidth(m_completer->popup()->sizeHintForColumn(0) + 2 * theme::Space::section);
     m_completer->complete(box);

@@ -26,6 +26,7 @@ void ScenarioPane::build()
     m_errors = new QListWidget(this);
     m_errors->setAccessibleName(tr("Errors in the scenario"));
     m_errors->setWordWrap(true);
+    m_errors->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_errors->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_errors->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     m_status = new QLabel(this);

@@ -126,9 +126,17 @@ std::string settingSuggestion(const acts::Setting& setting, const node::Card& ca
             }
         }
     }
-    return fitting.size() == 1 && acts::nearestTo(setting.key, known) == nullptr
-        ? "did you mean '" + fitting.front() + "'?"
-        : acts::suggestion(setting.key, known);
+    // A word that the card itself uses is no typo: "shards" does not mean "spares".
+    const auto* nearest = acts::nearestTo(setting.key, known);
+    const auto mentions = [word = " " + setting.key + " "](const node::ParameterCard& each) {
+        return each.text.find(word) != std::string::npos;
+    };
+    if (nearest != nullptr && !nearest->starts_with(setting.key)
+        && !setting.key.starts_with(*nearest) && std::ranges::any_of(card.parameters, mentions)) {
+        return fmt::format("expected one of: {}", fmt::join(known, ", "));
+    }
+    return fitting.size() == 1 && nearest == nullptr ? "did you mean '" + fitting.front() + "'?"
+                                                     : acts::suggestion(setting.key, known);
 }
 
 std::string fullProtocolName(std::string_view word)

@@ -109,6 +109,8 @@ TEST(Typing, EachSuggestionForATypoIsUnderstood)
         }
     }
     EXPECT_GT(suggestions, 100);
+    EXPECT_THAT(prepare(parseScenario("cluster partitioning shards=4").value()).error().message,
+                testing::HasSubstr("expected one of: strategy, nodes"));
 }
 
 } // namespace

@@ -198,13 +198,12 @@ Stage::Place Stage::placeOf(PanelId id) const
     if (id == PanelId::Details && m_wide) {
         return Place::Aside;
     }
-    if (id == PanelId::Scenario) {
-        return Place::Side;
-    }
     if (id < PanelId::Timeline) {
         return id < PanelId::Cluster ? Place::Column : Place::Upper;
     }
-    return id != PanelId::Timeline && isSplit() ? Place::Side : Place::Lower;
+    // Beside the scenario, the timeline has no room for the tabs of the lists.
+    const bool isBeside = isSplit() || panel(PanelId::Scenario).offered;
+    return id != PanelId::Timeline && isBeside ? Place::Side : Place::Lower;
 }
 
 const StagePanel* Stage::frontOf(Place place) const
@@ -366,6 +365,7 @@ void Stage::setSplit(bool split)
 {
     m_split = split;
     m_splitForRun = false;
+    at(PanelId::Scenario).offered &= split;
     if (split) {
         m_filled.reset();
     }
@@ -398,6 +398,7 @@ void Stage::toggleFill()
 void Stage::setLesson(bool lesson)
 {
     m_lesson = lesson;
+    at(PanelId::Scenario).offered &= !lesson; // the text has the answers
     m_filled.reset();
     at(PanelId::Cluster).raised = ++m_raises;
     bringForward(PanelId::Timeline);

@@ -220,7 +220,7 @@ void MainWindow::buildMenus()
              "saveScenarioAs", "export", "", "quit"});
     addMenu(tr("&Edit"),
             {"undo", "redo", "", "copyFigure?", "copyMermaid?", "copyText", "pasteText", "",
-             "filter", "note", "scenarioText"});
+             "note", "scenarioText"});
     addMenu(tr("&Run"), {"play",    "step",    "stepBack",    "toStart",  "toEnd",
                          "lesson?", "",        "byHand",      "until",    "find",
                          "shrink?", "follow?", "judge?",      "",         "fork",

@@ -63,7 +63,7 @@ void checkSize(const Design& design)
         if ((run != nullptr && run->time > longest) || (line.when && line.when->time > longest)) {
             throw failAt(line.place, "expected at most an hour in a run of an experiment");
         }
-        waits = waits || run != nullptr || line.when
+        waits = waits || run != nullptr || line.when || line.length
             || std::holds_alternative<scenario::Until>(line.statement);
     }
     if (!waits) {

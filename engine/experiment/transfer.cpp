@@ -3,7 +3,6 @@
 #include "engine/acts/stored_act.h"
 #include "engine/scenario/named_nodes.h"
 #include "engine/scenario/new_run.h"
-#include "engine/scenario/reading/lasting.h"
 #include "engine/session/runner/simulation.h"
 #include "engine/session/saving/realign.h"
 #include "engine/session/saving/saved_marks.h"
@@ -241,11 +240,9 @@ private:
                 || (isAct && state.is == LineIs::Failed)) {
                 return;
             }
-            if (lengthOf(line)) {
+            if (line.length) {
                 // Its end falls among the later lines, so all further acts keep their times.
-                auto plain = line;
-                setLength(plain, std::nullopt);
-                takeAct(plain.when);
+                takeAct(line.when);
                 return;
             }
             if (isAct) {
@@ -455,7 +452,7 @@ std::vector<RunLine> linesUpTo(PastRun& past, EventId act)
         if (isOver && !std::holds_alternative<scenario::Stop>(line.statement)) {
             lines.push_back({line});
             if (!run.lines()[i].decidedAt) {
-                setLength(lines.back().line, std::nullopt); // its end is one of the later acts
+                lines.back().line.length.reset(); // its end is one of the later acts
             }
         }
     }

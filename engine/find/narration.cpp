@@ -5,7 +5,6 @@
 #include "engine/lesson/news.h"
 #include "engine/picture/drawing/words.h"
 #include "engine/scenario/mistake_needs.h"
-#include "engine/scenario/reading/lasting.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/runner/runner.h"
 
@@ -204,13 +203,10 @@ std::string narrated(const Draft& draft, const Symptom& breach, bool explained)
         if (!sentence.empty()) {
             // At the time of the act, so that nothing is told before it happens.
             const scenario::Say say{after[i].news + sentence};
-            const auto length = lengthOf(line);
-            setLength(line, std::nullopt);
             text += toText(scenario::Line{{}, 1, line.when, say}) + "\n";
             if (line.when && line.when->kind == scenario::When::Kind::After) {
                 line.when.reset(); // The sentence has waited already.
             }
-            setLength(line, length);
         }
         text += toText(line) + "\n";
     }

@@ -1,6 +1,5 @@
 #include "engine/hosting/acts.h"
 
-#include "engine/scenario/reading/lasting.h"
 #include "engine/sim/lines.h"
 
 #include <fmt/format.h>
@@ -15,7 +14,7 @@ Result<scenario::Statement> readOrder(std::string_view line)
     if (!read) {
         return read.error();
     }
-    if (lengthOf(*read)) {
+    if (read->length) {
         return fail("a manual action lasts until you end it; remove 'for'");
     }
     if (read->when) {

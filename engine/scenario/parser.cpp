@@ -428,7 +428,7 @@ void addLength(Line& line, Duration length, SourcePosition where)
     } else if (line.when && line.when->kind == When::Kind::Event) {
         throw failAt(where, "expected 'for' only in a line without 'at #'");
     } else if (repairOf(act)) {
-        setLength(line, length);
+        line.length = length;
     } else {
         throw failAt(
             where,

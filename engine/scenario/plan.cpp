@@ -9,7 +9,6 @@
 #include "engine/scenario/marks.h"
 #include "engine/scenario/named_nodes.h"
 #include "engine/scenario/reading/hints.h"
-#include "engine/scenario/reading/lasting.h"
 #include "engine/scenario/real_systems.h"
 #include "engine/scenario/stage_director.h"
 #include "engine/scenario/suggestion.h"
@@ -405,7 +404,7 @@ Result<PlannedLine> readAct(const Plan& plan, std::string_view text)
     if (!line) {
         return line.error();
     }
-    if (lengthOf(*line)) {
+    if (line->length) {
         return fail("a manual action lasts until you end it; remove 'for'", 1, 1);
     }
     if (line->when) {

@@ -2,7 +2,6 @@
 
 #include "engine/acts/word_reader.h"
 #include "engine/scenario/named_nodes.h"
-#include "engine/scenario/reading/lasting.h"
 
 namespace lightcone::scenario {
 namespace {
@@ -60,26 +59,26 @@ std::string respelled(const std::string& text, const Line& wanted)
         ++verb;
     }
     auto count = words.words.size();
-    while (lengthOf(*old) && words.word(--count) != "for") { }
+    while (old->length && words.word(--count) != "for") { }
     const auto begin = offsetOf(words.words[verb].begin);
     const auto bodyEnd = offsetOf(words.words[count - 1].end);
     const auto end = offsetOf(words.words.back().end);
 
     const auto timeOf = [](Line line) {
-        setLength(line, std::nullopt);
+        line.length.reset();
         const auto whole = toText(line);
         return whole.substr(0, whole.size() - toText(line.statement).size());
     };
     const bool keepsTime = timeOf(*old) == timeOf(wanted);
     const auto head = keepsTime ? text.substr(0, begin) : timeOf(wanted);
-    const auto length = lengthOf(wanted);
-    const auto tail = length == lengthOf(*old)
+    const auto length = wanted.length;
+    const auto tail = length == old->length
         ? text.substr(bodyEnd)
         : (length ? " for " + toScenarioText(*length) : "") + text.substr(end);
     const auto body = text.substr(begin, bodyEnd - begin);
     // Comments between the words of a part that is replaced move above the line.
     const auto above = (keepsTime ? "" : commentsOf(text.substr(0, begin)))
-        + (length == lengthOf(*old) ? "" : commentsOf("for" + text.substr(bodyEnd, end - bodyEnd)));
+        + (length == old->length ? "" : commentsOf("for" + text.substr(bodyEnd, end - bodyEnd)));
     auto patched = above + head + respelledBody(body, old->statement, wanted.statement) + tail;
     if (const auto read = parseLine(patched); read && *read == wanted) {
         return patched;

@@ -142,9 +142,10 @@ struct Line
     std::size_t lastLine = 1; ///< the last physical line, which differs with continuation lines
     std::optional<When> when{};
     Statement statement{};
+    std::optional<Duration> length{}; ///< of a fault with `for`; never in a line with `at #`
     friend bool operator==(const Line& a, const Line& b)
     {
-        return a.when == b.when && a.statement == b.statement;
+        return a.when == b.when && a.statement == b.statement && a.length == b.length;
     }
 };
 

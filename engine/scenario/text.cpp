@@ -1,5 +1,4 @@
 #include "engine/describe/words.h"
-#include "engine/scenario/reading/lasting.h"
 #include "engine/scenario/scenario.h"
 
 #include <array>
@@ -103,12 +102,8 @@ std::string toText(const Statement& statement)
 
 std::string toText(const Line& line)
 {
-    if (const auto length = lengthOf(line)) {
-        auto plain = line;
-        setLength(plain, std::nullopt);
-        return toText(plain) + " for " + toScenarioText(*length);
-    }
-    const auto what = toText(line.statement);
+    const auto what =
+        toText(line.statement) + (line.length ? " for " + toScenarioText(*line.length) : "");
     if (!line.when) {
         return what;
     }

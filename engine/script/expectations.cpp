@@ -1,5 +1,4 @@
 /// The lines that are judged: expect, until, and questions that an event decides.
-#include "engine/scenario/reading/lasting.h"
 #include "engine/script/script.h"
 
 #include <fmt/format.h>
@@ -283,7 +282,7 @@ std::vector<LineReport> Script::report(bool over) const
         all.push_back(
             {m_lines[i].line.place.line, m_lines[i].text, expect != nullptr, state.is, state.at});
         auto& line = all.back();
-        if (const auto length = lengthOf(m_lines[i].line)) {
+        if (const auto length = m_lines[i].line.length) {
             line.text += " for " + toScenarioText(*length);
         }
         if (state.is == Is::Failed) {

@@ -1,5 +1,4 @@
 /// What a run says besides its failures: idle rules, late lines and marks in words.
-#include "engine/scenario/reading/lasting.h"
 #include "engine/script/late_line.h"
 #include "engine/script/repairs.h"
 #include "engine/script/script.h"
@@ -50,7 +49,7 @@ Result<void> Script::act(const scenario::PlannedLine& line, Port& port)
     if (const auto* let = statementOf<scenario::Let>(line)) {
         return port.nameNode(*let);
     }
-    if (lengthOf(line.line)) {
+    if (line.line.length) {
         if (auto kept = rememberTargets(line, m_next, port); !kept) {
             return kept;
         }

@@ -1,7 +1,6 @@
 /// The order and the times of a scenario's lines.
 #include "engine/script/script.h"
 
-#include "engine/scenario/reading/lasting.h"
 #include "engine/script/repairs.h"
 
 #include <array>
@@ -259,7 +258,7 @@ bool Script::performLine(Port& port)
         port.stop();
     } else if (const auto done = act(line, port); done) {
         pass(LineState::Is::Done, port);
-        if (const auto length = lengthOf(line.line)) {
+        if (const auto length = line.line.length) {
             m_watches.push_back({index, laterBy(port.now(), *length)});
         }
     } else {

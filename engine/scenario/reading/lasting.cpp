@@ -64,29 +64,9 @@ std::optional<Act> repairOf(const Act& act)
     return std::visit(RepairOfForm{}, act);
 }
 
-std::optional<Duration> lengthOf(const Line& line)
-{
-    const bool lasts = line.when && line.when->kind != When::Kind::Event && line.when->event
-        && std::holds_alternative<Act>(line.statement);
-    return lasts ? std::optional(Duration(static_cast<std::int64_t>(line.when->event.value)))
-                 : std::nullopt;
-}
-
-void setLength(Line& line, std::optional<Duration> length)
-{
-    const When atOnce{When::Kind::After};
-    if (length) {
-        line.when = line.when.value_or(atOnce);
-        line.when->event = EventId(static_cast<std::uint64_t>(length->count()));
-    } else if (lengthOf(line)) {
-        line.when->event = {};
-        line.when = line.when == atOnce ? std::nullopt : line.when;
-    }
-}
-
 std::string withoutLength(std::string_view text, Line line)
 {
-    setLength(line, std::nullopt);
+    line.length.reset();
     std::string changed;
     for (std::size_t number = 1; !text.empty(); ++number) {
         const auto end = std::min(text.find('\n'), text.size());

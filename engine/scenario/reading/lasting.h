@@ -8,13 +8,6 @@ namespace lightcone::scenario {
 /// The act that ends a fault: `restart n2` for `crash n2`. Nothing if no single act does.
 std::optional<Act> repairOf(const Act&);
 
-/// How long the fault of a line lasts; nothing if the line does not say. Only these two functions
-/// know that it is kept in When::event, which a line without `at #` does not use otherwise.
-std::optional<Duration> lengthOf(const Line&);
-
-/// Requires a fault with a repair, a time above 0, and a line without `at #`. Nothing removes it.
-void setLength(Line&, std::optional<Duration>);
-
 /// A scenario's text in which the fault of that line stays. All lines keep their numbers.
 std::string withoutLength(std::string_view text, Line);
 

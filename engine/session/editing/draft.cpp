@@ -35,14 +35,13 @@ void DraftLine::setTime(std::optional<Instant> at)
     if (at) {
         wanted.when = scenario::When{scenario::When::Kind::At, at->time_since_epoch()};
     }
-    scenario::setLength(wanted, lengthOf(*line));
     rewriteDraftLine(*this, wanted);
 }
 
 void DraftLine::setLength(std::optional<Duration> length)
 {
     auto wanted = line.value();
-    scenario::setLength(wanted, length);
+    wanted.length = length;
     rewriteDraftLine(*this, wanted);
 }
 
@@ -122,7 +121,7 @@ Draft::Lines::iterator Draft::ownRepairOf(EventId fault)
         return ended == 1 && !isFault ? find(event) : m_lines.end();
     }
     const auto line = find(fault);
-    if (line == m_lines.end() || lengthOf(*line->line)) {
+    if (line == m_lines.end() || line->line->length) {
         return m_lines.end();
     }
     return std::find_if(line, m_lines.end(), [&](const DraftLine& each) {

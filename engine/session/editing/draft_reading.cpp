@@ -3,7 +3,6 @@
 #include "engine/acts/stored_act.h"
 #include "engine/analysis/conditions.h"
 #include "engine/scenario/named_nodes.h"
-#include "engine/scenario/reading/lasting.h"
 #include "engine/session/editing/draft.h"
 #include "engine/session/runner/simulation.h"
 #include "engine/session/saving/saved_marks.h"

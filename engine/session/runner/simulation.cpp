@@ -203,7 +203,7 @@ std::string scenarioOf(const scenario::Plan& plan, const SimulationView& view)
     // Leaving the script also leaves out the end of each fault that still lasts.
     std::unique_ptr<Runner> run;
     for (std::size_t i = 0; view.scriptEnd && i < view.scriptEnd->line; ++i) {
-        if (const auto& line = plan.lines[i].line; lengthOf(line)) {
+        if (const auto& line = plan.lines[i].line; line.length) {
             if (!run) {
                 run = view.runAt(end);
             }

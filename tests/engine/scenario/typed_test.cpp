@@ -61,7 +61,7 @@ TEST(Typed, ShortFormsAreTheLongOnes)
              {"at 1m30s run 1s500ms", "at 90s run 1.5s"},
              {"load rate=5/s for 2s", "load rate=5/s duration=2s"},
              {"crash n2 for 1 s", "crash n2 for 1s"},
-             {"at +0s cut n1->n2 for 1m", "cut n1 -> n2 for 60s"},
+             {"at +0s cut n1->n2 for 1m", "at +0s cut n1 -> n2 for 60s"},
              {"at 2s partition n1 | n2 for 1s", "at 2s partition {n1} {n2} for 1s"},
              {"request put for 1s", "request put for 1s"},
              {"cut for n1", "cut for n1"}}) {

@@ -7,7 +7,7 @@
 
 namespace lightcone::session {
 
-inline Instant atMs(std::int64_t milliseconds)
+inline Instant instantAtMs(std::int64_t milliseconds)
 {
     return Instant(std::chrono::milliseconds(milliseconds));
 }
@@ -33,8 +33,8 @@ struct EditedSession : Watched
 
     void runTo(std::int64_t milliseconds)
     {
-        for (auto now = branch().now; now < atMs(milliseconds); now = branch().now) {
-            session->runFor(atMs(milliseconds) - now);
+        for (auto now = branch().now; now < instantAtMs(milliseconds); now = branch().now) {
+            session->runFor(instantAtMs(milliseconds) - now);
         }
     }
 

@@ -28,7 +28,7 @@ protected:
 
     FaultEdit anyEdit(const std::vector<EditableFault>& faults)
     {
-        const auto from = atMs(m_dice.between(0, 1900));
+        const auto from = instantAtMs(m_dice.between(0, 1900));
         const auto length = std::chrono::milliseconds(m_dice.between(1, 600));
         if (faults.empty() || m_dice.chance(0.2)) {
             return AddFault{*acts::parseAct(anyFault()), from, from + length};

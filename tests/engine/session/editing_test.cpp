@@ -15,7 +15,8 @@ std::string withFirstFaultAt(const std::string& lines, int from, int to, NodeId 
 {
     EditedSession run(editedCluster + lines);
     run.runTo(2000);
-    const auto edited = run.edit(ChangeFault{run.fault(0), atMs(from), atMs(to), {}, node});
+    const auto edited =
+        run.edit(ChangeFault{run.fault(0), instantAtMs(from), instantAtMs(to), {}, node});
     EXPECT_THAT(run.session->asScenario().value(), testing::StartsWith(editedCluster));
     return edited ? edited->text.substr(editedCluster.size()) : edited.error().message;
 }
@@ -97,7 +98,8 @@ TEST(Editing, ClicksReadAsTimesAndOnlyLaterOnesAreRewritten)
     EXPECT_EQ(text, editedCluster + "at 500ms pause n1\nat 700ms crash n2\nat 900ms restart n2\n");
     EXPECT_EQ(trace::traceHash(*commandLineRun(text + "at 1s stop").trace), run.hash());
     const auto edited =
-        run.edit(AddFault{*acts::parseAct("isolate n4"), atMs(600), atMs(800)}).value();
+        run.edit(AddFault{*acts::parseAct("isolate n4"), instantAtMs(600), instantAtMs(800)})
+            .value();
     EXPECT_THAT(
         edited.text,
         HasSubstr("at 600ms isolate n4 for 200ms\nat 700ms crash n2\nat 900ms restart n2\nat #"));
@@ -112,7 +114,7 @@ TEST(Editing, ALaterActOnAMessageFindsItByName)
     const auto message = run.state(EventId(run.branch().events))->flights.at(0).message;
     run.click(0, "drop #" + std::to_string(message.value));
     run.runTo(700);
-    const auto edited = run.edit(AddFault{*acts::parseAct("cut n1 n2"), atMs(400)}).value();
+    const auto edited = run.edit(AddFault{*acts::parseAct("cut n1 n2"), instantAtMs(400)}).value();
     EXPECT_THAT(edited.text, HasSubstr("ms drop AppendEntries from n3 to n"));
     EXPECT_TRUE(edited.skipped.empty());
 }
@@ -123,7 +125,7 @@ TEST(Editing, APreviewBeginsAtAKeyframeAndCanBeCancelled)
                       + "load rate=100/s\nexpect always n2.up\nrun 1.5s\ncrash n1\nrun 500ms\n");
     run.runTo(2000);
     const auto editor = run.editor();
-    const ChangeFault earlier{run.fault(0), atMs(1400)};
+    const ChangeFault earlier{run.fault(0), instantAtMs(1400)};
     const auto edited = run.edit(earlier).value();
     EXPECT_GT(edited.fork.value, edited.fault.value / 2);
     Progress progress;
@@ -137,10 +139,10 @@ TEST(Editing, EachEditIsOneUndoAndLeavesTheNotesBehind)
     run.runTo(1000);
     run.branch().trace->annotations().put({{EventId(3), {}, "mine"}});
     const auto first = run.hash();
-    ASSERT_TRUE(run.edit(ChangeFault{run.fault(0), atMs(600)}));
+    ASSERT_TRUE(run.edit(ChangeFault{run.fault(0), instantAtMs(600)}));
     const auto second = run.hash();
-    ASSERT_TRUE(run.edit(ChangeFault{run.fault(0), atMs(700)}));
-    ASSERT_TRUE(run.edit(ChangeFault{run.fault(0), atMs(800)}, true));
+    ASSERT_TRUE(run.edit(ChangeFault{run.fault(0), instantAtMs(700)}));
+    ASSERT_TRUE(run.edit(ChangeFault{run.fault(0), instantAtMs(800)}, true));
     const auto third = run.hash();
     EditedSession reopened(run.session->asSession({}).value());
     for (auto* each : {&run, &reopened}) {
@@ -165,8 +167,8 @@ TEST(Editing, EachEditIsOneUndoAndLeavesTheNotesBehind)
 TEST(Editing, ATypedTextOnlySimulates)
 {
     const auto old = RunSoFar::of(commandLineRun(editedCluster + "run 1s"));
-    EXPECT_EQ(runEditedText(old, "cluster paxos\ncrash n1").value().run.end, atMs(1000));
-    EXPECT_EQ(runEditedText(old, "cluster raft\nrun 300ms").value().run.end, atMs(300));
+    EXPECT_EQ(runEditedText(old, "cluster paxos\ncrash n1").value().run.end, instantAtMs(1000));
+    EXPECT_EQ(runEditedText(old, "cluster raft\nrun 300ms").value().run.end, instantAtMs(300));
     for (const auto* text : {"cluster program command=true", "cluster etcd"}) {
         EXPECT_THAT(runEditedText(old, text).error().message, HasSubstr("consent"));
     }

@@ -219,8 +219,8 @@ void MainWindow::buildMenus()
              "recent", "mapping?", "chooseRun?", "recover", "flightRecorder", "", "saveScenario",
              "saveScenarioAs", "export", "", "quit"});
     addMenu(tr("&Edit"),
-            {"undo", "redo", "", "copyFigure?", "copyMermaid?", "copyText", "pasteText", "",
-             "note", "scenarioText"});
+            {"undo", "redo", "", "copyFigure?", "copyMermaid?", "copyText", "pasteText", "", "note",
+             "scenarioText"});
     addMenu(tr("&Run"), {"play",    "step",    "stepBack",    "toStart",  "toEnd",
                          "lesson?", "",        "byHand",      "until",    "find",
                          "shrink?", "follow?", "judge?",      "",         "fork",

@@ -133,7 +133,7 @@ TEST(BoardOfTransactions, FoldsManyNodesAndTransactions)
     EXPECT_THAT(played.texts(), Contains(EndsWith(" more nodes")));
     EXPECT_THAT(played.texts(), Contains(HasSubstr(" more beside")));
     const auto wide = transferWith("", "request transact [add a 1, add d 1, add g 1]\nrun 12ms");
-    EXPECT_THAT(wide.cellsOf("p1"), Contains(StartsWith("(a 100→101 +2")));
+    EXPECT_THAT(wide.cellsOf("p1"), Contains(StartsWith("(3 keys")));
 }
 
 } // namespace

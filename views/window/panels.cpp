@@ -139,6 +139,9 @@ void MainWindow::connectPanels()
             [this](Instant from, Instant to) {
                 reveal(PanelId::Timeline);
                 m_timeline->showMessages(from, to);
+                if (m_timeline->canvas().showsSteps()) { // not all of them may fit
+                    m_timeline->canvas().centreOn(m_shared.cursor.instant());
+                }
             });
     connect(
         m_happened, &episodes::EpisodeList::whatIfWanted, this,

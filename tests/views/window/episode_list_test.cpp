@@ -309,11 +309,12 @@ TEST_F(WhatHappened, ASecondClickGoesToTheMessagesOfTheElection)
     const auto at = run().cursor().instant();
     EXPECT_GT(at, Instant(std::chrono::seconds(2)));
     EXPECT_LT(at, Instant(std::chrono::seconds(3)));
-    EXPECT_TRUE(waitUntil([&] {
-        const auto& scale = timeline.canvas().scale();
-        return scale.first <= at && at <= scale.last()
-            && scale.last() - scale.first < std::chrono::seconds(1);
-    }));
+    ASSERT_TRUE(run().selection().episode());
+    ASSERT_TRUE(waitUntil([&] { return timeline.canvas().settled(); }));
+    const auto& scale = timeline.canvas().scale();
+    EXPECT_TRUE(scale.first <= at && at <= scale.last()
+                && scale.last() - scale.first < std::chrono::seconds(1))
+        << toText(scale.first) << ", " << toText(at) << ", " << toText(scale.last());
 }
 
 TEST_F(WhatHappened, AFaultOffersItsWhatIf)

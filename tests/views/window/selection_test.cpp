@@ -75,6 +75,8 @@ protected:
 
     void clickLine(episodes::Type type) const
     {
+        window().reveal(PanelId::Happened);
+        settle();
         const auto lines = std::get<incidents::Incident>(run().outline()->entries.back()).lines;
         const auto line =
             std::ranges::find_if(lines, [&](auto& each) { return each.episode.is(type); });

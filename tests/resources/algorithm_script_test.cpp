@@ -354,5 +354,46 @@ TEST_P(Algorithms, AreTranslatedWithTheSamePlaces)
     }
 }
 
+TEST(RaftRules, NameTheStateAndTheFieldsThatTheCodeHas)
+{
+    const auto& card = node::findProtocol("raft")->card();
+    std::map<std::string, std::string> purposes;
+    std::string all;
+    for (const auto& group : card.pictures.algorithm) {
+        for (const auto& rule : group.rules) {
+            all += purposes[rule.name] = rule.purpose;
+        }
+    }
+    for (const std::string name :
+         {"term", "votedFor", "log", "commitIndex", "lastApplied", "nextIndex", "matchIndex"}) {
+        EXPECT_EQ(std::ranges::count(card.state->fields, name, &describe::FieldShape::name), 1);
+        EXPECT_THAT(purposes["starts"], testing::HasSubstr(name));
+    }
+    // Later fields serve extensions.
+    const std::map<std::string, std::size_t> coreFields{
+        {"RequestVote", 3}, {"Vote", 2}, {"AppendEntries", 5}, {"Appended", 3}};
+    for (const auto& [name, count] : coreFields) {
+        const auto type =
+            std::ranges::find(card.message->fields, name, &describe::FieldShape::name);
+        auto signature = " " + name;
+        for (std::size_t i = 0; i < count; ++i) {
+            signature += (i == 0 ? "(" : ", ") + type->shape->fields.at(i).name;
+        }
+        EXPECT_THAT(all, testing::HasSubstr(signature + ")"));
+    }
+    EXPECT_THAT(purposes["timesOut"], testing::HasSubstr("random"));
+    EXPECT_THAT(purposes["refusesOlderLog"], testing::HasSubstr("same term and a lower index"));
+    EXPECT_THAT(purposes["executesCommitted"],
+                testing::HasSubstr("min(leaderCommit, prevLogIndex"));
+}
+
+TEST_P(Algorithms, CreditNoPaperWithOurOwnDesign)
+{
+    const RuleNames own{"splitsLarge", "looksFirst", "announcesSettled"};
+    for (const auto& [name, rule] : rules()) {
+        EXPECT_TRUE(!own.contains(name) || rule.source == "Lightcone's addition") << name;
+    }
+}
+
 } // namespace
 } // namespace lightcone::session

@@ -241,7 +241,7 @@ private:
 
     [[nodiscard]] Lines linesOf(const std::string& text, double size, double room) const
     {
-        constexpr std::size_t mostLines = 4;
+        constexpr std::size_t mostLines = 10;
         auto lines = wrapped(m_sheet.measure, text, Typeface::Ui, size, room);
         lines.resize(std::min(lines.size(), mostLines));
         return lines;

@@ -177,7 +177,7 @@ constexpr node::RuleRow changeRules[] = {
 
 constexpr node::RuleRow shapeRules[] = {
     {"splitsLarge", "A shard is too large or too busy: order a split.",
-     "Its halves can go to different nodes.", "Chang et al. 2006, §5",
+     "Its halves can go to different nodes.", "Lightcone's addition",
      "{node} orders a split of shard {1}. With {2} keys and {3} requests a second, it is over a "
      "limit.",
      "splitKeys or splitLoad"},

@@ -6,45 +6,61 @@ namespace {
 
 constexpr node::RuleRow termRules[] = {
     {"takesHigherTerm", "A higher term: take it, and follow.",
-     "A leader or candidate of an earlier term must stop.", "Ongaro 2014, figure 3.1",
+     "A leader or candidate of an earlier term must stop. Save the new term, with an empty "
+     "votedFor, before anything is sent.",
+     "Ongaro 2014, figure 3.1",
      "{node} moves on to term {2}. It was in term {1}, and has heard of the higher one from "
      "{from}."},
     {"refusesOldTerm", "A request of a term that is over: refuse.",
-     "The answer tells the sender that it is out of date.", "Ongaro 2014, figure 3.1",
+     "The answer tells the sender that it is out of date. An answer of an earlier term is ignored.",
+     "Ongaro 2014, figure 3.1",
      "{node} refuses {from}. The message is of term {message.term}, and {node} is in term {1} "
      "already."},
 };
 
 constexpr node::RuleRow electionRules[] = {
     {"timesOut", "The election timer runs out: stop waiting for a leader.",
-     "Silence is the only sign of a failed leader or a failed election.", "Ongaro 2014, §3.4",
+     "Silence is the only sign of a failed leader or a failed election. Each start of the timer "
+     "draws a random time from electionTimeoutLow to electionTimeoutHigh, so votes rarely split.",
+     "Ongaro 2014, §3.4",
      "{node} waits for a leader no longer. Its election timer has run out in term {1}."},
     {"asksPreVotes", "Before it campaigns: ask whether it could win.",
-     "A node that is cut off then raises no term, and deposes nobody later.", "Ongaro 2014, §9.6",
+     "A node that is cut off then raises no term, and deposes nobody later. RequestPreVote(term, "
+     "lastLogIndex, lastLogTerm) names a later term, and gets PreVote(term, granted).",
+     "Ongaro 2014, §9.6",
      "{node} asks whether it could win term {1}. It keeps its term until a majority says yes.",
      "preVote"},
     {"campaigns", "To campaign: raise the term, vote for itself, and ask all.",
-     "In a new term, every node has a new vote.", "Ongaro 2014, §3.4",
+     "In a new term, every node has a new vote. Save term and votedFor, restart the timer, and "
+     "send RequestVote(term, lastLogIndex, lastLogTerm). The answer is Vote(term, granted).",
+     "Ongaro 2014, §3.4",
      "{node} stands for election in term {1}. It votes for itself, and asks the others."},
     {"countsVote", "A vote of this term arrives: count it.",
-     "Votes of other terms say nothing about this one.", "Ongaro 2014, §3.4",
+     "Votes of other terms say nothing about this one. Each voter counts once.",
+     "Ongaro 2014, §3.4",
      "{node} counts the vote of {from}. It now has {1}, and a majority is {2}."},
     {"leads", "A majority has voted for it: lead, and append an empty entry.",
-     "Two majorities share a node, so a term has at most one leader.", "Ongaro 2014, §3.4",
+     "Two majorities share a node, so a term has at most one leader. For each follower, nextIndex "
+     "begins at the empty entry, and matchIndex at 0.",
+     "Ongaro 2014, §3.4",
      "{node} becomes leader of term {1}. A majority has voted for it. It appends an empty entry, "
      "whose commit also commits all before it."},
 };
 
 constexpr node::RuleRow voteRules[] = {
     {"refusesOlderLog", "The candidate's log is older: refuse.",
-     "Otherwise a leader could lack a committed entry.", "Ongaro 2014, §3.6.1",
+     "Otherwise a leader could lack a committed entry. A log is older if its last entry has a "
+     "lower term, or the same term and a lower index.",
+     "Ongaro 2014, §3.6.1",
      "{node} refuses its vote to {from}. That log is older: it ends at entry "
      "{message.lastLogIndex} of term {message.lastLogTerm}, and its own at entry {1} of term {2}."},
     {"refusesSecondVote", "It has voted for another in this term: refuse.",
      "With two votes from one node, two candidates could win.", "Ongaro 2014, §3.4",
      "{node} refuses its vote to {from}. Its vote of term {2} has gone to {1}."},
     {"grantsVote", "Its vote is free, and the log is not older: save it, and grant it.",
-     "After a crash it must not vote again in this term.", "Ongaro 2014, §3.4",
+     "After a crash it must not vote again in this term. The same candidate may ask again. "
+     "Granting restarts the election timer.",
+     "Ongaro 2014, §3.4",
      "{node} votes for {from} in term {1}. It has voted for nobody else, and that log is not older "
      "than its own.",
      "", "forgetsVote"},
@@ -52,23 +68,32 @@ constexpr node::RuleRow voteRules[] = {
 
 constexpr node::RuleRow followerRules[] = {
     {"follows", "It has no leader in this term yet: follow the sender.",
-     "The sender has won this term, so nobody else can.", "Ongaro 2014, §3.4",
-     "{node} follows {from}. That node has won term {1}."},
-    {"refusesGap", "The entry before the new ones is missing: refuse.", "A log has no holes.",
+     "The sender has won this term, so nobody else can. Each AppendEntries of this term restarts "
+     "the election timer, even one that is refused.",
+     "Ongaro 2014, §3.4", "{node} follows {from}. That node has won term {1}."},
+    {"refusesGap", "The entry before the new ones is missing: refuse.",
+     "A log has no holes. That entry is at prevLogIndex; 0 always fits. Heartbeats are checked "
+     "too.",
      "Ongaro 2014, §3.5",
      "{node} refuses what {from} sends. It belongs after entry {message.prevLogIndex}, and its own "
      "log ends at {1}.",
      "", "noConsistencyCheck"},
     {"refusesMismatch", "The entry before the new ones has another term: refuse.",
-     "So two logs that share an entry are equal up to it.", "Ongaro 2014, §3.5",
+     "So two logs that share an entry are equal up to it. Its term must be prevLogTerm.",
+     "Ongaro 2014, §3.5",
      "{node} refuses what {from} sends. Its entry {message.prevLogIndex} is of term {1}, and the "
      "leader's of term {message.prevLogTerm}.",
      "", "noConsistencyCheck"},
     {"dropsConflict", "An own entry differs from a new one: cut the log there.",
-     "The leader has all committed entries, so these were not committed.", "Ongaro 2014, §3.5",
+     "The leader has all committed entries, so these were not committed. Entries differ if they "
+     "have the same index and another term. Without such a pair, cut nothing: the message may be "
+     "late.",
+     "Ongaro 2014, §3.5",
      "{node} drops its entries from {1} on. The leader {from} has another entry there."},
     {"storesEntries", "New entries fit: save them, and only then confirm.",
-     "The leader counts this copy, so it must outlast a crash.", "Ongaro 2014, §3.5",
+     "The leader counts this copy, so it must outlast a crash. In Appended(term, success, index), "
+     "index is prevLogIndex plus the number of entries; in a refusal, prevLogIndex.",
+     "Ongaro 2014, §3.5",
      "{node} stores the entries of {from} up to {1}. It confirms them once they are on its disk.",
      "", "acknowledgesBeforeDurable"},
     {"answersHeartbeat", "No new entries: confirm, and restart the election timer.",
@@ -76,23 +101,33 @@ constexpr node::RuleRow followerRules[] = {
      "{node} confirms that it hears {from}. There is no new entry, and its election timer starts "
      "again."},
     {"executesCommitted", "The leader has committed more: execute it in order.",
-     "The same commands in the same order give the same data.", "Ongaro 2014, §3.5",
+     "The same commands in the same order give the same data. commitIndex rises to "
+     "min(leaderCommit, prevLogIndex + number of entries), since later entries may not be the "
+     "leader's. lastApplied follows it.",
+     "Ongaro 2014, §3.5",
      "{node} executes its log up to entry {1}. The leader has said that this much is committed."},
 };
 
 constexpr node::RuleRow leaderRules[] = {
     {"appendsCommand", "A client's command: append it, and send it to the followers.",
-     "One node puts all commands in order.", "Ongaro 2014, §3.5",
+     "One node puts all commands in order. It saves the entry. AppendEntries(term, prevLogIndex, "
+     "prevLogTerm, entries, leaderCommit) has its log from nextIndex on, and its commitIndex.",
+     "Ongaro 2014, §3.5",
      "{node} appends the command of {from} as entry {1}. The answer waits until a majority has "
      "it."},
     {"notesMatch", "A follower confirms: note how far its log matches.",
-     "These positions tell what a majority has.", "Ongaro 2014, §3.5",
-     "{node} notes that {from} has its log up to entry {1}."},
+     "These positions tell what a majority has. matchIndex rises to the answer's index, and "
+     "nextIndex stays above it.",
+     "Ongaro 2014, §3.5", "{node} notes that {from} has its log up to entry {1}."},
     {"stepsBack", "A follower refuses: go back in the log, and send from there.",
-     "Repair begins where the two logs still agree.", "Ongaro 2014, §3.5",
+     "Repair begins where the two logs still agree. nextIndex falls to the refused index or "
+     "further, but stays above matchIndex.",
+     "Ongaro 2014, §3.5",
      "{node} goes back to entry {1} for {from}. That log did not match at entry {message.index}."},
     {"commits", "A majority has an entry of this term: commit up to it.",
-     "Every later leader needs a vote from that majority.", "Ongaro 2014, §3.6.2",
+     "Every later leader needs a vote from that majority. Count its own saved copy, and each "
+     "matchIndex that has reached the entry.",
+     "Ongaro 2014, §3.6.2",
      "{node} commits up to entry {1}. A majority has that entry, and it is of the current term "
      "{2}."},
     {"waitsForOwnTerm", "A majority has only an older entry: do not commit yet.",
@@ -100,7 +135,9 @@ constexpr node::RuleRow leaderRules[] = {
      "{node} does not commit entry {1} yet. A majority has it, but it is of the earlier term {2}.",
      "", "commitOldTermByCounting"},
     {"sendsHeartbeats", "The heartbeat is due: send to every follower.",
-     "A leader that can work keeps the others from campaigning.", "Ongaro 2014, §3.4",
+     "A leader that can work keeps the others from campaigning. A heartbeat is an AppendEntries, "
+     "sent several times per election timeout.",
+     "Ongaro 2014, §3.4",
      "{node} sends its heartbeat. Every {parameters.heartbeat} it shows that it still leads term "
      "{1}.",
      "", "heartbeatsWithoutDisk"},
@@ -283,7 +320,10 @@ constexpr node::RuleRow handoverRules[] = {
 
 constexpr node::RuleRow rescueRules[] = {
     {"starts", "A node starts: read term, vote and log, and wait for a leader.",
-     "Its promises outlast a crash. Its role does not.", "Ongaro 2014, figure 3.1",
+     "Its promises outlast a crash. Its role does not. On disk: term (at first 0), votedFor, and "
+     "log, whose entries count from 1 and have a term and a command. In memory: role, votes, "
+     "commitIndex and lastApplied (0 without a snapshot), and a leader's nextIndex and matchIndex.",
+     "Ongaro 2014, figure 3.1",
      "{node} starts in term {1}. Its log ends at {2}, and it knows no leader yet."},
     {"forgetsLostVote", "A voter's disk was replaced: stop counting its vote.",
      "The new disk does not know what the old one promised.", "Lightcone's addition",
@@ -307,7 +347,7 @@ constexpr node::GroupRow ruleGroups[] = {
     {"Snapshots", snapshotRules, node::Shown::Folded, "snapshotThreshold"},
     {"Changes of members", memberRules, node::Shown::Folded},
     {"Handing over", handoverRules, node::Shown::Folded},
-    {"Starts and lost disks", rescueRules, node::Shown::Folded},
+    {"State, starts and lost disks", rescueRules, node::Shown::Folded},
 };
 
 constexpr node::MeaningRow meaningRows[] = {

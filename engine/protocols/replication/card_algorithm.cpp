@@ -118,7 +118,7 @@ constexpr node::RuleRow coordinatorRules[] = {
      "Any of them may be slow, down or behind.", "DeCandia et al. 2007, §4.5",
      "{node} asks the replicas of {message.key} for {from}. The key has {parameters.n} of them."},
     {"looksFirst", "A write that must learn what it replaces: read first.",
-     "The new version must rank above them, whatever the clocks say.", "DeCandia et al. 2007, §4.4",
+     "The new version must rank above them, whatever the clocks say.", "Lightcone's addition",
      "{node} reads {message.key} before it writes for {from}. It must know the versions that the "
      "write replaces.",
      "", "trustsClocks"},

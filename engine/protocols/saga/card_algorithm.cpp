@@ -184,11 +184,11 @@ constexpr node::RuleRow outboxRules[] = {
 
 constexpr node::RuleRow settlingRules[] = {
     {"announcesSettled", "The saga can no longer turn back: tell the earlier services.",
-     "They still take their changes for provisional.", "Richardson 2018, §4.3",
+     "They still take their changes for provisional.", "Lightcone's addition",
      "{node} tells the services that the changes of saga {1} stay. The saga is past its point of "
      "no return."},
     {"settles", "Told that a saga's changes stay: mark them as final.",
-     "Other sagas can now rely on these numbers.", "Richardson 2018, §4.3",
+     "Other sagas can now rely on these numbers.", "Lightcone's addition",
      "{node} takes the changes of saga {1} for final. That saga can no longer be undone."},
     {"countsSettled", "A service confirms that the changes stay: stop telling it.",
      "When all know, the saga's records may go.", "Lightcone's addition",

@@ -282,52 +282,62 @@ void LessonMachine::prepareRepeat()
     if (!m_repeats || m_automatic || m_phase != Phase::Standing || m_place == 0 || !m_moves) {
         return;
     }
-    auto from = shownAt(m_story.stops()[m_place - 1].at);
-    scenario::StageDirector director(branch().trace);
-    const auto picturesAt = [&](EventId event) {
-        const auto staged = director.stagingAt(event);
-        const auto all = staged ? *staged : picture::Staging();
-        return std::tuple(all.nodesPicture, all.boardPicture, all.timelinePicture, all.board);
-    };
-    if (const auto earlier = picturesAt(from); earlier != picturesAt(here())) {
-        ++from.value; // the next event has this step's pictures
+    const auto from = shownAt(m_story.stops()[m_place - 1].at);
+    if (from >= here() || here().value - from.value > mostRepeated) {
+        return;
     }
-    if (from < here() && here().value - from.value <= mostRepeated
-        && timeOf(from) < timeOf(here())) {
-        m_shown.repeat = pacingOf(from, here());
-        m_shown.repeated = -betweenRepeats;
+    const auto& trace = *branch().trace;
+    const auto staging =
+        m_showsEverything ? nullptr : scenario::StageDirector(branch().trace).stagingAt(here());
+    const auto isSeen = [&](EventId message) {
+        return !staging || staging->boardPicture
+            || (staging->nodesPicture && staging->showsMessage(trace, message));
+    };
+    // Nothing moves before the first message.
+    for (EventId id(from.value + 1); id <= here(); ++id.value) {
+        const auto& event = trace[id];
+        const bool leaves = event.kind == trace::Kind::Send;
+        const bool ends =
+            event.cause && (event.kind == trace::Kind::Deliver || event.kind == trace::Kind::Drop);
+        if ((leaves || ends) && isSeen(leaves ? id : event.cause)) {
+            if (const auto first = leaves ? EventId(id.value - 1) : from;
+                timeOf(first) < timeOf(here())) {
+                m_shown.repeat.emplace(branch().trace, first, here(), isSeen);
+                m_shown.repeated = -betweenRepeats;
+            }
+            return;
+        }
     }
 }
 
 void LessonMachine::repeatOn(Duration time)
 {
     const bool moved = isRepeating();
-    const auto& pacing = m_shown.repeat.value();
-    auto& elapsed = m_shown.repeated;
-    elapsed += time;
-    if (elapsed >= pacing.length()) {
-        elapsed = -betweenRepeats;
-        putCursor(shownAt(here()));
-    } else if (isRepeating()) {
-        m_put = pacing.eventAt(elapsed);
-        moveCursor(m_put, pacing.instantAt(elapsed));
+    m_shown.repeated += time;
+    if (m_shown.repeated >= m_shown.repeat.value().length()) {
+        m_shown.repeated = -betweenRepeats;
     }
     m_output.changed = m_output.changed || moved != isRepeating();
 }
 
 void LessonMachine::holdStill()
 {
-    if (isRepeating()) {
-        putCursor(shownAt(here()));
-        m_output.changed = true;
-    }
+    m_output.changed = m_output.changed || isRepeating();
     m_shown.repeat.reset();
+}
+
+std::optional<picture::Replay> LessonMachine::replay() const
+{
+    if (!isRepeating()) {
+        return std::nullopt;
+    }
+    const auto& pacing = m_shown.repeat.value();
+    return picture::Replay{pacing.eventAt(m_shown.repeated), pacing.instantAt(m_shown.repeated)};
 }
 
 const lesson::Focus& LessonMachine::focus() const
 {
-    static const lesson::Focus none;
-    return isRepeating() ? none : m_shown.focus;
+    return m_shown.focus;
 }
 
 bool LessonMachine::needsTime() const

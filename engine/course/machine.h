@@ -3,6 +3,7 @@
 #include "engine/course/output.h"
 #include "engine/course/story.h"
 #include "engine/lesson/pacing.h"
+#include "engine/picture/topology/replay.h"
 
 #include <map>
 #include <memory>
@@ -104,7 +105,7 @@ public:
     void setAutomatic(bool automatic);
     /// Without motion, each transition is a jump.
     void setMoves(bool moves) { m_moves = moves; }
-    /// Whether the movement that led to a text repeats while the text stands.
+    /// Whether the messages that led to a text repeat while the text stands.
     void setRepeats(bool repeats) { m_repeats = repeats; }
 
     /// Whether the reader has turned the stage lines off. From the next transition on, the messages
@@ -209,8 +210,8 @@ public:
 
     /// What the present text is about. Nothing while the picture moves.
     [[nodiscard]] const lesson::Focus& focus() const;
-    /// Its nodes, also while its movement repeats.
-    [[nodiscard]] const std::vector<NodeId>& named() const { return m_shown.focus.nodes; }
+    /// The moment whose messages are repeated now. The cursor stays at the text.
+    [[nodiscard]] std::optional<picture::Replay> replay() const;
     [[nodiscard]] EventId peeked() const { return m_shown.peeked; }
     /// The refusal that the present text is about; none if there is none.
     [[nodiscard]] EventId refusal() const { return m_shown.refusal; }

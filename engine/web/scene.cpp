@@ -36,6 +36,7 @@ picture::TopologyOptions Scene::optionsFor(const picture::Rect& place) const
     options.height = place.height;
     options.now = m_moment.now;
     options.falling = m_moment.falling;
+    options.replay = m_moment.replay;
     options.selected = m_moment.selected;
     options.lit = m_moment.lit;
     options.covered = m_moment.covered;

@@ -19,6 +19,7 @@ struct Moment
     std::vector<std::string> covered{};
     bool isClosing = false; ///< the lesson's last text has been read
     NodeId selected{};
+    std::optional<picture::Replay> replay{};
 
     static Moment at(const Story&, const Step&);
 };

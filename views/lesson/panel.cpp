@@ -410,7 +410,7 @@ QString Panel::emphasised(const QString& text) const
         return shown;
     }
     const auto colour = m_theme.colour(Ink::Cursor).name();
-    for (const auto node : m_player.machine().named()) {
+    for (const auto node : m_player.focus().nodes) {
         const auto name =
             q(course::shownName(m_run.trace()->about(), node, m_player.pictureWords()))
                 .toHtmlEscaped();

@@ -77,7 +77,8 @@ void BoardView::refresh(picture::TopologyOptions options)
         && options.selected == m_options.selected && options.covered == m_options.covered
         && options.unheard == m_options.unheard && options.words.phrases == m_options.words.phrases
         && options.words.staging == m_options.words.staging && options.gauges == m_options.gauges
-        && (!m_board->showsAges || options.now == m_options.now);
+        && (!m_board->showsAges
+            || (options.now == m_options.now && options.replay == m_options.replay));
     m_options = std::move(options);
     if (!same) {
         layOut(sameSize);

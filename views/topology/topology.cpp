@@ -128,6 +128,7 @@ picture::TopologyOptions Topology::options() const
         : *m_hovered;
     options.positions = m_positions;
     options.lit = *m_lit;
+    options.replay = *m_replay;
     options.covered = m_covered;
     options.unheard = run::unheardNodes(m_run);
     options.scale = m_scale;
@@ -165,7 +166,7 @@ bool Topology::isShown(const picture::TopologyOptions& wanted) const
         && wanted.height == shown.height && wanted.selected == shown.selected
         && wanted.hovered == shown.hovered && wanted.lit == shown.lit
         && wanted.covered == shown.covered && wanted.unheard == shown.unheard
-        && wanted.scale == shown.scale && wanted.zoom == shown.zoom
+        && wanted.scale == shown.scale && wanted.zoom == shown.zoom && wanted.replay == shown.replay
         && wanted.falling == shown.falling && wanted.words.phrases == shown.words.phrases
         && wanted.words.staging == shown.words.staging && wanted.gauges == shown.gauges
         && std::ranges::equal(wanted.positions, shown.positions, same)
@@ -574,6 +575,13 @@ void Topology::setLit(const picture::Lit& lit)
 {
     if (!(lit == *m_lit)) {
         *m_lit = lit;
+        refresh();
+    }
+}
+
+void Topology::setReplay(const std::optional<picture::Replay>& replay)
+{
+    if (std::exchange(*m_replay, replay) != replay) {
         refresh();
     }
 }

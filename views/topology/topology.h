@@ -47,6 +47,7 @@ public:
 
     /// What lights up while a text is read. An empty value ends it.
     void setLit(const picture::Lit& lit);
+    void setReplay(const std::optional<picture::Replay>& replay);
     /// The state fields that cards hide while a question is open. An empty list shows all again.
     void setCovered(const std::vector<std::string>& fields);
     /// The size of cards and their type, from 0.5 to 4. Zero, the default: as large as the room
@@ -140,6 +141,7 @@ private:
     run::OfTrace<picture::TopologyLayout> m_layout{m_run};
     std::map<NodeId, picture::Point> m_positions;
     run::OfTrace<picture::Lit> m_lit{m_run};
+    run::OfTrace<std::optional<picture::Replay>> m_replay{m_run};
     std::vector<std::string> m_covered;
     double m_scale = 0;
     Parts m_parts = Parts::Both;

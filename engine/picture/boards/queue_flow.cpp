@@ -54,9 +54,13 @@ public:
         for (const auto* chooser : m_choosers) {
             drawWires(chooser->id);
         }
-        drawFlights();
-        if (m_streams) {
-            drawStream();
+        if (m_sheet.options.replay && m_sheet.trace != nullptr) {
+            drawReplay(*m_sheet.options.replay);
+        } else {
+            drawFlights(m_sheet.state.flights, m_queues, m_sheet.options.now);
+            if (m_streams) {
+                drawStream(m_queues, m_sheet.options.now);
+            }
         }
         for (const auto& lane : m_lanes) {
             drawLane(lane);
@@ -121,18 +125,17 @@ private:
 
     /// Requests between a chooser and a queue. Without a stream, also those that come to a chooser,
     /// and the answers.
-    void drawFlights()
+    void drawFlights(const std::vector<trace::Flight>& flights, const Queues& moving, Instant now)
     {
-        for (const auto& flight : m_sheet.state.flights) {
-            const bool asks = std::ranges::count(m_queues.sendIds, flight.message) > 0;
+        for (const auto& flight : flights) {
+            const bool asks = std::ranges::count(moving.sendIds, flight.message) > 0;
             const bool answers = !asks && !m_streams && m_sheet.trace != nullptr
                 && flight.message.value <= m_sheet.trace->size()
                 && voiceOf(*m_sheet.trace, flight.message) == node::Voice::Consent;
             const auto outer = asks ? flight.from : flight.to;
             const auto inner = asks ? flight.to : flight.from;
-            const double flown = flight.held
-                ? 0.5
-                : shareOfSpan(m_sheet.options.now - flight.sent, flight.due - flight.sent);
+            const double flown =
+                flight.held ? 0.5 : shareOfSpan(now - flight.sent, flight.due - flight.sent);
             const double share = asks ? flown : 1 - flown;
             const auto ink = asks ? Ink::Calm : Ink::Good;
             if (!asks && !answers) {
@@ -149,14 +152,32 @@ private:
     }
 
     /// The newest requests to the choosers, as far apart as they came.
-    void drawStream()
+    void drawStream(const Queues& moving, Instant now)
     {
-        for (std::size_t i = 0; i < m_queues.sends.size(); ++i) {
-            const auto& send = *m_queues.sends[i];
-            const double share = shareOfSpan(m_sheet.options.now - send.at, streamSpan);
+        for (std::size_t i = 0; i < moving.sends.size(); ++i) {
+            const auto& send = *moving.sends[i];
+            const double share = shareOfSpan(now - send.at, streamSpan);
             if (const auto box = chooserBox(send.peer); box && share < 1) {
                 dot(before(*box, share), Ink::Calm,
-                    m_sheet.subjectOf({send.node, {}, m_queues.sendIds[i]}));
+                    m_sheet.subjectOf({send.node, {}, moving.sendIds[i]}));
+            }
+        }
+    }
+
+    /// Earlier requests travel up to their lanes, which stay as they are.
+    void drawReplay(const Replay& replay)
+    {
+        Queues moving;
+        readLastSends(m_sheet, replay.event, moving);
+        if (!m_streams) {
+            return drawFlights(flightsAt(replay, m_sheet.state, *m_sheet.trace), moving,
+                               replay.now);
+        }
+        drawStream(moving, replay.now);
+        for (const auto* send : moving.sends) {
+            const double share = shareOfSpan(replay.now - send->at, streamGlide);
+            if (const auto box = chooserBox(send->node); box && mouthOf(send->peer) && share < 1) {
+                dot(alongLine(exitOf(*box), *mouthOf(send->peer), share), Ink::Calm);
             }
         }
     }
@@ -186,7 +207,7 @@ private:
             lane.arrivals.pop_back();
             lane.length = lane.arrivals.size();
         }
-        return dots;
+        return m_sheet.options.replay ? std::vector<Point>() : dots;
     }
 
     void drawLane(QueueLane lane)

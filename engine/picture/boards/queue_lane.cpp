@@ -122,24 +122,6 @@ void readCondition(const Sheet& sheet, QueueLane& lane)
     lane.briefHealth = std::move(own);
 }
 
-void readLastSends(const Sheet& sheet, Queues& queues)
-{
-    std::vector<std::string_view> names;
-    for (const auto& field : sheet.card.fields) {
-        if (field.meaning == "request") {
-            names.push_back(field.path);
-        }
-    }
-    sheet.lookBack(names.empty() ? 0 : 1000, [&](EventId id, const trace::Event& event) {
-        if (event.kind == trace::Kind::Send && event.payload
-            && std::ranges::find(names, event.payload->name()) != names.end()) {
-            queues.sends.push_back(&event);
-            queues.sendIds.push_back(id);
-        }
-        return queues.sends.size() < mostSendsRead;
-    });
-}
-
 /// A request's cell changes when it arrives and when it leaves.
 Cell cellOfRequest(const Sheet& sheet, const QueueLane& lane, Instant arrived, Duration waited)
 {
@@ -159,6 +141,25 @@ Cell cellOfRequest(const Sheet& sheet, const QueueLane& lane, Instant arrived, D
 
 } // namespace
 
+void readLastSends(const Sheet& sheet, EventId last, Queues& queues)
+{
+    std::vector<std::string_view> names;
+    for (const auto& field : sheet.card.fields) {
+        if (field.meaning == "request") {
+            names.push_back(field.path);
+        }
+    }
+    const auto later = sheet.state.event.value - std::min(last, sheet.state.event).value;
+    sheet.lookBack(names.empty() ? 0 : later + 1000, [&](EventId id, const trace::Event& event) {
+        if (id <= last && event.kind == trace::Kind::Send && event.payload
+            && std::ranges::find(names, event.payload->name()) != names.end()) {
+            queues.sends.push_back(&event);
+            queues.sendIds.push_back(id);
+        }
+        return queues.sends.size() < mostSendsRead;
+    });
+}
+
 Queues queuesOf(const Sheet& sheet)
 {
     Queues queues;
@@ -167,7 +168,7 @@ Queues queuesOf(const Sheet& sheet)
         std::erase_if(queues.choosers,
                       [](const auto* node) { return node->life == trace::Life::Crashed; });
     }
-    readLastSends(sheet, queues);
+    readLastSends(sheet, sheet.state.event, queues);
     double shares = 0;
     for (const auto* node : sheet.members("rows")) {
         QueueLane lane{node, queues.lanes.size()};

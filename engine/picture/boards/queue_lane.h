@@ -34,6 +34,9 @@ struct Queues
 
 Queues queuesOf(const Sheet&);
 
+/// Fills `sends` and `sendIds` as they were at that event.
+void readLastSends(const Sheet&, EventId last, Queues&);
+
 /// The lane's requests as dots that move to the right, in the colours of their ages. Its health
 /// stands at the left end.
 void drawQueueTrack(Sheet&, const QueueLane&, const Rect&, bool withHealth);

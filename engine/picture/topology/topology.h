@@ -6,10 +6,12 @@
 #include "engine/picture/drawing/gauge.h"
 #include "engine/picture/drawing/lit.h"
 #include "engine/picture/drawing/words.h"
+#include "engine/picture/topology/replay.h"
 #include "engine/trace/state.h"
 #include "engine/trace/trace.h"
 
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -78,6 +80,13 @@ struct TopologyOptions
     std::vector<Gauge> gauges{};
     /// The request that boards show; nullptr: they choose.
     std::shared_ptr<const ShownRequest> request{};
+    std::optional<Replay> replay{};
+
+    /// The moment whose messages are drawn.
+    [[nodiscard]] Replay momentOfMessages(const trace::ClusterState& state) const
+    {
+        return replay.value_or(Replay{state.event, now});
+    }
 };
 
 /// The positions of all elements, for dragging and for avoiding overlaps.

@@ -131,8 +131,8 @@ public:
         : m_wiring(wiring)
         , m_options(wiring.context.options)
         , m_light(wiring.context.light)
-        , m_requestStatuses(wiring.context.about, wiring.trace, wiring.context.state.event,
-                            wiring.context.options.now)
+        , m_moment(m_options.momentOfMessages(wiring.context.state))
+        , m_requestStatuses(wiring.context.about, wiring.trace, m_moment.event, m_moment.now)
     {
     }
 
@@ -208,7 +208,7 @@ private:
                 stream(flight);
             } else if (auto wire = m_wiring.wire(flight.from, flight.to)) {
                 sights.push_back(
-                    {&flight, std::move(*wire), labelFor(flight), shareOf(flight, m_options.now)});
+                    {&flight, std::move(*wire), labelFor(flight), shareOf(flight, m_moment.now)});
             }
         }
         return sights;
@@ -352,7 +352,7 @@ private:
             known = m_streams.emplace(ends, Stream(std::move(*wire))).first;
         }
         const auto status = m_requestStatuses.of(flight);
-        known->second.add(flight, shareOf(flight, m_options.now),
+        known->second.add(flight, shareOf(flight, m_moment.now),
                           status ? *status
                                  : RequestStatus{RequestStatus::Kind::Waits, labelFor(flight).ink});
     }
@@ -455,6 +455,7 @@ private:
     Wiring& m_wiring;
     const TopologyOptions& m_options;
     const Light& m_light;
+    Replay m_moment;
     RequestStatuses m_requestStatuses;
     std::list<trace::Flight> m_ended{};
     std::map<std::pair<const describe::Shape*, std::uint16_t>, Ink> m_inks{};

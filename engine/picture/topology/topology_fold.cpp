@@ -81,6 +81,9 @@ ShownCluster::ShownCluster(const trace::About& about, const trace::ClusterState&
     , m_state(state)
     , m_ownAbout(withShownNames(about, options.words))
 {
+    if (options.replay && trace != nullptr) {
+        m_ownState.emplace(state).flights = flightsAt(*options.replay, state, *trace);
+    }
     if (options.words.staging) {
         leaveOut(*options.words.staging, trace);
     }
@@ -115,7 +118,7 @@ void ShownCluster::leaveOut(const Staging& staging, const trace::Trace* trace)
         }
         std::erase_if(m_ownAbout->members, [&](const auto& each) { return isHidden(each.id); });
     }
-    auto& state = m_ownState.emplace(m_state);
+    auto& state = m_ownState ? *m_ownState : m_ownState.emplace(m_state);
     std::erase_if(state.nodes, [&](const auto& node) { return isHidden(node.id); });
     std::erase_if(state.links, [&](const trace::LinkState& link) {
         return isHidden(link.from) || isHidden(link.to);

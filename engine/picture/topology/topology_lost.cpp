@@ -26,7 +26,8 @@ public:
             return;
         }
         const auto& options = m_wiring.context.options;
-        const auto age = static_cast<double>((options.now - drop.at).count())
+        const auto now = options.momentOfMessages(m_wiring.context.state).now;
+        const auto age = static_cast<double>((now - drop.at).count())
             / static_cast<double>(options.falling.count());
         const double share = std::clamp(age, 0.0, 1.0);
         const Subject subject{Subject::Kind::Message, drop.cause, drop.node, drop.peer, 0, id};
@@ -99,11 +100,12 @@ void drawLost(Wiring& wiring)
         return;
     }
     Losses losses(wiring);
-    auto id = std::min(wiring.context.state.event.value, wiring.trace->size());
+    const auto moment = options.momentOfMessages(wiring.context.state);
+    auto id = std::min(moment.event.value, wiring.trace->size());
     int deaths = 0;
     for (int looked = 0; id > 0 && looked < 4000 && deaths < 64; --id, ++looked) {
         const auto& event = (*wiring.trace)[EventId(id)];
-        if (event.at + options.falling < options.now) {
+        if (event.at + options.falling < moment.now) {
             break;
         }
         if (trace::isLostMessage(event)

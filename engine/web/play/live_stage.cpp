@@ -107,22 +107,25 @@ Moment LiveStage::momentOf(const PageSession& session, const Choices& choices, D
 {
     const auto& machine = session.machine();
     const auto cursor = session.cursor();
+    const auto replay = machine.replay();
+    const auto moving = replay ? replay->now : cursor.instant;
     m_wall += passed;
     if (!session.moves() || (!session.plays() && !machine.isOnItsWay() && !machine.isRepeating())) {
         m_recent.clear();
     }
     std::erase_if(m_recent, [&](const auto& each) {
-        return m_wall - each.first > fallTime || each.second > cursor.instant;
+        return m_wall - each.first > fallTime || each.second > moving;
     });
-    m_recent.emplace_back(m_wall, cursor.instant);
+    m_recent.emplace_back(m_wall, moving);
     const auto& focus = machine.focus();
     return {.event = cursor.event,
             .now = cursor.instant,
-            .falling = cursor.instant - m_recent.front().second,
+            .falling = moving - m_recent.front().second,
             .lit = machine.isTelling() ? picture::Lit{focus.nodes, focus.links, focus.messages}
                                        : picture::Lit{},
             .covered = machine.covered(),
-            .selected = choices.selected};
+            .selected = choices.selected,
+            .replay = replay};
 }
 
 void LiveStage::redraw(Picture which, const Scene& scene, const Choices& choices, bool glides)
@@ -198,8 +201,8 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
             ? betweenFreeTimelines
             : betweenSlowPictures * (session.plays() ? 2 : 1);
         each.age += passed;
-        each.isStale =
-            each.isStale || each.event != moment.event || (each.ages && each.now != moment.now);
+        each.isStale = each.isStale || each.event != moment.event
+            || (each.ages && (each.now != moment.now || moment.replay));
         const bool isDue = isMoved || isUrgent || (each.isStale && (stands || each.age >= rest));
         if (isDue) {
             if (place.height > 0) {

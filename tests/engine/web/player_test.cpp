@@ -82,13 +82,14 @@ TEST(Player, MovesThePicturesOnTheWayToTheNextText)
     EXPECT_GT(seen.size(), 30U);
     EXPECT_THAT(reader.texts("narration"), HasSubstr("The value is stored."));
 
-    // The movement repeats under the same text, until the reader touches the picture.
+    // The messages repeat over the state of the text, until the reader touches the picture.
     const auto clock = reader.said("clock");
     seen.clear();
     for (int frame = 0; frame < 60; ++frame) {
         reader.pass(milliseconds(100));
         seen.insert(serialize(reader.pictures[0]));
         EXPECT_EQ(reader.last.at("step"), 4);
+        EXPECT_EQ(reader.said("clock"), clock);
     }
     EXPECT_GT(seen.size(), 10U);
     reader.send("tap 1 1");

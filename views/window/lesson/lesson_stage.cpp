@@ -97,6 +97,10 @@ void LessonStage::connectLesson()
     connect(&m_shared.run, &run::RunView::stagingChanged, this, &LessonStage::showLegend);
     connect(&m_player, &Player::changed, this, &LessonStage::refresh);
     connect(&m_player, &Player::ticked, this, &LessonStage::placeSkipped);
+    for (const auto signal : {&Player::changed, &Player::ticked}) {
+        connect(&m_player, signal, this,
+                [this] { m_topology.setReplay(m_player.machine().replay()); });
+    }
 }
 
 /// The keys that a presenter's remote control sends.

@@ -1,0 +1,101 @@
+#include "tests/views/window/real_window.h"
+#include "views/topology/board_view.h"
+#include "views/topology/topology.h"
+
+#include <set>
+
+namespace lightcone::window {
+namespace {
+
+using testing_support::waitUntil;
+
+class LessonReplay : public RealWindow
+{
+protected:
+    [[nodiscard]] lessons::Player& player() const
+    {
+        return window().findChild<LessonStage*>()->player();
+    }
+
+    void readUpTo(const QString& lesson, const std::string& text) const
+    {
+        window().open(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios/") + lesson);
+        ASSERT_TRUE(waitUntil([&] {
+            if (player().line() == nullptr) {
+                return false;
+            }
+            if (!player().isOnItsWay() && player().line()->text.starts_with(text)) {
+                return true;
+            }
+            player().asksNow() ? player().answer(player().line()->choices.front())
+                               : player().goOn();
+            return false;
+        }));
+        player().setRepeats(true);
+        player().goTo(player().place());
+        ASSERT_TRUE(waitUntil(
+            [&] { return run().state() && run().state()->event == run().cursor().event(); }));
+    }
+
+    /// Waits until the messages of a view's drawing have moved. All its other texts must stay.
+    void expectOnlyMessagesMove(const picture::Drawing& drawing) const
+    {
+        using Kind = picture::Subject::Kind;
+        std::set<std::string> texts;
+        std::set<double> positions;
+        const auto event = run().cursor().event();
+        EXPECT_TRUE(waitUntil([&] {
+            std::string all;
+            double sum = 0;
+            for (const auto& item : drawing.items) {
+                const bool isMessage =
+                    item.subject.kind == Kind::Flight || item.subject.kind == Kind::Message;
+                if (const auto* text = std::get_if<picture::TextItem>(&item.shape)) {
+                    all += isMessage ? "" : text->text + "\n";
+                    sum += text->at.x;
+                } else if (const auto* dot = std::get_if<picture::EllipseItem>(&item.shape)) {
+                    sum += dot->centre.x;
+                }
+            }
+            texts.insert(all);
+            positions.insert(sum);
+            return positions.size() > 5;
+        }));
+        EXPECT_EQ(texts.size(), 1U) << testing::PrintToString(texts);
+        EXPECT_EQ(run().cursor().event(), event);
+    }
+};
+
+TEST_F(LessonReplay, AQueueThatIsGoneStaysGone)
+{
+    readUpTo("load_balancer/one_server_is_not_enough.scenario", "The queue is gone.");
+    expectOnlyMessagesMove(window().findChild<topology::BoardView*>()->board().drawing);
+}
+
+TEST_F(LessonReplay, ATimerThatHasRunOutDoesNotRunAgain)
+{
+    readUpTo("raft/an_election.scenario", "This timer ran out first.");
+    EXPECT_FALSE(player().machine().needsTime());
+}
+
+TEST_F(LessonReplay, VotesTravelAgainAsTheyDid)
+{
+    readUpTo("raft/an_election.scenario", "Another server says yes.");
+    expectOnlyMessagesMove(window().findChild<topology::Topology*>()->drawing());
+
+    const auto timesOf = [](const std::vector<trace::Flight>& flights) {
+        std::set<std::tuple<EventId, Instant, Instant>> all;
+        for (const auto& each : flights) {
+            all.emplace(each.message, each.sent, each.due);
+        }
+        return all;
+    };
+    for (EventId id(1); id < run().state()->event; ++id.value) {
+        const auto then = run().snapshot().branch().states->at(id);
+        EXPECT_EQ(timesOf(picture::flightsAt({id, then.now}, *run().state(), *run().trace())),
+                  timesOf(then.flights));
+    }
+}
+
+} // namespace
+} // namespace lightcone::window

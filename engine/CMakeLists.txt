@@ -114,7 +114,7 @@ lightcone_unit(NAME lightcone_hosting TYPE SHARED PROFILE warm FOLDERS engine/ho
 lightcone_unit(NAME lightcone_paths TYPE SHARED PROFILE warm FOLDERS ${paths} LIBRARIES lightcone_runs)
 lightcone_unit(NAME lightcone_find TYPE SHARED PROFILE warm FOLDERS engine/find LIBRARIES lightcone_paths)
 lightcone_unit(NAME lightcone_experiment TYPE SHARED PROFILE warm FOLDERS engine/experiment
-               LIBRARIES lightcone_runs)
+               LIBRARIES lightcone_incidents)
 lightcone_unit(NAME lightcone_incidents TYPE SHARED PROFILE warm FOLDERS engine/incidents
                LIBRARIES lightcone_paths)
 lightcone_unit(NAME lightcone_web TYPE SHARED PROFILE cold FOLDERS engine/web WITHOUT engine/web/wasm

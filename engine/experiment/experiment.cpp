@@ -325,7 +325,7 @@ Result<Sample> sampleOfRun(const Experiment& experiment, std::size_t run, const 
         return sampleOf(planOf(experiment, run), experiment.measure, experiment.caseOf(run).query,
                         Instant(experiment.design.from), progress);
     } catch (const std::bad_alloc&) {
-        return fail("the memory is used up: expected fewer threads, or a shorter run");
+        return fail(outOfMemory);
     } catch (const std::exception& error) {
         return fail(error.what());
     }

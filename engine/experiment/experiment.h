@@ -61,6 +61,9 @@ std::string freeScenarioOf(const Experiment&, std::size_t run);
 
 using Samples = std::vector<Sample>; ///< by run
 
+constexpr const char* outOfMemory =
+    "the memory is used up: expected fewer threads, or a shorter run";
+
 struct Work
 {
     unsigned threads = 0; ///< 0: one for each processor

@@ -262,20 +262,6 @@ private:
     Instant m_newestAt{};
 };
 
-/// No measure reads marks or reasons, so the protocol is spared them.
-class EventsOnly final : public trace::Sink
-{
-public:
-    explicit EventsOnly(trace::Trace& trace)
-        : m_trace(trace)
-    {
-    }
-    void record(EventId id, trace::Event event) override { m_trace.record(id, std::move(event)); }
-
-private:
-    trace::Trace& m_trace;
-};
-
 std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner,
                                                  const std::string& lateFault)
 {

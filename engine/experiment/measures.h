@@ -4,6 +4,7 @@
 #include "engine/measure/comparison.h"
 #include "engine/scenario/plan.h"
 #include "engine/script/remark.h"
+#include "engine/trace/sink.h"
 
 #include <limits>
 
@@ -33,6 +34,20 @@ std::span<const MeasureCard> measureCards();
 
 /// An error unless runs of that cluster can have this measure.
 Result<void> checkMeasure(const MeasureCard&, const scenario::Plan& cluster);
+
+/// No measure reads marks or reasons, so the protocol is spared them.
+class EventsOnly final : public trace::Sink
+{
+public:
+    explicit EventsOnly(trace::Trace& trace)
+        : m_trace(trace)
+    {
+    }
+    void record(EventId id, trace::Event event) override { m_trace.record(id, std::move(event)); }
+
+private:
+    trace::Trace& m_trace;
+};
 
 /// All that is kept of a run.
 struct Sample

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/experiment/files.h"
+#include "engine/experiment/remedies.h"
 #include "engine/experiment/transfer.h"
 
 namespace lightcone::experiment {
@@ -33,6 +34,8 @@ struct Module
     decltype(&experiment::plotOf) plotOf;
     decltype(&experiment::dotsAndLabels) dotsAndLabels;
     decltype(&experiment::fileOf) fileOf;
+    decltype(&experiment::findRemedies) findRemedies;
+    decltype(&experiment::remediesText) remediesText;
 };
 
 } // namespace lightcone::experiment

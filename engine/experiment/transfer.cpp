@@ -39,24 +39,6 @@ const describe::FieldShape* roleFieldOf(const node::Card& card)
     return index && card.layout == node::Layout::Ring ? &card.state->fields[*index] : nullptr;
 }
 
-/// The roles of the running members, where these are won and lost.
-std::map<NodeId, std::string> changingRoles(const session::Runner& run)
-{
-    const auto& about = run.plan().about;
-    const auto* field = roleFieldOf(about.card);
-    const auto& nodes = run.cluster();
-    std::map<NodeId, std::string> roles;
-    std::set<std::string> different;
-    for (std::size_t i = 0; field != nullptr && i < nodes.size(); ++i) {
-        const auto& role = nodes.field(i, field->name);
-        if (role.exists() && nodes.life(i) != trace::Life::Crashed
-            && role.name() != about.members[i].role) {
-            different.insert(roles[nodes.id(i)] = role.name());
-        }
-    }
-    return different.size() > 1 ? roles : std::map<NodeId, std::string>();
-}
-
 bool isSoleRole(const std::map<NodeId, std::string>& roles, const std::string& role)
 {
     return std::ranges::count_if(roles, [&](const auto& each) { return each.second == role; }) == 1;
@@ -141,24 +123,6 @@ std::map<EventId, acts::Act> actsAfter(const trace::Trace& events, EventId after
                        }
                    });
     return all;
-}
-
-/// Members that are not named form a group, also in a cluster of another size.
-void leaveLargestGroupUnnamed(acts::Partition& partition, const trace::About& about)
-{
-    const auto isMember = [&](const acts::NodeReference& who) {
-        return std::ranges::count(about.members, who.words.text, &node::Member::name) > 0;
-    };
-    auto& groups = partition.groups;
-    std::ptrdiff_t named = 0;
-    for (const auto& group : groups) {
-        named += std::ranges::count_if(group, isMember);
-    }
-    const auto largest = std::ranges::max_element(groups, {}, std::ranges::size);
-    if (groups.size() > 1 && named == std::ssize(about.members)
-        && std::ranges::all_of(*largest, isMember)) {
-        groups.erase(largest);
-    }
 }
 
 /// So many seeds that an experiment on this run takes seconds.
@@ -503,6 +467,40 @@ std::string tellingMeasure(Design design, const Progress& progress)
 }
 
 } // namespace
+
+std::map<NodeId, std::string> changingRoles(const session::Runner& run)
+{
+    const auto& about = run.plan().about;
+    const auto* field = roleFieldOf(about.card);
+    const auto& nodes = run.cluster();
+    std::map<NodeId, std::string> roles;
+    std::set<std::string> different;
+    for (std::size_t i = 0; field != nullptr && i < nodes.size(); ++i) {
+        const auto& role = nodes.field(i, field->name);
+        if (role.exists() && nodes.life(i) != trace::Life::Crashed
+            && role.name() != about.members[i].role) {
+            different.insert(roles[nodes.id(i)] = role.name());
+        }
+    }
+    return different.size() > 1 ? roles : std::map<NodeId, std::string>();
+}
+
+void leaveLargestGroupUnnamed(acts::Partition& partition, const trace::About& about)
+{
+    const auto isMember = [&](const acts::NodeReference& who) {
+        return std::ranges::count(about.members, who.words.text, &node::Member::name) > 0;
+    };
+    auto& groups = partition.groups;
+    std::ptrdiff_t named = 0;
+    for (const auto& group : groups) {
+        named += std::ranges::count_if(group, isMember);
+    }
+    const auto largest = std::ranges::max_element(groups, {}, std::ranges::size);
+    if (groups.size() > 1 && named == std::ssize(about.members)
+        && std::ranges::all_of(*largest, isMember)) {
+        groups.erase(largest);
+    }
+}
 
 Result<Design> designOfRun(const std::string& scenario, const Progress& progress)
 {

@@ -18,4 +18,10 @@ Result<Design> readDesign(const std::string& text, const std::string& file, cons
 /// The roles and the members that a fault can be aimed at.
 std::vector<std::string> targetsOf(const scenario::Plan& cluster);
 
+/// The roles of the running members, where these are won and lost.
+std::map<NodeId, std::string> changingRoles(const session::Runner&);
+
+/// Members that are not named form a group, also in a cluster of another size.
+void leaveLargestGroupUnnamed(acts::Partition&, const trace::About&);
+
 } // namespace lightcone::experiment

@@ -4272,6 +4272,21 @@
     </message>
 </context>
 <context>
+    <name>lightcone::experiments::RemedyPage</name>
+    <message>
+        <source>What would have helped?</source>
+        <translation>怎样做会有帮助？</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Open this run</source>
+        <translation>打开这次运行</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::experiments::RunStory</name>
     <message>
         <source>%1: %2</source>
@@ -7201,6 +7216,10 @@
 </context>
 <context>
     <name>lightcone::episodes::EpisodeRow</name>
+    <message>
+        <source>What would have helped?</source>
+        <translation>怎样做会有帮助？</translation>
+    </message>
     <message>
         <source>Show fewer</source>
         <translation>收起</translation>

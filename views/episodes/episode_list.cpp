@@ -229,6 +229,12 @@ void EpisodeList::addRow()
             emit whatIfWanted(act);
         }
     });
+    connect(row, &EpisodeRow::remediesWanted, this, [this, place] {
+        if (const auto* incident = incidentOf(place);
+            incident != nullptr && m_run.snapshot().branch().trace == m_run.trace()) {
+            emit remediesWanted(*incident);
+        }
+    });
     connect(row, &EpisodeRow::rerunWanted, this, [this, place](EventId act) {
         if (incidentOf(place) != nullptr && m_canUndo(act)) {
             emit whatIfWanted(act);
@@ -285,6 +291,8 @@ void EpisodeList::showTable(const picture::Words& words)
         m_rest.start();
     }
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
+        m_rows[i]->offerRemedies(i == row && incident != nullptr && incident->isSimulated
+                                 && !snapshot.question);
         m_rows[i]->presentTable(isMeasured && i == row
                                     ? std::optional(modules::loaded<incidents::Module>().tableText(
                                         *incident, m_costs->table(), m_run.trace()->about(), words))

@@ -7,6 +7,7 @@
 #include <QLabel>
 #include <QMouseEvent>
 #include <QPainter>
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QStyle>
 #include <QToolButton>
@@ -76,6 +77,7 @@ EpisodeRow::EpisodeRow(const theme::Theme& theme, QWidget* parent)
     , m_steps(new QLabel(this))
     , m_costs(new QLabel(this))
     , m_typical(new QLabel(this))
+    , m_remedies(new QPushButton(tr("What would have helped?"), this))
     , m_messages(new QToolButton(this))
     , m_whatIf(new QToolButton(this))
     , m_request(new QToolButton(this))
@@ -88,6 +90,9 @@ EpisodeRow::EpisodeRow(const theme::Theme& theme, QWidget* parent)
     m_steps->setObjectName(QStringLiteral("incidentLines"));
     m_costs->setObjectName(QStringLiteral("costTable"));
     m_typical->setObjectName(QStringLiteral("typicalRequest"));
+    m_remedies->setObjectName(QStringLiteral("remedies"));
+    m_remedies->hide();
+    connect(m_remedies, &QPushButton::clicked, this, &EpisodeRow::remediesWanted);
     m_costs->setProperty("kind", "costs");
     for (auto* label : {m_title, m_lines, m_steps, m_costs, m_typical}) {
         label->setTextFormat(label == m_title ? Qt::PlainText : Qt::RichText);
@@ -126,6 +131,7 @@ EpisodeRow::EpisodeRow(const theme::Theme& theme, QWidget* parent)
     grid->addWidget(m_steps, 2, 0, 1, 2);
     grid->addWidget(m_costs, 3, 0, 1, 2);
     grid->addWidget(m_typical, 4, 0, 1, 2);
+    grid->addWidget(m_remedies, 5, 0, 1, 2, Qt::AlignLeft); // only an episode has the next one
     grid->addWidget(m_request, 5, 0, 1, 2, Qt::AlignLeft);
     grid->addLayout(links, 6, 0, 1, 2);
     grid->addWidget(m_copy, 7, 0, 1, 2, Qt::AlignLeft);
@@ -242,6 +248,11 @@ void EpisodeRow::presentTable(const std::optional<incidents::TableText>& table)
     m_costs->setText(QStringLiteral("<b>%1</b>%2<span style='color:%3'>%4</span>")
                          .arg(htmlOf(table->conclusion), tableOf(rows),
                               m_theme.colour(Ink::Muted).name(), htmlOf(table->seeds)));
+}
+
+void EpisodeRow::offerRemedies(bool offered)
+{
+    m_remedies->setVisible(offered && m_text.tone == describe::Tone::Bad);
 }
 
 void EpisodeRow::setCurrent(bool current, Links links)

@@ -6,6 +6,7 @@
 #include <QFrame>
 
 class QLabel;
+class QPushButton;
 class QToolButton;
 
 namespace lightcone::episodes {
@@ -32,6 +33,8 @@ public:
     /// An episode has only a headline and a summary.
     void present(const incidents::IncidentText& text, const QString& time);
     void presentTable(const std::optional<incidents::TableText>& table);
+    /// Only an incident that did harm shows the button.
+    void offerRemedies(bool offered);
     void setCurrent(bool current, Links links);
 
     /// All that it has, also what is folded, as plain text.
@@ -41,6 +44,7 @@ signals:
     void chosen();
     void lineChosen(std::size_t line);
     void whatIfWanted();
+    void remediesWanted();
     void rerunWanted(lightcone::EventId act);
     void requestWanted();
     void copyWanted();
@@ -65,6 +69,7 @@ private:
     QLabel* m_steps;
     QLabel* m_costs;
     QLabel* m_typical;
+    QPushButton* m_remedies;
     QToolButton* m_messages;
     QToolButton* m_whatIf;
     QToolButton* m_request;

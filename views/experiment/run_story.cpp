@@ -4,6 +4,7 @@
 #include "engine/episodes/overview.h"
 #include "engine/incidents/module.h"
 #include "engine/modules/modules.h"
+#include "views/experiment/memory_watch.h"
 #include "views/theme/painter.h"
 
 #include <QPainter>
@@ -48,10 +49,19 @@ bool RunStory::simulate(const std::string& text)
 {
     auto parsed = scenario::parseScenario(text);
     const auto plan = parsed ? scenario::prepare(std::move(*parsed)) : parsed.error();
-    const auto made = plan
-        ? session::recordScenario(*plan, {.cancelled = [this] { return m_worker.isStale(); }})
-        : plan.error();
+    MemoryWatch memory;
+    const auto made = plan ? session::recordScenario(
+                          *plan, {.cancelled = [&] { return m_worker.isStale() || memory.poll(); }})
+                           : plan.error();
     const auto module = modules::load<incidents::Module>();
+    if (memory.isFull()) {
+        QMetaObject::invokeMethod(this, [this, text] {
+            if (text == m_scenario) {
+                m_scenario.clear();
+                emit told(q(m_context.say(MemoryWatch::problem)));
+            }
+        });
+    }
     if (!made || !module) {
         return false;
     }

@@ -1,5 +1,7 @@
 #include "views/experiment/study_runner.h"
 
+#include "views/experiment/memory_watch.h"
+
 #include <QDeadlineTimer>
 
 namespace lightcone::experiments {
@@ -29,9 +31,13 @@ Result<void> StudyRunner::advance(Order& order)
     const QDeadlineTimer slice(
         static_cast<qint64>(study.outcome.done == 0 ? 100 : 300 + study.outcome.done / 100));
     const auto isStopped = [&] { return m_stopped == order.number; };
+    MemoryWatch memory;
     auto done = m_engine.runMissing(
         study.experiment, study.samples, {.pauses = [&] { return slice.hasExpired(); }},
-        {.cancelled = [&] { return isStopped() || m_worker.isStale(); }});
+        {.cancelled = [&] { return isStopped() || m_worker.isStale() || memory.poll(); }});
+    if (memory.isFull()) {
+        return fail(MemoryWatch::problem);
+    }
     study.outcome =
         m_engine.outcomeOf(study.experiment, study.samples, experiment::Judging::NotYet);
     if (isStopped() || study.outcome.done == study.outcome.wanted) {

@@ -6,6 +6,7 @@
 #include "views/operations/request_details.h"
 #include "views/run/wording.h"
 #include "views/topology/board_view.h"
+#include "views/window/commands/experiment_commands.h"
 #include "views/window/main_window.h"
 #include "views/window/parts/log_panels.h"
 #include "views/window/stage/controls.h"
@@ -110,6 +111,8 @@ void MainWindow::connectPanels()
     connect(
         m_happened, &episodes::EpisodeList::whatIfWanted, this,
         [this](EventId act) { m_compare->whatIfNot(act); }, Qt::QueuedConnection);
+    connect(m_happened, &episodes::EpisodeList::remediesWanted, this,
+            [this](const incidents::Incident& incident) { m_experiments->findRemedies(incident); });
     connect(m_happened, &episodes::EpisodeList::copyWanted, m_actions["copyFigure"],
             &QAction::trigger);
     connect(m_happened, &episodes::EpisodeList::checksWanted, this,

@@ -3,6 +3,7 @@
 #include "engine/modules/modules.h"
 #include "engine/session/saving/saved_marks.h"
 #include "views/experiment/experiment_page.h"
+#include "views/experiment/remedy_page.h"
 #include "views/run/wording.h"
 #include "views/window/dialogs/progress_task.h"
 #include "views/window/parts/module_watch.h"
@@ -12,6 +13,7 @@
 namespace lightcone::window {
 
 using experiments::ExperimentPage;
+using experiments::RemedyPage;
 
 namespace {
 
@@ -22,6 +24,16 @@ language::Phrases phrasesOfExperiments(const Services& services)
         ? language::Phrases()
         : language::phrasesOf(services.resources.toStdString(), "experiments",
                               QLocale().name().toStdString(), errors);
+}
+
+experiments::Context experimentContext(const WindowContext& shared, const std::string& protocol)
+{
+    experiments::Context context{
+        shared.theme,
+        modules::loaded<experiment::Module>(),
+        {phrasesOfExperiments(shared.services), {}, QLocale().bcp47Name().toStdString()}};
+    run::Wording::translate(context.say.protocol, protocol);
+    return context;
 }
 
 Result<scenario::Scenario> scenarioInFile(const QString& path)
@@ -105,17 +117,20 @@ void ExperimentCommands::refresh()
                     run.isOpen() && run.trace() && run.can().repeat
                         ? QString()
                         : tr("Only a simulation can be run again with other settings."));
-    m_actions["experiment"]->setEnabled(m_study != nullptr);
+    m_actions["experiment"]->setEnabled(m_study || m_remedies);
 }
 
 bool ExperimentCommands::settled() const
 {
-    return !m_page || m_page->settled();
+    const auto* study = qobject_cast<ExperimentPage*>(m_page);
+    const auto* remedies = qobject_cast<RemedyPage*>(m_page);
+    return (study == nullptr || study->settled()) && (remedies == nullptr || remedies->settled());
 }
 
 void ExperimentCommands::takeOver(const ExperimentCommands& old)
 {
     m_study = old.m_study;
+    m_remedies = old.m_remedies;
     m_isOfOpenRun = old.m_isOfOpenRun;
     refresh();
     if (old.m_page) {
@@ -158,6 +173,7 @@ Result<void> ExperimentCommands::begin(const Result<std::string>& text, const De
         return work.cancelled() ? Result<void>() : design.error();
     }
     m_study.reset();
+    m_remedies.reset();
     m_isOfOpenRun = design->file.empty() && !m_shared.run.isRecorded();
     show(*design);
     return {};
@@ -167,23 +183,54 @@ void ExperimentCommands::resume()
 {
     if (m_study) {
         show(m_study->experiment.design);
+    } else if (m_remedies) {
+        showRemedies();
     }
 }
 
 void ExperimentCommands::show(const experiment::Design& design)
 {
-    experiments::Context context{
-        m_shared.theme,
-        modules::loaded<experiment::Module>(),
-        {phrasesOfExperiments(m_shared.services), {}, QLocale().bcp47Name().toStdString()}};
-    run::Wording::translate(context.say.protocol, design.cluster.protocol);
-    m_page = new ExperimentPage(std::move(context), design, m_study);
-    connect(m_page, &ExperimentPage::studied, this, [this](const auto& study) { m_study = study; });
+    auto* page =
+        new ExperimentPage(experimentContext(m_shared, design.cluster.protocol), design, m_study);
+    connect(page, &ExperimentPage::studied, this, [this](const auto& study) { m_study = study; });
     // Queued, because the page may be gone afterwards.
-    connect(m_page, &ExperimentPage::runWanted, this, &ExperimentCommands::enter,
+    connect(page, &ExperimentPage::runWanted, this, &ExperimentCommands::enter,
             Qt::QueuedConnection);
-    connect(m_page, &ExperimentPage::fileWanted, this, &ExperimentCommands::askFile,
+    connect(page, &ExperimentPage::fileWanted, this, &ExperimentCommands::askFile,
             Qt::QueuedConnection);
+    showPage(page);
+}
+
+void ExperimentCommands::findRemedies(const incidents::Incident& incident)
+{
+    if (const auto why = ModuleWatch::whyNot(experiment::Module::name); !why.isEmpty()) {
+        return complain(fail(why.toStdString()));
+    }
+    const auto& branch = m_shared.run.snapshot().branch();
+    if (!m_remedies || m_remedies->branch.trace != branch.trace
+        || m_remedies->incident != incident) {
+        m_remedies =
+            std::make_shared<experiments::RemedyStudy>(experiments::RemedyStudy{branch, incident});
+    }
+    m_study.reset();
+    m_isOfOpenRun = !m_shared.run.isRecorded();
+    showRemedies();
+}
+
+void ExperimentCommands::showRemedies()
+{
+    auto* page = new RemedyPage(
+        experimentContext(m_shared, m_remedies->branch.trace->about().card.id), m_remedies);
+    connect(
+        page, &RemedyPage::runWanted, this,
+        [this](const QString& scenario, const QString& name) { enter(scenario, name, false); },
+        Qt::QueuedConnection);
+    showPage(page);
+}
+
+void ExperimentCommands::showPage(QWidget* page)
+{
+    m_page = page;
     connect(
         m_page, &QObject::destroyed, this,
         [this] {
@@ -239,9 +286,10 @@ void ExperimentCommands::askFile(bool ofResult)
     follow(dialog.nameFilters().constFirst());
     dialog.setAcceptMode(QFileDialog::AcceptSave);
     dialog.selectFile(QStringLiteral("experiment"));
-    if (dialog.exec() == QDialog::Accepted && m_page) {
+    const bool isAccepted = dialog.exec() == QDialog::Accepted;
+    if (const auto* page = qobject_cast<ExperimentPage*>(m_page); isAccepted && page != nullptr) {
         const auto path = dialog.selectedFiles().value(0);
-        complain(m_page->write(path));
+        complain(page->write(path));
         if (isExperiment(path)) {
             m_files.addRecent(path);
         }

@@ -11,7 +11,10 @@ struct Module;
 struct Study;
 } // namespace lightcone::experiment
 namespace lightcone::experiments {
-class ExperimentPage;
+struct RemedyStudy;
+}
+namespace lightcone::incidents {
+struct Incident;
 }
 namespace lightcone::session {
 struct WhatIf;
@@ -39,6 +42,9 @@ public:
     /// Runs the current branch and this what-if of it over many seeds.
     void repeat(const session::WhatIf& whatIf);
 
+    /// Searches the settings that would have helped in an incident of the current branch.
+    void findRemedies(const incidents::Incident& incident);
+
     void takeOver(const ExperimentCommands& old);
     void refresh();
     [[nodiscard]] bool settled() const;
@@ -56,6 +62,8 @@ private:
 
     Result<void> begin(const Result<std::string>& text, const Designer& designer);
     void show(const experiment::Design& design);
+    void showRemedies();
+    void showPage(QWidget* page);
     void resume();
     void enter(const QString& scenario, const QString& name, bool plays);
     void askFile(bool ofResult);
@@ -65,8 +73,9 @@ private:
     Actions& m_actions;
     FileCommands& m_files;
     QWidget& m_window;
-    QPointer<experiments::ExperimentPage> m_page;
+    QPointer<QWidget> m_page;
     std::shared_ptr<const experiment::Study> m_study; ///< the newest; it outlives its page
+    std::shared_ptr<experiments::RemedyStudy> m_remedies; ///< in the place of m_study
     bool m_isOfOpenRun = false;
 };
 

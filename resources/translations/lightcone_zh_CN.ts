@@ -4460,6 +4460,21 @@
     </message>
 </context>
 <context>
+    <name>lightcone::experiments::RemedyPage</name>
+    <message>
+        <source>What would have helped?</source>
+        <translation>怎样做会有帮助？</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Open this run</source>
+        <translation>打开这次运行</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::experiments::RunStory</name>
     <message>
         <source>%1: %2</source>
@@ -7486,6 +7501,10 @@
 </context>
 <context>
     <name>lightcone::episodes::EpisodeRow</name>
+    <message>
+        <source>What would have helped?</source>
+        <translation>怎样做会有帮助？</translation>
+    </message>
     <message>
         <source>Show fewer</source>
         <translation>收起</translation>

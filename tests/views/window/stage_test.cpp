@@ -139,7 +139,7 @@ TEST_F(FreeStage, HasAColumnBesideThePicturesAndTheTimeline)
     EXPECT_GT(pictures.left(), column.right());
     EXPECT_GT(timeline.top(), pictures.bottom());
     EXPECT_GT(timeline.width(), 880);
-    EXPECT_GT(timeline.height(), 300) << "seven lanes and the ruler";
+    EXPECT_GT(timeline.height(), 195) << "the strip of the whole run takes about 100 pixels";
     for (const auto* text : {"Traffic", "Repair all", "Play", "Speed"}) {
         const auto place = placeOf(button(text));
         EXPECT_TRUE(place.top() > column.bottom() && place.right() < column.right()) << text;

@@ -4,6 +4,7 @@
 #include "engine/session/saving/saved_marks.h"
 #include "views/experiment/experiment_page.h"
 #include "views/experiment/remedy_page.h"
+#include "views/run/selection.h"
 #include "views/run/wording.h"
 #include "views/window/dialogs/progress_task.h"
 #include "views/window/parts/module_watch.h"
@@ -63,6 +64,10 @@ ExperimentCommands::ExperimentCommands(const WindowContext& shared, Actions& act
 {
     actions.begin(tr("Run"));
     actions.add("whatIf", tr("What if…"), {Qt::Key_F4}, [this] {
+        if (const auto* incident = m_shared.run.selection().incident()) {
+            findRemedies(*incident);
+            return;
+        }
         complain(begin(m_shared.run.session().asScenario(),
                        [](const auto& engine, const auto& text, const auto& progress) {
                            return engine.designOfRun(text, progress);

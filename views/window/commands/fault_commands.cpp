@@ -1,6 +1,7 @@
 #include "views/window/commands/fault_commands.h"
 
 #include "engine/course/repair.h"
+#include "engine/picture/drawing/utilisation.h"
 #include "engine/scenario/scenario.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/event_text.h"
@@ -127,7 +128,11 @@ void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
     auto& run = m_shared.run;
     std::vector<std::string> lines;
     QString refusal;
-    for (auto& line : course::repairLines(run.trace()->about(), state, !run.showsRealNodes())) {
+    auto wanted = course::repairLines(run.trace()->about(), state, !run.showsRealNodes());
+    for (const auto node : picture::slowedNodesAt(*run.trace(), state.event)) {
+        wanted.push_back("cpu " + run.trace()->about().nameOf(node) + " ok");
+    }
+    for (auto& line : wanted) {
         if (const auto why = run.whyNot(line, at)) {
             refusal = tr("Not all can be repaired. %1: %2").arg(q(line), translated(*why));
         } else {

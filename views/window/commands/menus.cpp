@@ -226,8 +226,7 @@ void MainWindow::buildMenus()
     auto* recent = m_submenus["recent"] = new QMenu(tr("Open &recent"), this);
     connect(recent, &QMenu::aboutToShow, this, [this, recent] { m_files->fillRecent(*recent); });
     fillMenu(*(m_submenus["themes"] = new QMenu(tr("&Theme"), this)),
-             {"lookSystem", "lookDark", "lookLight", "", "largerText", "smallerText", "systemText",
-              "", "reducedMotion"});
+             {"lookSystem", "lookDark", "lookLight", "", "reducedMotion"});
     fillMenu(*(m_submenus["languages"] = new QMenu(tr("&Language"), this)), {"english", "chinese"});
 
     // The menus have what most people need. The palette has every command.

@@ -5,6 +5,7 @@
 #include "engine/cluster/module.h"
 #include "engine/modules/modules.h"
 #include "engine/node/catalog.h"
+#include "engine/node/parameters.h"
 #include "engine/scenario/picture_flaws.h"
 #include "engine/session/library/library.h"
 #include "engine/session/library/resources.h"
@@ -114,7 +115,7 @@ void listProtocols(window::Services& services)
     }
     const auto folder = resources() + QStringLiteral("/scenarios");
     for (const auto* protocol : inCourseOrder(session::wholeLibrary(folder.toStdString()))) {
-        services.protocols.push_back(start::protocolOfCard(protocol->card()));
+        services.protocols.push_back(start::protocolOfCard(protocol->card(), node::valuesText));
     }
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/run/file_watch.h"
+#include "views/run/files/file_watch.h"
 #include "views/run/run_view.h"
 #include "views/run/worker.h"
 

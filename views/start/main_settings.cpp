@@ -1,7 +1,6 @@
 // The few settings that "New run" shows before the others are unfolded.
 
 #include "engine/describe/text.h"
-#include "engine/node/parameters.h"
 #include "views/run/glossary.h"
 #include "views/start/new_run_dialog.h"
 #include "views/theme/text.h"
@@ -14,7 +13,8 @@
 
 namespace lightcone::start {
 
-Protocol protocolOfCard(const node::Card& card)
+Protocol protocolOfCard(const node::Card& card,
+                        std::string (*valuesText)(const node::ParameterCard&))
 {
     constexpr std::size_t leadingParameters = 4; // a card lists the essential ones first
     Protocol made{q(card.id), q(card.title), {}, {}};
@@ -23,7 +23,7 @@ Protocol protocolOfCard(const node::Card& card)
             continue;
         }
         Setting setting{q(parameter.name), q(parameter.text),
-                        q(describe::toText(parameter.byDefault)), q(node::valuesText(parameter))};
+                        q(describe::toText(parameter.byDefault)), q(valuesText(parameter))};
         const auto& shape = *parameter.byDefault.shape();
         if (shape.kind == describe::ShapeKind::Bool) {
             setting.choices << QStringLiteral("true") << QStringLiteral("false");

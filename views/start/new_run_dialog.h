@@ -14,6 +14,7 @@
 #include <QTableWidget>
 
 #include <map>
+#include <string>
 #include <vector>
 
 class QFormLayout;
@@ -21,7 +22,8 @@ class QToolButton;
 
 namespace lightcone::node {
 struct Card;
-}
+struct ParameterCard;
+} // namespace lightcone::node
 
 namespace lightcone::start {
 
@@ -53,7 +55,8 @@ struct Protocol
 };
 
 /// Without the settings that only bring back the steps of earlier releases.
-Protocol protocolOfCard(const node::Card& card);
+Protocol protocolOfCard(const node::Card& card,
+                        std::string (*valuesText)(const node::ParameterCard&));
 
 /// What a person chose for earlier runs.
 struct Remembered

@@ -61,4 +61,10 @@ bool saysWhy(std::string_view text)
     return words.search(firstSentenceOf(text));
 }
 
+bool saysConnectionRefused(std::string_view text)
+{
+    thread_local auto words = plainWords("connection refused");
+    return words.search(firstSentenceOf(text));
+}
+
 } // namespace lightcone::importing

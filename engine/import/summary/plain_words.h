@@ -16,4 +16,6 @@ bool saysShutdown(std::string_view text);
 bool saysLostQuorum(std::string_view text);
 bool saysWhy(std::string_view text);
 
+bool saysConnectionRefused(std::string_view text);
+
 } // namespace lightcone::importing

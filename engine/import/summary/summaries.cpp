@@ -1,4 +1,5 @@
 #include "engine/describe/utf8.h"
+#include "engine/import/summary/plain_words.h"
 #include "engine/import/summary/reasons.h"
 
 #include <algorithm>
@@ -207,8 +208,7 @@ private:
         for (const auto& [name, line] : newest) {
             if (line.clue != Clue::Reached) {
                 const auto text = m_builder.seen(line.mark).text;
-                (text.find("connection refused") != text.npos ? episode.refusedConnections
-                                                              : episode.unreached)
+                (saysConnectionRefused(text) ? episode.refusedConnections : episode.unreached)
                     .push_back(line.peer);
                 lines.push_back(line);
             }

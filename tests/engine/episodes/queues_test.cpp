@@ -5,6 +5,8 @@
 #include "tests/engine/picture/free_run.h"
 #include "tests/resources/words.h"
 
+#include <fmt/ranges.h>
+
 namespace lightcone::episodes {
 namespace {
 

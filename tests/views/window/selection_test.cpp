@@ -2,6 +2,7 @@
 
 #include "engine/episodes/figure/figure.h"
 #include "engine/node/catalog.h"
+#include "engine/node/parameters.h"
 #include "engine/picture/algorithm/step_rules.h"
 #include "tests/support/flaws.h"
 #include "tests/views/window/real_window.h"
@@ -413,7 +414,7 @@ TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
 {
     std::vector<start::Protocol> protocols;
     for (const auto* each : node::catalog()) {
-        protocols.push_back(start::protocolOfCard(each->card()));
+        protocols.push_back(start::protocolOfCard(each->card(), node::valuesText));
     }
     ASSERT_GE(protocols.size(), 7U);
     start::NewRunDialog dialog(protocols);

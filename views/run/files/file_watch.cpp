@@ -1,4 +1,4 @@
-#include "views/run/file_watch.h"
+#include "views/run/files/file_watch.h"
 
 #include "engine/session/runner/recording.h"
 

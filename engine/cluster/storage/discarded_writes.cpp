@@ -40,7 +40,7 @@ Result<std::string> keepDiscarded(Filesystem& files, const std::string& director
             static_cast<void>(files.remove(directory + "/" + names[i])); // or with the next file
         }
     }
-    return directory + "/" + name;
+    return {boost::system::in_place_value, directory + "/" + name};
 }
 
 } // namespace lightcone::cluster

@@ -1,13 +1,29 @@
 #include "engine/cluster/storage/discarded_writes.h"
 
 #include "engine/core/hash.h"
-#include "engine/describe/described.h"
-#include "engine/describe/text.h"
+#include "engine/describe/words.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 
 namespace lightcone::cluster {
+
+namespace {
+
+std::string requestLineOf(const kv::Operation& write)
+{
+    if (const auto* put = std::get_if<kv::Put>(&write)) {
+        return fmt::format("put {} {}", describe::quoted(put->key), describe::quoted(put->value));
+    }
+    if (const auto* cas = std::get_if<kv::Cas>(&write)) {
+        return fmt::format("cas {} {} {}", describe::quoted(cas->key),
+                           cas->expected ? describe::quoted(*cas->expected) : "none",
+                           describe::quoted(cas->desired));
+    }
+    return "delete " + describe::quoted(std::get<kv::Delete>(write).key);
+}
+
+} // namespace
 
 std::vector<std::string> discardedFiles(Filesystem& files, const std::string& directory)
 {
@@ -26,7 +42,7 @@ Result<std::string> keepDiscarded(Filesystem& files, const std::string& director
 {
     std::string text;
     for (const auto& write : writes) {
-        text += describe::toText(describe::toValue(write.operation)) + "\n";
+        text += requestLineOf(write.operation) + "\n";
     }
     Hasher hasher;
     hasher.add(text);

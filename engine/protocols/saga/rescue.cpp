@@ -153,8 +153,9 @@ struct KnownNumbers
 {
     SagaId max = 0;
     SagaId below = 0; ///< sagas with lower numbers are over everywhere
+    std::vector<Entry> entries{}; ///< the node's steps of choreographed sagas
 };
-BOOST_DESCRIBE_STRUCT(KnownNumbers, (), (max, below))
+BOOST_DESCRIBE_STRUCT(KnownNumbers, (), (max, below, entries))
 using NumbersByOrigin = std::map<NodeId, KnownNumbers>;
 
 NumbersByOrigin numbersKnownTo(const Saga& machine)
@@ -174,7 +175,45 @@ NumbersByOrigin numbersKnownTo(const Saga& machine)
     add(machine.entries());
     add(machine.attempts());
     add(machine.runs());
+    for (const auto& entry : machine.entries()) {
+        if (!plan.isOrchestrated()) {
+            known[plan.originOf(entry.saga)].entries.push_back(entry);
+        }
+    }
     return known;
+}
+
+/// A service does not repeat an event that was acknowledged. So the copy posts to itself the events
+/// that follow from the steps of its peers. It ignores those that it has handled already.
+Posts forgottenEvents(const Saga& machine, const std::vector<Entry>& ofPeers)
+{
+    Posts posts;
+    auto number = machine.posts();
+    const auto post = [&](auto event) {
+        event.post = ++number;
+        posts.added.push_back({number, machine.self(), std::move(event), 0});
+    };
+    const auto& plan = machine.plan();
+    for (const auto& entry : ofPeers) {
+        const auto* saga = plan.script.find(entry.type);
+        if (saga == nullptr || entry.step >= saga->steps.size()
+            || entry.state == EntryState::Parked) {
+            continue;
+        }
+        if (entry.state != EntryState::Done) {
+            if (entry.step > 0 && plan.nodeOf(saga->steps[entry.step - 1]) == machine.self()) {
+                post(Undone{entry.saga, saga->steps[entry.step].name, entry.type, false, 0, 0});
+            }
+            continue;
+        }
+        if (entry.step + 1 == saga->pointOfNoReturn) {
+            post(Confirm{entry.saga, 0, 0});
+        }
+        if (entry.step + 1 == saga->steps.size()) {
+            post(Over{entry.saga, 0});
+        }
+    }
+    return posts;
 }
 
 /// Services would answer a saga with a used number from their records, without executing it. They
@@ -184,16 +223,21 @@ node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& p
     const auto& machine = node::machineOf<Saga>(stored);
     const auto& plan = machine.plan();
     const auto self = machine.self();
-    if (std::ranges::count(plan.origins, self) == 0) {
+    const bool isOrigin = std::ranges::count(plan.origins, self) != 0;
+    if (!isOrigin && plan.isOrchestrated()) {
         return {};
     }
     node::Opening opening{.why = "the numbers of the sagas that it has forgotten"};
     auto all = numbersKnownTo(machine)[self];
+    std::vector<Entry> steps;
     for (std::size_t service = 0; service < plan.script.services.size(); ++service) {
         const auto peer = plan.nodeOf(service);
         if (auto known = node::detailOf<NumbersByOrigin>(peers, peer)) {
             all = {std::max(all.max, (*known)[self].max),
                    std::max(all.below, (*known)[self].below)};
+            for (const auto& [origin, each] : *known) {
+                steps.insert(steps.end(), each.entries.begin(), each.entries.end());
+            }
         } else if (peer != self) {
             opening.waitsFor.push_back(peer);
         }
@@ -201,6 +245,10 @@ node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& p
     const auto write = [&](Write record) {
         opening.writes.push_back(node::makePayload(std::move(record)));
     };
+    write(forgottenEvents(machine, steps));
+    if (!isOrigin) {
+        return opening;
+    }
     // The log has no record for a number alone. An ended saga without a request stands in for one.
     // It replaces the client's earlier saga, whose result is not known.
     const auto writePlaceholder = [&](NodeId client) {
@@ -217,6 +265,7 @@ node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& p
         if (run.open() && run.saga < all.below) {
             write(SagaEnds{run.saga});
             write(SagaSettled{run.saga});
+            write(Settles{run.saga});
             writePlaceholder(run.request.client);
         }
     }

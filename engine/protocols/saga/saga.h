@@ -110,6 +110,7 @@ public:
     [[nodiscard]] const Records& records() const { return m_records; }
     [[nodiscard]] const std::vector<Post>& outbox() const { return m_outbox; }
     [[nodiscard]] const std::vector<Attempt>& attempts() const { return m_attempts; }
+    [[nodiscard]] std::uint64_t posts() const { return m_posts; }
     [[nodiscard]] std::uint64_t transactions() const { return m_transactions; }
     [[nodiscard]] std::uint32_t lostUpdates() const { return m_lostUpdates; }
     [[nodiscard]] std::uint32_t dirtyReads() const { return m_dirtyReads; }

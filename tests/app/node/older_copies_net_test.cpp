@@ -317,6 +317,27 @@ TEST_F(OlderCopies, AnUnmarkedOriginExecutesNewSagas)
     }
 }
 
+TEST_F(OlderCopies, AnUnmarkedServiceCompensatesAgainWhatIsOpenInItsCopy)
+{
+    begin("--protocol saga --set mode=choreographed --set 'script=service a x=100 service b y=0 "
+          "saga pay() step one on a: take x 2 undo add x 2 step two on b: take y 2 pivot'",
+          0);
+    const auto comesTo = [&](const std::string& value) {
+        return cluster::testing::eventually(
+            [&] { return ask("get x", "--node a").find("value " + value) != std::string::npos; });
+    };
+    nodes->start(1);
+    ASSERT_TRUE(comesTo("100"));
+    type(fmt::format("lightcone-cli request {} 'start pay' --node a --timeout 3s", operatorFile));
+    ASSERT_TRUE(comesTo("98"));
+    copyWhileItRuns(1);
+    nodes->start(2);
+    ASSERT_TRUE(comesTo("100"));
+    untilHealthy();
+    putBackAndUnmark(1);
+    EXPECT_TRUE(comesTo("100"));
+}
+
 TEST_F(OlderCopies, AnUnmarkedCoordinatorUsesNoNumberAgain)
 {
     begin("--protocol two_phase_commit --set participants=2 --set 'data=p1: a=100; p2: b=100'", 0);

@@ -14,7 +14,9 @@ bool isRepairOffer(const trace::About& about, const std::string& line)
     return std::ranges::any_of(about.card.pictures.episodes, [&](const node::EpisodeCard& row) {
         const std::string request(trace::meaningOf(row, "repair"));
         return !request.empty() && std::ranges::any_of(about.members, [&](const auto& member) {
-            return line == "request " + request + " to " + member.name;
+            const auto offer = "request " + request + " to " + member.name;
+            return line == offer
+                || (!about.clients.empty() && line == offer + " from " + about.clients.back());
         });
     });
 }

@@ -269,9 +269,12 @@ struct NewRunStories : ToldRun
     analysis::Requests requests{*trace};
 };
 
+// With release=0.5 the balancer ejects busy backends, and routers retry for clients that have left.
+// Several stories below need that.
 TEST(AStoryOfNewRun, NamesEachBackendThatTheBalancersStateHasOut)
 {
-    const NewRunStories run("load_balancer", {"cut lb1 b4", "crash b1", "heal", "restart b1"});
+    const NewRunStories run("load_balancer release=0.5",
+                            {"cut lb1 b4", "crash b1", "heal", "restart b1"});
     std::size_t checked = 0;
     for (const auto& request : run.requests.all()) {
         if (request.outcome != analysis::Outcome::Refused || request.number % 8 != 0) {
@@ -303,7 +306,7 @@ TEST(AStoryOfNewRun, NamesEachBackendThatTheBalancersStateHasOut)
 TEST(AStoryOfNewRun, TellsQueuesThatOutlastTheirFaultsBesideTheHealthyLatency)
 {
     const NewRunStories run(
-        "load_balancer",
+        "load_balancer release=0.5",
         {"request fail 1 to b1", "pause lb1", "request fail 0 to b1", "resume lb1"});
     EXPECT_THAT(
         run.textOf("c42#9"),
@@ -320,7 +323,7 @@ TEST(AStoryOfNewRun, TellsQueuesThatOutlastTheirFaultsBesideTheHealthyLatency)
 TEST(AStoryOfNewRun, SaysThatAnUnansweredWriteWasExecutedIfAndOnlyIfADiskHasIt)
 {
     // The requests named below are those of the run in which all clients begin at r1.
-    const NewRunStories run("partitioning cpuTime=0s nodeBandwidth=unlimited",
+    const NewRunStories run("partitioning release=0.5 cpuTime=0s nodeBandwidth=unlimited",
                             {"crash s2", "pause r1", "restart s2", "resume r1"});
     std::set<RequestId> written;
     trace::forEach(
@@ -402,7 +405,7 @@ TEST(AStoryOfNewRun, NamesTheCrashOfTheNewPrimaryThoughTheOldOneRefusesToo)
 
 TEST(AStoryOfNewRun, NamesEjectedBackendsBesideADrainedOne)
 {
-    const NewRunStories run("load_balancer",
+    const NewRunStories run("load_balancer release=0.5",
                             {"pause b1", "request drain b2 from c240 to lb1", "resume b1", ""});
     EXPECT_THAT(run.textOf("c4#99"),
                 HasSubstr("b2 had been drained, and b3 and b4 had been ejected"));
@@ -504,7 +507,7 @@ TEST(AStoryOfNewRun, CountsOnlyRefusalsWithTheSameAnswerAsAlike)
 TEST(AStoryOfNewRun, TellsNoBeliefOfAnEarlierAttempt)
 {
     const ToldRun run(
-        "cluster load_balancer seed=1 service=logNormal spread=0.5 clientTimeout=1s "
+        "cluster load_balancer release=0.5 seed=1 service=logNormal spread=0.5 clientTimeout=1s "
         "clientPatience=1s clients=242\nload loop=open rate=240/s keys=64\n"
         "at #4191 +663.892us crash b1\nat #7880 +1.285187ms request slow 10 from c242 to b3\n"
         "at #16549 +356.734us restart b1\nrun 6s\n");
@@ -515,7 +518,7 @@ TEST(AStoryOfNewRun, TellsNoBeliefOfAnEarlierAttempt)
 
 TEST(AStoryOfNewRun, TellsNoSlowStartThatEndedWhileAQueueFilled)
 {
-    const ToldRun run(R"(cluster load_balancer seed=1 service=logNormal spread=0.5 )"
+    const ToldRun run(R"(cluster load_balancer release=0.5 seed=1 service=logNormal spread=0.5 )"
                       R"(clientTimeout=1s clientPatience=1s clients=242
 load loop=open rate=240/s keys=64
 at #3141 +832.612us crash b1

@@ -98,7 +98,10 @@ TEST(LeaderEvidence, NoEpisodeLacksAWinnerThatMessagesShow)
     const auto log = threeLeads("S{0} starts an election for term {1}",
                                 "S2 has AppendEntries from S{0} at term {1}", 3);
     EXPECT_EQ(standingOnLeaders(log), "holds");
-    EXPECT_EQ(ForeignRun(log).summaries(), Said{});
+    EXPECT_THAT(ForeignRun(log).summaries(),
+                testing::ElementsAre(testing::StartsWith("S3 leads in term 1"),
+                                     testing::StartsWith("S0 leads in term 2"),
+                                     testing::StartsWith("S1 leads in term 3")));
 }
 
 TEST(UnreadClaims, AClaimInAnyWordsKeepsTheRuleFromHolding)

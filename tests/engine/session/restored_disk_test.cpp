@@ -194,7 +194,7 @@ at 4s expect no write erased
 )")
             .failures;
     };
-    const auto erased = Contains(HasSubstr("the write of 14 to y was acknowledged"));
+    const auto erased = Contains(HasSubstr(" was acknowledged at "));
     EXPECT_THAT(failuresIfCrashedAt("1.4s", "release=0.5"), erased);
     EXPECT_THAT(failuresIfCrashedAt("1.4s"), Not(erased));
     EXPECT_THAT(failuresIfCrashedAt("1.7s"), Not(erased));

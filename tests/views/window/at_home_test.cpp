@@ -23,6 +23,7 @@ protected:
 
     void openRun() const
     {
+        window().showNormal();
         window().resize(1280, 800);
         run().open(session::openScenario("cluster raft nodes=3\nrequest put x 7\n").value());
         runFor(std::chrono::seconds(1));
@@ -87,6 +88,8 @@ TEST_F(OnADesktop, APinchZoomsTheTimeline)
     openRun();
     auto& canvas = *window().findChild<timeline::Canvas*>();
     ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
+    canvas.chooseSteps(false);
+    ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
     const auto span = [&] { return canvas.scale().last() - canvas.scale().first; };
     const auto before = span();
     const QPointF at = canvas.rect().center();
@@ -101,7 +104,8 @@ TEST_F(OnADesktop, AScreenReaderReadsTheBoardByRows)
     openRun();
     auto* board = QAccessible::queryAccessibleInterface(window().findChild<topology::BoardView*>());
     EXPECT_TRUE(waitUntil([&] {
-        return board->text(QAccessible::Description).contains(QRegularExpression("n2, [^\n]*7"));
+        return board->text(QAccessible::Description)
+            .contains(QRegularExpression("n2[^=]*x=7[^=]*n3"));
     })) << board->text(QAccessible::Description).toStdString();
 }
 
@@ -115,8 +119,8 @@ TEST_F(OnADesktop, TheStartPageKeepsItsCardsAndTheFocusOnASmallScreen)
     path.lessons.emplace_back();
     page->setPaths(std::vector(12, path));
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
-    QObject::connect(qApp, &QApplication::focusChanged, page, [page](QWidget*, const QWidget* now) {
-        EXPECT_TRUE(now == nullptr || page->isAncestorOf(now));
+    QObject::connect(qApp, &QApplication::focusChanged, page, [this](QWidget*, const QWidget* now) {
+        EXPECT_FALSE(window().centralWidget()->isAncestorOf(now));
     });
     for (int stop = 0; stop < 30; ++stop) {
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);

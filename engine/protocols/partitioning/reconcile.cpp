@@ -90,8 +90,23 @@ node::Opening rebuildMap(const Partitioning& map, const node::Positions& peers)
             addWrite(opening, HandOver{move.number, 0});
         }
     }
+    auto version = all.maxEpoch + 1;
+    // The last known owner may have passed a shard on to a node whose copy is older than that.
+    for (const auto& place : all.places) {
+        const auto theirs = node::detailOf<Ownership>(peers, place.owner);
+        if (theirs && peers.isWhole(place.owner)
+            && std::ranges::none_of(theirs->places, [&](const Place& each) {
+                   return each.shard == place.shard && each.owner == place.owner;
+               })) {
+            addWrite(opening,
+                     BeginChange{{.number = version++,
+                                  .kind = ChangeKind::Grant,
+                                  .shard = place.shard,
+                                  .from = place.owner,
+                                  .to = place.owner}});
+        }
+    }
     // A split that is given up at once uses up the numbers of changes and shards.
-    const auto version = all.maxEpoch + 1;
     addWrite(opening,
              BeginChange{{.number = version, .kind = ChangeKind::Split, .other = all.maxShard}});
     addWrite(opening, EndChange{version, false, {}});

@@ -341,6 +341,9 @@ QString FileCommands::chooseSessionPath(bool askName)
     const auto title = tr("Save the session");
     const auto known = m_sessionFile.path;
     auto suggested = known.isEmpty() ? suggestedFile(m_path) + ".scenario" : known;
+    if (known.isEmpty() && QFileInfo::exists(suggested)) { // usually the scenario that was opened
+        suggested = suggestedFile(m_path) + "-session.scenario";
+    }
     if (!askName && !known.isEmpty()) {
         if (!hasChangedOnDisk(m_sessionFile)) {
             return known;

@@ -21,6 +21,7 @@ void changeShardsAtRandom(Cluster& cluster, Dice& dice)
     const std::vector<Request> requests{Move{shard, to}, Split{shard}, Merge{shard}};
     cluster.done(requests[dice.below(requests.size())]);
     ASSERT_TRUE(cluster.settle());
+    cluster.until([] { return false; }, std::chrono::milliseconds(300)); // until all is on disk
 }
 
 /// As real nodes do it after `unmark`. The map's number is below those of the storage nodes.
@@ -37,6 +38,8 @@ void reconcileAll(const node::SetupPtr& setup, MemberDisks& disks, std::set<Node
         ASSERT_FALSE(rejoin->open(*boot(self)).waitsFor.empty());
         for (const auto& [id, disk] : disks) {
             peers.byNode[id] = rescue.positionOf(*boot(id), true);
+            peers.byNode[id].footing =
+                restored.contains(id) ? node::Footing::Restored : node::Footing::Whole;
         }
         peers.byNode.erase(self);
         const auto opening = rejoin->open(*boot(self));
@@ -68,7 +71,10 @@ void expectOneOwnerOfEachKey(const MemberDisks& disks)
             }
         }
     }
-    EXPECT_EQ(owned, map.places.size());
+    for (const auto& [number, change] : map.changes) {
+        EXPECT_EQ(change.kind, ChangeKind::Grant);
+    }
+    EXPECT_EQ(owned + map.changes.size(), map.places.size());
 }
 
 TEST(OlderDisks, AgreeOnTheOwnersOnceTheyAreReconciled)

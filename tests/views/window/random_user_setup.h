@@ -3,6 +3,8 @@
 #include "engine/core/time.h"
 #include "tests/support/sanitized.h"
 
+#include <QTest>
+#include <QWidget>
 #include <Qt>
 
 #include <array>
@@ -21,6 +23,14 @@ constexpr std::chrono::milliseconds longestNewWindow(500);
 
 constexpr std::array stripKeys{Qt::Key_N,      Qt::Key_Down,   Qt::Key_Left,  Qt::Key_Right,
                                Qt::Key_Return, Qt::Key_Delete, Qt::Key_Escape};
+
+/// A comparison or an experiment hides the run, and disables most commands until it is left.
+inline void leavePage(QWidget& window)
+{
+    if (auto* focused = window.focusWidget()) {
+        QTest::keyClick(focused, Qt::Key_Escape);
+    }
+}
 
 /// The processor time of the calling thread. Other programs and threads do not add to it.
 inline Duration threadTime()

@@ -226,9 +226,9 @@ private:
             askWhy();
         } else if (m_dice.chance(run().selection().figure() != nullptr ? 0.4 : 0.06)) {
             followRequest();
-        } else if (m_dice.chance(wantsHugeRun() ? 0.25 : 0.03)) {
+        } else if (m_dice.chance(wantsHugeRun() || m_done["export"] < 3 ? 0.25 : 0.03)) {
             takeAlong();
-        } else if (m_dice.chance(0.12)) {
+        } else if (m_dice.chance(m_done["edit"] < 3 ? 0.3 : 0.12)) {
             useStrip();
         } else if (m_dice.chance(0.25)) {
             look();
@@ -341,6 +341,7 @@ private:
         const auto shown = faults->runStrip();
         m_doing = QStringLiteral("strip");
         if (!shown || !faults->isVisible()) {
+            leavePage(window());
             return;
         }
         if (m_dragged || m_dice.chance(0.4)) {

@@ -159,12 +159,14 @@ void StartCommands::show()
     m_page->show();
     m_page->raise();
     m_page->takeFocus();
+    m_window.menuBar()->cornerWidget()->setFocusPolicy(Qt::NoFocus);
     m_window.centralWidget()->setEnabled(false); // so that Tab skips what the page covers
 }
 
 void StartCommands::hide()
 {
     m_shown = false;
+    m_window.menuBar()->cornerWidget()->setFocusPolicy(Qt::TabFocus);
     m_window.centralWidget()->setEnabled(true);
     m_page->hide();
 }

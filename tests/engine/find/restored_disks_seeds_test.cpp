@@ -21,18 +21,12 @@ Result<Findings> searchForErasure(const std::string& cluster, std::uint64_t step
     return search(planOf("cluster " + cluster + "\n"), goal);
 }
 
-/// With two restored disks, a primary and a chain meet the limit that the manual states. The tests
-/// of `disk N restore` have that run.
 TEST(RestoredDisks, EraseNoWrite)
 {
-    for (const auto& [cluster, restored] : {std::pair{"raft nodes=3", 3U},
-                                            {"paxos nodes=3", 3U},
-                                            {"replication", 1U},
-                                            {"replication strategy=chain", 1U},
-                                            {"replication strategy=quorum", 3U},
-                                            {"partitioning", 3U}}) {
-        const auto findings =
-            searchForErasure(cluster, test::scaledSeeds(200'000), restored).value();
+    for (const auto* cluster :
+         {"raft nodes=3", "paxos nodes=3", "replication", "replication strategy=chain",
+          "replication strategy=quorum", "partitioning"}) {
+        const auto findings = searchForErasure(cluster, test::scaledSeeds(200'000)).value();
         EXPECT_EQ(findings.unrepeated, 0U) << cluster;
         for (const auto& found : findings.list) {
             ADD_FAILURE() << found.scenario;

@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <regex>
 #include <sys/wait.h>
 
 /// Older copies that have caught up with the boots and records that their peers have counted.
@@ -270,30 +271,36 @@ TEST_F(OlderCopies, AParticipantIsRefusedHoweverOftenItStartsAlone)
     untilHealthy();
 }
 
-/// n1 cannot tell whether the others never had the write, or have returned from older copies.
+/// The old leader cannot tell whether the others never had the write, or have older copies.
 TEST_F(OlderCopies, AMemberKeepsTheWritesThatItDiscards)
 {
-    begin("--protocol replication --set acknowledge=async");
-    nodes->start(1);
-    ask("put order \"two words\"");
-    nodes->kill(1);
-    for (const auto node : {2U, 3U, 4U}) {
-        nodes->start(node);
-    }
+    beginWithData("--set checkQuorum=false");
+    std::smatch found;
+    const auto table = status().output;
+    ASSERT_TRUE(std::regex_search(table, found, std::regex("n([1-3]) +(\\S+ +)?leader"))) << table;
+    const auto leader = static_cast<std::uint32_t>(std::stoul(found[1]));
+    nodes->kill(leader % 3 + 1);
+    nodes->kill((leader + 1) % 3 + 1);
+    type(fmt::format("lightcone-cli request {} 'put order \"two words\"' --node n{} --timeout 4s",
+                     operatorFile, leader));
+    nodes->kill(leader);
+    nodes->start(leader % 3 + 1);
+    nodes->start((leader + 1) % 3 + 1);
     ask("put y 1");
-    nodes->start(1);
+    nodes->start(leader);
     ASSERT_TRUE(cluster::testing::eventually([&] {
-        return nodes->node(1).output().find("discards writes from its log") != std::string::npos;
+        return nodes->node(leader).output().find("discards writes from its log")
+            != std::string::npos;
     }));
-    nodes->kill(1);
-    const auto names = cluster::discardedFiles(cluster::posixFilesystem(), dataOf(1));
+    nodes->kill(leader);
+    const auto names = cluster::discardedFiles(cluster::posixFilesystem(), dataOf(leader));
     ASSERT_EQ(names.size(), 1U);
-    EXPECT_THAT(succeed(commandFor("inspect", 1)), HasSubstr(names[0]));
+    EXPECT_THAT(succeed(commandFor("inspect", leader)), HasSubstr(names[0]));
     // As if it had crashed between the record and the file.
-    std::filesystem::remove(dataOf(1) + "/" + names[0]);
-    nodes->start(1);
-    ASSERT_TRUE(cluster::testing::eventually([&] { return nodes->serves(1); }));
-    const auto lines = testing::contentsOf(dataOf(1) + "/" + names[0]);
+    std::filesystem::remove(dataOf(leader) + "/" + names[0]);
+    nodes->start(leader);
+    ASSERT_TRUE(cluster::testing::eventually([&] { return nodes->serves(leader); }));
+    const auto lines = testing::contentsOf(dataOf(leader) + "/" + names[0]);
     ask(lines.substr(0, lines.find('\n')));
     EXPECT_THAT(ask("get order"), HasSubstr("two words"));
 }

@@ -92,6 +92,7 @@ class WithoutApt(unittest.TestCase):
         self.environment["PKG_CONFIG"] = "false"
         lacking = set(self.lacking("run")) - {"Qt's lrelease", "toml++"}  # they may be found or not
         self.assertEqual(lacking, {"pkg-config", "Boost.JSON 1.81", "Boost.Program_options 1.81",
+                                   "Qt D-Bus 6.4",
                                    "Qt Widgets 6.4", "Qt SVG 6.4", "Qt Charts 6.4"})
 
     def test_without_its_tools_it_lists_what_it_could_not_look_for(self):

@@ -26,6 +26,7 @@ public:
         , m_trace(trace)
         , m_about(trace.about())
         , m_words(words)
+        // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): Narrator sets them
         , m_narrator(m_none, m_about, words)
     {
     }

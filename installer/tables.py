@@ -1,14 +1,13 @@
 #!/usr/bin/env python3
-"""Renews the manual's tables from the built programs.
+"""Renews the manual's lists and tables from the built programs.
 
-The line above a table says what it has:
+The lists have only names, because the programs explain them. A caption says what follows it:
 
     Verbs of `lightcone-cli`:
-    Options of `show`, `state`:     those that they share, and that no wider table has
+    Options of `show`, `state`:     those that they share, and that no wider list has
     Parameters of `raft`:
     Values written by `init`:
     Requests that need the role `operator`:
-    Targets of each `challenge`:
 """
 
 import argparse
@@ -24,31 +23,28 @@ from collections.abc import Callable
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-TABLE = re.compile(r"^((?:Verbs|Options|Parameters|Values|Requests|Targets) [a-z ]+ `.*`:)"
-                   r"\n\n(?:\|.*\n)+", re.M)
-OPTION = re.compile(r"(?:(?P<short>-\w)(?:,| \[) )?(?P<long>--[\w-]+)(?: \])?"
-                    r"(?: <?(?P<value>arg|[A-Z][^\s>]*)>?)?(?: \(=(?P<default>\S+)\))?"
-                    r"\s+(?P<text>.*)", re.S)
-VERB = re.compile(r"^  ([a-z]+)((?: [A-Z…]+| \[[A-Z|]+\])*).*\n {6}(.*)", re.M)
+TABLE = re.compile(r"^((?:Verbs|Options|Parameters|Values|Requests) [a-z ]+ `.*`:)"
+                   r"(?: .*\n|\n\n(?:\|.*\n)+)", re.M)
+OPTION = re.compile(r"(?:(?P<short>-\w)(?:,| \[) )?(?P<long>--[\w-]+)\s.*", re.S)
+VERB = re.compile(r"^  ([a-z]+).*\n {6}", re.M)
 COMMON = {"--help", "--help-all", "--version", "--json", "--protocol-module"}
 CLI = "lightcone-cli"
 
 Row = tuple[str, ...]
 
 
-def prose(text: str) -> str:
-    joined = " ".join(text.split()).replace(" ,", ",")
-    return re.sub(r"--[a-z][a-z-]+", r"`\g<0>`", re.sub(r"[<*]", r"\\\g<0>", joined))
+def listing(items: list[str]) -> str:
+    return f" {', '.join(items)}.\n"
 
 
 def markdown(head: Row, rows: list[Row]) -> str:
     lines = ["| " + " | ".join(cell.replace("|", r"\|") for cell in row) + " |\n"
              for row in (head, *rows)]
-    return lines[0] + "|---" * len(head) + "|\n" + "".join(lines[1:])
+    return "\n\n" + lines[0] + "|---" * len(head) + "|\n" + "".join(lines[1:])
 
 
 def section_of(verb: str, pages: dict[Path, str]) -> str:
-    """A link to the heading that names the verb, or else to the last table of its options."""
+    """A link to the heading that names the verb, or else to the last list of its options."""
     link = ""
     for page, text in pages.items():
         for section in text.split("\n## ")[1:]:
@@ -69,7 +65,7 @@ class Tables:
         self.cards = {each["id"]: each for each in json.loads(self.ask(CLI, "protocols", "--json"))}
         self.protocols = set(self.cards)
         repairs = re.findall(r"^  ([a-z]+)  ", self.ask("lightcone-node", "--help"), re.M)
-        commands = ["lightcone", "lightcone-node", *(verb[0] for verb in self.verbs),
+        commands = ["lightcone", "lightcone-node", *self.verbs,
                     *(f"lightcone-node {verb}" for verb in ("init", *repairs))]
         self.options = {command: self.options_of(command) for command in commands}
 
@@ -79,39 +75,32 @@ class Tables:
         return subprocess.check_output([self.programs / program, *words], encoding="utf-8",
                                        env=os.environ | plain)
 
-    def options_of(self, command: str) -> list[Row]:
+    def options_of(self, command: str) -> list[str]:
         words = command.split() if command.startswith("lightcone") else [CLI, command]
         listed = self.ask(*words, "--help").partition("\nOptions:\n")[2]
-        rows: list[Row] = []
+        names: list[str] = []
         for entry in re.findall(r"^  (-.*(?:\n   .*)*)", listed, re.M):
             option = OPTION.fullmatch(entry)
             if not option:
                 sys.exit(f"tables: expected an option of {command}, found '{entry}'")
             if option["long"] not in COMMON:
-                value = f" {option['value']}".replace("arg", "…") if option["value"] else ""
-                short = f"`{option['short']}`, " if option["short"] else ""
-                default = f" ({option['default']})" if option["default"] else ""
-                rows.append((f"{short}`{option['long']}{value}`", prose(option["text"]) + default))
-        return rows
+                short = f" (`{option['short']}`)" if option["short"] else ""
+                names.append(f"`{option['long']}`{short}")
+        return names
 
     def take_options(self, commands: list[str]) -> str:
-        shared = [row for row in self.options[commands[0]]
-                  if all(row in self.options[each] for each in commands)]
+        shared = [name for name in self.options[commands[0]]
+                  if all(name in self.options[each] for each in commands)]
         for each in commands:
-            self.options[each] = [row for row in self.options[each] if row not in shared]
-        return markdown(("option", "meaning (default)"), shared)
+            self.options[each] = [name for name in self.options[each] if name not in shared]
+        return listing(shared)
 
     def take_parameters(self, protocol: str) -> str:
         self.protocols.remove(protocol)
         listed = self.ask(CLI, "protocols", protocol).partition("\n  requests\n")[0]
-        rows: list[Row] = []
-        for name, default, values, text in re.findall(
-                r'^    (\w+)=(".*?"|.*?)(?: \((.*?)\))?  (.*)', listed, re.M):
-            short = default if len(default) < 40 else default[:30] + "…"
-            if values and not set(values.split(", ")) <= set(re.findall(r"\w+", text)):
-                text += f" ({values})"
-            rows.append((f"`{name}={short}`", prose(text)))
-        return markdown(("with its default", "meaning (range)"), rows)
+        defaults = re.findall(r'^    (\w+)=(".*?"|.*?)(?: \(.*?\))?  ', listed, re.M)
+        return listing([f"`{name}={value if len(value) < 40 else '…'}`"
+                        for name, value in defaults])
 
     def values_of_init(self, protocol: str) -> list[str]:
         with tempfile.TemporaryDirectory() as folder:
@@ -127,12 +116,6 @@ class Tables:
             (f"`{protocol}`", ", ".join(f"`{word}`" for word in words))
             for protocol in sorted(self.cards) if (words := words_of(protocol))])
 
-    def challenges(self) -> str:
-        """Without the first target, which all have: that the checks hold."""
-        return markdown(("name", "task", "targets"), [
-            (each["name"], each["text"], "; ".join(each["targets"][1:]))
-            for each in json.loads(self.ask(CLI, "challenge", "--json"))])
-
     def take(self, caption: str) -> str:
         names = re.findall(r"`(.*?)`", caption)
         if caption.startswith("Options"):
@@ -143,11 +126,7 @@ class Tables:
             return self.by_protocol("parameters", self.values_of_init)
         if caption.startswith("Requests"):
             return self.by_protocol("requests", self.operator_requests)
-        if caption.startswith("Targets"):
-            return self.challenges()
-        return markdown(("verb", "does"), [
-            (f"[`{verb}{operands}`]({section_of(verb, self.pages)})", prose(text))
-            for verb, operands, text in self.verbs])
+        return listing([f"[`{verb}`]({section_of(verb, self.pages)})" for verb in self.verbs])
 
     def untaken(self) -> list[str]:
         return sorted(self.protocols) + [name for name, rows in self.options.items() if rows]
@@ -166,9 +145,9 @@ def main() -> int:
     captions = [caption for text in pages.values() for caption in TABLE.findall(text)]
     tables = Tables(given.programs.resolve(), pages)
     made = {each: tables.take(each) for each in sorted(captions, key=lambda c: -c.count(","))}
-    problems = [f"expected a table for {name} in the reference" for name in tables.untaken()]
+    problems = [f"expected a list for {name} in the reference" for name in tables.untaken()]
     for page, text in pages.items():
-        renewed = TABLE.sub(lambda table: f"{table[1]}\n\n{made[table[1]]}", text)
+        renewed = TABLE.sub(lambda table: table[1] + made[table[1]], text)
         if renewed != text and given.check:
             print(*difflib.unified_diff(text.split("\n"), renewed.split("\n"), n=0), sep="\n")
             problems.append(f"{page.relative_to(ROOT)} is stale: run installer/tables.py")

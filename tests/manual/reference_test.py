@@ -68,8 +68,9 @@ class Reference(unittest.TestCase):
             "cluster postgres": real + section("systems/postgres"),
             "cluster haproxy": real + section("systems/haproxy"),
         }.items():
-            listed = {name.split("=")[0] for row in rows_in(text, "(?:setting|with its default)")
-                      for name in code_in(row[0])}
+            cells = [row[0] for row in rows_in(text, "setting")]
+            cells += re.findall(r"^Parameters of `\w+`:(.*)", text, re.M)
+            listed = {name.split("=")[0] for cell in cells for name in code_in(cell)}
             self.assertEqual(listed, self.settings_of(lines), lines)
 
     def test_the_defaults_of_the_world_change_no_run(self):

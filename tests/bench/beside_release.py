@@ -1,0 +1,72 @@
+#!/usr/bin/env python3
+"""Compares the speed of this build with an earlier release, and prints a Markdown table.
+
+simulated: the processor time of `run` on a scenario without limits
+real:      the puts a second of three real nodes on loopback
+
+Both builds run in turn. A figure above 1 means that this build is faster.
+"""
+
+import argparse
+import copy
+import functools
+import resource
+import statistics
+import tempfile
+from collections.abc import Callable
+from pathlib import Path
+
+from capacity import output_of, started
+
+CLUSTERS = ["partitioning", "load_balancer", "replication", "replication strategy=chain",
+            "replication strategy=quorum", "two_phase_commit", "saga", "paxos", "raft"]
+
+
+def children_seconds() -> float:
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
+
+
+def simulated_speed(cluster: str, programs: Path) -> float:
+    with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file:
+        file.write(f"cluster {cluster} clients=8\nat 1s load rate=100/s\nrun 60s\n")
+        file.flush()
+        before = children_seconds()
+        output_of(programs / "lightcone-cli", "run", file.name)
+        return 1 / (children_seconds() - before)
+
+
+def real_speed(options: argparse.Namespace, protocol: str, programs: Path) -> float:
+    options = copy.copy(options)
+    options.bin = programs
+    with started(options, protocol) as cluster:
+        return float(cluster.load(64, 8, "--keys", 10_000, "--duration", "2s")["perSecond"])
+
+
+def compare(options: argparse.Namespace, name: str, speed: Callable[[Path], float]) -> None:
+    ratios = [speed(options.bin) / speed(options.old) for _ in range(options.pairs)]
+    print(f"| {name} | {statistics.median(ratios):.2f} | {min(ratios):.2f} to {max(ratios):.2f} |",
+          flush=True)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("what", choices=["simulated", "real"])
+    parser.add_argument("old", type=Path, help="the folder of the earlier release's programs")
+    parser.add_argument("--bin", type=Path,
+                        default=Path(__file__).resolve().parents[2] / "build/release/bin")
+    parser.add_argument("--port", type=int, default=7300, help="the base port")
+    parser.add_argument("--pairs", type=int, default=5)
+    options = parser.parse_args()
+    print("| cluster | median | range |\n|---|---|---|")
+    if options.what == "simulated":
+        for cluster in CLUSTERS:
+            compare(options, cluster, functools.partial(simulated_speed, cluster))
+    else:
+        for protocol in "raft", "paxos", "replication":
+            compare(options, protocol, functools.partial(real_speed, options, protocol))
+
+
+if __name__ == "__main__":
+    main()

@@ -10,6 +10,9 @@ namespace {
 constexpr std::size_t endedKept = 128;
 constexpr std::uint64_t attemptBits = 8;
 
+/// So few open requests are no overload.
+constexpr std::uint64_t fewOpenRequests = 16;
+
 /// In thousandths of an attempt.
 std::uint64_t paidInBy(const Parameters& parameters)
 {
@@ -44,7 +47,8 @@ void Agent::request(const Moment& moment, RequestId id, const Fetch& fetch, Out&
     }
     const bool underWay = std::any_of(m_open.begin(), m_open.end(),
                                       [&](const auto& each) { return each.second.request == id; });
-    if (underWay || answerAgain(id, out) || redirectHome(id, out) || passOn(id, out)) {
+    if (underWay || answerAgain(id, out) || redirectHome(id, out) || passOn(id, out)
+        || shed(id, out)) {
         return; // A retry of a running request waits for the same answer.
     }
     const auto serial = ++m_serial;
@@ -105,6 +109,35 @@ bool Agent::passOn(RequestId id, Out& out)
     return true;
 }
 
+bool Agent::shed(RequestId id, Out& out)
+{
+    if (m_openLimit == 0 || m_open.size() < m_openLimit) {
+        return false;
+    }
+    out.applies("shedsLoad", m_openLimit);
+    ++m_failed;
+    out.refuse(id, "overloaded");
+    return true;
+}
+
+void Agent::lowerLimit()
+{
+    if (m_openLimit > 0) {
+        m_openLimit = (m_openLimit + 1) / 2;
+    } else if (recovers() && m_open.size() > fewOpenRequests) {
+        m_openLimit = m_open.size() / 2;
+    }
+}
+
+/// The limit ends when it is far above the demand.
+void Agent::raiseLimit(Duration latency)
+{
+    if (m_openLimit > 0 && (latency < parameters().timeout / 2 || m_openLimit < fewOpenRequests)
+        && ++m_openLimit > 2 * m_open.size() + fewOpenRequests) {
+        m_openLimit = 0;
+    }
+}
+
 void Agent::remember(const Ended& ended)
 {
     m_ended.push_back(ended);
@@ -143,7 +176,7 @@ void Agent::attempt(const Moment& moment, std::uint64_t serial, Out& out)
     if (number > 1) {
         out.applies("attemptsAgain", balancer, number, open.avoid.size());
     }
-    out.send(balancer, Ask{open.request, number, open.key, open.avoid});
+    out.sendWithin(parameters().timeout, balancer, Ask{open.request, number, open.key, open.avoid});
     const auto subject = subjects::attempt(self(), open.request, number);
     out.continuesAs(open.request, subject);
     out.waits(subject, "balancer", balancer);
@@ -189,12 +222,20 @@ NodeId Agent::pickBalancer(const Moment& moment, const Open& open)
 
 void Agent::onMessage(const Moment& moment, NodeId from, const Relay& relay, Out& out)
 {
+    // Only a late answer tells a long queue from balancers that are down.
+    const bool allTimedOut = m_silent.size() == m_plan.balancers.size();
+    const auto dropLateAnswer = [&] {
+        out.applies("dropsLateAnswer");
+        if (allTimedOut) {
+            lowerLimit();
+        }
+    };
     m_silent.erase(from);
     const auto found = std::find_if(m_open.begin(), m_open.end(), [&](const auto& each) {
         return each.second.request == relay.request;
     });
     if (found == m_open.end()) {
-        out.applies("dropsLateAnswer");
+        dropLateAnswer();
         out.ignoresBecause("the request is over already");
         return;
     }
@@ -205,7 +246,7 @@ void Agent::onMessage(const Moment& moment, NodeId from, const Relay& relay, Out
             return each.number == relay.attempt && each.balancer == from;
         });
     if (attempt == open.underWay.end()) {
-        out.applies("dropsLateAnswer");
+        dropLateAnswer();
         out.ignoresBecause("the attempt is over already");
         return;
     }
@@ -213,6 +254,7 @@ void Agent::onMessage(const Moment& moment, NodeId from, const Relay& relay, Out
     open.underWay.erase(attempt);
     if (relay.outcome == Outcome::Served) {
         out.applies("answersClient", relay.backend);
+        raiseLimit(moment.now - open.since);
         finish(serial, relay.backend, out);
         return;
     }

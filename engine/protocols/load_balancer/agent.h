@@ -21,6 +21,9 @@ public:
 private:
     bool redirectHome(RequestId, Out&);
     bool passOn(RequestId, Out&);
+    bool shed(RequestId, Out&);
+    void lowerLimit();
+    void raiseLimit(Duration latency);
     void remember(const Ended&);
     bool answerAgain(RequestId, Out&);
     void attempt(const Moment&, std::uint64_t serial, Out&);
@@ -44,6 +47,7 @@ private:
     NodeSet& m_strays = m_node.m_strays;
     PerNode<Instant>& m_silent = m_node.m_silent;
     NodeId& m_lastBalancer = m_node.m_lastBalancer;
+    std::uint64_t& m_openLimit = m_node.m_openLimit;
 };
 
 } // namespace lightcone::protocols::load_balancer

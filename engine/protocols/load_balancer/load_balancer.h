@@ -169,6 +169,7 @@ private:
     Instant m_meteredAt{}; ///< utilisation is computed up to here
     std::deque<Operated> m_operated{}; ///< each client's newest change here
     PerNode<Throughput> m_throughputs{}; ///< of a balancer's backends
+    std::uint64_t m_openLimit = 0; ///< of an overloaded agent's open requests; 0: none
 
     // Computed from the backends that are up; cached because it is expensive.
     std::shared_ptr<const std::pair<std::vector<NodeId>, MaglevTable>> m_maglev;
@@ -179,7 +180,7 @@ private:
                           m_strays, m_silent, m_lastBalancer, m_configuration, m_backends,
                           m_errands, m_turn, m_round, m_known, m_weightsToCome, m_waiting,
                           m_running, m_slow, m_failing, m_startedAt, m_meteredAt, m_operated,
-                          m_throughputs))
+                          m_throughputs, m_openLimit))
 };
 
 constexpr auto facets(Tag<LoadBalancer>)
@@ -196,7 +197,8 @@ constexpr auto facets(Tag<LoadBalancer>)
         FieldFacet{"turn", Facet::Detail},         FieldFacet{"round", Facet::Detail},
         FieldFacet{"known", Facet::Detail},        FieldFacet{"weightsToCome", Facet::Detail},
         FieldFacet{"startedAt", Facet::Detail},    FieldFacet{"meteredAt", Facet::Detail},
-        FieldFacet{"operated", Facet::Detail},     FieldFacet{"throughputs", Facet::Detail}};
+        FieldFacet{"operated", Facet::Detail},     FieldFacet{"throughputs", Facet::Detail},
+        FieldFacet{"openLimit", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::load_balancer

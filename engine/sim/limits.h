@@ -51,6 +51,7 @@ struct Processor
     Instant freeSince{};
     std::uint64_t order = 0; ///< of the agenda entry for the end of that work; 0: none
     BusyTime busy{};
+    Instant overloadedUntil{}; ///< see World::sheds()
 };
 
 } // namespace lightcone::sim

@@ -104,7 +104,7 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
             m_agenda.push({m_instant, nextOrder(), place, DueKind::Boot});
         }
     }
-    if (settings.cpuTime > Duration::zero()) {
+    if (settings.hasLimits()) {
         addProcessors();
     }
     check(!servers.empty(), "a cluster in which somebody takes requests");
@@ -255,10 +255,7 @@ void World::perform(const Due& due, trace::Sink* sink)
         return;
     }
     case DueKind::Message:
-        if (!m_processors.empty()
-            && needsCpu(m_packets[due.where].to, due)) { // enqueue() has refused it
-            drop(due.where, static_cast<trace::DropReason>(trace::droppedByOverflow), sink);
-        } else {
+        if (m_processors.empty() || !dropOverflow(due, sink)) {
             deliver(due.where, sink);
         }
         return;

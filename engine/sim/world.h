@@ -407,6 +407,8 @@ private:
     void addProcessors();
     void setCpu(const SetCpu&);
     [[nodiscard]] bool needsCpu(Slot, const Due&) const;
+    [[nodiscard]] bool sheds(const Due& message) const;
+    bool dropOverflow(const Due& message, trace::Sink*);
     [[nodiscard]] bool isStillDue(const Due&) const;
     bool enqueue(Slot);
     void returnFutureArrivals();
@@ -450,7 +452,7 @@ private:
     bool m_hasDiskNews = false;
     Shared<Backups> m_backups;
     std::optional<std::uint64_t> m_newSeed; ///< of the last Reseed, for later loads
-    std::vector<Processor> m_processors; ///< by member; empty if no step has ever taken time
+    std::vector<Processor> m_processors; ///< by member; empty if they have never had limits
     std::map<std::pair<Slot, Slot>, BusyTime> m_busyLinks; ///< equal ends: that member's uplink
     Instant m_nextReport = Instant::max(); ///< of utilisation
 

@@ -54,6 +54,43 @@ bool World::isStillDue(const Due& due) const
                                        : m_packets[due.where].order);
 }
 
+/// Whether the receiver turns this message away, because it is new work for a client that would
+/// stand in a long queue. There it would time out, and its retries would keep the queue full. As in
+/// CoDel, a burst may fill the queue, but a lasting overload keeps it short.
+bool World::sheds(const Due& message) const
+{
+    constexpr int burstsInTimeout = 2;
+    constexpr int shortQueuesInTimeout = 16;
+    const auto& packet = m_packets[message.where];
+    const bool isNewWork =
+        packet.channel == trace::Channel::Request || packet.timeLeft > Duration::zero();
+    if (!isNewWork || !isMember(packet.to) || packet.lost || m_machines[packet.to].life != Life::Up
+        || m_network.isCut(idOf(packet.from), idOf(packet.to))) {
+        return false;
+    }
+    const auto now = std::max(message.at, m_instant);
+    const auto& cpu = m_processors[packet.to];
+    const auto maxWait = settings().clientTimeout
+        / (now < cpu.overloadedUntil ? shortQueuesInTimeout : burstsInTimeout);
+    const auto waiting = std::ssize(cpu.queue) - 1;
+    const auto uplink = m_busyLinks.find({packet.to, packet.to});
+    return (waiting > 0 && cpu.stepTime > maxWait / waiting)
+        || (uplink != m_busyLinks.end() && uplink->second.until() - now > maxWait);
+}
+
+/// A message that needs the processor is still on the agenda only if enqueue() has refused it.
+bool World::dropOverflow(const Due& message, trace::Sink* sink)
+{
+    const auto to = m_packets[message.where].to;
+    if (sheds(message)) {
+        m_processors[to].overloadedUntil = m_instant + settings().clientTimeout;
+    } else if (!needsCpu(to, message)) {
+        return false;
+    }
+    drop(message.where, static_cast<trace::DropReason>(trace::droppedByOverflow), sink);
+    return true;
+}
+
 /// Moves the top of the agenda to the processor's queue. False if there is no room, which never
 /// holds for the member's own timers and messages.
 bool World::enqueue(Slot owner)
@@ -62,7 +99,8 @@ bool World::enqueue(Slot owner)
     auto& queue = m_processors[owner].queue;
     if (due.kind == DueKind::Timer) {
         m_timers[due.where].alarm.lineOrder = 0;
-    } else if (queue.size() > settings().cpuQueue && m_packets[due.where].from != owner) {
+    } else if ((queue.size() > settings().cpuQueue && m_packets[due.where].from != owner)
+               || sheds(due)) {
         return false;
     }
     m_agenda.pop();

@@ -91,7 +91,7 @@ std::multimap<Duration, std::string> drawDisturbances(const RecoveryPlan& plan, 
         index = other(index);
         const auto& name = members[index].name;
         const auto link = fmt::format("{} {}", name, members[other(index)].name);
-        const std::pair<std::string, std::string> kinds[] = {
+        std::vector<std::pair<std::string, std::string>> kinds{
             {openLoadLine(plan, 2 * capacity), openLoadLine(plan, capacity / 2)},
             {"network " + narrow, "network reset"},
             {"crash " + name, "restart " + name},
@@ -101,8 +101,11 @@ std::multimap<Duration, std::string> drawDisturbances(const RecoveryPlan& plan, 
             {"cut " + link, "heal " + link},
             {"network loss=30%", "network reset"},
             {"disk " + name + " slow=200ms", "disk " + name + " ok"}};
+        if (prepared->settings.cpuTime > Duration::zero()) {
+            kinds.emplace(kinds.begin() + 1, "cpu " + name + " slow=10", "cpu " + name + " ok");
+        }
         // The first kind goes by the seed, so that a few seeds have all of them.
-        const auto& [begin, repair] = kinds[(isFirst ? seed - 1 : dice.next()) % std::size(kinds)];
+        const auto& [begin, repair] = kinds[(isFirst ? seed - 1 : dice.next()) % kinds.size()];
         const auto at = recoveryWarmUp + milliseconds(dice.below(1000));
         lines.emplace(at, begin);
         lines.emplace(at + milliseconds(500 + dice.below(1500)), repair);

@@ -20,6 +20,13 @@ struct RecoveryPlan
     bool keepsInvariants = true; ///< false for a mode that these faults are known to break
 };
 
+/// With so many clients that the queue of their requests is longer than their time-out.
+inline RecoveryPlan crowded(RecoveryPlan plan)
+{
+    plan.clients = 256;
+    return plan;
+}
+
 /// What a scenario's clients got.
 struct UsefulReplies
 {

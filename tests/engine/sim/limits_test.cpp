@@ -84,6 +84,22 @@ TEST(Limits, aProcessorServesInTurnAndDropsWhatItsQueueCannotHold)
     EXPECT_EQ(waits[0].to, at(21ms));
 }
 
+TEST(Limits, aBurstMayQueueForHalfATimeOutAndALastingOverloadForLess)
+{
+    LimitedRun run({{"cpuTime", "10ms"}, {"clientTimeout", "320ms"}, {"clientPatience", "320ms"}});
+    const auto admittedOfTwentyAt = [&](Duration time) {
+        run.until(time);
+        const auto before = run.drops(trace::droppedByOverflow).size();
+        run.ask(20);
+        run.until(time + 5ms);
+        return 20 - (run.drops(trace::droppedByOverflow).size() - before);
+    };
+    // The last one finds one step in progress, and 160 or 20 ms of steps that wait.
+    EXPECT_EQ(admittedOfTwentyAt(0ms), 18U);
+    EXPECT_EQ(admittedOfTwentyAt(250ms), 4U);
+    EXPECT_EQ(admittedOfTwentyAt(1s), 18U);
+}
+
 // Pollaczek and Khinchine: the mean wait is ρ / (2 (1 − ρ)) service times.
 TEST(Limits, aSingleQueueAgreesWithMD1)
 {

@@ -46,5 +46,20 @@ TEST(BalancerRecovery, WithManyLongEjectionsNeedsTheNewSteps)
     EXPECT_THAT(test::failedRecoveries(plan, 1), testing::SizeIs(1));
 }
 
+TEST(BalancerRecovery, ManyClientsOnSlowProcessors)
+{
+    test::expectRecovery(test::crowded({"load_balancer cpuTime=4ms", "keys=200"}));
+}
+
+TEST(BalancerRecovery, ManyClientsOnNarrowUplinks)
+{
+    test::expectRecovery(test::crowded({"load_balancer nodeBandwidth=5kB/s", "keys=200"}));
+}
+
+TEST(BalancerRecovery, ManyClientsOnNarrowLinks)
+{
+    test::expectRecovery(test::crowded({"load_balancer bandwidth=2kB/s", "keys=200"}));
+}
+
 } // namespace
 } // namespace lightcone::protocols::load_balancer

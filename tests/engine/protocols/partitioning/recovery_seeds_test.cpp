@@ -47,5 +47,16 @@ TEST(PartitioningRecovery, FailsWithTheOldSteps)
     EXPECT_FALSE(test::failedRecoveries(onLimitedLinks("strategy=range release=0.5"), 2).empty());
 }
 
+TEST(PartitioningRecovery, ManyClientsOnSlowProcessors)
+{
+    test::expectRecovery(test::crowded({"partitioning cpuTime=5ms", "mix=put:1 keys=200"}));
+}
+
+TEST(PartitioningRecovery, ManyClientsOnNarrowUplinks)
+{
+    test::expectRecovery(
+        test::crowded({"partitioning nodeBandwidth=20kB/s", "mix=put:1 keys=200 length=200"}));
+}
+
 } // namespace
 } // namespace lightcone::protocols::partitioning

@@ -103,5 +103,10 @@ expect n3.lastApplied == n1.lastApplied
     EXPECT_THAT(replies.failures, testing::IsEmpty());
 }
 
+TEST(PaxosOverload, RecoversOnSlowProcessors)
+{
+    test::expectRecovery(test::crowded({"paxos nodes=3 cpuTime=3ms", "mix=put:1 keys=200"}));
+}
+
 } // namespace
 } // namespace lightcone::protocols::paxos

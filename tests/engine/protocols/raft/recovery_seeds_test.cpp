@@ -57,5 +57,10 @@ expect max(term) == 1
     EXPECT_GT(replies.times.size(), 540U); // The link has room for 590.
 }
 
+TEST(RaftOverload, RecoversOnSlowProcessors)
+{
+    test::expectRecovery(test::crowded({"raft nodes=3 cpuTime=3ms", "mix=put:1 keys=200"}));
+}
+
 } // namespace
 } // namespace lightcone::protocols::raft

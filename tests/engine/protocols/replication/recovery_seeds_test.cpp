@@ -121,5 +121,22 @@ expect sum(lagEntries) < 5
     }
 }
 
+TEST(ReplicationOverload, RecoversOnSlowProcessors)
+{
+    test::expectRecovery(test::crowded({"replication cpuTime=3ms", "mix=put:1 keys=200"}));
+}
+
+TEST(ReplicationOverload, RecoversInAChainOnSlowProcessors)
+{
+    test::expectRecovery(
+        test::crowded({"replication strategy=chain cpuTime=3ms", "mix=put:1 keys=200"}));
+}
+
+TEST(ReplicationOverload, RecoversWithQuorumsOnSlowProcessors)
+{
+    test::expectRecovery(
+        test::crowded({"replication strategy=quorum cpuTime=3ms", "mix=put:1 keys=200"}));
+}
+
 } // namespace
 } // namespace lightcone::protocols::replication

@@ -30,5 +30,10 @@ TEST(SagaOverload, RecoversOnlyWithTheNewSteps)
                 testing::Not(testing::IsEmpty()));
 }
 
+TEST(SagaOverload, RecoversOnSlowProcessors)
+{
+    test::expectRecovery(test::crowded(overloadPlan("cpuTime=4ms")));
+}
+
 } // namespace
 } // namespace lightcone::protocols::saga

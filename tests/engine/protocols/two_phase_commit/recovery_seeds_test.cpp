@@ -46,5 +46,11 @@ TEST(CommitOverload, RecoversOnlyWithTheNewSteps)
                 testing::Not(testing::IsEmpty()));
 }
 
+TEST(CommitOverload, RecoversOnSlowProcessors)
+{
+    test::expectRecovery(
+        test::crowded({"two_phase_commit cpuTime=2ms", "mix=write:1 keys=1000", "Aborted"}));
+}
+
 } // namespace
 } // namespace lightcone::protocols::two_phase_commit

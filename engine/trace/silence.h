@@ -2,6 +2,7 @@
 
 #include "engine/trace/capabilities.h"
 #include "engine/trace/event_text.h"
+#include "engine/trace/parsed_number.h"
 
 #include <optional>
 #include <string>
@@ -26,9 +27,14 @@ constexpr std::string_view unheardNote = "the explorer hears nothing from it";
 constexpr std::string_view lostConnectionPrefix = "the explorer lost the connection: ";
 /// With this reason a node asks its explorers to greet it again. That is no loss of contact.
 constexpr std::string_view newMemberReason = "the cluster has a new member: connect again";
+/// From here to the next note about contact, the node's record has come late, but whole.
+constexpr std::string_view heardLatePrefix = "the explorer heard it only later: ";
 
 inline std::string contactNoteText(bool isHeard, std::string_view why)
 {
+    if (isHeard && why.starts_with(heardLatePrefix)) {
+        return std::string(why);
+    }
     if (why == sendsNothing) {
         return std::string(isHeard ? heardAgainNote : unheardNote);
     }
@@ -51,7 +57,7 @@ inline std::optional<Contact> contactOf(const About& about, const Event& event)
         }
         return why.starts_with("silent for") ? Contact::Silent : Contact::Closed;
     }
-    if (text == connectedAgainNote || text == heardAgainNote) {
+    if (text == connectedAgainNote || text == heardAgainNote || text.starts_with(heardLatePrefix)) {
         return Contact::Heard;
     }
     return text == unheardNote ? std::optional(Contact::Silent) : std::nullopt;
@@ -83,6 +89,25 @@ inline std::optional<LaneChange> laneAtContact(const Trace& trace, EventId id)
 inline bool isSilence(const Trace& trace, EventId begin)
 {
     return !capabilitiesOf(trace.about()).seesCrashes || contactOf(trace.about(), trace[begin]);
+}
+
+constexpr std::string_view crashIntervalPrefix = "its process ended here or within the next ";
+
+/// The note before the Crash of a real node, if only a time is known in which that happened.
+inline std::string crashIntervalNote(Duration length)
+{
+    return std::string(crashIntervalPrefix)
+        + std::to_string(std::chrono::ceil<std::chrono::milliseconds>(length).count()) + " ms";
+}
+
+inline std::optional<Duration> crashIntervalIn(std::string_view note)
+{
+    if (!note.starts_with(crashIntervalPrefix)) {
+        return std::nullopt;
+    }
+    note.remove_prefix(crashIntervalPrefix.size());
+    const auto count = parsedNumber<std::uint32_t>(note.substr(0, note.find(' ')));
+    return count ? std::optional<Duration>(std::chrono::milliseconds(*count)) : std::nullopt;
 }
 
 /// How the note begins in which a real node says why it ends.

@@ -113,6 +113,9 @@ public:
     /// The same with another description.
     [[nodiscard]] std::shared_ptr<Trace> fork(EventId last, About) const;
 
+    /// Gives a fork the storage for its own events.
+    void setVault(std::shared_ptr<Vault> vault) { m_vault = std::move(vault); }
+
     static constexpr std::uint64_t chunkSize = 4096;
     static constexpr std::uint64_t mostChunks = 1 << 16;
     static constexpr std::uint64_t mostEvents = chunkSize * mostChunks;

@@ -4,6 +4,7 @@
 #include "engine/describe/described.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <utility>
 
 namespace lightcone::mirror {
@@ -15,16 +16,41 @@ constexpr std::size_t blocksInMemory = 16;
 
 } // namespace
 
+struct InputLog::File
+{
+    struct Closer
+    {
+        void operator()(std::FILE* file) const { std::fclose(file); }
+    };
+    std::unique_ptr<std::FILE, Closer> stream{std::tmpfile()};
+    std::mutex mutex;
+    long end = 0;
+};
+
 InputLog::InputLog()
-    : m_file(std::tmpfile())
+    : m_file(std::make_shared<File>())
 {
 }
 
-InputLog::~InputLog()
+std::shared_ptr<InputLog> InputLog::fork(std::uint64_t count) const
 {
-    if (m_file != nullptr) {
-        std::fclose(m_file);
+    auto log = std::make_shared<InputLog>();
+    log->m_file = m_file;
+    {
+        const std::lock_guard lock(m_mutex);
+        log->m_blocks.assign(m_blocks.begin(), std::ranges::upper_bound(m_blocks, count, {}, &Block::end));
     }
+    for (const auto& block : log->m_blocks) {
+        log->m_count = block.end;
+        log->m_sealed += block.bytes ? block.size : 0;
+    }
+    if (log->m_count < count) {
+        forEach(log->m_count, [&](const Input& input) {
+            log->append(input);
+            return log->m_count < count;
+        });
+    }
+    return log;
 }
 
 void InputLog::append(const Input& input)
@@ -64,15 +90,17 @@ void InputLog::seal()
 
 void InputLog::moveToFile(Block& old)
 {
-    if (m_file == nullptr || !old.bytes) {
+    const std::lock_guard lock(m_file->mutex);
+    auto* file = m_file->stream.get();
+    if (file == nullptr || !old.bytes) {
         return;
     }
-    const bool written = std::fseek(m_file, m_end, SEEK_SET) == 0
-        && std::fwrite(old.bytes->data(), 1, old.size, m_file) == old.size
-        && std::fflush(m_file) == 0;
+    const bool written = std::fseek(file, m_file->end, SEEK_SET) == 0
+        && std::fwrite(old.bytes->data(), 1, old.size, file) == old.size
+        && std::fflush(file) == 0;
     if (written) { // otherwise the disk is full and the block stays in memory
-        old.offset = m_end;
-        m_end += static_cast<long>(old.size);
+        old.offset = m_file->end;
+        m_file->end += static_cast<long>(old.size);
         old.bytes.reset();
         m_sealed -= old.size;
     }
@@ -84,8 +112,10 @@ std::shared_ptr<const Bytes> InputLog::load(const Block& block) const
         return block.bytes;
     }
     Bytes bytes(block.size, '\0');
-    const bool read = std::fseek(m_file, block.offset, SEEK_SET) == 0
-        && std::fread(bytes.data(), 1, bytes.size(), m_file) == bytes.size();
+    const std::lock_guard lock(m_file->mutex);
+    auto* file = m_file->stream.get();
+    const bool read = std::fseek(file, block.offset, SEEK_SET) == 0
+        && std::fread(bytes.data(), 1, bytes.size(), file) == bytes.size();
     check(read, "a part of the run that was put into a file of our own");
     return std::make_shared<const Bytes>(std::move(bytes));
 }

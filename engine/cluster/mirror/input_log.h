@@ -5,7 +5,6 @@
 #include "engine/core/error.h"
 
 #include <cstdint>
-#include <cstdio>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -22,7 +21,10 @@ public:
     InputLog();
     InputLog(const InputLog&) = delete;
     InputLog& operator=(const InputLog&) = delete;
-    ~InputLog();
+    ~InputLog() = default;
+
+    /// A log that begins with the first inputs of this one. They share the file.
+    [[nodiscard]] std::shared_ptr<InputLog> fork(std::uint64_t count) const;
 
     void append(const Input&);
     [[nodiscard]] std::uint64_t size() const;
@@ -38,6 +40,7 @@ public:
     static constexpr std::size_t blockBytes = std::size_t{1} << 20;
 
 private:
+    struct File;
     struct Block
     {
         std::shared_ptr<const Bytes> bytes{}; ///< nullptr: it is in the file
@@ -55,8 +58,7 @@ private:
     Bytes m_open;
     std::uint64_t m_count = 0;
     std::size_t m_sealed = 0; ///< bytes of full blocks in memory
-    std::FILE* m_file = nullptr;
-    long m_end = 0;
+    std::shared_ptr<File> m_file;
 };
 
 } // namespace lightcone::mirror

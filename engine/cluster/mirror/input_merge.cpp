@@ -1,22 +1,10 @@
 #include "engine/cluster/mirror/input_merge.h"
 
-#include "engine/trace/silence.h"
-
 #include <algorithm>
-#include <limits>
 #include <set>
 #include <utility>
 
 namespace lightcone::mirror {
-
-namespace {
-
-constexpr cluster::HybridTime endOfTime{std::numeric_limits<std::int64_t>::max(), 0};
-
-/// Corrected times that are closer than this do not change the order of hybrid times.
-constexpr Duration clearlyEarlier = std::chrono::milliseconds(100);
-
-} // namespace
 
 InputMerge::InputMerge(const std::vector<NodeId>& members, Duration now, MergeSettings settings)
     : m_settings(settings)
@@ -50,7 +38,12 @@ void InputMerge::push(NodeLog& log, const cluster::HybridTime& time, Duration no
     log.known = std::max(log.known, time);
     log.lastHeard = now;
     log.items.push_back({time, now, !log.live, std::move(what), NodeClock::Reading(time)});
-    ++m_waiting;
+}
+
+/// What the explorer says of a node stands at the end of the node's record.
+void InputMerge::remark(NodeLog& log, Duration now, decltype(Input::what) what)
+{
+    log.items.push_back({log.known, now, !log.live, std::move(what), log.reached});
 }
 
 void InputMerge::joined(NodeId node, cluster::Checkpoint checkpoint, Duration now)
@@ -61,6 +54,11 @@ void InputMerge::joined(NodeId node, cluster::Checkpoint checkpoint, Duration no
         log->quickest = Duration::max();
         log->incarnation = checkpoint.incarnation;
         log->awaited = std::min(log->awaited, log->incarnation); // its disk may be a new one
+        log->hasEnded = false;
+        log->hasGap = true;
+        if (time.physical != 0) {
+            resume(*log, time, NodeClock::Reading(time), now);
+        }
         push(*log, time, now, NodeJoined{std::move(checkpoint)});
     }
 }
@@ -77,6 +75,8 @@ void InputMerge::told(NodeId node, std::vector<cluster::Entry> entries, Duration
             log->quickest = std::min(log->quickest, way - drift) + drift;
             const auto delay = way - log->quickest;
             log->lagsUntil = delay > m_settings.hold ? now + m_settings.silence : Duration::min();
+            log->lag = delay;
+            resume(*log, time, log->newest, now);
             push(*log, time, now, InputRecorded{std::move(entry)});
             log->items.back().delay = delay;
             log->items.back().reading = log->newest;
@@ -87,16 +87,15 @@ void InputMerge::told(NodeId node, std::vector<cluster::Entry> entries, Duration
 void InputMerge::hint(NodeId node, const Hint& hint, Duration now)
 {
     if (auto* log = find(node)) {
-        const auto lastHeard = hint.kind == Hint::Kind::OwnAct ? log->lastHeard : now;
-        push(*log, log->known, now, hint.stored());
-        log->lastHeard = lastHeard;
+        remark(*log, now, hint.stored());
     }
 }
 
 void InputMerge::missed(NodeId node, std::string why, Duration now)
 {
     if (auto* log = find(node)) {
-        push(*log, log->known, now, InputsLost{std::move(why)});
+        log->hasGap = true;
+        remark(*log, now, InputsLost{std::move(why)});
     }
 }
 
@@ -107,7 +106,6 @@ void InputMerge::watermark(NodeId node, const cluster::Watermark& mark, Duration
     if (log == nullptr) {
         return;
     }
-    log->known = std::max(log->known, mark.time);
     log->lastHeard = now;
     log->live = true; // a node sends a watermark when it has sent all its entries
     log->offset = offset ? offset : log->offset;
@@ -119,11 +117,16 @@ void InputMerge::watermark(NodeId node, const cluster::Watermark& mark, Duration
     for (const auto& each : m_logs) {
         m_fastest = std::max(m_fastest, each.hybridAhead.value_or(m_fastest));
     }
+    // A node that no message has reached knows nothing of faster clocks.
+    const auto slowness = m_fastest - *log->hybridAhead;
+    const auto corrected = slowness < leastClockError ? time : time + believable(slowness.count());
+    resume(*log, mark.time, NodeClock::Reading({corrected, 0}), now);
+    log->known = std::max(log->known, mark.time);
+    endFilling(*log, now);
     if (now < log->lagsUntil) {
         return;
     }
-    // A node that no message has reached knows nothing of faster clocks.
-    if (m_fastest - *log->hybridAhead < leastClockError) {
+    if (slowness < leastClockError) {
         m_clock.watermark(node, {time, 0}, now);
     } else {
         m_clock.forget(node);
@@ -138,55 +141,10 @@ void InputMerge::touch(NodeId node, Duration now)
     }
 }
 
-void InputMerge::opened(NodeId node, Duration now)
-{
-    if (auto* log = find(node)) {
-        log->expected = false;
-        log->open = true;
-        log->live = false;
-        log->lastHeard = now;
-        if (std::exchange(log->lost, false)) {
-            log->silent = false;
-            push(*log, log->known, now, ReachabilityChanged{true, {}});
-        }
-    }
-}
-
-void InputMerge::closed(NodeId node, std::string why, Duration now)
-{
-    if (auto* log = find(node)) {
-        m_clock.forget(node);
-        log->expected = false;
-        log->hybridAhead.reset();
-        log->open = false;
-        if (!std::exchange(log->lost, true)) {
-            push(*log, log->known, now, ReachabilityChanged{false, std::move(why)});
-        }
-    }
-}
-
 void InputMerge::excuse(NodeId node)
 {
     if (auto* log = find(node)) {
         log->expected = false;
-    }
-}
-
-void InputMerge::setSilent(NodeId node, bool isSilent, Duration now)
-{
-    auto* log = find(node);
-    if (log != nullptr && !log->lost && std::exchange(log->silent, isSilent) != isSilent) {
-        const auto lastHeard = log->lastHeard; // the others must not wait for it again
-        push(*log, log->known, now,
-             ReachabilityChanged{!isSilent, std::string(trace::sendsNothing)});
-        log->lastHeard = lastHeard;
-    }
-}
-
-void InputMerge::gone(NodeId node, std::string why, Duration now)
-{
-    if (auto* log = find(node)) {
-        push(*log, log->known, now, ProcessEnded{std::move(why)});
     }
 }
 
@@ -198,6 +156,20 @@ void InputMerge::add(UserActed acted)
 void InputMerge::add(RequestTimedOut gaveUp)
 {
     m_own.emplace_back(gaveUp);
+}
+
+std::size_t InputMerge::waiting() const
+{
+    std::size_t count = 0;
+    for (const auto& log : m_logs) {
+        count += log.items.size();
+    }
+    return count;
+}
+
+bool InputMerge::hasReturns() const
+{
+    return std::ranges::any_of(m_logs, [](const auto& log) { return log.returnedAt.has_value(); });
 }
 
 bool InputMerge::hasCaughtUp() const
@@ -226,23 +198,29 @@ Duration InputMerge::behind(Duration now) const
 
 Instant InputMerge::quietUntil(const World& world, Duration now) const
 {
-    const bool catchesUp = std::ranges::any_of(
-        m_logs, [&](const NodeLog& log) { return log.open && !log.live && !log.silent; });
-    return m_waiting > 0 || catchesUp
-        ? world.inputTime()
-        : std::max(world.inputTime(), m_clock.now(now) - m_settings.hold);
+    for (const auto& log : m_logs) {
+        if (!log.items.empty() || log.returnedAt || (log.isHeard() && !log.live)) {
+            return world.inputTime();
+        }
+        now = log.isHeard() ? std::min(now, log.heardUntil()) : now;
+    }
+    return std::max(world.inputTime(), m_clock.now(now) - m_settings.hold);
 }
 
-/// All inputs up to this time have arrived from all nodes that it waits for.
-cluster::HybridTime InputMerge::horizon(Duration now) const
+/// Whether no node that it waits for can still report something earlier. Where the clocks disagree,
+/// only the times of arrival show that.
+bool InputMerge::isDue(const Item& item, Duration now) const
 {
-    auto horizon = endOfTime;
-    for (const auto& log : m_logs) {
-        if ((log.open || log.expected) && now - log.lastHeard <= m_settings.silence) {
-            horizon = std::min(horizon, log.known);
+    const auto sent = item.came - item.delay;
+    const bool isRecent = !item.past && std::holds_alternative<InputRecorded>(item.what);
+    return std::ranges::all_of(m_logs, [&](const NodeLog& log) {
+        if (!log.isHeard()) {
+            return !log.expected || now - log.lastHeard > m_settings.silence;
         }
-    }
-    return horizon;
+        return item.time <= log.known
+            ? !isRecent || log.lastHeard + m_settings.hold >= sent
+            : log.live && log.heardUntil() > std::max(sent, m_heldUntil) + m_settings.hold;
+    });
 }
 
 /// Whether the item is the arrival of a message whose sending is not yet known.
@@ -280,41 +258,12 @@ bool InputMerge::mayBegin(Duration now)
     return m_begun;
 }
 
-/// A killed process has not reported its last steps, so only their receivers know of its last
-/// messages. Moves the end of the process behind them. Returns false while more may be reported.
-bool InputMerge::placeEnd(NodeLog& log, const World& world, Duration now)
-{
-    if (log.items.empty()) {
-        return true;
-    }
-    auto& end = log.items.front();
-    if (!std::holds_alternative<ProcessEnded>(end.what) || end.placed
-        || world.life(log.node) == trace::Life::Crashed) {
-        return true;
-    }
-    if (now - end.came < m_settings.lastMessages) {
-        return false;
-    }
-    for (const auto& other : m_logs) {
-        for (const auto& item : other.items) {
-            const auto* message = messageOf(item);
-            if (&other != &log && message != nullptr && message->from == log.node
-                && message->incarnation == world.incarnation(log.node)
-                && !world.needNotWait(*message)) {
-                end.time = std::max(end.time, {item.time.physical, item.time.logical + 1});
-            }
-        }
-    }
-    end.placed = true;
-    return true;
-}
-
 /// A node that was never reached has no time of its own, but may have run in the past that the
 /// others report. Its absence stands where they lost it, or at the present if they did not.
 void InputMerge::placeAbsence(NodeLog& log)
 {
     auto& absence = log.items.front();
-    if (log.items.size() > 1 || absence.time.physical != 0
+    if (log.items.size() > 1 || absence.time.physical != 0 || absence.at
         || !std::holds_alternative<ReachabilityChanged>(absence.what)
         || std::exchange(absence.placed, true)) {
         return;
@@ -368,7 +317,6 @@ void InputMerge::placeBoot(NodeLog& log)
     first.placed = true;
     log.items.push_front(
         {first.time, first.came, first.past, Hint{Hint::Kind::NewProcess}.stored(), first.reading});
-    ++m_waiting;
 }
 
 /// Peers can find a restarted node before the explorer does. Its messages then wait for its boot.
@@ -385,11 +333,32 @@ bool InputMerge::awaitsRestart(const Item& item, Duration now)
     return message->incarnation > sender->awaited;
 }
 
+Duration InputMerge::slownessOf(const NodeLog& log, const Item& item) const
+{
+    return item.past && log.hybridAhead ? m_fastest - log.ahead : Duration{};
+}
+
+Instant InputMerge::instantOf(const NodeLog& log, const Item& item)
+{
+    if (item.at) {
+        return *item.at;
+    }
+    const auto time =
+        &item == &log.items.front() ? timeOfNext(log) : item.reading.corrected(slownessOf(log, item));
+    // Only the arrival of an entry says something about its time.
+    const bool isEntry = std::holds_alternative<InputRecorded>(item.what);
+    return m_clock.at({time, 0}, item.came, item.past, isEntry ? item.delay : std::chrono::years(1));
+}
+
+Instant InputMerge::instantReached(const NodeLog& log)
+{
+    return m_clock.at({log.reached.corrected(), 0}, {}, true);
+}
+
 std::int64_t InputMerge::timeOfNext(const NodeLog& log) const
 {
     const auto& item = log.items.front();
-    const bool measured = item.past && log.hybridAhead;
-    const auto behind = measured ? m_fastest - log.ahead : Duration{};
+    const auto behind = slownessOf(log, item);
     // A checkpoint has no monotonic time, so the entry after it stands in.
     if (std::holds_alternative<NodeJoined>(item.what) && item.time.physical != 0
         && log.items.size() > 1) {
@@ -435,11 +404,11 @@ bool InputMerge::isArrival(const Item& item)
         || (happened != nullptr && std::holds_alternative<cluster::Booted>(happened->entry.what));
 }
 
-std::vector<NodeId> InputMerge::untoldAt(const cluster::HybridTime& time) const
+std::vector<NodeId> InputMerge::untoldAt(const cluster::HybridTime& time, const World& world) const
 {
     std::vector<NodeId> untold;
     for (const auto& log : m_logs) {
-        if (log.known < time || (!log.items.empty() && log.items.front().time < time)) {
+        if (log.known < time || !world.hears(log.node) || (!log.items.empty() && log.items.front().time < time)) {
             untold.push_back(log.node);
         }
     }
@@ -448,22 +417,47 @@ std::vector<NodeId> InputMerge::untoldAt(const cluster::HybridTime& time) const
 
 std::optional<Input> InputMerge::next(const World& world, Duration now)
 {
-    Input input;
-    if (!m_own.empty()) {
-        input.at = m_clock.now(now);
-        input.what = std::move(m_own.front());
-        m_own.pop_front();
-        return input;
+    auto input = choose(world, now);
+    if (input) {
+        // The clocks' error can put an effect a little before its cause.
+        input->at = std::max(input->at, world.inputTime());
+        input->began = std::exchange(m_began, std::nullopt);
+    }
+    return input;
+}
+
+/// It must not push the inputs that wait to a later time.
+Input InputMerge::popOwn(Duration now)
+{
+    Input input{.at = m_clock.now(now), .what = std::move(m_own.front())};
+    m_own.pop_front();
+    for (const auto& log : m_logs) {
+        if (m_dated && !log.items.empty()) {
+            input.at = std::min(input.at, instantOf(log, log.items.front()));
+        } else if (log.isHeard()) {
+            input.at = std::min(input.at, m_clock.now(log.heardUntil()));
+        }
+    }
+    return input;
+}
+
+std::optional<Input> InputMerge::choose(const World& world, Duration now)
+{
+    if (!m_own.empty() && !isRebuilding()) {
+        return popOwn(now);
     }
     for (auto& log : m_logs) {
         log.live = log.live && now - log.lastHeard <= m_settings.silence;
     }
-    if (!mayBegin(now)
+    if (!mayBegin(now) || hasReturns() || (now < m_awaitsNewsUntil && !isRebuilding())
         || !std::ranges::all_of(m_logs, [&](NodeLog& log) { return placeEnd(log, world, now); })) {
         m_heldUntil = now;
         return std::nullopt;
     }
-    const auto end = horizon(now);
+    if (isRebuilding()) {
+        auto input = chooseAgain(world);
+        return input ? std::move(input) : choose(world, now);
+    }
     NodeLog* best = nullptr;
     for (auto& log : m_logs) {
         if (log.items.empty()) {
@@ -478,42 +472,35 @@ std::optional<Input> InputMerge::next(const World& world, Duration now)
             m_heldUntil = now;
             return std::nullopt;
         }
-        const bool due =
-            item.time <= end || now - std::max(item.came, m_heldUntil) > m_settings.hold;
         const bool earlier = best == nullptr || item.time < best->items.front().time;
-        if (due && earlier && !waits(item, world, now)) {
+        if (earlier && isDue(item, now) && !waits(item, world, now)) {
             best = &log;
         }
     }
     if (best == nullptr) {
         return std::nullopt;
     }
-    return pop(earliestByClock(*best, world));
+    return pop(earliestByClock(*best, world), world);
 }
 
-Input InputMerge::pop(NodeLog& log)
+Input InputMerge::pop(NodeLog& log, const World& world)
 {
     const auto time = timeOfNext(log);
+    Input input{log.node, instantOf(log, log.items.front())};
     auto item = std::move(log.items.front());
     log.items.pop_front();
-    --m_waiting;
-    Input input;
-    input.node = log.node;
-    input.at = m_clock.at({time, 0}, item.came, item.past, item.delay);
-    // A return has the time of the node's last input. Others that are idle have not moved it on.
-    const auto* contact = std::get_if<ReachabilityChanged>(&item.what);
-    if (time != 0 && contact != nullptr && contact->heard
-        && std::ranges::any_of(m_logs, [&](const NodeLog& other) {
-               return &other != &log && other.open && other.live && other.items.empty();
-           })) {
-        input.at = std::max(input.at, m_clock.now(item.came) - m_settings.hold);
+    if (const auto* contact = std::get_if<ReachabilityChanged>(&item.what)) {
+        log.absentAt = contact->heard ? std::nullopt : std::optional(log.absentAt.value_or(input.at));
+    } else if (!std::holds_alternative<Remarked>(item.what)) {
+        log.takenAt = input.at;
+        m_repeatsJoin = item.at.has_value();
     }
     if (time != 0 && !std::exchange(m_dated, true)) {
-        input.began = believable(
+        m_began = believable(
             time - (std::chrono::abs(m_fastest) < leastClockError ? 0 : m_fastest.count()));
     }
     if (m_dated) {
-        input.offset = std::exchange(log.offset, std::nullopt);
+        input.offset = item.offset ? item.offset : std::exchange(log.offset, std::nullopt);
     }
     // An entry that let others go first was not reported late.
     auto* happened = std::get_if<InputRecorded>(&item.what);
@@ -526,7 +513,8 @@ Input InputMerge::pop(NodeLog& log)
     m_latest = std::max(m_latest, item.time);
     input.past = item.past;
     if (isArrival(item)) {
-        input.untold = untoldAt(item.time);
+        input.untold = untoldAt(item.time, world);
+        std::erase(input.untold, log.node);
     }
     input.what = std::move(item.what);
     return input;

@@ -20,6 +20,9 @@ constexpr std::uint64_t longestFlight = 20'000;
 
 constexpr std::uint64_t betweenRecentFrames = 2048;
 
+/// Each rewinding leaves the rest of a segment unused.
+constexpr std::size_t rewoundSegmentBytes = std::size_t{2} << 20;
+
 /// Objects, disks and the memory of invariants take this many times the bytes of the encoded
 /// states.
 constexpr std::size_t memoryPerEncodedByte = 8;
@@ -203,6 +206,37 @@ MirroredRun::MirroredRun(const std::shared_ptr<const Keyframe>& first)
     , m_frames(std::make_shared<session::Keyframes<Keyframe>>(m_world.last(), first))
     , m_recent{first}
 {
+}
+
+MirroredRun::MirroredRun(const MirroredRun& whole, const Keyframe& end)
+    : m_vault(trace::Vault::open(whole.m_vault->folder(), rewoundSegmentBytes))
+    , m_trace(whole.m_trace->fork(end.world.last(), whole.m_trace->about()))
+    , m_lanes(m_trace->lanes(), end.world.plan().protocol->card().state)
+    , m_world(end.world)
+    , m_losses(whole.m_frames->before({})->world)
+    , m_log(whole.m_log->fork(end.inputs))
+    , m_frames(whole.m_frames->fork(m_world.last()))
+    , m_recent{m_frames->before(m_world.last())}
+    , m_joins(whole.m_joins.begin(), whole.m_joins.upper_bound(m_world.last()))
+    , m_laterPart(whole.m_laterPart)
+{
+    m_trace->setVault(m_vault);
+}
+
+std::unique_ptr<MirroredRun> MirroredRun::rewound(Instant time, std::deque<Input>& undone) const
+{
+    const auto last = std::max(time - Duration(1), origin() - Duration(m_laterPart ? 0 : 1));
+    const auto end = view().frameAt(trace::eventAt(*m_trace, Instant(last - origin())));
+    m_log->forEach(end->inputs, [&](const Input& input) {
+        if (input.at <= last) {
+            end->world.take(input, nullptr);
+            ++end->inputs;
+        } else {
+            undone.push_back(input);
+        }
+        return true;
+    });
+    return std::unique_ptr<MirroredRun>(new MirroredRun(*this, *end));
 }
 
 std::unique_ptr<MirroredRun> MirroredRun::repeatedWith(const scenario::PlanPtr& plan) const

@@ -14,6 +14,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -69,6 +70,13 @@ public:
     /// their numbers and notes, unless this is a later part.
     [[nodiscard]] std::unique_ptr<MirroredRun> repeatedWith(const scenario::PlanPtr&) const;
 
+    /// The run before that time of inputs, with a new trace; a later part keeps its first instant.
+    /// The other inputs are appended to `undone`.
+    [[nodiscard]] std::unique_ptr<MirroredRun> rewound(Instant, std::deque<Input>& undone) const;
+
+    /// The time of inputs at which the trace begins.
+    [[nodiscard]] Instant origin() const { return Instant(m_world.inputTime() - m_world.now()); }
+
     /// Whether the run began before its first event.
     [[nodiscard]] bool isLaterPart() const { return m_laterPart; }
 
@@ -87,6 +95,7 @@ public:
 
 private:
     explicit MirroredRun(const std::shared_ptr<const Keyframe>& first);
+    MirroredRun(const MirroredRun& whole, const Keyframe& end);
     void keepFrames();
 
     std::shared_ptr<trace::Vault> m_vault;

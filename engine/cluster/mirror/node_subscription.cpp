@@ -12,7 +12,7 @@ cluster::Watch NodeSubscription::begin(Duration now, const cluster::Welcome& wel
     m_boot = welcome.belongs.boot;
     m_pieces.clear();
     m_offset = {};
-    m_merge->opened(m_node, now);
+    m_merge->opened(m_node, now, welcome.version >= cluster::deadlineWire);
     if (!m_position) {
         return {m_first, 0, 0};
     }

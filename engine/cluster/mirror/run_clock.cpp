@@ -120,6 +120,12 @@ void RunClock::forget(NodeId node)
     m_ahead.erase(node);
 }
 
+void RunClock::beginEarlier(Duration by)
+{
+    m_shift = m_shift.value_or(0) - by.count();
+    m_anchor += by;
+}
+
 void RunClock::agree(Duration came)
 {
     auto least = Duration::max();

@@ -73,6 +73,9 @@ public:
     /// Ignores a node's clock from now on.
     void forget(NodeId node);
 
+    /// Moves the run's time 0 back.
+    void beginEarlier(Duration by);
+
 private:
     [[nodiscard]] Instant byHybrid(const cluster::HybridTime& time) const;
     void agree(Duration came);

@@ -19,6 +19,12 @@ using trace::ClusterState;
 using trace::Life;
 using trace::NodeState;
 
+bool World::hears(NodeId id) const
+{
+    const auto* member = find(id);
+    return member != nullptr && !member->whyUnheard && member->life != Life::Crashed;
+}
+
 sim::DiskCondition World::diskConditionOf(NodeId id) const
 {
     const auto* member = find(id);

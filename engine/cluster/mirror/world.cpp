@@ -74,7 +74,8 @@ void World::take(const Input& input, trace::Sink* sink)
         take(*part, sink);
         return;
     }
-    m_now = std::max(m_now, input.at - m_origin);
+    check(input.at >= inputTime(), "inputs in the order of their times");
+    m_now = input.at - m_origin;
     m_past = input.past;
     m_untold = input.untold;
     if (const auto hint = Hint::in(input)) {
@@ -434,6 +435,9 @@ void World::take(Member& member, const ProcessEnded& gone, trace::Sink* sink)
 {
     if (member.life == Life::Crashed || member.life == Life::NotStarted) {
         return;
+    }
+    if (member.whyUnheard && trace::crashIntervalIn(gone.why)) {
+        forgetFlights(member.id, m_now, trace::unknownFate, sink); // their record died with it
     }
     if (!gone.why.empty() && !member.act) {
         note(member.id, member.lastStep, gone.why, sink);

@@ -43,7 +43,7 @@ class World
 public:
     explicit World(scenario::PlanPtr);
 
-    /// Applies the next input. What cannot be repeated becomes a Gap event.
+    /// Applies the next input, which is not before inputTime(). What cannot be repeated becomes a Gap event.
     void take(const Input&, trace::Sink*);
 
     /// The input with placeholders for the states and disks that it brings, which this world has at
@@ -80,6 +80,7 @@ public:
     [[nodiscard]] std::uint64_t incarnation(NodeId) const;
     [[nodiscard]] std::uint64_t entry(NodeId) const; ///< the last applied entry
     [[nodiscard]] trace::Life life(NodeId) const;
+    [[nodiscard]] bool hears(NodeId) const; ///< it is neither silent nor down
 
     /// Whether this message can be delivered now: its Send is already in the run, or will never
     /// appear.

@@ -135,7 +135,7 @@ public:
 
     /// Gives the inputs to take() while it returns true. Returns whether it came to the end.
     bool forEachInput(const Progress& progress,
-                      const std::function<bool(const mirror::Input&)>& take)
+                      const std::function<bool(mirror::Input&)>& take)
     {
         for (m_position = m_begin; m_position < m_bytes.size();) {
             const auto block = nextBlock();
@@ -146,7 +146,7 @@ public:
                 return false;
             }
             for (ByteReader reader(*raw); !reader.atEnd();) {
-                const auto input = describe::decode<mirror::Input>(reader);
+                auto input = describe::decode<mirror::Input>(reader);
                 if (!reader.ok() || !hasBelievableTimes(input) || !take(input)) {
                     return false;
                 }
@@ -184,7 +184,9 @@ Recording repeatFlight(const LivePlan& plan, FlightReader* before, FlightReader&
 {
     mirror::MirroredRun mirrored(plan.plan);
     mirror::Audit audit;
-    const auto take = [&](const mirror::Input& input) {
+    const auto take = [&](mirror::Input& input) {
+        // Up to release 0.5, late inputs stood where they arrived.
+        input.at = std::max(input.at, mirrored.world().inputTime());
         if (mirrored.inputs() == most || mirrored.world().last().value > mostFlightEvents) {
             return false;
         }
@@ -195,8 +197,17 @@ Recording repeatFlight(const LivePlan& plan, FlightReader* before, FlightReader&
         }
         return !audit.difference();
     };
-    if (before != nullptr && !before->forEachInput({.cancelled = progress.cancelled}, take)) {
-        return repeatFlight(plan, nullptr, part, progress);
+    if (before != nullptr) {
+        // A part that late inputs have rebuilt begins before the end of the other.
+        auto begins = Instant::max();
+        part.forEachInput({}, [&](const mirror::Input& first) {
+            begins = first.at;
+            return false;
+        });
+        if (!before->forEachInput({.cancelled = progress.cancelled},
+                                  [&](auto& input) { return input.at > begins || take(input); })) {
+            return repeatFlight(plan, nullptr, part, progress);
+        }
     }
     const bool whole = part.forEachInput(progress, take);
     if (audit.difference()) {

@@ -30,6 +30,7 @@ void FlightRecorder::prepare(const mirror::Input& input, const mirror::World& wo
     m_now = std::max(m_now, input.at);
     if (isPartDue(events)) {
         m_partBegan = events;
+        m_isRewound = false;
         if (const auto begun = beginPart(world); !begun) {
             failed(begun.error());
         }
@@ -55,7 +56,7 @@ bool FlightRecorder::isPartDue(std::uint64_t events) const
     const auto& settings = m_folder.settings();
     const auto inputBytes = m_part->inputBytes();
     const auto headBytes = m_part->headBytes();
-    return events - m_partBegan >= settings.partEvents * (inputBytes < headBytes ? 4 : 1)
+    return m_isRewound || events - m_partBegan >= settings.partEvents * (inputBytes < headBytes ? 4 : 1)
         || inputBytes > settings.mostBytes / 8
         || m_part->size() > std::max(settings.mostBytes / 2, leastLargePart) + 2 * headBytes;
 }
@@ -107,7 +108,7 @@ Result<void> FlightRecorder::beginPart(const mirror::World& world)
     }
     auto part =
         FlightFile::create(cluster::posixFilesystem(), folder() / flightPartName(m_parts + 1),
-                           world, m_part.has_value());
+                           world, m_part && world.last());
     if (!part) {
         return part.error();
     }

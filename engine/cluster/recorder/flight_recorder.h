@@ -34,6 +34,9 @@ public:
     /// The next input begins a part that does not continue the last one.
     void beginAnew();
 
+    /// The next input begins a part that replaces the end of the last one.
+    void rewind() { m_isRewound = true; }
+
     /// Empty if nothing is recorded.
     [[nodiscard]] const std::filesystem::path& folder() const { return m_folder.path(); }
 
@@ -49,6 +52,7 @@ private:
     std::optional<FlightFile> m_part;
     std::uint64_t m_parts = 0;
     std::uint64_t m_partBegan = 0; ///< the number of events before this part
+    bool m_isRewound = false;
     Instant m_now{};
     Instant m_nextTry{};
     std::string m_problem;

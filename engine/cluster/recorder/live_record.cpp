@@ -1,5 +1,6 @@
 #include "engine/cluster/recorder/live_record.h"
 
+#include "engine/trace/counterpart.h"
 #include "engine/trace/formats/lightcone_file.h"
 
 #include <algorithm>
@@ -44,6 +45,7 @@ LiveRecord::LiveRecord(const scenario::PlanPtr& plan, const WatchSettings& setti
 
 LiveRecord::~LiveRecord()
 {
+    finishRebuild();
     m_stretches.write();
 }
 
@@ -54,15 +56,16 @@ void LiveRecord::arm()
 
 void LiveRecord::take(const mirror::Input& input)
 {
-    const auto& world = m_mirrored->world();
+    auto& run = m_rebuilt ? *m_rebuilt : *m_mirrored;
+    const auto& world = run.world();
     const auto before = world.last();
     m_recorder.prepare(input, world, m_events);
-    m_mirrored->take(input);
+    run.take(input);
     m_recorder.record(input, world);
     if (m_next) {
         m_next->take(input);
     }
-    trace::forEach(*m_mirrored->trace(), EventId(before.value + 1), world.last(),
+    trace::forEach(*run.trace(), EventId(before.value + 1), world.last(),
                    [&](EventId id, const trace::Event& event) {
                        using trace::Kind;
                        ++m_events;
@@ -79,6 +82,26 @@ void LiveRecord::take(const mirror::Input& input)
             m_asked.update(world);
         }
         m_stretches.judge(&m_asked.cluster);
+    }
+}
+
+std::deque<mirror::Input> LiveRecord::rewind(Instant time)
+{
+    std::deque<mirror::Input> undone;
+    m_next = m_next && m_next->origin() < time ? m_next->rewound(time, undone) : nullptr;
+    undone.clear();
+    m_rebuilt = newest().rewound(time, undone);
+    m_recorder.rewind();
+    m_stretches.rewind(m_rebuilt->trace());
+    return undone;
+}
+
+void LiveRecord::finishRebuild()
+{
+    if (m_rebuilt) {
+        trace::carryAnnotations(*m_mirrored->trace(), *m_rebuilt->trace());
+        m_mirrored = std::move(m_rebuilt);
+        m_stretches.finishRebuild();
     }
 }
 

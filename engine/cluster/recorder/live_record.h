@@ -5,6 +5,7 @@
 #include "engine/query/cluster.h"
 #include "engine/session/watching/stretches.h"
 
+#include <deque>
 #include <memory>
 
 namespace lightcone::session {
@@ -40,8 +41,17 @@ public:
     /// Completes the files and frees the run.
     void clear();
 
-    /// Valid until the next shorten() or grow().
+    /// Valid until the next shorten(), grow() or finishRebuild().
     [[nodiscard]] const mirror::MirroredRun& mirrored() const { return *m_mirrored; }
+
+    /// The run that takes the inputs. While it is rebuilt, mirrored() stays as it was.
+    [[nodiscard]] const mirror::MirroredRun& newest() const { return m_rebuilt ? *m_rebuilt : *m_mirrored; }
+
+    /// Begins to rebuild the run from that time on, and returns the inputs that this undoes. Until
+    /// finishRebuild(), the run is not shortened, grown or flushed.
+    std::deque<mirror::Input> rewind(Instant);
+    [[nodiscard]] bool isRebuilding() const { return m_rebuilt != nullptr; }
+    void finishRebuild();
 
     /// Replaces a run that is too long by one with its newest events, and returns whether it
     /// did. needed: the user needs the older events, so they stay as long as they may.
@@ -72,6 +82,7 @@ private:
     std::uint64_t m_mostEvents;
     std::unique_ptr<mirror::MirroredRun> m_mirrored;
     std::unique_ptr<mirror::MirroredRun> m_next; ///< grows beside m_mirrored before it replaces it
+    std::unique_ptr<mirror::MirroredRun> m_rebuilt;
     FlightRecorder m_recorder;
     std::uint64_t m_events = 0;
     std::uint64_t m_notable = 0;

@@ -12,7 +12,7 @@ namespace lightcone::session {
 namespace {
 
 /// Inputs wait almost that long for a silent node.
-constexpr Duration leastBehind = std::chrono::seconds(2);
+constexpr Duration leastBehind = std::chrono::milliseconds(2500);
 
 bool wasCutBothWays(const trace::Trace& trace, NodeId a, NodeId b)
 {
@@ -209,13 +209,14 @@ void LiveSource::repeatEarlierActs(const mirror::Input& joined,
     if (member == nullptr || member->status.inputs < 0) {
         return;
     }
+    const auto& newest = m_record.newest().world();
     const auto repeat = [&](const std::string& line) {
         mirror::Input input{joined.node, joined.at};
         input.what = mirror::Hint{mirror::Hint::Kind::EarlierAct, line}.stored();
         m_record.take(input);
     };
     for (const auto& fault : member->status.faults) {
-        if (std::cmp_less_equal(fault.entry, checkpoint.entry) && world().isNews(fault.line)) {
+        if (std::cmp_less_equal(fault.entry, checkpoint.entry) && newest.isNews(fault.line)) {
             repeat(fault.line);
         }
     }
@@ -223,14 +224,14 @@ void LiveSource::repeatEarlierActs(const mirror::Input& joined,
         && m_cluster.wanted.fromOldest) {
         return; // the status may tell of acts that its input log will bring
     }
-    for (const auto& link : world().network().links()) {
+    for (const auto& link : newest.network().links()) {
         const auto* from = health.member(m_plan->about.nameOf(link.from));
         const auto* to = health.member(m_plan->about.nameOf(link.to));
         const auto isWhole = [](const MemberHealth* end, const MemberHealth* other) {
             return end->status.inputs >= 0
                 && std::ranges::count(end->status.cutFrom, other->name) == 0;
         };
-        if (world().network().isCut(link.from, link.to) && from != nullptr && to != nullptr
+        if (newest.network().isCut(link.from, link.to) && from != nullptr && to != nullptr
             && isWhole(from, to) && isWhole(to, from)) {
             repeat(sim::toLine(faults::Heal{link.from, link.to}, m_plan->about.names(), {}));
         }

@@ -3,6 +3,7 @@
 #include "engine/cluster/round_trip.h"
 #include "engine/cluster/source/node_connection.h"
 #include "engine/cluster/source/polled_status.h"
+#include "engine/trace/counterpart.h"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
@@ -170,12 +171,24 @@ Instant LiveSource::now() const
 
 Source::BackgroundWork LiveSource::tend(bool hasForks)
 {
-    const bool renumbered = m_cluster.plan != m_plan && !m_connections.empty() && grow();
+    const bool renumbered = m_cluster.plan != m_plan && !m_connections.empty() && !m_record.isRebuilding() && grow();
     const bool behind = listen();
     for (const auto& connection : m_connections) {
         connection->checkFollowed();
     }
     tickClient();
+    const bool rebuilt = m_record.isRebuilding();
+    if (rebuilt && m_merge.isRebuilding() && !m_full) {
+        m_head = renumbered ? world().last() : m_head;
+        return {behind ? Duration{} : tickTime, renumbered};
+    }
+    if (rebuilt) {
+        m_head = trace::counterpartOf(*m_record.mirrored().trace(), std::min(m_head, world().last()),
+                                      *m_record.newest().trace());
+        m_record.finishRebuild();
+        m_walker.reset();
+        invalidate();
+    }
     const bool isLookedAt = attention() == Attention::InThePast || hasForks
         || !(m_polled ? m_polled->follows() : m_follows);
     const bool replaced = tendPolls(isLookedAt);
@@ -194,7 +207,7 @@ Source::BackgroundWork LiveSource::tend(bool hasForks)
     return {behind ? Duration{}
                 : attention() == Attention::Away && Instant(realTime()) >= m_traffic.end ? awayTick
                                                                                          : tickTime,
-            shortened};
+            shortened || (rebuilt && !m_polled)};
 }
 
 /// Applies the inputs whose order is certain. Returns whether more are ready than a slice can take.
@@ -203,20 +216,24 @@ bool LiveSource::listen()
     const auto end = realTime() + sliceTime;
     for (unsigned count = 1; !m_full && !m_connections.empty(); ++count) {
         const auto time = realTime();
-        auto input = m_merge.next(world(), time);
+        if (const auto since = m_merge.lateSince(m_record.newest().world(), time)) {
+            auto undone = m_record.rewind(*since);
+            m_merge.takeBack(std::move(undone), m_record.newest().world(), time);
+        }
+        auto input = m_merge.next(m_record.newest().world(), time);
         if (!input) {
             break;
         }
         const bool takesLong = m_record.takesLong(*input);
         take(*input, takesLong);
-        m_full = whyFull(m_record.mirrored());
+        m_full = whyFull(m_record.newest());
         if (m_full) {
             disconnect();
             m_follows = false;
             m_walker.reset();
             invalidate();
         } else if (takesLong
-                   || (count % 64 == 0 && time >= end && m_merge.waiting() < mostWaitingInputs)) {
+                   || (count % 64 == 0 && time >= end && (m_merge.isRebuilding() || m_merge.waiting() < mostWaitingInputs))) {
             return true;
         }
     }
@@ -236,7 +253,7 @@ void LiveSource::take(const mirror::Input& input, bool takesLong)
     } else {
         m_record.take(input);
     }
-    if (const auto* joined = std::get_if<mirror::NodeJoined>(&input.what)) {
+    if (const auto* joined = std::get_if<mirror::NodeJoined>(&input.what); joined != nullptr && !m_merge.repeatsJoin()) {
         repeatEarlierActs(input, joined->checkpoint);
     }
 }

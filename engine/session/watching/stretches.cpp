@@ -1,5 +1,7 @@
 #include "engine/session/watching/stretches.h"
 
+#include "engine/trace/counterpart.h"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <utility>
@@ -18,6 +20,57 @@ void Stretches::follow(trace::TracePtr trace)
     arm();
 }
 
+void Stretches::rewind(trace::TracePtr trace)
+{
+    if (!m_replaced) {
+        m_replaced = m_trace;
+        m_waited = std::exchange(m_stretch, std::nullopt);
+    } else if (m_stretch) {
+        m_stretch->trigger = std::min(m_stretch->trigger, EventId(trace->size()));
+    }
+    follow(std::move(trace));
+    m_held = m_query && !m_query->asksEvents(); // a state that lasts does not begin here
+}
+
+void Stretches::finishRebuild()
+{
+    if (auto waited = std::exchange(m_waited, std::nullopt)) {
+        const auto shift = trace::shiftBetween(*m_replaced, *m_trace);
+        waited->trigger = trace::counterpartOf(*m_replaced, waited->trigger, *m_trace);
+        waited->from = std::min(waited->from + shift, m_stretch ? m_stretch->from : Instant::max());
+        waited->until = std::max(waited->until + shift, m_stretch ? m_stretch->until : Instant{});
+        m_stretch = std::move(waited);
+    }
+    m_replaced.reset();
+}
+
+trace::TimeOfDay Stretches::timeOf(EventId event) const
+{
+    return trace::beginningOf(*m_trace).value_or(trace::TimeOfDay{})
+        + (event ? (*m_trace)[event].at.time_since_epoch() : Duration{});
+}
+
+/// Remembers that the reason holds at the event. False if a rebuilt run only repeats that.
+bool Stretches::isNew(EventId event, const std::string& why)
+{
+    constexpr std::size_t mostJudged = 4096;
+    const auto at = timeOf(event);
+    const auto covers = [&](const Judged& each) {
+        return each.why == why && each.from <= at && at <= each.until;
+    };
+    if (m_replaced && std::ranges::any_of(m_judged, covers)) {
+        return false;
+    }
+    if (m_judged.empty() || !covers(m_judged.back())) {
+        m_judged.push_back({why, at - trace::leastClockError, at});
+    }
+    m_judged.back().until = at + trace::leastClockError;
+    if (m_judged.size() > mostJudged) {
+        m_judged.pop_front();
+    }
+    return true;
+}
+
 void Stretches::setTrigger(Trigger trigger, std::optional<query::Query> query)
 {
     m_status.trigger = std::move(trigger);
@@ -25,6 +78,9 @@ void Stretches::setTrigger(Trigger trigger, std::optional<query::Query> query)
     m_query = std::move(query);
     m_held = false;
     m_triggered = 0;
+    if (m_query) {
+        m_judged.push_back({m_query->text(), trace::TimeOfDay::min(), timeOf(last())});
+    }
     arm();
 }
 
@@ -45,13 +101,13 @@ void Stretches::judge(const query::Cluster* states)
     const auto why = !holds ? std::optional(holds.error().message)
         : *holds            ? std::optional(m_query->text())
                             : std::nullopt;
-    if (std::exchange(m_held, why.has_value()) || !why || m_stretch) {
+    if (std::exchange(m_held, why.has_value()) || !why || !isNew(last(), *why) || m_stretch) {
         return;
     }
     if (!holds) {
         m_status.problem = "The trigger is off: " + *why;
     } else {
-        keep(last(), *why);
+        cover(last(), *why);
         if (++m_triggered < mostTriggered) {
             return;
         }
@@ -65,6 +121,13 @@ void Stretches::judge(const query::Cluster* states)
 void Stretches::keep(EventId event, std::string why)
 {
     event = std::min(event, last());
+    if (isNew(event, why)) {
+        cover(event, std::move(why));
+    }
+}
+
+void Stretches::cover(EventId event, std::string why)
+{
     if (m_folder.empty() || !event) {
         return;
     }
@@ -131,8 +194,8 @@ void Stretches::collect()
 RecorderStatus Stretches::status() const
 {
     auto status = m_status;
-    if (m_stretch) {
-        status.keeping = m_stretch->why;
+    if (const auto& stretch = m_waited ? m_waited : m_stretch) {
+        status.keeping = stretch->why;
     }
     return status;
 }

@@ -3,7 +3,9 @@
 #include "engine/query/cluster.h"
 #include "engine/session/live_watch.h"
 #include "engine/session/playback/breakpoint.h"
+#include "engine/trace/time_of_day.h"
 
+#include <deque>
 #include <filesystem>
 #include <functional>
 #include <future>
@@ -36,6 +38,11 @@ public:
     /// if its events have other numbers.
     void follow(trace::TracePtr);
 
+    /// The end of the run is made again in this trace. Its new events are judged, but until
+    /// finishRebuild(), what has triggered before does not trigger again.
+    void rewind(trace::TracePtr);
+    void finishRebuild();
+
     /// query: the trigger's, parsed.
     void setTrigger(Trigger, std::optional<query::Query> query);
 
@@ -63,6 +70,17 @@ public:
     static constexpr unsigned mostTriggered = 20;
 
 private:
+    /// A time in which a reason has had its chance to trigger.
+    struct Judged
+    {
+        std::string why;
+        trace::TimeOfDay from;
+        trace::TimeOfDay until;
+    };
+
+    bool isNew(EventId, const std::string& why);
+    void cover(EventId, std::string why);
+    [[nodiscard]] trace::TimeOfDay timeOf(EventId) const;
     void arm();
     void collect();
     [[nodiscard]] EventId last() const { return EventId(m_trace->size()); }
@@ -77,6 +95,9 @@ private:
     unsigned m_triggered = 0;
     std::optional<Stretch> m_stretch;
     std::optional<Duration> m_deadline; ///< of m_stretch
+    std::deque<Judged> m_judged;
+    trace::TracePtr m_replaced; ///< while the run is rebuilt
+    std::optional<Stretch> m_waited; ///< in m_replaced
     std::filesystem::path m_file; ///< that m_writing writes
     std::future<Result<void>> m_writing; ///< its destructor waits for the file
 };

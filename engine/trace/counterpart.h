@@ -1,0 +1,72 @@
+#pragma once
+
+#include "engine/trace/time_of_day.h"
+#include "engine/trace/trace.h"
+
+#include <algorithm>
+
+/// Late inputs rebuild a live run as a new trace, whose events have other numbers.
+namespace lightcone::trace {
+
+/// What must be added to an instant of `before` to get the same time of day in `after`.
+inline Duration shiftBetween(const Trace& before, const Trace& after)
+{
+    const auto then = beginningOf(before);
+    const auto now = beginningOf(after);
+    return then && now ? Duration(*then - *now) : Duration::zero();
+}
+
+/// The same event in the rebuilt trace: the nearest equal one within the error of clocks, or else
+/// the last one up to its time.
+inline EventId counterpartOf(const Trace& before, EventId id, const Trace& after)
+{
+    if (!id || after.size() == 0) {
+        return {};
+    }
+    const auto& event = before[id];
+    const auto isEqual = [&](const Event& other) {
+        return other.kind == event.kind && other.node == event.node && other.peer == event.peer
+            && other.tag == event.tag && other.request == event.request
+            && (other.payload && event.payload
+                    ? other.payload->describe() == event.payload->describe()
+                    : other.payload == event.payload);
+    };
+    const auto at = event.at + shiftBetween(before, after);
+    auto twins = 0; // equal events before it at the same instant
+    for (EventId each(id.value - 1); each && before[each].at == event.at; --each.value) {
+        twins += isEqual(before[each]) ? 1 : 0;
+    }
+    auto found = std::max(eventAt(after, at), EventId(1));
+    auto nearest = Duration::max();
+    forEach(after, EventId(eventAt(after, at - leastClockError).value + 1),
+            eventAt(after, at + leastClockError), [&](EventId each, const Event& other) {
+                const auto distance = std::chrono::abs(other.at - at);
+                if (distance <= nearest && isEqual(other) && (distance < nearest || twins-- > 0)) {
+                    nearest = distance;
+                    found = each;
+                }
+            });
+    return found;
+}
+
+/// Gives `after` the notes and arrows of `before` instead of its own. Those that meet are joined.
+inline void carryAnnotations(const Trace& before, const Trace& after)
+{
+    for (const auto& each : after.annotations().upTo(EventId(after.size()))) {
+        after.annotations().remove(each.event, each.to);
+    }
+    auto all = before.annotations().upTo(EventId(before.size()));
+    for (auto each = all.begin(); each != all.end(); ++each) {
+        each->event = counterpartOf(before, each->event, after);
+        each->to = counterpartOf(before, each->to, after);
+        const auto met = std::find_if(all.begin(), each, [&](const Annotation& other) {
+            return other.event == each->event && other.to == each->to;
+        });
+        if (met != each) {
+            met->text += " / " + each->text;
+        }
+        after.annotations().put(*met);
+    }
+}
+
+} // namespace lightcone::trace

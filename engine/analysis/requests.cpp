@@ -123,6 +123,9 @@ const Request* Requests::see(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     m_size = id;
+    if (!m_source.seesStart) {
+        seeContact(event);
+    }
     if (!m_source.seesStart
         && (event.at - m_sweptAt > Availability::leastPatience || beginsLateRecord(event))) {
         abandonSilent(event.at);
@@ -236,6 +239,30 @@ void Requests::end(Request& request, EventId id, const trace::Event& event)
         if (!isOfOperator(*m_trace, (*m_trace)[request.first])) {
             tellEnd(m_availability, request, *m_trace);
         }
+    }
+}
+
+/// A node that the observer does not hear may answer its requests, and those that others redirect.
+void Requests::seeContact(const trace::Event& event)
+{
+    const auto contact = trace::contactOf(m_trace->about(), event);
+    if (contact == trace::Contact::Heard || event.kind == trace::Kind::Crash) {
+        m_unheard.erase(event.node);
+        return;
+    }
+    const auto sender = m_unheard.find(event.kind == trace::Kind::Deliver ? event.peer : NodeId{});
+    if (sender != m_unheard.end() && event.at - sender->second > Availability::leastPatience) {
+        m_availability.seeUnrecordedNode(event.at); // it still runs
+    } else if (!contact || !m_unheard.emplace(event.node, event.at).second) {
+        return;
+    }
+    auto count = std::erase_if(m_running, [this](std::uint32_t number) {
+        const EventId newest(m_exchanged[m_newest[number]].event);
+        const auto holder = newest ? (*m_trace)[newest].node : NodeId{};
+        return isClient(holder) || m_unheard.contains(holder);
+    });
+    for (; count > 0; --count) {
+        m_availability.abandon();
     }
 }
 

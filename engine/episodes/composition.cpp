@@ -146,17 +146,14 @@ private:
         return row != nullptr ? meaningOf(*row, name) : std::string_view();
     }
 
-    /// The steps of a real node that was not heard arrive at once, so their times say nothing. And
-    /// what was believed of it is not why the others take it back.
+    /// What was believed of a real node that was not heard is not why the others take it back.
     void doubtAfterReturn(Episode& episode) const
     {
         const auto count = m_cluster.seesSilenceLate() ? changesUntil(episode.from) : 0;
         for (auto i = count; i > 0 && m_changes[i - 1].kind == Kind::Recovery
              && episode.from - m_changes[i - 1].from < 5s;
              --i) {
-            if (episode.is(Type::Unwon) && m_changes[i - 1].is(Type::Answer)) {
-                episode.isBound = true;
-            } else if (!episode.follows && meaning(episode, "is") == "adaptation") {
+            if (!episode.follows && meaning(episode, "is") == "adaptation") {
                 episode.reasons.clear();
             }
         }
@@ -334,7 +331,8 @@ private:
             auto& each = list[i];
             const auto known = newest.find({each.kind, each.name() + each.label});
             auto* first = known != newest.end() ? &result[known->second] : nullptr;
-            if (first != nullptr && folds(*first, each, std::span(list).subspan(i + 1))) {
+            if (first != nullptr && !each.is(Type::Silence, Type::HeardLate)
+                && folds(*first, each, std::span(list).subspan(i + 1))) {
                 const auto cost = first->cost;
                 for (auto& consequence : each.consequences) {
                     adopt(*first, std::move(consequence));

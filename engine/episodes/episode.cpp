@@ -18,8 +18,8 @@ std::string Episode::name() const
         "refused",   "failed",        "unanswered", "hanging",  "slow",       "overload",
         "backlog",   "stale",         "lag",        "catchUp",  "divergence", "lostWrite",
         "condition", "silentAddress", "unasked",    "leads",    "added",      "removed",
-        "full",      "cpu",           "failedSpan"};
-    static_assert(names.size() == static_cast<std::size_t>(Type::FailedSpan) + 1);
+        "full",      "cpu",           "failedSpan", "heardLate"};
+    static_assert(names.size() == static_cast<std::size_t>(Type::HeardLate) + 1);
     return is(Type::Labelled, Type::Condition) ? label : names.at(static_cast<std::size_t>(type));
 }
 

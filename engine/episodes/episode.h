@@ -92,6 +92,7 @@ enum class Type : std::uint8_t {
     Full,
     Cpu, ///< a fault, or its recovery
     FailedSpan,
+    HeardLate, ///< the observer had no contact, and has got the record of that time since
 };
 
 /// What began an election or a silence, in short. Each kind but Unknown has evidence in the trace.

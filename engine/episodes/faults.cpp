@@ -3,6 +3,7 @@
 #include "engine/acts/stored_act.h"
 #include "engine/picture/drawing/sentence.h"
 #include "engine/trace/card_scope.h"
+#include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/logged.h"
 #include "engine/trace/silence.h"
@@ -199,6 +200,12 @@ void FaultTracker::seeLife(EventId id, const trace::Event& event)
     if (const auto logged =
             m_cluster->source().readsLines ? trace::loggedOf(event) : std::nullopt) {
         episode.text = logged->inferred ? "" : logged->text.substr(0, logged->text.find('\n'));
+    }
+    if (type == Type::Crash && id.value > 1 && m_cluster->seesSilenceLate()) {
+        const auto note = trace::textOf(m_cluster->trace()[EventId(id.value - 1)]);
+        if (const auto interval = trace::crashIntervalIn(note)) {
+            episode.values = {{"within", trace::roundedText(*interval)}};
+        }
     }
     if (type == Type::Restart && member->isUnrecorded) {
         episode.values = {{"past", "unknown"}};

@@ -54,11 +54,11 @@ bool precedes(const Episode& effect, const Episode& silence)
 }
 
 /// In the order of their beginnings.
-std::vector<Episode*> silencesIn(std::vector<Episode>& findings)
+std::vector<Episode*> silencesIn(std::vector<Episode>& findings, Type type = Type::Silence)
 {
     std::vector<Episode*> silences;
     for (auto& each : findings) {
-        if (each.is(Type::Silence)) {
+        if (each.is(type)) {
             silences.push_back(&each);
         }
     }
@@ -67,10 +67,10 @@ std::vector<Episode*> silencesIn(std::vector<Episode>& findings)
 }
 
 /// The nodes of one host fall silent together, and return together. That is one fault.
-void joinSilences(std::vector<Episode>& findings)
+void joinSilences(std::vector<Episode>& findings, Type type)
 {
     Episode* first = nullptr;
-    for (auto* each : silencesIn(findings)) {
+    for (auto* each : silencesIn(findings, type)) {
         if (first == nullptr || each->from - first->from > 1s || each->text != first->text
             || std::chrono::abs(each->to - first->to) > symptomsTogether
             || involves(*each, *first)) {
@@ -85,38 +85,7 @@ void joinSilences(std::vector<Episode>& findings)
         }
     }
     std::erase_if(findings,
-                  [](const Episode& each) { return each.is(Type::Silence) && each.nodes.empty(); });
-}
-
-/// What a node does while only the observer misses it is dated when it arrives. That looks like
-/// waits and lag.
-void dropWhatWasOnlySeenLate(std::vector<Episode>& findings)
-{
-    std::vector<Episode> silences;
-    std::ranges::copy_if(findings, std::back_inserter(silences), [](const Episode& each) {
-        return each.is(Type::Silence) && (each.text == heardByPeers || each.text == nobodyHeard);
-    });
-    for (auto& silence : silences) {
-        // Another node behind the same tunnel may talk to no watched one.
-        for (const auto& each : findings) {
-            if (each.is(Type::Silence) && std::chrono::abs(each.from - silence.from) <= 1s) {
-                analysis::addFaults(silence.parts, each.parts);
-            }
-        }
-        const auto isItsPart = [&](EventId id) {
-            return std::ranges::count(silence.parts, id) > 0;
-        };
-        std::erase_if(findings, [&](const Episode& each) {
-            const bool endsWithIt = each.from <= silence.to + trace::silentAfter
-                && each.to >= silence.to - symptomsTogether
-                && each.to <= silence.to + symptomsTogether;
-            return endsWithIt
-                && (each.is(Type::Lag, Type::CatchUp)
-                        ? involves(each, silence)
-                        : each.is(Type::Outage, Type::Slow, Type::Hanging)
-                            && std::ranges::all_of(each.faults, isItsPart));
-        });
-    }
+                  [type](const Episode& each) { return each.is(type) && each.nodes.empty(); });
 }
 
 bool isEffectOf(const Episode& effect, const Episode& fault)
@@ -154,7 +123,30 @@ bool SymptomTracker::isAbsent(const trace::Symptom& symptom) const
 {
     const auto* member = m_cluster->find(trace::memberNamed(m_cluster->about(), symptom.node));
     return symptom.name == trace::unreachedSymptom && member != nullptr
-        && (member->unheard || member->lane.life == trace::Life::Crashed);
+        && (member->unheard || m_heardLate.contains(member->id)
+            || member->lane.life == trace::Life::Crashed);
+}
+
+/// Tells of a time whose record came late, unless the node itself stood still.
+void SymptomTracker::seeContact(EventId id, const trace::Event& event)
+{
+    if (const auto note = m_heardLate.extract(event.node)) {
+        const auto from = m_cluster->trace()[note.mapped()].at;
+        auto ran = event.at - from;
+        for (const auto& pause : m_cluster->facts().conditions().during(
+                 from, event.at, analysis::Condition::Kind::Paused, event.node)) {
+            ran -= std::min(pause.to, event.at) - std::max(pause.from, from);
+        }
+        if (ran >= trace::silentAfter) {
+            auto episode =
+                episodeAt(Kind::OfProtocol, Type::HeardLate, note.mapped(), from, event.at);
+            episode.nodes = {event.node};
+            m_findings->add(std::move(episode));
+        }
+    }
+    if (trace::textOf(event).starts_with(trace::heardLatePrefix)) {
+        m_heardLate[event.node] = id;
+    }
 }
 
 void SymptomTracker::seeDelivery(const trace::Event& event)
@@ -186,6 +178,9 @@ void SymptomTracker::see(EventId id, const trace::Event& event)
 {
     if (event.kind == trace::Kind::Deliver && m_cluster->seesSilenceLate()) {
         return seeDelivery(event);
+    }
+    if (trace::contactOf(m_cluster->about(), event)) {
+        return seeContact(id, event);
     }
     const auto note = trace::symptomNoteOf(m_cluster->about(), event);
     if (!note) {
@@ -272,12 +267,14 @@ void SymptomTracker::report(Instant now, std::vector<Episode>& episodes) const
     for (std::size_t i = 0; i < silences.size(); ++i) {
         if (wasHeardIn(*silences[i])) {
             silences[i]->text = heardByPeers;
+            silences[i]->kind = Kind::OfProtocol;
         }
         // One tunnel to all nodes has stalled, or all have stopped. Nobody can tell which.
         if (m_cluster->seesSilenceLate() && members > 1 && i + 1 >= members
             && silences[i]->from - silences[i + 1 - members]->from <= 1s) {
             for (auto* each : std::span(silences).subspan(i + 1 - members, members)) {
                 each->text = nobodyHeard;
+                each->kind = Kind::OfProtocol;
             }
         }
     }
@@ -314,7 +311,8 @@ bool isHiccup(const Episode& episode)
 
 void explainByLateFaults(std::vector<Episode>& findings, Instant now)
 {
-    joinSilences(findings);
+    joinSilences(findings, Type::Silence);
+    joinSilences(findings, Type::HeardLate);
     std::vector<const Episode*> faults;
     std::vector<const Episode*> failures; // too many for a routine conflict
     for (const auto& each : findings) {
@@ -328,7 +326,9 @@ void explainByLateFaults(std::vector<Episode>& findings, Instant now)
     }
     std::ranges::stable_sort(faults, {}, &Episode::from);
     for (auto& each : findings) {
-        if (isChange(each) || each.follows || each.is(Type::Start, Type::Condition, Type::LostWrite)
+        if (isChange(each) || each.follows
+            || each.is(Type::Start, Type::Condition, Type::LostWrite, Type::Silence,
+                       Type::HeardLate)
             || each.kind == Kind::BrokenCheck
             || (each.kind == Kind::Election && each.trigger.kind >= Trigger::Kind::HandOver)) {
             continue;
@@ -355,7 +355,6 @@ void explainByLateFaults(std::vector<Episode>& findings, Instant now)
             each.values.emplace_back("cause", "awaited");
         }
     }
-    dropWhatWasOnlySeenLate(findings);
 }
 
 } // namespace lightcone::episodes

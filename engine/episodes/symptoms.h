@@ -14,7 +14,7 @@ public:
 
     void see(EventId, const trace::Event&);
 
-    /// Also marks the silences of nodes that their peers have heard throughout.
+    /// Also marks the silences that are the observer's: of all nodes, or of one that peers hear.
     void report(Instant now, std::vector<Episode>&) const;
 
     /// Call this after the other trackers.
@@ -22,6 +22,7 @@ public:
 
 private:
     [[nodiscard]] bool isAbsent(const trace::Symptom&) const;
+    void seeContact(EventId, const trace::Event&);
     void seeDelivery(const trace::Event&);
     [[nodiscard]] bool wasHeardIn(const Episode& silence) const;
     Episode& add(Episode, const trace::Symptom&);
@@ -34,6 +35,7 @@ private:
 
     /// From when to when peers have heard a node that was silent to the observer.
     std::map<NodeId, std::map<Instant, Instant>> m_heard;
+    std::map<NodeId, EventId> m_heardLate; ///< the note since which a node's record came late
 };
 
 /// Real machines and disks stall for a moment now and then. Without a fault, that is routine.

@@ -80,8 +80,8 @@ private:
         });
     }
 
-    /// Nothing is known of clients if none asked. And the records of a node that only its observer
-    /// misses arrive late, which looks like a wait; the findings do not have such a wait.
+    /// Nothing is known of clients if none asked. A wait at real nodes counts only if the findings
+    /// have it, because a node that is not heard may have answered.
     [[nodiscard]] bool isKnown(const Incident& incident) const
     {
         const auto isFound = [&](auto... types) {

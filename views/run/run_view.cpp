@@ -2,6 +2,7 @@
 
 #include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/counterpart.h"
 #include "views/run/selection.h"
 #include "views/run/staged_run.h"
 #include "views/run/story_worker.h"
@@ -231,9 +232,15 @@ void RunView::take()
             branch.story == m_shown.story && isPolled(branch.trace) == isPolled(trace());
         const bool otherMembers = trace() && branch.trace
             && branch.trace->about().members.size() != trace()->about().members.size();
-        const auto looksAt = m_cursor.followsEnd() ? EventId() : m_cursor.event();
+        auto looksAt = m_cursor.followsEnd() ? EventId() : m_cursor.event();
+        // Late inputs give the events of a live run other numbers.
+        const bool isRebuilt = sameStory && trace() && branch.trace && branch.trace != trace()
+            && !branch.can.fork && branch.trace->about().origin == trace()->about().origin;
+        if (isRebuilt) {
+            looksAt = trace::counterpartOf(*trace(), looksAt, *branch.trace);
+        }
         show(std::move(next), !sameStory || otherMembers);
-        if (sameStory && otherMembers && looksAt && looksAt.value <= events) {
+        if (sameStory && (otherMembers || isRebuilt) && looksAt && looksAt.value <= events) {
             m_cursor.setEvent(looksAt, (*trace())[looksAt].at);
         }
     } else {

@@ -38,7 +38,8 @@ std::shared_ptr<InputLog> InputLog::fork(std::uint64_t count) const
     log->m_file = m_file;
     {
         const std::lock_guard lock(m_mutex);
-        log->m_blocks.assign(m_blocks.begin(), std::ranges::upper_bound(m_blocks, count, {}, &Block::end));
+        log->m_blocks.assign(m_blocks.begin(),
+                             std::ranges::upper_bound(m_blocks, count, {}, &Block::end));
     }
     for (const auto& block : log->m_blocks) {
         log->m_count = block.end;
@@ -96,8 +97,7 @@ void InputLog::moveToFile(Block& old)
         return;
     }
     const bool written = std::fseek(file, m_file->end, SEEK_SET) == 0
-        && std::fwrite(old.bytes->data(), 1, old.size, file) == old.size
-        && std::fflush(file) == 0;
+        && std::fwrite(old.bytes->data(), 1, old.size, file) == old.size && std::fflush(file) == 0;
     if (written) { // otherwise the disk is full and the block stays in memory
         old.offset = m_file->end;
         m_file->end += static_cast<long>(old.size);

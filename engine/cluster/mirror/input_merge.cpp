@@ -343,11 +343,12 @@ Instant InputMerge::instantOf(const NodeLog& log, const Item& item)
     if (item.at) {
         return *item.at;
     }
-    const auto time =
-        &item == &log.items.front() ? timeOfNext(log) : item.reading.corrected(slownessOf(log, item));
+    const auto time = &item == &log.items.front() ? timeOfNext(log)
+                                                  : item.reading.corrected(slownessOf(log, item));
     // Only the arrival of an entry says something about its time.
     const bool isEntry = std::holds_alternative<InputRecorded>(item.what);
-    return m_clock.at({time, 0}, item.came, item.past, isEntry ? item.delay : std::chrono::years(1));
+    return m_clock.at({time, 0}, item.came, item.past,
+                      isEntry ? item.delay : std::chrono::years(1));
 }
 
 Instant InputMerge::instantReached(const NodeLog& log)
@@ -408,7 +409,8 @@ std::vector<NodeId> InputMerge::untoldAt(const cluster::HybridTime& time, const 
 {
     std::vector<NodeId> untold;
     for (const auto& log : m_logs) {
-        if (log.known < time || !world.hears(log.node) || (!log.items.empty() && log.items.front().time < time)) {
+        if (log.known < time || !world.hears(log.node)
+            || (!log.items.empty() && log.items.front().time < time)) {
             untold.push_back(log.node);
         }
     }
@@ -490,7 +492,8 @@ Input InputMerge::pop(NodeLog& log, const World& world)
     auto item = std::move(log.items.front());
     log.items.pop_front();
     if (const auto* contact = std::get_if<ReachabilityChanged>(&item.what)) {
-        log.absentAt = contact->heard ? std::nullopt : std::optional(log.absentAt.value_or(input.at));
+        log.absentAt =
+            contact->heard ? std::nullopt : std::optional(log.absentAt.value_or(input.at));
     } else if (!std::holds_alternative<Remarked>(item.what)) {
         log.takenAt = input.at;
         m_repeatsJoin = item.at.has_value();

@@ -75,8 +75,9 @@ public:
     void add(UserActed);
     void add(RequestTimedOut);
 
-    /// Call this before next(). If inputs have come late, it returns their earliest time. The caller
-    /// must then rewind the run to before that time, and pass the undone inputs to takeBack().
+    /// Call this before next(). If inputs have come late, it returns their earliest time. The
+    /// caller must then rewind the run to before that time, and pass the undone inputs to
+    /// takeBack().
     [[nodiscard]] std::optional<Instant> lateSince(const World&, Duration now);
     void takeBack(std::deque<Input> undone, const World& rewound, Duration now);
 

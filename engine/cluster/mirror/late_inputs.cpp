@@ -275,7 +275,7 @@ void InputMerge::dropFilledAbsences(NodeLog& log)
         if (beginsAbsence(item->what) && instantOf(log, *item) >= knownFrom) {
             item = log.items.erase(item);
         } else if (!isAsideFromRecord(item->what)) {
-            knownFrom = fillsAbsence(item->what)                      ? Instant::min()
+            knownFrom = fillsAbsence(item->what)                          ? Instant::min()
                 : std::holds_alternative<ReachabilityChanged>(item->what) ? instantOf(log, *item)
                                                                           : Instant::max();
         }

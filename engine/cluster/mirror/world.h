@@ -43,7 +43,8 @@ class World
 public:
     explicit World(scenario::PlanPtr);
 
-    /// Applies the next input, which is not before inputTime(). What cannot be repeated becomes a Gap event.
+    /// Applies the next input, which is not before inputTime(). What cannot be repeated becomes a
+    /// Gap event.
     void take(const Input&, trace::Sink*);
 
     /// The input with placeholders for the states and disks that it brings, which this world has at

@@ -134,8 +134,7 @@ public:
     }
 
     /// Gives the inputs to take() while it returns true. Returns whether it came to the end.
-    bool forEachInput(const Progress& progress,
-                      const std::function<bool(mirror::Input&)>& take)
+    bool forEachInput(const Progress& progress, const std::function<bool(mirror::Input&)>& take)
     {
         for (m_position = m_begin; m_position < m_bytes.size();) {
             const auto block = nextBlock();

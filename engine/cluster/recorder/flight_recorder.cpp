@@ -56,7 +56,8 @@ bool FlightRecorder::isPartDue(std::uint64_t events) const
     const auto& settings = m_folder.settings();
     const auto inputBytes = m_part->inputBytes();
     const auto headBytes = m_part->headBytes();
-    return m_isRewound || events - m_partBegan >= settings.partEvents * (inputBytes < headBytes ? 4 : 1)
+    return m_isRewound
+        || events - m_partBegan >= settings.partEvents * (inputBytes < headBytes ? 4 : 1)
         || inputBytes > settings.mostBytes / 8
         || m_part->size() > std::max(settings.mostBytes / 2, leastLargePart) + 2 * headBytes;
 }

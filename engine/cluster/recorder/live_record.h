@@ -45,7 +45,10 @@ public:
     [[nodiscard]] const mirror::MirroredRun& mirrored() const { return *m_mirrored; }
 
     /// The run that takes the inputs. While it is rebuilt, mirrored() stays as it was.
-    [[nodiscard]] const mirror::MirroredRun& newest() const { return m_rebuilt ? *m_rebuilt : *m_mirrored; }
+    [[nodiscard]] const mirror::MirroredRun& newest() const
+    {
+        return m_rebuilt ? *m_rebuilt : *m_mirrored;
+    }
 
     /// Begins to rebuild the run from that time on, and returns the inputs that this undoes. Until
     /// finishRebuild(), the run is not shortened, grown or flushed.

@@ -171,7 +171,8 @@ Instant LiveSource::now() const
 
 Source::BackgroundWork LiveSource::tend(bool hasForks)
 {
-    const bool renumbered = m_cluster.plan != m_plan && !m_connections.empty() && !m_record.isRebuilding() && grow();
+    const bool renumbered =
+        m_cluster.plan != m_plan && !m_connections.empty() && !m_record.isRebuilding() && grow();
     const bool behind = listen();
     for (const auto& connection : m_connections) {
         connection->checkFollowed();
@@ -183,8 +184,8 @@ Source::BackgroundWork LiveSource::tend(bool hasForks)
         return {behind ? Duration{} : tickTime, renumbered};
     }
     if (rebuilt) {
-        m_head = trace::counterpartOf(*m_record.mirrored().trace(), std::min(m_head, world().last()),
-                                      *m_record.newest().trace());
+        m_head = trace::counterpartOf(*m_record.mirrored().trace(),
+                                      std::min(m_head, world().last()), *m_record.newest().trace());
         m_record.finishRebuild();
         m_walker.reset();
         invalidate();
@@ -233,7 +234,8 @@ bool LiveSource::listen()
             m_walker.reset();
             invalidate();
         } else if (takesLong
-                   || (count % 64 == 0 && time >= end && (m_merge.isRebuilding() || m_merge.waiting() < mostWaitingInputs))) {
+                   || (count % 64 == 0 && time >= end
+                       && (m_merge.isRebuilding() || m_merge.waiting() < mostWaitingInputs))) {
             return true;
         }
     }
@@ -253,7 +255,8 @@ void LiveSource::take(const mirror::Input& input, bool takesLong)
     } else {
         m_record.take(input);
     }
-    if (const auto* joined = std::get_if<mirror::NodeJoined>(&input.what); joined != nullptr && !m_merge.repeatsJoin()) {
+    if (const auto* joined = std::get_if<mirror::NodeJoined>(&input.what);
+        joined != nullptr && !m_merge.repeatsJoin()) {
         repeatEarlierActs(input, joined->checkpoint);
     }
 }

@@ -243,6 +243,13 @@ Wording Narrator::ofProtocol() const
                 {sentence(say("The reason: {text}"))},
                 Tone::Bad};
     }
+    if (is(Type::Silence)) {
+        return {say("The explorer loses contact with {node}"), {sentence(say("{text}"))}};
+    }
+    if (is(Type::HeardLate)) {
+        return {say("The explorer had no contact with {node} for {duration}"),
+                {say("Contact is back, and that time is filled in.")}};
+    }
     if (row == nullptr && is(Type::Unasked)) {
         return {say(isOne() ? "{node} is not asked" : "{node} are not asked")};
     }

@@ -42,6 +42,9 @@ Wording Narrator::fault() const
                                     m_episode.text, say("{text}")))
                                                   : say("Its log says: {text}"));
     }
+    if (!valueOf("within").empty()) {
+        wording.lines.push_back(say("That was at this time or up to {within} later."));
+    }
     if (is(Type::Stop) && !m_episode.text.empty() && !trace::capabilitiesOf(m_about).readsLines) {
         wording.lines.push_back(sentence(say("The reason: {text}")));
     }

@@ -7,7 +7,10 @@ namespace lightcone::picture {
 AbsenceWords absenceWords(const trace::About& about, const trace::Event& begin, const Words& words)
 {
     const auto source = trace::capabilitiesOf(about);
-    if (!source.seesCrashes || trace::contactOf(about, begin)) {
+    if (trace::contactOf(about, begin)) {
+        return {words.said("not known"), words.said("{} gives no answer"), words.said("no answer")};
+    }
+    if (!source.seesCrashes) {
         return {words.said("no answer"), words.said("{} gives no answer"), words.said("no answer")};
     }
     if (begin.kind == trace::Kind::Crash

@@ -63,6 +63,13 @@ FaultTexts textsOfCuts(const OverviewFrame& frame, const CutLinks& cuts, EventId
     return texts;
 }
 
+/// A loss of contact is a state of the observer.
+Ink inkOfFault(const OverviewFrame& frame, EventId begin)
+{
+    return begin && trace::contactOf(frame.about, frame.index.trace()[begin]) ? Ink::Muted
+                                                                              : Ink::Bad;
+}
+
 FaultTexts textsOfNodes(const OverviewFrame& frame, const FaultBar& bar)
 {
     const bool one = bar.nodes.size() == 1;
@@ -265,13 +272,14 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
             frame.subjectOf(Subject::Kind::Fault, (*bar.spans)[bar.place.first].event,
                             bar.target->node, texts.front() + time);
         addActBar(frame, bar, texts.front(), rect, subject);
+        const auto ink = inkOfFault(frame, subject.event);
         const double opacity = bar.target->kind == Kind::Violation ? 0.9 : 0.45;
-        frame.drawing.add(width > 12 ? RectItem{rect, 4, {Ink::Bad, 0.15}}
-                                     : RectItem{rect, 0, {Ink::Bad, opacity}},
+        frame.drawing.add(width > 12 ? RectItem{rect, 4, {ink, 0.15}}
+                                     : RectItem{rect, 0, {ink, opacity}},
                           subject);
         frame.labels.block(rect);
         // All of a fault's name beside its bar says more than a part of it within.
-        if (!frame.labelInside(rect, {texts.front()}, Ink::Bad, subject)) {
+        if (!frame.labelInside(rect, {texts.front()}, ink, subject)) {
             unlabelled.emplace_back(rect, std::move(texts), subject);
         }
     }
@@ -280,9 +288,10 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
                              [](const auto& each) { return std::get<Rect>(each).width; });
     unlabelled.resize(std::min(unlabelled.size(), mostLabelled));
     for (const auto& [rect, texts, subject] : unlabelled) {
-        if (!frame.labelBeside(rect, {texts.front()}, Ink::Bad, subject)
-            && !frame.labelInside(rect, texts, Ink::Bad, subject)) {
-            frame.labelBeside(rect, texts, Ink::Bad, subject);
+        const auto ink = inkOfFault(frame, subject.event);
+        if (!frame.labelBeside(rect, {texts.front()}, ink, subject)
+            && !frame.labelInside(rect, texts, ink, subject)) {
+            frame.labelBeside(rect, texts, ink, subject);
         }
     }
     return top + faultPitch * static_cast<double>(rows);

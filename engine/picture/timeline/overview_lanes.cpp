@@ -4,6 +4,7 @@
 #include "engine/picture/drawing/utilisation.h"
 #include "engine/picture/timeline/overview_frame.h"
 #include "engine/picture/timeline/overview_meters.h"
+#include "engine/trace/silence.h"
 
 #include <algorithm>
 #include <cmath>
@@ -544,11 +545,13 @@ private:
         }
     }
 
-    void drawAbsences(Kind kind, const Stroke& stroke)
+    void drawAbsences(Kind kind, const Stroke& ofFault)
     {
         const auto& spans = m_frame.index.faultsOf(kind, m_node);
         for (const auto& bar : m_frame.barsOf(spans)) {
             const auto& begin = m_frame.index.trace()[spans[bar.first].event];
+            auto stroke = ofFault;
+            stroke.ink = trace::contactOf(m_frame.about, begin) ? Ink::Muted : stroke.ink;
             const auto word = kind == Kind::Crash
                 ? absenceWords(m_frame.about, begin, m_frame.words).state
                 : m_frame.words.isPaused;

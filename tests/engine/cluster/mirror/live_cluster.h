@@ -59,6 +59,10 @@ public:
     [[nodiscard]] cluster::HybridTime watermark() { return m_clock.tick(wall()); }
     [[nodiscard]] std::uint64_t incarnation() const { return m_incarnation; }
 
+    [[nodiscard]] const node::Node* machine() const { return m_node.get(); }
+
+    std::map<RequestId, Duration> served; ///< with the true time of the step that answered
+
     /// Of state and durable disk, as World::fingerprint() makes it.
     [[nodiscard]] std::uint64_t fingerprint() const
     {
@@ -360,6 +364,9 @@ void ClusterNode::step(Handler handler)
             m_alarms[arm->timer] = m_cluster->now + std::max(arm->after, Duration::zero());
         } else if (const auto* disarm = std::get_if<node::Disarm>(&effect)) {
             m_alarms.erase(disarm->timer);
+        } else if (const auto* reply = std::get_if<node::Reply>(&effect);
+                   reply != nullptr && reply->answer == node::Answer::Done) {
+            served.emplace(reply->request, m_cluster->now);
         }
     }
 }

@@ -4,6 +4,8 @@
 #include "engine/cluster/mirror/input_merge.h"
 #include "engine/cluster/mirror/node_subscription.h"
 #include "engine/cluster/mirror/world.h"
+#include "engine/cluster/recorder/live_record.h"
+#include "engine/trace/silence.h"
 #include "engine/trace/trace.h"
 #include "tests/engine/cluster/mirror/live_cluster.h"
 
@@ -40,25 +42,44 @@ public:
         for (auto& talk : m_talks) {
             listen(*talk);
         }
+        if (const auto since = m_merge.lateSince(world, m_cluster->now)) {
+            rewind(*since);
+        }
         while (auto input = m_merge.next(world, m_cluster->now)) {
             take(std::move(*input));
+        }
+        if (record != nullptr && !m_merge.isRebuilding()) {
+            record->finishRebuild();
         }
     }
 
     void take(Input input)
     {
         world.take(input, trace.get());
+        if (record != nullptr) {
+            record->take(input);
+        }
         inputs.push_back(std::move(input));
     }
 
     void setConnected(std::size_t place, bool connected) { m_talks[place]->wanted = connected; }
     [[nodiscard]] bool connected(std::size_t place) const { return m_talks[place]->wanted; }
+
+    /// As in a tunnel, which also hides that a port is closed.
+    void setStalled(std::size_t place, bool stalled) { m_talks[place]->stalled = stalled; }
+
+    /// The node sends nothing, as if its process were stopped.
+    void setMuted(std::size_t place, bool muted) { m_talks[place]->muted = muted; }
+
     void act(UserActed acted) { m_merge.add(std::move(acted)); }
     [[nodiscard]] std::size_t waiting() const { return m_merge.waiting(); }
+    [[nodiscard]] Instant quietUntil() const { return m_merge.quietUntil(world, m_cluster->now); }
 
     World world;
     std::shared_ptr<trace::Trace> trace;
     std::vector<Input> inputs;
+    session::LiveRecord* record = nullptr; ///< gets the same inputs
+    std::uint32_t wire = cluster::newestWire; ///< that the nodes announce
 
 private:
     class Port final : public cluster::ObservedNode
@@ -118,6 +139,10 @@ private:
         ClusterNode* node;
         std::optional<NodeSubscription> subscription;
         bool wanted = true;
+        bool stalled = false;
+        bool muted = false;
+        bool isTunnelled = false;
+        Duration heard{};
         std::uint64_t incarnation = 0;
         std::unique_ptr<Port> port;
         std::unique_ptr<cluster::ControlPort> control;
@@ -134,16 +159,39 @@ private:
         return ids;
     }
 
+    void rewind(Instant time)
+    {
+        const auto first = std::ranges::lower_bound(inputs, time, {}, &Input::at);
+        auto undone = record != nullptr ? record->rewind(time) : std::deque(first, inputs.end());
+        inputs.erase(first, inputs.end());
+        world = World(world.sharedPlan());
+        for (const auto& input : inputs) {
+            world.take(input, nullptr);
+        }
+        trace = trace->fork(world.last(), trace->about());
+        m_merge.takeBack(std::move(undone), world, m_cluster->now);
+    }
+
     void listen(Subscription& talk)
     {
         const auto now = m_cluster->now;
         const bool same =
             talk.wire && talk.node->up() && talk.node->incarnation() == talk.incarnation;
+        if (talk.stalled || talk.muted) {
+            talk.isTunnelled = true;
+            if (same && !talk.muted) {
+                talk.control->flush(std::chrono::duration_cast<std::chrono::milliseconds>(now));
+            }
+            if (now - talk.heard > trace::silentAfter) {
+                m_merge.setSilent(talk.subscription->node(), true, now);
+            }
+            return;
+        }
         if (talk.wire && (!talk.wanted || !same)) {
             talk.control.reset();
             talk.wire.reset();
             talk.subscription->end("the connection broke", now);
-            if (!talk.node->up()) {
+            if (!talk.node->up() && !talk.isTunnelled) {
                 talk.subscription->gone("", now);
             }
         }
@@ -153,7 +201,9 @@ private:
             talk.control = std::make_unique<cluster::ControlPort>(*talk.port);
             talk.wire = std::make_shared<Wire>();
             talk.receiver = talk.control->enter(talk.wire);
-            const auto watch = talk.subscription->begin(now);
+            cluster::Welcome welcome;
+            welcome.version = wire;
+            const auto watch = talk.subscription->begin(now, welcome);
             (void)talk.receiver->onFrame(cluster::FrameKind::Control,
                                          cluster::toBody(cluster::ExplorerMessage(watch)));
         }
@@ -162,6 +212,8 @@ private:
         }
         talk.control->flush(std::chrono::duration_cast<std::chrono::milliseconds>(now));
         for (auto& word : std::exchange(talk.wire->words, {})) {
+            talk.heard = now;
+            m_merge.setSilent(talk.subscription->node(), false, now);
             const auto heard = talk.subscription->hear(word, now, m_cluster->wall());
             ASSERT_TRUE(heard) << heard.error().text();
         }

@@ -14,7 +14,9 @@ TEST_F(FromOutside, TheEndOfAProcessIsNotTheActThatCutItsLink)
     cluster.nodes[1]->disturbed("crash n2");
     watch(std::chrono::seconds(1));
     for (const auto node : {1U, 2U}) {
-        watcher->world.take({.node = NodeId(node), .what = ProcessEnded{}}, watcher->trace.get());
+        watcher->world.take(
+            {.node = NodeId(node), .at = watcher->world.inputTime(), .what = ProcessEnded{}},
+            watcher->trace.get());
     }
     const auto crashes = eventsOf(*watcher->trace, trace::Kind::Crash);
     EXPECT_FALSE(crashes.at(0).cause);

@@ -47,10 +47,6 @@ public:
             disturb();
             m_cluster.pass(milliseconds(10));
             m_watcher.poll();
-            if (i == 100) {
-                m_middle.emplace(m_watcher.world);
-                m_taken = m_watcher.inputs.size();
-            }
             if (auto wrong = compare(false)) {
                 return wrong;
             }
@@ -193,9 +189,15 @@ private:
     /// A copy that gets the same inputs records the same events.
     std::optional<std::string> repeat()
     {
-        auto again = m_watcher.trace->fork(m_middle->last(), "again");
-        for (auto i = m_taken; i < m_watcher.inputs.size(); ++i) {
-            m_middle->take(m_watcher.inputs[i], again.get());
+        const auto half = m_watcher.inputs.size() / 2;
+        World first(m_plan);
+        for (std::size_t i = 0; i < half; ++i) {
+            first.take(m_watcher.inputs[i], nullptr);
+        }
+        auto copy = first;
+        auto again = m_watcher.trace->fork(copy.last(), "again");
+        for (auto i = half; i < m_watcher.inputs.size(); ++i) {
+            copy.take(m_watcher.inputs[i], again.get());
         }
         return trace::traceHash(*again) == trace::traceHash(*m_watcher.trace)
             ? std::nullopt
@@ -209,8 +211,6 @@ private:
     std::vector<std::string> m_requests; ///< {}: a number
     std::uint32_t m_sequence = 0;
     std::uint64_t m_compared = 0;
-    std::optional<World> m_middle;
-    std::size_t m_taken = 0;
 };
 
 void runWatched(std::string_view protocol, const std::vector<std::string>& requests,

@@ -46,6 +46,7 @@ TEST(SilentNodes, AreRecordedWhileTheirConnectionsStayOpen)
     ASSERT_TRUE(allHave(trace::isStep));
     EXPECT_TRUE(nodes.run([&] { return allHaveNote(trace::unheardNote); })); // it blocks them
     EXPECT_TRUE(allHaveNote(trace::heardAgainNote));
+    EXPECT_THAT(toldBy(*session), ::testing::Not(::testing::HasSubstr("loses contact")));
 }
 
 TEST(WatchedNodes, TellOfAnAlarmOfTheirProtocolAndOfItsEnd)

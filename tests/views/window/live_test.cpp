@@ -3,6 +3,7 @@
 #include "engine/core/output_file.h"
 #include "engine/episodes/episode.h"
 #include "engine/session/open.h"
+#include "engine/trace/event_text.h"
 #include "tests/engine/cluster/loopback.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
@@ -228,6 +229,23 @@ TEST_F(RealNodes, TheWindowShowsANewMemberAndKeepsItsPlace)
     EXPECT_EQ(run.trace()->about().members.size(), 4U);
     EXPECT_EQ(startsOver.size(), 1);
     EXPECT_EQ(cursor.event(), EventId(10));
+}
+
+TEST_F(RealNodes, TheCursorStaysOnItsEventWhenLateInputsRebuildTheRun)
+{
+    connectWindow();
+    ASSERT_TRUE(testing_support::waitUntil([&] { return run.events() > 20; }));
+    pump.stop();
+    const auto textAt = [&](EventId id) { return trace::textOf((*run.trace())[id]); };
+    ASSERT_TRUE(QTest::qWaitFor([&] { return textAt(EventId(run.events())).ends_with(']'); }, 60'000));
+    const auto before = run.trace();
+    const EventId alarm(run.events());
+    const auto text = textAt(alarm);
+    cursor.setEvent(alarm, (*before)[alarm].at);
+    pump.start(1);
+    ASSERT_TRUE(testing_support::waitUntil([&] { return run.trace() != before; }));
+    EXPECT_NE(cursor.event(), alarm);
+    EXPECT_EQ(textAt(cursor.event()), text);
 }
 
 TEST_F(RealNodes, ALessonAfterThemHasItsOwnScale)

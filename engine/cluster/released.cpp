@@ -203,6 +203,30 @@ std::uint64_t announcedShapes(const node::Card& card, const describe::Value& par
     return watchedShapes(card);
 }
 
+std::optional<ReleasedForm> releasedFormOf(const node::Card& card,
+                                           const describe::Value& parameters)
+{
+    for (const auto& released : releasedProtocols) {
+        if (released.id != card.id || changesAfter(card, released, parameters).empty()) {
+            continue;
+        }
+        const auto repetition = repetitionOfRelease(card, released, parameters);
+        if (!repetition.exact || repetition.parameters != parameters) {
+            continue;
+        }
+        ReleasedForm form{shapesInRelease(card, released)};
+        for (std::size_t i = 0; i < released.parameters; ++i) {
+            describe::encode(parameters.children()[i], form.parameters);
+        }
+        const auto& fields = card.state->fields;
+        for (auto i = stateInRelease(card, released)->fields.size(); i < fields.size(); ++i) {
+            form.addedFields.push_back(fields[i].name);
+        }
+        return form;
+    }
+    return std::nullopt;
+}
+
 Bytes encodeParameters(const node::Card& card, const describe::Value& parameters)
 {
     Bytes bytes;

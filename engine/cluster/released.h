@@ -7,6 +7,8 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
+#include <vector>
 
 /// How this build takes the steps of earlier releases, whose nodes give only their inputs.
 /// node/releases.cpp lists how their steps differ.
@@ -37,6 +39,17 @@ Result<describe::Value> decodeParameters(const node::Protocol&, std::uint64_t sh
 /// What a node announces to explorers: the number of an earlier release if it has the parameters of
 /// that release and takes its steps, otherwise watchedShapes().
 std::uint64_t announcedShapes(const node::Card&, const describe::Value& parameters);
+
+/// A node as a node of an earlier release would show itself to explorers.
+struct ReleasedForm
+{
+    std::uint64_t shapes = 0;
+    Bytes parameters{};
+    std::vector<std::string> addedFields{}; ///< of the state, which that release lacks
+};
+
+/// Nothing unless the parameter `release` makes it take exactly the steps of such a node.
+std::optional<ReleasedForm> releasedFormOf(const node::Card&, const describe::Value& parameters);
 
 /// The parameters with which this build repeats a node.
 struct Repetition

@@ -1,5 +1,6 @@
 // Arbitrary bodies of frames. Every body that can be read can be written, and reads back the same.
 #include "engine/cluster/wire/messages.h"
+#include "engine/cluster/wire/request_ages.h"
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
 #include "engine/node/catalog.h"
@@ -55,6 +56,14 @@ void timed(BytesView body, Read read, FrameKind kind)
         const auto again = read(out, written);
         check(again.has_value() && again->header.timeLeft == value->header.timeLeft,
               "a deadline that comes back");
+        if constexpr (requires { value->header.age; }) {
+            const Instant now(std::chrono::seconds(9));
+            RequestAges ages(Instant{});
+            check(again->header.age == value->header.age
+                      && ages.ageOf(value->header, now, {{}, now}, [&] { return now; })
+                          >= Duration::zero(),
+                  "an age that comes back");
+        }
     }
 }
 

@@ -101,6 +101,7 @@ private:
         Address address{};
         ConnectionPtr connection{};
         std::uint32_t wire = oldestWire; ///< of that connection
+        Instant sentAt{}; ///< its newest request, or else its Welcome
         std::unique_ptr<Dial> dial{};
         std::vector<node::Client::Transmit> pending{}; ///< requests to send once connected
         Redial redial{};
@@ -214,6 +215,7 @@ private:
         auto& server = m_servers[welcome.node];
         server.connection = connection;
         server.wire = welcome.version;
+        server.sentAt = steadyNow();
         m_plan.cluster = welcome.cluster;
         if (!welcome.belongs.clusterId.empty()) {
             m_plan.clusterId = welcome.belongs.clusterId;
@@ -309,13 +311,17 @@ private:
     {
         m_head.clear();
         m_body.clear();
-        const auto waiter = waiterFor(what.request);
-        const auto timeLeft = waiter ? m_clients[*waiter].timeLeft(steadyNow()) : Duration::zero();
-        const auto kind = append(RequestHeader{what.request, timeLeft}, m_head, server.wire);
+        const auto now = steadyNow();
+        RequestHeader header{.request = what.request, .sincePrevious = now - server.sentAt};
+        if (const auto waiter = waiterFor(what.request)) {
+            header.timeLeft = m_clients[*waiter].timeLeft(now);
+            header.age = m_plan.settings.patience - header.timeLeft;
+        }
+        const auto kind = append(header, m_head, server.wire);
         what.body->encode(m_body);
         // When the queue is full, the request is dropped and its time-out follows: the node cannot
         // keep up.
-        server.connection->send(kind, m_head, m_body);
+        server.sentAt = server.connection->send(kind, m_head, m_body) ? now : server.sentAt;
     }
 
     void dial(NodeId id)
@@ -339,6 +345,7 @@ private:
                 inside->meet(welcome.members);
                 inside->m_servers[id].connection = connection;
                 inside->m_servers[id].wire = welcome.version;
+                inside->m_servers[id].sentAt = steadyNow();
                 boost::asio::post(inside->m_executor, [self, id] {
                     if (const auto still = self.lock(); still && !still->m_over) {
                         still->connected(id);

@@ -33,11 +33,13 @@ class ControlPort::Encoder
 {
 public:
     /// The result must not outlive the encoder.
-    std::shared_ptr<const EncodedState> encode(KeptState kept, bool isSmall)
+    std::shared_ptr<const EncodedState> encode(KeptState kept, bool isSmall,
+                                               const std::optional<ReleasedForm>& form)
     {
         const auto encoded = std::make_shared<EncodedState>();
-        auto work = [encoded, kept = std::move(kept)] {
-            encoded->bytes = describe::toBytes(kept.encode());
+        auto work = [encoded, kept = std::move(kept), form] {
+            encoded->bytes =
+                describe::toBytes(form ? kept.encode(form->addedFields) : kept.encode());
             encoded->isReady = true;
         };
         if (isSmall) {
@@ -66,11 +68,12 @@ class ControlPort::Conversation final : public Receiver,
 {
 public:
     Conversation(ObservedNode& watched, Encoder& encoder, const ControlLimits& limits,
-                 ConnectionPtr connection, std::uint32_t wire)
+                 ConnectionPtr connection, std::uint32_t wire, std::optional<ReleasedForm> form)
         : m_watched(&watched)
         , m_encoder(&encoder)
         , m_limits(limits)
         , m_wire(wire)
+        , m_form(std::move(form))
         , m_connection(std::move(connection))
     {
     }
@@ -167,7 +170,7 @@ private:
             return;
         }
         Terms terms;
-        terms.parameters = m_watched->parameters();
+        terms.parameters = m_form ? m_form->parameters : m_watched->parameters();
         terms.whyNoFaults = whyNoFaults();
         terms.whyNoRequests = whyNoRequests();
         say(terms);
@@ -314,7 +317,7 @@ private:
             }
             InputBatch told{feed.read(m_next, m_limits.perFrame)};
             if (m_wire < deadlineWire) { // It can only repeat steps that read no deadline.
-                removeDeadlines(told.stretch);
+                rewriteForWire3(told.stretch);
             }
             m_next += told.stretch.count;
             news = true;
@@ -325,14 +328,18 @@ private:
 
     void watermark()
     {
-        say(Watermark{m_watched->tick(), m_watched->feed().last(), m_watched->wall()});
+        const auto time = m_watched->tick();
+        // Reading the clock may have recorded a standstill, whose entries must come first.
+        if (const auto last = m_watched->feed().last(); m_next > last) {
+            say(Watermark{time, last, m_watched->wall()});
+        }
     }
 
     void sayCheckpoint(std::uint64_t id, KeptState kept)
     {
         if (open()) {
             const bool isSmall = m_watched->feed().isSmall(kept);
-            m_checkpoints.push_back({id, m_encoder->encode(std::move(kept), isSmall), 0});
+            m_checkpoints.push_back({id, m_encoder->encode(std::move(kept), isSmall, m_form), 0});
         }
         sayPieces();
     }
@@ -367,6 +374,7 @@ private:
     Encoder* m_encoder;
     ControlLimits m_limits;
     std::uint32_t m_wire;
+    std::optional<ReleasedForm> m_form;
     ConnectionPtr m_connection;
     struct Sending
     {
@@ -413,8 +421,8 @@ std::string ControlPort::whyNot(Role role)
 ReceiverPtr ControlPort::enter(const ConnectionPtr& connection, std::uint32_t wire)
 {
     check(whyNot(connection->visitor().role).empty(), "a visitor who may come in");
-    auto conversation =
-        std::make_shared<Conversation>(m_watched, *m_encoder, m_limits, connection, wire);
+    auto conversation = std::make_shared<Conversation>(m_watched, *m_encoder, m_limits, connection,
+                                                       wire, releasedFormFor(wire));
     m_conversations.push_back(conversation);
     return conversation;
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/cluster/host/input_log.h"
+#include "engine/cluster/released.h"
 #include "engine/cluster/wire/connection.h"
 #include "engine/cluster/wire/control.h"
 #include "engine/core/error.h"
@@ -35,6 +36,9 @@ public:
 
     /// describe::encode() of the setup's parameters.
     [[nodiscard]] virtual Bytes parameters() const = 0;
+
+    /// For explorers of earlier releases.
+    [[nodiscard]] virtual std::optional<ReleasedForm> releasedForm() const { return std::nullopt; }
 
     /// The configuration as JSON, without secrets.
     [[nodiscard]] virtual std::string configuration() const = 0;
@@ -90,6 +94,12 @@ public:
     /// Adds an accepted connection and returns its receiver. Observers may watch; operators may
     /// also send requests and inject faults; other roles may do nothing.
     ReceiverPtr enter(const ConnectionPtr&, std::uint32_t wire = newestWire);
+
+    /// Nothing if an explorer with this wire gets the node as it is.
+    [[nodiscard]] std::optional<ReleasedForm> releasedFormFor(std::uint32_t wire) const
+    {
+        return wire < deadlineWire ? m_watched.releasedForm() : std::nullopt;
+    }
 
     /// Why a role may not use the control port; empty when it may.
     [[nodiscard]] static std::string whyNot(Role);

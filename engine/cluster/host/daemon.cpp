@@ -103,6 +103,7 @@ public:
         m_outlet = std::make_unique<Gate>();
         HostPlan host{m_plan.protocol, m_plan.setup, m_plan.self, randomSeed(), m_plan.feed};
         host.rescue = watchfulRescue(*m_plan.protocol, *m_plan.setup);
+        host.minStandstill = m_plan.minStandstill;
         m_host = std::make_shared<Host>(m_executor, std::move(host), std::move(*storage), *m_outlet,
                                         m_log);
         m_host->onStep = [this](const node::Node& node) { m_replicas.afterStep(node); };
@@ -238,6 +239,10 @@ public:
     [[nodiscard]] Bytes parameters() const override
     {
         return encodeParameters(m_plan.protocol->card(), m_plan.setup->parameters);
+    }
+    [[nodiscard]] std::optional<ReleasedForm> releasedForm() const override
+    {
+        return releasedFormOf(m_plan.protocol->card(), m_plan.setup->parameters);
     }
     [[nodiscard]] std::string configuration() const override;
     [[nodiscard]] bool allowsFaults() const override { return m_plan.allowFaults; }

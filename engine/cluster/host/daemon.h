@@ -41,6 +41,7 @@ struct DaemonPlan
     StorageLimits storage{};
     InputLogLimits feed{};
     Filesystem* files = nullptr; ///< nullptr: the operating system's
+    Duration minStandstill = std::chrono::milliseconds(250); ///< see HostPlan
 };
 
 /// A complete live node: storage, host, ports and connections. Runs on one io_context.

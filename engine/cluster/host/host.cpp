@@ -41,6 +41,7 @@ Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
           storage->incarnation(), [this] { return standing(); }, m_plan.feed,
           [this] { return m_committer->checkpointBytes(); })
     , m_timer(executor)
+    , m_clockTimer(executor)
     , m_self(std::make_shared<Host*>(this))
 {
     m_committer = std::make_unique<Committer>(
@@ -141,21 +142,61 @@ NodeSnapshot Host::standing() const
     return now;
 }
 
+Instant Host::readClock()
+{
+    // In this order, a stop between the two readings is noticed at once.
+    auto wall = wallNow();
+    const auto now = steadyNow();
+    const auto gap = now - m_now;
+    const bool isLate = m_plan.minStandstill > Duration::zero() && gap >= m_plan.minStandstill;
+    const bool stoodStill = isLate && m_node && !m_paused && !m_over;
+    if (stoodStill) {
+        wall = wallNow();
+        append(LifeChanged{LifeChange::StoodStill, {}}, m_clock.tick(m_wall));
+        m_interruption = {m_now, now};
+    }
+    m_now = now;
+    m_wall = wall;
+    if (stoodStill) {
+        m_paused = true; // for a checkpoint between the two entries
+        append(LifeChanged{LifeChange::Resumed, {}}, m_clock.tick(m_wall));
+        m_paused = false;
+        m_log(LogLevel::Info, "stood still", {{"for", toText(gap)}});
+    }
+    return now;
+}
+
+/// Tells an idle node from one that stands still.
+void Host::readClockRegularly()
+{
+    if (m_plan.minStandstill == Duration::zero() || m_over) {
+        return;
+    }
+    m_clockTimer.expires_after(m_plan.minStandstill / 5);
+    m_clockTimer.async_wait([weak = std::weak_ptr(m_self)](const boost::system::error_code& error) {
+        if (const auto self = weak.lock(); self && !error) {
+            (*self)->readClock();
+            (*self)->readClockRegularly();
+        }
+    });
+}
+
 HybridTime Host::tick()
 {
-    return m_clock.tick(wallNow());
+    readClock();
+    return m_clock.tick(m_wall);
 }
 
 std::uint64_t Host::append(Input what, HybridTime time)
 {
-    return m_feed.append(std::move(what), time, m_local.local(steadyNow()));
+    return m_feed.append(std::move(what), time, m_local.local(m_now));
 }
 
 /// Records the input first, then makes the step, then performs its effects.
 template <class Handler>
 void Host::step(Input what, HybridTime time, Handler handler)
 {
-    const auto now = m_local.local(steadyNow());
+    const auto now = m_local.local(m_now);
     const auto cause = RoleWatch::causeOf(what);
     const auto deadline = node::Deadline::after(now, timeLeftOf(what));
     const auto entry = m_feed.append(std::move(what), time, now);
@@ -184,6 +225,10 @@ void Host::start()
     m_effects.clear();
     m_node->onStart(node::Moment{now, m_dice}, *disk, m_effects);
     m_roles.begin(*m_node);
+    // A long boot is no standstill.
+    m_wall = wallNow();
+    m_now = steadyNow();
+    readClockRegularly();
     perform(entry);
     for (const auto& [peer, up] : std::exchange(m_contactsBeforeBoot, {})) {
         if (up) {
@@ -226,7 +271,8 @@ void Host::deliver(const MessageName& name, const MessageHeader& header,
     if (!m_replacedPeers.empty() && !m_isAside) {
         forgetVotes();
     }
-    const auto time = m_clock.merge(wallNow(), header.time);
+    readClock();
+    const auto time = m_clock.merge(m_wall, header.time);
     if (m_faults.isDeaf(name.from)) {
         append(MessageDropped{name, m_plan.self, trace::DropReason::Cut}, time);
         return;
@@ -253,7 +299,7 @@ std::string Host::whyNotForClients(const node::Payload& request) const
 }
 
 Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Requester>& asker,
-                       Duration timeLeft)
+                       Duration timeLeft, Duration age)
 {
     auto payload = m_plan.protocol->payload(node::PayloadRole::Request, body);
     if (!payload) {
@@ -273,7 +319,7 @@ Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Reque
     }
     m_askers[id.client] = asker;
     forgetAskers();
-    request(id, *payload, Bytes(body), timeLeft);
+    request(id, *payload, Bytes(body), timeLeft, age);
     return {};
 }
 
@@ -303,21 +349,22 @@ Result<void> Host::askAnytime(RequestId id, BytesView body,
         m_asked.pop_front();
     }
     if (m_paused) {
-        m_parked.push_back({id, *payload});
+        m_parked.push_back({id, *payload, steadyNow()});
     } else {
         request(id, *payload);
     }
     return {};
 }
 
-void Host::request(RequestId id, const node::PayloadPtr& body)
+void Host::request(RequestId id, const node::PayloadPtr& body, Duration age)
 {
     Bytes encoded;
     body->encode(encoded);
-    request(id, body, std::move(encoded));
+    request(id, body, std::move(encoded), {}, age);
 }
 
-void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft)
+void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft,
+                   Duration age)
 {
     if (m_over) {
         return;
@@ -344,7 +391,7 @@ void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded, Du
         }
         return;
     }
-    step(withTimeLeft(RequestReceived{id, std::move(encoded)}, timeLeft), tick(),
+    step(withTimeLeft(RequestReceived{id, std::move(encoded)}, timeLeft, age), tick(),
          [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
              node.onRequest(moment, id, *body, effects);
          });
@@ -409,11 +456,12 @@ void Host::onSynced(std::uint64_t upTo)
         m_syncedWhilePaused = upTo;
         return;
     }
+    const auto time = tick(); // A commit on this thread may have been a standstill.
     const auto before = m_committer->written() - m_unsynced.size();
     const auto count = std::min<std::uint64_t>(upTo - before, m_unsynced.size());
     m_unsynced.erase(m_unsynced.begin(), m_unsynced.begin() + static_cast<std::ptrdiff_t>(count));
     ++m_counters.commits;
-    append(WritesSynced{upTo - m_writtenBeforeBoot}, tick());
+    append(WritesSynced{upTo - m_writtenBeforeBoot}, time);
     flushOutbox();
     watchCatchUp();
 }

@@ -12,6 +12,7 @@
 #include "engine/cluster/wire/fault.h"
 #include "engine/cluster/wire/hybrid_clock.h"
 #include "engine/cluster/wire/messages.h"
+#include "engine/cluster/wire/request_ages.h"
 #include "engine/core/error.h"
 #include "engine/node/node.h"
 #include "engine/node/protocol.h"
@@ -76,6 +77,7 @@ struct HostPlan
     InputLogLimits feed{};
     Duration quickCommit = cluster::quickCommit; ///< see Committer
     const node::Rescue* rescue = nullptr; ///< to notice a leader that lacks committed entries
+    Duration minStandstill{}; ///< the shortest one that it records; zero: none
 };
 
 /// Runs one node of a protocol on this machine: timers, messages of peers, requests of clients,
@@ -155,7 +157,7 @@ public:
 
     /// A client sent a request. The error: it is not a request of this protocol.
     Result<void> ask(RequestId, BytesView body, const std::shared_ptr<Requester>&,
-                     Duration timeLeft = {});
+                     Duration timeLeft = {}, Duration age = {});
 
     /// The same, but also allowed while the node is paused: the request then waits.
     Result<void> askAnytime(RequestId, BytesView body,
@@ -174,6 +176,11 @@ public:
     [[nodiscard]] const node::Node& node() const { return m_node ? *m_node : *m_stored; }
     [[nodiscard]] std::uint64_t incarnation() const { return m_feed.incarnation(); }
     HybridTime tick();
+
+    /// Returns steadyNow(). If the previous reading is too long ago, it first records a standstill.
+    /// Each entry and watermark takes its time from here, so none lies within a standstill.
+    Instant readClock();
+    [[nodiscard]] const Interruption& lastInterruption() const { return m_interruption; }
 
     /// What the peers must know about this node's disk.
     [[nodiscard]] PeerReport report() const;
@@ -226,6 +233,7 @@ private:
     {
         RequestId request;
         node::PayloadPtr body;
+        Instant since;
     };
 
     struct ToSelf
@@ -251,10 +259,12 @@ private:
     void onSynced(std::uint64_t upTo);
     void onDiskFailed(const Error&);
     void flushOutbox();
-    void request(RequestId, const node::PayloadPtr&);
-    void request(RequestId, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft = {});
+    void request(RequestId, const node::PayloadPtr&, Duration age = {});
+    void request(RequestId, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft,
+                 Duration age);
     [[nodiscard]] std::string whyNotForClients(const node::Payload& request) const;
     [[nodiscard]] std::string whyRefused(const node::Payload& request, std::size_t bytes) const;
+    void readClockRegularly();
     void wakeAt();
     void onWake();
     void resume();
@@ -331,6 +341,10 @@ private:
     std::deque<ToSelf> m_toSelf; ///< messages to itself that wait while it is paused
     boost::asio::steady_timer m_timer;
     std::optional<Instant> m_timerAt;
+    boost::asio::steady_timer m_clockTimer;
+    Instant m_now{}; ///< of the last readClock()
+    std::int64_t m_wall = 0; ///< the same moment on the wall clock
+    Interruption m_interruption;
     std::uint64_t m_syncedWhilePaused = 0;
     bool m_paused = false;
     bool m_over = false;

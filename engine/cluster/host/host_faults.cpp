@@ -83,6 +83,7 @@ Result<void> Host::apply(const faults::Pause& pause, const Tell& tell)
     tell();
     m_paused = true;
     append(LifeChanged{LifeChange::Paused, {}}, tick());
+    m_interruption.from = m_now;
     return {};
 }
 
@@ -103,13 +104,14 @@ Result<void> Host::apply(const faults::Resume& resumed, const Tell& tell)
 /// timers. Messages have waited in their sockets.
 void Host::resume()
 {
-    m_paused = false;
     append(LifeChanged{LifeChange::Resumed, {}}, tick());
+    m_paused = false;
+    m_interruption.to = m_now;
     if (const auto upTo = std::exchange(m_syncedWhilePaused, 0); upTo != 0) {
         onSynced(upTo);
     }
     for (const auto& each : std::exchange(m_parked, {})) {
-        request(each.request, each.body);
+        request(each.request, each.body, m_now - each.since);
     }
     for (const auto& each : std::exchange(m_toSelf, {})) {
         deliverToSelf(each.header, each.body);

@@ -1,6 +1,7 @@
 #include "engine/cluster/host/input_log.h"
 
 #include "engine/core/check.h"
+#include "engine/describe/codec.h"
 #include "engine/describe/described.h"
 
 #include <algorithm>
@@ -36,13 +37,13 @@ Result<std::vector<Entry>> entriesOf(const EncodedEntries& stretch)
     return entries;
 }
 
-void removeDeadlines(EncodedEntries& stretch)
+void rewriteForWire3(EncodedEntries& stretch)
 {
     auto entries = entriesOf(stretch).value();
     stretch.entries.clear();
     ByteWriter writer(stretch.entries);
     for (auto& entry : entries) {
-        entry.what = withoutDeadline(std::move(entry.what));
+        entry.what = forWire3(std::move(entry.what));
         describe::encode(entry, writer);
     }
 }
@@ -107,11 +108,17 @@ std::uint64_t InputLog::oldest() const
     return m_blocks.empty() ? m_last + 1 : m_blocks.front().first;
 }
 
-Checkpoint KeptState::encode() const
+Checkpoint KeptState::encode(std::span<const std::string> withoutFields) const
 {
     Checkpoint checkpoint{incarnation, entry, time};
     if (standing.node) {
         standing.node->encode(checkpoint.state);
+        Bytes tail;
+        for (const auto& name : withoutFields) {
+            describe::encode(standing.node->field(name), tail);
+        }
+        check(checkpoint.state.ends_with(tail), "the last fields of the state");
+        checkpoint.state.resize(checkpoint.state.size() - tail.size());
     }
     if (standing.disk) {
         standing.disk->encode(checkpoint.disk);

@@ -13,6 +13,8 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
+#include <string>
 #include <vector>
 
 namespace lightcone::cluster {
@@ -44,7 +46,8 @@ struct KeptState
     HybridTime time{};
     NodeSnapshot standing;
 
-    [[nodiscard]] Checkpoint encode() const;
+    /// `withoutFields` must be the last ones of the state, in order.
+    [[nodiscard]] Checkpoint encode(std::span<const std::string> withoutFields = {}) const;
 };
 
 /// How much history a node keeps for explorers that connect later or reconnect.
@@ -73,7 +76,7 @@ BOOST_DESCRIBE_STRUCT(EncodedEntries, (), (first, count, entries))
 Result<std::vector<Entry>> entriesOf(const EncodedEntries&);
 
 /// Rewrites entries of this build for an explorer of wire 3 or earlier.
-void removeDeadlines(EncodedEntries&);
+void rewriteForWire3(EncodedEntries&);
 
 /// The input log of one incarnation of a node. The host appends entries; any number of subscribers
 /// read at their own positions. Its size is limited, and the oldest entries are dropped first. For

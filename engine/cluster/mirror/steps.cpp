@@ -2,6 +2,7 @@
 #include "engine/cluster/mirror/world.h"
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
+#include "engine/trace/measured.h"
 #include "engine/trace/silence.h"
 
 #include <algorithm>
@@ -203,10 +204,13 @@ RequestId World::shown(RequestId request) const
     return first == m_firstIds.end() ? request : RequestId{first->second, request.sequence};
 }
 
-/// A client is not observed, so its operation begins when a node first receives it. Returns the
-/// event of the message that carried it.
-EventId World::operationOf(NodeId at, RequestId id, const node::PayloadPtr& body, trace::Sink* sink)
+/// A client is not observed, so its Request stands where a node first receives it, and a note tells
+/// of an earlier beginning. Returns the event of the message that carried it.
+EventId World::operationOf(NodeId at, RequestId id, const node::PayloadPtr& body, Duration age,
+                           trace::Sink* sink)
 {
+    age = std::chrono::floor<std::chrono::milliseconds>(std::max(age, Duration::zero()));
+    bool isAgeNews = age > Duration::zero();
     EventId cause{};
     const auto finished = m_finished.find(id.client);
     const bool over = finished != m_finished.end() && id.sequence <= finished->second;
@@ -218,6 +222,7 @@ EventId World::operationOf(NodeId at, RequestId id, const node::PayloadPtr& body
         operation.heard = m_now;
         if (!operation.request) {
             operation.at = at;
+            operation.begun = m_now;
             operation.body = body;
             operation.request = record(sink, [&] {
                 Event event{operation.act, m_now, id.client, at, Kind::Request};
@@ -228,6 +233,16 @@ EventId World::operationOf(NodeId at, RequestId id, const node::PayloadPtr& body
             });
         }
         cause = operation.request;
+        isAgeNews = age >= m_now - operation.begun + std::chrono::milliseconds(1);
+        operation.begun = std::clamp(m_now - age, Instant{}, operation.begun);
+    }
+    if (isAgeNews) {
+        record(sink, [&] {
+            Event event{cause, m_now, id.client, {}, Kind::Note};
+            event.request = id;
+            event.payload = node::makePayload(node::Text{trace::ageNoteText(age)});
+            return event;
+        });
     }
     return record(sink, [&] {
         Event event{cause, m_now, id.client, at, Kind::Send};
@@ -239,7 +254,8 @@ EventId World::operationOf(NodeId at, RequestId id, const node::PayloadPtr& body
     });
 }
 
-Result<void> World::happen(Member& member, const cluster::RequestReceived& asked, trace::Sink* sink)
+Result<void> World::happen(Member& member, const cluster::RequestReceived& asked, trace::Sink* sink,
+                           Duration age)
 {
     if (!member.node) {
         return fail("a request arrived before the boot");
@@ -255,7 +271,7 @@ Result<void> World::happen(Member& member, const cluster::RequestReceived& asked
         suspend(member, "received a request while some nodes were unreachable", sink);
     }
     const auto request = shown(asked.request);
-    const auto send = operationOf(member.id, request, *body, sink);
+    const auto send = operationOf(member.id, request, *body, age, sink);
     const auto event = record(sink, [&] {
         Event made{send, m_now, member.id, request.client, Kind::Deliver};
         made.detail = static_cast<std::uint8_t>(Channel::Request);
@@ -352,13 +368,13 @@ Result<void> World::happen(Member& member, const cluster::LifeChanged& turned, t
              sink);
         return {};
     }
-    const bool paused = turned.pulse == cluster::LifeChange::Paused;
+    const bool paused = turned.pulse != cluster::LifeChange::Resumed;
+    const bool stoodStill = turned.pulse == cluster::LifeChange::StoodStill;
+    const auto act = stoodStill ? EventId{} : std::exchange(member.act, {});
     record(sink, [&] {
-        return Event{std::exchange(member.act, {}),
-                     m_now,
-                     member.id,
-                     {},
-                     paused ? Kind::Pause : Kind::Resume};
+        Event event{act, m_now, member.id, {}, paused ? Kind::Pause : Kind::Resume};
+        event.detail = stoodStill ? trace::standstill : 0;
+        return event;
     });
     member.life = paused ? Life::Paused : Life::Up;
     return {};

@@ -311,7 +311,9 @@ void World::take(Member& member, const InputRecorded& happened, trace::Sink* sin
     wasBehind = isBehind(member);
     const auto done = std::visit(
         [&](const auto& what) {
-            if constexpr (requires { what.timeLeft; }) {
+            if constexpr (requires { what.age; }) {
+                return happen(member, what.input, sink, what.age);
+            } else if constexpr (requires { what.timeLeft; }) {
                 return happen(member, what.input, sink);
             } else {
                 return happen(member, what, sink);

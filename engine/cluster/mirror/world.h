@@ -207,6 +207,7 @@ private:
         node::PayloadPtr body{};
         NodeId knownAs{}; ///< the explorer's newest id, if it has renewed its session
         std::optional<Instant> heard{}; ///< when a node last received it, in this part
+        Instant begun{}; ///< as far as the events tell
     };
 
     struct Recent
@@ -255,7 +256,7 @@ private:
     Result<void> happen(Member&, const cluster::Booted&, trace::Sink*);
     Result<void> happen(Member&, const cluster::MessageDelivered&, trace::Sink*);
     Result<void> happen(Member&, const cluster::TimerFired&, trace::Sink*);
-    Result<void> happen(Member&, const cluster::RequestReceived&, trace::Sink*);
+    Result<void> happen(Member&, const cluster::RequestReceived&, trace::Sink*, Duration age = {});
     Result<void> happen(Member&, const cluster::WritesSynced&, trace::Sink*);
     Result<void> happen(Member&, const cluster::MessageDropped&, trace::Sink*);
     Result<void> happen(Member&, const cluster::ContactChanged&, trace::Sink*);
@@ -285,7 +286,7 @@ private:
     void suspend(const Member&, std::string_view why, trace::Sink*);
 
     // Clients: steps.cpp
-    EventId operationOf(NodeId at, RequestId, const node::PayloadPtr&, trace::Sink*);
+    EventId operationOf(NodeId at, RequestId, const node::PayloadPtr&, Duration age, trace::Sink*);
     void answered(const Outgoing&, NodeId by, trace::Sink*);
 
     // Acts of users: acts.cpp

@@ -200,8 +200,12 @@ public:
         if (!request) {
             return request.error();
         }
+        const auto now = host->readClock();
+        const auto age = m_ages.ageOf(request->header, now, host->lastInterruption(), [&] {
+            return m_connection ? now - m_connection->sinceLastArrival() : now;
+        });
         return host->ask(request->header.request, request->rest, shared_from_this(),
-                         request->header.timeLeft);
+                         request->header.timeLeft, age);
     }
 
     void onAnswer(RequestId request, node::Answer answer, const node::PayloadPtr& body) override
@@ -253,6 +257,7 @@ private:
     Log m_log;
     bool m_isOperator; ///< without TLS, every user of the machine is
     ConnectionPtr m_connection;
+    RequestAges m_ages{steadyNow()};
     Bytes m_head; ///< kept to reuse its memory
     Bytes m_body;
 };
@@ -463,11 +468,16 @@ ControlGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
           {{"name", visitor.name},
            {"role", describe::nameOf(visitor.role)},
            {"from", visitor.address}});
-    auto receiver = m_port->enter(connection, std::min(hello.newest, newestWire));
+    const auto wire = std::min(hello.newest, newestWire);
+    auto receiver = m_port->enter(connection, wire);
+    auto welcome = m_identity->welcome();
+    if (const auto released = m_port->releasedFormFor(wire)) {
+        welcome.shapes = released->shapes;
+    }
     if (onExplorer) {
         onExplorer();
     }
-    return Admission{m_identity->welcome(), std::move(receiver)};
+    return Admission{std::move(welcome), std::move(receiver)};
 }
 
 } // namespace lightcone::cluster

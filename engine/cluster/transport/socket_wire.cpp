@@ -8,6 +8,8 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/ssl/error.hpp>
 
+#include <netinet/tcp.h>
+#include <sys/socket.h>
 #include <utility>
 #include <vector>
 
@@ -214,6 +216,20 @@ Duration SocketWire::roundTrip() const
     return m_link ? m_link->roundTrip() : Duration();
 }
 
+Duration SocketWire::sinceLastArrival()
+{
+    tcp_info info{};
+    socklen_t size = sizeof(info);
+    return ::getsockopt(m_socket.native_handle(), IPPROTO_TCP, TCP_INFO, &info, &size) == 0
+        ? Duration(std::chrono::milliseconds(info.tcpi_last_data_recv))
+        : Duration();
+}
+
+bool SocketWire::isSuspended() const
+{
+    return m_receiver && m_link->phase() == Link::Phase::Open && !m_receiver->takes();
+}
+
 void SocketWire::close(std::string why)
 {
     if (m_over) {
@@ -249,7 +265,7 @@ void SocketWire::pump()
     {
         const OnExit done([this] { m_pumping = false; });
         while (!m_over) {
-            if (m_receiver && m_link->phase() == Link::Phase::Open && !m_receiver->takes()) {
+            if (isSuspended()) {
                 m_link->setReading(steadyNow(), false);
                 break;
             }
@@ -335,7 +351,7 @@ void SocketWire::read()
     if (m_reading || m_over || !m_link || m_link->phase() == Link::Phase::Ended) {
         return;
     }
-    if (m_receiver && m_link->phase() == Link::Phase::Open && !m_receiver->takes()) {
+    if (isSuspended()) {
         return;
     }
     m_reading = true;
@@ -446,7 +462,10 @@ void SocketWire::onWritten(const error_code& error, std::size_t count)
     }
     if (error) {
         m_broken = true;
-        m_link->broke(sentenceFor(error));
+        // Frames of a sender that has gone may still wait. Reading finds the end after them.
+        if (!isSuspended()) {
+            m_link->broke(sentenceFor(error));
+        }
         pump();
         return;
     }
@@ -464,11 +483,7 @@ void SocketWire::setTimer()
     if (m_over || !m_link) {
         return;
     }
-    auto due = m_link->due();
-    if (!due && m_link->phase() == Link::Phase::Open) {
-        // While nothing is read, only the timer's handler keeps this object alive.
-        due = steadyNow() + std::chrono::hours(1);
-    }
+    const auto due = m_link->due();
     if (!due || (m_timerAt && *m_timerAt <= *due)) {
         return;
     }

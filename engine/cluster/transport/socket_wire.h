@@ -71,6 +71,7 @@ public:
     bool send(FrameKind, BytesView head, BytesView rest) override;
     [[nodiscard]] std::size_t queued() const override;
     [[nodiscard]] Duration roundTrip() const override;
+    [[nodiscard]] Duration sinceLastArrival() override;
     void close(std::string why) override;
     void wake() override;
 
@@ -85,6 +86,7 @@ private:
         std::array<const SocketWire*, 3> lastRead{}; ///< for each Purpose; only compared
     };
 
+    [[nodiscard]] bool isSuspended() const;
     void start();
     void handshake();
     void proved();

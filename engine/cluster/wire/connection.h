@@ -56,6 +56,9 @@ public:
     /// See Link::roundTrip().
     [[nodiscard]] virtual Duration roundTrip() const { return {}; }
 
+    /// The time since bytes last reached this machine, whether or not they were read; 0: not known.
+    [[nodiscard]] virtual Duration sinceLastArrival() { return {}; }
+
     /// Sends Goodbye with the reason, flushes the queue for a short time, and closes.
     /// Receiver::onClosed follows later.
     virtual void close(std::string why) = 0;

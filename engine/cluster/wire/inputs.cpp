@@ -27,16 +27,20 @@ Input withTimeLeft(MessageDelivered input, Duration timeLeft)
     return TimedMessage{std::move(input), timeLeft};
 }
 
-Input withTimeLeft(RequestReceived input, Duration timeLeft)
+Input withTimeLeft(RequestReceived input, Duration timeLeft, Duration age)
 {
-    if (timeLeft == Duration::zero()) {
+    if (timeLeft == Duration::zero() && age == Duration::zero()) {
         return input;
     }
-    return TimedRequest{std::move(input), timeLeft};
+    return TimedRequest{std::move(input), timeLeft, age};
 }
 
-Input withoutDeadline(Input input)
+Input forWire3(Input input)
 {
+    if (const auto* life = std::get_if<LifeChanged>(&input);
+        life != nullptr && life->pulse == LifeChange::StoodStill) {
+        return LifeChanged{LifeChange::Paused, {}};
+    }
     if (auto* message = std::get_if<TimedMessage>(&input)) {
         return std::move(message->input);
     }

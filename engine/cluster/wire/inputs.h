@@ -109,10 +109,12 @@ struct FaultInjected
 };
 BOOST_DESCRIBE_STRUCT(FaultInjected, (), (by, line))
 
-enum class LifeChange : std::uint8_t { Paused, Resumed, Stopping };
-BOOST_DESCRIBE_ENUM(LifeChange, Paused, Resumed, Stopping)
+/// StoodStill is in wire 4. A node appends it together with the Resumed that follows, and gives it
+/// the time at which it last ran.
+enum class LifeChange : std::uint8_t { Paused, Resumed, Stopping, StoodStill };
+BOOST_DESCRIBE_ENUM(LifeChange, Paused, Resumed, Stopping, StoodStill)
 
-/// The node paused, resumed, or is about to stop.
+/// The node paused, stood still, resumed, or is about to stop.
 struct LifeChanged
 {
     LifeChange pulse = LifeChange::Paused;
@@ -132,8 +134,9 @@ struct TimedRequest
 {
     RequestReceived input{};
     Duration timeLeft{};
+    Duration age{}; ///< the time since its client began it, as far as it is known
 };
-BOOST_DESCRIBE_STRUCT(TimedRequest, (), (input, timeLeft))
+BOOST_DESCRIBE_STRUCT(TimedRequest, (), (input, timeLeft, age))
 
 using Input = std::variant<Booted, MessageDelivered, TimerFired, RequestReceived, WritesSynced,
                            MessageDropped, ContactChanged, FaultInjected, LifeChanged, TimedMessage,
@@ -145,11 +148,12 @@ const MessageDelivered* deliveryIn(const Input&);
 /// Zero for an input without a deadline.
 Duration timeLeftOf(const Input&);
 
-// The timed form, unless `timeLeft` is zero.
+// The timed form, unless the durations are zero.
 Input withTimeLeft(MessageDelivered, Duration timeLeft);
-Input withTimeLeft(RequestReceived, Duration timeLeft);
+Input withTimeLeft(RequestReceived, Duration timeLeft, Duration age = {});
 
-Input withoutDeadline(Input);
+/// Without deadline and age. A standstill becomes a pause.
+Input forWire3(Input);
 
 /// One entry of a node's input log. Numbers start at 1 in each incarnation and have no gaps.
 struct Entry

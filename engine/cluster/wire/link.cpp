@@ -182,6 +182,7 @@ void Link::setReading(Instant now, bool reading)
     if (reading && !m_reading) {
         m_heard = now;
         m_pinged.reset();
+        m_asked.reset(); // its Pong has waited, and measures no round trip
     }
     m_reading = reading;
 }
@@ -272,7 +273,7 @@ std::optional<Instant> Link::due() const
         return m_phaseSince + m_settings.parting;
     case Phase::Open:
         if (!m_reading) {
-            return std::nullopt;
+            return m_keptAlive + m_settings.quiet / 2;
         }
         return m_heard + (m_pinged ? m_settings.silence : m_settings.quiet);
     case Phase::Ended:
@@ -292,6 +293,11 @@ void Link::tick(Instant now)
         end("no greeting within " + toText(m_settings.greeting));
     } else if (m_phase == Phase::Parting) {
         end(m_ended->why, m_ended->rejected);
+    } else if (!m_reading) {
+        if (queued() == 0) {
+            push(FrameKind::Pong, {});
+        }
+        m_keptAlive = now;
     } else if (m_pinged) {
         end("silent for " + toText(m_settings.silence));
     } else {

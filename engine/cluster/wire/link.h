@@ -88,7 +88,8 @@ public:
     /// The socket failed.
     void broke(std::string why);
 
-    /// While reading is suspended, idle time does not count.
+    /// While reading is suspended, idle time does not count. The link cannot see Pings then, so it
+    /// sends Pongs unasked, and the other side keeps the connection.
     void setReading(Instant now, bool reading);
 
     // Output
@@ -145,6 +146,7 @@ private:
     Instant m_now;
     Instant m_phaseSince;
     Instant m_heard;
+    Instant m_keptAlive{}; ///< when it last sent a Pong unasked
     std::optional<Instant> m_pinged;
     std::optional<Instant> m_asked; ///< when the Hello or the Ping that has no answer yet was sent
     std::array<Duration, 3> m_roundTrips{}; ///< the newest first; 0: none

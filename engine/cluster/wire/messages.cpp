@@ -88,6 +88,10 @@ Result<Headed<Header>> readHeaded(BytesView body, std::string_view what,
     if constexpr (requires { read.header.timeLeft; }) {
         if (isTimed) {
             read.header.timeLeft = Duration(reader.zigzag());
+            if constexpr (requires { read.header.age; }) {
+                read.header.age = Duration(reader.zigzag());
+                read.header.sincePrevious = Duration(reader.zigzag());
+            }
         }
     }
     if (!reader.ok()) {
@@ -99,12 +103,14 @@ Result<Headed<Header>> readHeaded(BytesView body, std::string_view what,
     return read;
 }
 
-bool appendTimeLeft(Duration timeLeft, std::uint32_t wire, Bytes& out)
+bool appendTimes(std::initializer_list<Duration> times, std::uint32_t wire, Bytes& out)
 {
-    if (timeLeft == Duration::zero() || wire < deadlineWire) {
+    if (wire < deadlineWire || std::ranges::count(times, Duration::zero()) == std::ssize(times)) {
         return false;
     }
-    ByteWriter(out).zigzag(timeLeft.count());
+    for (const auto time : times) {
+        ByteWriter(out).zigzag(time.count());
+    }
     return true;
 }
 
@@ -247,15 +253,15 @@ Result<Headed<ReplyHeader>> readReply(BytesView body)
 FrameKind append(const MessageHeader& header, Bytes& out, std::uint32_t wire)
 {
     appendTo(header, out);
-    return appendTimeLeft(header.timeLeft, wire, out) ? FrameKind::TimedMessage
-                                                      : FrameKind::Message;
+    return appendTimes({header.timeLeft}, wire, out) ? FrameKind::TimedMessage : FrameKind::Message;
 }
 
 FrameKind append(const RequestHeader& header, Bytes& out, std::uint32_t wire)
 {
     appendTo(header, out);
-    return appendTimeLeft(header.timeLeft, wire, out) ? FrameKind::TimedRequest
-                                                      : FrameKind::Request;
+    return appendTimes({header.timeLeft, header.age, header.sincePrevious}, wire, out)
+        ? FrameKind::TimedRequest
+        : FrameKind::Request;
 }
 
 void append(const ReplyHeader& header, Bytes& out)

@@ -31,7 +31,7 @@ constexpr std::uint32_t reportingWire = 2;
 /// The first version that has AdjustLink.
 constexpr std::uint32_t adjustingWire = 3;
 
-/// The first version that has deadlines, in frames and in the input log.
+/// The first version that has deadlines, ages of requests, and standstills.
 constexpr std::uint32_t deadlineWire = 4;
 
 /// The content of a frame. The numbers never change. An unknown kind closes the connection.
@@ -48,7 +48,7 @@ enum class FrameKind : std::uint8_t {
     Report = 19, ///< a PeerReport; from wire 2 on
     Roster = 20, ///< a Roster; from wire 2 on
     TimedMessage = 21, ///< a Message with its timeLeft after the header; from wire 4 on
-    TimedRequest = 22, ///< the same for a Request
+    TimedRequest = 22, ///< a Request with timeLeft, age and sincePrevious after the header
     Control = 32, ///< a message of control.h, on the control port only
 };
 
@@ -225,7 +225,10 @@ BOOST_DESCRIBE_STRUCT(MessageHeader, (), (step, index, time))
 struct RequestHeader
 {
     RequestId request{}; ///< client: a random id from firstClient on. Retries use the same id
-    Duration timeLeft{}; ///< see node::Deadline; only in a TimedRequest
+    // Only in a TimedRequest; zero means unknown:
+    Duration timeLeft{}; ///< see node::Deadline
+    Duration age{}; ///< since the client began the operation
+    Duration sincePrevious{}; ///< since the connection's previous request, or else its Welcome
 };
 BOOST_DESCRIBE_STRUCT(RequestHeader, (), (request))
 
@@ -280,7 +283,7 @@ Result<Headed<RequestHeader>> readRequest(BytesView body, FrameKind = FrameKind:
 Result<Headed<ReplyHeader>> readReply(BytesView body);
 void append(const ReplyHeader&, Bytes& out);
 
-// These leave out a deadline that the wire's version lacks, and return the kind of the frame.
+// These leave out the durations that the wire's version lacks, and return the kind of the frame.
 FrameKind append(const MessageHeader&, Bytes& out, std::uint32_t wire = newestWire);
 FrameKind append(const RequestHeader&, Bytes& out, std::uint32_t wire = newestWire);
 

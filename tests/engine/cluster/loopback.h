@@ -217,6 +217,7 @@ private:
         plan.control = std::move(control);
         plan.allowFaults = m_plan.allowFaults;
         plan.storage.segmentBytes = plan.storage.firstSegmentBytes = std::uint64_t{256} << 10;
+        plan.minStandstill = {}; // The nodes run only while a test waits for something.
         if (m_plan.change) {
             m_plan.change(plan);
         }

@@ -1,3 +1,4 @@
+#include "engine/cluster/host/input_log.h"
 #include "engine/cluster/released.h"
 #include "engine/cluster/wire/messages.h"
 #include "engine/describe/text.h"
@@ -211,6 +212,19 @@ TEST(ReleasedSteps, OfRelease05AreRepeatedToo)
         EXPECT_EQ(encodeParameters(protocol.card(), parameters), bytes) << id;
         const auto repetition = repetitionOf(protocol, announced, bytes).value();
         EXPECT_TRUE(repetition.exact && repetition.parameters == parametersOf(id, "release=0.5"))
+            << id;
+
+        // Explorers of that release can watch a node that takes its steps, and no other.
+        EXPECT_FALSE(releasedFormOf(protocol.card(), parameters)) << id;
+        const auto form = releasedFormOf(protocol.card(), repetition.parameters).value();
+        EXPECT_EQ(form.shapes, announced) << id;
+        EXPECT_EQ(form.parameters, bytes) << id;
+        KeptState kept;
+        kept.standing.node = protocol.makeNode(NodeId(1), protocol.setup(parameters).value());
+        const auto state =
+            decodeState(protocol.card(), kept.encode(form.addedFields).state).value();
+        EXPECT_EQ(state.children().size() + form.addedFields.size(),
+                  protocol.card().state->fields.size())
             << id;
     }
 }

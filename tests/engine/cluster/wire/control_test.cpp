@@ -124,6 +124,9 @@ public:
         return {};
     }
 
+    [[nodiscard]] std::optional<ReleasedForm> releasedForm() const override { return form; }
+
+    std::optional<ReleasedForm> form;
     std::int64_t time = 0;
     std::size_t alarms = 0;
     std::shared_ptr<const node::Disk> disk; ///< a large one
@@ -182,11 +185,25 @@ TEST(ControlPort, LeavesOutDeadlinesForOlderExplorers)
     newer.say(Watch{WatchFrom::Now});
     node.log.append(TimedRequest{{{}, "put"}, Duration(7)}, node.tick(), {});
     node.log.append(TimedMessage{{{}, "work"}, Duration(8)}, node.tick(), {});
+    node.log.append(LifeChanged{LifeChange::StoodStill}, node.tick(), {});
     port.flush(milliseconds(1));
     const auto entries = older.connection->entries();
     EXPECT_EQ(std::get<RequestReceived>(entries.at(0).what).body, "put");
     EXPECT_EQ(std::get<MessageDelivered>(entries.at(1).what).body, "work");
     EXPECT_EQ(timeLeftOf(newer.connection->entries().at(1).what), Duration(8));
+    EXPECT_EQ(std::get<LifeChanged>(entries.at(2).what).pulse, LifeChange::Paused);
+}
+
+TEST(ControlPort, ShowsOnlyOlderExplorersTheFormOfTheirRelease)
+{
+    FakeNode node;
+    node.form = ReleasedForm{5, "fewer"};
+    ControlPort port(node);
+    const Visit older(port, Role::Observer, deadlineWire - 1);
+    const Visit newer(port, Role::Observer);
+    port.flush(milliseconds(1));
+    EXPECT_EQ(older.connection->all<Terms>().at(0).parameters, "fewer");
+    EXPECT_EQ(newer.connection->all<Terms>().at(0).parameters, "parameters");
 }
 
 TEST(ControlPort, RejectsPeersAndClients)

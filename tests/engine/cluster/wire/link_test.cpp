@@ -359,12 +359,25 @@ TEST(Link, IdleTimeDoesNotCountWhileReadingIsSuspended)
     pair.settle();
     auto& link = pair.accepter.link;
     link.setReading(pair.now, false);
-    EXPECT_FALSE(link.due());
     link.tick(Instant(1h));
     EXPECT_EQ(link.phase(), Link::Phase::Open);
     link.setReading(Instant(1h), true);
     ASSERT_TRUE(link.due());
     EXPECT_GT(*link.due(), Instant(1h));
+}
+
+TEST(Link, KeepsTheOtherSideWaitingWhileReadingIsSuspended)
+{
+    Pair pair;
+    pair.settle();
+    auto& link = pair.accepter.link;
+    link.setReading(pair.now, false);
+    while (pair.now < Instant(1h)) {
+        pair.now = link.due().value();
+        ASSERT_LT(pair.now, pair.dialer.link.due().value()) << "it need not even ping";
+        pair.pass({});
+    }
+    EXPECT_EQ(pair.dialer.link.phase(), Link::Phase::Open);
 }
 
 TEST(Link, FullQueueRejectsFrames)

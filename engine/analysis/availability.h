@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <deque>
 #include <optional>
 #include <vector>
 
@@ -66,11 +65,13 @@ public:
     void end(const Request&);
     /// Nobody knows whether a client of real nodes still waits.
     void abandon();
-    /// An observer notices some faults up to `lateBy` after they begin.
-    void seeFault(Instant, Duration lateBy = {});
+    /// An open request of such a client is known to have waited for that time. Call this only if no
+    /// request has succeeded since `from`.
+    void seeOpenWait(Instant from, Instant to);
+    /// Only `now` a request is known to have waited from its beginning until the next success.
+    void seePastWait(Outage, Instant now);
+    void seeFault(Instant);
     void seeRecovery(Instant);
-    /// The load on real nodes was stopped, so a lack of answers says nothing from now on.
-    void seeLoadEnd(Instant);
     /// A real node runs without a record, so it may have served clients up to now.
     void seeUnrecordedNode(Instant);
 
@@ -89,7 +90,7 @@ public:
     static constexpr Duration longestBreak = std::chrono::seconds(1);
     /// Clients of real nodes can vanish without a Reply.
     static constexpr Duration abandonedAfter = std::chrono::seconds(10);
-    /// For so long, a fault that is noticed late can move the beginning of the newest outage.
+    /// For so long, a request that is read late can move the beginning of the newest outage.
     static constexpr Duration settlesAfter = std::chrono::seconds(3);
 
 private:
@@ -102,24 +103,6 @@ private:
         Instant askedAt = Instant::max(); ///< when the first request was wanted in it
     };
 
-    /// The time since a success of real nodes, whether or not anybody was seen to ask.
-    struct Lull
-    {
-        Outage outage{};
-        Duration pace{}; ///< between the successes before it; zero: they were not steady
-    };
-
-    /// The time in which a fault has begun, and its end.
-    struct Onset
-    {
-        Instant from{};
-        Instant to{};
-        std::optional<Instant> mended{};
-    };
-
-    [[nodiscard]] bool beginsAtFault(const Lull&) const;
-    [[nodiscard]] std::optional<Outage> outageOf(const Lull&, Instant until) const;
-    void endLull(const Request& success);
     [[nodiscard]] bool isOutage(const Stretch&) const;
     void close();
 
@@ -127,10 +110,9 @@ private:
     std::optional<Duration> m_patience;
     RecentMedian<9> m_firstTries;
     RecentMedian<5> m_lastTries;
-    std::deque<Instant> m_successes; ///< the newest ones of real nodes
-    Lull m_lull;
-    Lull m_lastLull; ///< a long one that has ended without a known fault
-    std::optional<Onset> m_onset;
+    bool m_hadFault = false;
+    std::optional<Instant> m_mendedAt; ///< the newest recovery since the newest fault
+    Instant m_knownSince = Instant::min(); ///< earlier successes may be missing
     std::uint64_t m_open = 0;
     std::optional<Stretch> m_stretch;
     std::optional<Instant> m_servedAt;

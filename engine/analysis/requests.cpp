@@ -5,20 +5,12 @@
 #include "engine/trace/card_scope.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/late_record.h"
-#include "engine/trace/silence.h"
-#include "engine/trace/symptom_log.h"
+#include "engine/trace/measured.h"
 
 #include <fmt/format.h>
 
 namespace lightcone::analysis {
 namespace {
-
-bool stopsLoad(const trace::Event& event)
-{
-    const auto act = acts::writtenActOf(event);
-    const auto* load = act ? std::get_if<acts::Load>(&*act) : nullptr;
-    return load != nullptr && load->stop;
-}
 
 bool beginsLateRecord(const trace::Event& event)
 {
@@ -144,10 +136,24 @@ const Request* Requests::see(EventId id, const trace::Event& event)
         return &request;
     }
     const auto found = m_numbers.find(requestKeyOf(event));
-    if (found == m_numbers.end() || !m_all[found->second].isOpen()) {
+    if (found == m_numbers.end()) {
         return nullptr;
     }
     auto& request = m_all[found->second];
+    if (!m_source.seesStart && isOfClient) {
+        // It was abandoned too early.
+        if (request.isOpen() && m_running.insert(request.number).second) {
+            m_availability.want({.first = request.first, .wanted = event.at});
+            seeWait(request, request.wanted, event.at);
+        }
+        if (const auto begun = trace::requestStartOf(event)) {
+            seeAge(request, *begun, event.at);
+            return nullptr;
+        }
+    }
+    if (!request.isOpen()) {
+        return nullptr;
+    }
     if (isOfClient && event.kind == Kind::Reply) {
         end(request, id, event);
         return &request;
@@ -155,33 +161,50 @@ const Request* Requests::see(EventId id, const trace::Event& event)
     if (isOfClient && event.kind == Kind::Send) {
         ++request.tries;
         request.triedAt = event.at;
+        if (!m_source.seesStart && request.tries > 1) { // This much stays known if it is abandoned.
+            seeWait(request, request.wanted, event.at);
+        }
     }
     m_exchanged.push_back({static_cast<std::uint32_t>(id.value), m_newest[request.number]});
     m_newest[request.number] = static_cast<std::uint32_t>(m_exchanged.size() - 1);
     return nullptr;
 }
 
+/// A copy that waited for a frozen node can be read after another node has answered.
+void Requests::seeAge(Request& request, Instant begun, Instant now)
+{
+    if (begun >= request.wanted) {
+        return;
+    }
+    if (request.isOpen()) {
+        request.wanted = request.begun = begun;
+        m_maxAge = std::max(m_maxAge, (*m_trace)[request.first].at - begun);
+    }
+    seeWait(request, begun, now);
+}
+
+/// Clients were not served from the beginning of this request until the next success.
+void Requests::seeWait(const Request& request, Instant from, Instant now)
+{
+    const auto later = std::ranges::upper_bound(
+        m_ended, from, {}, [this](std::uint32_t number) { return m_all[number].ended; });
+    const auto next = std::find_if(later, m_ended.end(), [&](std::uint32_t number) {
+        return m_all[number].outcome == Outcome::Succeeded || number == request.number;
+    });
+    if (next == m_ended.end()) {
+        m_availability.seeOpenWait(from, now);
+    } else if (const auto& success = m_all[*next]; success.outcome == Outcome::Succeeded) {
+        m_availability.seePastWait({from, success.ended, false, request.first, success.end}, now);
+    }
+}
+
 /// Returns whether the event begins or ends a fault, or hides the clients of real nodes.
 bool Requests::tellChange(const trace::Event& event)
 {
-    using trace::Kind;
-    const auto contact = trace::contactOf(m_trace->about(), event);
-    const auto note = trace::symptomNoteOf(m_trace->about(), event);
-    const bool isTold = note
-        && (note->symptom.name == trace::disconnectedSymptom
-            || note->symptom.name == trace::asideSymptom);
-    if (mayMend(event.kind)
-        || (!m_source.seesStart && event.kind == Kind::Rule && event.detail == 0)
-        || (note && note->says == trace::SymptomNote::Says::Over
-            && (isTold || note->symptom.name == trace::unreachedSymptom))) {
+    if (mayMend(event.kind)) {
         m_availability.seeRecovery(event.at);
-    } else if (mayHarm(event.kind) || (contact && contact != trace::Contact::Heard) || isTold) {
-        m_availability.seeFault(event.at,
-                                isTold                                  ? trace::disconnectedAfter
-                                    : contact == trace::Contact::Silent ? trace::silentAfter
-                                                                        : Duration::zero());
-    } else if (!m_source.seesStart && stopsLoad(event)) {
-        m_availability.seeLoadEnd(event.at);
+    } else if (mayHarm(event.kind)) {
+        m_availability.seeFault(event.at);
     } else if (!m_source.seesStart && trace::isOfUnrecordedNode(event)) {
         m_availability.seeUnrecordedNode(event.at);
     } else {
@@ -231,7 +254,8 @@ void Requests::end(Request& request, EventId id, const trace::Event& event)
     request.conclude(failure);
     m_ended.push_back(request.number);
     if (m_running.contains(request.number)) {
-        m_availability.seeWaiting(event.at, oldest());
+        m_availability.seeWaiting(
+            event.at, m_source.seesStart ? oldest() : std::min(oldest(), request.wanted));
         m_running.erase(request.number);
         if (!isOfOperator(*m_trace, (*m_trace)[request.first])) {
             tellEnd(m_availability, request, *m_trace);

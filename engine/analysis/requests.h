@@ -30,8 +30,9 @@ public:
     void grow(EventId last);
     [[nodiscard]] EventId size() const { return m_size; }
 
-    /// In the order in which they were wanted.
+    /// In the order of their first events. A request was wanted at most maxAge() before that.
     [[nodiscard]] const std::vector<Request>& all() const { return m_all; }
+    [[nodiscard]] Duration maxAge() const { return m_maxAge; }
 
     // Places in all().
     [[nodiscard]] const std::vector<std::uint32_t>& ended() const { return m_ended; } ///< in order
@@ -62,6 +63,8 @@ private:
     Request& want(EventId, const trace::Event&);
     Request& begin(EventId, const trace::Event&);
     void end(Request&, EventId, const trace::Event&);
+    void seeAge(Request&, Instant begun, Instant now);
+    void seeWait(const Request&, Instant from, Instant now);
     void abandonSilent(Instant now);
     bool tellChange(const trace::Event&);
     [[nodiscard]] Instant oldest() const;
@@ -78,6 +81,7 @@ private:
     std::vector<Exchanged> m_exchanged{{}};
     std::vector<std::uint32_t> m_newest; ///< by request: a place in m_exchanged
     Instant m_sweptAt{};
+    Duration m_maxAge{};
 };
 
 } // namespace lightcone::analysis

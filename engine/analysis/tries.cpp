@@ -208,7 +208,12 @@ void Walk::followTry(Way& way, const Try& each, Path& path)
     } else {
         spend(way, each.topicOn(each.asked()), {});
     }
-    way.add(way.floor, {Leg::Kind::Unknown, client});
+    // Only its age tells of the time before a real node first read the request.
+    way.add(trace[each.request.begin].at, {Leg::Kind::Unknown, client});
+    auto unread = way.backTo(way.floor);
+    unread.add(way.floor, {Leg::Kind::Unknown, client});
+    addPauses(unread, each.asked());
+    way.add(std::move(unread));
 }
 
 /// While its client tries a node that is gone, a request goes on waiting at the node that holds it.

@@ -5,6 +5,7 @@
 #include "engine/trace/card_scope.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/measured.h"
 #include "engine/trace/silence.h"
 
 #include <algorithm>
@@ -199,6 +200,9 @@ void FaultTracker::seeLife(EventId id, const trace::Event& event)
     if (const auto logged =
             m_cluster->source().readsLines ? trace::loggedOf(event) : std::nullopt) {
         episode.text = logged->inferred ? "" : logged->text.substr(0, logged->text.find('\n'));
+    }
+    if (trace::isStandstill(event)) {
+        episode.values = {{"measured", "true"}};
     }
     if (type == Type::Restart && member->isUnrecorded) {
         episode.values = {{"past", "unknown"}};

@@ -334,7 +334,10 @@ std::vector<analysis::Leg> ServiceTracker::legsIn(const Outage& outage) const
                     std::min(mostRunning, m_requests->running().size()),
                     std::back_inserter(witnesses));
         // Old requests may hang for a fault that spares others. A young one shows what stops all.
-        const auto young = std::ranges::upper_bound(all, at - patience() / 2, {}, &Request::wanted);
+        const auto young =
+            std::ranges::upper_bound(all, at - patience() / 2, {}, [&](const Request& each) {
+                return m_cluster->trace()[each.first].at;
+            });
         if (const auto* each = young != all.begin() ? &*std::prev(young) : nullptr; each != nullptr
             && each->begin && each->begun <= at && (each->isOpen() || each->ended > at)) {
             witnesses.insert(witnesses.begin(), each->number);
@@ -346,7 +349,7 @@ std::vector<analysis::Leg> ServiceTracker::legsIn(const Outage& outage) const
                 ? cause
                 : analysis::joined(cause, causeAt(all[number], at));
         }
-        // The clients of real nodes are not seen while they wait for one that hangs.
+        // A try that no real node has read leaves no path.
         cause =
             !cause && !m_cluster->source().seesStart ? m_cluster->shortage(at, at).cause : cause;
         legs.push_back({.cause = cause, .from = at, .to = at + step});

@@ -34,10 +34,14 @@ Impact impactOf(const trace::Trace& trace, const analysis::Requests& requests,
             : 0;
     }
     // An older request was slow before the range began, so an incident would have begun with it.
-    auto each =
-        std::ranges::lower_bound(all, range.from - range.slowAfter, {}, &analysis::Request::wanted);
-    for (; each != all.end() && range.to - each->wanted > range.slowAfter; ++each) {
-        impact.waiting += isAwaited(requests, *each) || each->ended > range.to ? 1 : 0;
+    const auto seenAt = [&](const analysis::Request& request) { return trace[request.first].at; };
+    const auto from = range.from - range.slowAfter;
+    const auto to = range.to - range.slowAfter;
+    for (auto each = std::ranges::lower_bound(all, from, {}, seenAt);
+         each != all.end() && seenAt(*each) - requests.maxAge() < to; ++each) {
+        if (each->wanted >= from && each->wanted < to) {
+            impact.waiting += isAwaited(requests, *each) || each->ended > range.to ? 1 : 0;
+        }
     }
     impact.staleReads = static_cast<std::uint64_t>(std::ranges::upper_bound(stale, range.to)
                                                    - std::ranges::lower_bound(stale, range.from));

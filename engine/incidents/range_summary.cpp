@@ -117,10 +117,11 @@ RangeSummary summarizeRange(analysis::Analysis& facts, EventId last, Instant now
     std::map<std::string, std::vector<const analysis::Request*>> byWait;
     std::vector<Instant> stale;
     for (const auto& request : requests.all()) {
-        if (request.wanted > to || progress.cancelled()) {
+        if (request.wanted - requests.maxAge() > to || progress.cancelled()) {
             break;
         }
-        if (request.isOpen() ? isAwaited(requests, request) : request.ended >= from) {
+        if (request.wanted <= to
+            && (request.isOpen() ? isAwaited(requests, request) : request.ended >= from)) {
             const bool isHarmed = endedInError(request) || request.latency(now) > range.slowAfter;
             byWait[isHarmed ? waitOf(request).first : ""].push_back(&request);
             if (!request.isOpen() && facts.harmOf(request, now).isStale) {

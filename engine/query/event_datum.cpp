@@ -5,6 +5,7 @@
 #include "engine/node/effects.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/measured.h"
 #include "engine/trace/queues.h"
 
 namespace lightcone::query {
@@ -70,7 +71,12 @@ Datum durationOf(std::string_view name, const trace::Trace& trace, const trace::
     if (before != nullptr && before->kind == Kind::Note && before->detail == trace::waitsInLine) {
         begin = before;
     }
-    return numberDatum(static_cast<double>((event.at - begin->at).count()), Datum::Unit::Time);
+    auto from = begin->at;
+    if (const EventId next(event.cause.value + 1);
+        name == "latency" && next.value <= trace.size() && trace[next].cause == event.cause) {
+        from = trace::requestStartOf(trace[next]).value_or(from);
+    }
+    return numberDatum(static_cast<double>((event.at - from).count()), Datum::Unit::Time);
 }
 
 class KeySeeker final : public describe::SkimFinder

@@ -67,6 +67,10 @@ std::string Narrator::lifeTitle() const
     if (is(Type::DiskFull)) {
         return say("{node} stops: its disk is full");
     }
+    if (is(Type::Pause) && !valueOf("measured").empty()) {
+        return say(m_episode.open || m_episode.count > 1 ? "{node} stood still"
+                                                         : "{node} stood still for {duration}");
+    }
     if (is(Type::Pause)) {
         return say(m_episode.isOfNemesis ? "The nemesis paused {node}"
                        : m_episode.act   ? "{actor} paused {node}"

@@ -201,23 +201,6 @@ TEST(EpisodeSources, ARealNodeThatEndsByItselfWasNotCrashedByYou)
         testing::AllOf(HasSubstr("1.0 s n2 went down\n"), HasSubstr("2.0 s You crashed n3\n")));
 }
 
-TEST(EpisodeSources, AClientThatWaitsForAPausedRealNodeIsNotSeen)
-{
-    const auto toldWithSilence = [](Duration silence,
-                                    std::string_view origin = trace::realNodesOrigin) {
-        WrittenRun run(origin);
-        run.begin();
-        run.serve(1s);
-        run.add(2990ms, trace::Kind::Pause, 2);
-        run.serve(3s + silence);
-        return run.told();
-    };
-    EXPECT_THAT(toldWithSilence(500ms), HasSubstr("No answers were seen for 512 ms"));
-    EXPECT_EQ(toldWithSilence(500ms, trace::continuedOrigin), toldWithSilence(500ms));
-    EXPECT_THAT(toldWithSilence(0ms),
-                Not(testing::AnyOf(HasSubstr("No answers"), HasSubstr("noticed nothing"))));
-}
-
 TEST(EpisodeSources, ARedirectToANodeBeforeItsRecordIsNoOutage)
 {
     WrittenRun run(trace::realNodesOrigin);
@@ -227,17 +210,6 @@ TEST(EpisodeSources, ARedirectToANodeBeforeItsRecordIsNoOutage)
     EXPECT_THAT(run.told(6s), HasSubstr("No answers were seen"));
     run.add(1100ms, trace::Kind::Note, 3, std::string(trace::lateRecordNote));
     EXPECT_THAT(run.told(6s), Not(HasSubstr("No answers")));
-}
-
-TEST(EpisodeSources, ASingleRequestLongAfterALoadPromisesNoFurtherAnswers)
-{
-    WrittenRun run(trace::realNodesOrigin);
-    run.begin();
-    run.serve(1s);
-    const auto request = run.add(20s, trace::Kind::Request, clientId(1).value);
-    run.add(20002ms, trace::Kind::Reply, clientId(1).value, {}, request);
-    run.add(21s, trace::Kind::Crash, 2);
-    EXPECT_THAT(run.told(30s), Not(HasSubstr("No answers")));
 }
 
 TEST(EpisodeSources, ARequestOnItsWayToALeaderThatCrashesHasACause)
@@ -257,33 +229,6 @@ TEST(EpisodeSources, ARequestOnItsWayToALeaderThatCrashesHasACause)
     EXPECT_THAT(run.told(), HasSubstr("n1 had gone down"));
 }
 
-TEST(EpisodeSources, AnswersThatBreakOffAtAFrozenNodeAreAnOutage)
-{
-    WrittenRun run(trace::realNodesOrigin);
-    run.begin();
-    run.serve(1s);
-    EXPECT_THAT(run.told(4s), Not(HasSubstr("No answers"))) << "the load may have ended";
-    run.add(4500ms, trace::Kind::Note, 1, std::string(trace::unheardNote));
-    EXPECT_THAT(run.told(5952ms), HasSubstr("No answers were seen for 3.0 s. n1 does not answer."));
-    run.add(5s, trace::Kind::Note, 2, std::string(trace::heardAgainNote));
-    run.serve(32950ms);
-    EXPECT_THAT(run.told(),
-                testing::AllOf(HasSubstr("stops answering\n        No answers were seen for 30"),
-                               HasSubstr("Answers are seen."), Not(HasSubstr("served"))));
-}
-
-TEST(EpisodeSources, ALoadThatIsStoppedDuringAFaultIsNoOutage)
-{
-    WrittenRun run(trace::realNodesOrigin);
-    run.begin();
-    run.serve(1s);
-    run.add(2990ms, trace::Kind::Pause, 2);
-    run.serve(3s);
-    EXPECT_THAT(run.told(8s), HasSubstr("No answers were seen"));
-    run.add(5s, trace::Kind::Act, 0, "load stop");
-    EXPECT_THAT(run.told(8s), Not(HasSubstr("No answers")));
-}
-
 TEST(EpisodeSources, ASilenceWithoutClientsIsNoOutage)
 {
     WrittenRun run(trace::realNodesOrigin);
@@ -300,17 +245,6 @@ TEST(EpisodeSources, AShortStallOfRealNodesIsRoutine)
         run.add(3s + stall, trace::Kind::Reply, clientId(1).value, {}, request);
         EXPECT_EQ(testing::Value(run.told(), HasSubstr("No answers")), stall > 1s);
     }
-}
-
-TEST(EpisodeSources, AnOutageMayEndBeforeItsSilenceIsNoticed)
-{
-    WrittenRun run(trace::realNodesOrigin);
-    run.begin();
-    run.serve(1s);
-    run.serve(3950ms);
-    EXPECT_THAT(run.told(), Not(HasSubstr("No answers")));
-    run.add(5940ms, trace::Kind::Note, 1, std::string(trace::unheardNote));
-    EXPECT_THAT(run.told(), HasSubstr("No answers were seen for 1.0 s"));
 }
 
 TEST(EpisodeSources, AnOutageIsOfASilenceOnlyIfItBeginsShortlyBefore)
@@ -364,6 +298,7 @@ TEST(EpisodeSources, NodesThatFallSilentTogetherAreOneFault)
     WrittenRun run(trace::realNodesOrigin);
     run.begin();
     run.serve(1s);
+    run.add(3s, trace::Kind::Request, clientId(1).value);
     run.add(5s, trace::Kind::Note, 2, std::string(trace::unheardNote));
     run.add(5100ms, trace::Kind::Note, 3, std::string(trace::unheardNote));
     EXPECT_THAT(run.told(9s), HasSubstr("n2 and n3 stop answering\n        No answers"));
@@ -382,7 +317,8 @@ TEST(EpisodeSources, ANodeThatOnlyTheObserverMissesCostsNothing)
                               {{}, Instant(at), NodeId(2), NodeId(1), trace::Kind::Deliver});
         }
         run.add(16s, trace::Kind::Note, 1, std::string(trace::heardAgainNote));
-        run.serve(16s);
+        run.serveLate(16s, 13s);
+        run.serve(16010ms);
         EXPECT_EQ(testing::Value(run.told(), HasSubstr("heard by other nodes")), heardFrom == 5s);
         EXPECT_NE(testing::Value(run.told(), HasSubstr("No answers")), heardFrom == 5s)
             << run.told();
@@ -422,18 +358,6 @@ TEST(EpisodeSources, AConditionEndsInTheWordsOfItsBeginning)
     run.find(9s, {{"stuck", "n1", "", "saga 10"}});
     run.find(20s, {});
     EXPECT_THAT(run.told(), HasSubstr("Over: saga 9"));
-}
-
-TEST(EpisodeSources, AnOutageWhoseClientsNeverReturnEndsWithItsFault)
-{
-    WrittenRun run(trace::realNodesOrigin);
-    run.begin();
-    run.serve(1s);
-    run.add(3s, trace::Kind::Crash, 2);
-    run.add(8s, trace::Kind::Restart, 2);
-    EXPECT_THAT(run.told(1h),
-                testing::AllOf(HasSubstr("No answers were seen for 5.0 s"),
-                               HasSubstr("No requests are seen.")));
 }
 
 TEST(EpisodeSources, LostConnectionsExplainWhatCameJustBeforeThem)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/trace/measured.h"
 #include "engine/trace/origins.h"
 #include "engine/trace/silence.h"
 #include "engine/trace/symptom_log.h"
@@ -60,6 +61,17 @@ public:
             const auto request = add(at, trace::Kind::Request, clientId(1).value);
             add(at + 2ms, trace::Kind::Reply, clientId(1).value, {}, request);
         }
+    }
+
+    /// A request that n1 reads at that age, and answers in 2 ms.
+    void serveLate(Duration at, Duration age)
+    {
+        const EventId request(trace->size() + 1);
+        trace->record(request, {{}, Instant(at), clientId(2), NodeId(1), trace::Kind::Request});
+        if (age > 0s) {
+            add(at, trace::Kind::Note, clientId(2).value, trace::ageNoteText(age), request);
+        }
+        add(at + 2ms, trace::Kind::Reply, clientId(2).value, {}, request);
     }
 
     void find(Duration at, const std::vector<trace::Symptom>& found, int polls = 2)

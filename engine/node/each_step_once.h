@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/node/hosted.h"
+#include "engine/node/gap_tolerant.h"
 
 #include <optional>
 #include <string>
@@ -28,6 +28,8 @@ public:
         }
         return m_checker.observe(observation);
     }
+
+    void afterGap() requires HasAfterGap<Checker> { m_checker.afterGap(); }
 
     void addTo(Hasher& hasher) const requires HasFingerprint<Checker>
     {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/node/hosted.h"
+#include "engine/node/gap_tolerant.h"
 
 #include <memory>
 #include <optional>
@@ -55,9 +55,9 @@ public:
     [[nodiscard]] virtual std::string whyBlind() const { return {}; }
 };
 
-/// As HostedInvariant, for a checker that also has losses(), and perhaps whyBlind().
+/// As HostedInvariant, for a checker that also has losses(), and perhaps whyBlind() and afterGap().
 template <class Checker>
-class HostedLossWitness final : public LossWitness
+class HostedLossWitness final : public LossWitness, public GapTolerant
 {
 public:
     explicit HostedLossWitness(InvariantCard card)
@@ -86,6 +86,13 @@ public:
             return m_checker.whyBlind();
         } else {
             return {};
+        }
+    }
+    [[nodiscard]] bool toleratesGaps() const override { return HasAfterGap<Checker>; }
+    void afterGap() override
+    {
+        if constexpr (HasAfterGap<Checker>) {
+            m_checker.afterGap();
         }
     }
 

@@ -1,6 +1,7 @@
 #include "engine/judge/invariants/monitor.h"
 
 #include "engine/core/check.h"
+#include "engine/node/gap_tolerant.h"
 
 #include <span>
 #include <utility>
@@ -71,19 +72,47 @@ std::vector<std::size_t> Monitor::observe(const node::Observation& observation)
             continue;
         }
         if (auto how = invariants[i]->observe(observation)) {
-            auto& entry = toChange(i);
-            entry.verdict = Verdict::broken(std::move(*how), observation.event).on(entry.card.name);
-            m_entries->anyBroken = true;
+            setBroken(i, std::move(*how), observation.event);
             broken.push_back(i);
         }
     }
     return broken;
 }
 
+std::vector<std::size_t> Monitor::observeOneNode(const node::Observation& observation)
+{
+    std::vector<std::size_t> broken;
+    for (std::size_t i = 0; i < m_invariants.size(); ++i) {
+        if (!m_entries->list[i].verdict.isVacuous()
+            || node::asGapTolerant(*m_invariants[i]) == nullptr) {
+            continue;
+        }
+        if (auto how = m_invariants[i]->observe(observation)) {
+            setBroken(i, std::move(*how), observation.event);
+            broken.push_back(i);
+        }
+    }
+    return broken;
+}
+
+void Monitor::setBroken(std::size_t place, std::string how, EventId step)
+{
+    auto& entry = toChange(place);
+    entry.verdict = Verdict::broken(std::move(how), step).on(entry.card.name);
+    m_entries->anyBroken = true;
+}
+
 void Monitor::forget(const node::Protocol& protocol, const node::SetupPtr& setup)
 {
-    m_invariants = protocol.invariants(setup);
-    check(m_invariants.size() == m_entries->list.size(), "the invariants of the same protocol");
+    auto fresh = protocol.invariants(setup);
+    check(fresh.size() == m_invariants.size(), "the invariants of the same protocol");
+    for (std::size_t i = 0; i < fresh.size(); ++i) {
+        if (auto* tolerant = node::asGapTolerant(*m_invariants[i])) {
+            tolerant->afterGap();
+        } else {
+            m_invariants[i] = std::move(fresh[i]);
+        }
+    }
 }
 
 std::vector<std::size_t> Monitor::suspend(const std::string& why)

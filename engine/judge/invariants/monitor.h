@@ -33,8 +33,11 @@ public:
     /// invariant stays violated and sees no further steps.
     std::vector<std::size_t> observe(const node::Observation&);
 
-    /// Starts again after a gap: violated invariants stay violated, and the others lose their
-    /// memory. Requires the same protocol and setup as before.
+    /// The same while the other nodes are not seen: only gap-tolerant invariants see the step.
+    std::vector<std::size_t> observeOneNode(const node::Observation&);
+
+    /// Goes on after a gap: violated invariants stay violated, gap-tolerant ones keep their facts,
+    /// and the others lose their memory. Requires the same protocol and setup as before.
     void forget(const node::Protocol&, const node::SetupPtr&);
 
     /// A part of the run was not observed, for the given reason. Invariants that need the whole run
@@ -66,6 +69,7 @@ private:
     };
 
     Check& toChange(std::size_t place);
+    void setBroken(std::size_t place, std::string how, EventId step);
 
     std::vector<std::unique_ptr<node::Invariant>> m_invariants;
     boost::intrusive_ptr<Entries> m_entries;

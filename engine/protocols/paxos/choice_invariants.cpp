@@ -214,6 +214,7 @@ public:
         return verdict;
     }
 
+    void afterGap() { m_news = {}; }
     [[nodiscard]] auto remembered() const { return std::tie(m_news, m_slots); }
 
 private:
@@ -255,6 +256,7 @@ public:
         return verdict;
     }
 
+    void afterGap() { m_applied = {}; }
     [[nodiscard]] auto remembered() const { return std::tie(m_applied, m_slots); }
 
 private:

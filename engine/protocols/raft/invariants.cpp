@@ -129,6 +129,7 @@ public:
                            found->second.value);
     }
 
+    void afterGap() { m_led = {}; }
     [[nodiscard]] auto remembered() const { return std::tie(m_led, m_leaders); }
 
 private:
@@ -330,6 +331,7 @@ public:
         return verdict;
     }
 
+    void afterGap() { m_led = {}; }
     [[nodiscard]] auto remembered() const { return std::tie(m_ledger, m_inTerm, m_led, m_newest); }
 
 private:
@@ -345,6 +347,9 @@ private:
             return std::nullopt;
         }
         m_ledger.extend(machine, committed);
+        if (m_ledger.first() > known) {
+            m_inTerm.clear(); // the ledger has begun anew
+        }
         m_inTerm.resize(m_ledger.last() + 1 - m_ledger.first(), machine.term());
         if (machine.term() >= m_newest) {
             return std::nullopt;
@@ -423,6 +428,7 @@ public:
         return verdict;
     }
 
+    void afterGap() { m_applied = {}; }
     [[nodiscard]] auto remembered() const { return std::tie(m_applied, m_ledger); }
 
 private:

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/node/hosted.h"
+#include "engine/node/gap_tolerant.h"
 
 #include <memory>
 #include <string>
@@ -14,8 +14,8 @@ template <class Checker>
 void addInvariant(std::vector<std::unique_ptr<node::Invariant>>& list, std::string name,
                   std::string text, std::string source)
 {
-    node::InvariantCard card{std::move(name), std::move(text), std::move(source)};
-    list.push_back(std::make_unique<node::HostedInvariant<Checker>>(std::move(card), Checker()));
+    list.push_back(
+        node::makeInvariant<Checker>({std::move(name), std::move(text), std::move(source)}));
 }
 
 /// Adds the invariants that say what a working cluster does for its clients.

@@ -99,7 +99,9 @@ public:
                                nameOf(step.node()), view.epoch, machine.last(), m_newest.epoch,
                                m_newest.index);
         }
-        auto verdict = all ? judgeDiscards(step) : std::nullopt;
+        // A step that is seen alone may be older than the acknowledgement.
+        auto verdict =
+            all && !node::seesOnlyOneNode(observation) ? judgeDiscards(step) : std::nullopt;
         const auto news = m_acknowledgements.observe(step);
         if (!all) {
             m_losses.observe(step, observation.event, news.said);
@@ -114,6 +116,7 @@ public:
         return verdict;
     }
 
+    void afterGap() { m_acknowledgements = {}; }
     [[nodiscard]] auto remembered() const
     {
         return std::tie(m_acknowledgements, m_epochs, m_newest, m_view, m_losses, m_isQuorum);

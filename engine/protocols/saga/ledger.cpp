@@ -25,14 +25,15 @@ void Ledger::Book::removeIf(Predicate predicate)
 
 std::vector<std::pair<Fact, const Commit*>> Ledger::observe(const Step& step)
 {
-    const auto [place, isNew] = m_books.try_emplace(step.node());
-    auto& book = place->second;
+    auto& book = m_books[step.node()];
     std::vector<std::pair<Fact, const Commit*>> news;
-    if (isNew) {
+    if (!book.durable) {
         std::uint64_t now = 0;
         step.forEachWritten<Commit>([&](const Commit&) { ++now; });
         book.count = step.machine().transactions() - now;
+        book.removeIf([&](const Fact& fact) { return fact.index >= book.count; });
     }
+    book.durable = step.disk().transactions;
     if (step.restarted()) {
         const auto* disk = step.diskOf(step.node());
         book.count = disk != nullptr ? disk->transactions : 0;
@@ -50,6 +51,15 @@ std::vector<std::pair<Fact, const Commit*>> Ledger::observe(const Step& step)
         trim(step.machine(), book);
     }
     return news;
+}
+
+void Ledger::afterGap()
+{
+    for (auto& [node, book] : m_books) {
+        if (const auto durable = std::exchange(book.durable, std::nullopt)) {
+            book.removeIf([&](const Fact& fact) { return fact.index >= *durable; });
+        }
+    }
 }
 
 /// Nobody asks for sagas that are over everywhere.

@@ -55,6 +55,9 @@ public:
     /// Sagas with at least one completed step, and their types.
     [[nodiscard]] std::map<SagaId, std::string> begun() const;
 
+    /// Keeps the transactions that were seen on a disk.
+    void afterGap();
+
     [[nodiscard]] auto remembered() const { return std::tie(m_books); }
 
 private:
@@ -64,6 +67,8 @@ private:
         std::size_t trimAt = 64;
         std::vector<Fact> facts{};
         std::uint64_t factsHash = 0; ///< kept up to date, because a search asks after each step
+        /// How many its disk had at its last step; nothing before the first, and after a gap.
+        std::optional<std::uint64_t> durable{};
 
         void add(Fact fact);
         template <class Predicate>
@@ -90,7 +95,7 @@ void addInvariant(std::vector<std::unique_ptr<node::Invariant>>& list, std::stri
 {
     node::InvariantCard card{std::move(name), std::move(text), std::move(source)};
     using Judge = node::EachStepOnce<Checker>;
-    list.push_back(std::make_unique<node::HostedInvariant<Judge>>(std::move(card), Judge()));
+    list.push_back(node::makeInvariant<Judge>(std::move(card)));
 }
 
 } // namespace lightcone::protocols::saga

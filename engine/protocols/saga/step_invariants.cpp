@@ -30,6 +30,7 @@ public:
         return finding;
     }
 
+    void afterGap() requires Judge::isOfOneService { m_ledger.afterGap(); }
     [[nodiscard]] auto remembered() const { return std::tie(m_ledger); }
 
 private:
@@ -100,6 +101,7 @@ struct OnlyWhatRan
 struct ExactlyOnce
 {
     static constexpr bool needsWholeRun = false;
+    static constexpr bool isOfOneService = true;
 
     static Finding judge(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
                          const SagaPlan& plan)

@@ -200,7 +200,11 @@ public:
             return verdict;
         }
         m_all.forgetOld(step);
+        const bool isAlone = node::seesOnlyOneNode(observation);
         if (step.restarted()) {
+            if (isAlone) {
+                afterGap();
+            }
             verdict = judgeRestart(step);
         }
         step.forEachWritten<PrepareRecord>([&](const PrepareRecord& record) {
@@ -223,17 +227,32 @@ public:
                 }
             }
         });
-        step.forEachDecision([&](TransactionId id, Outcome outcome, bool) {
-            const auto* known = m_all.find(id);
+        step.forEachDecision([&](TransactionId id, Outcome outcome, bool isOperators) {
+            auto* known = m_all.find(id);
+            if (known == nullptr) {
+                return;
+            }
+            known->isFinal = known->isFinal
+                || (outcome == Outcome::Committed && !isOperators && !step.machine().coordinates());
             const bool learns = step.disk().heuristics.contains(id);
-            if (known != nullptr && known->acknowledged && outcome == Outcome::Aborted && !learns
-                && !verdict) {
+            if (known->acknowledged && (known->isFinal || !isAlone) && outcome == Outcome::Aborted
+                && !learns && !verdict) {
                 verdict = fmt::format("{} aborts transaction {}, which was acknowledged as "
                                       "committed",
                                       step.name(), id);
             }
         });
         return verdict;
+    }
+
+    /// A crash that was not seen may have kept an answer from leaving.
+    void afterGap()
+    {
+        for (auto& [id, known] : m_all) {
+            if (!known.isFinal) {
+                known = {};
+            }
+        }
     }
 
     [[nodiscard]] auto remembered() const { return std::tie(m_all); }
@@ -243,6 +262,9 @@ private:
     {
         NodeSet writers{};
         RequestId acknowledged{}; ///< none: not yet
+        bool isFinal = false; ///< a participant has heard of the commit; matters only at gaps
+
+        [[nodiscard]] auto remembered() const { return std::tie(writers, acknowledged); }
     };
 
     static bool has(const Durable& disk, const Step& step, TransactionId id)

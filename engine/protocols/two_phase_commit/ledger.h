@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/node/gap_tolerant.h"
 #include "engine/node/step.h"
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
 
@@ -123,8 +124,8 @@ template <class Checker>
 void addInvariant(std::vector<std::unique_ptr<node::Invariant>>& list, std::string name,
                   std::string text, std::string source)
 {
-    node::InvariantCard card{std::move(name), std::move(text), std::move(source)};
-    list.push_back(std::make_unique<node::HostedInvariant<Checker>>(std::move(card), Checker()));
+    list.push_back(
+        node::makeInvariant<Checker>({std::move(name), std::move(text), std::move(source)}));
 }
 
 } // namespace lightcone::protocols::two_phase_commit

@@ -48,9 +48,7 @@ const Request* Analysis::see(EventId id, const trace::Event& event)
 {
     m_conditions.see(id, event);
     m_mishaps.see(id, event);
-    if (event.kind == trace::Kind::Gap || trace::isNotJudged(event)) {
-        m_stale.stop();
-    }
+    m_stale.see(id, event);
     const auto* request = m_requests.see(id, event);
     if (request == nullptr) {
         return nullptr;
@@ -91,16 +89,17 @@ void Analysis::end(const Request& request)
         const auto path = pathOf(request, {}, walker);
         m_grounds.merge(walker.found);
         auto harm = harmOf(request, {}, path);
-        if (replacedBy) {
+        harm.mayBeStale = replacedBy && !replacedBy->isCertain;
+        if (replacedBy && replacedBy->isCertain) {
             ++m_staleCount;
             harm.isStale = true;
             harm.failure =
-                whyUnreplicated(m_requests.all()[*replacedBy], request.by, request.ended);
+                whyUnreplicated(m_requests.all()[replacedBy->write], request.by, request.ended);
         }
         if (m_backlog.isOn) {
             addOwnShares(m_backlog.ended, path);
         }
-        if (harm.isSlow() || harm.isStale || harm.failure || !harm.shares.empty()) {
+        if (harm.isSlow() || replacedBy || harm.failure || !harm.shares.empty()) {
             m_harms.emplace(request.number, std::move(harm));
         }
     }

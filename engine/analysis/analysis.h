@@ -14,6 +14,7 @@ struct Harm
     CausePtr delay{}; ///< why it is slow: the largest share, if obstacles took a third of `lost`
     CausePtr failure{}; ///< why it did not succeed, or why its value was stale
     bool isStale = false;
+    bool mayBeStale = false; ///< it is, unless a write that was not seen explains its value
 
     [[nodiscard]] bool isSlow() const { return lost > Duration::zero(); }
 

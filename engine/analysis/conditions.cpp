@@ -6,6 +6,7 @@
 #include "engine/faults/network.h"
 #include "engine/trace/card_rows.h"
 #include "engine/trace/card_scope.h"
+#include "engine/trace/coverage.h"
 #include "engine/trace/rejoining.h"
 #include "engine/trace/symptom_log.h"
 
@@ -144,6 +145,14 @@ void Conditions::see(EventId id, const trace::Event& event)
     case Kind::Note:
         if (find(Wrong::Rejoining, event.node) != nullptr && trace::isCaughtUp(event)) {
             end(event.at, Wrong::Rejoining, event.node);
+        }
+        if (!m_source.seesStart && trace::isRemoval(m_trace->about(), event)) {
+            for (const auto& each : present()) {
+                if (each.kind != Wrong::Rule
+                    && (each.node == event.node || each.peer == event.node)) {
+                    end(event.at, each.kind, each.node, each.peer);
+                }
+            }
         }
         return m_source.seesStart ? void() : seeSymptom(id, event);
     default:

@@ -59,14 +59,17 @@ struct Model::Shared
             }
         } else if (event.kind == trace::Kind::Act) {
             acts.append({acts::actOf(trace.about(), event), id});
-        } else if (!firstGap && (event.kind == trace::Kind::Gap || trace::isNotJudged(event))) {
-            firstGap = id;
+        }
+        if (!firstGap) {
+            coverage.see(id, event);
+            firstGap = coverage.isCompleteSince(id) ? EventId{} : id;
         }
     }
 
     std::mutex mutex;
     const trace::Trace& trace;
     Requests requests;
+    trace::Coverage coverage{trace.about()};
     EventId firstGap{};
     Log<ParsedAct> acts;
     Log<EventId> wanted;
@@ -164,14 +167,17 @@ std::vector<EventId> Model::staleReads() const
     std::vector<EventId> found;
     const auto all = requests();
     auto next = all.begin();
+    EventId seen{};
     for (const auto& request : ended()) {
-        if (m_firstGap && request.end > m_firstGap) {
-            break;
+        if (m_firstGap) {
+            trace::forEach(*m_trace, EventId(seen.value + 1), request.end,
+                           [&](EventId id, const trace::Event& event) { stale.see(id, event); });
+            seen = request.end;
         }
         for (; next != all.end() && next->begin < request.end; ++next) {
             stale.begin(*next);
         }
-        if (stale.end(request)) {
+        if (const auto miss = stale.end(request); miss && miss->isCertain) {
             found.push_back(request.end);
         }
     }

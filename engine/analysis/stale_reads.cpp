@@ -25,6 +25,7 @@ std::uint64_t hashOfText(std::uint64_t hash, const describe::Value* value)
 StaleReads::StaleReads(const trace::Trace& trace)
     : m_trace(&trace)
     , m_isOn(history::hasHistory(trace.about()))
+    , m_coverage(trace.about())
 {
 }
 
@@ -54,7 +55,7 @@ void StaleReads::begin(const Request& request)
     m_running.emplace(request.number, running);
 }
 
-std::optional<std::uint32_t> StaleReads::end(const Request& request)
+std::optional<StaleReads::Miss> StaleReads::end(const Request& request)
 {
     const auto entry = m_running.extract(request.number);
     const auto& payload = (*m_trace)[request.end].payload;
@@ -88,7 +89,8 @@ std::optional<std::uint32_t> StaleReads::end(const Request& request)
     const bool isReplaced = writes == m_values.end()
         ? outcome == "notFound"
         : writes->second.undecided == 0 && writes->second.ended <= running.before.begun;
-    return isReplaced ? std::optional(running.before.number) : std::nullopt;
+    const Miss miss{running.before.number, m_coverage.isCompleteSince(running.before.begun)};
+    return isReplaced ? std::optional(miss) : std::nullopt;
 }
 
 } // namespace lightcone::analysis

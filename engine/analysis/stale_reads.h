@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/analysis/request.h"
+#include "engine/trace/coverage.h"
 #include "engine/trace/trace.h"
 
 #include <boost/unordered/unordered_flat_map.hpp>
@@ -11,18 +12,24 @@
 namespace lightcone::analysis {
 
 /// Finds in one pass the reads that return a value which an acknowledged write had replaced before
-/// the read began. Each of them makes a history not linearizable.
+/// the read began. Each certain one makes a history not linearizable.
 class StaleReads
 {
 public:
     explicit StaleReads(const trace::Trace&);
 
-    void begin(const Request&);
-    /// For a stale read, the number of a write that had replaced its value.
-    std::optional<std::uint32_t> end(const Request&);
+    /// A read that lacks an acknowledged write.
+    struct Miss
+    {
+        std::uint32_t write = 0; ///< the number of a request that had replaced its value
+        bool isCertain = true; ///< otherwise a write that was not seen may have restored the value
+    };
 
-    /// Writes may be missing from here on.
-    void stop() { m_isOn = false; }
+    /// Call this for each event, unless the run lacks no step.
+    void see(EventId id, const trace::Event& event) { m_coverage.see(id, event); }
+
+    void begin(const Request&);
+    std::optional<Miss> end(const Request&);
 
 private:
     /// Of the acknowledged writes of a key, the one that began last.
@@ -48,6 +55,7 @@ private:
 
     const trace::Trace* m_trace;
     bool m_isOn;
+    trace::Coverage m_coverage;
     std::map<std::uint32_t, Running> m_running;
     // By hashes, and only for look-ups.
     boost::unordered_flat_map<std::uint64_t, Newest> m_keys;

@@ -42,6 +42,7 @@ public:
         Instant steppedAt{};
         EventId unheard{}; ///< the note since which the explorer hears nothing from a real node
         bool isUnrecorded = false; ///< only its peers' records show that it runs
+        bool isRemoved = false;
 
         [[nodiscard]] bool isUp() const
         {

@@ -10,16 +10,16 @@ namespace lightcone::episodes {
 std::string Episode::name() const
 {
     constexpr std::array names{
-        "",          "start",         "earlier",    "crash",    "stop",       "diskFull",
-        "pause",     "silence",       "partition",  "cut",      "close",      "request",
-        "message",   "diskReplaced",  "link",       "network",  "rule",       "clock",
-        "disk",      "restart",       "resume",     "answer",   "heal",       "join",
-        "elected",   "failover",      "unwon",      "stepDown", "rival",      "outage",
-        "refused",   "failed",        "unanswered", "hanging",  "slow",       "overload",
-        "backlog",   "stale",         "lag",        "catchUp",  "divergence", "lostWrite",
-        "condition", "silentAddress", "unasked",    "leads",    "added",      "removed",
-        "full",      "cpu",           "failedSpan"};
-    static_assert(names.size() == static_cast<std::size_t>(Type::FailedSpan) + 1);
+        "",          "start",         "earlier",    "crash",      "stop",       "diskFull",
+        "pause",     "silence",       "partition",  "cut",        "close",      "request",
+        "message",   "diskReplaced",  "link",       "network",    "rule",       "clock",
+        "disk",      "restart",       "resume",     "answer",     "heal",       "join",
+        "elected",   "failover",      "unwon",      "stepDown",   "rival",      "outage",
+        "refused",   "failed",        "unanswered", "hanging",    "slow",       "overload",
+        "backlog",   "stale",         "lag",        "catchUp",    "divergence", "lostWrite",
+        "condition", "silentAddress", "unasked",    "leads",      "added",      "removed",
+        "full",      "cpu",           "failedSpan", "missedWrite"};
+    static_assert(names.size() == static_cast<std::size_t>(Type::MissedWrite) + 1);
     return is(Type::Labelled, Type::Condition) ? label : names.at(static_cast<std::size_t>(type));
 }
 

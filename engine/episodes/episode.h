@@ -92,6 +92,7 @@ enum class Type : std::uint8_t {
     Full,
     Cpu, ///< a fault, or its recovery
     FailedSpan,
+    MissedWrite, ///< a read that is stale, unless a write was not seen
 };
 
 /// What began an election or a silence, in short. Each kind but Unknown has evidence in the trace.
@@ -242,6 +243,8 @@ struct Present
     std::vector<NodeId> down{};
     std::vector<NodeId> paused{};
     std::vector<NodeId> silent{}; ///< they do not answer polls, and nobody knows why
+    std::vector<NodeId> unseen{}; ///< only their peers' records show them
+    std::vector<NodeId> removed{};
     std::vector<NodeId> cutOff{}; ///< from the largest side of a partition
     std::vector<trace::Symptom> symptoms{};
     std::uint64_t cutLinks = 0; ///< if they form no partition

@@ -3,6 +3,7 @@
 #include "engine/acts/stored_act.h"
 #include "engine/picture/drawing/sentence.h"
 #include "engine/trace/card_scope.h"
+#include "engine/trace/coverage.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/logged.h"
 #include "engine/trace/silence.h"
@@ -56,6 +57,9 @@ FaultTracker::FaultTracker(Cluster& cluster, analysis::Conditions& conditions, F
 void FaultTracker::see(EventId id, const trace::Event& event)
 {
     using trace::Kind;
+    if (!m_cluster->source().seesStart && trace::isRemoval(m_cluster->about(), event)) {
+        return seeRemoval(id, event);
+    }
     if (m_cluster->seesSilenceLate()) {
         seeStopping(event);
         seeContact(id, event);
@@ -213,6 +217,25 @@ void FaultTracker::seeLife(EventId id, const trace::Event& event)
     }
 }
 
+/// A removal is no fault, and ends those of its member. If the run has no sign of the member, only
+/// the present names it.
+void FaultTracker::seeRemoval(EventId id, const trace::Event& event)
+{
+    auto* member = m_cluster->find(event.node);
+    if (member == nullptr) {
+        return;
+    }
+    finish();
+    if (member->lane.event || member->isUnrecorded || member->unheard) {
+        auto& episode = current(Kind::Recovery, Type::Removed, id, event);
+        addNode(episode.nodes, event.node);
+        if (member->isUnrecorded) {
+            episode.values = {{"past", "unknown"}};
+        }
+    }
+    *member = {.id = member->id, .lane = member->lane, .isRemoved = true};
+}
+
 void FaultTracker::seeCut(EventId id, const trace::Event& event)
 {
     const bool cuts = event.kind == trace::Kind::Cut;
@@ -364,7 +387,7 @@ void FaultTracker::seePoll(const trace::LaneChange& before, const trace::LaneCha
     const bool failed = before.life == trace::Life::Crashed && !m_unseen.contains(name);
     const bool fails = after.life == trace::Life::Crashed && isAsked;
     seeUnseen(Type::Unasked, after.event, name, !isAsked);
-    if (fails == failed) {
+    if (fails == failed || m_cluster->find(after.node)->isRemoved) {
         return;
     }
     auto& episode = current(fails ? Kind::Fault : Kind::Recovery,
@@ -498,12 +521,16 @@ void FaultTracker::report(Instant now, std::vector<Episode>& episodes) const
 void FaultTracker::describe(Present& present) const
 {
     for (const auto& member : m_cluster->members()) {
-        if (m_cluster->has(Wrong::Down, member.id)) {
+        if (member.isRemoved) {
+            present.removed.push_back(member.id);
+        } else if (m_cluster->has(Wrong::Down, member.id)) {
             present.down.push_back(member.id);
         } else if (member.unheard || m_cluster->has(Wrong::Silent, member.id)) {
             present.silent.push_back(member.id);
         } else if (m_cluster->has(Wrong::Paused, member.id)) {
             present.paused.push_back(member.id);
+        } else if (m_cluster->seesSilenceLate() && member.isUnrecorded && !member.lane.event) {
+            present.unseen.push_back(member.id);
         }
     }
     const auto sides = m_cluster->sides();

@@ -35,6 +35,7 @@ private:
     void seeAct(EventId, const trace::Event&);
     void seeStopping(const trace::Event&);
     void seeLife(EventId, const trace::Event&);
+    void seeRemoval(EventId, const trace::Event&);
     void seeCut(EventId, const trace::Event&);
     void seeCondition(EventId, const trace::Event&);
     void seeContact(EventId, const trace::Event&);

@@ -250,6 +250,12 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
         m_servedAt = request.ended;
         m_untestedFault = request.begin > m_untestedFault ? EventId{} : m_untestedFault;
     }
+    if (harm.mayBeStale) {
+        auto missed = episodeAt(Kind::OfProtocol, Type::MissedWrite, request.end, request.ended,
+                                request.ended);
+        addNode(missed.nodes, request.by);
+        m_findings->addRepeat(std::move(missed));
+    }
     const bool isFine = !failure
         && (outcome == Outcome::Succeeded
             || (outcome == Outcome::Refused && analysis::refusesRoutinely(m_cluster->source())));

@@ -122,7 +122,7 @@ public:
     void setInitial(Datum value) { m_initial = std::move(value); }
     void setInitial(std::string_view key, Datum value);
 
-    /// Operations are missing, so nothing can be judged.
+    /// Operations are missing, so it cannot be shown to hold.
     [[nodiscard]] bool incomplete() const { return m_incomplete; }
     void setIncomplete() { m_incomplete = true; }
 

@@ -108,6 +108,11 @@ void LaneRecorder::stepped(EventId event, NodeId node, const describe::Value& ro
     put(change);
 }
 
+void LaneRecorder::removed(EventId event, NodeId node)
+{
+    put({event, node, Life::NotStarted});
+}
+
 void LaneRecorder::lived(EventId event, NodeId node, Kind kind)
 {
     const auto known = m_newest.find(node);

@@ -95,6 +95,9 @@ public:
     /// Call this after Start, Crash, Restart, Pause and Resume; other kinds change nothing.
     void lived(EventId event, NodeId node, Kind kind);
 
+    /// Call this after the note of a removal, also if the node has no lane yet.
+    void removed(EventId event, NodeId node);
+
 private:
     void put(const LaneChange& change);
 

@@ -6505,6 +6505,10 @@
         <translation>%1 已担任领导者 %2。</translation>
     </message>
     <message>
+        <source>removed</source>
+        <translation>已移除</translation>
+    </message>
+    <message>
         <source>not reached</source>
         <translation>无法到达</translation>
     </message>

@@ -132,23 +132,21 @@ void HealthDialog::showMembers(const session::ClusterHealth& health)
     };
     int row = 0;
     for (const auto& member : health.members) {
-        if (member.removed) {
-            continue;
-        }
         auto* item = row < m_members->topLevelItemCount() ? m_members->topLevelItem(row)
                                                           : new QTreeWidgetItem(m_members);
         ++row;
         const auto& status = member.status;
         const bool down = !member.whyDown.empty();
-        const QStringList cells{q(member.name),
-                                down ? tr("not reached") : q(status.role),
-                                q(status.term),
-                                count(status.committed),
-                                count(member.lag),
-                                bytes(status.dataBytes),
-                                bytes(status.freeBytes),
-                                q(modules::loaded<cluster::Module>().ageText(status.upSeconds)),
-                                q(member.software)};
+        const QStringList cells{
+            q(member.name),
+            member.removed ? tr("removed") : down ? tr("not reached") : q(status.role),
+            q(status.term),
+            count(status.committed),
+            count(member.lag),
+            bytes(status.dataBytes),
+            bytes(status.freeBytes),
+            q(modules::loaded<cluster::Module>().ageText(status.upSeconds)),
+            q(member.software)};
         const bool bad = (down && member.votes) || !status.alarms.empty();
         for (int column = 0; column < cells.size(); ++column) {
             item->setText(column, cells[column].isEmpty() ? QStringLiteral("-") : cells[column]);

@@ -138,7 +138,7 @@ QString Wording::life(const trace::Trace& trace, const trace::NodeState& node, E
     translate(words);
     return QString::fromStdString(
         node.life == trace::Life::NotStarted
-            ? unstartedWords(trace.about(), words)
+            ? unstartedWords(trace.about(), &trace, node.id, now, words)
             : absenceWords(trace.about(), &trace, node.id, now, words).state);
 }
 

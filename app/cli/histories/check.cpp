@@ -183,11 +183,8 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
     if (input.judged) {
         return reportJudged(input, wanted, json);
     }
-    if (input.history.incomplete()) {
-        given.warn("gave up: events of the run were lost, so operations may be missing");
-        return gaveUp;
-    }
-    if (const auto why = judge::whyNothingToJudge(input.history)) {
+    const bool hasGaps = input.history.incomplete();
+    if (const auto why = judge::whyNothingToJudge(input.history); why && !hasGaps) {
         refuse(*why, input.name);
     }
     if (wanted.order == CountedOrder::Time && !input.trace) {
@@ -206,8 +203,12 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
     const auto memory = allowMemory(wanted, limits);
     auto judgement =
         required(judge::checkLinearizability(input.history, model, limits), input.name);
-    if (const auto& trace = input.trace; trace && wanted.initials.empty()) {
+    if (const auto& trace = input.trace; trace && (hasGaps || wanted.initials.empty())) {
         judge::weighOutsideWrites(judgement, input.history, *trace, EventId(trace->size()));
+    }
+    if (hasGaps && judgement.standing == Standing::NotJudged) {
+        given.warn("gave up: events of the run were lost, so operations may be missing");
+        return gaveUp;
     }
     CheckReport report{input, model, std::move(judgement), memory};
     if (wanted.order == CountedOrder::Both) {
@@ -226,7 +227,10 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         std::cout << (wanted.several ? path + ": " : "");
         print(report);
     }
-    return input.damaged ? wrong : statusOf(report.judgement.standing);
+    const auto standing = report.judgement.standing;
+    return input.damaged                          ? wrong
+        : hasGaps && standing != Standing::Broken ? gaveUp
+                                                  : statusOf(standing);
 }
 
 /// The options of the search for an order imply its workload.

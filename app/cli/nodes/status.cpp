@@ -39,6 +39,14 @@ const char* membershipOf(const cluster::MemberHealth& member)
     return member.removed ? "removed" : member.votes ? "member" : "spare";
 }
 
+std::string roleOf(const cluster::MemberHealth& member)
+{
+    if (member.whyDown.empty() && !member.removed) {
+        return member.status.role;
+    }
+    return member.votes ? "not reached" : membershipOf(member);
+}
+
 boost::json::object memberJson(const cluster::MemberHealth& member)
 {
     return {{"name", member.name},
@@ -88,15 +96,9 @@ void printHealth(const cluster::ClusterHealth& health)
         {"node", "role", "term", "committed", "lag", "data", "free", "up", "version"}};
     for (const auto& member : health.members) {
         const auto& status = member.status;
-        if (!member.removed) {
-            rows.push_back({member.name,
-                            member.whyDown.empty() ? status.role
-                                : member.votes     ? "not reached"
-                                                   : "spare",
-                            status.term, count(status.committed), count(member.lag),
-                            size(status.dataBytes), size(status.freeBytes),
-                            cluster::ageText(status.upSeconds), member.software});
-        }
+        rows.push_back({member.name, roleOf(member), status.term, count(status.committed),
+                        count(member.lag), size(status.dataBytes), size(status.freeBytes),
+                        cluster::ageText(status.upSeconds), member.software});
     }
     printColumns(rows);
     for (const auto& problem : health.problems) {

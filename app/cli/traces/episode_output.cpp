@@ -120,6 +120,8 @@ boost::json::object presentJson(const episodes::Story& story, const trace::About
             {"down", nodeNamesJson(present.down, about)},
             {"paused", nodeNamesJson(present.paused, about)},
             {"silent", nodeNamesJson(present.silent, about)},
+            {"unseen", nodeNamesJson(present.unseen, about)},
+            {"removed", nodeNamesJson(present.removed, about)},
             {"cutOff", nodeNamesJson(present.cutOff, about)}};
 }
 

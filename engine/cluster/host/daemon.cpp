@@ -18,6 +18,7 @@
 #include "engine/describe/described.h"
 #include "engine/describe/json.h"
 #include "engine/describe/text.h"
+#include "engine/trace/coverage.h"
 #include "engine/trace/silence.h"
 
 #include <boost/asio/post.hpp>
@@ -484,7 +485,7 @@ Result<void> Daemon::Inside::changeRoster(const Roster& roster)
     }
     // First, because a member may be removed for its full disk. Its peers refuse it from now on.
     if (std::ranges::count(next->roster.removed, m_plan.self) != 0) {
-        exclude(Rejection::Removed, "an operator has removed this member");
+        exclude(Rejection::Removed, std::string(trace::removalReasonPrefix) + "this member");
     }
     if (next->roster != m_stored) {
         if (!m_host->checkFiles()) {

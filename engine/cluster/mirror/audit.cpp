@@ -40,7 +40,7 @@ void Audit::take(const Input& input, MirroredRun& mirrored)
     const bool isNext = recorded != nullptr && world.follows(input.node)
         && recorded->entry.number == world.entry(input.node) + 1;
     mirrored.take(input);
-    if (!isNext) {
+    if (!isNext || world.isRemoved(input.node)) {
         return;
     }
     const auto& entry = recorded->entry;

@@ -11,7 +11,8 @@ namespace lightcone::mirror {
 
 namespace {
 
-constexpr std::array<std::string_view, 4> hintWords{"settings:", "process:", "earlier:", "own:"};
+constexpr std::array<std::string_view, 5> hintWords{
+    "settings:", "process:", "earlier:", "own:", "removed:"};
 
 } // namespace
 
@@ -42,6 +43,8 @@ void World::take(Member& member, const Hint& hint, trace::Sink* sink)
     case Hint::Kind::NewProcess:
         member.isNewProcess = true;
         return;
+    case Hint::Kind::Removed:
+        return remove(member, sink);
     case Hint::Kind::OwnAct:
         member.ownActs.push_back(hint.text);
         return;

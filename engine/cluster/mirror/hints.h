@@ -16,6 +16,7 @@ struct Hint
         NewProcess, ///< its next checkpoint is of another process
         EarlierAct, ///< `text`: the line of an act that came before its checkpoint
         OwnAct, ///< `text`: the line of a fault that the explorer has sent to it
+        Removed, ///< its peers say that an operator has removed it
     };
     Kind kind = Kind::Settings;
     std::string text{};

@@ -1,6 +1,7 @@
 #include "engine/cluster/mirror/mirrored_run.h"
 
 #include "engine/core/check.h"
+#include "engine/trace/coverage.h"
 #include "engine/trace/symptom_log.h"
 
 #include <algorithm>
@@ -75,6 +76,9 @@ void markLanes(trace::LaneRecorder& lanes, const trace::Trace& trace, const Worl
     for (auto number = before.value + 1; number <= world.last().value; ++number) {
         const auto& event = trace[EventId(number)];
         lanes.lived(EventId(number), event.node, event.kind);
+        if (trace::isRemoval(trace.about(), event)) {
+            lanes.removed(EventId(number), event.node);
+        }
         const bool joined = std::holds_alternative<NodeJoined>(input.what)
             || (std::holds_alternative<PartBegan>(input.what) && event.kind == Kind::Note);
         const auto* node = joined || trace::isStep(event) ? world.nodeOf(event.node) : nullptr;

@@ -1,4 +1,5 @@
 #include "engine/cluster/mirror/world.h"
+#include "engine/trace/coverage.h"
 #include "engine/trace/symptom_log.h"
 
 #include <fmt/format.h>
@@ -102,6 +103,10 @@ std::vector<Input> World::silences() const
 {
     std::vector<Input> inputs;
     for (const auto& member : m_members) {
+        if (member.isRemoved) {
+            inputs.push_back(
+                {.node = member.id, .at = inputTime(), .what = Hint{Hint::Kind::Removed}.stored()});
+        }
         if (!member.settings.empty()) {
             auto& input = inputs.emplace_back();
             input.node = member.id;
@@ -231,6 +236,9 @@ void World::restore(const MemberImage& image, trace::Sink* sink)
 /// Records the event that stands for the node's past.
 void World::introduce(Member& member, trace::Sink* sink)
 {
+    if (member.isRemoved) {
+        member.anchor = note(member.id, {}, std::string(trace::removalNote), sink);
+    }
     if (member.life == Life::NotStarted) {
         return;
     }

@@ -2,6 +2,7 @@
 #include "engine/cluster/mirror/world.h"
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
+#include "engine/trace/coverage.h"
 #include "engine/trace/silence.h"
 
 #include <algorithm>
@@ -346,6 +347,10 @@ Result<void> World::happen(Member& member, const cluster::LifeChanged& turned, t
 {
     if (turned.pulse == cluster::LifeChange::Stopping) {
         member.stopping = true;
+        if (trace::isRemovalReason(turned.why)) {
+            remove(member, sink);
+            return {};
+        }
         note(member.id, std::exchange(member.act, {}),
              turned.why.empty() ? "is about to stop"
                                 : std::string(trace::stoppingPrefix) + turned.why,
@@ -498,12 +503,9 @@ void World::arm(Member& member, node::TimerId id, Duration after, EventId cause)
 
 void World::judge(Member& member, EventId event, bool boots, trace::Sink* sink)
 {
-    if (!seesAll()) {
-        return;
-    }
     const node::Observation observation{event,      inputTime(), member.id, boots,
                                         &m_effects, m_sights,    {},        m_timer};
-    for (const auto place : m_monitor.observe(observation)) {
+    for (const auto place : observe(observation)) {
         const auto violation = record(sink, [&] {
             Event made{event, m_now, member.id, {}, Kind::Violation};
             made.tag = static_cast<std::uint16_t>(place);

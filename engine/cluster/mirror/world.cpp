@@ -77,6 +77,9 @@ void World::take(const Input& input, trace::Sink* sink)
     m_now = std::max(m_now, input.at - m_origin);
     m_past = input.past;
     m_untold = input.untold;
+    if (isRemoved(input.node)) {
+        return;
+    }
     if (const auto hint = Hint::in(input)) {
         if (auto* member = find(input.node)) {
             member->offset = input.offset.value_or(member->offset);
@@ -148,11 +151,11 @@ EventId World::note(NodeId node, EventId cause, std::string text, trace::Sink* s
 void World::take(Member& member, const NodeJoined& joined, trace::Sink* sink)
 {
     const bool seenBefore = bool(member.anchor);
-    // Broken invariants stay reported. But what an invariant remembers of a node is useless after a
-    // gap.
-    if (seenBefore && (!member.known || isBehind(member))) {
+    if (isBehind(member) || (seenBefore && !member.known)) {
         restartInvariants();
-        suspend(member, "was unreachable for a while", sink);
+        if (seenBefore) {
+            suspend(member, "was unreachable for a while", sink);
+        }
     }
     if (!seenBefore && (member.isNewProcess || m_latest <= joined.checkpoint.time)) {
         endUnseenFlights(member.id, sink);
@@ -398,11 +401,15 @@ std::vector<node::Loss> World::losses() const
 
 void World::restartInvariants()
 {
-    m_lossesBeforeGap = losses();
+    for (const auto& invariant : m_monitor.invariants()) {
+        const auto* witness = dynamic_cast<const node::LossWitness*>(invariant.get());
+        if (witness != nullptr && node::asGapTolerant(*invariant) == nullptr) {
+            std::ranges::copy(witness->losses(), std::back_inserter(m_lossesBeforeGap));
+        }
+    }
     m_monitor.forget(*m_plan->protocol, m_plan->setup);
 }
 
-/// After a gap the memory of the invariants is useless.
 void World::caughtUp(const Member& member, bool wasBehind, trace::Sink* sink)
 {
     if (wasBehind && !isBehind(member)) {
@@ -507,15 +514,6 @@ void World::take(Member& member, const ReachabilityChanged& heard, trace::Sink* 
     }
     member.whyUnheard = heard.heard ? std::nullopt : std::optional(heard.why);
     note(member.id, {}, trace::contactNoteText(heard.heard, heard.why), sink);
-}
-
-bool World::seesAll() const
-{
-    return std::ranges::all_of(m_members, [&](const Member& member) {
-        const auto* card = m_plan->setup->member(member.id);
-        return (member.known && !isBehind(member))
-            || (card != nullptr && card->spare && !member.anchor);
-    });
 }
 
 bool World::follows(NodeId id) const

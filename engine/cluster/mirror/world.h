@@ -72,8 +72,11 @@ public:
     [[nodiscard]] const node::Effects& effects() const { return m_effects; }
 
     /// Whether the known states of all nodes existed at one moment. If a node's input log is behind
-    /// its messages, invariants cannot be judged.
+    /// its messages, only gap-tolerant invariants are judged.
     [[nodiscard]] bool seesAll() const;
+
+    /// Whether an operator has removed the member. Its later inputs are ignored.
+    [[nodiscard]] bool isRemoved(NodeId) const;
 
     /// Whether the node's input log can be followed from the last entry on.
     [[nodiscard]] bool follows(NodeId) const;
@@ -159,6 +162,7 @@ private:
         NodeId id{};
         trace::Life life = trace::Life::NotStarted;
         bool known = false; ///< its input log is being followed
+        bool isRemoved = false;
         sim::Shared<node::Node> node{};
         sim::Shared<node::Disk> disk{};
         Dice dice{};
@@ -243,6 +247,16 @@ private:
     // What the explorer knows besides: hints.cpp
     void take(Member&, const Hint&, trace::Sink*);
     Result<void> seat(Member&, const std::string& settings);
+
+    // Members that are not seen or removed: membership.cpp
+    enum class Visibility : std::uint8_t {
+        Seen,
+        NotSeen, ///< it may have taken steps that are not known
+        Absent, ///< removed, or a spare without a sign of life; its disk is not known
+    };
+    [[nodiscard]] Visibility visibilityOf(const Member&) const;
+    void remove(Member&, trace::Sink*);
+    std::vector<std::size_t> observe(node::Observation);
 
     // Parts of a long run: parts.cpp
     void take(const PartBegan&, trace::Sink*);

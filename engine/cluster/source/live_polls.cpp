@@ -2,6 +2,7 @@
 #include "engine/cluster/source/node_connection.h"
 #include "engine/cluster/source/polled_status.h"
 #include "engine/sim/lines.h"
+#include "engine/trace/coverage.h"
 
 #include <algorithm>
 #include <utility>
@@ -77,6 +78,7 @@ bool LiveSource::tendPolls(bool isLookedAt)
     if (m_following.kind != Following::Kind::PollsOnly && m_merge.hasCaughtUp()
         && m_following.behind == Duration::zero()) {
         recordRemarks(realTime(), m_merge.quietUntil(world(), realTime()));
+        recordRemovals();
         if (m_polled && !isLookedAt) {
             m_following.kind = Following::Kind::Steps;
             showPolls(false);
@@ -171,6 +173,14 @@ void LiveSource::takePolls(const ClusterHealth& health)
 {
     const auto known = m_polled->run().trace(); // a new member makes another
     for (auto& poll : pollsOf(health, known->about(), Instant(realTime()))) {
+        if (trace::isRemoved(*known, poll.member.id, EventId(known->size()))) {
+            continue;
+        }
+        if (health.member(poll.member.name)->removed) {
+            m_polled->take(
+                {.at = poll.at, .member = poll.member, .notes = {std::string(trace::removalNote)}});
+            continue;
+        }
         poll.links = trace::withLostConnections(poll.links, known->about(), m_symptoms.present());
         if (poll.state.exists()) {
             m_answering.insert(poll.member.name);
@@ -197,6 +207,19 @@ void LiveSource::recordRemarks(Duration reached, Instant at)
 {
     for (; !m_remarks.empty() && m_remarks.front().first <= reached; m_remarks.pop_front()) {
         m_record.take({.at = at, .what = mirror::Remarked{std::move(m_remarks.front().second)}});
+    }
+}
+
+/// A member that runs reports its own removal. Of the others, only their peers' status tells.
+void LiveSource::recordRemovals()
+{
+    for (const auto& member : m_report.health.value().members) {
+        const auto id = member.removed ? trace::memberNamed(m_plan->about, member.name) : NodeId{};
+        if (id && !world().isRemoved(id)) {
+            mirror::Input input{id, m_merge.quietUntil(world(), realTime())};
+            input.what = mirror::Hint{mirror::Hint::Kind::Removed}.stored();
+            m_record.take(input);
+        }
     }
 }
 

@@ -129,6 +129,7 @@ private:
     void takeHealth(const ClusterHealth&);
     void takePolls(const ClusterHealth&);
     void remark(std::string text);
+    void recordRemovals();
     void recordRemarks(Duration reached, Instant at);
     void showPolls(bool);
     void repeatEarlierActs(const mirror::Input&, const cluster::Checkpoint&);

@@ -100,6 +100,9 @@ std::vector<LiveNode> nodesOf(const ClusterMonitor::Report& report)
     std::vector<LiveNode> nodes;
     for (std::size_t i = 0; report.health && i < report.health->members.size(); ++i) {
         const auto& member = report.health->members[i];
+        if (member.removed) {
+            continue;
+        }
         nodes.push_back(
             {idAmong(*report.health, member), member.name, report.controls[i],
              member.whyDown.empty() ? LiveNode::State::Connected : LiveNode::State::Unreachable,

@@ -243,6 +243,13 @@ Wording Narrator::ofProtocol() const
                 {sentence(say("The reason: {text}"))},
                 Tone::Bad};
     }
+    if (is(Type::MissedWrite)) {
+        return {say(episode.count == 1 ? "A read from {node} missed an acknowledged write"
+                                       : "{count} reads from {node} missed an acknowledged write"),
+                {say("That is a stale read, unless the key was written again while a node was not "
+                     "seen.")},
+                Tone::Busy};
+    }
     if (row == nullptr && is(Type::Unasked)) {
         return {say(isOne() ? "{node} is not asked" : "{node} are not asked")};
     }

@@ -175,6 +175,14 @@ Wording Narrator::recovery() const
                 {},
                 describe::Tone::Good};
     }
+    if (is(Type::Removed)) {
+        Wording wording{say("{node} was removed from the cluster")};
+        if (valueOf("past") == "unknown") {
+            wording.lines.push_back(
+                say("That may have been earlier: its own steps were not seen."));
+        }
+        return wording;
+    }
     const bool isWhole = m_episode.isWhole;
     const auto* pattern = is(Type::Restart) ? (isOne() ? "{node} is back" : "{node} are back")
         : is(Type::Resume)                  ? (isOne() ? "{node} runs again" : "{node} run again")

@@ -264,7 +264,8 @@ std::vector<std::string> presentOf(const Story& story, const trace::About& about
     };
     if (present.hasLeaders && present.leaders.empty()) {
         const auto source = trace::capabilitiesOf(about);
-        const bool isSure = source.seesCrashes && !source.readsLines && present.silent.empty();
+        const bool isSure = source.seesCrashes && !source.readsLines && present.silent.empty()
+            && present.unseen.empty();
         lines.push_back(narrator.say(isSure ? "Nobody leads." : "Nobody is known to lead."));
     }
     tell(present.leaders, "{node} leads.", "{node} lead.");
@@ -290,6 +291,8 @@ std::vector<std::string> presentOf(const Story& story, const trace::About& about
     tell(present.down, "{node} is down.", "{node} are down.");
     tell(present.paused, "{node} is paused.", "{node} are paused.");
     tell(present.silent, "{node} does not answer.", "{node} do not answer.");
+    tell(present.unseen, "{node} is not seen.", "{node} are not seen.");
+    tell(present.removed, "{node} was removed.", "{node} were removed.");
     tell(present.cutOff, "{node} is cut off.", "{node} are cut off.");
     count(present.cutLinks, "A link is cut.", "{count} links are cut.");
     count(present.disturbances, "A fault still acts.", "{count} faults still act.");

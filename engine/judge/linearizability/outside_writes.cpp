@@ -3,6 +3,7 @@
 #include "engine/describe/utf8.h"
 #include "engine/describe/words.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/coverage.h"
 
 #include <algorithm>
 #include <map>
@@ -97,6 +98,30 @@ struct OtherWriters
     }
 };
 
+/// An answer from before the first missing step stays impossible.
+void weighMissingSteps(Judgement& judgement, const History& history, const trace::Trace& trace,
+                       EventId last)
+{
+    trace::Coverage coverage(trace.about());
+    EventId complete{};
+    trace::forEach(trace, EventId(1), last, [&](EventId id, const trace::Event& event) {
+        coverage.see(id, event);
+        complete = coverage.isCompleteSince(EventId(1)) ? id : complete;
+    });
+    judgement.standing = Standing::NotJudged;
+    for (auto& key : judgement.keys) {
+        if (!key.culprit) {
+            continue;
+        }
+        if (history.operations()[*key.culprit].reply > complete
+            || trace::capabilitiesOf(trace.about()).othersMayWrite) {
+            key.standing = Standing::Suspect;
+            key.outside = OutsideWrite::Before;
+        }
+        judgement.standing = std::max(judgement.standing, key.standing);
+    }
+}
+
 } // namespace
 
 trace::Event outsideWriteNote(NodeId member, const std::optional<std::string>& key, EventId after)
@@ -128,6 +153,9 @@ bool hasOutsideWrite(const trace::Trace& trace, EventId after, EventId last)
 void weighOutsideWrites(Judgement& judgement, const History& history, const trace::Trace& trace,
                         EventId last)
 {
+    if (history.incomplete()) {
+        return weighMissingSteps(judgement, history, trace, last);
+    }
     const auto& about = trace.about();
     const auto can = trace::capabilitiesOf(about);
     // Without a scenario, nobody knows with which data the run began.

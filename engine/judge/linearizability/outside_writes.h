@@ -19,6 +19,7 @@ bool hasOutsideWrite(const trace::Trace&, EventId after, EventId last);
 /// - An impossible answer is only suspect if an outside write may have come before it.
 /// - A value that no known client wrote is suspect where others may write, and broken where all
 ///   writers are known. It is accepted if the run may have begun with it.
+/// - An incomplete history never holds. An impossible answer after its first gap is suspect.
 void weighOutsideWrites(Judgement&, const History&, const trace::Trace&, EventId last);
 
 } // namespace lightcone::judge

@@ -184,9 +184,10 @@ TextItem Sheet::roleText(const trace::NodeState& node) const
     if (node.life == Life::Crashed || (node.life != Life::Up && !isUnheard)) {
         const auto down = absenceWords(about, trace, node.id, state.event, words).state;
         return {{},
-                node.life == Life::Crashed      ? down
-                    : node.life == Life::Paused ? words.isPaused
-                                                : unstartedWords(about, words),
+                node.life == Life::Crashed ? down
+                    : node.life == Life::Paused
+                    ? words.isPaused
+                    : unstartedWords(about, trace, node.id, state.event, words),
                 node.life == Life::Crashed ? Ink::Bad : Ink::Muted,
                 10.5};
     }

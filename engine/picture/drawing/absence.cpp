@@ -1,5 +1,6 @@
 #include "engine/picture/drawing/absence.h"
 
+#include "engine/trace/coverage.h"
 #include "engine/trace/silence.h"
 
 namespace lightcone::picture {
@@ -32,9 +33,13 @@ AbsenceWords absenceWords(const trace::About& about, const trace::Trace* trace, 
     return absenceWords(about, {}, words);
 }
 
-std::string unstartedWords(const trace::About& about, const Words& words)
+std::string unstartedWords(const trace::About& about, const trace::Trace* trace, NodeId node,
+                           EventId now, const Words& words)
 {
-    return trace::capabilitiesOf(about).seesStart ? words.notStarted : words.said("no record");
+    if (trace != nullptr && trace::isRemoved(*trace, node, now)) {
+        return words.said("removed");
+    }
+    return trace::capabilitiesOf(about).seesStart ? words.notStarted : words.said("not seen");
 }
 
 } // namespace lightcone::picture

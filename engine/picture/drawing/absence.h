@@ -20,7 +20,8 @@ AbsenceWords absenceWords(const trace::About&, const trace::Event& begin, const 
 AbsenceWords absenceWords(const trace::About&, const trace::Trace*, NodeId, EventId now,
                           const Words&);
 
-/// Of a node whose record has not begun. A real one may run all the same.
-std::string unstartedWords(const trace::About&, const Words&);
+/// Of a node without a state: "not started", "removed", or "not seen" for a real one that may run.
+std::string unstartedWords(const trace::About&, const trace::Trace*, NodeId, EventId now,
+                           const Words&);
 
 } // namespace lightcone::picture

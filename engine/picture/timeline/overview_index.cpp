@@ -276,10 +276,12 @@ void OverviewIndex::takeLife(EventId id, NodeId node, Life life)
 
 void OverviewIndex::takeLane(const trace::LaneChange& change)
 {
-    if (!change.event || change.life == Life::NotStarted) {
+    if (!change.event) {
         return;
     }
-    m_started.insert(change.node);
+    if (change.life != Life::NotStarted) { // otherwise a removal, which ends roles and absences
+        m_started.insert(change.node);
+    }
     takeLife(change.event, change.node, change.life);
     auto& spans = m_roles[change.node];
     const auto at = trace()[change.event].at;

@@ -330,8 +330,9 @@ private:
         case Life::Paused:
             return line(m_words.isPaused, base, right, cardType, Ink::Strong);
         case Life::NotStarted:
-            return line(unstartedWords(m_context.about, m_words), base, right, cardType,
-                        Ink::Faint);
+            return line(unstartedWords(m_context.about, m_context.trace, m_node.id,
+                                       m_context.state.event, m_words),
+                        base, right, cardType, Ink::Faint);
         case Life::Up:
             break;
         }

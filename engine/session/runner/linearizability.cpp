@@ -43,14 +43,17 @@ Linearizability judged(const history::History& history, const judge::SearchLimit
 {
     using judge::Verdict;
     Linearizability found{.applies = true, .operations = history.operations().size()};
-    auto judgement = history.incomplete()
-        ? fail("events of the run were lost, so operations may be missing")
-        : judge::checkLinearizability(history, judge::Model::Kv, limits);
+    auto judgement = judge::checkLinearizability(history, judge::Model::Kv, limits);
     if (!judgement) {
         found.verdict = Verdict::notJudged(judgement.error().message);
         return found;
     }
     judge::weighOutsideWrites(*judgement, history, trace, last);
+    if (history.incomplete() && judgement->standing == judge::Standing::NotJudged) {
+        found.verdict =
+            Verdict::notJudged("events of the run were lost, so operations may be missing");
+        return found;
+    }
     found.places = placesOf(history, *judgement);
     found.verdict = judge::verdictOf(history, *judgement);
     // Any order explains answers that the history does not understand.

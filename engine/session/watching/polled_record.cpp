@@ -1,6 +1,7 @@
 #include "engine/session/watching/polled_record.h"
 
 #include "engine/query/cluster.h"
+#include "engine/trace/coverage.h"
 #include "engine/trace/formats/lightcone_file.h"
 
 #include <algorithm>
@@ -116,8 +117,10 @@ void PolledRecord::take(const Poll& poll)
     const auto state =
         m_stretches.asksStates() ? m_run.states()->at(m_run.last()) : trace::ClusterState();
     // Until each member has been asked, nobody knows whether there is a leader.
-    if (std::ranges::find(state.nodes, trace::Life::NotStarted, &trace::NodeState::life)
-        == state.nodes.end()) {
+    if (std::ranges::none_of(state.nodes, [this](const trace::NodeState& each) {
+            return each.life == trace::Life::NotStarted
+                && !trace::isRemoved(*m_run.trace(), each.id, m_run.last());
+        })) {
         const query::RecordedCluster cluster(state);
         m_stretches.judge(&cluster);
     }

@@ -1,5 +1,6 @@
 #include "engine/session/watching/polled_run.h"
 
+#include "engine/trace/coverage.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/silence.h"
 #include "engine/trace/symptom_log.h"
@@ -68,7 +69,11 @@ PolledRun PolledRun::partOf(const PolledStates& whole, EventId after, EventId la
                     whole.linksAt(id)};
     };
     for (const auto& member : about.members) {
-        part.take(pollAt(member, after));
+        part.take(trace::isRemoved(trace, member.id, after)
+                      ? Poll{.at = watchTime(after),
+                             .member = member,
+                             .notes = {std::string(trace::removalNote)}}
+                      : pollAt(member, after));
     }
     std::map<std::string, std::string> addresses;
     std::vector<trace::Symptom> symptoms;
@@ -129,6 +134,11 @@ void PolledRun::take(const Poll& poll)
     }
     event.kind = trace::Kind::Note;
     for (const auto& note : poll.notes) {
+        if (node && note == trace::removalNote) {
+            const EventId next(last().value + 1);
+            m_lanes.removed(next, node);
+            m_log->life(next, node, trace::Life::NotStarted);
+        }
         record(event, note);
     }
 }

@@ -209,6 +209,11 @@ TEST_F(Operator, AddsRemovesAndReplacesMembersWithoutSpares)
     const auto members = succeed({"members", file});
     EXPECT_THAT(members, ::testing::ContainsRegex("n2 +removed"));
     EXPECT_THAT(members, ::testing::ContainsRegex("n5 +member"));
+    EXPECT_THAT(cli({"status", file}).output, ::testing::ContainsRegex("n2 +removed"));
+    const auto watch = launch({program, "watch", file});
+    EXPECT_TRUE(eventually([&] {
+        return watch->output().find("n1 and n2 were removed.") != std::string::npos;
+    })) << watch->output();
     EXPECT_THAT(cli({"watch", file, "--for", "4s"}).output,
                 ::testing::AllOf(
                     HasSubstr("Now: "),
@@ -238,7 +243,9 @@ TEST_F(Operator, AWatchTellsWhyAMemberStops)
     };
     ASSERT_TRUE(tells("Now: "));
     succeed({"member", "remove", file, "n3", "--timeout", "30s"});
-    EXPECT_TRUE(tells("an operator has removed")) << watch->output();
+    EXPECT_TRUE(tells("n3 was removed from the cluster")) << watch->output();
+    EXPECT_TRUE(tells("n3 was removed.")) << watch->output();
+    EXPECT_THAT(watch->output(), ::testing::Not(HasSubstr("n3 is down")));
     cluster.node(2).send(SIGTERM);
     EXPECT_TRUE(tells("The reason: SIGTERM.")) << watch->output();
 }

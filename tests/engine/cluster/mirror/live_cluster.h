@@ -41,6 +41,12 @@ public:
         m_disk.reset();
         m_incarnation = 0;
     }
+    [[nodiscard]] std::unique_ptr<node::Disk> copyDisk() const { return m_disk->clone(); }
+    void restoreDisk(const node::Disk& copy) { m_disk = copy.clone(); }
+    void stops(const std::string& why)
+    {
+        append(cluster::LifeChanged{cluster::LifeChange::Stopping, why});
+    }
     void deafen() { m_isDeaf = true; }
     void setPaused(bool paused);
     /// As by SIGSTOP: its input log does not tell.

@@ -106,7 +106,7 @@ TEST_F(WatchedRaft, ACardClaimsNoMoreThanIsRecorded)
     auto about = plan->about;
     EXPECT_EQ(picture::unstartedWords(about, {}), "not started");
     about.origin = trace::realNodesOrigin;
-    EXPECT_EQ(picture::unstartedWords(about, {}), "no record");
+    EXPECT_EQ(picture::unstartedWords(about, nullptr, {}, {}, {}), "not seen");
     cluster.nodes[0]->setSkew(-30ms); // as the delay of a busy connection makes it look
     cluster.nodes[1]->setSkew(-3s);
     bootAll();

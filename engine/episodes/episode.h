@@ -92,6 +92,7 @@ enum class Type : std::uint8_t {
     Full,
     Cpu, ///< a fault, or its recovery
     FailedSpan,
+    MissedWrite, ///< a read that is stale, unless a write was not seen
     HeardLate, ///< the observer had no contact, and has got the record of that time since
 };
 
@@ -243,6 +244,8 @@ struct Present
     std::vector<NodeId> down{};
     std::vector<NodeId> paused{};
     std::vector<NodeId> silent{}; ///< they do not answer polls, and nobody knows why
+    std::vector<NodeId> unseen{}; ///< only their peers' records show them
+    std::vector<NodeId> removed{};
     std::vector<NodeId> cutOff{}; ///< from the largest side of a partition
     std::vector<trace::Symptom> symptoms{};
     std::uint64_t cutLinks = 0; ///< if they form no partition

@@ -70,6 +70,10 @@ std::string Narrator::lifeTitle() const
     if (is(Type::DiskFull)) {
         return say("{node} stops: its disk is full");
     }
+    if (is(Type::Pause) && !valueOf("measured").empty()) {
+        return say(m_episode.open || m_episode.count > 1 ? "{node} stood still"
+                                                         : "{node} stood still for {duration}");
+    }
     if (is(Type::Pause)) {
         return say(m_episode.isOfNemesis ? "The nemesis paused {node}"
                        : m_episode.act   ? "{actor} paused {node}"
@@ -177,6 +181,14 @@ Wording Narrator::recovery() const
                                    : "The region {region} is back: {node}"),
                 {},
                 describe::Tone::Good};
+    }
+    if (is(Type::Removed)) {
+        Wording wording{say("{node} was removed from the cluster")};
+        if (valueOf("past") == "unknown") {
+            wording.lines.push_back(
+                say("That may have been earlier: its own steps were not seen."));
+        }
+        return wording;
     }
     const bool isWhole = m_episode.isWhole;
     const auto* pattern = is(Type::Restart) ? (isOne() ? "{node} is back" : "{node} are back")

@@ -237,7 +237,8 @@ TEST_F(RealNodes, TheCursorStaysOnItsEventWhenLateInputsRebuildTheRun)
     ASSERT_TRUE(testing_support::waitUntil([&] { return run.events() > 20; }));
     pump.stop();
     const auto textAt = [&](EventId id) { return trace::textOf((*run.trace())[id]); };
-    ASSERT_TRUE(QTest::qWaitFor([&] { return textAt(EventId(run.events())).ends_with(']'); }, 60'000));
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return textAt(EventId(run.events())).ends_with(']'); }, 60'000));
     const auto before = run.trace();
     const EventId alarm(run.events());
     const auto text = textAt(alarm);

@@ -104,7 +104,7 @@ TEST_P(UnseenFaults, TheTimeOfALeaderWithoutARecordIsNoOutage)
 TEST_F(WatchedRaft, ACardClaimsNoMoreThanIsRecorded)
 {
     auto about = plan->about;
-    EXPECT_EQ(picture::unstartedWords(about, {}), "not started");
+    EXPECT_EQ(picture::unstartedWords(about, nullptr, {}, {}, {}), "not started");
     about.origin = trace::realNodesOrigin;
     EXPECT_EQ(picture::unstartedWords(about, nullptr, {}, {}, {}), "not seen");
     cluster.nodes[0]->setSkew(-30ms); // as the delay of a busy connection makes it look

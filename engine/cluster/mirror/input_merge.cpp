@@ -231,9 +231,12 @@ bool InputMerge::waits(const Item& item, const World& world, Duration now) const
         || world.needNotWait(*message)) {
         return false;
     }
-    // An ended process reports nothing more.
     const auto sender = std::ranges::find(m_logs, message->from, &NodeLog::node);
-    return sender == m_logs.end() || sender->items.empty() || !sender->items.front().placed
+    if (sender == m_logs.end() || sender->items.empty()) {
+        return sender == m_logs.end() || sender->isHeard();
+    }
+    // An ended process reports nothing more.
+    return !sender->items.front().placed
         || message->incarnation > world.incarnation(message->from);
 }
 

@@ -306,7 +306,7 @@ TEST(EpisodeSources, NodesThatFallSilentTogetherAreOneFault)
 
 TEST(EpisodeSources, ANodeThatOnlyTheObserverMissesCostsNothing)
 {
-    for (const auto heardFrom : {5s, 14s}) {
+    for (const auto heardFrom : {5s, 16s}) {
         WrittenRun run(trace::realNodesOrigin);
         run.begin();
         run.serve(1s);

@@ -19,6 +19,7 @@
 #include <QKeyEvent>
 #include <QMessageBox>
 #include <QSignalSpy>
+#include <QTest>
 
 #include <gmock/gmock.h>
 

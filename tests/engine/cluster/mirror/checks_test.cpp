@@ -136,15 +136,16 @@ TEST_F(LiveChecks, KilledNodeMayHaveUnreportedInputs)
     expectNotJudged("n3 was killed, and its last inputs may be missing");
 }
 
-TEST_F(LiveChecks, EarlyRequestsStopWholeRunInvariants)
+TEST_F(LiveChecks, EarlyRequestsStopWholeRunInvariantsUntilAllRecordsHaveCome)
 {
     watch(cluster::WatchFrom::Oldest);
     watcher->setConnected(2, false);
     boot();
     goOn(200);
+    expectNotJudged("received a request while some nodes were unreachable");
     watcher->setConnected(2, true);
     goOn(200);
-    expectNotJudged("received a request while some nodes were unreachable");
+    EXPECT_EQ(verdict("validity").verdict.text, "");
 }
 
 TEST_F(LiveChecks, UsedDataDirectoryStopsWholeRunInvariants)
@@ -203,7 +204,7 @@ TEST(LiveChecksOfAChain, ReturningNodeMayHoldUnreportedWrites)
     goOn(1);
     cluster.node(NodeId(3)).boot(true);
     watcher.setConnected(2, true);
-    goOn(40);
+    goOn(80); // the merge first waits whether the others return too
     EXPECT_EQ(watcher.world.life(NodeId(3)), trace::Life::Up);
     EXPECT_FALSE(watcher.world.seesAll());
 

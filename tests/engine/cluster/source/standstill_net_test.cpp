@@ -1,4 +1,4 @@
-/// What real nodes record of the times in which they do not run.
+/// What real nodes record of the times in which they do not run, and who can watch them.
 
 #include "engine/analysis/requests.h"
 #include "engine/cluster/client/client.h"
@@ -75,6 +75,26 @@ TEST(Standstills, ReachTheTraceWithTheRequestThatWaited)
         return longest >= 600ms && requests.ended().size() == 2
             && requests.all().back().latency() >= 600ms;
     }));
+}
+
+TEST(OlderExplorers, AreWelcomedAsByTheirReleaseIfTheNodeTakesItsSteps)
+{
+    boost::asio::io_context io;
+    testing::Loopback nodes(io, {"raft", {{"nodes", "1"}, {"release", "0.5"}}});
+    Dial::Plan plan;
+    plan.address = parseAddress(nodes.members[0].control).value();
+    plan.hello.purpose = Purpose::Control;
+    plan.hello.newest = deadlineWire - 1;
+    std::optional<std::uint64_t> shapes;
+    const auto dial = Dial::start(
+        io.get_executor(), plan,
+        [&](const ConnectionPtr&, const Welcome& welcome) {
+            shapes = welcome.shapes;
+            return ReceiverPtr();
+        },
+        [](const std::string&, std::optional<Rejection>) {});
+    ASSERT_TRUE(nodes.runUntil([&] { return shapes.has_value(); }));
+    EXPECT_EQ(shapes, 0x74096F383172C764U);
 }
 
 /// Puppets whose connections end after a short silence. The second one is paused.

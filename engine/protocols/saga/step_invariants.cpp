@@ -7,6 +7,9 @@
 namespace lightcone::protocols::saga {
 namespace {
 
+template <class Judge>
+concept JudgesOneService = Judge::isOfOneService;
+
 /// Calls a judge for each local transaction that has an effect.
 template <class Judge>
 class EachEffect
@@ -30,7 +33,7 @@ public:
         return finding;
     }
 
-    void afterGap() requires Judge::isOfOneService { m_ledger.afterGap(); }
+    void afterGap() requires JudgesOneService<Judge> { m_ledger.afterGap(); }
     [[nodiscard]] auto remembered() const { return std::tie(m_ledger); }
 
 private:

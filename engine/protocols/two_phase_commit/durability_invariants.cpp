@@ -264,7 +264,7 @@ private:
         RequestId acknowledged{}; ///< none: not yet
         bool isFinal = false; ///< a participant has heard of the commit; matters only at gaps
 
-        [[nodiscard]] auto remembered() const { return std::tie(writers, acknowledged); }
+        void addTo(Hasher& hasher) const { node::addFingerprint(hasher, writers, acknowledged); }
     };
 
     static bool has(const Durable& disk, const Step& step, TransactionId id)

@@ -236,8 +236,7 @@ bool InputMerge::waits(const Item& item, const World& world, Duration now) const
         return sender == m_logs.end() || sender->isHeard();
     }
     // An ended process reports nothing more.
-    return !sender->items.front().placed
-        || message->incarnation > world.incarnation(message->from);
+    return !sender->items.front().placed || message->incarnation > world.incarnation(message->from);
 }
 
 const cluster::MessageName* InputMerge::messageOf(const Item& item)

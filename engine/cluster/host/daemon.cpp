@@ -18,6 +18,7 @@
 #include "engine/describe/described.h"
 #include "engine/describe/json.h"
 #include "engine/describe/text.h"
+#include "engine/trace/coverage.h"
 #include "engine/trace/silence.h"
 
 #include <boost/asio/post.hpp>
@@ -103,6 +104,7 @@ public:
         m_outlet = std::make_unique<Gate>();
         HostPlan host{m_plan.protocol, m_plan.setup, m_plan.self, randomSeed(), m_plan.feed};
         host.rescue = watchfulRescue(*m_plan.protocol, *m_plan.setup);
+        host.minStandstill = m_plan.minStandstill;
         m_host = std::make_shared<Host>(m_executor, std::move(host), std::move(*storage), *m_outlet,
                                         m_log);
         m_host->onStep = [this](const node::Node& node) { m_replicas.afterStep(node); };
@@ -238,6 +240,10 @@ public:
     [[nodiscard]] Bytes parameters() const override
     {
         return encodeParameters(m_plan.protocol->card(), m_plan.setup->parameters);
+    }
+    [[nodiscard]] std::optional<ReleasedForm> releasedForm() const override
+    {
+        return releasedFormOf(m_plan.protocol->card(), m_plan.setup->parameters);
     }
     [[nodiscard]] std::string configuration() const override;
     [[nodiscard]] bool allowsFaults() const override { return m_plan.allowFaults; }
@@ -484,7 +490,7 @@ Result<void> Daemon::Inside::changeRoster(const Roster& roster)
     }
     // First, because a member may be removed for its full disk. Its peers refuse it from now on.
     if (std::ranges::count(next->roster.removed, m_plan.self) != 0) {
-        exclude(Rejection::Removed, "an operator has removed this member");
+        exclude(Rejection::Removed, std::string(trace::removalReasonPrefix) + "this member");
     }
     if (next->roster != m_stored) {
         if (!m_host->checkFiles()) {

@@ -43,7 +43,8 @@ class World
 public:
     explicit World(scenario::PlanPtr);
 
-    /// Applies the next input. What cannot be repeated becomes a Gap event.
+    /// Applies the next input, which is not before inputTime(). What cannot be repeated becomes a
+    /// Gap event.
     void take(const Input&, trace::Sink*);
 
     /// The input with placeholders for the states and disks that it brings, which this world has at
@@ -72,14 +73,18 @@ public:
     [[nodiscard]] const node::Effects& effects() const { return m_effects; }
 
     /// Whether the known states of all nodes existed at one moment. If a node's input log is behind
-    /// its messages, invariants cannot be judged.
+    /// its messages, only gap-tolerant invariants are judged.
     [[nodiscard]] bool seesAll() const;
+
+    /// Whether an operator has removed the member. Its later inputs are ignored.
+    [[nodiscard]] bool isRemoved(NodeId) const;
 
     /// Whether the node's input log can be followed from the last entry on.
     [[nodiscard]] bool follows(NodeId) const;
     [[nodiscard]] std::uint64_t incarnation(NodeId) const;
     [[nodiscard]] std::uint64_t entry(NodeId) const; ///< the last applied entry
     [[nodiscard]] trace::Life life(NodeId) const;
+    [[nodiscard]] bool hears(NodeId) const; ///< it is neither silent nor down
 
     /// Whether this message can be delivered now: its Send is already in the run, or will never
     /// appear.
@@ -159,6 +164,7 @@ private:
         NodeId id{};
         trace::Life life = trace::Life::NotStarted;
         bool known = false; ///< its input log is being followed
+        bool isRemoved = false;
         sim::Shared<node::Node> node{};
         sim::Shared<node::Disk> disk{};
         Dice dice{};
@@ -207,6 +213,7 @@ private:
         node::PayloadPtr body{};
         NodeId knownAs{}; ///< the explorer's newest id, if it has renewed its session
         std::optional<Instant> heard{}; ///< when a node last received it, in this part
+        Instant begun{}; ///< as far as the events tell
     };
 
     struct Recent
@@ -244,6 +251,16 @@ private:
     void take(Member&, const Hint&, trace::Sink*);
     Result<void> seat(Member&, const std::string& settings);
 
+    // Members that are not seen or removed: membership.cpp
+    enum class Visibility : std::uint8_t {
+        Seen,
+        NotSeen, ///< it may have taken steps that are not known
+        Absent, ///< removed, or a spare without a sign of life; its disk is not known
+    };
+    [[nodiscard]] Visibility visibilityOf(const Member&) const;
+    void remove(Member&, trace::Sink*);
+    std::vector<std::size_t> observe(node::Observation);
+
     // Parts of a long run: parts.cpp
     void take(const PartBegan&, trace::Sink*);
     void restore(const MemberImage&, trace::Sink*);
@@ -255,7 +272,7 @@ private:
     Result<void> happen(Member&, const cluster::Booted&, trace::Sink*);
     Result<void> happen(Member&, const cluster::MessageDelivered&, trace::Sink*);
     Result<void> happen(Member&, const cluster::TimerFired&, trace::Sink*);
-    Result<void> happen(Member&, const cluster::RequestReceived&, trace::Sink*);
+    Result<void> happen(Member&, const cluster::RequestReceived&, trace::Sink*, Duration age = {});
     Result<void> happen(Member&, const cluster::WritesSynced&, trace::Sink*);
     Result<void> happen(Member&, const cluster::MessageDropped&, trace::Sink*);
     Result<void> happen(Member&, const cluster::ContactChanged&, trace::Sink*);
@@ -285,7 +302,7 @@ private:
     void suspend(const Member&, std::string_view why, trace::Sink*);
 
     // Clients: steps.cpp
-    EventId operationOf(NodeId at, RequestId, const node::PayloadPtr&, trace::Sink*);
+    EventId operationOf(NodeId at, RequestId, const node::PayloadPtr&, Duration age, trace::Sink*);
     void answered(const Outgoing&, NodeId by, trace::Sink*);
 
     // Acts of users: acts.cpp

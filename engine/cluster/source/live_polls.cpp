@@ -2,6 +2,7 @@
 #include "engine/cluster/source/node_connection.h"
 #include "engine/cluster/source/polled_status.h"
 #include "engine/sim/lines.h"
+#include "engine/trace/coverage.h"
 
 #include <algorithm>
 #include <utility>
@@ -12,7 +13,7 @@ namespace lightcone::session {
 namespace {
 
 /// Inputs wait almost that long for a silent node.
-constexpr Duration leastBehind = std::chrono::seconds(2);
+constexpr Duration leastBehind = std::chrono::milliseconds(2500);
 
 bool wasCutBothWays(const trace::Trace& trace, NodeId a, NodeId b)
 {
@@ -77,6 +78,7 @@ bool LiveSource::tendPolls(bool isLookedAt)
     if (m_following.kind != Following::Kind::PollsOnly && m_merge.hasCaughtUp()
         && m_following.behind == Duration::zero()) {
         recordRemarks(realTime(), m_merge.quietUntil(world(), realTime()));
+        recordRemovals();
         if (m_polled && !isLookedAt) {
             m_following.kind = Following::Kind::Steps;
             showPolls(false);
@@ -171,6 +173,14 @@ void LiveSource::takePolls(const ClusterHealth& health)
 {
     const auto known = m_polled->run().trace(); // a new member makes another
     for (auto& poll : pollsOf(health, known->about(), Instant(realTime()))) {
+        if (trace::isRemoved(*known, poll.member.id, EventId(known->size()))) {
+            continue;
+        }
+        if (health.member(poll.member.name)->removed) {
+            m_polled->take(
+                {.at = poll.at, .member = poll.member, .notes = {std::string(trace::removalNote)}});
+            continue;
+        }
         poll.links = trace::withLostConnections(poll.links, known->about(), m_symptoms.present());
         if (poll.state.exists()) {
             m_answering.insert(poll.member.name);
@@ -200,6 +210,19 @@ void LiveSource::recordRemarks(Duration reached, Instant at)
     }
 }
 
+/// A member that runs reports its own removal. Of the others, only their peers' status tells.
+void LiveSource::recordRemovals()
+{
+    for (const auto& member : m_report.health.value().members) {
+        const auto id = member.removed ? trace::memberNamed(m_plan->about, member.name) : NodeId{};
+        if (id && !world().isRemoved(id)) {
+            mirror::Input input{id, m_merge.quietUntil(world(), realTime())};
+            input.what = mirror::Hint{mirror::Hint::Kind::Removed}.stored();
+            m_record.take(input);
+        }
+    }
+}
+
 /// A checkpoint has no faults, so the node's status says which were in force.
 void LiveSource::repeatEarlierActs(const mirror::Input& joined,
                                    const cluster::Checkpoint& checkpoint)
@@ -209,13 +232,14 @@ void LiveSource::repeatEarlierActs(const mirror::Input& joined,
     if (member == nullptr || member->status.inputs < 0) {
         return;
     }
+    const auto& newest = m_record.newest().world();
     const auto repeat = [&](const std::string& line) {
         mirror::Input input{joined.node, joined.at};
         input.what = mirror::Hint{mirror::Hint::Kind::EarlierAct, line}.stored();
         m_record.take(input);
     };
     for (const auto& fault : member->status.faults) {
-        if (std::cmp_less_equal(fault.entry, checkpoint.entry) && world().isNews(fault.line)) {
+        if (std::cmp_less_equal(fault.entry, checkpoint.entry) && newest.isNews(fault.line)) {
             repeat(fault.line);
         }
     }
@@ -223,14 +247,14 @@ void LiveSource::repeatEarlierActs(const mirror::Input& joined,
         && m_cluster.wanted.fromOldest) {
         return; // the status may tell of acts that its input log will bring
     }
-    for (const auto& link : world().network().links()) {
+    for (const auto& link : newest.network().links()) {
         const auto* from = health.member(m_plan->about.nameOf(link.from));
         const auto* to = health.member(m_plan->about.nameOf(link.to));
         const auto isWhole = [](const MemberHealth* end, const MemberHealth* other) {
             return end->status.inputs >= 0
                 && std::ranges::count(end->status.cutFrom, other->name) == 0;
         };
-        if (world().network().isCut(link.from, link.to) && from != nullptr && to != nullptr
+        if (newest.network().isCut(link.from, link.to) && from != nullptr && to != nullptr
             && isWhole(from, to) && isWhole(to, from)) {
             repeat(sim::toLine(faults::Heal{link.from, link.to}, m_plan->about.names(), {}));
         }

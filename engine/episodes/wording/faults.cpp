@@ -42,6 +42,9 @@ Wording Narrator::fault() const
                                     m_episode.text, say("{text}")))
                                                   : say("Its log says: {text}"));
     }
+    if (!valueOf("within").empty()) {
+        wording.lines.push_back(say("That was at this time or up to {within} later."));
+    }
     if (is(Type::Stop) && !m_episode.text.empty() && !trace::capabilitiesOf(m_about).readsLines) {
         wording.lines.push_back(sentence(say("The reason: {text}")));
     }
@@ -66,6 +69,10 @@ std::string Narrator::lifeTitle() const
     }
     if (is(Type::DiskFull)) {
         return say("{node} stops: its disk is full");
+    }
+    if (is(Type::Pause) && !valueOf("measured").empty()) {
+        return say(m_episode.open || m_episode.count > 1 ? "{node} stood still"
+                                                         : "{node} stood still for {duration}");
     }
     if (is(Type::Pause)) {
         return say(m_episode.isOfNemesis ? "The nemesis paused {node}"
@@ -174,6 +181,14 @@ Wording Narrator::recovery() const
                                    : "The region {region} is back: {node}"),
                 {},
                 describe::Tone::Good};
+    }
+    if (is(Type::Removed)) {
+        Wording wording{say("{node} was removed from the cluster")};
+        if (valueOf("past") == "unknown") {
+            wording.lines.push_back(
+                say("That may have been earlier: its own steps were not seen."));
+        }
+        return wording;
     }
     const bool isWhole = m_episode.isWhole;
     const auto* pattern = is(Type::Restart) ? (isOne() ? "{node} is back" : "{node} are back")

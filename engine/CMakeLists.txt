@@ -120,7 +120,7 @@ lightcone_unit(NAME lightcone_incidents TYPE SHARED PROFILE warm FOLDERS engine/
 lightcone_unit(NAME lightcone_web TYPE SHARED PROFILE cold FOLDERS engine/web WITHOUT engine/web/wasm
                LIBRARIES lightcone_incidents ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_import TYPE SHARED PROFILE warm FOLDERS engine/import
-               LIBRARIES lightcone_judges PkgConfig::pcre2 ZLIB::ZLIB)
+               LIBRARIES lightcone_judges lightcone_process PkgConfig::pcre2 ZLIB::ZLIB)
 lightcone_unit(NAME lightcone_programs TYPE SHARED PROFILE warm FOLDERS engine/programs
                LIBRARIES lightcone_hosting)
 lightcone_unit(NAME lightcone_systems TYPE SHARED PROFILE warm FOLDERS engine/systems

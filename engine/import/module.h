@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/import/import.h"
+#include "engine/import/readers/follow_plan.h"
 
 namespace lightcone::importing {
 
@@ -27,6 +28,10 @@ struct Module
     decltype(&importing::mappingText) mappingText;
     decltype(&importing::readMapping) readMapping;
     decltype(&importing::writeMapping) writeMapping;
+
+    decltype(&importing::parseFollowPlan) parseFollowPlan;
+    decltype(&importing::readFollowPlan) readFollowPlan;
+    decltype(&importing::followLogs) followLogs;
 };
 
 } // namespace lightcone::importing

@@ -95,6 +95,9 @@ public:
     std::optional<std::string> nextLine(); ///< of its stdout
     std::optional<std::string> nextNote(); ///< of its stderr; long lines come in parts
 
+    /// All of its stdout that has arrived, also a part of a line.
+    std::string takeOutput() { return m_lines.takeRest(); }
+
     /// After nextLine() has returned nothing: its line is longer than allowed.
     [[nodiscard]] bool writesTooLong() const { return m_lines.tooLong(); }
 

@@ -1957,6 +1957,53 @@
     </message>
 </context>
 <context>
+    <name>lightcone::window::LogsDialog</name>
+    <message>
+        <source>Open logs</source>
+        <translation>打开日志</translation>
+    </message>
+    <message>
+        <source>One on each line: a file, a folder, or a node with the command that prints its log.</source>
+        <translation>每行一项：文件、文件夹，或节点及输出其日志的命令。</translation>
+    </message>
+    <message>
+        <source>&amp;Add files…</source>
+        <translation>添加文件(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Add a fol&amp;der…</source>
+        <translation>添加文件夹(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>&amp;Save the list…</source>
+        <translation>保存列表(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;Follow</source>
+        <translation>持续跟踪(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Read once</source>
+        <translation>读取一次(&amp;R)</translation>
+    </message>
+    <message>
+        <source>The name %1 does not fit on a line.</source>
+        <translation>名称 %1 无法写在一行中。</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>Lists of logs (*.follow)</source>
+        <translation>日志列表 (*.follow)</translation>
+    </message>
+    <message>
+        <source>%1 wants to start a program for each log (%2), in its own folder.</source>
+        <translation>%1 要在其所在文件夹中为每份日志（%2）启动一个程序。</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::window::LogCommands</name>
     <message>
         <source>nothing found</source>
@@ -1967,8 +2014,12 @@
         <translation>打开日志(&amp;L)…</translation>
     </message>
     <message>
-        <source>Open logs</source>
-        <translation>打开日志</translation>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Read the logs once for that.</source>
+        <translation>请先以“读取一次”打开日志。</translation>
     </message>
     <message>
         <source>Open a folder of logs…</source>
@@ -3410,6 +3461,10 @@
 </context>
 <context>
     <name>lightcone::window::RunStatus</name>
+    <message>
+        <source>Following logs: later lines can change what is inferred</source>
+        <translation>正在跟踪日志：后续的行可能改变推断结果</translation>
+    </message>
     <message>
         <source>The steps of a node cannot be repeated. Only the status is read: no messages, no checks</source>
         <translation>无法重演某个节点的步骤。只读取状态：没有消息，也没有检查</translation>

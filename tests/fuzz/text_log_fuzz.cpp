@@ -1,5 +1,6 @@
 #include "engine/core/check.h"
 #include "engine/import/import.h"
+#include "engine/import/readers/follow_plan.h"
 #include "engine/trace/formats/lightcone_file.h"
 
 #include <algorithm>
@@ -63,6 +64,9 @@ void checkMarking(std::span<const Input> inputs, const Mapping& mapping, std::si
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     std::string_view text(reinterpret_cast<const char*>(data), std::min(size, longestText));
+    const auto plan = parseFollowPlan(text, "/");
+    check(plan ? plan->paths.size() + plan->commands.size() > 0 : !plan.error().message.empty(),
+          "a list of logs, or an error");
     Options options{.format = "text"};
     if (const auto end = text.find(mappingEnd); end != std::string_view::npos) {
         const auto mapping = parseMapping(text.substr(0, end));

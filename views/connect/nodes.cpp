@@ -84,14 +84,15 @@ void Nodes::refresh()
     const auto text = notes().join(u'\n');
     m_notes->setText(text);
     m_notes->setHidden(text.isEmpty());
-    m_list->setColumnHidden(NodeModel::Offset, !text.isEmpty());
-    m_list->setColumnHidden(NodeModel::Age, text.isEmpty());
+    const bool areLogs = m_run.trace() && trace::capabilitiesOf(m_run.trace()->about()).readsLines;
+    m_list->setColumnHidden(NodeModel::Offset, areLogs || !text.isEmpty());
+    m_list->setColumnHidden(NodeModel::Age, areLogs || text.isEmpty());
     m_log->setVisible(m_run.snapshot().output != nullptr);
     m_none->setVisible(m_model.rowCount() == 0);
     m_list->setVisible(m_model.rowCount() != 0);
 }
 
-/// Only a real system has some.
+/// Only a real system and followed logs have some.
 QStringList Nodes::notes() const
 {
     const auto& trace = m_run.trace();
@@ -106,7 +107,8 @@ QStringList Nodes::notes() const
         }
         return lines.size() > 1 ? lines : lines << tr("All bytes on the links were understood.");
     }
-    if (trace::capabilitiesOf(about).seesRequests) {
+    const bool areLogs = trace::capabilitiesOf(about).readsLines;
+    if (!areLogs && trace::capabilitiesOf(about).seesRequests) {
         return {};
     }
     constexpr qsizetype mostReasons = 3; // the others are in the rows' tips
@@ -117,7 +119,7 @@ QStringList Nodes::notes() const
                                       run::Wording::said(about, node.why));
         }
     }
-    return lines << run::Evidence::whyFixed(trace);
+    return areLogs ? lines : lines << run::Evidence::whyFixed(trace);
 }
 
 } // namespace lightcone::connecting

@@ -60,6 +60,18 @@ Digester::Digester(run::RunView& run, QObject* parent)
     , m_worker([this](const Order& order) { return work(order); })
 {
     connect(&run, &run::RunView::opened, this, &Digester::begin);
+    connect(&run, &run::RunView::branchChanged, this, [this] {
+        if (isFollowing()) {
+            m_awaited = m_run.trace();
+            m_worker.order({m_awaited, nullptr});
+        }
+    });
+}
+
+bool Digester::isFollowing() const
+{
+    return m_run.isOpen() && m_run.trace() && m_run.session().liveWatch() != nullptr
+        && trace::capabilitiesOf(m_run.trace()->about()).readsLines;
 }
 
 void Digester::expect(trace::TracePtr trace, InputsPtr inputs)
@@ -109,7 +121,7 @@ bool Digester::work(const Order& order)
             if (digest->trace == m_awaited) {
                 m_awaited.reset();
                 m_digest.take(digest->trace, digest);
-                emit changed();
+                emit isFollowing() ? renewed() : changed();
             }
         },
         Qt::QueuedConnection);

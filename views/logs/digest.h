@@ -58,10 +58,15 @@ public:
     [[nodiscard]] const DigestPtr& digest() const { return *m_digest; }
     [[nodiscard]] bool settled() const { return !m_awaited; }
 
+    /// Whether the logs are followed. Then each update is another trace.
+    [[nodiscard]] bool isFollowing() const;
+
     void begin();
 
 signals:
     void changed();
+    /// The digest is that of the same logs with more lines.
+    void renewed();
 
 private:
     struct Order

@@ -59,21 +59,25 @@ Findings::Findings(const theme::Theme& theme, run::RunView& run, const Digester&
     connect(this, &QTextBrowser::anchorClicked, this, &Findings::follow);
     connect(&theme, &theme::Theme::changed, this, &Findings::refresh);
     connect(&digester, &Digester::changed, this, [this] {
-        m_topics.clear();
         m_chosen.clear();
-
-        if (const auto& digest = m_digester.digest()) {
-            for (const auto& topic : digest->topics) {
-                m_topics.push_back(topic.first);
-            }
-            std::ranges::stable_sort(
-                m_topics, std::ranges::greater{},
-                [&](const std::string& each) { return digest->topics.at(each); });
-            m_topics.resize(std::min(m_topics.size(), mostTopicsOffered));
-        }
         verticalScrollBar()->setValue(0);
-        refresh();
+        renew();
     });
+    connect(&digester, &Digester::renewed, this, &Findings::renew);
+}
+
+void Findings::renew()
+{
+    m_topics.clear();
+    if (const auto& digest = m_digester.digest()) {
+        for (const auto& topic : digest->topics) {
+            m_topics.push_back(topic.first);
+        }
+        std::ranges::stable_sort(m_topics, std::ranges::greater{},
+                                 [&](const std::string& each) { return digest->topics.at(each); });
+        m_topics.resize(std::min(m_topics.size(), mostTopicsOffered));
+    }
+    refresh();
 }
 
 void Findings::offer(bool mapping, std::size_t runs)
@@ -306,7 +310,7 @@ void Findings::follow(const QUrl& url)
 {
     const auto what = url.scheme();
     const auto number = url.path().toULongLong();
-    if (what == u"event" && number > 0 && number <= m_run.events()) {
+    if (what == u"event" && m_digester.digest() && number > 0 && number <= m_run.events()) {
         emit eventWanted(EventId(number));
     } else if (what == u"topic" && number < m_topics.size()) {
         turnTopic(m_topics[number]);

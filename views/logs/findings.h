@@ -41,6 +41,7 @@ signals:
     void runWanted();
 
 private:
+    void renew();
     void refresh();
     void follow(const QUrl& url);
     void turnTopic(const std::string& topic);

@@ -122,7 +122,8 @@ LogLines::LogLines(const theme::Theme& theme, run::RunView& run, const Digester&
     column->addWidget(m_text, 1);
     connect(m_unreadButton, &QToolButton::toggled, this, &LogLines::listUnread);
     connect(m_unread, &QListWidget::currentRowChanged, this, [this](int row) {
-        if (const auto& digest = m_digester.digest(); digest && row >= 0) {
+        if (const auto& digest = m_digester.digest();
+            digest && row >= 0 && row < std::ssize(digest->report.unread)) {
             const auto& line = digest->report.unread[static_cast<std::size_t>(row)];
             m_place->setText(
                 tr("%1, line %2, was not understood")
@@ -131,6 +132,7 @@ LogLines::LogLines(const theme::Theme& theme, run::RunView& run, const Digester&
         }
     });
     connect(&digester, &Digester::changed, this, &LogLines::restart);
+    connect(&digester, &Digester::renewed, this, &LogLines::renew);
     connect(&theme, &theme::Theme::changed, this, &LogLines::restart);
     connect(&run.cursor(), &theme::Cursor::changed, this, &LogLines::follow);
     restart();
@@ -152,6 +154,22 @@ void LogLines::restart()
     m_text->setFont(font);
     m_unread->setFont(font);
     follow();
+}
+
+/// The text keeps still while somebody reads earlier lines.
+void LogLines::renew()
+{
+    const auto& digest = m_digester.digest();
+    if (!digest || m_rows.empty()
+        || (m_run.cursor().followsEnd() && !m_unreadButton->isChecked())) {
+        restart();
+        return;
+    }
+    const auto file = digest->files.find(m_fileName);
+    m_file = file != digest->files.end() ? &file->second : nullptr;
+    if (!m_unreadButton->isChecked()) {
+        follow();
+    }
 }
 
 void LogLines::showEvent(QShowEvent* /*event*/)
@@ -215,6 +233,7 @@ void LogLines::showLine(const std::string& file, std::uint64_t line)
     const bool loaded = m_file == &found->second && !m_rows.empty()
         && line >= m_rows.front() + linesAround / 3 && line + linesAround / 3 <= m_rows.back();
     if (!loaded && !m_clicked) {
+        m_fileName = file;
         load(found->second, line);
     }
     const auto row = std::ranges::find(m_rows, line);

@@ -31,6 +31,7 @@ protected:
 
 private:
     void restart();
+    void renew();
     void follow();
     void listUnread();
     void showLine(const std::string& file, std::uint64_t line);
@@ -45,6 +46,7 @@ private:
     QPlainTextEdit* m_text;
     QListWidget* m_unread;
     const LogFile* m_file = nullptr; ///< of the digest
+    std::string m_fileName;
     std::vector<std::uint64_t> m_rows; ///< the line of each row of the text
     EventId m_followed{};
     bool m_clicked = false; ///< the cursor is moved by this panel, whose text then keeps still

@@ -181,6 +181,7 @@ void MainWindow::addCommands()
     });
     connect(m_live, &LiveCommands::told, this, &MainWindow::tell);
     connect(m_live, &LiveCommands::warned, this, &MainWindow::warn);
+    connect(m_logs, &LogCommands::followed, m_live, &LiveCommands::connected);
     connect(m_live, &LiveCommands::connected, this, [this](const QString& title) {
         m_cluster = title;
         showTitle();

@@ -53,7 +53,7 @@ constexpr WordForm wordForms[]{
     {"request watch", "words", WordRole::Verbatim},
     {"",
      "query where eventually while end expect set left right initial mix key-prefix run cluster "
-     "user group program arguments vary measure",
+     "user group program arguments vary measure command",
      WordRole::Verbatim},
 };
 
@@ -152,8 +152,14 @@ void applyCommonForms(std::string_view verb, std::vector<options::option>& words
         return roleOfWord(verb, word) == WordRole::Printed && word.value == Words{"-"};
     });
     checkStandardInputIsNoOutput(verb, words);
+    // `watch -` reads a cluster file to its end, but a log while it arrives.
+    const bool followsLogs =
+        verb == "watch" && std::ranges::any_of(words, [](const options::option& word) {
+            return listsWord("logs command mapping format", word.string_key);
+        });
     for (auto& word : words) {
-        const auto role = roleOfWord(verb, word);
+        const auto role =
+            followsLogs && word.string_key == "words" ? WordRole::Verbatim : roleOfWord(verb, word);
         for (auto& value : word.value) {
             value = resolvedWord(value, role);
         }

@@ -23,19 +23,6 @@ void remarkOnLogs(std::span<const importing::Input> inputs, const std::string& t
                describe::printableLine(text));
 }
 
-importing::Options importOptionsOf(const Options& given)
-{
-    importing::Options options;
-    if (given.has("mapping") && given.has("format")) {
-        refuse("expected either --mapping or --format");
-    }
-    if (const auto mapping = given.find("mapping")) {
-        options.mapping = required(importing::readMapping(*mapping));
-    }
-    options.format = given.find("format").value_or("");
-    return options;
-}
-
 bool isNamedAsOurs(const std::string& path)
 {
     return hasExtension(path, ".scenario") || path.ends_with(".flight")
@@ -83,6 +70,19 @@ void addLogOptions(Options& given)
         "format", options::value<std::string>(),
         formats.c_str())("run", options::value<std::string>(),
                          "for logs with several runs: its number, or a part of its name");
+}
+
+importing::Options importOptionsOf(const Options& given)
+{
+    importing::Options options;
+    if (given.has("mapping") && given.has("format")) {
+        refuse("expected either --mapping or --format");
+    }
+    if (const auto mapping = given.find("mapping")) {
+        options.mapping = required(importing::readMapping(*mapping));
+    }
+    options.format = given.find("format").value_or("");
+    return options;
 }
 
 bool asksForLogs(const Options& given)

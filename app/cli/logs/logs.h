@@ -18,6 +18,8 @@ void addLogOptions(Options&);
 /// Whether one of them is given.
 bool asksForLogs(const Options&);
 
+importing::Options importOptionsOf(const Options&);
+
 /// A run of the inputs, with its number among them.
 struct NumberedRun
 {

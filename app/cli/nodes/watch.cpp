@@ -1,12 +1,15 @@
 #include "engine/systems/watch/watch.h"
 
 #include "app/cli/arguments.h"
+#include "app/cli/logs/watch_logs.h"
+#include "app/cli/long_work.h"
 #include "app/cli/nodes/cluster.h"
 #include "app/cli/nodes/episode_feed.h"
 #include "app/cli/numbers.h"
 #include "app/output/passwords.h"
 #include "engine/cluster/admin/cluster_file.h"
 #include "engine/cluster/source/connect.h"
+#include "engine/core/output_file.h"
 #include "engine/session/story_reader.h"
 
 #include <boost/algorithm/string/classification.hpp>
@@ -119,19 +122,25 @@ std::string limitsOfWatch(const session::Following& following)
                         : fmt::format("at least {} s behind the nodes", std::bit_floor(seconds));
 }
 
-/// Goes on through outages, until the time is over or the output is closed.
-int printEpisodes(session::Session& watched, Duration lasts, bool asJson)
+/// Goes on through outages, until the time is over, the output is closed or all logs have ended.
+Result<void> printEpisodes(session::Session& watched, Duration lasts, const Options& given)
 {
     using Clock = std::chrono::steady_clock;
     session::StoryReader reader;
-    EpisodeFeed feed(std::cout, asJson);
+    EpisodeFeed feed(std::cout, given.has("json"));
+    const bool followsLogs = asksToFollow(given);
+    std::map<std::string, std::string> logStates;
     const auto begun = Clock::now();
     std::string limits;
     for (bool isLast = false; !isLast && std::cout.flush();) {
         std::this_thread::sleep_for(std::chrono::milliseconds(100));
         const auto snapshot = watched.snapshot();
         const bool stopped = snapshot.status.kind == session::Status::Kind::Stopped;
-        isLast = stopped || Clock::now() - begun >= lasts;
+        const bool hasEnded = followsLogs && snapshot.finished;
+        isLast = stopped || hasEnded || wasInterrupted() || Clock::now() - begun >= lasts;
+        if (followsLogs) {
+            printLogStates(snapshot, given, logStates);
+        }
         if (const auto now = limitsOfWatch(snapshot.following); std::exchange(limits, now) != now) {
             std::cerr << "lightcone-cli watch: "
                       << (now.empty() ? "up to date with the nodes' steps" : now) << '\n';
@@ -140,11 +149,11 @@ int printEpisodes(session::Session& watched, Duration lasts, bool asJson)
             while (!reader.read(snapshot.branch())) { }
             feed.tell(reader.story(), *snapshot.branch().trace, Clock::now() - begun, isLast);
         }
-        if (stopped) {
-            refuse(snapshot.status.detail);
+        if (stopped || (hasEnded && !snapshot.problem.empty())) {
+            return fail(stopped ? snapshot.status.detail : snapshot.problem);
         }
     }
-    return fine;
+    return {};
 }
 
 } // namespace
@@ -166,15 +175,36 @@ int watchCluster(const Words& arguments)
                 "for a real system; the password comes from the variables of its own client")(
         "group", text(), "the part of a real system to show, if it has several")(
         "only", "do not ask the other members that a real system names");
+    addFollowOptions(given);
+    given.addLater()("record", text(), "at the end, write what is held to a .lightcone file");
     given.words("words");
     given.read(arguments);
     const auto where = given.list("words");
-    if (where.empty()) {
-        refuse("expected an observer's cluster.toml, or HOST:PORT[,HOST:PORT…]");
+    const bool followsLogs = asksToFollow(given);
+    if (where.empty() && !followsLogs) {
+        refuse("expected an observer's cluster.toml, HOST:PORT[,HOST:PORT…] or logs");
     }
     const auto lasts = given.has("for") ? durationOf(given, "for") : Duration::max();
-    const auto watched = required(openWatch(given, fmt::format("{}", fmt::join(where, " "))));
-    return printEpisodes(*watched, lasts, given.has("json"));
+    const auto record = given.find("record");
+    if (record) {
+        checkNoInput(*record, "--record", where);
+        if (!isWrittenDirectly(*record)) { // fail now, not after hours
+            required(OutputFile::open(*record));
+        }
+    }
+    const auto watched = followsLogs
+        ? watchLogs(given)
+        : required(openWatch(given, fmt::format("{}", fmt::join(where, " "))));
+    std::optional<CaughtInterrupts> interrupts;
+    if (record) {
+        interrupts.emplace(CaughtInterrupts::Second::EndsProgram);
+    }
+    auto printed = printEpisodes(*watched, lasts, given);
+    if (record) {
+        required(watched->save(*record, {}));
+    }
+    required(std::move(printed));
+    return fine;
 }
 
 } // namespace lightcone::cli

@@ -12,6 +12,7 @@
 #include "views/run/file_set.h"
 #include "views/run/glossary.h"
 #include "views/run/unheard.h"
+#include "views/window/dialogs/logs_dialog.h"
 #include "views/window/dialogs/mapping_dialog.h"
 
 #include <QClipboard>
@@ -143,6 +144,54 @@ protected:
         return arrows;
     }
 };
+
+TEST_F(LogsInTheWindow, OpenLogsReadsOnceOrFollows)
+{
+    const auto path = write("out.txt", logOfOneLeader);
+    const auto choose = [&](const QStringList& paths, const char* button) {
+        answering<LogsDialog>([&] { trigger("openLogs"); },
+                              [&](LogsDialog& dialog) {
+                                  dialog.add(paths);
+                                  EXPECT_EQ(dialog.list(), path);
+                                  dialog.findChild<QPushButton*>(button)->click();
+                              });
+    };
+    const auto finds = [&](const char* text) {
+        return waitUntil([&] { return found().find(text) != std::string::npos; });
+    };
+    choose({path, "/a name\nn1=true"}, "read");
+    settle();
+    EXPECT_EQ(run().session().liveWatch(), nullptr);
+    choose({}, "follow");
+    ASSERT_NE(run().session().liveWatch(), nullptr);
+    EXPECT_THAT(window().windowTitle().toStdString(), HasSubstr("out.txt, live"));
+    ASSERT_TRUE(finds("6 lines")) << found();
+    QFile::rename(path, path + ".1");
+    write("out.txt", logOfTwoLeaders.substr(logOfOneLeader.size()));
+    ASSERT_TRUE(finds("10 lines")) << found();
+    EXPECT_THAT(found(), HasSubstr("One leader a term: broken"));
+    EXPECT_THAT(found(), HasSubstr("rotated after line 6"));
+    EXPECT_TRUE(run().cursor().followsEnd());
+}
+
+TEST_F(LogsInTheWindow, FollowsACommandOfAFileOnlyAfterConsent)
+{
+    write("out.txt", logOfOneLeader);
+    const auto list = write("a.follow", "n1 = sh -c 'touch ran; cat out.txt'\n");
+    answering<QDialog>([&] { files().open(list); },
+                       [](QDialog& dialog) {
+                           EXPECT_THAT(
+                               dialog.findChild<QPlainTextEdit*>()->toPlainText().toStdString(),
+                               HasSubstr(R"("-c" "touch ran; cat out.txt")"));
+                           QTest::keyClick(&dialog, Qt::Key_Return);
+                       });
+    EXPECT_FALSE(run().isOpen());
+    EXPECT_FALSE(QFile::exists(folder.filePath("ran")));
+    answering<QDialog>([&] { files().open(list); }, [](QDialog& dialog) { dialog.accept(); });
+    ASSERT_TRUE(waitUntil([&] { return run().snapshot().finished; }));
+    EXPECT_EQ(nodes(), 3U);
+    answering<QDialog>([&] { trigger("reload"); }, [](QDialog& dialog) { dialog.reject(); });
+}
 
 TEST_F(LogsInTheWindow, OpenAtTheFirstLineThatBreaksARule)
 {

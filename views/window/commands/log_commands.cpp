@@ -9,6 +9,7 @@
 #include "views/run/glossary.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
+#include "views/window/dialogs/logs_dialog.h"
 #include "views/window/dialogs/mapping_dialog.h"
 #include "views/window/dialogs/progress_task.h"
 #include "views/window/parts/module_watch.h"
@@ -57,6 +58,20 @@ bool complainOfLogs(QWidget& window, const QString& title, const QString& senten
     return mapping != nullptr && box.clickedButton() == mapping;
 }
 
+QString fileSetOfPlan(const importing::FollowPlan& plan)
+{
+    QStringList paths;
+    for (const auto& path : plan.paths) {
+        paths << q(path);
+    }
+    return run::fileSetOf(plan.mapping.empty() ? paths : paths << q(plan.mapping));
+}
+
+bool isListOfLogs(const QString& set)
+{
+    return run::pathsIn(set).size() == 1 && set.endsWith(QStringLiteral(".follow"));
+}
+
 } // namespace
 
 LogCommands::LogCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
@@ -69,11 +84,7 @@ LogCommands::LogCommands(const WindowContext& shared, Actions& actions, FileComm
     , m_window(window)
 {
     actions.begin(tr("File"));
-    actions.add("openLogs", tr("Open &logs…"), {}, [this] {
-        const auto paths =
-            QFileDialog::getOpenFileNames(&m_window, tr("Open logs"), m_files.folder());
-        m_files.open(run::fileSetOf(paths));
-    });
+    actions.add("openLogs", tr("Open &logs…"), {}, [this] { askLogs(); });
     actions.add("openFolder", tr("Open a folder of logs…"), {}, [this] { askFolder(); });
     actions.add("mapping", tr("How this log is read…"), {}, [this] { changeMapping(); });
     actions.add("chooseRun", tr("Another run of this log…"), {}, [this] { changeRun(); });
@@ -101,7 +112,7 @@ bool LogCommands::isScenario(const QString& text)
 bool LogCommands::isForeign(const QString& set)
 {
     const QFileInfo file(set);
-    if (run::pathsIn(set).size() > 1 || file.isDir()) {
+    if (run::pathsIn(set).size() > 1 || file.isDir() || isListOfLogs(set)) {
         return true;
     }
     // A pipe can be read only once, and a missing file gets the usual message.
@@ -118,6 +129,7 @@ bool LogCommands::isForeign(const QString& set)
 void LogCommands::takeOver(const LogCommands& old)
 {
     m_open = old.m_open;
+    m_list = old.m_list;
     if (m_open) {
         m_digester.expect(m_open->runs[m_open->shown].trace, m_open->inputs);
     }
@@ -129,10 +141,68 @@ void LogCommands::refresh()
     const auto& trace = m_shared.run.trace();
     const auto why = m_open ? QString()
         : trace && trace::capabilitiesOf(trace->about()).readsLines
-        ? tr("Open the log itself, not its saved run.")
+        ? (m_digester.isFollowing() ? tr("Read the logs once for that.")
+                                    : tr("Open the log itself, not its saved run."))
         : tr("Open a log first.");
     m_actions.allow("mapping", true, why);
     m_actions.allow("chooseRun", true, runs() == 1 ? tr("These files hold one run.") : why);
+}
+
+void LogCommands::askLogs()
+{
+    LogsDialog dialog(m_open ? QString() : m_list, m_files.folder(), &m_window);
+    for (const auto& path :
+         m_open && !m_open->set.isEmpty() ? run::pathsIn(m_open->set) : QStringList()) {
+        dialog.add({QFileInfo(path).absoluteFilePath()});
+    }
+    const auto choice = dialog.exec();
+    if (choice == QDialog::Rejected) {
+        return;
+    }
+    m_list = dialog.list();
+    if (const auto set = fileSetOfPlan(dialog.plan());
+        choice == LogsDialog::ReadOnce || isListOfLogs(set)) {
+        m_files.open(set);
+    } else {
+        follow(dialog.plan(), {});
+    }
+}
+
+/// What starts is the plan that was shown: the file is not read again.
+void LogCommands::openList(const QString& file)
+{
+    const auto name = run::nameOfFileSet(file);
+    const auto module = modules::load<importing::Module>();
+    const auto plan = module ? (*module)->readFollowPlan(file.toStdString()) : module.error();
+    if (!plan) {
+        complainOfLogs(m_window, tr("Cannot open %1").arg(name), q(plan.error().text()));
+    } else if (LogsDialog::allows(name, *plan, &m_window)) {
+        follow(*plan, file);
+    }
+}
+
+void LogCommands::follow(const importing::FollowPlan& plan, const QString& file)
+{
+    importing::FollowOptions options;
+    options.watch.folder = m_shared.services.flights.toStdString();
+    const auto set = fileSetOfPlan(plan);
+    if (const auto known = m_shared.settings.mappingOf(set);
+        !known.isEmpty() && plan.mapping.empty()) {
+        if (auto mapping = importModule().parseMapping(known.toStdString(), {})) {
+            options.import.mapping = std::move(*mapping);
+        }
+    }
+    const auto name = !file.isEmpty() ? run::nameOfFileSet(file)
+        : plan.commands.empty()       ? run::nameOfFileSet(QDir::cleanPath(set))
+                                      : tr("Logs");
+    const auto start = [&](const Progress&) { return importModule().followLogs(plan, options); };
+    if (m_files.replaceRun(
+            {file, tr("Reading %1…").arg(name), tr("Cannot open %1").arg(name), start})) {
+        if (!file.isEmpty()) {
+            m_files.addRecent(file);
+        }
+        emit followed(name);
+    }
 }
 
 void LogCommands::askFolder()
@@ -206,6 +276,10 @@ Result<void> LogCommands::importRuns(Logs& logs, const Progress& progress)
 
 void LogCommands::open(const QString& set)
 {
+    if (isListOfLogs(set)) {
+        openList(set);
+        return;
+    }
     begin({.set = set, .mapping = m_shared.settings.mappingOf(set)}, readFiles);
 }
 

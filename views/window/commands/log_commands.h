@@ -30,7 +30,8 @@ public:
     static bool isForeign(const QString& set);
     static bool isScenario(const QString& text);
 
-    /// A file among them that ends in .mapping says how the others are read.
+    /// A file among them that ends in .mapping says how the others are read. The logs that a
+    /// .follow file lists are followed.
     void open(const QString& set);
     void openText(const QString& text);
 
@@ -43,6 +44,9 @@ public:
     /// These two are about the open run.
     [[nodiscard]] bool hasMapping() const { return m_open && !m_open->mapping.isEmpty(); }
     [[nodiscard]] std::size_t runs() const { return m_open ? m_open->runs.size() : 0; }
+
+signals:
+    void followed(const QString& title);
 
 private:
     struct Logs
@@ -66,6 +70,9 @@ private:
     bool askMapping(Logs& logs);
     bool askRun(Logs& logs);
     void show(Logs logs);
+    void askLogs();
+    void openList(const QString& file);
+    void follow(const importing::FollowPlan& plan, const QString& file);
     void askFolder();
     void changeMapping();
     void changeRun();
@@ -77,6 +84,7 @@ private:
     logs::Digester& m_digester;
     QWidget& m_window;
     std::optional<Logs> m_open;
+    QString m_list; ///< what was last typed into the LogsDialog
     bool m_busy = false;
 };
 

@@ -64,18 +64,22 @@ QString spelledOut(const std::string& text)
 }
 
 ConsentDialog::ConsentDialog(const QString& file, const session::ProgramPlan& plan, QWidget* parent)
+    : ConsentDialog(tr("%1 wants to start this program for each of its nodes (%2).")
+                        .arg(spelledOut(file.toStdString()), QString::number(plan.nodes)),
+                    describe(plan), parent)
+{
+}
+
+ConsentDialog::ConsentDialog(const QString& request, const QString& programs, QWidget* parent)
     : QDialog(parent)
 {
     setWindowTitle(tr("Start a program?"));
     resize(600, 300);
     auto* layout = new QVBoxLayout(this);
     layout->setSpacing(theme::Space::medium);
-    layout->addWidget(
-        paragraphOf(tr("%1 wants to start this program for each of its nodes (%2).")
-                        .arg(spelledOut(file.toStdString()), QString::number(plan.nodes)),
-                    this));
+    layout->addWidget(paragraphOf(request, this));
     auto* view = programView(this);
-    view->setPlainText(describe(plan));
+    view->setPlainText(programs);
     layout->addWidget(view);
     layout->addWidget(paragraphOf(tr("It can do everything that you can do on this computer. Start "
                                      "it only if you trust the file."),

@@ -23,6 +23,7 @@ class ConsentDialog final : public QDialog
     Q_OBJECT
 
 public:
+    ConsentDialog(const QString& request, const QString& programs, QWidget* parent);
     ConsentDialog(const QString& file, const session::ProgramPlan& plan, QWidget* parent);
 
     /// The program, each argument and the folder on a line of its own, with nothing invisible.

@@ -81,6 +81,10 @@ void LogPanels::place()
     if (!m_shown) {
         return;
     }
+    if (m_digester.isFollowing()) {
+        m_stage.bringForward(PanelId::Happened);
+        return;
+    }
     m_stage.bringForward(PanelId::Findings);
     m_stage.revealBeside(PanelId::Lines);
     // The timeline tells the story. Nodes without a state have little to show.

@@ -167,6 +167,9 @@ QString RunStatus::originText() const
     if (auto limits = limitsOfFollowing(run.snapshot().following); !limits.isEmpty()) {
         return limits;
     }
+    if (run.showsRealNodes() && trace::capabilitiesOf(about).readsLines) {
+        return tr("Following logs: later lines can change what is inferred");
+    }
     if (run.showsRealNodes()) {
         const bool takesFaults = std::ranges::any_of(
             run.snapshot().nodes, [](const auto& node) { return node.whyNoFaults.empty(); });

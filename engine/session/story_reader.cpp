@@ -1,5 +1,7 @@
 #include "engine/session/story_reader.h"
 
+#include "engine/trace/capabilities.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -19,8 +21,11 @@ void StoryReader::turnTo(const Branch& branch)
     m_current = {branch.id, branch.trace, episodes::Finder(branch.trace, branch.states),
                  !branch.can.fork};
     if (goesOn && m_live->trace != branch.trace) {
-        m_live->finder.grow(EventId(m_live->trace->size()));
-        m_current->finder.inherit(m_live->finder);
+        // Followed logs keep the lines of their episodes, and a new import may correct any.
+        if (!trace::capabilitiesOf(branch.trace->about()).readsLines) {
+            m_live->finder.grow(EventId(m_live->trace->size()));
+            m_current->finder.inherit(m_live->finder);
+        }
         m_live.reset();
     }
 }

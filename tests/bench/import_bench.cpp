@@ -1,6 +1,8 @@
 #include "engine/core/dice.h"
 #include "engine/import/import.h"
+#include "engine/import/live/follow.h"
 
+#include <algorithm>
 #include <benchmark/benchmark.h>
 #include <cstdlib>
 #include <filesystem>
@@ -9,6 +11,7 @@
 #include <string>
 #include <sys/resource.h>
 #include <sys/wait.h>
+#include <thread>
 #include <unistd.h>
 
 /// The cost of importing a text log, from the file to the run. The aims: at most ten times the time
@@ -129,6 +132,67 @@ BENCHMARK_CAPTURE(importLog, arrows,
                               form))
     ->Apply(withSizes);
 BENCHMARK_CAPTURE(importLog, presetAndRules, "")->Apply(withSizes);
+
+using Clock = std::chrono::steady_clock;
+constexpr std::chrono::microseconds betweenLines(100);
+
+/// Gives the lines of a file at their times.
+struct PacedLines final : LineSource
+{
+    std::ifstream file;
+    Clock::time_point next = Clock::now();
+
+    bool read(LineSink& sink) override
+    {
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+        std::string lines;
+        for (std::string line; next <= Clock::now() && std::getline(file, line);
+             next += betweenLines) {
+            lines.append(line).append("\n");
+        }
+        sink.append("raft.log", lines);
+        return file.good();
+    }
+};
+
+/// The time from a line's writing to a snapshot with it, at 10,000 lines a second and with the
+/// flight recorder. The aim: at most a second.
+void followLog(benchmark::State& state)
+{
+    const auto path = writeLog(state.range(0));
+    FollowOptions options;
+    options.watch.folder = path.string() + ".flights";
+    std::vector<double> delays;
+    for (auto _ : state) {
+        auto lines = std::make_unique<PacedLines>();
+        lines->file.open(path);
+        const auto begun = lines->next;
+        const auto session = followLines(std::move(lines), options).value();
+        for (session::Snapshot now; !now.finished;) {
+            std::this_thread::sleep_for(std::chrono::milliseconds(5));
+            now = session->snapshot();
+            std::uint64_t shown = 0;
+            for (EventId id(now.branch().events); id && shown == 0; --id.value) {
+                shown = trace::loggedOf((*now.branch().trace)[id]).value_or(trace::Logged{}).line;
+            }
+            while (delays.size() < shown) {
+                delays.push_back((Clock::now() - begun - betweenLines * std::ssize(delays))
+                                 / std::chrono::duration<double, std::milli>(1));
+            }
+        }
+    }
+    std::ranges::sort(delays);
+    rusage usage{};
+    getrusage(RUSAGE_SELF, &usage);
+    state.counters["medianMs"] = delays.at(delays.size() / 2);
+    state.counters["maxMs"] = delays.back();
+    state.counters["peakMiB"] = static_cast<double>(usage.ru_maxrss) / 1024;
+    std::filesystem::remove(path);
+    std::filesystem::remove_all(options.watch.folder);
+}
+
+BENCHMARK(followLog)->Arg(300'000)->Iterations(1)->MeasureProcessCPUTime()->Unit(
+    benchmark::kSecond);
 
 /// SHIVIZ names a checkout of ShiViz. shiviz_parse.js times its parser under Node.js.
 void shivizSample(benchmark::State& state, const std::string& sample)

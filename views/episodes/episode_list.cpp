@@ -184,7 +184,9 @@ QString EpisodeList::present() const
 void EpisodeList::invalidate()
 {
     m_stale = true;
-    if (!m_rest.isActive() && isVisible()) {
+    // A live run often gets a new trace. Its rows stay until that is being told.
+    const bool waits = m_run.showsRealNodes() && !m_run.story() && !m_rows.empty();
+    if (!m_rest.isActive() && isVisible() && !waits) {
         refresh();
         m_rest.start();
     }

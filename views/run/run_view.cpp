@@ -116,6 +116,11 @@ void RunView::show(Shown next, bool anotherRun)
     }
     keepCursorWithin();
     m_shown.wanted = m_cursor.event();
+    // Followed logs get a new trace several times a second, and their states are cheap.
+    if (showsRealNodes() && trace() && trace::capabilitiesOf(trace()->about()).readsLines) {
+        m_shown.state = std::make_shared<const trace::ClusterState>(m_snapshot.branch().states->at(
+            m_cursor.followsEnd() ? EventId(events()) : m_shown.wanted));
+    }
     const bool restaged = m_staged->update();
     {
         // A view may move the cursor now. The others hear of it when all have started over.

@@ -289,6 +289,12 @@ std::string_view Input::fileName() const
     return file;
 }
 
+std::string cleanedText(std::string bytes)
+{
+    cleanText(bytes);
+    return bytes;
+}
+
 Result<Input> inputOf(std::string name, std::string bytes, std::uint64_t room)
 {
     Input input{std::move(name), std::move(bytes)};

@@ -46,6 +46,9 @@ struct Input
 
 Result<Input> inputOf(std::string name, std::string bytes, std::uint64_t room = limits::bytes);
 
+/// Whole lines of a file, as Input::text would have them.
+std::string cleanedText(std::string bytes);
+
 /// Reads files, and all files below folders in the order of their names. Links to folders and
 /// hidden files inside a folder are left out.
 Result<std::vector<Input>> readInputs(const std::vector<std::string>& paths, const Progress& = {});

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <cstring>
 
 namespace lightcone::importing {
@@ -187,6 +188,12 @@ bool Lines::next(TextLine& line)
         const auto end = std::min(m_text.find('\n', m_offset), m_text.size());
         const auto whole = m_text.substr(m_offset, end - m_offset);
         m_offset = std::min(end + 1, m_text.size());
+        if (whole.starts_with('\r')) {
+            std::uint32_t skipped = 1;
+            std::from_chars(whole.data() + 1, whole.data() + whole.size(), skipped);
+            m_number += skipped;
+            continue;
+        }
         line = {++m_number, whole, whole, {}, {}, end == m_text.size()};
         if (m_prefixes != 0) {
             takePrefixes(line, m_prefixes);
@@ -196,6 +203,12 @@ bool Lines::next(TextLine& line)
         }
     }
     return false;
+}
+
+std::string skippedLines(std::uint32_t count)
+{
+    return count < 2 ? std::string(count, '\n')
+                     : std::string("\r").append(std::to_string(count)).append("\n");
 }
 
 TextLine unwrapped(TextLine line, std::string& room)

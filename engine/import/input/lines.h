@@ -41,6 +41,10 @@ private:
     unsigned m_prefixes = 0; ///< the kinds that the first lines have
 };
 
+/// A short text that Lines counts as so many empty lines: "\r", which no input has otherwise, and
+/// the number.
+std::string skippedLines(std::uint32_t count);
+
 /// The line without what was put around it on its way: indentation, the "> " of a quotation, the
 /// file name of `grep`, Docker's JSON, and a prefix that the input's first lines lack. The views
 /// may point into `room`.

@@ -229,6 +229,9 @@ void setRaftFields(Draft&);
 
 Result<Run> writeRun(Draft&, const Progress&);
 
+/// As trace::loggedOf(), but fast, for an event that writeRun() has made. Summaries have none.
+std::pair<std::string_view, std::uint32_t> fileAndLineOf(const trace::Event&);
+
 /// The shape of the payloads with these fields and a trace::Logged.
 describe::ShapePtr withLogged(const describe::Shape& record, bool inferred);
 

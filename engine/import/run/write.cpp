@@ -57,8 +57,7 @@ public:
             writer.text(own.text);
         }
         // The members of trace::Logged.
-        const auto& files = m_archive->files;
-        writer.text(own.place.input < files.size() ? std::string_view(files[own.place.input]) : "");
+        writer.text(file());
         writer.varint(own.place.line);
         writer.text(m_archive->topics[own.topic]);
         writer.text(own.content ? own.text : "");
@@ -66,8 +65,14 @@ public:
         writer.zigzag(own.grain != 0 ? (own.at - own.stamp).count() : 0);
     }
 
-private:
     [[nodiscard]] const Entry& entry() const { return m_archive->entries[m_index]; }
+    [[nodiscard]] std::string_view file() const
+    {
+        const auto input = entry().place.input;
+        return input < m_archive->files.size() ? std::string_view(m_archive->files[input]) : "";
+    }
+
+private:
     [[nodiscard]] const Body& body() const { return m_archive->bodies[entry().content.value - 1]; }
 
     std::uint32_t m_index;
@@ -292,6 +297,14 @@ private:
 };
 
 } // namespace
+
+std::pair<std::string_view, std::uint32_t> fileAndLineOf(const trace::Event& event)
+{
+    if (const auto* payload = dynamic_cast<const ImportedPayload*>(event.payload.get())) {
+        return {payload->file(), payload->entry().place.line};
+    }
+    return {};
+}
 
 Result<Run> writeRun(Draft& draft, const Progress& progress)
 {

@@ -48,10 +48,18 @@ void Stretches::judge(const query::Cluster* states)
     if (std::exchange(m_held, why.has_value()) || !why || m_stretch) {
         return;
     }
-    if (!holds) {
-        m_status.problem = "The trigger is off: " + *why;
+    fire(holds ? Result<EventId>(last()) : holds.error());
+}
+
+void Stretches::fire(const Result<EventId>& event)
+{
+    if (!m_query || m_stretch) {
+        return;
+    }
+    if (!event) {
+        m_status.problem = "The trigger is off: " + event.error().message;
     } else {
-        keep(last(), *why);
+        keep(*event, m_query->text());
         if (++m_triggered < mostTriggered) {
             return;
         }
@@ -75,6 +83,18 @@ void Stretches::keep(EventId event, std::string why)
     m_stretch->from = std::min(m_stretch->from, at - m_status.trigger.before);
     m_stretch->until = std::max(m_stretch->until, at + m_status.trigger.after);
     m_deadline.reset();
+}
+
+void Stretches::moveTo(trace::TracePtr trace, const std::function<EventId(EventId)>& sameEvent)
+{
+    if (const auto event = m_stretch ? sameEvent(m_stretch->trigger) : EventId()) {
+        const auto shift = (*trace)[event].at - (*m_trace)[m_stretch->trigger].at;
+        m_stretch = {m_stretch->why, event, m_stretch->from + shift, m_stretch->until + shift};
+    } else {
+        write();
+    }
+    m_trace = std::move(trace);
+    m_trigger.reset();
 }
 
 void Stretches::flush(Instant ofRun, Duration now)

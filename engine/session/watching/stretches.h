@@ -45,6 +45,11 @@ public:
 
     void keep(EventId, std::string why);
 
+    // For a run that judges the trigger by itself, in place of follow() and judge().
+    [[nodiscard]] std::string armedQuery() const { return m_query ? m_query->text() : ""; }
+    void fire(const Result<EventId>&); ///< the error says why the query cannot be judged
+    void moveTo(trace::TracePtr, const std::function<EventId(EventId)>& sameEvent);
+
     /// Whether a stretch waits for its end.
     [[nodiscard]] bool waits() const { return m_stretch.has_value(); }
 

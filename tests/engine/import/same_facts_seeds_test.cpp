@@ -1,3 +1,5 @@
+#include "engine/import/live/follower.h"
+#include "engine/trace/hash.h"
 #include "tests/engine/import/foreign_run.h"
 #include "tests/support/seeds.h"
 
@@ -114,6 +116,38 @@ TEST(SameFacts, NoBannerHourOrderOrSpacingChangesThem)
                 }
             }
             ASSERT_EQ(factsOfElections(ForeignRun(filesOfElections(changes, form, &dice))), facts);
+        }
+    }
+}
+
+/// Takes a few lines from the front of one file, so that the others are late.
+LogArrivals takeRandomPiece(ForeignFiles& files, Dice& dice)
+{
+    auto& [name, text] = files[dice.below(files.size())];
+    const auto length = text.find('\n', dice.below(text.size())) + 1;
+    LogArrivals piece{{name, {text.substr(0, length)}}};
+    text.erase(0, length);
+    std::erase_if(files, [](const auto& file) { return file.second.empty(); });
+    return piece;
+}
+
+TEST(SameFacts, FollowingInRandomPiecesEndsAsAWholeImport)
+{
+    const auto* only = std::getenv("LIGHTCONE_SEED");
+    const std::uint64_t first = only != nullptr ? std::strtoull(only, nullptr, 10) : 1;
+    for (auto seed = first; seed < first + (only != nullptr ? 1 : test::scaledSeeds(8)); ++seed) {
+        Dice dice(seed);
+        const auto changes = randomElections(dice);
+        for (const auto form : formsOfSameFacts) {
+            SCOPED_TRACE(test::replayCommand(seed) + "\n" + std::string(form));
+            auto files = filesOfElections(changes, form, &dice);
+            std::ranges::sort(files);
+            const ForeignRun whole(files);
+            auto revision = LogRevision::empty();
+            while (!files.empty()) {
+                revision = revision.next({}, takeRandomPiece(files, dice), {});
+            }
+            ASSERT_EQ(trace::traceHash(*revision.run->trace), trace::traceHash(*whole.run.trace));
         }
     }
 }

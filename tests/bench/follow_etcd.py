@@ -94,7 +94,7 @@ class Bench(ExitStack):
     def leader_shown(self) -> tuple[float, float]:
         """When the newest leader logged its win, and when watch named it."""
         logged, node, term = self.wins[-1]
-        return logged, self.shown(rf"{node} (leads|wins|becomes|is elected).* term {term}\b")
+        return logged, self.shown(rf"{node} won term {term}\b")
 
     def failover(self, number: int) -> float:
         wins, leader = len(self.wins), self.wins[-1][1]

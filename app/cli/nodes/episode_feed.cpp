@@ -2,6 +2,7 @@
 
 #include "app/cli/traces/episode_output.h"
 #include "engine/episodes/wording.h"
+#include "engine/trace/capabilities.h"
 #include "engine/trace/time_of_day.h"
 
 #include <boost/json/serialize.hpp>
@@ -76,7 +77,10 @@ void EpisodeFeed::tellEpisode(const episodes::Episode& episode, const trace::Tra
                 || (isNew && !episode.symptoms.empty() && episode.consequences.empty()))
             && told.printed.insert(text).second;
     };
-    const bool hasNewTitle = isDue(wording.title) || isNew;
+    // In a log, the title names the winner, which is news at once.
+    const bool isUrgent = episode.kind == episodes::Kind::Election
+        && trace::capabilitiesOf(trace.about()).readsLines && !told.printed.contains(wording.title);
+    const bool hasNewTitle = isDue(wording.title) || isNew || isUrgent;
     std::vector<std::string> lines;
     std::ranges::copy_if(wording.lines, std::back_inserter(lines), isDue);
     if (!hasNewTitle && lines.empty()) {

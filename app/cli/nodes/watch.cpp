@@ -145,7 +145,8 @@ Result<void> printEpisodes(session::Session& watched, Duration lasts, const Opti
             std::cerr << "lightcone-cli watch: "
                       << (now.empty() ? "up to date with the nodes' steps" : now) << '\n';
         }
-        if (!snapshot.branches.empty() && snapshot.branch().events > 0) {
+        if (!snapshot.branches.empty() && snapshot.branch().events > 0
+            && (!followsLogs || !snapshot.branch().trace->about().members.empty())) {
             while (!reader.read(snapshot.branch())) { }
             feed.tell(reader.story(), *snapshot.branch().trace, Clock::now() - begun, isLast);
         }

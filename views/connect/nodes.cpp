@@ -85,6 +85,7 @@ void Nodes::refresh()
     m_notes->setText(text);
     m_notes->setHidden(text.isEmpty());
     const bool areLogs = m_run.trace() && trace::capabilitiesOf(m_run.trace()->about()).readsLines;
+    m_list->setColumnHidden(NodeModel::Address, areLogs);
     m_list->setColumnHidden(NodeModel::Offset, areLogs || !text.isEmpty());
     m_list->setColumnHidden(NodeModel::Age, areLogs || text.isEmpty());
     m_log->setVisible(m_run.snapshot().output != nullptr);

@@ -1,5 +1,6 @@
 #include "engine/import/live/follower.h"
 #include "engine/trace/hash.h"
+#include "tests/engine/import/etcd_lines.h"
 #include "tests/engine/import/foreign_run.h"
 #include "tests/support/seeds.h"
 
@@ -149,6 +150,36 @@ TEST(SameFacts, FollowingInRandomPiecesEndsAsAWholeImport)
             }
             ASSERT_EQ(trace::traceHash(*revision.run->trace), trace::traceHash(*whole.run.trace));
         }
+    }
+}
+
+TEST(SameFacts, DroppingRoutineLinesOfFollowedLogsChangesNone)
+{
+    const auto* only = std::getenv("LIGHTCONE_SEED");
+    const std::uint64_t first = only != nullptr ? std::strtoull(only, nullptr, 10) : 1;
+    for (auto seed = first; seed < first + (only != nullptr ? 1 : test::scaledSeeds(8)); ++seed) {
+        SCOPED_TRACE(test::replayCommand(seed));
+        Dice dice(seed);
+        ForeignFiles files{{"n1.log", ""}, {"n2.log", ""}, {"n3.log", ""}};
+        double time = 1;
+        for (const auto& each : randomElections(dice)) {
+            files[each.node - 1].second +=
+                etcdLog({fmt::format("{} {} became {} at term {}", time += 0.001,
+                                     "ABC"[each.node - 1], each.role, each.term)});
+            for (int i = 0; each.role == "leader" && i < 1'500; ++i) {
+                files[dice.below(3)].second += etcdLog({fmt::format("{} idle", time += 0.001)});
+            }
+        }
+        ForeignRun run(files);
+        const auto facts = factsOfElections(run);
+        auto revision = LogRevision::empty();
+        while (!files.empty()) {
+            revision = revision.next(KeptLines::Selection{1'500}, takeRandomPiece(files, dice), {});
+        }
+        ASSERT_LT(revision.run->trace->size(), run.run.trace->size());
+        run.run.trace = revision.run->trace;
+        run.run.states = revision.run->states;
+        ASSERT_EQ(factsOfElections(run), facts);
     }
 }
 

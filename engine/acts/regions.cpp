@@ -175,7 +175,8 @@ private:
                 auto latency = a == b ? Duration{} : m_latencies[std::minmax(a, b)];
                 latency = latency ? latency : m_others;
                 if (!latency) {
-                    wrong(fmt::format("expected a latency such as {}-{}=40ms, or others=40ms",
+                    wrong(fmt::format("expected a latency such as {}-{}=40ms, or others=40ms, at "
+                                      "the end of the 'regions' line",
                                       m_regions[a].name, m_regions[b].name));
                 }
                 m_regions[a].latencies.push_back(*latency);

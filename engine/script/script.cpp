@@ -37,6 +37,19 @@ const Watch* nextRepair(const std::vector<Watch>& watches,
     return first;
 }
 
+template <class Watch>
+RepairStep stepOfRepair(const Watch& due, const std::vector<Watch>& watches,
+                        std::span<const scenario::PlannedLine> done, Port& port)
+{
+    std::map<std::size_t, Instant> ends;
+    for (const auto& watch : watches) {
+        if (watch.line < done.size() && awaitsRepair(done)(watch)) {
+            ends.emplace(watch.line, watch.deadline.value());
+        }
+    }
+    return nextRepairStep(done, due.line, ends, port);
+}
+
 } // namespace
 
 std::string_view nameOf(LineReport::Is is)
@@ -212,13 +225,17 @@ bool Script::performLine(Port& port)
     if (const auto* repair = nextRepair(m_watches, m_lines);
         repair != nullptr && repair->deadline <= port.now()) {
         const auto fault = repair->line;
-        m_watches.erase(m_watches.begin() + (repair - m_watches.data()));
-        const auto ending = repairLineOf(m_lines[fault], fault, port);
-        if (const auto done = act(ending, port); done) {
+        const auto [ending, isLast] = stepOfRepair(*repair, m_watches, m_lines.first(m_next), port);
+        const auto done = ending ? act(*ending, port) : Result<void>();
+        if (!done) {
+            remark(
+                {ending->line.place.line, port.last(),
+                 fmt::format("'{}' had nothing to end: {}", ending->text, done.error().message)});
+        } else if (isLast) {
             m_states[fault].decidedAt = port.last();
-        } else {
-            remark({ending.line.place.line, port.last(),
-                    fmt::format("'{}' had nothing to end: {}", ending.text, done.error().message)});
+        }
+        if (!done || isLast) {
+            m_watches.erase(m_watches.begin() + (repair - m_watches.data()));
         }
         return true;
     }

@@ -97,7 +97,11 @@ TEST(Typed, RegionsTakeListsAndLatencyLines)
 {
     const std::string typed =
         "cluster paxos\nregions eu=n1,n2 us=n3, n4 asia=n5\nlatency eu us 80ms\n";
-    EXPECT_THAT(typedError(typed), testing::HasSubstr("a latency such as eu-asia=40ms"));
+    EXPECT_THAT(
+        typedError(typed),
+        testing::HasSubstr("eu-asia=40ms, or others=40ms, at the end of the 'regions' line"));
+    EXPECT_EQ(typedError(std::string(typed).insert(typed.find("\nlatency"), " others=40ms")),
+              "understood");
     const std::string lines = "at 1s crash eu\nrun 1s";
     const auto run = typedRun(typed + "latency asia eu 9ms\nlatency us asia 7 ms\n" + lines);
     EXPECT_EQ(trace::traceHash(*run.trace),
@@ -146,6 +150,33 @@ TEST(FaultWithLength, EndsOnTheNodeThatItHitWhateverTheLinesWaitFor)
                                      "5 s restart n1"));
     expectPasses("cluster raft\ncrash n2 for 1s\nexpect n2.crashed\nrun 1s\nexpect n2.up");
     expectPasses("cluster raft\ncrash n2 for 1s\nuntil n2.up within 1s");
+}
+
+TEST(FaultWithLength, LeavesTheLinksOfOtherCuts)
+{
+    const auto cutsAfter = [](const std::string& lines) {
+        std::vector<std::pair<NodeId, NodeId>> cuts;
+        const auto run = typedRun("cluster raft\n" + lines).run;
+        for (const auto& link : run->world().networkState().links) {
+            cuts.emplace_back(link.from, link.to);
+        }
+        EXPECT_THAT(run->remarks(), testing::IsEmpty()) << lines;
+        return cuts;
+    };
+    const std::vector<std::string> cuts{"partition {n1 n2}", "partition {n3} {n1 c1}",
+                                        "isolate n1",        "isolate n4",
+                                        "cut n1 n4",         "cut n4 -> n5"};
+    for (const auto& first : cuts) {
+        for (const auto& second : cuts) {
+            const auto both = first + " for 2ms\nat 1ms " + second + " for 5ms\n";
+            EXPECT_EQ(cutsAfter(both + "at 3ms stop"), cutsAfter(second)) << both;
+            EXPECT_THAT(cutsAfter(both), testing::IsEmpty()) << both;
+        }
+    }
+    EXPECT_EQ(cutsAfter("partition {n1 n2} for 2ms\nisolate n4"), cutsAfter("isolate n4"));
+    EXPECT_EQ(cutsAfter("isolate (id == n4) for 9ms\nisolate n1 for 1ms\nat 2ms stop"),
+              cutsAfter("isolate n4"));
+    EXPECT_EQ(cutsAfter("isolate n1\nheal\ncut n2 n3\nisolate n1 for 1ms"), cutsAfter("cut n2 n3"));
 }
 
 TEST(FaultWithLength, ThatIsOverAlreadyFailsNothing)

@@ -103,6 +103,7 @@ private:
     Result<void> apply(const DeleteFault&);
     Result<void> apply(const AddFault&);
     Result<void> setEnd(Lines::iterator fault, std::optional<Instant>);
+    void separateCuts(const DraftLine& fault, Instant to);
     void narrowRepairs(const DraftLine& fault, Instant to);
     void nameRule(DraftLine&);
     void nameRemovedRules();
@@ -113,12 +114,15 @@ private:
     bool m_leftScript = false;
     Lines m_lines;
     std::vector<EditableFault> m_faults;
-    std::map<EventId, EventId> m_repairs; ///< the Act event that ended each fault
+    std::map<EventId, EventId> m_repairs; ///< the Act event that ended each fault, or none
     std::vector<SkippedAct> m_skipped;
 };
 
 /// When a line begins if the one before it is done at `clock`; nothing if that is not known.
 std::optional<Instant> startOfLine(const scenario::Line&, std::optional<Instant> clock);
+
+/// Whether `heal` ends this fault.
+bool cutsLinks(const acts::Act&);
 
 /// The Act event of the act whose events end with `last`.
 EventId actEventBefore(const trace::Trace&, EventId last);

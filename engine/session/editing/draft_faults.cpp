@@ -41,6 +41,12 @@ bool addsRule(const acts::Act& act)
 
 } // namespace
 
+bool cutsLinks(const acts::Act& act)
+{
+    const auto repair = scenario::repairOf(act);
+    return repair && std::holds_alternative<acts::LinkAction>(*repair);
+}
+
 Result<void> Draft::edit(const FaultEdit& edit)
 {
     return std::visit([this](const auto& each) { return this->apply(each); }, edit);
@@ -152,6 +158,49 @@ Result<void> Draft::setEnd(Lines::iterator fault, std::optional<Instant> to)
     return {};
 }
 
+/// A line with `heal` would also end a cut that shares links with its own. The end of a `for`
+/// spares the other cuts of the script, so overlapping cuts get that form.
+void Draft::separateCuts(const DraftLine& fault, Instant to)
+{
+    const auto sharesLinks = [&](const EditableFault& other) {
+        return other.event != fault.event && cutsLinks(other.act) && other.from < to
+            && other.to.value_or(Instant::max()) > fault.begin
+            && (verbOf(other.act) != acts::Verb::Cut || verbOf(*fault.pinned) != acts::Verb::Cut);
+    };
+    const auto replaceByLengths = [&](EventId event) {
+        const auto repair = find(event);
+        if (repair == m_lines.end() || verbOf(*repair->pinned) != acts::Verb::Heal) {
+            return;
+        }
+        for (const auto& each : m_faults) {
+            const auto line = find(each.event);
+            if (each.to && m_repairs.at(each.event) == event && line != m_lines.end()
+                && !line->isEdited) {
+                if (line->isManual()) {
+                    pinFrom(line->begin);
+                }
+                line->setLength(std::max(repair->begin - line->begin, Duration(1)));
+            }
+        }
+        *repair = {repair->comment + scenario::commentsOf(repair->text)};
+    };
+    for (const auto& other : m_faults) {
+        const auto line = find(other.event);
+        if (line == m_lines.end() || !sharesLinks(other)) {
+            continue;
+        }
+        if (line->isManual() || fault.isManual()) {
+            pinFrom(std::min(line->begin, fault.begin));
+        }
+        if (other.to && other.to < to) {
+            replaceByLengths(m_repairs.at(other.event));
+        } else if (const auto own = ownRepairOf(fault.event);
+                   own != m_lines.end() && to != Instant::max()) {
+            *own = {own->comment + scenario::commentsOf(own->text)};
+        }
+    }
+}
+
 /// A plain `heal` ends all faults of links. Where the edit would make one end the wrong fault, each
 /// fault that it has ended gets a repair of its own.
 void Draft::narrowRepairs(const DraftLine& fault, Instant to)
@@ -164,6 +213,9 @@ void Draft::narrowRepairs(const DraftLine& fault, Instant to)
     };
     if (!isOfLinks(*fault.pinned)) {
         return;
+    }
+    if (cutsLinks(*fault.pinned)) {
+        separateCuts(fault, to);
     }
     const acts::Act healAll = acts::LinkAction{acts::Verb::Heal};
     const auto own = ownRepairOf(fault.event);

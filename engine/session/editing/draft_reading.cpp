@@ -246,6 +246,12 @@ void Draft::readFaults()
             });
     for (const auto& line : m_lines) {
         if (all.contains(line.event)) {
+            // A link that another cut needs outlasts the `for` of the act that has cut it.
+            if (line.line->length && cutsLinks(*line.pinned) && !line.lostRepair
+                && saturatedSum(line.begin, *line.line->length)
+                    < faultOf(line).to.value_or(m_end)) {
+                m_repairs[line.event] = {};
+            }
             m_faults.push_back(faultOf(line));
         }
     }
@@ -263,7 +269,8 @@ EditableFault Draft::faultOf(const DraftLine& line) const
         }
     }
     if (const auto repair = m_repairs.find(line.event); repair != m_repairs.end()) {
-        fault.to = (*m_trace)[repair->second].at;
+        fault.to =
+            repair->second ? (*m_trace)[repair->second].at : fault.from + line.line->length.value();
     }
     return fault;
 }

@@ -2,7 +2,9 @@
 
 #include "engine/session/branching_session.h"
 #include "engine/session/editing/draft.h"
+#include "engine/session/runner/simulation_states.h"
 #include "engine/session/saving/saved_marks.h"
+#include "engine/session/sources/simulated/joined_states.h"
 #include "engine/session/what_if/resumed.h"
 #include "engine/trace/hash.h"
 
@@ -35,6 +37,18 @@ std::unique_ptr<Simulation> resumeWithPlan(const SimulationView& view,
         event = EventId(frame->last().value - 1);
     }
     return nullptr;
+}
+
+/// The states of a resumed simulation, and those of the run that it continues.
+std::shared_ptr<const trace::StateSource>
+statesAfter(std::shared_ptr<const trace::StateSource> before, const SimulationView& view)
+{
+    auto own = std::make_shared<const SimulationStates>(view);
+    if (!view.inherited) {
+        return own;
+    }
+    return std::make_shared<const JoinedStates>(std::move(before),
+                                                EventId(view.inherited.value + 1), std::move(own));
 }
 
 /// Advances past questions while `goesOn` accepts the time of the next event. `end` is the time
@@ -211,6 +225,7 @@ Result<EditedRun> RunEditor::preview(const FaultEdit& edit, const Progress& prog
     auto draft = m_base->draft;
     auto done = draft.edit(edit);
     std::unique_ptr<Simulation> simulation;
+    std::shared_ptr<const trace::StateSource> earlier; // before `simulation` was resumed
     auto fork = m_base->run.last();
     // Each round resolves one conflict, and goes on from the keyframe before it.
     while (done) {
@@ -221,6 +236,7 @@ Result<EditedRun> RunEditor::preview(const FaultEdit& edit, const Progress& prog
             continue;
         }
         auto resumed = simulation ? resumeWithPlan(simulation->view(), *plan) : nullptr;
+        earlier = statesAfter(earlier, resumed ? simulation->view() : m_base->view);
         resumed = resumed ? std::move(resumed) : resumeWithPlan(m_base->view, *plan);
         simulation = resumed ? std::move(resumed) : std::make_unique<Simulation>(*plan);
         const auto& run = simulation->run();
@@ -241,6 +257,7 @@ Result<EditedRun> RunEditor::preview(const FaultEdit& edit, const Progress& prog
     }
     const auto trace = simulation->view().trace;
     EditedRun edited{draft.text(), {{trace, nullptr}, draft.end()}, fork, {}, 0, draft.skipped()};
+    edited.states = statesAfter(earlier, simulation->view());
     const auto number = draft.editedLine();
     std::size_t index = 0;
     for (const auto& each : simulation->run().plan().scenario.lines) {
@@ -269,6 +286,7 @@ Result<EditedRun> RunEditor::apply(const FaultEdit& edit, const Progress& progre
         return whole.error();
     }
     edited->run = whole->run;
+    edited->states = whole->run.recording.states;
     edited->fork = whole->fork;
     return edited;
 }

@@ -18,6 +18,7 @@ struct EditedRun
     EventId fault{}; ///< the Act event of the changed or added fault
     std::size_t line = 0; ///< of that fault in `text`, from 1
     std::vector<SkippedAct> skipped{}; ///< the lines that have become comments
+    std::shared_ptr<const trace::StateSource> states{}; ///< also of a preview
 };
 
 /// Whether RunEditor::of() is worth a try. Cheap.

@@ -57,6 +57,16 @@ struct EditedSession : Watched
             const auto saved = session->asSession({}).value();
             EXPECT_EQ(trace::traceHash(preview->run.trace()), kept) << preview->text;
             EXPECT_EQ(trace::traceHash(*commandLineRun(saved).trace), kept) << saved;
+            const auto last = preview->run.last();
+            for (const auto event :
+                 {preview->fork, std::min(EventId(preview->fork.value + 1), last), preview->fault,
+                  last}) {
+                EXPECT_TRUE(std::ranges::equal(preview->states->at(event).nodes,
+                                               branch().states->at(event).nodes, {},
+                                               &trace::NodeState::state, &trace::NodeState::state))
+                    << event.value << "\n"
+                    << saved;
+            }
         }
         return preview;
     }

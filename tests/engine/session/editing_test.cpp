@@ -78,6 +78,25 @@ TEST(Editing, ARepairEndsOnlyItsOwnFault)
               "at 600ms rule drop any to n1 as rule1\nat 700ms unrule rule1\n");
 }
 
+TEST(Editing, OverlappingCutsKeepTheirLengths)
+{
+    EXPECT_EQ(withFirstFaultAt(
+                  "at 200ms partition {n1 n2}\nat 300ms heal\nat 1s isolate n4\nat 1.5s heal\n",
+                  900, 1200),
+              "at 900ms partition {n1 n2} for 300ms\nat 1s isolate n4\nat 1.5s heal\n");
+    EditedSession run(editedCluster);
+    run.click(200, "partition {n1 n2}");
+    run.click(300, "isolate n4");
+    run.click(600, "heal");
+    run.runTo(1000);
+    EXPECT_EQ(run.edit(ChangeFault{run.fault(1), instantAtMs(500), instantAtMs(800)}).value().text,
+              editedCluster
+                  + "at 200ms partition {n1 n2} for 400ms\nat 500ms isolate n4 for 300ms\n");
+    const auto faults = run.editor().faults();
+    EXPECT_EQ(faults.at(0).to, instantAtMs(600));
+    EXPECT_EQ(faults.at(1).to, instantAtMs(800));
+}
+
 TEST(Editing, DeletesAFaultWithARepairThatIsStillAhead)
 {
     EditedSession run(editedCluster + "at 200ms crash n1 # why\nat 5s restart n1\n");

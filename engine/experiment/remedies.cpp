@@ -4,10 +4,13 @@
 #include "engine/analysis/model.h"
 #include "engine/experiment/statistics.h"
 #include "engine/experiment/timed_run.h"
+#include "engine/session/editing/run_editor.h"
 #include "engine/session/thread_pool.h"
+#include "engine/session/what_if/resumed.h"
 #include "engine/trace/index.h"
 
 #include <cmath>
+#include <cstdlib>
 #include <numeric>
 #include <set>
 
@@ -74,6 +77,34 @@ bool isTunable(const Variable& variable)
         : ofClients.contains(variable.card.name);
 }
 
+Result<scenario::PlanPtr> clusterWith(const Variable& variable, const std::string& value,
+                                      const scenario::Plan& cluster)
+{
+    Design design{.cluster = cluster.scenario.cluster};
+    applyValue(variable, value, cluster, design);
+    return clusterOf(design);
+}
+
+/// Of a count or a time; nothing for other values.
+std::optional<std::int64_t> magnitudeOf(const std::string& value)
+{
+    if (acts::isNumber(value)) {
+        return std::strtoll(value.c_str(), nullptr, 10);
+    }
+    const auto time = parseDuration(value);
+    return time ? std::optional<std::int64_t>(time->count()) : std::nullopt;
+}
+
+/// Whether `one` changes the same setting in the same direction, but by less.
+bool isSmallerChange(const Remedy& one, const Remedy& other)
+{
+    const auto own = magnitudeOf(one.variable.own);
+    const auto near = magnitudeOf(one.value);
+    const auto far = magnitudeOf(other.value);
+    return one.variable.card.name == other.variable.card.name && own && near && far
+        && std::min(*own, *far) < *near && *near < std::max(*own, *far);
+}
+
 std::set<std::string> otherValuesOf(const Variable& variable, const scenario::Plan& cluster)
 {
     std::set<std::string> values{"none"};
@@ -83,6 +114,11 @@ std::set<std::string> otherValuesOf(const Variable& variable, const scenario::Pl
     }
     if (values.size() > 1 && acts::isNumber(variable.own)) {
         values.insert("0"); // it often turns a mechanism off
+        const auto next = std::to_string(std::strtoull(variable.own.c_str(), nullptr, 10) + 1);
+        if (const auto larger = clusterWith(variable, next, cluster);
+            larger && (*larger)->about.members.size() > cluster.about.members.size()) {
+            values.insert(next); // one more node is the least that can be added
+        }
     }
     values.erase(variable.own);
     return values;
@@ -144,6 +180,7 @@ public:
         sampleUpTo(1, 0.4);
         noteTried();
         keepGaining(0);
+        dropNeedlesslyLarge();
         keepBest(maxScreened, 2);
         sampleUpTo(firstFreshSeed, 0.6);
         keepGaining(0);
@@ -185,9 +222,7 @@ private:
                 continue;
             }
             for (const auto& value : otherValuesOf(variable, cluster)) {
-                auto design = unchanged;
-                applyValue(variable, value, cluster, design);
-                if (const auto plan = clusterOf(design)) {
+                if (const auto plan = clusterWith(variable, value, cluster)) {
                     m_trials.push_back({{variable, value}, *plan});
                 }
             }
@@ -322,6 +357,33 @@ private:
         return gains;
     }
 
+    /// A setting that only gives the victim's keys to another node loses when that one is hit.
+    [[nodiscard]] bool movesHarm(const std::vector<double>& gains) const
+    {
+        std::vector<double> byVictim(std::max<std::size_t>(m_run.keyOwners.size(), 1));
+        for (std::size_t i = 0; i < gains.size(); ++i) {
+            byVictim[i % byVictim.size()] += gains[i];
+        }
+        return std::ranges::min(byVictim) < 0;
+    }
+
+    /// Of the values of a setting that remove all of the harm, the nearest one is enough.
+    void dropNeedlesslyLarge()
+    {
+        std::vector<Remedy> sufficient;
+        for (const auto& trial : m_trials) {
+            if (trial.remedy.impact.of(m_result.harm) == 0
+                && drawbackOf(trial) == Remedy::Drawback::None) {
+                sufficient.push_back(trial.remedy);
+            }
+        }
+        std::erase_if(m_trials, [&](const RemedyTrial& trial) {
+            return std::ranges::any_of(sufficient, [&](const Remedy& each) {
+                return isSmallerChange(each, trial.remedy);
+            });
+        });
+    }
+
     /// Keeps the trials that gain in the seeds from `first` on, the best first. One that cannot
     /// run with a seed of the baseline goes too: that may have been its worst run.
     void keepGaining(std::size_t first)
@@ -329,7 +391,8 @@ private:
         std::multimap<std::pair<double, double>, RemedyTrial, std::greater<>> ranked;
         const auto seeds = gainsOf(m_baseline, first).size();
         for (auto& trial : std::exchange(m_trials, {})) {
-            if (const auto gains = gainsOf(trial, first); gains.size() == seeds && sum(gains) > 0) {
+            if (const auto gains = gainsOf(trial, first);
+                gains.size() == seeds && sum(gains) > 0 && !movesHarm(gains)) {
                 // Among equals, fewer other requests should suffer.
                 const auto spared = savings(trial, first, [&](const HarmSample& each) {
                     return unservedIn(each) + each.overall.of(Column::Slow);
@@ -453,6 +516,56 @@ private:
     session::ThreadPool m_pool{0};
 };
 
+/// The user's text with the settings of `cluster`, up to `end`.
+Result<scenario::PlanPtr> ownTextWith(const std::string& text, const scenario::Plan& cluster,
+                                      Instant end)
+{
+    using scenario::When;
+    auto parsed = scenario::parseScenario(text);
+    if (!parsed) {
+        return parsed.error();
+    }
+    bool stops = false;
+    for (const auto& line : parsed->lines) {
+        if (line.when && line.when->kind == When::Kind::Event) {
+            return fail("the events have other numbers");
+        }
+        stops = stops || std::holds_alternative<scenario::Stop>(line.statement);
+    }
+    parsed->cluster.settings = cluster.scenario.cluster.settings;
+    const scenario::Line stop{.when = When{When::Kind::At, end - Instant()},
+                              .statement = scenario::Stop{}};
+    parsed = scenario::parseScenario(textOf(*parsed, false) + (stops ? "" : toText(stop) + "\n"));
+    return parsed ? scenario::prepare(std::move(*parsed)) : parsed.error();
+}
+
+/// The search ends its runs soon after the incident, but a run that is opened should be whole. It
+/// keeps the user's text if that gives the same figures, which it cannot if another node was hit.
+void completeScenarios(Remedies& found, const session::RunSoFar& run, const TimedRun& timed,
+                       const Progress& progress)
+{
+    const auto editor = session::RunEditor::of(run, progress);
+    const auto end = std::max(run.end, timed.end);
+    const auto whole = timedRunOf(run, end, progress);
+    for (auto& remedy : found.ranked) {
+        const auto cluster = clusterWith(remedy.variable, remedy.value, *timed.cluster).value();
+        if (const auto plan =
+                editor ? ownTextWith(editor->text(), *cluster, end) : editor.error()) {
+            session::Simulation simulation(*plan);
+            if (runThrough(simulation, timed.end, progress) && simulation.run().failures().empty()
+                && impactOf(*simulation.view().trace, found.range, timed.end) == remedy.impact) {
+                remedy.scenario = (*plan)->scenario.text;
+                continue;
+            }
+        }
+        if (whole && end > timed.end) {
+            if (const auto made = rerun(*whole, *cluster, 0, Faults::Kept, progress)) {
+                remedy.scenario = made->scenario;
+            }
+        }
+    }
+}
+
 } // namespace
 
 Result<Remedies> findRemedies(const session::RunSoFar& run, const incidents::Incident& incident,
@@ -473,7 +586,9 @@ Result<Remedies> findRemedies(const session::RunSoFar& run, const incidents::Inc
                              .range = range,
                              .isShortened = range != incident.range,
                              .leftOut = timed->leftOut};
-        return RemedySearch(*timed, begun, incident, progress).search(grown);
+        auto found = RemedySearch(*timed, begun, incident, progress).search(grown);
+        completeScenarios(found, run, *timed, {.cancelled = progress.cancelled});
+        return found;
     } catch (const Error& error) {
         return error;
     } catch (const std::bad_alloc&) {

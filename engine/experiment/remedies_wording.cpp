@@ -44,9 +44,15 @@ std::string remediesAnswer(const Remedies& found, const Language& say)
                                     : say("Confirming the best on fresh seeds…");
     }
     if (const auto* winner = found.winner()) {
-        return say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm that it helps.",
-                   {remedyLabel(*winner, say), harmLabel(found.harm, say),
-                    harmText(found.baseline, found.harm, say), harmText(*winner, found.harm, say)});
+        const std::vector figures{remedyLabel(*winner, say), harmLabel(found.harm, say),
+                                  harmText(found.baseline, found.harm, say),
+                                  harmText(*winner, found.harm, say)};
+        return 2 * winner->impact.of(found.harm) > found.baseline.impact.of(found.harm)
+            ? say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm a gain, but most of the "
+                  "harm remains.",
+                  figures)
+            : say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm that it helps.",
+                  figures);
     }
     if (found.baseline.impact.of(found.harm) == 0) {
         return say("The repeated run has no such harm, so no setting was tried.");
@@ -75,8 +81,9 @@ RemediesText::Row remedyRow(const Remedies& found, const Remedy& remedy, const L
     row.cells = {harmText(remedy, found.harm, say),
                  found.freshSeeds == 0 ? "" : harmText(remedy.meanHarm, found.harm, say),
                  found.freshSeeds == 0 || isBaseline ? ""
-                     : remedy.isConfirmed            ? say("{a} better, {b} worse", counts)
-                                          : say("{a} better, {b} worse: may be chance", counts)};
+                     : remedy.isConfirmed
+                     ? say("{a} better, {b} worse", counts)
+                     : say("{a} better, {b} worse: too few to be sure", counts)};
     for (std::size_t i = 0; i < costMeasures.size(); ++i) {
         const auto& cost = remedy.costs[i];
         row.cells.push_back(
@@ -131,7 +138,7 @@ std::vector<std::string> remediesRemarks(const Remedies& found, const Language& 
         remarks.push_back(say("The incident is long, so only its beginning is measured."));
     }
     remarks.push_back(
-        say("Each fault keeps its time. It hits the same node, or the one that has its role."));
+        say("Each fault keeps its time. It hits the same node, or one with the same role."));
     return remarks;
 }
 

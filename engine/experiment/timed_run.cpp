@@ -51,10 +51,43 @@ acts::Act withVictims(acts::Act act, const session::Runner& run)
     return act;
 }
 
+/// Empty if the run has single requests, whose words may mean a certain node or its keys.
+std::vector<std::string> keyOwnersHitIn(const TimedRun& timed)
+{
+    const auto& about = timed.cluster->about;
+    if (!about.card.state || !about.card.state->fieldWith(describe::Facet::KeySpace)) {
+        return {};
+    }
+    const auto lastTier = std::ranges::max(about.members, {}, &node::Member::tier).tier;
+    std::vector<std::string> owners;
+    for (const auto& member : about.members) {
+        if (member.tier == lastTier && !member.spare) {
+            owners.push_back(member.name);
+        }
+    }
+    bool isHit = false;
+    for (auto step : timed.steps) {
+        if (std::holds_alternative<acts::Request>(step.act)) {
+            return {};
+        }
+        for (const auto* who : scenario::referencesIn(step.act)) {
+            isHit = isHit || std::ranges::count(owners, who->words.text) > 0;
+        }
+    }
+    return isHit ? owners : std::vector<std::string>();
+}
+
 /// Which node of a rerun stands for which node of the original run.
 class NodeMapping
 {
 public:
+    NodeMapping(const std::vector<std::string>& rotated, std::uint64_t by)
+    {
+        for (std::size_t i = 0; i < rotated.size(); ++i) {
+            m_names[rotated[i]] = rotated[(i + by) % rotated.size()];
+        }
+    }
+
     acts::Act apply(const TimedRun::Step& step, acts::Act act, const session::Runner& run)
     {
         const auto verb = acts::verbOf(act);
@@ -251,6 +284,7 @@ Result<TimedRun> timedRunOf(const session::RunSoFar& run, Instant end, const Pro
                                    rolesByName(*moment)});
         }
     }
+    timed.keyOwners = keyOwnersHitIn(timed);
     return timed;
 }
 
@@ -262,7 +296,7 @@ Result<Rerun> rerun(const TimedRun& timed, const scenario::Plan& cluster, std::u
     assign(plan->scenario.cluster.settings, "seed", std::to_string(plan->settings.seed));
     // A setting that floods the network must not hold up the others.
     RerunDriver driver(plan, 10 * timed.events + 10'000, progress);
-    NodeMapping nodes;
+    NodeMapping nodes(timed.keyOwners, seedOffset);
     for (const auto& step : timed.steps) {
         if (step.isFault && faults == Faults::LeftOut) {
             continue;

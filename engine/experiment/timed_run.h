@@ -26,6 +26,10 @@ struct TimedRun
     Instant end{};
     std::uint64_t endPosition = 0;
     std::uint64_t events = 0; ///< up to the end
+
+    /// The nodes that share out the keys, if a fault hits one. A seed does not change which keys
+    /// each of them owns, so each further seed passes the faults on to the next one.
+    std::vector<std::string> keyOwners{};
 };
 
 /// The error says why the run cannot be repeated.

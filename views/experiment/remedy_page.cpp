@@ -51,6 +51,9 @@ RemedyPage::RemedyPage(Context context, std::shared_ptr<RemedyStudy> study)
     m_answer->setObjectName(QStringLiteral("result"));
     m_answer->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_progress->setTextVisible(false);
+    auto policy = m_progress->sizePolicy();
+    policy.setRetainSizeWhenHidden(true); // or the buttons would move under the mouse
+    m_progress->setSizePolicy(policy);
     m_scroll->setWidgetResizable(true);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);

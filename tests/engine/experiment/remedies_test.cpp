@@ -221,6 +221,32 @@ TEST(Remedy, OverlappingFaultsFollowRolesAndTheirRepairsFollowNodes)
     EXPECT_GT(leaders.size(), 1U);
 }
 
+TEST(Remedy, GivingTheVictimsKeysToAnotherNodeIsNoHelp)
+{
+    const auto found = remediesOf(incidents::ToldRun(
+        "cluster partitioning tokens=6 clientTimeout=100ms clientPatience=200ms clients=20\n"
+        "load loop=open rate=60/s arrivals=even keys=64\nat 300ms crash s3\nat 1200ms stop\n"));
+    EXPECT_EQ(remedyIn(found, "routers"), nullptr) << "their number only shifts the ring";
+    EXPECT_NE(remedyIn(found, "nodes"), nullptr) << "each node owns fewer keys";
+}
+
+TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
+{
+    const std::string cluster = "# Mine\ncluster load_balancer service=constant serviceTime=20ms "
+                                "upstreamTimeout=40ms clients=9 clientPatience=300ms backends=";
+    const std::string lines =
+        "\nload loop=open arrivals=even rate=5/s\nat 0.5s crash b1 for 1s # why\nat 9s stop\n";
+    const auto found = remediesOf(incidents::ToldRun(cluster + "1" + lines));
+    const auto* more = remedyIn(found, "backends");
+    ASSERT_NE(more, nullptr);
+    EXPECT_EQ(more->scenario, cluster + "2" + lines);
+
+    auto slight = found;
+    slight.ranked.front().impact = found.baseline.impact;
+    EXPECT_THAT(remediesText(found, {}).answer, testing::EndsWith("that it helps."));
+    EXPECT_THAT(remediesText(slight, {}).answer, testing::EndsWith("most of the harm remains."));
+}
+
 TEST(Remedy, StartingOnlyAfterTheFaultIsNoHelp)
 {
     const auto found = remediesOf(incidents::ToldRun(

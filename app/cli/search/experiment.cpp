@@ -68,7 +68,7 @@ std::string wholeFile(const std::string& path)
     return std::move(text).str();
 }
 
-experiment::Experiment experimentOf(const Options& given)
+experiment::Experiment experimentOf(const Options& given, const std::optional<std::string>& measure)
 {
     auto file = given.only("experiment", "expected one scenario file");
     std::error_code ignored;
@@ -105,9 +105,9 @@ experiment::Experiment experimentOf(const Options& given)
     for (const auto& words : given.list("vary")) {
         add("vary", words);
     }
-    if (const auto words = given.find("measure")) {
+    if (measure) {
         design.measure = {};
-        add("measure", *words);
+        add("measure", *measure);
     }
     if (const auto words = given.find("seeds")) {
         add("seeds", *words);
@@ -250,6 +250,28 @@ int statusOfStudy(const Study& study, const Options& given)
                                                                              : fine;
 }
 
+/// `--measure p99,throughput` makes one experiment for each.
+int printEachMeasure(const Options& given, const std::string& list)
+{
+    std::vector<Study> studies;
+    std::istringstream measures(list);
+    for (std::string measure; std::getline(measures, measure, ',');) {
+        studies.push_back({experimentOf(given, measure)});
+    }
+    int status = fine;
+    for (auto& study : studies) {
+        runStudy(study, given);
+        std::cout << (&study == &studies.front() ? "" : "\n");
+        printStudy(study);
+        const int own = statusOfStudy(study, given);
+        status = status == fine || own == failed ? own : status;
+        if (wasInterrupted()) {
+            break;
+        }
+    }
+    return status;
+}
+
 } // namespace
 
 int runExperiment(const Words& arguments)
@@ -262,12 +284,20 @@ int runExperiment(const Words& arguments)
         return fine;
     }
     const auto format = studyFormatOf(given);
+    const auto measure = given.find("measure");
+    const bool onlyPrints =
+        format.empty() && !given.has("json") && !given.has("merge") && !given.has("scenario-of");
+    // A comma in a query stands within brackets or quotes.
+    if (onlyPrints && measure && measure->find(',') != std::string::npos
+        && measure->find_first_of("([{\"") == std::string::npos) {
+        return printEachMeasure(given, *measure);
+    }
     std::optional<OutputFile> output;
     if (const auto path = given.find("output")) {
         checkNoInput(*path, "-o", given.list("experiment"));
         output = required(OutputFile::open(*path));
     }
-    auto study = given.has("merge") ? mergedStudy(given) : Study{experimentOf(given)};
+    auto study = given.has("merge") ? mergedStudy(given) : Study{experimentOf(given, measure)};
     const auto wanted = given.find("scenario-of");
     if (!given.has("merge") && wanted.value_or("worst") == "worst") {
         runStudy(study, given);

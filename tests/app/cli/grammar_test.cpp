@@ -218,6 +218,16 @@ TEST_F(Grammar, APartOfARunIsChosenByItsUsualWords)
     EXPECT_THAT(cli("experiment --list").out, HasSubstr("\nthree_or_five "));
 }
 
+TEST_F(Grammar, AListOfMeasuresMakesAnExperimentForEach)
+{
+    put("a.scenario", "cluster raft nodes=3\nload loop=open rate=9/s\nrun 1s\n");
+    const std::string words = "experiment a.scenario --vary latency=1,5ms --seeds 2 --measure ";
+    const auto both = cli(words + "p99,throughput");
+    EXPECT_EQ(both.status, 0) << both.err;
+    EXPECT_EQ(both.out, cli(words + "p99").out + "\n" + cli(words + "throughput").out);
+    expectComplaint(words + "p99,throughput --json", "expected one measure");
+}
+
 TEST_F(Grammar, AllErrorsOfAScenarioComeAtOnce)
 {
     put("a.scenario", "cluster raft\ncrash n9\nrun\n");

@@ -10,6 +10,16 @@ namespace lightcone::inspector {
 
 using picture::Account;
 
+namespace {
+
+/// Such parts are folded until the user asks for them.
+bool isRawPart(Account::Part part)
+{
+    return part == Account::Part::Content || part == Account::Part::Structures;
+}
+
+} // namespace
+
 AccountView::AccountView(const theme::Theme& theme, run::RunView& run, QWidget* parent)
     : QLabel(parent)
     , m_theme(theme)
@@ -115,6 +125,8 @@ QString AccountView::headingOf(Account::Part part)
         return tr("NOTABLE STEPS");
     case Account::Part::Content:
         return tr("THE MESSAGE");
+    case Account::Part::Structures:
+        return tr("CHANGES IN DETAIL");
     }
     return {};
 }
@@ -133,7 +145,7 @@ QString AccountView::htmlOf(std::size_t index) const
     };
     auto head = escaped(line.head);
     const auto text = escaped(line.text);
-    if (line.part == Account::Part::Changed || line.part == Account::Part::Content) {
+    if (line.part == Account::Part::Changed || isRawPart(line.part)) {
         const auto font = m_theme.font(picture::Typeface::Data, theme::Type::small);
         return QStringLiteral(
                    "<div style=\"margin-top:2px;font-family:'%1';font-size:%2pt\">%3 %4</div>")
@@ -170,7 +182,7 @@ void AccountView::write()
             html +=
                 QStringLiteral("<div style=\"margin-top:12px;color:%1;font-size:%2pt\">%3</div>")
                     .arg(m_theme.colour(picture::Ink::Muted).name(), points(theme::Type::tiny),
-                         part != Account::Part::Content
+                         !isRawPart(part)
                              ? headingOf(part)
                              : QStringLiteral(
                                    "<a href=\"%1\" style=\"text-decoration:none\">%2 %3</a>")
@@ -178,7 +190,7 @@ void AccountView::write()
                                    .arg(QChar(m_showsContent ? u'▾' : u'▸'))
                                    .arg(headingOf(part)));
         }
-        html += part != Account::Part::Content || m_showsContent ? htmlOf(i) : QString();
+        html += !isRawPart(part) || m_showsContent ? htmlOf(i) : QString();
     }
     setText(html);
 }
@@ -190,7 +202,7 @@ void AccountView::follow(const QString& link)
     }
     const auto line = m_account->lines[link.toUInt()];
     auto& cursor = m_run.cursor();
-    if (line.part == Account::Part::Content) {
+    if (isRawPart(line.part)) {
         m_showsContent = !m_showsContent;
         write();
     } else if (line.link == Account::Link::Rule) {

@@ -45,6 +45,12 @@ int levelOf(Facet facet)
     }
 }
 
+bool isStructure(const describe::Shape& shape)
+{
+    return shape.kind == ShapeKind::Optional ? shape.of && isStructure(*shape.of)
+                                             : shape.kind > ShapeKind::Optional;
+}
+
 std::vector<bool> minorOf(const std::vector<describe::FieldShape>& fields)
 {
     constexpr int detail = 3;
@@ -60,10 +66,7 @@ std::vector<bool> minorOf(const std::vector<describe::FieldShape>& fields)
     }
     // A state that is folded anyway also folds its raw structures. A log has readable rows.
     for (std::size_t i = 0; i < fields.size() && major < fields.size(); ++i) {
-        const auto kind = fields[i].shape->kind;
-        const bool isStructure = kind == ShapeKind::List || kind == ShapeKind::Set
-            || kind == ShapeKind::Map || kind == ShapeKind::Record;
-        minor[i] = minor[i] || (isStructure && fields[i].facet != Facet::Log);
+        minor[i] = minor[i] || (isStructure(*fields[i].shape) && fields[i].facet != Facet::Log);
     }
     return minor;
 }
@@ -405,6 +408,9 @@ QVariant FieldModel::data(const QModelIndex& index, int role) const
         return static_cast<qulonglong>(row.hidden);
     case MinorRole:
         return row.minor;
+    case FoldedRole:
+        return row.minor
+            && (!row.changed || heldOf(row.now) == nullptr || isStructure(*row.now->shape()));
     case LogRole:
         return row.facet == Facet::Log;
     case PathRole: {

@@ -26,6 +26,7 @@ public:
         HiddenRole, ///< for the row that stands for hidden entries: their number
         LogRole, ///< bool: a list that should be opened by default
         MinorRole, ///< bool: a field of the state that few people need
+        FoldedRole, ///< bool: a minor field, unless it is a plain value that has just changed
     };
 
     /// The number of visible elements of a large container: its newest. Another row shows the

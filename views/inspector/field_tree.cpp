@@ -144,10 +144,7 @@ int FieldTree::minorFields() const
     int minor = 0;
     for (int row = 0; model() != nullptr && row < model()->rowCount(); ++row) {
         const auto index = model()->index(row, 0);
-        minor += index.data(FieldModel::MinorRole).toBool()
-                && !index.data(FieldModel::ChangedRole).toBool()
-            ? 1
-            : 0;
+        minor += index.data(FieldModel::FoldedRole).toBool() ? 1 : 0;
     }
     return minor;
 }
@@ -157,8 +154,7 @@ void FieldTree::fold()
     bool any = false;
     for (int row = 0; row < model()->rowCount(); ++row) {
         const auto index = model()->index(row, 0);
-        const bool away = !m_all && index.data(FieldModel::MinorRole).toBool()
-            && !index.data(FieldModel::ChangedRole).toBool();
+        const bool away = !m_all && index.data(FieldModel::FoldedRole).toBool();
         if (away != isRowHidden(row, {})) {
             setRowHidden(row, {}, away);
             any = true;

@@ -26,6 +26,7 @@ struct Account
         Last,
         Earlier,
         Content, ///< all fields of the message
+        Structures, ///< like Changed, within maps, lists and records
     };
 
     enum class Link : std::uint8_t { None, Event, Message, Rule };
@@ -76,7 +77,7 @@ Account accountOfNode(const AccountSource&, NodeId, EventId lastStep, EventId no
 /// The Send or Duplicate that an event is, delivers or drops; none for other events.
 EventId messageBehind(const trace::Trace&, EventId);
 
-/// The lines of Part::Changed for two states of a node.
+/// The lines of Part::Changed and Part::Structures for two states of a node.
 std::vector<Account::Line> changesBetween(const describe::Value& before,
                                           const describe::Value& after, const trace::About&,
                                           const Words&);

@@ -42,6 +42,11 @@ std::string changeText(const describe::Change& change, const trace::About& about
                                    : shown(change.before) + " → " + shown(change.after);
 }
 
+bool isPlainValue(const describe::Value& value)
+{
+    return !value.held().exists() || value.held().kind() <= describe::ShapeKind::Optional;
+}
+
 /// "[n1, n3]". Empty for anything but a short list or set of plain values.
 std::string wholeList(const describe::Value& list, const trace::About& about, const Words& words)
 {
@@ -110,20 +115,24 @@ std::vector<Account::Line> changesBetween(const describe::Value& before,
                 {Account::Part::Changed, field.name, lists.first + " → " + lists.second});
         } else if (lines.size() < mostLines && changes.size() <= mostChangesOfField) {
             for (const auto& change : changes) {
-                lines.push_back({Account::Part::Changed,
+                const bool isReadable = field.facet == describe::Facet::Log
+                    || field.facet == describe::Facet::Epoch
+                    || (isPlainValue(*old) && isPlainValue(*now));
+                lines.push_back({isReadable ? Account::Part::Changed : Account::Part::Structures,
                                  field.name + readablePath(*now, change.path, about),
                                  changeText(change, about, words)});
             }
         } else if (lines.size() < mostLines && sizes.first != sizes.second) {
-            lines.push_back({Account::Part::Changed, "size(" + field.name + ")",
+            lines.push_back({Account::Part::Structures, "size(" + field.name + ")",
                              sizes.first.value_or("?") + " → " + sizes.second.value_or("?")});
         } else {
             others += (others.empty() ? "" : ", ") + field.name;
         }
     }
     if (!others.empty()) {
-        lines.push_back({Account::Part::Changed, others});
+        lines.push_back({Account::Part::Structures, others});
     }
+    std::ranges::stable_sort(lines, {}, &Account::Line::part);
     return lines;
 }
 

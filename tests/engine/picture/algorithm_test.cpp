@@ -355,7 +355,7 @@ TEST_P(AlgorithmOf, TellsStepsAndMessagesInChinese)
         EXPECT_FALSE(account.title.empty() || session::hasEnglish(account.title)) << account.title;
         for (const auto& line : account.lines) {
             const bool isData =
-                line.part == Account::Part::Content || line.part == Account::Part::Changed;
+                line.part >= Account::Part::Content || line.part == Account::Part::Changed;
             EXPECT_TRUE(isData || !session::hasEnglish(line.head + "|" + line.text))
                 << line.head << line.text;
         }

@@ -102,6 +102,31 @@ TEST_F(WhyWindow, TwoClicksSayWhyANodeAborted)
     EXPECT_TRUE(board().algorithm().focused().value().text.starts_with("Work or a vote"));
 }
 
+TEST_F(WhyWindow, StructuresStayFoldedUntilTheyAreAskedFor)
+{
+    ASSERT_TRUE(board().showAlgorithm("commits"));
+    clickRule("Last time");
+    ASSERT_TRUE(tells("tm1 commits transaction 1"));
+    const auto& tree = *window().findChild<inspector::FieldTree*>();
+    const auto& model = *tree.model();
+    const auto changed = [&] {
+        return model.match(model.index(0, 0), inspector::FieldModel::ChangedRole, true, -1,
+                           Qt::MatchExactly);
+    };
+    ASSERT_TRUE(testing_support::waitUntil([&] { return changed().size() > 1; }));
+    for (const auto& field : changed()) {
+        EXPECT_TRUE(!model.hasChildren(field) || tree.isRowHidden(field.row(), {})) << field.row();
+    }
+    const auto lines = details().account().lines;
+    const auto raw =
+        std::ranges::find(lines, picture::Account::Part::Structures, &picture::Account::Line::part);
+    ASSERT_NE(raw, lines.end());
+    const auto head = QString::fromStdString(raw->head + "</span>");
+    EXPECT_FALSE(details().text().contains(head));
+    emit details().linkActivated(QString::number(raw - lines.begin()));
+    EXPECT_TRUE(details().text().contains(head));
+}
+
 TEST_F(WhyWindow, AMessageBetweenTheNodesTellsItsFate)
 {
     ASSERT_TRUE(board().showAlgorithm("commits"));

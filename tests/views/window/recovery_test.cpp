@@ -6,6 +6,7 @@
 #include "engine/session/saving/saved_branches.h"
 #include "tests/support/views/fake_session.h"
 #include "tests/views/window/recovery.h"
+#include "views/run/selection.h"
 #include "views/window/dialogs/program_dialogs.h"
 
 #include <QProcess>
@@ -72,6 +73,19 @@ TEST_F(Recovery, AWindowThatIsKilledWhileItPlaysComesBackWithThreeBranches)
     EXPECT_FALSE(window().startPage().isShown());
     EXPECT_EQ(window().windowTitle(), "own.scenario — Lightcone");
     EXPECT_TRUE(files().hasUnsavedWork());
+}
+
+TEST_F(Recovery, TheSelectionComesBack)
+{
+    start(write("own.scenario", "cluster raft nodes=3\n"));
+    act("crash n1");
+    runFor(1s);
+    const run::TimeRange range{Instant(200ms), Instant(700ms)};
+    run().selection().selectRange(range.from, range.to);
+    desktop->autosave().flush();
+    expectOfferAndPress("recover");
+    start();
+    EXPECT_TRUE(waitUntil([&] { return run().selection().range() == range; }));
 }
 
 TEST_F(Recovery, LaterKeepsTheCopyAndTheMenuOffersItAgain)

@@ -191,9 +191,14 @@ void FileCommands::open(const QString& wanted)
         }
         m_shared.settings.repeated = std::move(repeated);
         addRecent(path);
-        emit opened();
-        m_shared.run.selection().restore(savedSelectionAt(path));
+        announceOpened(savedSelectionAt(path));
     }
+}
+
+void FileCommands::announceOpened(const session::SavedSelection& selection)
+{
+    emit opened();
+    m_shared.run.selection().restore(selection);
 }
 
 void FileCommands::reload()

@@ -2,6 +2,7 @@
 
 #include "engine/core/error.h"
 #include "engine/core/progress.h"
+#include "engine/session/saving/saved_selection.h"
 #include "engine/session/session.h"
 #include "views/window/commands/actions.h"
 #include "views/window/unsaved_work.h"
@@ -118,6 +119,9 @@ public:
     void addRecent(const QString& path);
     void fillRecent(QMenu& menu);
     void refresh();
+
+    /// Emits opened(), and then selects what was selected when the session was saved.
+    void announceOpened(const session::SavedSelection&);
 
 signals:
     void pathChanged(const QString& path);

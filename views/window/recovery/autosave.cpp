@@ -3,6 +3,7 @@
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_branches.h"
 #include "views/run/file_set.h"
+#include "views/run/selection.h"
 #include "views/theme/text.h"
 
 #include <algorithm>
@@ -88,6 +89,7 @@ Autosave::Order Autosave::order() const
         order.states = snapshot.branch().states;
     } else {
         order.revision = snapshot.revision;
+        order.selection = m_run.selection().saved();
         order.running = snapshot.running;
         order.shown = m_run.cursor().followsEnd() ? EventId(trace::Trace::mostEvents)
                                                   : m_run.cursor().event();
@@ -191,7 +193,7 @@ Result<void> Autosave::update(const Order& order)
         return made;
     }
     auto content = order.content;
-    content.session = *text;
+    content.session = session::withSelection(*text, order.selection);
     auto written = m_copy->write(content);
     m_writtenWork = written ? std::move(work) : std::string();
     m_progressDue.setRemainingTime(autosaveProgressInterval);

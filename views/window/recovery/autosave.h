@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/session/saving/saved_selection.h"
 #include "views/run/run_view.h"
 #include "views/window/commands/file_commands.h"
 #include "views/window/recovery/unsaved_copy.h"
@@ -54,6 +55,7 @@ private:
         bool mayHaveWork = false;
         bool running = false;
         EventId shown{};
+        session::SavedSelection selection{};
         std::vector<std::vector<trace::Annotation>> notes{};
         std::string savedWork{};
         trace::TracePtr trace{}; ///< these two only if the content is `recorded`

@@ -202,7 +202,7 @@ void RecoveryDialog::recover()
         offer.copy->markOpening(false); // it stays, because it has more than the open run
     }
     accept();
-    emit m_files.opened();
+    m_files.announceOpened(session::readSelection(content.session));
 }
 
 void RecoveryDialog::saveAs()

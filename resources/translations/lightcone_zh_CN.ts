@@ -1146,6 +1146,10 @@
         <source>THE MESSAGE</source>
         <translation>消息内容</translation>
     </message>
+    <message>
+        <source>CHANGES IN DETAIL</source>
+        <translation>变化详情</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::inspector::CodeDialog</name>
@@ -2796,6 +2800,10 @@
     <message>
         <source>Enter keeps it</source>
         <translation>按 Enter 保留</translation>
+    </message>
+    <message>
+        <source>To add one, drag along a node&apos;s lane in the overview.</source>
+        <translation>在总览中沿节点的泳道拖动，即可添加故障。</translation>
     </message>
     <message>
         <source>Drag it, or one of its ends. A right click offers more.</source>
@@ -6068,6 +6076,10 @@
     <message>
         <source>Scenario te&amp;xt</source>
         <translation>场景文本(&amp;X)</translation>
+    </message>
+    <message>
+        <source>The typed text has not run, and would be lost: correct it first.</source>
+        <translation>输入的文本尚未运行，会因此丢失：请先改正它。</translation>
     </message>
     <message>
         <source>%1 has changed on disk. It is not reloaded, because this session has unsaved work.</source>

@@ -161,6 +161,11 @@ void Document::keep(const session::EditedRun& edited)
             m_errors.push_back(fail(failure.sentence(), failure.line));
         }
     }
+    for (const auto& remark : edited.run.recording.run->remarks()) {
+        if (remark.line != 0) {
+            m_errors.push_back(fail(remark.text, remark.line));
+        }
+    }
     m_run.soon();
 }
 

@@ -33,7 +33,7 @@ public:
         return m_state == State::Running || m_state == State::Wrong;
     }
 
-    /// By line: why the text is wrong, or else the lines that failed in its run.
+    /// By line: why the text is wrong, or else the failures and remarks of its run.
     [[nodiscard]] const std::vector<Error>& errors() const { return m_errors; }
 
     [[nodiscard]] run::FileWatch& file() { return m_file; }

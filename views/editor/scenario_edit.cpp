@@ -110,6 +110,9 @@ void ScenarioEdit::resizeEvent(QResizeEvent* event)
 {
     QPlainTextEdit::resizeEvent(event);
     placeNumbers();
+    if (event->size().height() < event->oldSize().height()) {
+        ensureCursorVisible(); // the list of errors has opened
+    }
 }
 
 void ScenarioEdit::placeNumbers()

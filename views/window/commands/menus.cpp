@@ -234,9 +234,9 @@ void MainWindow::buildMenus()
             {"startPage", "newRun", "ownNodes", "startCluster", "connect", "health?", "", "open",
              "recent", "mapping?", "chooseRun?", "recover", "flightRecorder", "", "saveScenario",
              "saveScenarioAs", "export", "", "quit"});
-    addMenu(tr("&Edit"),
-            {"undo", "redo", "", "copyFigure?", "copyMermaid?", "copyText", "pasteText", "", "note",
-             "scenarioText"});
+    addMenu(
+        tr("&Edit"),
+        {"undo", "redo", "", "copyFigure?", "copyMermaid?", "copyText", "pasteText", "", "note"});
     addMenu(tr("&Run"), {"play",    "step",    "stepBack",    "toStart",  "toEnd",
                          "lesson?", "",        "byHand",      "until",    "find",
                          "shrink?", "follow?", "judge?",      "",         "fork",
@@ -245,8 +245,8 @@ void MainWindow::buildMenus()
             {"crash", "pauseNode", "", "partition", "slowLink", "rules", "heal", "repair", "",
              "traffic?", "request", "line"});
     addMenu(tr("&View"),
-            {"library", "", "flights", "lamportClocks", "vectorClocks", "", "beside", "present",
-             "resetLayout", "", "themes", "languages"});
+            {"library", "scenarioText", "", "flights", "lamportClocks", "vectorClocks", "",
+             "beside", "present", "resetLayout", "", "themes", "languages"});
     addMenu(tr("&Help"), {"contents", "keys", "", "firstNode", "newLesson", "", "about"});
 
     auto* anything = new QToolButton(this);

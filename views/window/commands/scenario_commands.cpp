@@ -34,7 +34,15 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions
     connect(&stage, &Stage::arranged, this,
             [this, action] { action->setChecked(m_stage.isShown(PanelId::Scenario)); });
 
-    const auto* faults = stage.findChild<strip::FaultEditor*>();
+    auto* faults = stage.findChild<strip::FaultEditor*>();
+    connect(faults, &strip::FaultEditor::began, this, [this, faults] {
+        if (m_pane->document().isAhead()) {
+            faults->cancel();
+            m_stage.reveal(PanelId::Scenario);
+            emit faults->failed(
+                tr("The typed text has not run, and would be lost: correct it first."));
+        }
+    });
     connect(faults, &strip::FaultEditor::previewChanged, this, [this, faults] {
         const auto preview = faults->preview();
         m_pane->showPreview(preview ? QString::fromStdString(preview->edited.text) : QString(),

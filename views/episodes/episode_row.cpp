@@ -92,6 +92,10 @@ EpisodeRow::EpisodeRow(const theme::Theme& theme, QWidget* parent)
     m_typical->setObjectName(QStringLiteral("typicalRequest"));
     m_remedies->setObjectName(QStringLiteral("remedies"));
     m_remedies->hide();
+    connect(&theme, &theme::Theme::changed, this, [this] { // the colours stand in the HTML
+        showSteps();
+        presentTable(m_table);
+    });
     connect(m_remedies, &QPushButton::clicked, this, &EpisodeRow::remediesWanted);
     m_costs->setProperty("kind", "costs");
     for (auto* label : {m_title, m_lines, m_steps, m_costs, m_typical}) {

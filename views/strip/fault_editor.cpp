@@ -24,6 +24,8 @@ struct FaultEditor::Job
     session::Branch branch;
     picture::ActBar bar;
     picture::Words words;
+    Instant cursor{};
+    bool followsEnd = false;
     std::atomic<bool> isCancelled = false;
 
     // For the worker's thread.
@@ -90,6 +92,9 @@ struct FaultEditor::Job
         DraftResult result{draft, std::move(*edited)};
         result.cost = runCostOf(result.edited.run.trace(), result.edited.run.end, cost.slowAfter);
         result.costChange = changeTo(result.cost.impact);
+        auto state = result.edited.states->at(trace::eventAt(result.edited.run.trace(), cursor));
+        state.now = cursor;
+        result.state = std::make_shared<const trace::ClusterState>(std::move(state));
         return result;
     }
 };
@@ -99,7 +104,6 @@ FaultEditor::FaultEditor(run::RunView& run, QObject* parent)
     , m_run(run)
     , m_worker([this](const Order& order) { return order.job && work(order); })
 {
-    connect(&run, &run::RunView::opened, this, &FaultEditor::cancel);
     connect(&run, &run::RunView::acted, this, &FaultEditor::cancel);
     connect(&run, &run::RunView::branchChanged, this, &FaultEditor::followRun);
     connect(&run, &run::RunView::grew, this, [this] {
@@ -133,6 +137,8 @@ bool FaultEditor::begin(const picture::ActBar& bar)
     m_job = std::make_shared<Job>();
     m_job->branch = m_run.snapshot().branch();
     m_job->bar = m_bar;
+    m_job->cursor = m_run.cursor().instant();
+    m_job->followsEnd = m_run.cursor().followsEnd();
     run::Wording::translate(m_job->words, m_run.trace()->about().card.id);
     m_draft = original();
     m_state = State::Editing;
@@ -181,12 +187,18 @@ DraftResultPtr FaultEditor::preview() const
     return isActive() && m_result && m_result->error.empty() ? m_result : nullptr;
 }
 
+/// The edit of a narrated scenario arrives like another run, so only its text tells.
 void FaultEditor::followRun()
 {
-    if (!std::exchange(m_awaitsBranch, false)) {
+    if (!std::exchange(m_awaitsBranch, false) || !m_run.trace()
+        || m_run.trace()->about().scenario != m_result->edited.text) {
         return cancel();
     }
     m_state = State::Committed;
+    if (!m_job->followsEnd) { // the number of its event means another time now
+        m_run.cursor().setEvent(std::min(m_result->state->event, EventId(m_run.events())),
+                                std::min(m_job->cursor, m_run.now()));
+    }
     emit previewChanged();
     emit changed();
 }

@@ -16,6 +16,7 @@ struct DraftResult
     incidents::RunCost cost{};
     std::string costChange{}; ///< "outage 3.3 s → 212 ms · errors 57 → 0"; empty for none
     std::string error{}; ///< if it is not empty, there is no run
+    session::StatePtr state{}; ///< at the time of the cursor
 };
 using DraftResultPtr = std::shared_ptr<const DraftResult>;
 

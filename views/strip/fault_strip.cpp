@@ -87,6 +87,13 @@ FaultStrip::FaultStrip(const theme::Theme& theme, run::RunView& run, QWidget* pa
     });
 }
 
+void FaultStrip::markViewed(std::optional<run::TimeRange> range)
+{
+    if (std::exchange(m_viewed, range) != range) {
+        update();
+    }
+}
+
 void FaultStrip::refresh()
 {
     Order order;
@@ -174,6 +181,11 @@ picture::Drawing FaultStrip::drawing() const
 
     const double top = RunStrip::faultsTop - 2;
     const double length = drawing.height - top - 1;
+    if (m_viewed) {
+        const double left = scale.x(std::clamp(m_viewed->from, Instant{}, m_run.now()));
+        const double right = scale.x(std::clamp(m_viewed->to, Instant{}, m_run.now()));
+        drawing.add(RectItem{{left - 2, top - 2, right - left + 4, 3}, 1.5, {Ink::Cursor, 0.6}});
+    }
     if (const auto range = m_run.selection().innerRange(); range && range->to >= Instant{}) {
         const double left = std::max(scale.x(range->from), scale.gutter);
         const Rect frame{left, top, std::max(scale.x(range->to) - left, 2.0), length};
@@ -191,10 +203,28 @@ picture::Drawing FaultStrip::drawing() const
 void FaultStrip::drawBars(picture::Drawing& drawing) const
 {
     const bool canEdit = m_editor->canEdit();
+    const auto isFault = [](const picture::Item& item) {
+        return item.subject.kind == picture::Subject::Kind::Fault;
+    };
+    if (canEdit && m_editor->state() == FaultEditor::State::Idle
+        && std::ranges::none_of(runStrip()->faults.items, isFault)) {
+        const auto& scale = runStrip()->scale;
+        const auto hint = tr("To add one, drag along a node's lane in the overview.").toStdString();
+        drawing.add(fit(m_measure,
+                        {{scale.gutter + 7, RunStrip::faultsTop + barHeight / 2 + 4},
+                         hint,
+                         Ink::Muted,
+                         labelSize},
+                        scale.plotWidth()));
+    }
     for (const auto& bar : runStrip()->bars) {
         if (m_editor->isActive() && bar.act == m_editor->bar().act) {
-            std::erase_if(drawing.items,
-                          [&](const auto& item) { return item.subject == bar.subject; });
+            const bool isShared = std::ranges::any_of(runStrip()->bars, [&](const auto& other) {
+                return other.act != bar.act && other.subject.count == bar.subject.count;
+            });
+            std::erase_if(drawing.items, [&](const auto& item) {
+                return !isShared && item.subject == bar.subject;
+            });
             drawing.add(outlineOf(bar.rect, {Ink::Muted, 1.2, picture::Dash::Dashed}));
             continue;
         }
@@ -235,9 +265,14 @@ void FaultStrip::drawEdit(picture::Drawing& drawing) const
 {
     const auto& scale = runStrip()->scale;
     const double top = runStrip()->faults.height + RunStrip::answersTop - 3;
-    for (const auto& span : m_oldHarm) {
-        const double left = scale.x(span.from);
-        drawing.add(outlineOf({left, top, scale.x(span.to) - left, drawing.height - top - 2},
+    for (auto span = m_oldHarm.begin(); span != m_oldHarm.end(); ++span) {
+        const double left = scale.x(span->from);
+        // Many narrow outlines would hide the new answers.
+        while (span + 1 != m_oldHarm.end()
+               && scale.x(span[1].from) - scale.x(span->to) < barHeight) {
+            ++span;
+        }
+        drawing.add(outlineOf({left, top, scale.x(span->to) - left, drawing.height - top - 2},
                               {Ink::Bad, 1.2, picture::Dash::Dashed}));
     }
     const auto rect = editedRect();

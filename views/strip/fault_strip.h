@@ -1,6 +1,7 @@
 #pragma once
 
 #include "views/run/of_trace.h"
+#include "views/run/selection.h"
 #include "views/strip/fault_editor.h"
 #include "views/theme/painter.h"
 
@@ -30,6 +31,9 @@ public:
 
     /// Lets a bar be dropped on a node elsewhere. The function takes a global position.
     void setNodeFinder(std::function<NodeId(QPointF)> finder) { m_nodeAt = std::move(finder); }
+
+    /// Underlines in the ruler the part of the run that the timeline shows.
+    void markViewed(std::optional<run::TimeRange>);
 
 signals:
     void rangeSelected();
@@ -109,6 +113,7 @@ private:
     run::OfTrace<Shown> m_shown{m_run};
     picture::Drawing m_painted; ///< stays until the picture of another trace is ready
     picture::TimeSpans m_oldHarm; ///< before the edit
+    std::optional<run::TimeRange> m_viewed;
     Input m_input;
     std::uint64_t m_serial = 0;
     std::uint64_t m_received = 0;

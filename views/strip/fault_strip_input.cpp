@@ -28,14 +28,20 @@ const ActBar* FaultStrip::barAt(QPointF at) const
     if (!runStrip()) {
         return nullptr;
     }
-    for (const double reach : {0.0, gripReach}) {
-        for (const auto& bar : runStrip()->bars) {
-            if (bar.rect.grown(reach).contains({at.x(), at.y()})) {
-                return &bar;
-            }
+    // Among faults that are drawn as one, a long one must not hide a short one.
+    const picture::Point point{at.x(), at.y()};
+    const auto rank = [&](const ActBar& bar) {
+        return std::pair(!bar.rect.contains(point),
+                         bar.rect.width + std::abs(bar.rect.centre().x - point.x));
+    };
+    const ActBar* best = nullptr;
+    for (const auto& bar : runStrip()->bars) {
+        if (bar.rect.grown(gripReach).contains(point)
+            && (best == nullptr || rank(bar) < rank(*best))) {
+            best = &bar;
         }
     }
-    return nullptr;
+    return best;
 }
 
 const ActBar* FaultStrip::focusedBar() const

@@ -24,6 +24,7 @@ RangeDetails::RangeDetails(const theme::Theme& theme, run::RunView& run, QWidget
     m_text->setObjectName(QStringLiteral("rangeSummary"));
     m_text->setTextFormat(Qt::RichText);
     m_text->setTextInteractionFlags(Qt::TextBrowserInteraction);
+    m_text->setFocusPolicy(Qt::TabFocus);
     m_text->setWordWrap(true);
     m_text->setAlignment(Qt::AlignTop);
     m_text->setMargin(theme::Space::medium);

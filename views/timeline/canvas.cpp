@@ -3,6 +3,7 @@
 #include "engine/core/time.h"
 #include "engine/picture/timeline/anomaly.h"
 #include "engine/trace/capabilities.h"
+#include "views/run/selection.h"
 #include "views/run/wording.h"
 
 #include <QPainter>
@@ -109,11 +110,14 @@ void Canvas::begin()
         m_scale.first = {};
     }
     m_fitted = live;
-    m_overview = live && opensOnOverview();
+    // The run of another setting or text is best compared in the same picture.
+    const bool isVariant = m_isAboveStrip && m_run.events() > 0
+        && m_run.snapshot().branches.size() > 1 && m_run.can().repeat;
+    m_overview = live ? opensOnOverview() : m_overview && isVariant;
     m_whole = m_overview;
     m_foldsEqual = true;
     m_room = 1;
-    m_steps = m_lesson || !hasTimes() || (m_prefersSteps && !live);
+    m_steps = m_lesson || !hasTimes() || (m_prefersSteps && !live && !m_overview);
     restart();
 }
 
@@ -232,7 +236,7 @@ void Canvas::orderNow(bool glides)
     wanted.glides = glides && m_drag != Drag::Pan && !m_theme.reducedMotion();
     if (m_overview) {
         wanted.overview = overviewOptions();
-        wanted.onlyLanes = m_isAboveStrip && m_whole;
+        wanted.onlyLanes = m_isAboveStrip && (m_whole || m_run.selection().range());
         if (m_previewTrace) {
             wanted.trace = m_previewTrace;
             wanted.last = trace::newestEvent;

@@ -43,6 +43,7 @@ public:
 
     /// Leaves the faults and answers out of the overview of the whole run.
     void setAboveStrip(bool above);
+    [[nodiscard]] bool isAboveStrip() const { return m_isAboveStrip; }
 
     /// The overview draws this run in place of the current branch; nullptr ends that.
     void showPreview(trace::TracePtr trace, std::shared_ptr<const episodes::Story> story);

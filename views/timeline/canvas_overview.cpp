@@ -48,8 +48,10 @@ bool Canvas::opensOnOverview() const
     const bool isLong = m_run.now() > Instant(std::chrono::seconds(5))
         && m_run.events() > readableEvents
         && !trace::capabilitiesOf(m_run.trace()->about()).readsLines;
+    const bool isSavedAtItsEnd = m_run.snapshot().opensAt == EventId(m_run.events());
     return m_run.showsRealNodes() || !trace::capabilitiesOf(m_run.trace()->about()).seesRequests
-        || (m_run.isRecorded() && (isLong || isCrowded(Instant{}, m_run.now())));
+        || ((m_run.isRecorded() || isSavedAtItsEnd)
+            && (isLong || isCrowded(Instant{}, m_run.now())));
 }
 
 void Canvas::setOverview(bool overview)
@@ -69,8 +71,9 @@ picture::Scale Canvas::wholeRun() const
 
 void Canvas::setAboveStrip(bool above)
 {
-    if (std::exchange(m_isAboveStrip, above) != above && m_overview) {
+    if (std::exchange(m_isAboveStrip, above) != above) {
         order();
+        emit shownChanged();
     }
 }
 

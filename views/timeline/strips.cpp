@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace lightcone::timeline {
 
@@ -107,6 +108,13 @@ Branches::Branches(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
     refresh();
 }
 
+void Branches::setWanted(bool wanted)
+{
+    if (std::exchange(m_isWanted, wanted) != wanted) {
+        refresh();
+    }
+}
+
 void Branches::refresh()
 {
     if (!m_painter) {
@@ -114,7 +122,7 @@ void Branches::refresh()
         m_measure = std::make_unique<theme::FontMeasure>(m_theme);
     }
     const auto count = m_run.isOpen() ? m_run.snapshot().branches.size() : 0;
-    setVisible(count > 1);
+    setVisible(m_isWanted && count > 1);
     setFixedHeight(static_cast<int>(picture::branchesHeight(std::min(count, mostRows))));
     update();
 }

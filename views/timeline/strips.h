@@ -46,6 +46,7 @@ public:
              QWidget* parent = nullptr);
 
     [[nodiscard]] picture::Drawing drawing() const;
+    void setWanted(bool wanted);
 
 protected:
     bool event(QEvent* event) override;
@@ -62,6 +63,7 @@ private:
     run::RunView& m_run;
     std::unique_ptr<theme::Painter> m_painter;
     std::unique_ptr<theme::FontMeasure> m_measure;
+    bool m_isWanted = true;
 };
 
 } // namespace lightcone::timeline

@@ -99,11 +99,15 @@ Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
     strips->addLayout(m_watches);
     auto* minimap = new Minimap(*m_canvas, m_strips);
     strips->addWidget(minimap);
-    connect(m_canvas, &Canvas::shownChanged, minimap, [this, minimap] {
-        minimap->setVisible(!m_canvas->showsOverview());
+    auto* branches = new Branches(theme, cursor, run, m_strips);
+    strips->addWidget(branches);
+    // The strip has the whole run already. Each drag in it adds a branch, whose row would move the
+    // lanes under the mouse.
+    connect(m_canvas, &Canvas::shownChanged, minimap, [this, minimap, branches] {
+        minimap->setVisible(!m_canvas->showsOverview() && !m_canvas->isAboveStrip());
+        branches->setWanted(!m_canvas->isAboveStrip());
         m_cone->setVisible(showsCone());
     });
-    strips->addWidget(new Branches(theme, cursor, run, m_strips));
     column->addWidget(m_strips);
     setAutoFillBackground(true);
     const auto dress = [this, &theme] {

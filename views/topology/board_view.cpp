@@ -75,7 +75,7 @@ void BoardView::refresh(picture::TopologyOptions options)
     options.width = width();
     options.height = height();
     const bool sameSize = options.width == m_options.width && options.height == m_options.height;
-    const bool same = sameSize && *m_state == m_run.state() && options.lit == m_options.lit
+    const bool same = sameSize && *m_state == shownState() && options.lit == m_options.lit
         && options.selected == m_options.selected && options.covered == m_options.covered
         && options.unheard == m_options.unheard && options.words.phrases == m_options.words.phrases
         && options.words.staging == m_options.words.staging && options.gauges == m_options.gauges
@@ -83,7 +83,7 @@ void BoardView::refresh(picture::TopologyOptions options)
             || (options.now == m_options.now && options.replay == m_options.replay));
     m_options = std::move(options);
     if (!same) {
-        layOut(sameSize);
+        layOut(sameSize && !showsPreview());
     }
 }
 
@@ -96,13 +96,14 @@ void BoardView::setPlaying(bool plays)
 
 void BoardView::layOut(bool animated)
 {
-    const auto story = m_run.selection().isAlone() ? m_run.selection().request() : nullptr;
+    const auto story =
+        m_run.selection().isAlone() && !showsPreview() ? m_run.selection().request() : nullptr;
     m_options.request = {story, story ? &story->shown : nullptr};
-    *m_state = m_run.trace() ? m_run.state() : nullptr;
+    *m_state = m_run.trace() ? shownState() : nullptr;
     m_algorithm.isInWindow = isSignalConnected(QMetaMethod::fromSignal(&BoardView::codeWanted));
-    m_algorithm.last = EventId(m_run.events());
+    m_algorithm.last = EventId(showsPreview() ? shownTrace()->size() : m_run.events());
     m_algorithm.controls.clear();
-    auto board = *m_state ? picture::board(m_run.trace()->about(), **m_state, m_run.trace().get(),
+    auto board = *m_state ? picture::board(m_run.trace()->about(), **m_state, shownTrace().get(),
                                            m_options, *m_measure, m_which, &m_algorithm)
                           : picture::Board{};
     if (m_algorithm.showsFocus) {
@@ -217,7 +218,7 @@ void BoardView::use(const picture::RuleControl& control)
 {
     using Kind = picture::RuleControl::Kind;
     const auto trace = m_run.trace();
-    if (!*m_state) {
+    if (!*m_state || showsPreview()) {
         return; // the control is of another trace
     }
     m_algorithm.use(control);

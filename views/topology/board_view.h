@@ -33,6 +33,24 @@ public:
     [[nodiscard]] bool isMoving() const { return m_frames.isActive(); }
     [[nodiscard]] const picture::AlgorithmView& algorithm() const { return m_algorithm; }
 
+    /// A state of another run, which the nodes and the board show while a fault is dragged. Nothing
+    /// in it can be clicked, because its events are not those of the open run.
+    struct Preview
+    {
+        trace::TracePtr trace{};
+        session::StatePtr state{};
+    };
+    void setPreview(Preview preview) { *m_preview = std::move(preview); }
+    [[nodiscard]] bool showsPreview() const { return m_preview->state != nullptr; }
+    [[nodiscard]] const session::StatePtr& shownState() const
+    {
+        return showsPreview() ? m_preview->state : m_run.state();
+    }
+    [[nodiscard]] const trace::TracePtr& shownTrace() const
+    {
+        return showsPreview() ? m_preview->trace : m_run.trace();
+    }
+
     void setPlaying(bool plays);
 
     /// Turns to the tab Algorithm, and opens that rule if one is named. False if there is no such
@@ -87,6 +105,7 @@ private:
     QImage m_image; ///< of m_board at rest
     QElapsedTimer m_moving;
     QTimer m_frames;
+    run::OfTrace<Preview> m_preview{m_run};
     run::Worker<Search> m_searches; ///< last, because its thread calls this object
 };
 

@@ -158,7 +158,12 @@ picture::TopologyOptions Topology::options() const
     options.gauges = m_run.staged().gauges();
     // The state may belong to an older event, so time is limited to the cursor's instant.
     options.now = m_cursor.instant();
-    if (const auto& state = m_run.state()) {
+    if (m_board->showsPreview()) {
+        options.now = m_board->shownState()->now;
+        options.hovered = {};
+        options.lit = {};
+        options.replay.reset();
+    } else if (const auto& state = m_run.state()) {
         options.now = std::max(options.now, state->now);
         if (state->event != m_cursor.event()) {
             options.now = state->now;
@@ -181,7 +186,7 @@ bool Topology::isShown(const picture::TopologyOptions& wanted) const
         return a.first == b.first && a.second.x == b.second.x && a.second.y == b.second.y;
     };
     const auto moves = [](const picture::Item& item) { return item.key != 0; };
-    return *m_shownState == m_run.state() && wanted.width == shown.width
+    return *m_shownState == m_board->shownState() && wanted.width == shown.width
         && wanted.height == shown.height && wanted.selected == shown.selected
         && wanted.hovered == shown.hovered && wanted.lit == shown.lit
         && wanted.covered == shown.covered && wanted.unheard == shown.unheard
@@ -204,7 +209,7 @@ void Topology::refresh()
         m_partitionButton->hide();
         update();
     };
-    const auto& state = m_run.state();
+    const auto& state = m_board->shownState();
     if (!m_run.isOpen() || !m_run.trace() || !state || width() < 60 || height() < 60) {
         m_board->hide();
         return hideNodes();
@@ -233,8 +238,9 @@ void Topology::refresh()
     *m_shownState = state;
     m_shownOptions = wanted;
     *m_layout = picture::placeNodes(about, *state, wanted);
-    *m_drawing = picture::topology(about, *withSelectedFlights(state, m_run.selection()),
-                                   m_run.trace().get(), wanted, *m_measure);
+    const auto drawn =
+        m_board->showsPreview() ? state : withSelectedFlights(state, m_run.selection());
+    *m_drawing = picture::topology(about, *drawn, m_board->shownTrace().get(), wanted, *m_measure);
     m_legendButton->show();
     placeNodeBar();
     m_partitionButton->setVisible(offersFaults());
@@ -288,7 +294,7 @@ QString Topology::shownName(NodeId node) const
 
 Subject Topology::subjectAt(QPointF at) const
 {
-    return m_drawing->hit({at.x(), at.y()}, 5);
+    return m_board->showsPreview() ? Subject{} : m_drawing->hit({at.x(), at.y()}, 5);
 }
 
 bool Topology::isCut(NodeId from, NodeId to) const
@@ -581,6 +587,14 @@ void Topology::keyPressEvent(QKeyEvent* event)
         break;
     }
     QWidget::keyPressEvent(event);
+}
+
+void Topology::showPreview(trace::TracePtr trace, session::StatePtr state)
+{
+    // A lesson's stage and gauges belong to its own run.
+    m_board->setPreview(
+        {std::move(trace), m_run.state() && !m_run.staging() ? std::move(state) : nullptr});
+    refresh();
 }
 
 void Topology::setLit(const picture::Lit& lit)

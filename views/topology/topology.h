@@ -45,6 +45,9 @@ public:
     void setPlacement(const QString& text);
     void resetPlacement();
 
+    /// See BoardView::Preview. nullptr ends it.
+    void showPreview(trace::TracePtr, session::StatePtr);
+
     /// What lights up while a text is read. An empty value ends it.
     void setLit(const picture::Lit& lit);
     void setReplay(const std::optional<picture::Replay>& replay);

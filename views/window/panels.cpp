@@ -63,6 +63,11 @@ void MainWindow::buildPanels()
     auto* range = new strip::RangeDetails(theme, run, *m_inspector, this);
     auto& editor = (new StripPane(theme, run, *m_stage, m_timeline->canvas()))->editor();
     connect(&editor, &strip::FaultEditor::failed, this, &MainWindow::warn);
+    connect(&editor, &strip::FaultEditor::previewChanged, m_topology, [this, &editor] {
+        const auto preview = editor.preview();
+        m_topology->showPreview(preview ? preview->edited.run.recording.trace : nullptr,
+                                preview ? preview->state : nullptr);
+    });
 
     m_stage->add(PanelId::Happened, tr("What happened"), m_happened);
     m_stage->add(PanelId::Details, tr("Details"),
@@ -129,6 +134,14 @@ void MainWindow::connectPanels()
     selection->watch(m_timeline->canvas());
     connectRequest();
 
+    // The banner of a remark goes when an edit has removed its cause.
+    connect(&m_shared.run, &run::RunView::changed, this, [this, told = std::string()]() mutable {
+        const auto& remarks = m_shared.run.snapshot().remarks;
+        const auto before = std::exchange(told, remarks.empty() ? "" : remarks.back().text);
+        if (before != told && !before.empty() && m_shared.run.trace()) {
+            m_notice->withdraw(run::Wording::said(m_shared.run.trace()->about(), before));
+        }
+    });
     connect(m_stage, &Stage::columnWanted, this, [this] { m_lesson->tell(false); });
     connect(m_stage, &Stage::arranged, this, [this] {
         m_actions["flights"]->setChecked(m_stage->panel(PanelId::Flights).offered);

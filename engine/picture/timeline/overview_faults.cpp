@@ -25,6 +25,7 @@ struct FaultBar
     std::size_t others = 0; ///< the faults that found no row, and are drawn as part of it
     double end = 0; ///< with them
     std::size_t row = 0;
+    std::vector<FaultBar> joined{}; ///< the bars of `others`
 };
 
 using FaultTexts = std::vector<std::string>; ///< the longest first
@@ -143,7 +144,7 @@ void addCutsOfActs(const OverviewFrame& frame, std::map<FaultTarget, TimeSpans>&
     auto healedAt = Instant::min();
     for (std::size_t i = 0; i < cutActs.size(); ++i) {
         const auto id = cutActs[i];
-        const TimeSpan span{trace[id].at, frame.stripIndex->conditions().endOf(id), id};
+        const TimeSpan span{trace[id].at, frame.stripIndex->endOfCut(id), id};
         const auto& act = frame.index.model().actAt(id);
         const auto state = std::ranges::lower_bound(states, span.from, {}, &TimeSpan::from);
         const bool isAlone = healedAt <= span.from && state != states.end()
@@ -168,16 +169,31 @@ void addCutsOfActs(const OverviewFrame& frame, std::map<FaultTarget, TimeSpans>&
     }
 }
 
-void addActBar(OverviewFrame& frame, const FaultBar& bar, const std::string& label,
-               const Rect& rect, const Subject& subject)
+/// One for each fault that is drawn as part of `drawn`.
+void addActBars(OverviewFrame& frame, const FaultBar& bar, const Rect& drawn, Subject subject,
+                bool isShared)
 {
-    if (const auto act = actOfBar(frame, bar); act && bar.others == 0 && bar.place.count == 1) {
-        const auto& span = (*bar.spans)[bar.place.first];
+    for (auto i = bar.place.first; i < bar.place.first + bar.place.count; ++i) {
+        const auto& span = (*bar.spans)[i];
+        const FaultBar own{
+            bar.target, bar.spans, {frame.x(span.from), frame.x(span.to), i}, bar.nodes};
+        const auto act = actOfBar(frame, own);
+        if (!act) {
+            continue;
+        }
         const auto& named = frame.index.model().actAt(act).nodes;
         const bool isNamed = named.empty() || std::ranges::count(named, bar.target->node) > 0;
+        const Rect part{own.place.from, drawn.y,
+                        std::max(own.place.to - own.place.from, OverviewFrame::shortestBar),
+                        drawn.height};
+        subject.event = span.event;
         frame.actBars.push_back(
             {act, isNamed ? bar.target->node : named.front(), frame.index.trace()[act].at,
-             span.isOpen() ? std::nullopt : std::optional(span.to), label, rect, subject});
+             span.isOpen() ? std::nullopt : std::optional(span.to),
+             textsOfFault(frame, own).front(), isShared ? part : drawn, subject});
+    }
+    for (const auto& each : bar.joined) {
+        addActBars(frame, each, drawn, subject, true);
     }
 }
 
@@ -229,6 +245,7 @@ std::vector<FaultBar> faultsInRows(std::vector<FaultBar> bars, std::size_t mostR
             auto& crowd = placed[lastOfRow.back()];
             crowd.others += bar.place.count * bar.nodes.size();
             crowd.end = std::max(crowd.end, bar.end);
+            crowd.joined.push_back(std::move(bar));
             continue;
         }
         lastOfRow.resize(std::max(lastOfRow.size(), bar.row + 1));
@@ -264,7 +281,9 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
         const auto subject =
             frame.subjectOf(Subject::Kind::Fault, (*bar.spans)[bar.place.first].event,
                             bar.target->node, texts.front() + time);
-        addActBar(frame, bar, texts.front(), rect, subject);
+        if (frame.stripIndex != nullptr) {
+            addActBars(frame, bar, rect, subject, bar.others > 0 || bar.place.count > 1);
+        }
         const double opacity = bar.target->kind == Kind::Violation ? 0.9 : 0.45;
         frame.drawing.add(width > 12 ? RectItem{rect, 4, {Ink::Bad, 0.15}}
                                      : RectItem{rect, 0, {Ink::Bad, opacity}},

@@ -44,6 +44,12 @@ void RunStripIndex::grow(EventId last)
     const EventId first(m_overview.size().value + 1);
     m_overview.grow(last);
     forEach(trace, first, m_overview.size(), [&](EventId id, const trace::Event& event) {
+        if (event.kind == trace::Kind::Heal) {
+            if (const auto* cut =
+                    m_conditions.find(analysis::Condition::Kind::Cut, event.node, event.peer)) {
+                m_firstHeals.try_emplace(cut->fault, event.at);
+            }
+        }
         m_conditions.see(id, event);
         if (event.kind != trace::Kind::Cut) {
             return;
@@ -67,6 +73,20 @@ std::span<const EventId> RunStripIndex::cutActs() const
     return m_hasOtherCuts ? std::span<const EventId>() : m_cutActs;
 }
 
+Instant RunStripIndex::endOfCut(EventId act) const
+{
+    const auto end = m_conditions.endOf(act);
+    const auto healed = m_firstHeals.find(act);
+    for (auto later = std::ranges::upper_bound(m_cutActs, act); healed != m_firstHeals.end()
+         && later != m_cutActs.end() && m_overview.trace()[*later].at <= healed->second;
+         ++later) {
+        if (m_conditions.endOf(*later) >= end) {
+            return healed->second;
+        }
+    }
+    return end;
+}
+
 RunStrip runStrip(const RunStripIndex& index, const Scale& scale, const OverviewOptions& options,
                   const TextMeasure& measure)
 {
@@ -83,6 +103,7 @@ RunStrip runStrip(const RunStripIndex& index, const Scale& scale, const Overview
                     std::exchange(frame.drawing.items, {})};
     strip.members = index.overview().members();
     strip.bars = std::move(frame.actBars);
+    std::ranges::stable_sort(strip.bars, {}, &ActBar::act);
 
     frame.labels = {};
     drawAnswers(frame,

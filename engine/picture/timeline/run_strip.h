@@ -20,14 +20,18 @@ public:
     /// The acts that have cut links, in order. Empty if anything else has cut one.
     [[nodiscard]] std::span<const EventId> cutActs() const;
 
+    /// When a cut ends. Links that a later cut has taken over do not count.
+    [[nodiscard]] Instant endOfCut(EventId act) const;
+
 private:
     OverviewIndex m_overview;
     analysis::Conditions m_conditions;
     std::vector<EventId> m_cutActs;
+    std::map<EventId, Instant> m_firstHeals; ///< by the act that has cut the link
     bool m_hasOtherCuts = false;
 };
 
-/// A fault that an act began, and that has a bar of its own.
+/// A fault that an act began. Those that are drawn as one have the same Subject::count.
 struct ActBar
 {
     EventId act{};

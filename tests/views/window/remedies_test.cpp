@@ -2,6 +2,7 @@
 #include "tests/views/window/real_window.h"
 #include "views/experiment/experiment_page.h"
 #include "views/experiment/remedy_page.h"
+#include "views/run/selection.h"
 
 #include <QPushButton>
 #include <QScopeGuard>
@@ -48,6 +49,8 @@ protected:
 
 TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
 {
+    auto& canvas = *window().findChild<timeline::Canvas*>();
+    canvas.showOverview();
     QTest::mouseClick(button("remedies"), Qt::LeftButton);
     const auto said = answer();
     ASSERT_THAT(said, testing::HasSubstr("election time-out 150 ms instead of 300 ms"));
@@ -58,11 +61,30 @@ TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
         waitUntil([&] { return page() == nullptr && run().snapshot().branches.size() == 2; }));
     EXPECT_EQ(measure::totalsBetween(run().trace(), {}, {}, run().now()).unavailableTime,
               found.winner()->impact.tally.outage);
+    EXPECT_TRUE(canvas.showsOverview());
 
     ASSERT_TRUE(waitUntil([&] { return window().actions()["experiment"]->isEnabled(); }));
     window().actions()["experiment"]->trigger();
     EXPECT_TRUE(page()->settled()) << "it does not search again";
     EXPECT_EQ(answer(), said);
+}
+
+TEST_F(WhatWouldHaveHelped, IsWhatF4AsksOfASelectedIncident)
+{
+    const auto event = std::get<incidents::Incident>(run().outline()->entries.back()).event;
+    run().selection().selectIncident(event);
+    window().actions()["whatIf"]->trigger();
+    ASSERT_NE(page(), nullptr);
+    EXPECT_EQ(page()->study().incident.event, event);
+}
+
+TEST_F(WhatWouldHaveHelped, TheLinesOfItsIncidentFollowTheTheme)
+{
+    const auto* lines = button("remedies")->parent()->findChild<QLabel*>("incidentLines");
+    window().actions()["lookDark"]->trigger();
+    const auto dark = lines->text();
+    window().actions()["lookLight"]->trigger();
+    EXPECT_NE(lines->text(), dark);
 }
 
 TEST_F(WhatWouldHaveHelped, StopsAtTheMemoryLimitAsExperimentsDo)

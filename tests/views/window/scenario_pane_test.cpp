@@ -83,6 +83,21 @@ TEST_F(ScenarioText, AWrongTextShowsAllErrorsAndKeepsTheRun)
     EXPECT_TRUE(errors.item(0)->text().startsWith("Line 2: cannot restart"));
 }
 
+TEST_F(ScenarioText, ARemarkStandsAtItsLineAndGoesWithIt)
+{
+    const auto& errors = *pane().findChild<QListWidget*>();
+    const auto& banner = *window().findChild<Notice*>();
+    enter(m_start + std::string(40, '\n') + "at 200ms crash n1\nat 100ms crash n2");
+    ASSERT_EQ(errors.count(), 1);
+    EXPECT_TRUE(errors.item(0)->text().startsWith("Line 43: 'crash n2' came late"));
+    EXPECT_TRUE(banner.isVisible());
+    QCoreApplication::processEvents();
+    EXPECT_TRUE(field().viewport()->rect().contains(field().cursorRect().center()));
+    enter(m_start);
+    EXPECT_EQ(errors.count(), 0);
+    EXPECT_FALSE(banner.isVisible());
+}
+
 TEST_F(ScenarioText, TabCompletesAWord)
 {
     field().moveCursor(QTextCursor::End);

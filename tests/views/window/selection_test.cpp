@@ -365,7 +365,7 @@ TEST_F(CalmWindow, OneButtonRepairsEverythingAndOneUndoTakesItBack)
 {
     open("cluster load_balancer clients=3\nrequest slow 10 to b3\nrequest fail 1 to b3\nrun 200ms\n"
          "crash b1\npause b3\nisolate b2\nlink lb1 b4 loss=0.5\nrule hold any from b4\n"
-         "disk b1 full\nclock b2 skew=+1s drift=2\nrun 1m\n",
+         "disk b1 full\nclock b2 skew=+1s drift=2\ncpu b4 slow=5ms\nrun 1m\n",
          1s);
     const auto faults = [&] {
         settle();
@@ -396,6 +396,7 @@ TEST_F(CalmWindow, OneButtonRepairsEverythingAndOneUndoTakesItBack)
         EXPECT_EQ(faults(), 0U);
         EXPECT_THAT(run().session().asScenario().value(),
                     testing::ContainsRegex("request slow 1 [^\n]*b3.*request fail 0 [^\n]*b3"));
+        EXPECT_THAT(run().session().asScenario().value(), testing::HasSubstr("cpu b4 ok"));
         use("undo");
         EXPECT_EQ(faults(), broken);
         EXPECT_FALSE(run().session().canUndo());

@@ -1,8 +1,11 @@
 #include "engine/trace/hash.h"
 #include "tests/views/window/painting.h"
 #include "tests/views/window/real_window.h"
+#include "views/editor/document.h"
 #include "views/run/selection.h"
 #include "views/strip/fault_strip.h"
+#include "views/timeline/strips.h"
+#include "views/topology/board_view.h"
 
 #include <QLabel>
 #include <QMenu>
@@ -29,6 +32,7 @@ protected:
         window().open(write("run.scenario",
                             "cluster " + protocol + " clients=8\nload loop=open rate=20/s\n"
                                 + faults + "at 4s stop\n"));
+        window().reveal(PanelId::Happened); // leaves a lesson
         runFor(4s);
         window().setWindowState(Qt::WindowNoState);
         window().resize(1280, 800);
@@ -186,6 +190,99 @@ TEST_F(Strip, TheTextFollowsADragWhichIsUnsavedWork)
     EXPECT_TRUE(files().hasUnsavedWork());
 }
 
+TEST_F(Strip, TheNodesAndTheBoardFollowADragAtTheTimeOfTheCursor)
+{
+    open("at 500ms crash n1 for 1s\n");
+    const Instant at(3s);
+    run().cursor().setEvent(trace::eventAt(*run().trace(), at), at);
+    ASSERT_TRUE(
+        waitUntil([&] { return run().state() && run().state()->event == run().cursor().event(); }));
+    const auto& nodes = *window().findChild<topology::Topology*>();
+    const auto picturesWithCrash = [&] {
+        const auto saysCrashed = [](const picture::Item& item) {
+            const auto* text = std::get_if<picture::TextItem>(&item.shape);
+            return text != nullptr && text->text == "crashed";
+        };
+        return int{std::ranges::any_of(nodes.drawing().items, saysCrashed)}
+        + int{std::ranges::any_of(nodes.board().board().drawing.items, saysCrashed)};
+    };
+    hold(view(), onBar(0, 1s), onBar(0, 3s));
+    EXPECT_EQ(picturesWithCrash(), 2);
+    press({Qt::Key_Escape});
+    release(view());
+    EXPECT_EQ(picturesWithCrash(), 0);
+    drag(view(), onBar(0, 1s), onBar(0, 3s));
+    EXPECT_EQ(run().cursor().instant(), at);
+    EXPECT_TRUE(waitUntil([&] { return picturesWithCrash() == 2; }));
+}
+
+TEST_F(Strip, ReplacesTheMinimapAndADragMovesNoLane)
+{
+    open();
+    const auto room = canvas().size();
+    drag(view(), onBar(1, 1500ms), onBar(1, 3s));
+    canvas().showMessages();
+    settle();
+    EXPECT_EQ(canvas().height(), room.height());
+    window().stage().fill(PanelId::Timeline);
+    EXPECT_TRUE(window().findChild<timeline::Minimap*>()->isVisible());
+    EXPECT_TRUE(window().findChild<timeline::Branches*>()->isVisible());
+}
+
+TEST_F(Strip, FaultsThatAreDrawnAsOneMoveAlone)
+{
+    open("at 500ms pause n1 for 1ms\nat 510ms pause n1 for 1ms\nat 1s pause n1 for 1s\n"
+         "pause n2 for 1s\npause n3 for 1s\npause n4 for 1s\nat 1200ms crash n5 for 400ms\n",
+         "raft nodes=5");
+    ASSERT_EQ(bars().size(), 7U);
+    drag(view(), onBar(6, 1400ms), onBar(6, 2400ms));
+    EXPECT_EQ(bars().back(), "n5 is down 2200-2600");
+    drag(view(), onBar(1, 520ms), onBar(1, 3510ms));
+    EXPECT_EQ(bars().front(), "n1 is paused 500-501");
+    EXPECT_EQ(bars().back(), "n1 is paused 3500-3501");
+}
+
+TEST_F(Strip, APartitionAndAnotherCutKeepTheirOwnEnds)
+{
+    open("at 500ms partition {n1} for 1s\nat 2s isolate n2 for 1s\n", "raft nodes=5");
+    drag(view(), onBar(0, 1s), onBar(0, 2s));
+    EXPECT_THAT(bars(), ElementsAre("n1 is cut off 1500-2500", "n2 is cut off 2000-3000"));
+    drag(view(), onBar(0, 2s), onBar(0, 1s));
+    EXPECT_THAT(bars(), ElementsAre("n1 is cut off 500-1500", "n2 is cut off 2000-3000"));
+}
+
+TEST_F(Strip, ADragInANarratedScenarioIsLikeAnyOther)
+{
+    open("say \"It begins.\"\nat 1s crash n1 for 1s\n");
+    drag(view(), onBar(0, 1500ms), onBar(0, 2500ms));
+    EXPECT_THAT(bars(), ElementsAre("n1 is down 2000-3000"));
+    EXPECT_FALSE(view().editLabel().isEmpty());
+    EXPECT_TRUE(view().isVisible() && canvas().showsOverview());
+    EXPECT_TRUE(files().hasUnsavedWork());
+}
+
+TEST_F(Strip, ADragDoesNotDropATextWithErrors)
+{
+    open();
+    auto& document = *window().findChild<editor::Document*>();
+    document.edit("cluster raft\ncrahs n1");
+    ASSERT_TRUE(waitUntil([&] { return document.state() == editor::Document::State::Wrong; }));
+    drag(view(), onBar(1, 1500ms), onBar(1, 3s));
+    EXPECT_EQ(run().snapshot().branches.size(), 1U);
+    EXPECT_EQ(document.text(), "cluster raft\ncrahs n1");
+    EXPECT_TRUE(window().stage().isShown(PanelId::Scenario));
+}
+
+TEST_F(Strip, ALongSessionThatWasSavedAtItsEndOpensOnItsLanes)
+{
+    open("", "raft nodes=7");
+    const auto saved = run().session().asSession(EventId(run().events())).value();
+    canvas().showMessages();
+    window().open(write("saved.scenario", saved));
+    settle();
+    EXPECT_TRUE(canvas().showsOverview());
+}
+
 TEST_F(Strip, EndsMoveAloneAndTheEndOfTheRunRemovesTheRepair)
 {
     open("at 1s crash n1 for 1s\n");
@@ -209,6 +306,14 @@ TEST_F(Strip, LanesMakeFaultsAndTakeThem)
     const auto from = onBar(0, 2500ms);
     drag(view(), from, {from.x(), view().mapFromGlobal(canvas().mapToGlobal(onLane(2, 1s))).y()});
     EXPECT_THAT(bars(), ElementsAre("n3 is paused 2000-3000"));
+}
+
+TEST_F(Strip, TheNearestLaneTakesADragThatMissesIt)
+{
+    open("");
+    const QPointF below(0, (onLane(1, 1s) - onLane(0, 1s)).y() * 0.45);
+    drag(canvas(), onLane(0, 1s) + below, onLane(0, 2s) + below);
+    EXPECT_THAT(bars(), ElementsAre("n1 is down 1000-2000"));
 }
 
 TEST_F(Strip, OverlappingCutsHaveABarEachAndAMenu)

@@ -8,7 +8,7 @@ namespace lightcone::window {
 
 namespace {
 
-// In pixels from the middle of a lane. Further away, a drag pans the overview.
+// In pixels from the middle of a lane. Further away, a drag pans an overview that is zoomed in.
 constexpr double lanePressReach = 8;
 constexpr double laneDropReach = 24;
 
@@ -51,6 +51,10 @@ StripPane::StripPane(const theme::Theme& theme, run::RunView& run, Stage& stage,
         }
     });
     connect(&canvas, &timeline::Canvas::shownChanged, this, &StripPane::readLanes);
+    connect(&canvas, &timeline::Canvas::shownChanged, this, [this] {
+        const run::TimeRange viewed{m_canvas.scale().first, m_canvas.scale().last()};
+        m_strip->markViewed(m_canvas.showsOverview() ? std::nullopt : std::optional(viewed));
+    });
     m_strip->setNodeFinder(
         [this](QPointF global) { return laneAt(m_canvas.mapFromGlobal(global), laneDropReach); });
     canvas.installEventFilter(this);
@@ -85,7 +89,8 @@ NodeId StripPane::laneAt(QPointF at, double reach) const
 std::optional<StripPane::Target> StripPane::targetAt(QPointF at) const
 {
     const auto& scale = m_canvas.scale();
-    const auto node = laneAt(at, lanePressReach);
+    const bool showsAll = scale.first <= Instant{} && scale.last() >= m_run.now();
+    const auto node = laneAt(at, showsAll ? m_canvas.height() : lanePressReach);
     if (!node || !isVisible() || !m_strip->runStrip() || !editor().canEdit()
         || at.x() < scale.gutter || at.x() > scale.x(m_run.now()) + strip::gripReach) {
         return std::nullopt;

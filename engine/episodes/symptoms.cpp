@@ -262,6 +262,12 @@ void SymptomTracker::end(EventId id, const trace::Symptom& symptom, bool isSeen)
 
 void SymptomTracker::report(Instant now, std::vector<Episode>& episodes) const
 {
+    // A closed connection counts as a silence only after a while, but that begins at its note.
+    for (auto& each : episodes) {
+        if (each.is(Type::Silence) && m_cluster->seesSilenceLate()) {
+            each.from = m_cluster->trace()[each.evidence.back()].at;
+        }
+    }
     const auto silences = silencesIn(episodes);
     const auto members = m_cluster->members().size();
     for (std::size_t i = 0; i < silences.size(); ++i) {

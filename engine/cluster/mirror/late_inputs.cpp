@@ -113,15 +113,22 @@ void InputMerge::resume(NodeLog& log, const cluster::HybridTime& time,
                         const NodeClock::Reading& reading, Duration now)
 {
     const bool hasGap = std::exchange(log.hasGap, false);
+    const bool mayHaveStopped = !log.recordsStandstills
+        && Duration(reading.corrected() - log.reached.corrected()) >= trace::silentAfter;
     if (!std::exchange(log.resumes, false)) {
+        if (log.fillsUntil && mayHaveStopped) {
+            const std::string why(trace::sendsNothing);
+            remark(log, now, ReachabilityChanged{false, why});
+            for (const auto& text : {why, std::string(trace::heardLatePrefix) + why}) {
+                log.items.push_back(
+                    {time, now, !log.live, ReachabilityChanged{true, text}, reading});
+            }
+        }
         log.reached = reading;
         return;
     }
     const auto why = std::exchange(log.whyAbsent, std::nullopt);
-    // A node that does not record its standstills may have stood still while it took no step.
-    if (why && !hasGap
-        && (log.recordsStandstills
-            || Duration(reading.corrected() - log.reached.corrected()) < trace::silentAfter)) {
+    if (why && !hasGap && !mayHaveStopped) {
         remark(log, now, ReachabilityChanged{true, std::string(trace::heardLatePrefix) + *why});
         log.fillsUntil = now;
     } else {

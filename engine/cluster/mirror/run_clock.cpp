@@ -138,7 +138,12 @@ void RunClock::agree(Duration came)
     const auto apart = least > Duration::zero() ? least : std::min(most, Duration::zero());
     if (apart < clocksApart && apart > -clocksApart) {
         m_apartSince.reset();
-        m_anchor += apart / 64; // clocks drift, so follow slowly
+        // A delay can only make them look behind. That may also be drift, so follow it slowly.
+        const auto step = apart > Duration::zero() ? apart : apart / 64;
+        m_anchor += step;
+        for (auto& [node, ahead] : m_ahead) {
+            ahead -= step;
+        }
         return;
     }
     if (!m_apartSince) {

@@ -99,7 +99,8 @@ TEST(EpisodeSources, AClosedConnectionIsASilenceOnlyIfNothingFollowsSoon)
     run.add(1300ms, trace::Kind::Note, 3, trace::contactNoteText(true, {}));
     run.add(4s, trace::Kind::Timer, 3);
     const auto story = storyOf(run.trace, nullptr, EventId(run.trace->size()), {});
-    EXPECT_THAT(namesOf(story.episodes), testing::ElementsAre("start", "crash", "silence"));
+    EXPECT_THAT(namesOf(story.episodes), testing::ElementsAre("start", "silence", "crash"));
+    EXPECT_EQ(story.episodes.at(1).from, Instant(1s));
     EXPECT_EQ(story.present.silent, std::vector{NodeId(1)});
     EXPECT_THAT(run.told(), HasSubstr("Now: Nobody is known to lead."));
 }

@@ -40,6 +40,15 @@ TEST(RunClock, InputTimesAreCloseToTheirArrival)
         << "somebody has set its clock";
 }
 
+TEST(RunClock, ADelayedFirstWatermarkMovesNoLaterInput)
+{
+    RunClock clock;
+    clock.at(after(0s), 0s, true);
+    clock.watermark(n1, after(1s), 1800ms);
+    clock.watermark(n1, after(2s), 2s);
+    EXPECT_EQ(clock.at(after(3s), 3s, false), Instant(3s));
+}
+
 /// Ten watermarks per second from `from` on, from a clock that is ahead, with that delay.
 void beats(ClockOffset& offset, Duration from, Duration length, Duration ahead, Duration way)
 {

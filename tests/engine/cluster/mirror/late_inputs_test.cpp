@@ -136,7 +136,8 @@ TEST_F(LateInputs, StoppedNodesOfAnEarlierReleaseReturnWhenTheyRunAgain)
     for (std::size_t place = 0; place < 3; ++place) {
         run.watcher.setMuted(place, true);
     }
-    run.cluster.now += 9s;
+    run.cluster.pass(100ms); // steps that they report only afterwards
+    run.cluster.now += 8900ms;
     run.watcher.poll();
     for (std::size_t place = 0; place < 3; ++place) {
         run.watcher.setMuted(place, false);

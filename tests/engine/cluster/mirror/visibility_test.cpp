@@ -249,9 +249,10 @@ TEST_F(PartlySeen, AWriteThatIsGoneAfterAGapIsTold)
         ask("get paid");
         ask("put b 1");
         EXPECT_GE(found(Type::MissedWrite), 1);
+        const bool hasSiblings = settings.ends_with("quorum"); // such answers are never judged
         EXPECT_EQ(session::linearizabilityOf(run->trace(), run->world().last(), 100'000)
                       .verdict.standing(),
-                  judge::Standing::Suspect);
+                  hasSiblings ? judge::Standing::NotJudged : judge::Standing::Suspect);
         if (!check.empty()) {
             EXPECT_THAT(broken(), Contains(check));
         }

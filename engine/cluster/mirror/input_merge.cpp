@@ -203,7 +203,7 @@ void InputMerge::add(RequestTimedOut gaveUp)
 bool InputMerge::hasCaughtUp() const
 {
     return m_begun && std::ranges::all_of(m_logs, [](const NodeLog& log) {
-               return (log.live || log.silent || log.lost)
+               return (log.live || log.silent || log.lost || !(log.open || log.expected))
                    && (log.items.empty() || !log.items.front().past);
            });
 }

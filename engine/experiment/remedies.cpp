@@ -86,7 +86,7 @@ Result<scenario::PlanPtr> clusterWith(const Variable& variable, const std::strin
 }
 
 /// Of a count or a time; nothing for other values.
-std::optional<std::int64_t> magnitudeOf(const std::string& value)
+std::optional<std::int64_t> countOrTimeOf(const std::string& value)
 {
     if (acts::isNumber(value)) {
         return std::strtoll(value.c_str(), nullptr, 10);
@@ -98,9 +98,9 @@ std::optional<std::int64_t> magnitudeOf(const std::string& value)
 /// Whether `one` changes the same setting in the same direction, but by less.
 bool isSmallerChange(const Remedy& one, const Remedy& other)
 {
-    const auto own = magnitudeOf(one.variable.own);
-    const auto near = magnitudeOf(one.value);
-    const auto far = magnitudeOf(other.value);
+    const auto own = countOrTimeOf(one.variable.own);
+    const auto near = countOrTimeOf(one.value);
+    const auto far = countOrTimeOf(other.value);
     return one.variable.card.name == other.variable.card.name && own && near && far
         && std::min(*own, *far) < *near && *near < std::max(*own, *far);
 }

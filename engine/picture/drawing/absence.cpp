@@ -1,5 +1,6 @@
 #include "engine/picture/drawing/absence.h"
 
+#include "engine/trace/coverage.h"
 #include "engine/trace/silence.h"
 
 namespace lightcone::picture {
@@ -7,7 +8,10 @@ namespace lightcone::picture {
 AbsenceWords absenceWords(const trace::About& about, const trace::Event& begin, const Words& words)
 {
     const auto source = trace::capabilitiesOf(about);
-    if (!source.seesCrashes || trace::contactOf(about, begin)) {
+    if (trace::contactOf(about, begin)) {
+        return {words.said("not known"), words.said("{} gives no answer"), words.said("no answer")};
+    }
+    if (!source.seesCrashes) {
         return {words.said("no answer"), words.said("{} gives no answer"), words.said("no answer")};
     }
     if (begin.kind == trace::Kind::Crash
@@ -32,9 +36,13 @@ AbsenceWords absenceWords(const trace::About& about, const trace::Trace* trace, 
     return absenceWords(about, {}, words);
 }
 
-std::string unstartedWords(const trace::About& about, const Words& words)
+std::string unstartedWords(const trace::About& about, const trace::Trace* trace, NodeId node,
+                           EventId now, const Words& words)
 {
-    return trace::capabilitiesOf(about).seesStart ? words.notStarted : words.said("no record");
+    if (trace != nullptr && trace::isRemoved(*trace, node, now)) {
+        return words.said("removed");
+    }
+    return trace::capabilitiesOf(about).seesStart ? words.notStarted : words.said("not seen");
 }
 
 } // namespace lightcone::picture

@@ -7,6 +7,9 @@
 namespace lightcone::protocols::saga {
 namespace {
 
+template <class Judge>
+concept JudgesOneService = Judge::isOfOneService;
+
 /// Calls a judge for each local transaction that has an effect.
 template <class Judge>
 class EachEffect
@@ -30,6 +33,7 @@ public:
         return finding;
     }
 
+    void afterGap() requires JudgesOneService<Judge> { m_ledger.afterGap(); }
     [[nodiscard]] auto remembered() const { return std::tie(m_ledger); }
 
 private:
@@ -100,6 +104,7 @@ struct OnlyWhatRan
 struct ExactlyOnce
 {
     static constexpr bool needsWholeRun = false;
+    static constexpr bool isOfOneService = true;
 
     static Finding judge(const Step& step, const Ledger& ledger, const Fact& fact, const Commit&,
                          const SagaPlan& plan)

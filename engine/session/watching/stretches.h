@@ -3,7 +3,9 @@
 #include "engine/query/cluster.h"
 #include "engine/session/live_watch.h"
 #include "engine/session/playback/breakpoint.h"
+#include "engine/trace/time_of_day.h"
 
+#include <deque>
 #include <filesystem>
 #include <functional>
 #include <future>
@@ -36,6 +38,11 @@ public:
     /// if its events have other numbers.
     void follow(trace::TracePtr);
 
+    /// The end of the run is made again in this trace. Its new events are judged, but until
+    /// finishRebuild(), what has triggered before does not trigger again.
+    void rewind(trace::TracePtr);
+    void finishRebuild();
+
     /// query: the trigger's, parsed.
     void setTrigger(Trigger, std::optional<query::Query> query);
 
@@ -44,6 +51,11 @@ public:
     [[nodiscard]] bool asksStates() const { return m_trigger && m_trigger->asksStates(); }
 
     void keep(EventId, std::string why);
+
+    // For a run that judges the trigger by itself, in place of follow() and judge().
+    [[nodiscard]] std::string armedQuery() const { return m_query ? m_query->text() : ""; }
+    void fire(const Result<EventId>&); ///< the error says why the query cannot be judged
+    void moveTo(trace::TracePtr, const std::function<EventId(EventId)>& sameEvent);
 
     /// Whether a stretch waits for its end.
     [[nodiscard]] bool waits() const { return m_stretch.has_value(); }
@@ -63,6 +75,17 @@ public:
     static constexpr unsigned mostTriggered = 20;
 
 private:
+    /// A time in which a reason has had its chance to trigger.
+    struct Judged
+    {
+        std::string why;
+        trace::TimeOfDay from;
+        trace::TimeOfDay until;
+    };
+
+    bool isNew(EventId, const std::string& why);
+    void cover(EventId, std::string why);
+    [[nodiscard]] trace::TimeOfDay timeOf(EventId) const;
     void arm();
     void collect();
     [[nodiscard]] EventId last() const { return EventId(m_trace->size()); }
@@ -77,6 +100,9 @@ private:
     unsigned m_triggered = 0;
     std::optional<Stretch> m_stretch;
     std::optional<Duration> m_deadline; ///< of m_stretch
+    std::deque<Judged> m_judged;
+    trace::TracePtr m_replaced; ///< while the run is rebuilt
+    std::optional<Stretch> m_waited; ///< in m_replaced
     std::filesystem::path m_file; ///< that m_writing writes
     std::future<Result<void>> m_writing; ///< its destructor waits for the file
 };

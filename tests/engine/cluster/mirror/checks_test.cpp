@@ -142,7 +142,8 @@ TEST_F(LiveChecks, EarlyRequestsStopWholeRunInvariantsUntilAllRecordsHaveCome)
     watcher->setConnected(2, false);
     boot();
     goOn(200);
-    expectNotJudged("received a request while some nodes were unreachable");
+    EXPECT_THAT(verdict("validity").verdict.text,
+                HasSubstr("received a request while some nodes were unreachable"));
     watcher->setConnected(2, true);
     goOn(200);
     EXPECT_EQ(verdict("validity").verdict.text, "");

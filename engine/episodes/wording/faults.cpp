@@ -176,10 +176,11 @@ Wording Narrator::recovery() const
                 describe::Tone::Good};
     }
     if (is(Type::Removed)) {
-        Wording wording{say("{node} was removed from the cluster")};
+        Wording wording{say(isOne() ? "{node} was removed from the cluster"
+                                    : "{node} were removed from the cluster")};
         if (valueOf("past") == "unknown") {
             wording.lines.push_back(
-                say("That may have been earlier: its own steps were not seen."));
+                say("That may have been earlier: the removal itself was not seen."));
         }
         return wording;
     }

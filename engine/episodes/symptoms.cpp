@@ -110,6 +110,64 @@ bool isEffectOf(const Episode& effect, const Episode& fault)
         || (lateBy > 0s && (isOfItsNodes || waitsForNodesOf(effect, fault)));
 }
 
+/// How long the node was neither paused nor down.
+Duration runningTimeOf(const Cluster& cluster, NodeId node, Instant from, Instant to)
+{
+    using Condition = analysis::Condition::Kind;
+    auto ran = to - from;
+    for (const auto kind : {Condition::Paused, Condition::Down}) {
+        for (const auto& each : cluster.facts().conditions().during(from, to, kind, node)) {
+            ran -= std::min(each.to, to) - std::max(each.from, from);
+        }
+    }
+    return ran;
+}
+
+/// A record that came late can show that the node's peers had lost it too: they sent to it, and no
+/// message passed either way. Nodes that were also `late` may share its host, and do not count.
+std::vector<Episode> isolationsBetween(const Cluster& cluster, EventId begin, EventId end,
+                                       std::map<NodeId, EventId> late)
+{
+    const auto& trace = cluster.trace();
+    const auto node = trace[begin].node;
+    trace::forEach(trace, begin, end, [&](EventId id, const trace::Event& event) {
+        if (trace::contactOf(cluster.about(), event)) {
+            late.emplace(event.node, id);
+        }
+    });
+    std::vector<Episode> found;
+    EventId firstSent;
+    auto peerSentAt = Instant::max();
+    const auto endAt = [&](Instant at) {
+        if (peerSentAt < at && runningTimeOf(cluster, node, peerSentAt, at) >= trace::silentAfter) {
+            auto& episode = found.emplace_back(
+                episodeAt(Kind::Fault, Type::Silence, firstSent, trace[firstSent].at, at));
+            episode.nodes = {node};
+            episode.evidence = episode.parts = {firstSent};
+            episode.values = {{"measured", "true"}};
+        }
+        firstSent = {};
+        peerSentAt = Instant::max();
+    };
+    trace::forEach(trace, begin, end, [&](EventId id, const trace::Event& event) {
+        const auto peer = event.node == node ? event.peer : event.node;
+        if ((event.node != node && event.peer != node) || isClient(peer) || late.contains(peer)) {
+            return;
+        }
+        const auto reason = static_cast<trace::DropReason>(event.detail);
+        const bool isInjected = event.kind == trace::Kind::Drop
+            && (reason == trace::DropReason::Cut || reason == trace::DropReason::Rule);
+        if (event.kind == trace::Kind::Send) {
+            firstSent = firstSent ? firstSent : id;
+            peerSentAt = event.node == node ? peerSentAt : std::min(peerSentAt, event.at);
+        } else if (event.kind == trace::Kind::Deliver || isInjected) {
+            endAt(event.at);
+        }
+    });
+    endAt(trace[end].at);
+    return found;
+}
+
 } // namespace
 
 SymptomTracker::SymptomTracker(Cluster& cluster, Findings& findings)
@@ -132,12 +190,10 @@ void SymptomTracker::seeContact(EventId id, const trace::Event& event)
 {
     if (const auto note = m_heardLate.extract(event.node)) {
         const auto from = m_cluster->trace()[note.mapped()].at;
-        auto ran = event.at - from;
-        for (const auto& pause : m_cluster->facts().conditions().during(
-                 from, event.at, analysis::Condition::Kind::Paused, event.node)) {
-            ran -= std::min(pause.to, event.at) - std::max(pause.from, from);
+        for (auto& each : isolationsBetween(*m_cluster, note.mapped(), id, m_heardLate)) {
+            m_findings->add(std::move(each));
         }
-        if (ran >= trace::silentAfter) {
+        if (runningTimeOf(*m_cluster, event.node, from, event.at) >= trace::silentAfter) {
             auto episode =
                 episodeAt(Kind::OfProtocol, Type::HeardLate, note.mapped(), from, event.at);
             episode.nodes = {event.node};

@@ -30,7 +30,7 @@ std::optional<Line> lineOf(const Episode& finding, const trace::About& about, Ev
     if (finding.logged || finding.isCondition || finding.is(Type::Earlier) || isCost(finding)) {
         return std::nullopt;
     }
-    if (isChange(finding) || finding.is(Type::StepDown, Type::Condition)) {
+    if (isChange(finding) || finding.is(Type::StepDown, Type::Condition, Type::MissedWrite)) {
         return Line{isChange(finding) ? Line::Kind::Change : Line::Kind::Reaction, finding.from,
                     finding.event, finding};
     }

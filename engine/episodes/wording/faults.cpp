@@ -64,6 +64,11 @@ std::string Narrator::lifeTitle() const
     if (is(Type::Silence) && valueOf("answered") == "never") {
         return say(isOne() ? "{node} does not answer" : "{node} do not answer");
     }
+    if (is(Type::Silence) && !valueOf("measured").empty()) {
+        return say(m_episode.count > 1
+                       ? "No message of the other nodes reached {node}"
+                       : "No message of the other nodes reached {node} for {duration}");
+    }
     if (is(Type::Silence)) {
         return say(isOne() ? "{node} stops answering" : "{node} stop answering");
     }

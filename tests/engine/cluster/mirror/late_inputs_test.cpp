@@ -91,6 +91,21 @@ TEST_F(LateInputs, AStallIsNotKnownAndThenFilledIn)
     expectNoHarm();
 }
 
+TEST_F(LateInputs, AHostWhoseLinkWasDownRemainsTheCause)
+{
+    begin();
+    run.cluster.unplugged = run.plan->setup->members.at(leader).id;
+    run.watcher.setStalled(leader, true);
+    run.pass(4s);
+    run.cluster.unplugged = {};
+    run.pass(2s);
+    run.watcher.setStalled(leader, false);
+    run.pass(1s);
+    EXPECT_THAT(run.told(), testing::ContainsRegex("other nodes reached n. for (3.9|4)"));
+    EXPECT_THAT(run.told(), HasSubstr("took over"));
+    EXPECT_THAT(run.told(), Not(HasSubstr("cause is not known")));
+}
+
 TEST_F(LateInputs, AnOutageInAStallIsToldAfterwards)
 {
     begin();

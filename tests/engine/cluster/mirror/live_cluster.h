@@ -168,7 +168,7 @@ public:
     void send(NodeId to, const cluster::MessageName& name, const cluster::HybridTime& time,
               Bytes body)
     {
-        if (random.chance(loss)) {
+        if (random.chance(loss) || (to == unplugged) != (name.from == unplugged)) {
             return;
         }
         const auto link = std::pair(name.from, to);
@@ -187,6 +187,7 @@ public:
     cluster::InputLogLimits limits;
     Duration now{};
     double loss = 0;
+    NodeId unplugged{}; ///< its messages are lost, and no node records that
     std::vector<std::unique_ptr<ClusterNode>> nodes;
 
 private:

@@ -240,7 +240,9 @@ void RunView::take()
         auto looksAt = m_cursor.followsEnd() ? EventId() : m_cursor.event();
         // Late inputs give the events of a live run other numbers.
         const bool isRebuilt = sameStory && trace() && branch.trace && branch.trace != trace()
-            && !branch.can.fork && branch.trace->about().origin == trace()->about().origin;
+            && !branch.can.fork
+            && trace::capabilitiesOf(branch.trace->about()).seesStart
+                == trace::capabilitiesOf(trace()->about()).seesStart;
         if (isRebuilt) {
             looksAt = trace::counterpartOf(*trace(), looksAt, *branch.trace);
         }

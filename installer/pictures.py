@@ -305,9 +305,9 @@ def film() -> None:
 
 
 # Places in a window of 1280 by 800 pixels. The list of episodes is scrolled to its end.
-FIRST_NODE = (575, 95)
-LAST_EPISODE = (150, 430)
-WHAT_IF = (230, 515)
+FIRST_NODE = (560, 95)
+LAST_EPISODE = (102, 533)
+WHAT_IF = (225, 533)
 SECOND_FAULT = (790, 737)
 OVERVIEW = (1012, 396)
 

@@ -110,6 +110,14 @@ bool isEffectOf(const Episode& effect, const Episode& fault)
         || (lateBy > 0s && (isOfItsNodes || waitsForNodesOf(effect, fault)));
 }
 
+/// A leader that the observer does not hear may still serve.
+bool mayStillLead(Cluster& cluster)
+{
+    const auto* leader = cluster.find(cluster.leader);
+    return cluster.leads(cluster.leader)
+        || (cluster.seesSilenceLate() && leader != nullptr && leader->unheard);
+}
+
 /// How long the node was neither paused nor down.
 Duration runningTimeOf(const Cluster& cluster, NodeId node, Instant from, Instant to)
 {
@@ -176,12 +184,13 @@ SymptomTracker::SymptomTracker(Cluster& cluster, Findings& findings)
 {
 }
 
-/// Whether it only repeats that its node is down or silent.
+/// Whether it only repeats that its node is down or silent, or that the observer had no contact.
+/// A node that has restarted meanwhile has no note of that.
 bool SymptomTracker::isAbsent(const trace::Symptom& symptom) const
 {
     const auto* member = m_cluster->find(trace::memberNamed(m_cluster->about(), symptom.node));
     return symptom.name == trace::unreachedSymptom && member != nullptr
-        && (member->unheard || m_heardLate.contains(member->id)
+        && (member->unheard || (!m_heardLate.empty() && member->lane.event)
             || member->lane.life == trace::Life::Crashed);
 }
 
@@ -193,7 +202,8 @@ void SymptomTracker::seeContact(EventId id, const trace::Event& event)
         for (auto& each : isolationsBetween(*m_cluster, note.mapped(), id, m_heardLate)) {
             m_findings->add(std::move(each));
         }
-        if (runningTimeOf(*m_cluster, event.node, from, event.at) >= trace::silentAfter) {
+        if (trace::contactOf(m_cluster->about(), event) == trace::Contact::Heard
+            && runningTimeOf(*m_cluster, event.node, from, event.at) >= trace::silentAfter) {
             auto episode =
                 episodeAt(Kind::OfProtocol, Type::HeardLate, note.mapped(), from, event.at);
             episode.nodes = {event.node};
@@ -255,8 +265,7 @@ void SymptomTracker::see(EventId id, const trace::Event& event)
         end(id, symptom, note->says == trace::SymptomNote::Says::Over);
     } else if (m_cluster->facts().conditions().symptoms().contains(id) && !isAbsent(symptom)
                && symptom.name != trace::injectedSymptom
-               && (symptom.name != trace::leaderlessSymptom
-                   || !m_cluster->leads(m_cluster->leader))) {
+               && (symptom.name != trace::leaderlessSymptom || !mayStillLead(*m_cluster))) {
         const bool isFault =
             symptom.name == trace::disconnectedSymptom || symptom.name == trace::asideSymptom;
         auto episode = episodeAt(isFault ? Kind::Fault : Kind::OfProtocol, Type::Condition, id,

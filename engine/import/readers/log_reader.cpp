@@ -103,6 +103,9 @@ LogReader::Activity LogReader::poll()
     if (m_state) {
         const bool waits =
             m_state == State::Connected && now - m_lastWhole > std::chrono::seconds(1);
+        if (waits) {
+            m_why.clear(); // It would be told again when the line is complete.
+        }
         const std::pair shown(*m_state, waits ? "its last line is not complete yet" : m_why);
         if (std::exchange(m_reported, shown) != shown) {
             m_sink.setState(m_name, shown.first, shown.second);

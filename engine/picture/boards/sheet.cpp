@@ -193,7 +193,7 @@ TextItem Sheet::roleText(const trace::NodeState& node) const
     }
     if (isUnheard) {
         const bool isLog = trace::capabilitiesOf(about).readsLines;
-        return {{}, words.said(isLog ? "log has ended" : "no answer"), Ink::Bad, 10.5};
+        return {{}, words.said(isLog ? "no later line" : "no answer"), Ink::Muted, 10.5};
     }
     const auto& covered = options.covered;
     if (std::ranges::find(covered, path("role", Facet::Role)) != covered.end()) {

@@ -64,11 +64,16 @@ FaultTexts textsOfCuts(const OverviewFrame& frame, const CutLinks& cuts, EventId
     return texts;
 }
 
-/// A loss of contact is a state of the observer.
-Ink inkOfFault(const OverviewFrame& frame, EventId begin)
+/// That is a state of the observer, and no fault. The node's lane shows it.
+bool isLossOfContact(const OverviewFrame& frame, const TimeSpans& spans, const SpanBar& place)
 {
-    return begin && trace::contactOf(frame.about, frame.index.trace()[begin]) ? Ink::Muted
-                                                                              : Ink::Bad;
+    for (auto i = place.first; i < place.first + place.count; ++i) {
+        const auto begin = spans[i].event;
+        if (!begin || !trace::contactOf(frame.about, frame.index.trace()[begin])) {
+            return false;
+        }
+    }
+    return true;
 }
 
 FaultTexts textsOfNodes(const OverviewFrame& frame, const FaultBar& bar)
@@ -216,7 +221,9 @@ std::vector<FaultBar> faultsInView(const OverviewFrame& frame,
                 continue;
             }
             for (const auto& place : frame.barsOf(spans)) {
-                all.push_back({&target, &spans, place, {target.node}, 0, place.to});
+                if (!isLossOfContact(frame, spans, place)) {
+                    all.push_back({&target, &spans, place, {target.node}, 0, place.to});
+                }
             }
         }
     }
@@ -291,14 +298,13 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
         if (frame.stripIndex != nullptr) {
             addActBars(frame, bar, rect, subject, bar.others > 0 || bar.place.count > 1);
         }
-        const auto ink = inkOfFault(frame, subject.event);
         const double opacity = bar.target->kind == Kind::Violation ? 0.9 : 0.45;
-        frame.drawing.add(width > 12 ? RectItem{rect, 4, {ink, 0.15}}
-                                     : RectItem{rect, 0, {ink, opacity}},
+        frame.drawing.add(width > 12 ? RectItem{rect, 4, {Ink::Bad, 0.15}}
+                                     : RectItem{rect, 0, {Ink::Bad, opacity}},
                           subject);
         frame.labels.block(rect);
         // All of a fault's name beside its bar says more than a part of it within.
-        if (!frame.labelInside(rect, {texts.front()}, ink, subject)) {
+        if (!frame.labelInside(rect, {texts.front()}, Ink::Bad, subject)) {
             unlabelled.emplace_back(rect, std::move(texts), subject);
         }
     }
@@ -307,10 +313,9 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
                              [](const auto& each) { return std::get<Rect>(each).width; });
     unlabelled.resize(std::min(unlabelled.size(), mostLabelled));
     for (const auto& [rect, texts, subject] : unlabelled) {
-        const auto ink = inkOfFault(frame, subject.event);
-        if (!frame.labelBeside(rect, {texts.front()}, ink, subject)
-            && !frame.labelInside(rect, texts, ink, subject)) {
-            frame.labelBeside(rect, texts, ink, subject);
+        if (!frame.labelBeside(rect, {texts.front()}, Ink::Bad, subject)
+            && !frame.labelInside(rect, texts, Ink::Bad, subject)) {
+            frame.labelBeside(rect, texts, Ink::Bad, subject);
         }
     }
     return top + faultPitch * static_cast<double>(rows);

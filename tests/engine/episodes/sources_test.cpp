@@ -105,6 +105,35 @@ TEST(EpisodeSources, AClosedConnectionIsASilenceOnlyIfNothingFollowsSoon)
     EXPECT_THAT(run.told(), HasSubstr("Now: Nobody is known to lead."));
 }
 
+TEST(EpisodeSources, PollsThatFailInAStallAreNoAlarmsOfTheCluster)
+{
+    const auto namesWith = [](const std::string& note, const trace::Symptom& symptom) {
+        WrittenRun run(trace::realNodesOrigin);
+        run.begin();
+        run.add(1s, trace::Kind::Note, 1, note);
+        run.find(4s, {symptom});
+        return namesOf(storyOf(run.trace, nullptr, EventId(run.trace->size()), {}).findings);
+    };
+    const auto hasAlarm = testing::Contains("condition");
+    const trace::Symptom unreached{trace::unreachedSymptom, "n2", "", "n2 is not reached"};
+    EXPECT_THAT(namesWith("all is well", unreached), hasAlarm);
+    EXPECT_THAT(namesWith(std::string(trace::heardLatePrefix), unreached), testing::Not(hasAlarm));
+    EXPECT_THAT(namesWith(std::string(trace::unheardNote),
+                          {trace::leaderlessSymptom, "", "", "no member leads"}),
+                testing::Not(hasAlarm));
+}
+
+TEST(EpisodeSources, ContactIsNotBackIfTheLateRecordEnds)
+{
+    for (const bool isBack : {true, false}) {
+        WrittenRun run(trace::realNodesOrigin);
+        run.begin();
+        run.add(1s, trace::Kind::Note, 2, std::string(trace::heardLatePrefix));
+        run.add(4s, trace::Kind::Note, 2, trace::contactNoteText(isBack, "reset"));
+        EXPECT_EQ(run.told().find("Contact is back") != std::string::npos, isBack);
+    }
+}
+
 TEST(EpisodeSources, AnInvitationToConnectAgainIsNoSilence)
 {
     WrittenRun run(trace::realNodesOrigin);

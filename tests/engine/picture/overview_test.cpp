@@ -231,9 +231,9 @@ TEST(Overview, TellsARealNodesSilenceFromItsCrash)
     const auto back = note(4s, 2, true);
     author.put(6s, NodeId(2), trace::Kind::Timer);
     const auto trace = author.trace();
-    EXPECT_THAT(
-        allTexts(overview(trace, {{}, Instant(6s)}, {}, SvgMeasure())),
-        IsSupersetOf({"n1 is down", "n2 gives no answer", "n3 gives no answer", "not known"}));
+    EXPECT_THAT(allTexts(overview(trace, {{}, Instant(6s)}, {}, SvgMeasure())),
+                testing::AllOf(IsSupersetOf({"n1 is down", "not known"}),
+                               testing::Not(testing::Contains("n2 gives no answer"))));
     OverviewIndex index(trace);
     index.grow();
     EXPECT_EQ(index.faultsOf(trace::Kind::Crash, NodeId(1)).size(), 1U);

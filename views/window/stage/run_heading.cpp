@@ -67,8 +67,8 @@ void RunHeading::refresh()
     m_title->setText(open ? title() : tr("No run is open"));
     m_branch->setVisible(open);
     if (open) {
-        const auto name = fontMetrics().elidedText(q(m_run.snapshot().branch().name),
-                                                   Qt::ElideMiddle, widestName);
+        const auto name =
+            fontMetrics().elidedText(q(m_run.snapshot().branch().name), Qt::ElideRight, widestName);
         m_branch->setText(plainEntry(name) + QStringLiteral(" ▾"));
     }
 }

@@ -59,8 +59,8 @@ bool World::isStillDue(const Due& due) const
 /// CoDel, a burst may fill the queue, but a lasting overload keeps it short.
 bool World::sheds(const Due& message) const
 {
-    constexpr int burstsInTimeout = 2;
-    constexpr int shortQueuesInTimeout = 16;
+    constexpr int burstsInTimeout = 4;
+    constexpr int shortQueuesInTimeout = 32;
     const auto& packet = m_packets[message.where];
     const bool isNewWork =
         packet.channel == trace::Channel::Request || packet.timeLeft > Duration::zero();

@@ -84,9 +84,9 @@ TEST(Limits, aProcessorServesInTurnAndDropsWhatItsQueueCannotHold)
     EXPECT_EQ(waits[0].to, at(21ms));
 }
 
-TEST(Limits, aBurstMayQueueForHalfATimeOutAndALastingOverloadForLess)
+TEST(Limits, aBurstMayQueueLongerThanALastingOverload)
 {
-    LimitedRun run({{"cpuTime", "10ms"}, {"clientTimeout", "320ms"}, {"clientPatience", "320ms"}});
+    LimitedRun run({{"cpuTime", "10ms"}, {"clientTimeout", "640ms"}, {"clientPatience", "640ms"}});
     const auto admittedOfTwentyAt = [&](Duration time) {
         run.until(time);
         const auto before = run.drops(trace::droppedByOverflow).size();

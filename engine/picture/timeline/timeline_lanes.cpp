@@ -251,7 +251,8 @@ std::vector<Bar> crowdOf(const Frame& frame, const std::vector<std::uint32_t>& r
         if (next != at) {
             const auto count = static_cast<std::uint64_t>(next - at);
             const EventId last(*std::prev(next));
-            bars.push_back({x, x + column - 1, EventId(*at), last, count, 0, last});
+            const auto end = count > 1 ? last : frame.index.replyOf(last);
+            bars.push_back({x, x + column - 1, EventId(*at), end, count, 0, last});
         }
         at = next;
     }

@@ -141,6 +141,14 @@ TEST(TimelineClients, CountsAllOperations)
     EXPECT_LT(drawing.items.size(), 6000U) << "the cost follows the picture's size";
 }
 
+TEST(TimelineClients, DrawsALoneOpenRequestBesideACrowd)
+{
+    Crowd crowd(300, 20, 5ms);
+    crowd.author.put(1s, clientId(1), trace::Kind::Request, {}, NodeId(1));
+    crowd.index->grow();
+    EXPECT_EQ(operationsIn(crowd.draw(0ms, 1100ms), crowd, clientsLane), 6001U);
+}
+
 TEST(TimelineClients, CanHaveSeparateLanes)
 {
     Crowd crowd(30, 2, 5ms);

@@ -114,7 +114,7 @@ bool Agent::shed(RequestId id, Out& out)
     if (m_openLimit == 0 || m_open.size() < m_openLimit) {
         return false;
     }
-    out.applies("shedsLoad", m_openLimit);
+    out.applies("limitsRequests", m_openLimit);
     ++m_failed;
     out.refuse(id, "overloaded");
     return true;

@@ -160,7 +160,7 @@ constexpr node::RuleRow attemptRules[] = {
     {"redirects", "It is not this client's agent: name the right one.",
      "So clients are spread over the agents.", "Lightcone's addition",
      "{node} sends {from} on to {1}. That is this client's agent."},
-    {"shedsLoad", "Many requests are open, and answers come too late: refuse new ones.",
+    {"limitsRequests", "Many requests are open, and answers come too late: refuse new ones.",
      "Each late answer halves the limit of open requests, and each quick one adds one.",
      "Lightcone's addition",
      "{node} refuses a request of {from}. It has reached its limit of open requests: {1}."},

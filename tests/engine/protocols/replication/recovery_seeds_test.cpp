@@ -85,10 +85,10 @@ TEST(ReplicationOverload, QuorumsRecoverOnlyWithTheNewSteps)
 
 TEST(ReplicationOverload, APrimaryWhoseOneQueueIsFullGoesOnServing)
 {
-    const auto worstSecondIn = [](const std::string& release) {
+    const auto worstSecondWith = [](const std::string& settings) {
         using std::chrono::seconds;
         const auto replies = test::usefulRepliesOf(
-            "cluster replication clients=64 nodeBandwidth=200kB/s release=" + release
+            "cluster replication clients=64 nodeBandwidth=200kB/s " + settings
             + "\nrun 500ms\nload rate=max mix=put:1 keys=5 length=2000\nrun 10s\n");
         auto worst = replies.perSecond(seconds(2), seconds(3)); // after the first burst
         for (int second = 3; second < 10; ++second) {
@@ -96,8 +96,10 @@ TEST(ReplicationOverload, APrimaryWhoseOneQueueIsFullGoesOnServing)
         }
         return worst;
     };
-    EXPECT_GT(worstSecondIn("0.6"), 25); // The queue has room for 49.
-    EXPECT_LT(worstSecondIn("0.5"), 25);
+    EXPECT_GT(worstSecondWith(""), 25); // The queue has room for 49.
+    // With such patient clients the machine sheds no load, so only the protocol's pacing acts.
+    EXPECT_GT(worstSecondWith("clientTimeout=1m seed=2"), 25);
+    EXPECT_LT(worstSecondWith("clientTimeout=1m seed=2 release=0.5"), 25);
 }
 
 TEST(ReplicationOverload, HintsDrainThroughANarrowLink)

@@ -118,6 +118,10 @@ TEST_P(OlderMajority, ErasesNothingAfterARestartOfAll)
 {
     beginWithData("--protocol " + GetParam());
     const auto count = static_cast<std::uint32_t>(nodes->addresses.size());
+    // The copies must be of one moment, or one of them knows that another is too old.
+    for (std::uint32_t node = 2; node <= count; ++node) {
+        nodes->node(node).send(SIGSTOP);
+    }
     for (std::uint32_t node = 2; node <= count; ++node) {
         copyWhileItRuns(node);
     }

@@ -114,7 +114,7 @@ TEST(EpisodeSources, PollsThatFailInAStallAreNoAlarmsOfTheCluster)
         run.find(4s, {symptom});
         return namesOf(storyOf(run.trace, nullptr, EventId(run.trace->size()), {}).findings);
     };
-    const auto hasAlarm = testing::Contains("condition");
+    const auto hasAlarm = testing::Contains(testing::AnyOf("unreached", "leaderless"));
     const trace::Symptom unreached{trace::unreachedSymptom, "n2", "", "n2 is not reached"};
     EXPECT_THAT(namesWith("all is well", unreached), hasAlarm);
     EXPECT_THAT(namesWith(std::string(trace::heardLatePrefix), unreached), testing::Not(hasAlarm));

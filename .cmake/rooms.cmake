@@ -2,12 +2,17 @@
 
 include_guard(GLOBAL)
 
-# Sources of the folders (relative to the project's root) into `result`. A source stands for itself.
+# Sources of the folders (relative to the project's root) into `result`. A source stands for itself
+# and its header.
 function(lightcone_sources result)
     set(all "")
     foreach(folder IN LISTS ARGN)
         if(folder MATCHES "\\.cpp$")
             list(APPEND all "${PROJECT_SOURCE_DIR}/${folder}")
+            string(REGEX REPLACE "cpp$" "h" header "${PROJECT_SOURCE_DIR}/${folder}")
+            if(EXISTS "${header}")
+                list(APPEND all "${header}")
+            endif()
             continue()
         endif()
         file(GLOB_RECURSE found CONFIGURE_DEPENDS
@@ -17,14 +22,14 @@ function(lightcone_sources result)
     set(${result} "${all}" PARENT_SCOPE)
 endfunction()
 
-# Adds what moc makes of the headers of `folder` to the target. moc is not shown what these headers
+# Adds what moc makes of the target's headers to the target. moc is not shown what these headers
 # include: it needs nothing of that, and takes twenty times as long with it. From a header without
 # Q_OBJECT it makes an empty source, so that nothing is to be changed here for a new class.
-function(lightcone_moc target folder)
-    file(GLOB_RECURSE headers CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/${folder}/*.h")
-    string(MAKE_C_IDENTIFIER "${folder}" room)
+function(lightcone_moc target)
+    get_target_property(headers ${target} SOURCES)
+    list(FILTER headers INCLUDE REGEX "\\.h$")
     set(made "")
-    set(text "// What moc made of the headers of ${folder}.\n")
+    set(text "// What moc made of the headers of ${target}.\n")
     foreach(header IN LISTS headers)
         cmake_path(RELATIVE_PATH header BASE_DIRECTORY "${PROJECT_SOURCE_DIR}" OUTPUT_VARIABLE name)
         string(MAKE_C_IDENTIFIER "${name}" file)
@@ -35,12 +40,12 @@ function(lightcone_moc target folder)
         string(APPEND text "#include \"${file}\"\n")
     endforeach()
     file(MAKE_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}/moc")
-    set(all "${CMAKE_CURRENT_BINARY_DIR}/moc/${room}.cpp")
+    set(all "${CMAKE_CURRENT_BINARY_DIR}/moc/${target}.cpp")
     file(CONFIGURE OUTPUT "${all}" CONTENT "${text}")
     target_sources(${target} PRIVATE "${all}")
     # As commands of the target itself, they would wait until its libraries are linked.
-    add_custom_target(moc_${room} DEPENDS ${made})
-    add_dependencies(${target} moc_${room})
+    add_custom_target(moc_${target} DEPENDS ${made})
+    add_dependencies(${target} moc_${target})
 endfunction()
 
 # Makes the precompiled header of a profile. GCC can crash if it has other options than its user.
@@ -97,9 +102,7 @@ function(lightcone_unit)
     list(REMOVE_ITEM sources "" ${others})
     add_library(${ARG_NAME} ${ARG_TYPE} ${sources})
     if(ARG_PROFILE STREQUAL "views")
-        foreach(folder IN LISTS ARG_FOLDERS)
-            lightcone_moc(${ARG_NAME} ${folder})
-        endforeach()
+        lightcone_moc(${ARG_NAME})
     endif()
     set_target_properties(${ARG_NAME} PROPERTIES DEFINE_SYMBOL "")
     target_include_directories(${ARG_NAME} PUBLIC "$<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>")

@@ -1,4 +1,4 @@
-# The three programs: composition only.
+# The programs: composition only.
 
 # Sanitizers bring their own allocator. Without mimalloc, the system's is used.
 find_library(LIGHTCONE_MIMALLOC mimalloc)
@@ -31,6 +31,9 @@ lightcone_program(NAME lightcone-node FOLDERS app/node app/output PROFILE cold
                   LINKS lightcone_allocator lightcone_catalog lightcone_version)
 # The window waits for no module. The target `programs` builds them all.
 if(LIGHTCONE_WINDOW)
-    lightcone_program(NAME lightcone FOLDERS app/desktop app/output PROFILE views
+    lightcone_program(NAME lightcone FOLDERS app/desktop app/output app/shell PROFILE views
                       LIBRARIES lightcone_views_window LINKS lightcone_resources lightcone_version)
+    # The first window of installer/run. It is not installed.
+    lightcone_program(NAME lightcone-lessons FOLDERS app/lessons app/shell PROFILE views
+                      LIBRARIES lightcone_views_lessons LINKS lightcone_resources)
 endif()

@@ -1,4 +1,4 @@
-# Two shared libraries, and the modules that stand on them. See README.md.
+# The shared libraries, and the modules that stand on them. See README.md.
 
 set(LIGHTCONE_ENGINE_HEADERS
     <algorithm> <array> <chrono> <compare> <cstdint> <deque> <filesystem> <functional> <map> <memory>
@@ -42,7 +42,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
     return()
 endif()
 
-# What the first window needs: traces, the simulator, questions, pictures and sessions.
+# What the window needs: traces, the simulator, questions, pictures and sessions.
 # These inner loops are over a tenth slower unless they are optimised in full.
 set(loops engine/judge/linearizability engine/history/jepsen engine/trace/index.cpp
           engine/picture/timeline/timeline_index.cpp engine/picture/timeline/timeline_lanes.cpp
@@ -56,34 +56,57 @@ set(paths analysis/analysis analysis/grounds analysis/involvement analysis/stall
           episodes/symptoms measure/request_table session/story_reader session/what_if/episode_pairs
           session/what_if/run_comparison)
 list(TRANSFORM paths REPLACE ".+" "engine/\\0.cpp")
-lightcone_unit(NAME lightcone_loops TYPE OBJECT PROFILE hot FOLDERS ${loops})
-lightcone_unit(NAME lightcone_trace TYPE OBJECT PROFILE warm FOLDERS engine/trace WITHOUT ${loops}
-               LIBRARIES PkgConfig::zstd ZLIB::ZLIB)
-lightcone_unit(NAME lightcone_simulation TYPE OBJECT PROFILE warm
-               FOLDERS engine/ancestry engine/faults engine/sim engine/script engine/session/runner)
-lightcone_unit(NAME lightcone_questions TYPE OBJECT PROFILE warm
-               FOLDERS engine/query engine/history engine/judge engine/measure
-               WITHOUT ${loops} ${paths} engine/judge/raft engine/judge/transactions
-                       engine/judge/workloads)
-set(cold engine/picture/boards engine/picture/topology engine/episodes/wording engine/episodes/stored
-         engine/picture/strand)
-lightcone_unit(NAME lightcone_picture TYPE OBJECT PROFILE warm FOLDERS engine/picture
-               WITHOUT ${loops} ${cold})
-lightcone_unit(NAME lightcone_analysis TYPE OBJECT PROFILE warm FOLDERS engine/analysis engine/episodes
-               WITHOUT ${cold} ${paths})
+# The first window shows only lessons. They need none of these, which are listed by their profiles.
+set(laterHot entries keys log pairing reader writer)
+set(laterWarm analysis/path analysis/stated_path episodes/figure/figure_mermaid history/time_order
+              measure/comparison measure/divergence measure/gauges measure/spent measure/standing
+              measure/tally picture/algorithm/account picture/algorithm/changes picture/algorithm/told
+              picture/drawing/palette picture/drawing/svg picture/timeline/recent
+              picture/timeline/timeline_svg script/finished_run session/runner/sweep
+              session/runner/unserved sim/chaos sim/site trace/causality trace/formats/chrome
+              trace/formats/csv trace/formats/event_line trace/formats/format trace/formats/json
+              trace/formats/mermaid trace/formats/shiviz trace/shares trace/state_log)
+set(laterCold acts/narration course/driver course/lesson_schedule course/repair course/tasks/grading
+              episodes/wording/account episodes/wording/request scenario/load_watch scenario/new_run
+              scenario/picture_flaws scenario/reading/all_errors scenario/reading/typing scenario/respelling)
+list(TRANSFORM laterHot REPLACE ".+" "engine/history/jepsen/jepsen_\\0.cpp")
+list(TRANSFORM laterWarm REPLACE ".+" "engine/\\0.cpp")
+list(TRANSFORM laterCold REPLACE ".+" "engine/\\0.cpp")
+list(APPEND laterCold engine/episodes/stored engine/session/editing engine/session/watching
+                      engine/session/what_if)
+set(later ${laterHot} ${laterWarm} ${laterCold} ${paths})
+set(cold engine/picture/boards engine/picture/topology engine/episodes/wording engine/picture/strand)
 # The fuzzers' build runs all tests under the sanitizers, and the long ones spend their time here.
 set(profile cold)
 if(LIGHTCONE_FUZZ)
     set(profile warm)
 endif()
+lightcone_unit(NAME lightcone_loops TYPE OBJECT PROFILE hot FOLDERS ${loops} WITHOUT ${later})
+lightcone_unit(NAME lightcone_simulation TYPE OBJECT PROFILE warm
+               FOLDERS engine/ancestry engine/faults engine/sim engine/script engine/session/runner
+                       engine/trace
+               WITHOUT ${loops} ${later} LIBRARIES PkgConfig::zstd ZLIB::ZLIB)
+lightcone_unit(NAME lightcone_questions TYPE OBJECT PROFILE warm
+               FOLDERS engine/query engine/history engine/judge engine/measure engine/analysis
+                       engine/episodes engine/picture
+               WITHOUT ${loops} ${cold} ${later} engine/judge/raft engine/judge/transactions
+                       engine/judge/workloads)
 lightcone_unit(NAME lightcone_session TYPE OBJECT PROFILE ${profile}
-               FOLDERS engine/acts engine/scenario engine/lesson engine/session ${cold}
-               WITHOUT engine/session/runner ${paths})
-lightcone_unit(NAME lightcone_course TYPE OBJECT PROFILE cold FOLDERS engine/course)
+               FOLDERS engine/acts engine/scenario engine/lesson engine/session engine/course ${cold}
+               WITHOUT engine/session/runner ${later})
+add_library(lightcone_lessons SHARED)
+target_link_libraries(lightcone_lessons PUBLIC lightcone_engine
+                      PRIVATE lightcone_loops lightcone_simulation lightcone_questions lightcone_session)
+if(NOT LIGHTCONE_SANITIZE)
+    target_link_options(lightcone_lessons PRIVATE LINKER:--no-undefined) # it calls nothing of `later`
+endif()
+
+lightcone_unit(NAME lightcone_runs_warm TYPE OBJECT PROFILE warm FOLDERS ${laterWarm})
+lightcone_unit(NAME lightcone_runs_hot TYPE OBJECT PROFILE hot FOLDERS ${laterHot})
+lightcone_unit(NAME lightcone_runs_cold TYPE OBJECT PROFILE ${profile} FOLDERS ${laterCold} WITHOUT ${paths})
 add_library(lightcone_runs SHARED)
-target_link_libraries(lightcone_runs PUBLIC lightcone_engine
-                      PRIVATE lightcone_loops lightcone_trace lightcone_simulation lightcone_course
-                              lightcone_questions lightcone_analysis lightcone_picture lightcone_session)
+target_link_libraries(lightcone_runs PUBLIC lightcone_lessons
+                      PRIVATE lightcone_runs_hot lightcone_runs_warm lightcone_runs_cold)
 
 # A folder under engine/protocols with a protocol.cpp is a protocol. Who links lightcone_catalog gets
 # them all built.
@@ -169,7 +192,7 @@ std::span<const System* const> all()
 }
 }
 ]])
-target_sources(lightcone_runs PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/system_names.cpp")
+target_sources(lightcone_lessons PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/system_names.cpp")
 target_sources(lightcone_systems PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/system_list.cpp")
 
 add_library(lightcone_modules INTERFACE)

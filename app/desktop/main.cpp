@@ -1,6 +1,8 @@
 // lightcone: the window.
 
 #include "app/output/printable_output.h"
+#include "app/shell/application.h"
+#include "app/shell/shelves.h"
 #include "app/version.h"
 #include "engine/cluster/module.h"
 #include "engine/modules/modules.h"
@@ -8,15 +10,12 @@
 #include "engine/node/parameters.h"
 #include "engine/scenario/picture_flaws.h"
 #include "engine/session/library/library.h"
-#include "engine/session/library/resources.h"
 #include "engine/session/open.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
 #include "views/run/file_set.h"
 #include "views/run/glossary.h"
 #include "views/window/desktop.h"
-#include "views/window/lesson/narration.h"
-#include "views/window/library_item.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -24,71 +23,12 @@
 #include <QStandardPaths>
 
 #include <algorithm>
-#include <cstdio>
-#include <cstdlib>
 #include <iostream>
-#include <iterator>
 
 namespace {
 
 using namespace lightcone;
-
-QString resources()
-{
-    const auto program = QCoreApplication::applicationFilePath().toStdString();
-    return QString::fromStdString(
-        session::resourceFolder(program, LIGHTCONE_RESOURCE_DIR).string());
-}
-
-/// The protocols in the order of the library, then those without a scenario.
-std::vector<const node::Protocol*> inCourseOrder(const std::vector<session::LibraryEntry>& entries)
-{
-    std::vector<const node::Protocol*> protocols;
-    const auto add = [&protocols](const node::Protocol* protocol) {
-        if (protocol != nullptr && std::ranges::find(protocols, protocol) == protocols.end()) {
-            protocols.push_back(protocol);
-        }
-    };
-    for (const auto& entry : entries) {
-        add(node::findProtocol(entry.folder));
-    }
-    for (const auto* protocol : node::catalog()) {
-        add(protocol);
-    }
-    return protocols;
-}
-
-std::vector<library::ProtocolGroup> shelves(const QString& language)
-{
-    const auto folder = resources() + QStringLiteral("/scenarios");
-    const auto paths = session::allLearningPaths(folder.toStdString());
-    std::vector<session::LibraryEntry> entries;
-    for (const auto& path : paths) {
-        std::ranges::copy_if(path.lessons, std::back_inserter(entries),
-                             [&](const auto& entry) { return entry.folder == path.id; });
-    }
-    std::vector<library::ProtocolGroup> shelves;
-    for (const auto* protocol : inCourseOrder(entries)) {
-        const auto& card = protocol->card();
-        const auto own = QString::fromStdString(modules::lessonsOf(card.id).string());
-        const auto path = std::ranges::find(paths, card.id, &session::LearningPath::id);
-        auto shelf = window::shelfOf(path != paths.end() ? *path : session::LearningPath{card.id},
-                                     own.isEmpty() ? folder : own, language);
-        shelf.family = QString::fromStdString(card.family);
-        shelf.title = run::Glossary::text(card.id, card.title);
-        shelf.summary = run::Glossary::text(card.id, card.summary);
-        shelves.push_back(std::move(shelf));
-    }
-    for (const auto& path : paths) {
-        if (!path.title.empty() && node::findProtocol(path.id) == nullptr) {
-            shelves.push_back(window::shelfOf(path, folder, language));
-        }
-    }
-    if (auto real = window::realSystemsShelf(entries, language); !real.items.empty()) {
-        shelves.push_back(std::move(real));
-    }
-    return shelves;
-}
+using shell::resources;
 
 // For a picture, the run ends with the scenario's last line, although its cluster could continue.
 Result<std::unique_ptr<session::Session>> openToEnd(const std::string& path)
@@ -114,7 +54,7 @@ void listProtocols(window::Services& services)
             {QString::fromStdString(card.id), QString::fromStdString(card.title), counts});
     }
     const auto folder = resources() + QStringLiteral("/scenarios");
-    for (const auto* protocol : inCourseOrder(session::wholeLibrary(folder.toStdString()))) {
+    for (const auto* protocol : shell::inCourseOrder(session::wholeLibrary(folder.toStdString()))) {
         services.protocols.push_back(start::protocolOfCard(protocol->card(), node::valuesText));
     }
 }
@@ -131,7 +71,7 @@ window::Services makeServices()
         return modules::loaded<cluster::Module>().connect(plan, progress);
     };
     services.listProtocols = listProtocols;
-    services.shelves = shelves;
+    services.shelves = shell::shelves;
     const auto data = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation);
     services.flights = data + QStringLiteral("/lightcone/flights");
     services.unsaved = data + QStringLiteral("/lightcone/unsaved");
@@ -311,43 +251,6 @@ QStringList withoutQtOptions(int argc, char** argv)
     return words;
 }
 
-constexpr int noDisplay = 3;
-
-QtMessageHandler usualHandler = nullptr;
-
-bool wantsWayland()
-{
-    const auto platform = qEnvironmentVariable("QT_QPA_PLATFORM");
-    return platform.isEmpty() ? !qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY")
-                              : platform.contains(QStringLiteral("wayland"));
-}
-
-/// The message handler while the application object is constructed. Qt would abort if there is no
-/// display; this handler prints an explanation and exits instead.
-void sayNoDisplay(QtMsgType type, const QMessageLogContext& context, const QString& text)
-{
-    if (type == QtFatalMsg) {
-        // Qt's message lists the plug-ins that it has.
-        const bool lacksPlugin = wantsWayland() && !text.contains(QStringLiteral("wayland"));
-        std::fprintf(stderr, "lightcone: %s; --picture OUT needs none\n",
-                     lacksPlugin ? "a window on Wayland needs Qt's Wayland plug-in, which is "
-                                   "missing (the package qt6-wayland)"
-                                 : "there is no display to open a window on");
-        std::_Exit(noDisplay);
-    }
-    if (type == QtCriticalMsg) {
-        usualHandler(type, context, text);
-    }
-}
-
-/// Suppresses the warning that Qt prints for each window that is drawn without a display.
-void sayWithoutDisplay(QtMsgType type, const QMessageLogContext& context, const QString& text)
-{
-    if (!text.startsWith(QStringLiteral("This plugin does not support"))) {
-        usualHandler(type, context, text);
-    }
-}
-
 } // namespace
 
 int main(int argc, char** argv)
@@ -356,27 +259,14 @@ int main(int argc, char** argv)
     const PrintableOutput errors(std::cerr, passwords);
     CommandLine line;
     const bool opensWindow = line.opensWindow(withoutQtOptions(argc, argv));
-    if (!opensWindow) {
-        qputenv("QT_QPA_PLATFORM", "offscreen");
-    }
-    usualHandler = qInstallMessageHandler(sayNoDisplay);
-    // This theme wraps the usual one, and takes file dialogs from the portal if there is one.
-    const bool choosesTheme = opensWindow && !qEnvironmentVariableIsSet("QT_QPA_PLATFORMTHEME")
-        && qputenv("QT_QPA_PLATFORMTHEME", "xdgdesktopportal");
-    const QApplication application(argc, argv);
-    if (choosesTheme) {
-        qunsetenv("QT_QPA_PLATFORMTHEME"); // for the programs that the window starts
-    }
-    qInstallMessageHandler(opensWindow ? usualHandler : sayWithoutDisplay);
-    QCoreApplication::setApplicationName(QStringLiteral("lightcone"));
+    const auto application = shell::makeApplication(argc, argv, opensWindow);
     QCoreApplication::setApplicationVersion(QString::fromLatin1(versionWithCommit()));
-    QGuiApplication::setDesktopFileName(QStringLiteral("lightcone"));
 
     auto& parser = line.parser;
     if (!parser.parse(QCoreApplication::arguments())) {
         return wrongUse(parser.errorText());
     }
-    parser.process(application);
+    parser.process(*application);
     window::CommandLine commandLine;
     if (const auto wrong = understand(parser, line.options, commandLine); !wrong.isEmpty()) {
         return wrongUse(wrong);

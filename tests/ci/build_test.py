@@ -60,10 +60,22 @@ class PlainBuild(unittest.TestCase):
             commands = pathlib.Path(folder, "compile_commands.json").read_text()
         self.assertEqual(set(re.findall(r" -O\w", commands)), {" -O2"})
 
-    def test_builds_no_paths_before_the_first_window(self):
-        commands = output_of("ninja", "-C", self.folder, "-t", "commands", "lightcone")
-        sources = "".join(pathlib.Path(unit).read_text()
-                          for unit in re.findall(r" -c (\S+/Unity/\S+)", commands))
+    def sources_of(self, program):
+        commands = output_of("ninja", "-C", self.folder, "-t", "commands", program,
+                             "module_protocol_raft")
+        return [source for unit in re.findall(r" -c (\S+/Unity/\S+)", commands)
+                for source in re.findall('#include "(.*)"', pathlib.Path(unit).read_text())
+                if not source.startswith(self.folder)]
+
+    def test_bounds_the_source_before_the_first_window_and_before_the_full_one(self):
+        for program, limit in ("lightcone-lessons", 96_000), ("lightcone", 137_000):
+            lines = sum(pathlib.Path(source).read_text().count("\n")
+                        for source in self.sources_of(program))
+            self.assertLess(lines, limit, f"{program}: see engine/modules/README.md")
+            self.assertGreater(lines, limit * 0.9, f"{program}: lower the limit")
+
+    def test_builds_no_paths_before_the_full_window(self):
+        sources = "\n".join(self.sources_of("lightcone"))
         self.assertIn("analysis/model.cpp", sources)
         self.assertNotRegex(sources, r"analysis/walk\.cpp|episodes/finder\.cpp|engine/incidents/")
 

@@ -381,9 +381,10 @@ std::vector<Finding> checkOwnSentences(const Source& source)
         "engine/course/trial_wording.", "engine/session/library/library.",
         "engine/course/tasks/task_condition.",
         // of the texts of other programs
-        "app/desktop/main.", "engine/cluster/host/metrics_port.", "engine/hosting/stderr_tail.",
-        "engine/import/etcd", "engine/import/hashicorp/", "engine/import/input/",
-        "engine/import/jepsen/", "engine/import/text/", "engine/systems/etcd/rafthttp.",
+        "app/shell/application.", "engine/cluster/host/metrics_port.",
+        "engine/hosting/stderr_tail.", "engine/import/etcd", "engine/import/hashicorp/",
+        "engine/import/input/", "engine/import/jepsen/", "engine/import/text/",
+        "engine/systems/etcd/rafthttp.",
         // of stored words
         "engine/acts/", "engine/import/exported/", "engine/session/saving/",
         "engine/trace/silence."};

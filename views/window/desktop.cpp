@@ -12,7 +12,6 @@
 #include <QDeadlineTimer>
 #include <QDir>
 #include <QFileInfo>
-#include <QLibraryInfo>
 #include <QLocale>
 #include <QMessageBox>
 #include <QPainter>
@@ -93,7 +92,7 @@ Desktop::Desktop(Services services, CommandLine commandLine, QObject* parent)
     m_language = !m_commandLine.language.isEmpty() ? m_commandLine.language
         : !remembered.isEmpty()                    ? remembered
                                                    : QLocale::system().name();
-    speak(m_language);
+    m_translators.speak(m_language);
     connect(&m_replacement, &QTimer::timeout, this, &Desktop::replaceWindow);
     const auto listProtocols = [this] {
         if (m_services.listProtocols) {
@@ -111,25 +110,6 @@ Desktop::Desktop(Services services, CommandLine commandLine, QObject* parent)
 Desktop::~Desktop()
 {
     m_window.reset();
-}
-
-void Desktop::speak(const QString& language)
-{
-    QCoreApplication::removeTranslator(&m_own);
-    QCoreApplication::removeTranslator(&m_qt);
-    const bool chinese = language.startsWith(QStringLiteral("zh"));
-    QLocale::setDefault(chinese ? QLocale(QStringLiteral("zh_CN"))
-                                : QLocale(QLocale::English, QLocale::UnitedStates));
-    if (chinese
-        && m_qt.load(QStringLiteral("qtbase_zh_CN"),
-                     QLibraryInfo::path(QLibraryInfo::TranslationsPath))) {
-        QCoreApplication::installTranslator(&m_qt);
-    }
-    // English also needs a file, for its plural forms.
-    if (m_own.load(chinese ? QStringLiteral(":/translations/lightcone_zh_CN.qm")
-                           : QStringLiteral(":/translations/lightcone_en.qm"))) {
-        QCoreApplication::installTranslator(&m_own);
-    }
 }
 
 void Desktop::makeWindow()
@@ -198,7 +178,7 @@ void Desktop::replaceWindow()
         return;
     }
     m_replacement.stop();
-    speak(m_language);
+    m_translators.speak(m_language);
     m_magnifier.set(wantedScale());
     const auto old = std::move(m_window);
     makeWindow();

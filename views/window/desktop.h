@@ -7,6 +7,7 @@
 #include "views/window/parts/magnifier.h"
 #include "views/window/parts/module_watch.h"
 #include "views/window/parts/portal_settings.h"
+#include "views/window/parts/translators.h"
 #include "views/window/parts/transport.h"
 #include "views/window/recovery/autosave.h"
 #include "views/window/services.h"
@@ -14,7 +15,6 @@
 
 #include <QObject>
 #include <QTimer>
-#include <QTranslator>
 
 #include <memory>
 
@@ -59,7 +59,6 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void speak(const QString& language);
     void makeWindow();
     void replaceWindow();
     [[nodiscard]] double wantedScale() const;
@@ -82,8 +81,7 @@ private:
     Autosave m_autosave;
     ModuleWatch m_modules;
     QString m_language;
-    QTranslator m_own;
-    QTranslator m_qt;
+    Translators m_translators;
     QTimer m_replacement; ///< runs until the window can be replaced
     std::unique_ptr<MainWindow> m_window;
 };

@@ -17,6 +17,7 @@
 #include "views/window/compare/compare_page.h"
 #include "views/window/dialogs/screen_fit.h"
 #include "views/window/lesson/narration.h"
+#include "views/window/parts/first_size.h"
 #include "views/window/parts/log_panels.h"
 #include "views/window/parts/space_key.h"
 #include "views/window/programs/program_panels.h"
@@ -28,21 +29,13 @@
 #include <QFileInfo>
 #include <QMenuBar>
 #include <QMimeData>
-#include <QScreen>
 #include <QScrollArea>
 #include <QStackedWidget>
-#include <QStyle>
 #include <QTimer>
 
 namespace lightcone::window {
 
 using run::Wording;
-
-namespace {
-
-constexpr QSize firstSize(1400, 900);
-
-} // namespace
 
 MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     : QMainWindow(parent)
@@ -68,8 +61,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     new SpaceKey(this);
     new ScreenFit(this);
 
-    takeFirstSize();
-    restoreGeometry(m_shared.settings.geometry());
+    takeFirstSize(*this, m_shared.settings.geometry());
     m_stage->restore(m_shared.settings.layout());
     m_logPanels->place();
     showLibrary();
@@ -101,17 +93,6 @@ void MainWindow::takeOver(MainWindow& old)
     m_experiments->takeOver(*old.m_experiments);
     if (old.startPage().isShown()) {
         startPage().show();
-    }
-}
-
-/// A comfortable size, or the whole screen if it is smaller.
-void MainWindow::takeFirstSize()
-{
-    const auto room = screen()->availableSize();
-    resize(firstSize.boundedTo(room));
-    const auto title = style()->pixelMetric(QStyle::PM_TitleBarHeight);
-    if (firstSize.width() > room.width() || firstSize.height() + title > room.height()) {
-        setWindowState(windowState() | Qt::WindowMaximized);
     }
 }
 

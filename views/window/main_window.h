@@ -119,7 +119,6 @@ protected:
 
 private:
     // main_window.cpp
-    void takeFirstSize();
     void addCommands();
     void connectRun();
     void showPath(const QString& path);

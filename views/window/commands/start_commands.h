@@ -3,12 +3,11 @@
 #include "views/start/start_page.h"
 #include "views/window/commands/actions.h"
 #include "views/window/commands/file_commands.h"
+#include "views/window/lesson/lesson_paths.h"
 #include "views/window/window_context.h"
 
 #include <QMainWindow>
 #include <QObject>
-
-#include <map>
 
 namespace lightcone::window {
 
@@ -46,14 +45,13 @@ protected:
 private:
     void place();
     void askNewRun();
-    [[nodiscard]] start::Cluster clusterOf(const QString& lesson);
 
     WindowContext m_shared;
     Actions& m_actions;
     FileCommands& m_files;
     QMainWindow& m_window;
     start::StartPage* m_page = nullptr;
-    std::map<QString, start::Cluster> m_clusters; ///< keyed by lesson
+    LessonPaths m_paths;
     bool m_shown = false;
 };
 

@@ -1,0 +1,12 @@
+#pragma once
+
+#include <QApplication>
+
+#include <memory>
+
+namespace lightcone::shell {
+
+/// Ends the program with status 3 if it opens a window and there is no display.
+std::unique_ptr<QApplication> makeApplication(int& argc, char** argv, bool opensWindow);
+
+} // namespace lightcone::shell

@@ -1,0 +1,70 @@
+#include "views/window/lesson/lesson_paths.h"
+
+#include "engine/session/runner/recording.h"
+
+#include <QLocale>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::window {
+namespace {
+
+constexpr int mostInColumn = 5;
+
+/// What a lesson asks: its summary up to the first full stop or question mark.
+QString firstSentence(const QString& text)
+{
+    static const QRegularExpression end(QStringLiteral("[.?!](?=\\s|$)|[。？！]"));
+    const auto found = end.match(text);
+    return found.hasMatch() ? text.left(found.capturedEnd()) : text;
+}
+
+} // namespace
+
+std::vector<start::Path> LessonPaths::read(const WindowContext& shared)
+{
+    std::vector<start::Path> paths;
+    for (const auto& shelf : shared.services.shelves(QLocale().name())) {
+        start::Path path{
+            shelf.title, shelf.subtitle.isEmpty() ? shelf.summary : shelf.subtitle, {}, {}};
+        if (!shelf.items.empty()) {
+            // The first lesson shows the problem, often on a single server.
+            path.cluster = clusterOf(shelf.items[shelf.items.size() > 1 ? 1 : 0].path);
+        }
+        for (const auto& item : shelf.items) {
+            path.lessons.push_back({item.title, firstSentence(item.summary), item.path,
+                                    item.minutes, shared.settings.hasFinished(item.path), item.core,
+                                    item.topics, item.englishTitle, item.summary, item.borrowed});
+        }
+        path.id = shelf.id;
+        paths.push_back(std::move(path));
+    }
+    return paths;
+}
+
+/// The cluster that a lesson starts, as a picture of its protocol.
+start::Cluster LessonPaths::clusterOf(const QString& lesson)
+{
+    if (const auto known = m_clusters.find(lesson); known != m_clusters.end()) {
+        return known->second;
+    }
+    start::Cluster cluster;
+    if (const auto plan = session::planOf(lesson.toStdString())) {
+        const auto& about = (*plan)->about;
+        std::map<std::uint32_t, int> tiers;
+        cluster.ring = about.card.layout == node::Layout::Ring;
+        for (const auto& member : about.members) {
+            auto& count = tiers[cluster.ring ? 0 : member.tier];
+            count = std::min(count + (member.spare ? 0 : 1), mostInColumn);
+        }
+        cluster.columns.clear();
+        for (const auto& [tier, count] : tiers) {
+            cluster.columns.push_back(count);
+        }
+    }
+    return m_clusters[lesson] = cluster;
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,20 @@
+#pragma once
+
+#include <QString>
+#include <QTranslator>
+
+namespace lightcone::window {
+
+/// The translations of our texts and of Qt's.
+class Translators
+{
+public:
+    /// Windows that exist must be replaced afterwards.
+    void speak(const QString& language);
+
+private:
+    QTranslator m_own;
+    QTranslator m_qt;
+};
+
+} // namespace lightcone::window

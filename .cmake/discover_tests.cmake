@@ -63,11 +63,19 @@ if(NOT EXISTS "${listing}" OR "${program}" IS_NEWER_THAN "${listing}"
                 string(APPEND cost "+128")
             endif()
             math(EXPR cost "0x${cost}+1")
+            # Tests that only compute take the time that the others leave. See lightcone_share_cores.
+            set(lane computing)
+            set(launcher "nice -n 5")
+            if(kind MATCHES "net|view"
+               OR room MATCHES "^(cli|cluster|import|node_program|process|programs|session|systems)$")
+                set(lane waiting)
+                set(launcher "")
+            endif()
             string(APPEND script
-                   "add_test([==[${room}: ${shown}]==] [==[${program}]==] "
+                   "add_test([==[${room}: ${shown}]==] ${launcher} [==[${program}]==] "
                    "[==[--gtest_filter=${filter}]==] --gtest_brief=1)\n"
                    "set_tests_properties([==[${room}: ${shown}]==] PROPERTIES "
-                   "LABELS ${kind} TIMEOUT ${timeout} COST ${cost} "
+                   "LABELS ${kind} TIMEOUT ${timeout} COST ${cost} RESOURCE_GROUPS ${lane}:1 "
                    "ENVIRONMENT [==[${environment}]==])\n")
         endif()
     endforeach()

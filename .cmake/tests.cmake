@@ -50,6 +50,19 @@ include([==[${PROJECT_SOURCE_DIR}/.cmake/discover_tests.cmake]==])
     set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES "${script}")
 endfunction()
 
+# Gives ctest two lanes. Tests that wait for real nodes or for the window have more slots than there are
+# cores, and tests that only compute have one for each core. Scripts count as waiting.
+function(lightcone_share_cores)
+    math(EXPR waiting "${LIGHTCONE_CORES} * 3 / 2")
+    file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/lanes.json" @ONLY CONTENT [[
+{"version": {"major": 1, "minor": 0},
+ "local": [{"waiting": [{"id": "0", "slots": @waiting@}],
+            "computing": [{"id": "0", "slots": @LIGHTCONE_CORES@}]}]}
+]])
+    get_property(scripts DIRECTORY PROPERTY TESTS)
+    set_property(TEST ${scripts} PROPERTY RESOURCE_GROUPS waiting:1)
+endfunction()
+
 # tests/bench/<name>_bench.cpp becomes bench_<name>; never part of ctest, and built by name or by
 # the target `benches`.
 function(lightcone_benches folder)

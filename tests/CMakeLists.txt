@@ -107,3 +107,4 @@ endif()
 
 lightcone_benches(tests/bench)
 lightcone_fuzzers(tests/fuzz)
+lightcone_share_cores()

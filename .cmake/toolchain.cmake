@@ -90,11 +90,17 @@ if(LIGHTCONE_MOLD)
     add_link_options(-fuse-ld=mold)
 endif()
 
-# GCC is quicker if it collects its garbage later and has large pages. Neither changes its output.
+# GCC is quicker if it collects its garbage later, and has large pages and mimalloc. None of them changes
+# its output.
+find_library(LIGHTCONE_MIMALLOC mimalloc)
+set(preload "")
 set(largeHeap --param=ggc-min-heapsize=1500000)
 execute_process(COMMAND "${PROJECT_SOURCE_DIR}/installer/compilers" --large-heap RESULT_VARIABLE status)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND status EQUAL 0)
     add_compile_options(${largeHeap})
+    if(LIGHTCONE_MIMALLOC MATCHES "^[^ :]+\\.so$")
+        set(preload LD_PRELOAD=${LIGHTCONE_MIMALLOC})
+    endif()
 endif()
 
 # Paths are hashed relative to the source tree, so that two clones of the same code share
@@ -106,7 +112,7 @@ if(LIGHTCONE_CCACHE AND LIGHTCONE_ENV)
     set(CMAKE_CXX_COMPILER_LAUNCHER
         ${LIGHTCONE_ENV} CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_COMMENTS=1
         CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
-        CCACHE_IGNOREOPTIONS=${largeHeap} GLIBC_TUNABLES=glibc.malloc.hugetlb=1
+        CCACHE_IGNOREOPTIONS=${largeHeap} GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ${preload}
         ${LIGHTCONE_CCACHE})
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES "Clang")

@@ -1,7 +1,6 @@
 # The programs: composition only.
 
 # Sanitizers bring their own allocator. Without mimalloc, the system's is used.
-find_library(LIGHTCONE_MIMALLOC mimalloc)
 find_path(LIGHTCONE_MIMALLOC_HEADERS mimalloc.h)
 if(LIGHTCONE_MIMALLOC AND LIGHTCONE_MIMALLOC_HEADERS AND NOT LIGHTCONE_SANITIZE)
     add_library(lightcone_allocator OBJECT allocator/allocator.cpp)

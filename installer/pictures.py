@@ -336,6 +336,7 @@ def play(scene: Callable[[], None]) -> None:
     with tempfile.TemporaryDirectory() as home, contextlib.chdir(home):
         for name in ("", "XDG_CONFIG_", "XDG_DATA_", "XDG_CACHE_", "XDG_STATE_"):
             os.environ[f"{name}HOME"] = home
+        os.environ["DBUS_SESSION_BUS_ADDRESS"] = f"unix:path={home}/none"  # no portal
         scene()
 
 

@@ -503,9 +503,12 @@ void Timeline::apply()
 
 void Timeline::showCounts()
 {
-    m_counts->setProperty("kind", m_wrong.isEmpty() ? "muted" : "bad");
-    m_counts->style()->unpolish(m_counts);
-    m_counts->style()->polish(m_counts);
+    if (const QString kind(m_wrong.isEmpty() ? "muted" : "bad");
+        m_counts->property("kind") != kind) {
+        m_counts->setProperty("kind", kind);
+        m_counts->style()->unpolish(m_counts);
+        m_counts->style()->polish(m_counts);
+    }
     if (!m_wrong.isEmpty()) {
         m_counts->setText(m_wrong);
         m_counts->setToolTip(plainTip(m_wrong));

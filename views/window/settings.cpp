@@ -289,7 +289,10 @@ int Settings::pace(int byDefault) const
 
 void Settings::setPace(int pace)
 {
-    m_settings.setValue(QStringLiteral("run/speed"), pace);
+    // Each frame calls this, and Qt would write and sync the file for an equal value too.
+    if (m_settings.value(QStringLiteral("run/speed"), -1).toInt() != pace) {
+        m_settings.setValue(QStringLiteral("run/speed"), pace);
+    }
 }
 
 bool Settings::goesOnByItself() const

@@ -6,7 +6,10 @@
 
 #include <QAccessible>
 #include <QNativeGestureEvent>
+#include <QTemporaryDir>
 #include <QTest>
+
+#include <sys/stat.h>
 
 namespace lightcone::window {
 namespace {
@@ -74,6 +77,21 @@ TEST_F(OnADesktop, DrawsRarelyWhileItIsMinimised)
     EXPECT_TRUE(waitUntil([&] { return run().frameInterval() >= 10 * shown; }));
     window().showNormal();
     EXPECT_TRUE(waitUntil([&] { return run().frameInterval() == shown; }));
+}
+
+TEST(SettingsFile, AnEqualPaceIsNotWrittenAgain)
+{
+    const QTemporaryDir folder;
+    const auto file = folder.filePath("settings.ini");
+    const auto inodeWith = [&](int pace) {
+        Settings(file).setPace(pace);
+        struct stat status = {};
+        EXPECT_EQ(stat(qPrintable(file), &status), 0);
+        return status.st_ino; // Qt replaces the file
+    };
+    const auto first = inodeWith(3);
+    EXPECT_EQ(inodeWith(3), first);
+    EXPECT_NE(inodeWith(4), first);
 }
 
 TEST_F(OnADesktop, ProposesTheFolderOfAFileOutsideTheLibrary)

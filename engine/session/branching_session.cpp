@@ -40,6 +40,7 @@ void BranchingSession::work()
             m_core.cancelVariant();
         }
         runCommands();
+        m_core.setMinSleep(m_frameInterval.load() / 3);
         const auto end = std::chrono::steady_clock::now() + sliceTime;
         const bool yieldsToCommands = !m_core.runsVariant();
         const auto rest = m_core.runSlice([&] {
@@ -98,6 +99,13 @@ Snapshot BranchingSession::snapshot() const
     const std::lock_guard lock(m_mutex);
     old = std::exchange(m_seen, m_published);
     return m_seen->snapshot;
+}
+
+void BranchingSession::setFrameInterval(Duration interval)
+{
+    if (m_frameInterval.exchange(interval) > interval) {
+        m_loop->wake();
+    }
 }
 
 void BranchingSession::stateAt(BranchId branch, EventId event, std::function<void(StatePtr)> done)

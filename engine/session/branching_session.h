@@ -38,6 +38,7 @@ public:
     ~BranchingSession() override;
 
     [[nodiscard]] Snapshot snapshot() const override;
+    void setFrameInterval(Duration) final;
     [[nodiscard]] std::uint64_t commandsGiven() const final { return m_commandsGiven; }
     void stateAt(BranchId, EventId, std::function<void(StatePtr)> done) final;
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const final;
@@ -94,6 +95,7 @@ private:
     std::shared_ptr<EventLoop> m_loop;
     std::atomic<bool> m_hasCommands{false};
     std::atomic<bool> m_quit{false};
+    std::atomic<Duration> m_frameInterval{Duration{}};
     std::atomic<std::uint64_t> m_variantsWanted{0};
     std::atomic<std::uint64_t> m_commandsGiven{0};
 

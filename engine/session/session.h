@@ -193,6 +193,10 @@ public:
 
     [[nodiscard]] virtual Snapshot snapshot() const = 0;
 
+    /// How often snapshots are taken. A simulation that plays then wakes less often, at the same
+    /// pace.
+    virtual void setFrameInterval(Duration) { }
+
     /// How many commands have been queued. A snapshot that counts as many shows all their effects.
     [[nodiscard]] virtual std::uint64_t commandsGiven() const { return 0; }
 

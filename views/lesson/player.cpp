@@ -16,7 +16,6 @@ using course::LessonJob;
 namespace {
 
 // In milliseconds.
-constexpr int frameInterval = 16;
 constexpr int readingInterval = 50;
 
 } // namespace
@@ -148,7 +147,7 @@ void Player::executeOutput()
             start(std::move(job));
         }
     }
-    const int interval = isOnItsWay() || isRepeating() ? frameInterval : readingInterval;
+    const int interval = isOnItsWay() || isRepeating() ? m_run.frameInterval() : readingInterval;
     if (!needsTime()) {
         m_timer.stop();
     } else if (!m_timer.isActive() || m_timer.interval() != interval) {

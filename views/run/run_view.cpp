@@ -16,9 +16,11 @@
 namespace lightcone::run {
 namespace {
 
-// In milliseconds: 60 updates per second while the run changes, and ever fewer while it rests.
-constexpr int movingInterval = 16;
+// The times between two frames, in milliseconds. They grow while the run rests.
+constexpr int movingInterval = 16; ///< for steps and drags
+constexpr int hurryingInterval = 66; ///< no message can be followed at this pace
 constexpr int seldomInterval = 500;
+constexpr int hiddenInterval = 1000;
 
 /// Freeing a million events takes 100 ms, so another thread does it. Only for simulations: the
 /// processes and connections of other runs must end at once.
@@ -188,7 +190,15 @@ void RunView::setHidden(bool hidden)
 
 int RunView::frameInterval() const
 {
-    return m_seldom || m_hidden ? seldomInterval : movingInterval;
+    if (m_seldom || m_hidden) {
+        return m_hidden ? hiddenInterval : seldomInterval;
+    }
+    const auto& pace = m_snapshot.pace;
+    if (!m_snapshot.running || pace.kind != session::Pace::Kind::Scaled) {
+        return movingInterval;
+    }
+    const bool followsMessages = m_snapshot.status.kind == session::Status::Kind::Running;
+    return followsMessages || pace.factor < 1 ? playingInterval : hurryingInterval;
 }
 
 void RunView::poll()
@@ -197,12 +207,13 @@ void RunView::poll()
         return;
     }
     ask();
+    m_session->setFrameInterval(std::chrono::milliseconds(frameInterval()));
     auto snapshot = m_session->snapshot();
     if (snapshot.revision == m_snapshot.revision && !m_snapshot.branches.empty()) {
         judge();
         const bool rests = !m_snapshot.running && !m_asking && m_fetches.empty() && judged();
-        m_timer.setInterval(
-            std::clamp(rests ? m_timer.interval() * 5 / 4 : 0, frameInterval(), seldomInterval));
+        m_timer.setInterval(std::max(
+            rests ? std::min(m_timer.interval() * 5 / 4, seldomInterval) : 0, frameInterval()));
         return;
     }
     m_snapshot = std::move(snapshot);

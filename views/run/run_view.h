@@ -174,11 +174,12 @@ public:
     /// Checks for changes only twice a second, because nobody seems to look.
     void setSeldom(bool seldom);
 
-    /// The same, because the window is minimised or covered.
+    /// Once a second, because the window is minimised or covered.
     void setHidden(bool hidden);
 
     /// The time between two pictures of a run that plays, in milliseconds.
     [[nodiscard]] int frameInterval() const;
+    static constexpr int playingInterval = 33;
 
 signals:
     /// Another run was opened, or the run was closed.

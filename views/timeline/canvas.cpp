@@ -68,7 +68,10 @@ Canvas::Canvas(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
         announceSelection();
         follow();
         order();
-        update();
+        // Otherwise the picture that was ordered brings the cursor along.
+        if (!m_run.snapshot().running || !m_cursor.followsEnd() || m_glide.rests()) {
+            update();
+        }
     });
     connect(&run, &run::RunView::linearizabilityChanged, this, &Canvas::order);
     connect(&run, &run::RunView::stagingChanged, this, [this] { orderNow(true); });
@@ -266,6 +269,7 @@ void Canvas::receive(const RenderedTimelinePtr& picture)
     if (std::exchange(m_scale.gutter, picture->scale.gutter) != m_scale.gutter && m_whole) {
         order();
     }
+    m_glide.setFrameInterval(m_run.frameInterval());
     receiveSteps(before);
     m_scroll = std::min(m_scroll, picture->mostScroll);
     update();

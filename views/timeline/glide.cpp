@@ -47,7 +47,6 @@ double reachBeyond(const picture::Scale& newest, bool left, const RenderedTimeli
 Glide::Glide()
 {
     m_sincePicture.start();
-    m_ticks.setInterval(16);
     m_rest.setSingleShot(true);
     m_rest.setInterval(600);
     connect(&m_ticks, &QTimer::timeout, this, &Glide::tick);
@@ -81,7 +80,7 @@ void Glide::go(const RenderedTimelinePtr& from, const RenderedTimeline& to)
         stop();
     } else if (!m_ticks.isActive()) {
         m_sinceTick.start();
-        m_ticks.start();
+        m_ticks.start(m_frameInterval);
     }
 }
 

@@ -21,6 +21,7 @@ public:
 
     /// The new picture, which must have steps, begins where the previous one stands.
     void go(const RenderedTimelinePtr& from, const RenderedTimeline& to);
+    void setFrameInterval(int milliseconds) { m_frameInterval = milliseconds; }
     void stop();
 
     /// How far the newest picture is still right of its place.
@@ -46,6 +47,7 @@ private:
     double m_rush = 0; ///< about how many pixels have passed in the last second
     QElapsedTimer m_sincePicture;
     QElapsedTimer m_sinceTick;
+    int m_frameInterval = 16;
     QTimer m_ticks;
     QTimer m_rest;
 };

@@ -47,7 +47,6 @@ BoardView::BoardView(const theme::Theme& theme, theme::Cursor& cursor, run::RunV
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_OpaquePaintEvent);
     setAccessibleName(tr("Board"));
-    m_frames.setInterval(16);
     connect(&m_frames, &QTimer::timeout, this, [this] {
         if (m_moving.elapsed() >= animationMilliseconds) {
             m_frames.stop();
@@ -116,7 +115,7 @@ void BoardView::layOut(bool animated)
     } else if (picture::changes(m_board->drawing, board.drawing)) {
         if (!m_moving.isValid() || m_moving.elapsed() >= calmMilliseconds) {
             m_before = m_board->drawing;
-            m_frames.start();
+            m_frames.start(m_run.frameInterval());
         } else {
             m_frames.stop();
         }

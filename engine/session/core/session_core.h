@@ -43,6 +43,7 @@ public:
     void close();
 
     void play(Pace pace);
+    void setMinSleep(Duration sleep) { m_playback.setMinSleep(sleep); }
     void step(std::uint64_t steps);
     void tellOn();
     void answer(const std::string& choice);

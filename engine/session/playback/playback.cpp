@@ -19,7 +19,8 @@ void Playback::start(Goal goal, EventId last, Instant now)
                     : paced()     ? Status::Kind::RunningAtPace
                                   : Status::Kind::RunningUnbounded};
     m_next = now;
-    fallBehind(now);
+    m_begin = now;
+    m_since = Clock::now();
 }
 
 void Playback::stop(Status::Kind why, std::string detail)
@@ -55,13 +56,8 @@ void Playback::approach(const trace::TracePtr& trace, EventId last, Instant now,
         return;
     }
     // Sleeping ends late. Without carrying that over, each of many short gaps would take a frame.
-    constexpr std::chrono::milliseconds mostCarried(20);
-    const auto present = Clock::now();
-    const auto taken = std::chrono::duration<double, std::nano>(now - m_begin) / m_factor;
-    const auto carried = std::clamp<std::chrono::duration<double, std::nano>>(
-        present - m_since - taken, {}, mostCarried);
-    m_since = present - std::chrono::duration_cast<Clock::duration>(carried);
-    m_begin = now;
+    const auto mostCarried = std::chrono::milliseconds(20) + m_minSleep;
+    carryOver(now, m_factor, mostCarried);
     m_next = next;
     m_factor = lesson::factorAt(*trace, last, next);
 }
@@ -71,14 +67,24 @@ Duration Playback::sleepBefore(Instant next) const
     using std::chrono::milliseconds;
     constexpr milliseconds frame(16);
     const auto wait = std::chrono::duration<double, std::nano>(next - limit()) / factor();
-    return wait > frame ? frame
-                        : std::max(milliseconds(1), std::chrono::duration_cast<milliseconds>(wait));
+    const auto sleep = wait > frame ? frame : std::chrono::duration_cast<milliseconds>(wait);
+    return std::max<Duration>({sleep, milliseconds(1), m_minSleep});
 }
 
 void Playback::fallBehind(Instant now)
 {
+    carryOver(now, paced() ? factor() : 1, m_minSleep);
+}
+
+/// Measures from `now` on. Real time that is still owed stays due, up to `most`.
+void Playback::carryOver(Instant now, double pastFactor, Duration most)
+{
+    const auto present = Clock::now();
+    const auto taken = std::chrono::duration<double, std::nano>(now - m_begin) / pastFactor;
+    const auto carried =
+        std::clamp<std::chrono::duration<double, std::nano>>(present - m_since - taken, {}, most);
+    m_since = present - std::chrono::duration_cast<Clock::duration>(carried);
     m_begin = now;
-    m_since = Clock::now();
 }
 
 void Playback::countStep()

@@ -84,7 +84,13 @@ public:
     [[nodiscard]] bool passedEnd() const { return m_passedEnd; }
     void setPassedEnd(bool passed) { m_passedEnd = passed; }
 
+    /// Sleeps at least so long, and then executes all that is due.
+    void setMinSleep(Duration sleep) { m_minSleep = sleep; }
+
 private:
+    void carryOver(Instant now, double pastFactor, Duration most);
+
+    Duration m_minSleep{};
     using Clock = std::chrono::steady_clock;
 
     Goal m_goal;

@@ -266,7 +266,7 @@ void Transport::tick()
     }
     const auto passed = std::chrono::nanoseconds(m_since.nsecsElapsed());
     m_since.restart();
-    m_replay.setInterval(m_run.frameInterval());
+    m_replay.setInterval(std::max(m_run.frameInterval(), run::RunView::playingInterval));
     const auto next = replayed(m_pace, {m_run.trace()}, m_cursor.instant(), m_run.now(), passed);
     if (next >= m_run.now() || m_run.events() == 0) {
         m_replay.stop();

@@ -1,6 +1,7 @@
 #include "views/theme/painter.h"
 
 #include "engine/picture/drawing/marks.h"
+#include "views/theme/damage.h"
 
 #include <QFontMetricsF>
 #include <QPaintEngine>
@@ -69,6 +70,17 @@ QPointF addHead(QVector<QPointF>& heads, const LineItem& line)
     heads << tip << QPointF(base.x() - uy * half, base.y() + ux * half)
           << QPointF(base.x() + uy * half, base.y() - ux * half);
     return base;
+}
+
+bool coversAll(const QRegion& region, const Drawing& drawing)
+{
+    return (QRegion(QRectF(0, 0, drawing.width, drawing.height).toAlignedRect()) - region)
+        .isEmpty();
+}
+
+bool liesIn(const QRegion* region, const Item& item)
+{
+    return region == nullptr || region->intersects(boundsOf(item.shape));
 }
 
 /// Runs the work on a thread of Qt's pool and waits. On other threads, Qt would split every large
@@ -145,7 +157,35 @@ QImage Painter::image(const Drawing& drawing, double pixelRatio)
     return image;
 }
 
+void Painter::repaint(QImage& frame, const Drawing& before, const Drawing& drawing,
+                      double pixelRatio)
+{
+    const auto damage = damageBetween(before, drawing);
+    if (frame.isNull() || frame.devicePixelRatio() != pixelRatio || coversAll(damage, drawing)) {
+        frame = image(drawing, pixelRatio);
+    } else if (!damage.isEmpty()) {
+        frame.reinterpretAsFormat(QImage::Format_ARGB32_Premultiplied);
+        onPool([&] {
+            QPainter painter(&frame);
+            painter.setClipRegion(damage);
+            painter.fillRect(damage.boundingRect().adjusted(-1, -1, 1, 1), colour(Ink::Ground));
+            paint(painter, drawing, damage);
+        });
+    }
+    frame.reinterpretAsFormat(QImage::Format_RGB32); // so that Qt copies it without blending
+}
+
 void Painter::paint(QPainter& painter, const Drawing& drawing)
+{
+    paintItems(painter, drawing, nullptr);
+}
+
+void Painter::paint(QPainter& painter, const Drawing& drawing, const QRegion& region)
+{
+    paintItems(painter, drawing, coversAll(region, drawing) ? nullptr : &region);
+}
+
+void Painter::paintItems(QPainter& painter, const Drawing& drawing, const QRegion* region)
 {
     painter.setRenderHint(QPainter::Antialiasing);
     const auto& items = drawing.items;
@@ -155,18 +195,20 @@ void Painter::paint(QPainter& painter, const Drawing& drawing)
             while (end < items.size() && std::holds_alternative<LineItem>(items[end].shape)) {
                 ++end;
             }
-            paintLines(painter, drawing, i, end);
+            paintLines(painter, drawing, i, end, region);
             i = end;
             continue;
         }
         const double opacity = items[i].dimmed ? dim : 1;
-        std::visit([&](const auto& shape) { paint(painter, shape, opacity); }, items[i].shape);
+        if (liesIn(region, items[i])) {
+            std::visit([&](const auto& shape) { paint(painter, shape, opacity); }, items[i].shape);
+        }
         ++i;
     }
 }
 
 void Painter::paintLines(QPainter& painter, const Drawing& drawing, std::size_t from,
-                         std::size_t to)
+                         std::size_t to, const QRegion* region)
 {
     struct Batch
     {
@@ -175,6 +217,9 @@ void Painter::paintLines(QPainter& painter, const Drawing& drawing, std::size_t 
     };
     std::map<LineLook, Batch> batches;
     for (auto i = from; i < to; ++i) {
+        if (!liesIn(region, drawing.items[i])) {
+            continue;
+        }
         const auto& line = std::get<LineItem>(drawing.items[i].shape);
         const double opacity = line.stroke.opacity * (drawing.items[i].dimmed ? dim : 1);
         auto& batch = batches[{line.stroke.ink, line.stroke.width, line.stroke.dash, opacity}];

@@ -6,6 +6,7 @@
 #include <QColor>
 #include <QFont>
 #include <QImage>
+#include <QRegion>
 
 #include <array>
 #include <map>
@@ -25,8 +26,16 @@ public:
     /// Paints the drawing at its own size.
     void paint(QPainter& painter, const picture::Drawing& drawing);
 
+    /// The same without the items that lie outside a region. The caller clips to it.
+    void paint(QPainter& painter, const picture::Drawing& drawing, const QRegion& region);
+
     /// Renders the drawing on the background colour, with `scale` pixels per unit.
     [[nodiscard]] QImage image(const picture::Drawing& drawing, double pixelRatio);
+
+    /// The same for a frame of an animation: turns the image of `before` into that of `drawing`.
+    /// The image is null, or comes from this function.
+    void repaint(QImage& frame, const picture::Drawing& before, const picture::Drawing& drawing,
+                 double pixelRatio);
 
     [[nodiscard]] QColor colour(picture::Ink ink, double opacity = 1) const;
 
@@ -37,7 +46,8 @@ private:
     using DiscLook = std::tuple<int, double, double, int, double, double>;
 
     void paintLines(QPainter& painter, const picture::Drawing& drawing, std::size_t from,
-                    std::size_t to);
+                    std::size_t to, const QRegion* region);
+    void paintItems(QPainter& painter, const picture::Drawing& drawing, const QRegion* region);
     void paint(QPainter& painter, const picture::LineItem& line, double opacity);
     void paint(QPainter& painter, const picture::PathItem& path, double opacity);
     void paint(QPainter& painter, const picture::RectItem& rect, double opacity);

@@ -476,7 +476,11 @@ void Canvas::ask(std::optional<query::Query> question)
 void Canvas::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
+    const bool isCovered = prepared() && m_run.trace() && (m_steps || prepared()->scale == m_scale)
+        && prepared()->drawing.width >= width() && prepared()->drawing.height >= height();
+    if (!isCovered) {
+        painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
+    }
     if (!prepared() || !m_run.trace()) {
         painter.setPen(m_theme.colour(picture::Ink::Faint));
         painter.setFont(m_theme.font(picture::Typeface::Ui, theme::Type::body));

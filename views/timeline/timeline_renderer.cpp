@@ -61,6 +61,8 @@ public:
             made->found = m_matches;
             made->problem = m_filter->problem() ? m_filter->problem()->message : std::string();
         }
+        m_previous = made;
+        m_painter = order.painter;
         return {made, more};
     }
 
@@ -115,7 +117,10 @@ private:
             made.scale = order.scale;
             made.drawing = picture::timeline(*m_index, order.scale, options, *order.measure);
         }
-        made.image = order.painter->image(made.drawing, order.pixelRatio);
+        const bool continues = m_previous && m_painter == order.painter;
+        made.image = continues ? m_previous->image : QImage();
+        order.painter->repaint(made.image, continues ? m_previous->drawing : made.drawing,
+                               made.drawing, order.pixelRatio);
         made.glides = order.glides;
         made.minimapScale = {made.scale.width, order.minimapHeight, end};
         if (!options.lesson && !order.overview) {
@@ -174,6 +179,8 @@ private:
     std::shared_ptr<std::vector<std::uint32_t>> m_matches;
     std::bitset<64> m_kinds;
     std::uint64_t m_kindsUpTo = 0;
+    RenderedTimelinePtr m_previous;
+    std::shared_ptr<theme::Painter> m_painter; ///< of that picture
 };
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "engine/picture/algorithm/step_rules.h"
 #include "engine/picture/drawing/blend.h"
 #include "views/run/selection.h"
+#include "views/theme/damage.h"
 #include "views/topology/board_accessible.h"
 
 #include <QHelpEvent>
@@ -58,6 +59,7 @@ BoardView::BoardView(const theme::Theme& theme, theme::Cursor& cursor, run::RunV
         m_which = 0;
         m_algorithm = {};
     });
+    connect(&run, &run::RunView::branchChanged, this, qOverload<>(&QWidget::update));
     connect(&run, &run::RunView::selectionChanged, this, [this] { layOut(false); });
     dress();
 }
@@ -66,6 +68,8 @@ void BoardView::dress()
 {
     m_painter = std::make_unique<theme::Painter>(m_theme);
     m_measure = std::make_unique<theme::FontMeasure>(m_theme);
+    m_image = {};
+    update();
     layOut(false);
 }
 
@@ -110,6 +114,7 @@ void BoardView::layOut(bool animated)
         board.drawing.add(
             picture::RectItem{all.grown(-1), 10, {}, false, {picture::Ink::Calm, 1.5}, true});
     }
+    const bool wasMoving = isMoving();
     if (!animated || m_theme.reducedMotion() || m_board->drawing.items.empty()) {
         m_frames.stop();
     } else if (picture::changes(m_board->drawing, board.drawing)) {
@@ -121,9 +126,9 @@ void BoardView::layOut(bool animated)
         }
         m_moving.start();
     }
+    update(wasMoving || isMoving() ? rect()
+                                   : theme::damageBetween(m_board->drawing, board.drawing));
     *m_board = std::move(board);
-    m_image = {};
-    update();
 }
 
 picture::Drawing BoardView::shown() const
@@ -142,9 +147,8 @@ void BoardView::paintEvent(QPaintEvent* /*event*/)
         return;
     }
     const double ratio = painter.deviceTransform().m11();
-    if (m_image.isNull() || m_image.devicePixelRatio() != ratio) {
-        m_image = m_painter->image(m_board->drawing, ratio);
-    }
+    m_painter->repaint(m_image, m_inImage, m_board->drawing, ratio);
+    m_inImage = m_board->drawing;
     painter.drawImage(QPoint(), m_image);
 }
 

@@ -102,7 +102,8 @@ private:
     int m_wheel = 0; ///< what is left of its turns, in eighths of a degree
     run::OfTrace<picture::Board> m_board{m_run};
     picture::Drawing m_before; ///< what the animation leaves
-    QImage m_image; ///< of m_board at rest
+    QImage m_image;
+    picture::Drawing m_inImage;
     QElapsedTimer m_moving;
     QTimer m_frames;
     run::OfTrace<Preview> m_preview{m_run};

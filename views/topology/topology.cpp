@@ -8,6 +8,7 @@
 #include "views/run/staged_run.h"
 #include "views/run/unheard.h"
 #include "views/run/wording.h"
+#include "views/theme/damage.h"
 #include "views/topology/board_view.h"
 #include "views/topology/legend.h"
 #include "views/topology/node_bar.h"
@@ -18,6 +19,7 @@
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QNativeGestureEvent>
+#include <QPaintEvent>
 #include <QPainter>
 #include <QPinchGesture>
 #include <QScreen>
@@ -240,14 +242,18 @@ void Topology::refresh()
     *m_layout = picture::placeNodes(about, *state, wanted);
     const auto drawn =
         m_board->showsPreview() ? state : withSelectedFlights(state, m_run.selection());
-    *m_drawing = picture::topology(about, *drawn, m_board->shownTrace().get(), wanted, *m_measure);
+    const auto before = std::exchange(
+        *m_drawing,
+        picture::topology(about, *drawn, m_board->shownTrace().get(), wanted, *m_measure));
     m_legendButton->show();
     placeNodeBar();
     m_partitionButton->setVisible(offersFaults());
-    update(QRegion(rect()) - m_board->geometry());
+    // The placeholder and the hint for partitions are not in the drawing.
+    const bool isPlain = !before.items.empty() && !m_partitionButton->isChecked();
+    update((isPlain ? theme::damageBetween(before, *m_drawing) : rect()) - m_board->geometry());
 }
 
-void Topology::paintEvent(QPaintEvent*)
+void Topology::paintEvent(QPaintEvent* event)
 {
     QPainter painter(this);
     painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
@@ -260,7 +266,7 @@ void Topology::paintEvent(QPaintEvent*)
                                                    : tr("Looking…"));
         return;
     }
-    m_painter->paint(painter, *m_drawing);
+    m_painter->paint(painter, *m_drawing, event->region());
     if (m_drag == Drag::Line) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(QPen(m_theme.colour(picture::Ink::Bad), 4, Qt::DashLine, Qt::RoundCap));

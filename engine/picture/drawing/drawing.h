@@ -51,6 +51,7 @@ struct Point
 {
     double x = 0;
     double y = 0;
+    friend bool operator==(const Point&, const Point&) = default;
 };
 
 struct Rect
@@ -63,6 +64,7 @@ struct Rect
     [[nodiscard]] bool overlaps(const Rect&) const;
     [[nodiscard]] Rect grown(double by) const;
     [[nodiscard]] Point centre() const { return {x + width / 2, y + height / 2}; }
+    friend bool operator==(const Rect&, const Rect&) = default;
 };
 
 enum class Dash : std::uint8_t { Solid, Dashed, Dotted };
@@ -73,12 +75,14 @@ struct Stroke
     double width = 1;
     Dash dash = Dash::Solid;
     double opacity = 1;
+    friend bool operator==(const Stroke&, const Stroke&) = default;
 };
 
 struct Fill
 {
     Ink ink = Ink::Panel;
     double opacity = 1;
+    friend bool operator==(const Fill&, const Fill&) = default;
 };
 
 enum class Typeface : std::uint8_t { Ui, UiBold, Data };
@@ -123,6 +127,7 @@ struct LineItem
     Point to{};
     Stroke stroke{};
     bool arrow = false;
+    friend bool operator==(const LineItem&, const LineItem&) = default;
 };
 struct PathItem
 {
@@ -131,6 +136,7 @@ struct PathItem
     bool closed = false;
     Fill fill{};
     bool filled = false;
+    friend bool operator==(const PathItem&, const PathItem&) = default;
 };
 struct RectItem
 {
@@ -140,6 +146,7 @@ struct RectItem
     bool filled = true;
     Stroke stroke{};
     bool stroked = false;
+    friend bool operator==(const RectItem&, const RectItem&) = default;
 };
 struct EllipseItem
 {
@@ -150,6 +157,7 @@ struct EllipseItem
     bool filled = true;
     Stroke stroke{};
     bool stroked = false;
+    friend bool operator==(const EllipseItem&, const EllipseItem&) = default;
 };
 /// Angles in degrees, clockwise from twelve o'clock.
 struct ArcItem
@@ -159,6 +167,7 @@ struct ArcItem
     double from = 0;
     double sweep = 0;
     Stroke stroke{};
+    friend bool operator==(const ArcItem&, const ArcItem&) = default;
 };
 struct TextItem
 {
@@ -171,6 +180,7 @@ struct TextItem
     Align align = Align::Left;
     double opacity = 1;
     bool struck = false;
+    friend bool operator==(const TextItem&, const TextItem&) = default;
 };
 /// Small symbols. A painter draws each within a square of the item's size.
 enum class Mark : std::uint8_t {
@@ -203,6 +213,7 @@ struct MarkItem
     Point centre{};
     double size = 12;
     Ink ink = Ink::Bad;
+    friend bool operator==(const MarkItem&, const MarkItem&) = default;
 };
 
 using Shape = std::variant<LineItem, PathItem, RectItem, EllipseItem, ArcItem, TextItem, MarkItem>;

@@ -277,13 +277,13 @@ void ExportDialog::say(const QString& sentence)
     m_error->setVisible(!sentence.isEmpty());
 }
 
-bool ExportDialog::mayReplace(const QString& path)
+bool ExportDialog::mayReplace(QWidget* parent, const QString& title, const QString& path)
 {
     if (!QFileInfo(path).isFile()) {
         return true;
     }
-    QMessageBox box(QMessageBox::Warning, tr("Export"), tr("%1 exists. Replace it?").arg(path),
-                    QMessageBox::Yes | QMessageBox::No, this);
+    QMessageBox box(QMessageBox::Warning, title, tr("%1 exists. Replace it?").arg(path),
+                    QMessageBox::Yes | QMessageBox::No, parent);
     box.setTextFormat(Qt::PlainText);
     box.setDefaultButton(QMessageBox::No);
     return box.exec() == QMessageBox::Yes;
@@ -299,7 +299,7 @@ void ExportDialog::write()
         say(made ? tr("Choose a file first.") : q(made.error().text()));
         return;
     }
-    if (!mayReplace(path)) {
+    if (!mayReplace(this, tr("Export"), path)) {
         return;
     }
     if (const auto writeNow = chosen().write) {

@@ -41,6 +41,9 @@ public:
     void suggest(const QString& path);
     void suggestFilter(const QString& query) { m_filter->setText(query); }
 
+    /// Asks, if the file exists.
+    static bool mayReplace(QWidget* parent, const QString& title, const QString& path);
+
 signals:
     void written(const QString& path);
     void copied();
@@ -58,7 +61,6 @@ private:
     /// `use` gets the product on this thread.
     void begin(Job job, std::function<void(const Product&)> use);
     void setBusy(bool busy);
-    [[nodiscard]] bool mayReplace(const QString& path);
     void finish(const Result<void>& result, const QString& path, const QString& warning = {});
     [[nodiscard]] const Offer& chosen() const { return m_offers.at(m_chosen); }
     [[nodiscard]] const Format& format() const;

@@ -3,8 +3,10 @@
 #include "tests/views/window/real_window.h"
 #include "views/start/start_page.h"
 #include "views/topology/board_view.h"
+#include "views/window/parts/first_size.h"
 
 #include <QAccessible>
+#include <QMessageBox>
 #include <QNativeGestureEvent>
 #include <QTemporaryDir>
 #include <QTest>
@@ -99,6 +101,27 @@ TEST_F(OnADesktop, ProposesTheFolderOfAFileOutsideTheLibrary)
     EXPECT_EQ(suggestedFile(write("mine.scenario", "")), folder.filePath("mine"));
     EXPECT_EQ(suggestedFile(LIGHTCONE_SOURCE_DIR "/resources/scenarios/raft/an_election.scenario"),
               QDir::home().filePath("an_election"));
+}
+
+TEST_F(OnADesktop, AsksBeforeAnAddedSuffixReplacesAFile)
+{
+    ASSERT_TRUE(QFile(folder.filePath("old.csv")).open(QIODevice::WriteOnly));
+    const auto pathFor = [&](const QString& typed, QMessageBox::StandardButton answer) {
+        QTimer person;
+        QObject::connect(&person, &QTimer::timeout, &person, [&] {
+            auto* modal = QApplication::activeModalWidget();
+            if (auto* dialog = qobject_cast<QFileDialog*>(modal)) {
+                chooseFile(*dialog, typed); // like the portal, it does not ask
+            } else if (auto* box = qobject_cast<QMessageBox*>(modal)) {
+                box->button(answer)->click();
+            }
+        });
+        person.start(10);
+        return askWhere(&window(), "Save", folder.filePath("run"), "Runs (*.csv);;Chart (*.svg)");
+    };
+    EXPECT_EQ(pathFor("new", QMessageBox::No), folder.filePath("new.csv"));
+    EXPECT_EQ(pathFor("old", QMessageBox::No), "");
+    EXPECT_EQ(pathFor("old", QMessageBox::Yes), folder.filePath("old.csv"));
 }
 
 TEST_F(OnADesktop, APinchZoomsTheTimeline)

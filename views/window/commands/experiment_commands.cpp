@@ -9,7 +9,8 @@
 #include "views/window/dialogs/progress_task.h"
 #include "views/window/parts/module_watch.h"
 
-#include <QFileDialog>
+#include <QDir>
+#include <QFileInfo>
 
 namespace lightcone::window {
 
@@ -279,21 +280,14 @@ void ExperimentCommands::enter(const QString& scenario, const QString& name, boo
 
 void ExperimentCommands::askFile(bool ofResult)
 {
-    QFileDialog dialog(&m_window, ofResult ? tr("Export the result") : tr("Save the experiment"),
-                       QDir::homePath(),
-                       ofResult ? tr("Report (*.html);;Chart (*.svg);;Chart (*.png);;Chart "
-                                     "(*.pdf);;Runs (*.csv);;Runs (*.json)")
-                                : tr("Scenarios (*.scenario)"));
-    const auto follow = [&dialog](const QString& filter) {
-        dialog.setDefaultSuffix(filter.section(u'.', -1).chopped(1));
-    };
-    connect(&dialog, &QFileDialog::filterSelected, this, follow);
-    follow(dialog.nameFilters().constFirst());
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.selectFile(QStringLiteral("experiment"));
-    const bool isAccepted = dialog.exec() == QDialog::Accepted;
-    if (const auto* page = qobject_cast<ExperimentPage*>(m_page); isAccepted && page != nullptr) {
-        const auto path = dialog.selectedFiles().value(0);
+    const auto path =
+        askWhere(&m_window, ofResult ? tr("Export the result") : tr("Save the experiment"),
+                 QFileInfo(suggestedFile(m_files.path())).dir().filePath("experiment"),
+                 ofResult ? tr("Report (*.html);;Chart (*.svg);;Chart (*.png);;Chart "
+                               "(*.pdf);;Runs (*.csv);;Runs (*.json)")
+                          : tr("Scenarios (*.scenario)"));
+    if (const auto* page = qobject_cast<ExperimentPage*>(m_page);
+        !path.isEmpty() && page != nullptr) {
         complain(page->write(path));
         if (isExperiment(path)) {
             m_files.addRecent(path);

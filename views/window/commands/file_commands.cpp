@@ -7,6 +7,7 @@
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/trace/formats/lightcone_file.h"
+#include "views/export/export_dialog.h"
 #include "views/run/file_set.h"
 #include "views/run/selection.h"
 #include "views/theme/text.h"
@@ -71,11 +72,19 @@ QString checksumOf(QByteArrayView bytes)
 QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
                  const QString& filter)
 {
-    QFileDialog dialog(parent, title, QDir::homePath(), filter);
+    const QFileInfo file(QDir::home(), suggested);
+    QFileDialog dialog(parent, title, file.path(), filter);
     dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(QFileInfo(suggested).suffix());
-    dialog.selectFile(suggested);
-    return dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().value(0) : QString();
+    dialog.selectFile(file.filePath());
+    auto path = dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().value(0) : QString();
+    if (path.isEmpty() || !QFileInfo(path).suffix().isEmpty()) {
+        return path;
+    }
+    // Qt would add its default suffix only after the desktop's dialog has looked for such a file.
+    const auto chosen = dialog.selectedNameFilter();
+    const auto kind = chosen.contains(u"*.") ? chosen : dialog.nameFilters().constFirst();
+    path += u'.' + kind.section(u'.', -1).chopped(1);
+    return exporting::ExportDialog::mayReplace(parent, title, path) ? path : QString();
 }
 
 QString suggestedFile(const QString& path)

@@ -5,6 +5,7 @@
 #include "views/run/glossary.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
+#include "views/window/commands/file_commands.h"
 
 #include <QFileDialog>
 #include <QHBoxLayout>
@@ -456,13 +457,11 @@ void MappingDialog::load()
 
 void MappingDialog::save()
 {
-    QFileDialog dialog(this, tr("Save the mapping"), m_file, tr("Mappings (*.mapping)"));
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.setDefaultSuffix(QStringLiteral("mapping"));
-    if (dialog.exec() != QDialog::Accepted) {
+    const auto path = askWhere(this, tr("Save the mapping"), m_file, tr("Mappings (*.mapping)"));
+    if (path.isEmpty()) {
         return;
     }
-    m_file = dialog.selectedFiles().value(0);
+    m_file = path;
     const auto written = writeFile(m_file.toStdString(), text().toStdString());
     say(written ? tr("Saved as %1.").arg(m_file) : q(written.error().text()),
         written ? "good" : "bad");

@@ -179,10 +179,11 @@ void Desktop::replaceWindow()
     }
     m_replacement.stop();
     m_translators.speak(m_language);
+    const bool isRescaled = wantedScale() != m_magnifier.factor();
     m_magnifier.set(wantedScale());
     const auto old = std::move(m_window);
     makeWindow();
-    m_window->takeOver(*old);
+    m_window->takeOver(*old, isRescaled);
 }
 
 QString Desktop::fileToOpen() const

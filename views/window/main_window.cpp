@@ -76,12 +76,15 @@ MainWindow::~MainWindow()
     delete m_comparison; // while the members are there that hear of it
 }
 
-void MainWindow::takeOver(MainWindow& old)
+void MainWindow::takeOver(MainWindow& old, bool isRescaled)
 {
     old.rememberLayout();
     m_cluster = old.m_cluster;
     m_files->takeOver(*old.m_files);
     restoreGeometry(m_shared.settings.geometry());
+    if (isRescaled) {
+        keepOnScreen(*this);
+    }
     m_logs->takeOver(*old.m_logs);
     m_stage->takeOver(*old.m_stage);
     m_filter->setQuery(old.m_filter->query());

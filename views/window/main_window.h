@@ -61,7 +61,7 @@ public:
     void setPath(const QString& path) { m_files->setPath(path); }
 
     /// Appears in the place of another window on the same run, and goes on where that one is.
-    void takeOver(MainWindow& old);
+    void takeOver(MainWindow& old, bool isRescaled = false);
 
     /// Shows the lessons of protocols that have been loaded, and what is still missing.
     void showModules();

@@ -71,6 +71,17 @@ TEST(Magnifier, EnlargesNewWindowsAsFarAsTheScreenAllows)
     EXPECT_EQ(widget.devicePixelRatioF(), 1.5);
 }
 
+TEST(Magnifier, KeepsAnEnlargedWindowOnTheScreen)
+{
+    QWidget widget;
+    widget.setGeometry(100, 100, 600, 400);
+    Magnifier magnifier;
+    magnifier.set(1.5);
+    keepOnScreen(widget);
+    EXPECT_TRUE(QRect(0, 0, 534, 534).contains(widget.geometry()));
+    EXPECT_EQ(widget.height(), 400);
+}
+
 TEST_F(OnADesktop, DrawsRarelyWhileItIsMinimised)
 {
     ASSERT_TRUE(QTest::qWaitForWindowExposed(&window()));

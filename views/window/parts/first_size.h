@@ -19,4 +19,18 @@ inline void takeFirstSize(QWidget& window, const QByteArray& remembered)
     window.restoreGeometry(remembered);
 }
 
+/// A window grows with its text. This keeps it on the screen.
+inline void keepOnScreen(QWidget& window)
+{
+    const auto room = window.screen()->availableGeometry();
+    const auto title = window.style()->pixelMetric(QStyle::PM_TitleBarHeight);
+    if (window.isMaximized() || room.contains(window.geometry())) {
+        return;
+    }
+    const auto inner = room.adjusted(0, title, 0, 0);
+    QRect place({}, window.size().boundedTo(inner.size()));
+    place.moveCenter(inner.center());
+    window.setGeometry(place);
+}
+
 } // namespace lightcone::window

@@ -65,7 +65,8 @@ public:
     /// The real time to sleep before an event at that instant; at most one frame of the window.
     [[nodiscard]] Duration sleepBefore(Instant) const;
 
-    /// The run is too slow for the pace. Virtual time waits at `now` instead of catching up later.
+    /// The run is too slow for the pace. Virtual time waits at `now`, and catches up only what
+    /// one sleep has cost.
     void fallBehind(Instant now);
 
     /// Counts a step, and stops after the last one of the goal.

@@ -74,6 +74,10 @@ class PlainBuild(unittest.TestCase):
             self.assertLess(lines, limit, f"{program}: see engine/modules/README.md")
             self.assertGreater(lines, limit * 0.9, f"{program}: lower the limit")
 
+    def test_the_first_window_waits_for_no_precompiled_header(self):
+        self.assertNotIn("cmake_pch", output_of("ninja", "-C", self.folder, "-t", "commands",
+                                                "lightcone-lessons", "module_protocol_raft"))
+
     def test_builds_no_paths_before_the_full_window(self):
         sources = "\n".join(self.sources_of("lightcone"))
         self.assertIn("analysis/model.cpp", sources)

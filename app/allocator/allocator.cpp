@@ -4,6 +4,7 @@
 #include "app/allocation_watcher.h"
 #include "engine/core/free_pacer.h"
 
+#include <cerrno>
 #include <cstddef>
 #include <mimalloc.h>
 #include <new>
@@ -27,6 +28,20 @@ void release(void* memory)
 {
     lightcone::FreePacer::countFree();
     mi_free(memory);
+}
+
+/// mimalloc 3.0 reports this error if its page map cannot grow, and then writes to a null pointer.
+void onAllocatorError(int error, void* /*context*/)
+{
+    const auto handler = std::get_new_handler();
+    if (error == EFAULT && errno == ENOMEM && handler != nullptr) {
+        handler();
+    }
+}
+
+[[gnu::constructor]] void watchAllocatorErrors()
+{
+    mi_register_error(onAllocatorError, nullptr);
 }
 
 } // namespace

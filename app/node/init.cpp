@@ -224,7 +224,8 @@ void describeTimeouts(const NewCluster& wanted, const node::Card& card, const no
 MadeCluster makeCluster(const NewCluster& asked)
 {
     auto wanted = asked;
-    const auto& protocol = protocolOf({wanted.protocol});
+    const Given protocolName{wanted.protocol};
+    const auto& protocol = protocolOf(protocolName);
     const auto& card = protocol.card();
     wanted.protocol = card.id;
     wanted.name = wanted.name.empty() ? card.id : wanted.name;

@@ -11,7 +11,7 @@
 namespace lightcone::exporting {
 
 /// The groups of the dialog, in its order.
-enum class Purpose : std::uint8_t { Ticket, Picture, Teaching, Data };
+enum class Purpose { Ticket, Picture, Teaching, Data };
 
 struct Format
 {

@@ -23,6 +23,7 @@ namespace {
 const QString root = QStringLiteral(LIGHTCONE_SOURCE_DIR);
 
 // Extracts the texts from the sources, like lupdate, into a copy of the translations.
+// That of Qt 6.8 loses the classes after an `enum class Name : std::uint8_t` in a namespace.
 TEST(Translation, EveryVisibleStringHasItsChinese)
 {
     const QTemporaryDir folder;

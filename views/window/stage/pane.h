@@ -13,7 +13,7 @@ class QToolButton;
 namespace lightcone::window {
 
 /// Everything that the stage can show, in the order of the tabs.
-enum class PanelId : std::uint8_t {
+enum class PanelId {
     Happened,
     Findings,
     Details,

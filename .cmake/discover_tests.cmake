@@ -48,11 +48,6 @@ if(NOT EXISTS "${listing}" OR "${program}" IS_NEWER_THAN "${listing}"
             elseif(file MATCHES "_(script|paper|seeds|net)_test\\.cpp$")
                 set(kind "${CMAKE_MATCH_1}")
             endif()
-            set(timeout 600) # It ends a test that hangs. It is no measure of speed.
-            if(kind STREQUAL "seeds")
-                set(timeout 1800)
-            endif()
-            math(EXPR timeout "${timeout} * ${slowness}")
             string(REGEX REPLACE "/\\*$" "" shown "${filter}")
             string(REGEX REPLACE "^test_" "" room "${name}")
             # ctest begins with the highest cost. The hash mixes tests that wait with tests that
@@ -71,6 +66,11 @@ if(NOT EXISTS "${listing}" OR "${program}" IS_NEWER_THAN "${listing}"
                 set(lane waiting)
                 set(launcher "")
             endif()
+            set(timeout 600) # It ends a test that hangs. It is no measure of speed.
+            if(kind STREQUAL "seeds" OR lane STREQUAL "computing")
+                set(timeout 1800)
+            endif()
+            math(EXPR timeout "${timeout} * ${slowness}")
             string(APPEND script
                    "add_test([==[${room}: ${shown}]==] ${launcher} [==[${program}]==] "
                    "[==[--gtest_filter=${filter}]==] --gtest_brief=1)\n"

@@ -118,7 +118,9 @@ void BoardView::layOut(bool animated)
     if (!animated || m_theme.reducedMotion() || m_board->drawing.items.empty()) {
         m_frames.stop();
     } else if (picture::changes(m_board->drawing, board.drawing)) {
-        if (!m_moving.isValid() || m_moving.elapsed() >= calmMilliseconds) {
+        // Rare frames must not make a busy run look calm.
+        const int calm = std::max(calmMilliseconds, 3 * m_run.frameInterval());
+        if (!m_moving.isValid() || m_moving.elapsed() >= calm) {
             m_before = m_board->drawing;
             m_frames.start(m_run.frameInterval());
         } else {
